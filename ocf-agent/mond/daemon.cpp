@@ -257,12 +257,15 @@ void Daemon::watch_executor(pid_t pid)
 /// But a writer is not left behind open: either they are back soon, or it is closed.
 void Daemon::executor_ended()
 {
-    if (!lease_.holds()) {
+    if (!lease_.is_needed()) {
         log::info("the cluster's executor has ended, so this ends as well");
         loop_.stop();
     } else if (const auto pid = ManagerWatch::find_executor()) {
         watch_executor(*pid);
     } else {
+        if (!std::exchange(has_told_of_staying_, true)) {
+            log::warning("the cluster's executor is gone; mmm_mond stays for the writer's lease");
+        }
         executor_gone_.set(executor_look_interval, [this] { executor_ended(); });
     }
 }

@@ -68,6 +68,7 @@ private:
     ChildKeeper broker_;
     ChildKeeper monitor_helper_;
     bool is_supervised_ = false; ///< the server that was found last
+    bool has_told_of_staying_ = false;
     Timer lock_check_;
     Timer ping_word_;
     Timer executor_gone_;

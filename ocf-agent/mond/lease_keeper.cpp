@@ -43,7 +43,10 @@ mysql::Settings hurried(mysql::Settings settings)
 /// The writer's own mark goes: the cluster has none here from now on.
 void forget_writer(const std::string& resource)
 {
-    mysql::update_agent_state(resource, [](mysql::AgentState& state) { state.writer.clear(); });
+    mysql::update_agent_state(resource, [](mysql::AgentState& state) {
+        state.writer.clear();
+        state.is_closing = false;
+    });
 }
 
 /// In the child. Said first, so that a monitor can tell whatever becomes of the rest.
@@ -101,10 +104,25 @@ void LeaseKeeper::start()
     }
 }
 
+bool LeaseKeeper::is_needed() const
+{
+    if (settings_.lease.count() == 0) {
+        return false;
+    }
+    // A promotion outlives its executor. It holds this lock until it has marked the host as the
+    // writer, so the lock is looked at before the mark.
+    const auto lock = mysql::lock_replication(call_.environment.resource, Deadline::after({}));
+    const bool may_open = !lock && lock.error().code == Errc::timeout;
+    return may_open || lease_ || guards();
+}
+
 bool LeaseKeeper::guards() const
 {
-    return server_.runs() && !policy_.in_force() && !policy_.unmanaged() &&
-           mysql::read_agent_state(call_.environment.resource).writer == call_.environment.node;
+    if (!server_.runs() || policy_.in_force() || policy_.unmanaged()) {
+        return false;
+    }
+    const auto& state = mysql::read_agent_state(call_.environment.resource);
+    return state.writer == call_.environment.node || state.is_closing;
 }
 
 void LeaseKeeper::look()

@@ -35,8 +35,9 @@ public:
 
     void start();
 
-    /// The server is open for writes, and it is on this to close it.
-    [[nodiscard]] bool holds() const { return lease_.has_value(); }
+    /// The server is open for writes, or an action under way may open it: the daemon must stay to
+    /// close the server.
+    [[nodiscard]] bool is_needed() const;
 
 private:
     void look();

@@ -69,21 +69,8 @@ Outcome end_instead(const ocf::Call& call, const Settings& settings, pid_t pid, 
                  : Outcome::failure(std::move(ended).error().during("could not demote"));
 }
 
-} // namespace
-
-ocf::Outcome demote(const ocf::Call& call)
+Outcome close_or_end(const ocf::Call& call, const Settings& settings)
 {
-    const auto settings = settings_of(call.parameters);
-    update_agent_state(call.environment.resource, [&](AgentState& state) {
-        if (state.writer == call.environment.node) {
-            state.writer.clear();
-        }
-        // No notification comes when this host leaves as well.
-        if (const auto next = candidate(call); !next.empty()) {
-            state.told_promotion = promotion_of(next);
-        }
-    });
-    ocf::note_closed_server(call.environment.resource); // second: see let_address_come()
     const auto pid = find_server(settings);
     if (!pid) {
         log::info("the server is down already, nothing to close");
@@ -100,6 +87,30 @@ ocf::Outcome demote(const ocf::Call& call)
     }
     auto closed = close_server(call, settings, **server);
     return closed ? Outcome::success() : end_instead(call, settings, *pid, closed.error());
+}
+
+} // namespace
+
+ocf::Outcome demote(const ocf::Call& call)
+{
+    const auto settings = settings_of(call.parameters);
+    update_agent_state(call.environment.resource, [&](AgentState& state) {
+        if (state.writer == call.environment.node) {
+            state.writer.clear();
+            state.is_closing = true;
+        }
+        // No notification comes when this host leaves as well.
+        if (const auto next = candidate(call); !next.empty()) {
+            state.told_promotion = promotion_of(next);
+        }
+    });
+    ocf::note_closed_server(call.environment.resource); // second: see let_address_come()
+    auto outcome = close_or_end(call, settings);
+    if (outcome.code == ocf::ExitCode::success) {
+        update_agent_state(
+            call.environment.resource, [](AgentState& state) { state.is_closing = false; });
+    }
+    return outcome;
 }
 
 } // namespace mmm::mysql

@@ -153,6 +153,7 @@ AgentState parse_agent_state(const std::string& resource, const StateValues& val
     state.untold_move = parse_untold_move(values);
     state.compared_configuration = value_of(values, "compared_configuration");
     state.closed_since_ms = number_of(values, "closed_since_ms");
+    state.is_closing = number_of(values, "closing") != 0;
     state.ring_tried_at = number_of(values, "ring_tried_at");
     state.noticed_at_ms = number_of(values, "noticed_at_ms");
     if (const auto told = values.find("told_events"); told != values.end()) {
@@ -200,6 +201,7 @@ StateValues print_agent_state(const AgentState& state)
     }
     values["compared_configuration"] = state.compared_configuration;
     values["closed_since_ms"] = std::to_string(state.closed_since_ms);
+    values["closing"] = std::to_string(state.is_closing ? 1 : 0);
     values["ring_tried_at"] = std::to_string(state.ring_tried_at);
     values["noticed_at_ms"] = std::to_string(state.noticed_at_ms);
     if (state.told_events) {

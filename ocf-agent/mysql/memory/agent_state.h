@@ -123,6 +123,8 @@ struct AgentState {
     /// Since when a monitor has found the writer closed, though nobody demoted it, in milliseconds
     /// of uptime; 0: it is open.
     std::int64_t closed_since_ms = 0;
+    /// A demotion has begun, and the server may still be open: the writer's lease goes on.
+    bool is_closing = false;
     /// When the writer last tried to replicate from the other master.
     std::int64_t ring_tried_at = 0;
 

@@ -2,6 +2,7 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 """mmm_mond beside a real server: what it tells the cluster, and what it does not; its life under the agent."""
 import contextlib
+import fcntl
 import os
 import re
 import shutil
@@ -402,6 +403,33 @@ class AWriterWithoutItsCluster(MondTest):
         wait_until(lambda: not self.host.servers(), "the server is gone", self.LEASE + LIMIT)
         self.assertLess(time.monotonic() - since, patient(self.LEASE + 1))
         self.assertIn("could not close the server for writes, ending it instead", self.log())
+
+    def test_is_closed_when_its_demotion_was_killed(self):
+        self.open_writer()
+        with open(self.host.root("/run/mmm-ha/mysql-mysql.fault"), "w", encoding="ascii") as file:
+            file.write("demote:0")
+        self.assertNotEqual(self.host.begin("demote", {}).wait(patient(LIMIT)), 0)
+        wait_until(self.has_closed, "the writer is closed", self.LEASE + LIMIT)
+        self.assertIn("closing the writer", self.log())
+
+    def test_is_closed_when_its_promotion_has_outlived_the_executor(self):
+        self.host.parameters["lease"] = self.LEASE
+        self.do(self.host, "start")
+        os.kill(self.daemon(), signal.SIGKILL)
+        wait_until(lambda: not self.daemons(), "the daemon is gone")
+        with open(self.host.root("/run/mmm-ha/mysql-mysql.replication-lock"), "a", encoding="ascii") as lock:
+            fcntl.flock(lock, fcntl.LOCK_EX)  # as a promotion that is under way
+            launched = self.launch("mysql", variables={"MMM_EXECUTOR": "4194303"})
+            self.wait_for_log("stays for the writer's lease")
+            daemon = self.daemon()
+            os.kill(daemon, signal.SIGSTOP)  # so that it does not see the lock change hands
+        try:
+            self.promote(self.host)
+        finally:
+            os.kill(daemon, signal.SIGCONT)
+        wait_until(self.has_closed, "the writer is closed", self.LEASE + LIMIT)
+        launched.send_signal(signal.SIGCONT)  # nsenter stops with its child
+        self.assertEqual(launched.wait(patient(LIMIT)), 0)
 
     def test_stays_open_with_lease_0(self):
         since = self.open_writer(lease=0)

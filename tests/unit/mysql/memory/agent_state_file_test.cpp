@@ -32,6 +32,7 @@ AgentState a_state()
     state.untold_move = UntoldMove{"a record", {"one; two", "three"}, {"four"}, 1763719200003};
     state.compared_configuration = "17:1.1";
     state.closed_since_ms = 5000008;
+    state.is_closing = true;
     state.ring_tried_at = 1763719202;
     return state;
 }
