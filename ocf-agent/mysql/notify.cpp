@@ -8,6 +8,8 @@
 #include "lib/base/text.h"
 #include "ocf-agent/mysql/actions.h"
 #include "ocf-agent/mysql/host/judge.h"
+#include "ocf-agent/mysql/host/report.h"
+#include "ocf-agent/mysql/memory/binlog_archive.h"
 #include "ocf-agent/mysql/memory/cluster_memory.h"
 #include "ocf-agent/mysql/memory/openings.h"
 #include "ocf-agent/mysql/memory/recorder.h"
@@ -274,6 +276,22 @@ void hear_of_losses(const ocf::Call& call)
     }
 }
 
+/// Scores are dampened. When the former writer is back within that time, the cluster still has the
+/// scores from before the move, and would give the role back.
+void keep_new_role(const ocf::Call& call)
+{
+    constexpr std::int64_t is_new_for_ms = 5000;
+    const auto& environment = call.environment;
+    if (read_agent_state(environment.resource).writer != environment.node) {
+        return;
+    }
+    const auto own = last_own_record(environment.resource);
+    if (own && contains(environment.lists.start, own->former) &&
+        wall_clock_ms() - own->opened_at_ms < is_new_for_ms) {
+        log::failure(claim_writers_score(call));
+    }
+}
+
 } // namespace
 
 /// The cluster ignores how a notification ends: what fails here is in the log, and the monitor
@@ -297,6 +315,7 @@ ocf::Outcome notify(const ocf::Call& call)
     } else if (operation == "promote" && !environment.lists.promote.empty()) {
         follow_new_writer(call);
     } else if (operation == "start") {
+        keep_new_role(call);
         hear_of_losses(call);
     }
     return ocf::Outcome::success();

@@ -9,6 +9,7 @@
 #include "lib/model/writer/promotion_obstacles.h"
 #include "ocf-agent/mysql/actions.h"
 #include "ocf-agent/mysql/host/judge.h"
+#include "ocf-agent/mysql/host/report.h"
 #include "ocf-agent/mysql/memory/binlog_archive.h"
 #include "ocf-agent/mysql/memory/lease_notes.h"
 #include "ocf-agent/mysql/memory/recorder.h"
@@ -303,6 +304,17 @@ Outcome refuse(
     return put_off(call, settings, server, *work);
 }
 
+/// Another master runs and is not on its way out. Its score may have passed that of this host
+/// during the promotion, and the cluster would move the role again before a dampened score arrives.
+bool has_rival(const ocf::Environment& environment, const Settings& settings)
+{
+    const auto& lists = environment.lists;
+    return std::ranges::any_of(settings.masters, [&](const std::string& master) {
+        const bool stays = contains(lists.unpromoted, master) && !contains(lists.stop, master);
+        return master != environment.node && (stays || contains(lists.start, master));
+    });
+}
+
 /// From the decision on.
 Outcome become_writer(const ocf::Call& call, const Settings& settings, db::Server& server)
 {
@@ -340,6 +352,9 @@ Outcome become_writer(const ocf::Call& call, const Settings& settings, db::Serve
     }
     // Until it tells its score, a former writer that comes back could be preferred to it.
     record_move(call, record, plan, [=] { judge_at_once(call, settings); });
+    if (has_rival(call.environment, settings)) {
+        log::failure(claim_writers_score(call));
+    }
     const auto position = record.opened.to_text();
     log::notice(
         cat(call.environment.node,

@@ -131,6 +131,30 @@ const AgentState& with_address(const ocf::Call& call, const Settings& settings)
     return read_agent_state(resource);
 }
 
+/// Without dampening.
+Result<> write_score_at_once(const ocf::Call& call, int score)
+{
+    const auto& environment = call.environment;
+    const std::string key(score_key);
+    // Noted first: whoever publishes meanwhile writes the same, and after an interruption again.
+    update_agent_state(environment.resource, [&](AgentState& state) {
+        state.wanted[key] = std::to_string(score);
+        state.published.erase(key);
+    });
+    auto written = cluster::PacemakerTools().set_promotion_score(
+        environment.resource,
+        score,
+        call.deadline.within(tool_budget),
+        environment.node,
+        milliseconds{0});
+    if (written) {
+        update_agent_state(environment.resource, [&](AgentState& state) {
+            state.published[key] = std::to_string(score);
+        });
+    }
+    return written;
+}
+
 } // namespace
 
 void want(const ocf::Call& call, const model::HostJudgement& judgement, AgentState& state)
@@ -179,25 +203,16 @@ void publish_score(const ocf::Call& call)
 
 Result<> withdraw_score(const ocf::Call& call)
 {
-    const auto& environment = call.environment;
-    const std::string key(score_key);
-    // Noted first: whoever publishes meanwhile writes the same, and after an interruption again.
-    update_agent_state(environment.resource, [&](AgentState& state) {
-        state.wanted[key] = std::to_string(model::score::never);
-        state.published.erase(key);
-    });
-    auto written = cluster::PacemakerTools().set_promotion_score(
-        environment.resource,
-        model::score::never,
-        call.deadline.within(tool_budget),
-        environment.node,
-        milliseconds{0});
-    if (written) {
-        update_agent_state(environment.resource, [&](AgentState& state) {
-            state.published[key] = std::to_string(model::score::never);
-        });
-    }
-    return written;
+    return write_score_at_once(call, model::score::never);
+}
+
+Result<> claim_writers_score(const ocf::Call& call)
+{
+    const auto& wanted = read_agent_state(call.environment.resource).wanted;
+    const auto score = wanted.find(std::string(score_key));
+    const bool has_withdrawn =
+        score != wanted.end() && parse_number<int>(score->second) == model::score::never;
+    return has_withdrawn ? Result<>() : write_score_at_once(call, model::score::writer);
 }
 
 } // namespace mmm::mysql

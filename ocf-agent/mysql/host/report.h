@@ -25,4 +25,8 @@ void publish_score(const ocf::Call& call);
 /// The cluster takes the writer's role from this host at once.
 Result<> withdraw_score(const ocf::Call& call);
 
+/// The cluster learns at once that this host has the writer's score, unless the host has given the
+/// role up since. A new score aborts the cluster's transition.
+Result<> claim_writers_score(const ocf::Call& call);
+
 } // namespace mmm::mysql
