@@ -149,18 +149,21 @@ void look_for_writer(
     state.compared_configuration = order ? order->configuration : "";
     const ClusterMemory memory(call.environment.resource);
     auto record = memory.read_last_record(settings.masters, call.deadline).value_or(std::nullopt);
-    if (!record || record->writer == call.environment.node || record->writer == state.writer) {
+    if (!record || record->writer == call.environment.node) {
         return;
     }
-    const auto writer =
-        observe_hosts(settings, {record->writer}, call.deadline.within(ring_budget));
-    if (!writer.front().facts || writer.front().facts->read_only) {
-        return; // there is none now
+    if (record->writer != state.writer) {
+        const auto writer =
+            observe_hosts(settings, {record->writer}, call.deadline.within(ring_budget));
+        if (!writer.front().facts || writer.front().facts->read_only) {
+            return; // there is none now
+        }
+        log::warning(cat("nobody told this host that ", record->writer, " is the writer"));
+        state.writer = record->writer;
+        update_agent_state(
+            call.environment.resource, [&](AgentState& current) { current.writer = state.writer; });
     }
-    log::warning(cat("nobody told this host that ", record->writer, " is the writer"));
-    state.writer = record->writer;
-    update_agent_state(
-        call.environment.resource, [&](AgentState& current) { current.writer = state.writer; });
+    complete_history(call.environment.resource, *record);
 }
 
 /// Whether replication has to be pointed at the writer again, which is said.

@@ -192,11 +192,27 @@ Result<HistoryEntry> parse_loss(LineReader line)
     return HistoryEntry{std::move(loss)};
 }
 
+/// A number alone does not tell: that of a writer which was lost before the cluster had noted it is
+/// given again.
+bool is_same_move(const MoveEntry& one, const MoveEntry& other)
+{
+    return one.number == other.number && one.to == other.to && one.time_ms == other.time_ms;
+}
+
+/// By number and time: clocks differ, and a cluster that is set up anew counts from 1.
+bool is_earlier_move(const HistoryEntry& entry, const HistoryEntry& than)
+{
+    const auto* move = std::get_if<MoveEntry>(&entry);
+    const auto* other = std::get_if<MoveEntry>(&than);
+    return move != nullptr && other != nullptr && move->number <= other->number &&
+           move->time_ms < other->time_ms;
+}
+
 bool is_the_same(const HistoryEntry& a, const HistoryEntry& b)
 {
     if (const auto* move = std::get_if<MoveEntry>(&a), *other = std::get_if<MoveEntry>(&b);
         move != nullptr && other != nullptr) {
-        return move->number == other->number;
+        return is_same_move(*move, *other);
     }
     const auto *loss = std::get_if<LossEntry>(&a), *other = std::get_if<LossEntry>(&b);
     return loss != nullptr && other != nullptr && loss->host == other->host &&
@@ -209,9 +225,8 @@ bool replaces(const HistoryEntry& entry, const std::string& line)
     const auto* move = std::get_if<MoveEntry>(&entry);
     const auto kept = parse_entry(line);
     const auto* other = kept ? std::get_if<MoveEntry>(&*kept) : nullptr;
-    const bool was_settled = move != nullptr && other != nullptr && move->settled.empty() &&
-                             !other->settled.empty() && move->to == other->to &&
-                             move->time_ms == other->time_ms;
+    const bool was_settled =
+        move != nullptr && other != nullptr && move->settled.empty() && !other->settled.empty();
     return move != nullptr && !was_settled;
 }
 
@@ -267,12 +282,19 @@ Result<HistoryEntry> parse_entry(std::string_view line)
 std::string add_to_history(std::string_view text, const HistoryEntry& entry, std::size_t limit)
 {
     auto lines = whole_lines(text);
-    const auto same = std::ranges::find_if(lines, [&entry](const std::string& line) {
-        const auto other = parse_entry(line);
-        return other && is_the_same(*other, entry);
-    });
+    auto place = lines.end(); // two processes can add their moves in either order
+    auto same = lines.begin();
+    for (; same != lines.end(); ++same) {
+        const auto other = parse_entry(*same);
+        if (other && is_the_same(*other, entry)) {
+            break;
+        }
+        if (other && place == lines.end() && is_earlier_move(entry, *other)) {
+            place = same;
+        }
+    }
     if (same == lines.end()) {
-        lines.push_back(print_entry(entry));
+        lines.insert(place, print_entry(entry));
     } else if (replaces(entry, *same)) {
         *same = print_entry(entry);
     }
@@ -303,8 +325,16 @@ bool has_move(const std::vector<HistoryEntry>& history, const MoveEntry& move)
 {
     return std::ranges::any_of(history, [&move](const HistoryEntry& entry) {
         const auto* other = std::get_if<MoveEntry>(&entry);
-        return other != nullptr && other->number == move.number && other->to == move.to &&
-               other->time_ms == move.time_ms;
+        return other != nullptr && is_same_move(move, *other);
+    });
+}
+
+bool is_new_move(
+    const std::vector<HistoryEntry>& history, std::uint64_t number, std::int64_t time_ms)
+{
+    return std::ranges::all_of(history, [&](const HistoryEntry& entry) {
+        const auto* move = std::get_if<MoveEntry>(&entry);
+        return move == nullptr || number > move->number || time_ms > move->time_ms;
     });
 }
 

@@ -73,9 +73,9 @@ std::string print_entry(const HistoryEntry& entry);
 /// part; also for a line of a kind it does not know.
 Result<HistoryEntry> parse_entry(std::string_view line);
 
-/// The text of a history file with one entry added, at most `limit` lines of it: a move of the same
-/// number is replaced, the same loss (host, transactions, fate) stays once. A torn last line is
-/// dropped, and lines of kinds that are not known stay.
+/// The text of a history file with one entry added, at most `limit` lines of it: the same move
+/// (number, writer, time) is replaced, the same loss (host, transactions, fate) stays once. A torn
+/// last line is dropped, and lines of kinds that are not known stay.
 std::string add_to_history(std::string_view text, const HistoryEntry& entry, std::size_t limit);
 
 /// The move by which a host lost the role that it had had since the move `own`, when something may
@@ -86,6 +86,10 @@ settled_move(const std::vector<HistoryEntry>& history, const std::string& host, 
 
 /// Whether a history has that very move.
 bool has_move(const std::vector<HistoryEntry>& history, const MoveEntry& move);
+
+/// Whether a move comes after each one of the history, by its number or by its time.
+bool is_new_move(
+    const std::vector<HistoryEntry>& history, std::uint64_t number, std::int64_t time_ms);
 
 /// The entries of a history file, oldest first, without what cannot be read.
 std::vector<HistoryEntry> parse_history(std::string_view text);

@@ -241,9 +241,13 @@ void write_moves(Writer& out, const ClusterSnapshot& seen)
         out.scalar(totals_node, 4, gauge_of(*seen.moves.back().interruption_ms));
     }
     const auto first = std::max<std::ptrdiff_t>(std::ssize(seen.moves) - most_moves, 0);
-    std::for_each(seen.moves.begin() + first, seen.moves.end(), [&](const MoveEntry& move) {
-        write_move(out, move);
-    });
+    for (auto move = seen.moves.begin() + first; move != seen.moves.end(); ++move) {
+        // The number is the table's index: of two moves with one number the later one is shown.
+        const auto end = seen.moves.end();
+        if (std::ranges::find(move + 1, end, move->number, &MoveEntry::number) == end) {
+            write_move(out, *move);
+        }
+    }
 }
 
 } // namespace

@@ -155,10 +155,7 @@ bool follows_directly(const WriterRecord& record, const WriterRecord& last_known
 
 bool is_new_opening(const WriterRecord& told, const std::vector<HistoryEntry>& history)
 {
-    return std::ranges::all_of(history, [&](const HistoryEntry& entry) {
-        const auto* move = std::get_if<MoveEntry>(&entry);
-        return move == nullptr || told.move > move->number || told.opened_at_ms > move->time_ms;
-    });
+    return is_new_move(history, told.move, told.opened_at_ms);
 }
 
 std::optional<WriterRecord>
@@ -174,7 +171,9 @@ record_behind(const WriterRecord& record, const std::vector<HistoryEntry>& histo
         has_the_record =
             has_the_record || (move->number == record.move && move->to == record.writer &&
                                move->time_ms == record.opened_at_ms);
-        if (last == nullptr || move->number > last->number) {
+        // An earlier move can have a higher number, if the cluster never noted that move.
+        const bool is_behind = has_the_record || move->time_ms > record.opened_at_ms;
+        if (is_behind && (last == nullptr || move->number >= last->number)) {
             last = move;
         }
     }

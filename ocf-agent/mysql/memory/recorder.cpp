@@ -110,16 +110,11 @@ void keep_finding(
 bool add_told_move(const std::string& resource, const std::string& writer, Deadline deadline)
 {
     const config::HistoryFile history(resource);
-    std::uint64_t last = 0;
-    for (const auto& entry : history.read().value_or({})) {
-        if (const auto* move = std::get_if<model::MoveEntry>(&entry)) {
-            last = std::max(last, move->number);
-        }
-    }
+    const auto known = history.read().value_or({});
     const auto line = ClusterMemory(resource).read_move(writer, deadline);
     const auto entry = model::parse_entry(line);
     const auto* move = entry ? std::get_if<model::MoveEntry>(&*entry) : nullptr;
-    if (move == nullptr || move->number <= last) {
+    if (move == nullptr || !model::is_new_move(known, move->number, move->time_ms)) {
         return false;
     }
     log::failure(history.append(*entry, deadline));
@@ -253,6 +248,14 @@ void keep_history(const std::string& resource, const std::string& writer)
 void catch_up_history(const std::string& resource, const std::string& writer)
 {
     static_cast<void>(add_told_move(resource, writer, Deadline::after(tell_budget)));
+}
+
+void complete_history(const std::string& resource, const model::WriterRecord& last)
+{
+    if (model::is_new_opening(last, config::HistoryFile(resource).read().value_or({}))) {
+        log::failure(run_in_background(
+            "mmm-recorder", {}, [=] { catch_up_history(resource, last.writer); }));
+    }
 }
 
 void keep_loss(const std::string& resource, const model::LossEntry& loss)

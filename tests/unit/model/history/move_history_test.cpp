@@ -67,10 +67,29 @@ TEST(AMoveThatMayHaveLostSomething, StaysSettledWhenItIsToldOnceMore)
     settled.settled = "M1 came back";
     const auto text = add_to_history("", settled, 10);
     EXPECT_EQ(add_to_history(text, a_costly_move(), 10), text);
+}
 
-    auto another = a_costly_move();
-    another.time_ms += 1000;
-    EXPECT_EQ(add_to_history(text, another, 10), print_entry(another) + "\n");
+TEST(AMoveThatMayHaveLostSomething, StaysWhenItsNumberIsGivenAgain)
+{
+    auto next = a_move(a_costly_move().number);
+    next.time_ms = a_costly_move().time_ms + 1000;
+
+    const auto history =
+        parse_history(add_to_history(add_to_history("", a_costly_move(), 10), next, 10));
+
+    EXPECT_THAT(history, ElementsAre(a_costly_move(), next));
+    EXPECT_TRUE(is_new_move({a_costly_move()}, next.number, next.time_ms));
+    EXPECT_FALSE(is_new_move(history, next.number, next.time_ms));
+}
+
+TEST(AHistory, PutsAMoveThatIsToldLateInItsPlace)
+{
+    auto next = a_move(3);
+    next.time_ms = a_move(2).time_ms + 700;
+
+    const auto text = add_to_history(add_to_history("", next, 10), a_move(2), 10);
+
+    EXPECT_THAT(parse_history(text), ElementsAre(a_move(2), next));
 }
 
 TEST(AMoveThatMayHaveLostSomething, IsSettledByTheOldWritersReturn)

@@ -113,6 +113,20 @@ TEST(TheMib, KeepsTheLastTwentyMoves)
     EXPECT_EQ(value_at(values, cell(7, 5, {30})), MibValue(std::string("M1")));
 }
 
+TEST(TheMib, ShowsTheLaterOfTwoMovesWithOneNumber)
+{
+    MoveEntry lost;
+    lost.number = 2;
+    lost.to = "M2";
+    auto next = lost;
+    next.to = "M1";
+    lost.interruption_ms = 300;
+    const auto values = mib_values(
+        unreachable_snapshot("mysql", "Connection refused", {lost, next}, 1), seconds(5));
+    EXPECT_EQ(value_at(values, cell(7, 5, {2})), MibValue(std::string("M1")));
+    EXPECT_EQ(value_at(values, cell(7, 6, {2})), std::nullopt);
+}
+
 TEST(TheMib, OfADeadClusterSaysThatAndKeepsTheMoves)
 {
     const auto values =

@@ -136,6 +136,19 @@ TEST(ARecordBehindAnother, IsNoneWhenTheRecordIsTheLastMove)
     EXPECT_FALSE(record_behind(of_move(3), a_history()));
 }
 
+TEST(ARecordBehindAnother, IsNoEarlierMoveWithAHigherNumber)
+{
+    auto record = of_move(2);
+    record.opened_at_ms = of_move(3).opened_at_ms + 1000;
+    MoveEntry again;
+    again.number = record.move;
+    again.to = record.writer;
+    again.time_ms = record.opened_at_ms;
+    auto history = a_history();
+    history.emplace_back(again);
+    EXPECT_FALSE(record_behind(record, history));
+}
+
 TEST(ARecordBehindAnother, IsNoneInTheHistoryOfAnotherCluster)
 {
     auto other = of_move(1);
