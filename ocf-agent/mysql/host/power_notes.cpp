@@ -30,6 +30,7 @@ const std::string goal_key = "goal"; ///< what the writer had when it was follow
 const std::string relay_log_key = "relay_log"; ///< its directory, if commits wait for what is there
 constexpr std::chrono::milliseconds lock_budget{10000};
 constexpr std::string_view nobody_knows = "unknown";
+constexpr std::string_view empty_goal = "none"; ///< the writer had no transactions yet
 
 std::string memory_of(const std::string& resource)
 {
@@ -188,7 +189,8 @@ void note_writers_data(const std::string& resource, const model::Transactions& e
 {
     auto memory = read_state_file(memory_of(resource));
     if (!value_of(memory, had_key).empty()) {
-        memory[goal_key] = executed.of_writers().to_text();
+        const auto goal = executed.of_writers();
+        memory[goal_key] = goal.empty() ? std::string(empty_goal) : goal.to_text();
         remember(resource, memory);
     }
 }
@@ -207,7 +209,9 @@ void settle_power_loss(const ocf::Call& call, const model::ServerFacts& facts)
     // Its promotion has decided about what may be missing.
     const bool is_writer =
         !facts.read_only && read_agent_state(resource).writer == call.environment.node;
-    if (!is_writer && (!goal || goal->empty() || !facts.held().covers(*goal))) {
+    const bool has_goal = (facts.uses_gtid && value_of(memory, goal_key) == empty_goal) ||
+                          (goal && !goal->empty() && facts.held().covers(*goal));
+    if (!is_writer && !has_goal) {
         return;
     }
     memory.erase(had_key);

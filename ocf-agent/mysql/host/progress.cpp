@@ -18,6 +18,10 @@ follow_progress(const std::string& resource, const model::ServerFacts& facts, Ag
 {
     const auto name = model::progress_attribute(resource);
     if (!state.progress) {
+        // Work can also be given up before it is through.
+        if (const auto told = state.wanted.find(name); told != state.wanted.end()) {
+            told->second.clear();
+        }
         return std::nullopt;
     }
     auto now = model::progress_of(*state.progress, facts, wall_clock());
