@@ -258,8 +258,8 @@ Transactions Transactions::with_gap_before(const Transactions& later) const
     auto position = mariadb->first.position;
     for (const auto& [domain, last] : mariadb->second.position.domains()) {
         const auto mine = position.domains().find(domain);
-        const auto end = mine == position.domains().end() ? 0 : end_of_gap(mine->second.sequence);
-        if (end != 0 && last.sequence > end) {
+        const auto end = end_of_gap(mine == position.domains().end() ? 0 : mine->second.sequence);
+        if (last.sequence > end) {
             position = position.merged_with(to_position({domain, last.server, end, end}));
         }
     }

@@ -137,7 +137,16 @@ public:
         return server_.start_replication();
     }
 
-    Result<> operator()(const model::ForgetSource&) const { return server_.forget_source(); }
+    /// Somebody may have typed START SLAVE since the plan stopped replication. That must not cost a
+    /// writer its role which has just opened.
+    Result<> operator()(const model::ForgetSource&) const
+    {
+        auto forgotten = server_.forget_source();
+        if (forgotten || forgotten.error().code != Errc::query_failed) {
+            return forgotten;
+        }
+        return stop_replication_at_once(server_) ? server_.forget_source() : std::move(forgotten);
+    }
 
     Result<> operator()(const model::RequireAcknowledgement& step) const
     {

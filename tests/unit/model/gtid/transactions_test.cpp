@@ -77,6 +77,7 @@ TEST(TransactionsBeforeAGap, ReachUpToItsEnd)
     };
     EXPECT_EQ(before("0-1-16,7-1-3", "0-2-1000000006,7-1-9,8-1-2"), "0-2-999999999,7-1-3");
     EXPECT_EQ(before("0-1-16", "0-1-20"), "0-1-16");
+    EXPECT_EQ(before("", "0-1-1000000012"), "0-1-999999999");
     const std::string set = "00000000-0000-0000-0000-000000000001:1-5";
     EXPECT_EQ(before(set, "00000000-0000-0000-0000-000000000001:1-9"), set);
 }
