@@ -28,6 +28,8 @@ set_source_files_properties(${PROJECT_SOURCE_DIR}/ocf-agent/mysql/memory/agent_s
 set_source_files_properties(${PROJECT_SOURCE_DIR}/ocf-agent/mysql/server/settings.cpp PROPERTIES
     COMPILE_DEFINITIONS "settings_of=settings_from_parameters;read_accounts=accounts_from_file")
 
+mmm_simulated(simulated_mond ocf-agent/mond daemon_call.cpp failure_report.cpp judging.cpp lease_keeper.cpp server_life.cpp)
+
 mmm_simulated(simulated_runtime ocf-agent/runtime environment.cpp metadata.cpp parameters.cpp run_agent.cpp)
 target_compile_definitions(simulated_runtime PRIVATE MMM_VERSION="${PROJECT_VERSION}")
 set_source_files_properties(${PROJECT_SOURCE_DIR}/ocf-agent/runtime/run_agent.cpp PROPERTIES
@@ -43,14 +45,14 @@ mmm_simulated(simulated_adapters lib
 add_executable(simulation EXCLUDE_FROM_ALL
     attributes.cpp binary_log.cpp clients.cpp connection.cpp configuration.cpp coverage.cpp database.cpp faults.cpp files.cpp frequency.cpp
     gtid_set.cpp history.cpp host.cpp judge.cpp libc.cpp log_bytes.cpp main.cpp mariadb_database.cpp
-    mariadb_replica.cpp mariadb_statements.cpp memory.cpp mysql_database.cpp mysql_log.cpp mysql_replica.cpp
+    mariadb_replica.cpp mariadb_statements.cpp memory.cpp mond.cpp mond_parts.cpp mysql_database.cpp mysql_log.cpp mysql_replica.cpp
     mysql_statements.cpp network.cpp outline.cpp pacemaker.cpp processes.cpp replica.cpp scheduler.cpp
-    stack_switch.cpp statement_parts.cpp statements.cpp story.cpp tools.cpp world.cpp)
+    stack_switch.cpp statement_parts.cpp statements.cpp story.cpp told_moves.cpp tools.cpp world.cpp)
 set_target_properties(simulation PROPERTIES UNITY_BUILD_BATCH_SIZE 10)
 target_include_directories(simulation BEFORE PRIVATE ${CMAKE_CURRENT_SOURCE_DIR}/instead)
 add_dependencies(simulation mmm_model)
 target_link_libraries(simulation PRIVATE
-    mmm_build_flags simulated_agent simulated_runtime simulated_adapters $<TARGET_FILE:mmm_model>)
+    mmm_build_flags simulated_agent simulated_mond simulated_runtime simulated_adapters $<TARGET_FILE:mmm_model>)
 
 mmm_unit_test(simulation_test
     SOURCES binary_log.cpp binary_log_test.cpp gtid_set.cpp log_bytes.cpp mysql_log.cpp mysql_log_test.cpp LIBRARIES mmm_db)

@@ -2,6 +2,8 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "tests/simulation/attributes.h"
 
+#include <utility>
+
 namespace simulation {
 
 namespace {
@@ -41,20 +43,26 @@ void Attributes::update(
 {
     auto& attribute = attributes_[name];
     attribute.is_private = is_private;
-    if (dampening >= 0) {
-        attribute.dampening = dampening;
+    // As daemons/attrd of Pacemaker: another dampening writes what is there at once, and each new
+    // value begins the dampening anew.
+    if (dampening >= 0 && std::exchange(attribute.dampening, dampening) != dampening &&
+        !is_private) {
+        write(name);
     }
-    if (!put(attribute.values, node, value) || is_private || attribute.is_due) {
+    if (!put(attribute.values, node, value) || is_private) {
         return;
     }
-    attribute.is_due = true;
-    scheduler_.after(attribute.dampening + millisecond, [this, name] { write(name); });
+    const auto write_if_last = [this, &attribute, name, change = ++attribute.changes] {
+        if (change == attribute.changes) {
+            write(name);
+        }
+    };
+    scheduler_.after(attribute.dampening + millisecond, write_if_last);
 }
 
 void Attributes::write(const std::string& name)
 {
-    auto& attribute = attributes_[name];
-    attribute.is_due = false;
+    const auto& attribute = attributes_[name];
     bool is_new = false;
     for (auto& [node, values] : status_) {
         if (!attribute.values.contains(node)) {

@@ -51,7 +51,7 @@ private:
         ByName values;
         bool is_private = false;
         Time dampening = 0;
-        bool is_due = false;
+        unsigned changes = 0;
     };
 
     void write(const std::string& name);

@@ -7,7 +7,7 @@ import re
 STAMPED = re.compile(r"(\w{3} \d\d \d\d:\d\d:\d\d)(\.\d+)? (.*)")
 OPERATION = re.compile(r"Result of (start|stop|promote|demote) operation for mysql on (\S+): (.*?) \| ")
 FENCED = re.compile(r"Peer (\S+) was terminated \(\w+\) by .*: OK \| event=(\S+)")
-NOTICE = re.compile(r"mysql\(mysql\)\[\d+\]: NOTICE: (?!State of host)([^,]*)")
+NOTICE = re.compile(r"(?:mysql|mmm_mond)\(mysql\)\[\d+\]: NOTICE: (?!State of host)([^,]*)")
 NUMBER = re.compile(r"(?<![A-Za-z0-9])\d[\d.:-]*")
 FAILURE = re.compile(r"[\w ]+? \((.*)\)")  # "error (why)"
 BY_PACEMAKER = {"Timed Out": "Timed Out", "interrupted by Killed": "killed"}  # its own reasons, and what they are in an outline

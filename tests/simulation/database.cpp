@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "tests/simulation/database.h"
 
+#include "tests/simulation/mond.h"
 #include "tests/simulation/world.h"
 
 #include <algorithm>
@@ -111,6 +112,9 @@ void Database::gone()
     pid_ = 0;
     listens_ = false;
     replica.server_ended();
+    if (host_.mond) {
+        host_.mond->server_ended();
+    }
     for (const auto& other : world().hosts) {
         other->database.replica.source_ended(*this);
     }

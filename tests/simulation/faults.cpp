@@ -4,6 +4,7 @@
 
 #include "lib/base/cat.h"
 #include "lib/base/text.h"
+#include "tests/simulation/mond.h"
 #include "tests/simulation/world.h"
 
 #include <algorithm>
@@ -54,7 +55,10 @@ constexpr std::array kinds{
     NamedKind{Kind::write_by_hand, "write_by_hand", "an administrator writes"},
     NamedKind{Kind::flush_by_hand, "flush_by_hand", "an administrator flushes tables"},
     NamedKind{Kind::open_by_hand, "open_by_hand", "an administrator opens the server and writes"},
-    NamedKind{Kind::start_slowly, "start_slowly", "the next start takes long", true}};
+    NamedKind{Kind::start_slowly, "start_slowly", "the next start takes long", true},
+    NamedKind{Kind::kill_cluster, "kill_cluster", "Corosync and Pacemaker are killed", true},
+    NamedKind{Kind::freeze_executor, "freeze_executor", "Pacemaker's executor is frozen", true},
+    NamedKind{Kind::kill_mond, "kill_mond", "mmm_mond is killed"}};
 constexpr std::size_t frequent_kinds = 4;
 
 constexpr std::array<std::string_view, 8> programs{
@@ -86,7 +90,8 @@ Host& host_of(Target target)
 bool is_blow(Kind kind)
 {
     return kind == Kind::kill_server || kind == Kind::cut_power || kind == Kind::lose_host ||
-           kind == Kind::cut_network || kind == Kind::kill_program || kind == Kind::stop_receiver;
+           kind == Kind::cut_network || kind == Kind::kill_program || kind == Kind::stop_receiver ||
+           kind == Kind::kill_cluster;
 }
 
 void write_by_hand(Host& host, Transaction::Kind kind)
@@ -111,6 +116,27 @@ void stop_receiver(Host& host, Time lasts)
             host.database.replica.start_by_hand();
         }
     });
+}
+
+/// An action that is under way goes on, and so does the server.
+void kill_cluster(Host& host, Time without_fencing)
+{
+    if (!host.powered || !world().pacemaker.is_member(host)) {
+        return;
+    }
+    host.runs_cluster = false;
+    host.unfenced_until = world().scheduler.now() + without_fencing;
+    world().pacemaker.notice(host);
+    if (host.mond) {
+        host.mond->executor_ended();
+    }
+}
+
+void kill_mond(Host& host)
+{
+    if (host.mond && host.mond->runs()) { // else an action waits for the daemon's end
+        host.mond.reset();
+    }
 }
 
 void move_writer()
@@ -196,10 +222,10 @@ void let_happen(const Fault& fault)
     now.outline.begin();
     now.story.tell(host.name, cat("*** ", named(fault.kind).sentence));
     now.blows += is_blow(fault.kind) ? 1 : 0;
+    now.judge.hit(host, fault.kind);
     switch (fault.kind) {
     case Kind::kill_server:
         host.database.crash();
-        now.server_died(host);
         break;
     case Kind::cut_power:
         now.power_off(host);
@@ -239,6 +265,15 @@ void let_happen(const Fault& fault)
         break;
     case Kind::start_slowly:
         host.slow_start = fault.lasts;
+        break;
+    case Kind::kill_cluster:
+        kill_cluster(host, fault.lasts);
+        break;
+    case Kind::freeze_executor:
+        host.frozen_until = now.scheduler.now() + fault.lasts;
+        break;
+    case Kind::kill_mond:
+        kill_mond(host);
         break;
     }
 }

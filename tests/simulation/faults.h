@@ -31,7 +31,10 @@ struct Fault {
         write_by_hand,  ///< an administrator's write, which read_only does not stop
         flush_by_hand,  ///< the same without a change of data
         open_by_hand,   ///< read_only=OFF, and a write
-        start_slowly    ///< the next crash recovery takes long
+        start_slowly,   ///< the next crash recovery takes long
+        kill_cluster,   ///< Corosync and Pacemaker die there, and for a while fencing does not work
+        freeze_executor, ///< SIGSTOP to the part of Pacemaker that runs the agents
+        kill_mond
     };
 
     Time at = 0; ///< since the cluster was set up

@@ -197,10 +197,11 @@ Result<std::vector<model::HistoryEntry>> HistoryFile::read() const
 
 namespace ocf {
 
-// ocf-agent/runtime/open_server.h: Pacemaker::after_operation() brings the address up.
+// ocf-agent/runtime/open_server.h
 
 void note_open_server(const std::string& /*resource*/)
 {
+    world().pacemaker.server_opened(world().here());
 }
 
 void note_closed_server(const std::string& /*resource*/)

@@ -20,6 +20,8 @@
 
 namespace simulation {
 
+class Mond;
+
 /// A file that is replaced at once, and perhaps not on the disk yet.
 struct KeptFile {
     mmm::StateValues values;
@@ -52,6 +54,14 @@ struct Host {
     bool connected = true; ///< to the network
     Time booted_at = 0;
     unsigned boot = 1;
+    bool runs_cluster = true; ///< Corosync and Pacemaker
+    Time frozen_until = 0;    ///< Pacemaker's executor
+    Time unfenced_until = 0;  ///< neither its fencing device nor its watchdog works before that
+
+    [[nodiscard]] bool executor_works(Time now) const
+    {
+        return runs_cluster && frozen_until <= now;
+    }
 
     std::map<std::string, KeptFile> files;
     /// What agent_state.h keeps below /run, as it is: its text takes too long.
@@ -68,10 +78,8 @@ struct Host {
 
     std::map<std::string, Lock> locks;
 
-    /// What mmm_mond does when the server has ended; nothing while it does not run.
-    std::function<void()> tell_failure;
-    int told_by = 0;     ///< the process that does it
-    Time slow_start = 0; ///< so much longer takes the server's next recovery
+    std::shared_ptr<Mond> mond; ///< none while it does not run
+    Time slow_start = 0;        ///< so much longer takes the server's next recovery
     std::unique_ptr<Database> server;
     Database& database;
 };

@@ -142,6 +142,27 @@ bool is_set_apart(const Host& host)
             host.database.has_kept_its_own() || has_got_what_the_writer_lacks(host));
 }
 
+/// I8: what an ONLINE host tells the cluster only while something is wrong, or under way.
+std::string left_behind()
+{
+    for (const auto& host : world().hosts) {
+        if (told(*host, "mmm-state-mysql") != "ONLINE") {
+            continue;
+        }
+        for (const auto* name :
+             {"mmm-progress-mysql",
+              "mmm-unproven-mysql",
+              "mmm-unreached-mysql",
+              "mmm-gone-mysql"}) {
+            if (!told(*host, name).empty() ||
+                !world().attributes.permanent(host->name, name).empty()) {
+                return cat(name, " is left at ", host->name);
+            }
+        }
+    }
+    return {};
+}
+
 } // namespace
 
 void Judge::blame(const std::string& what)
@@ -167,7 +188,7 @@ void Judge::opened(Host& host)
             host.name, " has become the writer without write ", lost, ", which was acknowledged"));
     }
     last_opened_ = &host;
-    is_heard_ = false;
+    tenures_.push_back({&host, world().scheduler.now()});
 }
 
 bool Judge::was_last_to_open(const Host& host) const
@@ -187,8 +208,9 @@ void Judge::promoted(Host& host)
     // closes.
     const auto score = world().attributes.in_status(host.name, "master-mysql");
     const bool is_put_off = score == std::to_string(mmm::model::score::never);
-    if (last_opened_ != &host && is_open(host) && !is_put_off) {
+    if (host.database.is_opened_by_hand && is_open(host) && !is_put_off) {
         opened(host);
+        tenures_.back().opened_at = hits_[{&host, Fault::Kind::open_by_hand}];
     }
 }
 
@@ -203,9 +225,68 @@ void Judge::refused(const Host& host)
 void Judge::acknowledged(const Host& by)
 {
     if (&by == last_opened_) {
-        is_heard_ = true;
-    } else if (is_heard_) {
+        tenures_.back().heard_at = world().scheduler.now();
+    } else if (last_opened_ != nullptr && tenures_.back().heard_at != 0) {
         blame(cat(by.name, " acknowledges a write after ", last_opened_->name, " has begun to"));
+    }
+}
+
+void Judge::hit(const Host& host, Fault::Kind kind)
+{
+    hits_[{&host, kind}] = world().scheduler.now();
+    may_move_any_ = may_move_any_ || kind == Fault::Kind::move_writer;
+    if (host.executor_works(world().scheduler.now())) {
+        without_executor_.erase(&host);
+    }
+}
+
+bool Judge::was_hit(const Host& host, std::initializer_list<Fault::Kind> kinds) const
+{
+    return std::ranges::any_of(kinds, [&](auto kind) { return hits_.contains({&host, kind}); });
+}
+
+void Judge::demoted(const Host& host)
+{
+    using enum Fault::Kind;
+    const bool has_cause = may_move_any_ || was_hit(
+                                                host,
+                                                {kill_server,
+                                                 cut_power,
+                                                 lose_host,
+                                                 cut_network,
+                                                 stand_by,
+                                                 kill_program,
+                                                 kill_cluster,
+                                                 freeze_executor});
+    if (&host == last_opened_ && !has_cause) {
+        blame(cat(host.name, " loses the writer's role, and nothing has happened to it"));
+    }
+}
+
+void Judge::lost_quorum()
+{
+    may_move_any_ = true;
+    without_quorum_.clear(); // there may have been quorum between two looks
+}
+
+void Judge::look_at_leases()
+{
+    const auto now = world().scheduler.now();
+    const auto lease = world().configuration.settings.lease.count() * second;
+    for (const auto& host : world().hosts) {
+        const auto& server = host->database;
+        const bool is_guarded = is_open(*host) && !server.is_opened_by_hand &&
+                                !server.has_opened_unnoted &&
+                                !was_hit(*host, {Fault::Kind::kill_mond});
+        const auto look = [&](std::map<const Host*, Time>& since, bool has_sign) {
+            if (has_sign || !is_guarded) {
+                since.erase(host.get());
+            } else if (now - since.try_emplace(host.get(), now).first->second > lease) {
+                blame(cat(host->name, " accepts writes after the end of its lease"));
+            }
+        };
+        look(without_executor_, host->executor_works(now));
+        look(without_quorum_, world().pacemaker.has_quorum(*host));
     }
 }
 
@@ -228,6 +309,9 @@ std::string Judge::why_not_well() const
         if (host->is_lost) {
             continue;
         }
+        if (!host->runs_cluster || !now.pacemaker.is_member(*host)) {
+            return cat(host->name, " is not in the cluster");
+        }
         if (!host->database.listens()) {
             return cat("the server of ", host->name, " does not run");
         }
@@ -247,7 +331,8 @@ std::string Judge::why_not_well() const
             return cat(host->name, " is not ONLINE");
         }
     }
-    return {};
+    const auto left = left_behind();
+    return left.empty() ? why_moves_are_untrue(tenures_) : left;
 }
 
 bool Judge::may_wait_for_operator()
@@ -292,6 +377,10 @@ void Judge::settle()
         writes.push_back(transaction.write);
     }
     writes = sorted(std::move(writes));
+    const auto twice = std::adjacent_find(std::ranges::upper_bound(writes, 0), writes.end());
+    if (twice != writes.end()) {
+        blame(cat(writer.name, " has executed write ", *twice, " twice"));
+    }
     for (const auto& host : world().hosts) {
         const auto& theirs = host->database.log.transactions();
         if (host.get() == &writer || host->is_lost || is_set_apart(*host)) {

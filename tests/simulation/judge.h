@@ -4,9 +4,15 @@
 // history has come to its end.
 #pragma once
 
+#include "tests/simulation/faults.h"
 #include "tests/simulation/scheduler.h"
+#include "tests/simulation/told_moves.h"
 
+#include <initializer_list>
+#include <map>
 #include <string>
+#include <utility>
+#include <vector>
 
 namespace simulation {
 
@@ -22,6 +28,14 @@ public:
     void refused(const Host& host);
     /// A client heard of a commit from that host.
     void acknowledged(const Host& by);
+    /// The cluster is about to take the writer's role from that host.
+    void demoted(const Host& host);
+    /// Faults excuse some things.
+    void hit(const Host& host, Fault::Kind kind);
+    void lost_quorum();
+
+    /// Each second: no writer outlasts its lease (docs/fencing.md).
+    void look_at_leases();
 
     /// Or the cluster does not know better: the next writer was lost before anybody noted it.
     [[nodiscard]] bool was_last_to_open(const Host& host) const;
@@ -41,9 +55,16 @@ public:
     void blame(const std::string& what);
 
 private:
+    [[nodiscard]] bool was_hit(const Host& host, std::initializer_list<Fault::Kind> kinds) const;
+
     std::string verdict_;
+    std::map<std::pair<const Host*, Fault::Kind>, Time> hits_; ///< when last
+    bool may_move_any_ = false; ///< an operator has asked for a move, or there was no quorum
+    // Since when each host has been open without that sign of its cluster.
+    std::map<const Host*, Time> without_executor_;
+    std::map<const Host*, Time> without_quorum_;
+    std::vector<Tenure> tenures_;
     const Host* last_opened_ = nullptr;
-    bool is_heard_ = false; ///< a client has heard from it since
 };
 
 } // namespace simulation

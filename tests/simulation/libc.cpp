@@ -23,8 +23,6 @@ using simulation::second;
 using simulation::Time;
 using simulation::world;
 
-/// When each history begins, in seconds since the epoch.
-constexpr Time epoch = 1900000000;
 /// A host has been up for a while then, and its clock shows no zero.
 constexpr Time uptime_before = 100 * second;
 
@@ -47,7 +45,7 @@ int clock_gettime(clockid_t clock, timespec* time) noexcept
     const auto* host = world().scheduler.current()->host;
     auto now = world().scheduler.now() + uptime_before;
     if (clock == CLOCK_REALTIME) {
-        now += epoch * second;
+        now += simulation::calendar_at_start - uptime_before;
     } else if (clock == CLOCK_BOOTTIME && host != nullptr) {
         now -= host->booted_at;
     }

@@ -39,7 +39,11 @@ std::byte* reserve_area()
     constexpr auto access = PROT_READ | PROT_WRITE;
     constexpr auto kind = MAP_PRIVATE | MAP_ANONYMOUS | MAP_NORESERVE;
     auto* memory = ::mmap(nullptr, most_pages * page_size, access, kind, -1, 0);
-    return memory == MAP_FAILED ? throw std::bad_alloc() : static_cast<std::byte*>(memory);
+    if (memory == MAP_FAILED) {
+        throw std::bad_alloc();
+    }
+    ::madvise(memory, most_pages * page_size, MADV_HUGEPAGE); // free pieces are soon far apart
+    return static_cast<std::byte*>(memory);
 }
 
 /// Gives one piece of a new page, and keeps the others.

@@ -5,6 +5,7 @@
 #include "lib/base/cat.h"
 #include "lib/base/text.h"
 #include "ocf-agent/mysql/actions.h"
+#include "tests/simulation/mond.h"
 #include "tests/simulation/world.h"
 
 #include <algorithm>
@@ -25,6 +26,7 @@ constexpr int degraded_promoted = 191;
 constexpr int timed_out = -1;
 constexpr int lost = -2;
 constexpr int killed = -3;
+constexpr int unsent = -4; // the coordinator was lost first
 
 constexpr Time failure_timeout = 5 * second;     // of docs/installation.md, as the intervals
 constexpr Time latest_look = 1500 * millisecond; // after that: its clock counts whole seconds
@@ -48,7 +50,7 @@ std::string names(const auto& instances)
 
 bool answers(const Host& host)
 {
-    return host.powered && host.connected;
+    return host.powered && host.connected && host.runs_cluster;
 }
 
 bool contains(const auto& instances, const auto& instance)
@@ -65,6 +67,7 @@ void Pacemaker::begin(const std::vector<Host*>& hosts)
         instance.host = host;
         instance.is_member = true;
     }
+    elect();
     scheduler_.start("pacemaker", nullptr, [this] { control(); });
 }
 
@@ -81,6 +84,11 @@ const Pacemaker::Instance& Pacemaker::instance_of(const Host& host) const
 bool Pacemaker::is_member(const Host& host) const
 {
     return instance_of(host).is_member;
+}
+
+bool Pacemaker::has_quorum(const Host& host) const
+{
+    return is_member(host) && is_quorate();
 }
 
 Host* Pacemaker::promoted() const
@@ -171,12 +179,22 @@ bool Pacemaker::hears_all_members() const
 void Pacemaker::lose(Instance& instance)
 {
     world().story.tell("cluster", cat(instance.host->name, " does not answer any more"));
-    ++lost_hosts_;
     instance.is_member = false;
     instance.is_unclean = true;
     instance.lost_boot = instance.member_boot;
     ++instance.monitors;
     world().attributes.forget(instance.host->name);
+    for (const auto& other : instances_) {
+        if (other.is_member && other.host->mond) {
+            other.host->mond->neighbour_changed(*instance.host, true);
+        }
+    }
+    if (!is_quorate()) {
+        world().judge.lost_quorum();
+    }
+    if (coordinator_ == instance.host) {
+        elect_after(world().delay(20 * millisecond, 300 * millisecond));
+    }
     for (auto& [order, done] : std::exchange(instance.orders, {})) {
         done(lost);
     }
@@ -184,7 +202,9 @@ void Pacemaker::lose(Instance& instance)
         done(lost);
     }
     // Where nobody can fence it, its watchdog does.
-    scheduler_.after(watchdog_timeout, [&instance, boot = instance.host->boot] {
+    const auto reset_after =
+        std::max(watchdog_timeout, instance.host->unfenced_until - scheduler_.now());
+    scheduler_.after(reset_after, [&instance, boot = instance.host->boot] {
         if (instance.is_unclean && instance.host->boot == boot) {
             world().power_off(*instance.host);
         }
@@ -197,8 +217,7 @@ void Pacemaker::join(Instance& instance)
     world().story.tell("cluster", cat(instance.host->name, " is back"));
     if (std::ranges::none_of(instances_, &Instance::is_member)) {
         // It waits so long for a coordinator before it elects one (real/power-off-all).
-        coordinated_from_ = scheduler_.now() + dc_deadtime;
-        scheduler_.after(dc_deadtime, [this] { look_again(); });
+        elect_after(dc_deadtime);
     }
     instance.is_member = true;
     instance.member_boot = instance.host->boot;
@@ -206,6 +225,33 @@ void Pacemaker::join(Instance& instance)
     instance.role = Role::unknown;
     instance.has_failed = false;
     instance.is_busy = false;
+    look_again();
+}
+
+/// The transition of the last coordinator ends with it: the next one plans anew.
+void Pacemaker::elect_after(Time delay)
+{
+    coordinator_ = nullptr;
+    scheduler_.after(delay, [this, number = ++elections_] {
+        if (number == elections_) {
+            elect();
+        }
+    });
+}
+
+void Pacemaker::elect()
+{
+    std::vector<const Host*> members;
+    for (const auto& instance : instances_) {
+        if (instance.is_member) {
+            members.push_back(instance.host);
+        }
+    }
+    if (members.empty()) {
+        return;
+    }
+    coordinator_ = *(members.begin() + world().chance.between(0, std::ssize(members) - 1));
+    world().story.tell("cluster", cat(coordinator_->name, " is the coordinator"));
     look_again();
 }
 
@@ -256,7 +302,7 @@ Pacemaker::Instance* Pacemaker::best_writer(const Instances& stopping)
 Pacemaker::Transition Pacemaker::plan()
 {
     Transition next;
-    if (scheduler_.now() < coordinated_from_) {
+    if (coordinator_ == nullptr) {
         return next;
     }
     for (auto& instance : instances_) {
@@ -354,6 +400,7 @@ void Pacemaker::control()
         auto next = plan();
         if (!next.empty()) {
             changed_ = false;
+            planned_in_ = elections_;
             carry_out(next);
             changed_ = true; // until nothing is left to do
         }
@@ -364,7 +411,7 @@ void Pacemaker::control()
 /// which it waits for the notifications.
 void Pacemaker::server_opened(Host& host)
 {
-    if (address_ == nullptr && world().chance.percent(50)) {
+    if (address_ == nullptr && !host.database.read_only && world().chance.percent(50)) {
         address_ = &host;
     }
 }
@@ -372,9 +419,9 @@ void Pacemaker::server_opened(Host& host)
 /// The resource writer, colocated with the promoted instance, if it did not come up with that.
 void Pacemaker::place_address()
 {
-    auto* writer = promoted();
+    auto* writer = coordinator_ != nullptr ? promoted() : nullptr;
     const auto can_start_it = [](const Instance& instance) {
-        return instance.host->powered && instance.is_member &&
+        return instance.host->powered && instance.host->runs_cluster && instance.is_member &&
                instance.member_boot == instance.host->boot && !instance.has_failed;
     };
     if (writer != nullptr && writer != address_ && can_start_it(instance_of(*writer))) {
@@ -435,6 +482,9 @@ bool Pacemaker::phase(
     }
     std::vector<Order> orders;
     for (auto* instance : instances) {
+        if (operation == "demote") {
+            world().judge.demoted(*instance->host);
+        }
         ++instance->monitors;
         instance->needs_monitor = false;
         orders.push_back(
@@ -442,14 +492,13 @@ bool Pacemaker::phase(
              .action = std::string(operation),
              .variables = transition.lists});
     }
-    const auto lost_before = lost_hosts_;
     const auto codes = run_all(orders);
     for (std::size_t i = 0; i < codes.size(); ++i) {
         after_operation(*instances[i], operation, codes[i]);
     }
     // Also when the operation has failed, and when the transition is broken off (priority INFINITY
     // in lib/pengine/pe_notif.c). Only a coordinator that is lost takes them along.
-    if (lost_before == lost_hosts_ || world().chance.percent(50)) {
+    if (planned_in_ == elections_) {
         notify("post", operation, transition);
     }
     if (!changed_) {
@@ -460,6 +509,10 @@ bool Pacemaker::phase(
 
 void Pacemaker::after_operation(Instance& instance, std::string_view operation, int code)
 {
+    if (code == unsent) {
+        instance.needs_monitor = instance.role != Role::stopped;
+        return;
+    }
     if (code == lost) {
         if (instance.is_unclean || !instance.is_member) {
             return;
@@ -523,7 +576,8 @@ void Pacemaker::notify(
 
 void Pacemaker::fence(Instance& instance)
 {
-    scheduler_.wait(world().delay(500 * millisecond, 3 * second));
+    const auto device_is_away = std::max<Time>(instance.host->unfenced_until - scheduler_.now(), 0);
+    scheduler_.wait(device_is_away + world().delay(500 * millisecond, 3 * second));
     if (!instance.is_unclean) {
         return; // it has come back by itself
     }
@@ -583,15 +637,21 @@ void Pacemaker::run_next(Instance& instance)
 void Pacemaker::run(Instance& instance, Order order)
 {
     auto& host = *instance.host;
-    if (!host.powered) {
+    if (!host.powered || !host.runs_cluster) {
         return; // nobody answers, until the cluster notices
     }
-    if (order.action != "monitor" && !hears_all_members()) {
+    const bool is_sent = order.action != "monitor";
+    if (!host.executor_works(scheduler_.now()) || (is_sent && !hears_all_members())) {
         scheduler_.after(next_message, [this, &instance, order] {
             if (instance.is_member && instance.running) {
                 run(instance, order);
             }
         });
+        return;
+    }
+    // A coordinator that was lost may have sent its last orders, or not.
+    if (is_sent && planned_in_ != elections_ && world().chance.percent(50)) {
+        end_action(instance, unsent);
         return;
     }
     auto variables = std::move(order.variables);
@@ -612,7 +672,7 @@ void Pacemaker::run(Instance& instance, Order order)
     world().started(process, [this, &host] { kill_action(host); });
     scheduler_.after(std::chrono::microseconds(order.timeout).count(), [this, number, &instance] {
         if (auto* late = scheduler_.find(number)) {
-            world().story.tell(late->host->name, cat(late->name, " has met its time-out"));
+            world().judge.blame(cat(late->name, " has met its time-out on ", late->host->name));
             world().outline.ended(*late->host, late->name, "Timed Out");
             scheduler_.kill(*late);
             end_action(instance, timed_out);
@@ -622,7 +682,8 @@ void Pacemaker::run(Instance& instance, Order order)
 
 void Pacemaker::end_action(Instance& instance, int code)
 {
-    if (instance.is_member && !hears_all_members()) {
+    const bool is_heard = hears_all_members() && instance.host->executor_works(scheduler_.now());
+    if (instance.is_member && !is_heard) {
         scheduler_.after(next_message, [this, &instance, code] { end_action(instance, code); });
         return;
     }

@@ -56,6 +56,10 @@ public:
     // What the tools and clients see
 
     [[nodiscard]] bool is_member(const Host& host) const;
+    [[nodiscard]] bool has_quorum(const Host& host) const;
+
+    /// None during an election.
+    [[nodiscard]] const Host* coordinator() const { return coordinator_; }
 
     [[nodiscard]] bool is_idle() const { return !works_ && !changed_; }
 
@@ -137,6 +141,8 @@ private:
     [[nodiscard]] bool hears_all_members() const;
     void lose(Instance& instance);
     void join(Instance& instance);
+    void elect_after(Time delay);
+    void elect();
     Instance& instance_of(const Host& host);
     [[nodiscard]] const Instance& instance_of(const Host& host) const;
 
@@ -147,9 +153,10 @@ private:
     std::function<void()> wake_;
     Host* address_ = nullptr;
     std::string wanted_writer_;
-    Time coordinated_from_ = 0; ///< there is no coordinator before that
-    int lost_hosts_ = 0;        ///< counts them
-    int memberships_ = 0;       ///< counts how often one was begun to be formed without somebody
+    const Host* coordinator_ = nullptr;
+    int elections_ = 0;   ///< counts them
+    int planned_in_ = 0;  ///< the election whose winner has planned the transition
+    int memberships_ = 0; ///< counts how often one was begun to be formed without somebody
 };
 
 } // namespace simulation

@@ -1,12 +1,10 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
-// What the agent does with programs of its host: the database's server, mmm_mond, and itself in the
+// What the agent does with programs of its host: the database's server, and itself in the
 // background.
 #include "lib/base/background.h"
 #include "lib/base/cat.h"
 #include "lib/base/in_parallel.h"
-#include "ocf-agent/mysql/host/failed_server.h"
-#include "ocf-agent/mysql/mond_process.h"
 #include "ocf-agent/mysql/replication/fault_point.h"
 #include "ocf-agent/mysql/server/disk_room.h"
 #include "ocf-agent/mysql/server/hung_server.h"
@@ -117,37 +115,6 @@ Result<> kill_server(const Settings& /*settings*/, pid_t pid, Deadline /*deadlin
     if (is_alive(pid)) {
         local_database().crash();
         ::poll(nullptr, 0, end_interval_ms);
-    }
-    return {};
-}
-
-// mond_process.h: of the daemon only that it tells of a server that is gone (World::server_died()).
-
-std::string mond_lock_path(const std::string& resource)
-{
-    return cat("/run/mmm-ha/mysql-", resource, ".mond");
-}
-
-void start_mond(const ocf::Call& call, bool /*tell_missing*/)
-{
-    auto& tell = world().here().tell_failure;
-    if (tell) {
-        return; // it runs already
-    }
-    tell = [call = ocf::Call(call)]() mutable {
-        constexpr std::chrono::seconds budget{5};
-        call.deadline = Deadline::after(budget);
-        static_cast<void>(
-            tell_failure(call, settings_of(call.parameters), Urgency::now, FirstStep::move_role));
-    };
-}
-
-Result<> end_mond(const std::string& /*resource*/, Deadline /*deadline*/)
-{
-    auto& host = world().here();
-    host.tell_failure = nullptr;
-    if (auto* process = world().scheduler.find(host.told_by)) {
-        world().scheduler.kill(*process);
     }
     return {};
 }

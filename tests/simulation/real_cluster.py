@@ -156,6 +156,19 @@ class RealCluster(LabCluster):
     def _open_by_hand(self, host):
         return lambda: self.sql(host, f"SET GLOBAL read_only = OFF; {WRITE}"), None
 
+    def _signal(self, host, signal, *programs):
+        self.run_on(host, "sh", "-c", f"kill -{signal} $(pidof {' '.join(programs)})")
+
+    def _kill_cluster(self, host, _):
+        """The lab's fencing device works at once."""
+        return lambda: self._signal(host, "KILL", "pacemakerd", "pacemaker-controld", "pacemaker-execd", "corosync"), None
+
+    def _freeze_executor(self, host, _):
+        return lambda: self._signal(host, "STOP", "pacemaker-execd"), lambda: self._signal(host, "CONT", "pacemaker-execd")
+
+    def _kill_mond(self, host):
+        return lambda: self._signal(host, "KILL", "mmm_mond"), None
+
     # The end
 
     def _wait_until_well(self, writes):

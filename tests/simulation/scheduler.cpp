@@ -85,6 +85,13 @@ void Scheduler::run_until(Time end)
     now_ = std::max(now_, end);
 }
 
+void Scheduler::run_as(Process& process, const std::function<void()>& work)
+{
+    auto* before = std::exchange(acting_, &process);
+    work();
+    acting_ = before;
+}
+
 Process& Scheduler::start(
     std::string name, Host* host, std::function<void()> work, std::function<void()> ended)
 {

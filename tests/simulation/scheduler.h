@@ -26,6 +26,8 @@ using Time = std::int64_t;
 
 constexpr Time millisecond = 1000;
 constexpr Time second = 1000 * millisecond;
+/// What the hosts' clocks show when a history begins, since the epoch.
+constexpr Time calendar_at_start = 1900000100 * second;
 
 /// Ends a program that was killed: thrown where it waits, so that it holds nothing any more, as
 /// when the kernel frees what a process had. No code of the agent catches it.
@@ -56,6 +58,7 @@ struct Process {
     /// Called with its wait of this number, unless that is 0.
     int doomed_wait = 0;
     std::function<void()> doom;
+    std::string message; ///< what a child of mmm_mond has sent to the daemon
 };
 
 class Scheduler {
@@ -93,8 +96,11 @@ public:
     /// The program that runs now; none while an event does.
     [[nodiscard]] Process* current() const
     {
-        return running_ == nullptr ? nullptr : running_->process;
+        return running_ == nullptr ? acting_ : running_->process;
     }
+
+    /// For an event: it counts as that program while it does the work, which must not wait.
+    void run_as(Process& process, const std::function<void()>& work);
 
     // For the program that runs now
 
@@ -136,6 +142,7 @@ private:
     std::vector<std::unique_ptr<Fiber>> fibers_;
     std::vector<Fiber*> idle_fibers_;
     Fiber* running_ = nullptr;
+    Process* acting_ = nullptr; ///< of run_as()
 };
 
 } // namespace simulation

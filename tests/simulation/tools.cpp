@@ -6,6 +6,7 @@
 #include "lib/base/subprocess.h"
 #include "lib/base/text.h"
 #include "lib/cluster/broker_client.h"
+#include "tests/simulation/mond.h"
 #include "tests/simulation/world.h"
 
 #include <algorithm>
@@ -21,6 +22,7 @@ using mmm::ProgramOutput;
 constexpr int no_such_attribute = 78;
 constexpr int not_connected = 102;
 constexpr int no_such_object = 105;
+constexpr int no_answer = 124;
 
 class Options {
 public:
@@ -114,13 +116,22 @@ ProgramOutput crm_attribute(const Options& options)
                                                   : attributes.permanent(node, name));
     }
     attributes.set_permanent(node, name, options.value("update").value_or(""));
+    for (const auto& host : world().hosts) {
+        if (host->mond) {
+            host->mond->configuration_changed();
+        }
+    }
     return {};
 }
 
 ProgramOutput crmadmin(const Options& options)
 {
     if (options.has("--dc_lookup")) {
-        return {0, "Designated Controller is: M1 2.1.5-a3f44794f94\n", {}};
+        const auto* coordinator = world().pacemaker.coordinator();
+        if (coordinator == nullptr) {
+            return with_exit_status(no_answer);
+        }
+        return {0, cat("Designated Controller is: ", coordinator->name, "\n"), {}};
     }
     return {0, world().pacemaker.is_idle() ? "S_IDLE\n" : "S_TRANSITION_ENGINE\n", {}};
 }
@@ -167,7 +178,7 @@ run_program(const std::vector<std::string>& argv, Deadline deadline, std::string
         scheduler.wait(std::max<simulation::Time>(left - duration / 2, 0));
         return Error{Errc::timeout, cat("\"", argv.front(), "\" did not end in time")};
     }
-    auto output = now.pacemaker.is_member(here)
+    auto output = here.runs_cluster && now.pacemaker.is_member(here)
                       ? simulation::run_tool(argv, here)
                       : simulation::with_exit_status(simulation::not_connected);
     scheduler.wait(duration - duration / 2);

@@ -69,6 +69,9 @@ World::World(std::uint64_t seed, Rules its_rules, bool tells_story)
 World::~World()
 {
     scheduler.kill_all();
+    for (const auto& host : hosts) {
+        host->mond.reset();
+    }
     current = nullptr;
 }
 
@@ -91,6 +94,7 @@ void World::run(const std::vector<Fault>& faults)
     }
     while (judge.verdict().empty() && scheduler.now() < last) {
         scheduler.run_until(std::min(last, scheduler.now() + second));
+        judge.look_at_leases();
     }
     // A master may have to wait until a slave has applied it, and then applies it itself.
     const auto deadline = last + longest_recovery + longest_statement;
@@ -100,6 +104,7 @@ void World::run(const std::vector<Fault>& faults)
     constexpr int well_for = 3;
     while (judge.verdict().empty() && well < well_for) {
         scheduler.run_until(scheduler.now() + second);
+        judge.look_at_leases();
         const auto trouble = judge.why_not_well();
         well = trouble.empty() ? well + 1 : 0;
         if (trouble.empty() || scheduler.now() < deadline - time_to_be_well) {
@@ -165,6 +170,10 @@ int World::perform(const std::string& action, const MetaVariables& variables)
     auto changed = action_of_name(action);
     changed.run = run_with_parameters;
     const auto outcome = mmm::ocf::perform({}, changed, SentVariables{variables});
+    if (action == "promote") {
+        // A replica can follow before the controller hears of this end, as seen in the lab.
+        scheduler.wait(delay(millisecond, 30 * millisecond));
+    }
     outline.ended(here(), action, outcome.reason.value_or(""));
     if (story.is_told() && (action != "monitor" && action != "notify")) {
         story.tell(
@@ -187,7 +196,7 @@ void World::power_off(Host& host)
     }
     host.powered = false;
     scheduler.kill_all_on(host);
-    host.tell_failure = nullptr;
+    host.mond.reset();
     host.database.lose_power();
     host.locks.clear();
     host.agent_state.reset();
@@ -218,6 +227,8 @@ void World::power_on(Host& host)
         return;
     }
     host.powered = true;
+    host.runs_cluster = true;
+    host.frozen_until = 0;
     host.booted_at = scheduler.now();
     ++host.boot;
     story.tell(host.name, "boots");
@@ -246,19 +257,6 @@ void World::network_changed()
             replica->database.replica.source_has_more(source->database);
         }
     }
-}
-
-void World::server_died(Host& host)
-{
-    if (!host.tell_failure) {
-        return;
-    }
-    scheduler.after(delay(5 * millisecond, 50 * millisecond), [this, &host] {
-        if (host.tell_failure && host.database.pid() == 0) {
-            story.tell(host.name, "mmm_mond sees that the server has ended");
-            host.told_by = scheduler.start("mmm-report", &host, host.tell_failure).number;
-        }
-    });
 }
 
 Time World::next_statement_takes()

@@ -68,8 +68,6 @@ public:
     /// For good, unless another one is lost already.
     void lose(Host& host);
     void cut_network(Host& host, Time lasts);
-    /// The server of the host has ended, and nobody had asked for it.
-    void server_died(Host& host);
 
     /// A program that is to be killed with one of its waits, when it is started next.
     struct Doomed {

@@ -1,0 +1,115 @@
+// SPDX-FileCopyrightText: mmm-ha contributors
+// SPDX-License-Identifier: GPL-2.0-or-later
+// The parts of mmm_mond that reach the system, as instead/ocf-agent/mond declares them.
+#include "lib/base/clock.h"
+#include "ocf-agent/mond/child_task.h"
+#include "ocf-agent/mond/event_loop.h"
+#include "ocf-agent/mond/manager_watch.h"
+#include "ocf-agent/mond/quorum_watch.h"
+#include "tests/simulation/world.h"
+
+#include <utility>
+
+namespace mmm {
+
+using simulation::world;
+
+bool send_message(int /*socket*/, std::string_view text, int /*file*/)
+{
+    world().scheduler.current()->message = text;
+    return true;
+}
+
+namespace mond {
+
+using simulation::millisecond;
+
+EventLoop::EventLoop(simulation::Host& host)
+{
+    process_.name = "mmm_mond";
+    process_.host = &host;
+}
+
+void EventLoop::call(const Handler& handler)
+{
+    if (runs_) {
+        world().scheduler.run_as(process_, handler);
+    }
+}
+
+void Timer::set(std::chrono::milliseconds delay, EventLoop::Handler handler)
+{
+    handler_ = std::make_shared<EventLoop::Handler>(std::move(handler));
+    world().scheduler.after(delay.count() * millisecond, [this, due = std::weak_ptr(handler_)] {
+        if (const auto wanted = due.lock()) {
+            loop_.call(*wanted);
+        }
+    });
+}
+
+void Timer::set_next(std::chrono::milliseconds interval, EventLoop::Handler handler)
+{
+    set(interval, std::move(handler));
+}
+
+Result<> ChildTask::begin(const std::string& name, const Work& work, Done done)
+{
+    done_ = std::move(done);
+    const auto work_and_tell = [this, work] {
+        work(-1);
+        message_ = world().scheduler.current()->message;
+    };
+    process_ =
+        world().scheduler.start(name, &loop_.host(), work_and_tell, [this] { ended(); }).number;
+    return {};
+}
+
+void ChildTask::ended()
+{
+    process_ = 0;
+    loop_.call([this] { std::exchange(done_, nullptr)({message_, {}}); });
+}
+
+void ChildTask::end()
+{
+    auto& scheduler = world().scheduler;
+    if (auto* child = scheduler.find(std::exchange(process_, 0))) {
+        scheduler.kill(*child);
+    }
+}
+
+void ChildTask::finish(Deadline deadline)
+{
+    while (running() && !deadline.passed()) {
+        world().scheduler.wait(5 * millisecond);
+    }
+    end();
+}
+
+QuorumWatch::QuorumWatch(EventLoop& loop, Answered answered)
+    : loop_(loop)
+    , answered_(std::move(answered))
+{
+}
+
+std::optional<std::int64_t> QuorumWatch::quorate_at() const
+{
+    const auto& host = loop_.host();
+    if (!host.runs_cluster) {
+        return std::nullopt;
+    }
+    if (world().pacemaker.has_quorum(host)) {
+        return uptime_ms();
+    }
+    answered_(uptime_ms(), false);
+    return std::nullopt;
+}
+
+bool ManagerWatch::lives() const
+{
+    return loop_.host().executor_works(world().scheduler.now());
+}
+
+} // namespace mond
+
+} // namespace mmm
