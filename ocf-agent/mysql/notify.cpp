@@ -276,7 +276,7 @@ void hear_of_losses(const ocf::Call& call)
     }
 }
 
-/// Scores are dampened. When the former writer is back within that time, the cluster still has the
+/// Scores are dampened. When the other master is back within that time, the cluster still has the
 /// scores from before the move, and would give the role back.
 void keep_new_role(const ocf::Call& call)
 {
@@ -286,8 +286,7 @@ void keep_new_role(const ocf::Call& call)
         return;
     }
     const auto own = last_own_record(environment.resource);
-    if (own && contains(environment.lists.start, own->former) &&
-        wall_clock_ms() - own->opened_at_ms < is_new_for_ms) {
+    if (own && wall_clock_ms() - own->opened_at_ms < is_new_for_ms) {
         log::failure(claim_writers_score(call));
     }
 }

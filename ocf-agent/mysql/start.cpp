@@ -243,12 +243,17 @@ void tell_cut_off(
     const auto theirs = cut->empty()
                             ? model::Transactions()
                             : writers_transactions(call, settings).value_or(model::Transactions());
+    model::Transactions to_come;
     std::erase_if(*cut, [&](const std::string& gtid) {
         const auto transaction = model::Transactions::parse(gtid);
-        return transaction && transaction->within(theirs);
+        const bool comes = transaction && transaction->within(theirs);
+        if (comes) {
+            to_come = to_come.merged_with(*transaction);
+        }
+        return comes;
     });
     if (cut->empty()) {
-        note_harmless_recovery(call.environment.resource);
+        note_harmless_recovery(call.environment.resource, to_come);
         drop_copy(log);
         return;
     }

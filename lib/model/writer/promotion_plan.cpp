@@ -79,7 +79,7 @@ private:
     {
         if (!peer.facts) {
             plan_.reasons.push_back(cat(peer.name, " did not answer: ", peer.error));
-        } else if (peer.quarantined && !has_last_writes(peer)) {
+        } else if (peer.quarantined && !has_last_writes(peer) && !has_missing_opening(peer)) {
             plan_.reasons.push_back(cat(peer.name, " is quarantined and left out"));
         } else if (
             differs_by_own_writes_only(peer, self_) &&
@@ -125,6 +125,17 @@ private:
                (record->writer == host.name ||
                 (record->identity.server_id != 0 &&
                  host.facts->held().beyond_has_writes_of(record->identity, self_.facts->held())));
+    }
+
+    /// The host has just what the last writer had when it opened, and `self` has less. Such a host
+    /// only waits for a writer to be compared with.
+    [[nodiscard]] bool has_missing_opening(const HostFacts& host) const
+    {
+        if (!rules_.record || self_.facts->held().covers(rules_.record->opened)) {
+            return false;
+        }
+        const auto& opened = rules_.record->opened;
+        return opened.within(host.facts->held()) && opened.covers(host.facts->held());
     }
 
     /// Clients may have been told of what this host wrote itself. Not of what a slave wrote, unless

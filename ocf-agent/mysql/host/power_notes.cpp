@@ -98,6 +98,7 @@ void look_for_power_loss(const ocf::Call& call, const Settings& settings, db::Se
     const auto facts = server.read_facts();
     const auto log = server.read_binary_log();
     const bool lost_power = has_lost_power(memory);
+    const bool had_doubt = !value_of(memory, had_key).empty(); // the cluster may still know of it
     const bool was_writer = was_writer_last(resource);
     const bool lost_end = lost_power && was_writer && log && !log->synced;
     if (lost_end) {
@@ -131,10 +132,10 @@ void look_for_power_loss(const ocf::Call& call, const Settings& settings, db::Se
     }
     remember(resource, memory);
     const auto had = value_of(memory, had_key);
-    if (had.empty()) {
+    if (had.empty() && !had_doubt) {
         return;
     }
-    if (is_lossless && lost_power) {
+    if (is_lossless && lost_power && !had.empty()) {
         log::warning(
             cat(call.environment.node,
                 " has lost its power, and perhaps received transactions that were not on its disk "

@@ -32,6 +32,7 @@ const std::string harmless_key = "harmless_recovery";
 const std::string crashed_key = "crashed_log";
 const std::string copy_key = "crashed_log_copy";
 const std::string lost_own_key = "lost_own";
+const std::string taken_back_key = "taken_back";
 const std::string gap_key = "gap";
 const std::string successor_key = "successor";
 
@@ -157,13 +158,20 @@ std::uint64_t move_without_loss(const std::string& resource, const std::string& 
     return !data.empty() && data == mark_of_data(datadir) ? last_own_move(resource) : 0;
 }
 
-void note_harmless_recovery(const std::string& resource)
+void note_harmless_recovery(const std::string& resource, const model::Transactions& taken_back)
 {
     auto values = read_state_file(memory_path(resource));
     values[harmless_key] = "1";
-    if (auto written = write_state_file(memory_path(resource), values); !written) {
-        log::warning(written.error().message);
-    }
+    const auto before = model::Transactions::parse(values[taken_back_key]);
+    values[taken_back_key] = (before ? before->merged_with(taken_back) : taken_back).to_text();
+    log::failure(write_state_file(memory_path(resource), values, Lasting::durable));
+}
+
+bool lacks_taken_back(const std::string& resource, const model::Transactions& executed)
+{
+    const auto taken_back = model::Transactions::parse(
+        value_of(read_state_file(memory_path(resource)), taken_back_key));
+    return taken_back && !taken_back->empty() && !executed.covers(*taken_back);
 }
 
 void note_lost_own(const std::string& resource)

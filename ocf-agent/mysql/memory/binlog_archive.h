@@ -56,8 +56,11 @@ bool has_all_written_since(
 /// got lost: the data has it all, or crash recovery took back only what other hosts have. Else 0.
 std::uint64_t move_without_loss(const std::string& resource, const std::string& datadir);
 
-/// Crash recovery has taken back nothing that other hosts lack.
-void note_harmless_recovery(const std::string& resource);
+/// Crash recovery has taken back nothing that other hosts lack: replication is to bring it again.
+void note_harmless_recovery(const std::string& resource, const model::Transactions& taken_back);
+
+/// That has not come again yet, so a promotion must not give its numbers either.
+bool lacks_taken_back(const std::string& resource, const model::Transactions& executed);
 
 /// This host lacks transactions that it wrote itself, and that others may have: the next promotion
 /// must not give their numbers again. That promotion ends it (remember_writing()).

@@ -216,8 +216,9 @@ Result<PromotionInputs> gather_promotion_inputs(
         inputs.rules.record = later_of(std::move(inputs.rules.record), std::move(opening));
     }
     const bool lost_own = has_lost_own(call.environment.resource);
-    inputs.rules.has_lost_own =
-        lost_own || has_unused_gap(call.environment.resource, inputs.self.facts->executed);
+    const auto& executed = inputs.self.facts->executed;
+    inputs.rules.has_lost_own = lost_own || lacks_taken_back(call.environment.resource, executed) ||
+                                has_unused_gap(call.environment.resource, executed);
     inputs.rules.hosts = call.environment.lists.all;
     if (const auto& last = inputs.rules.record) {
         inputs.rules.events = last->events;
