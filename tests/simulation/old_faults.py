@@ -100,4 +100,8 @@ OLD_FAULTS = (
         "nobody-to-ask",
         "a former writer of MySQL that is back while the new one is away keeps what nobody had acknowledged, and is set apart",
         ((START, "return move && move->durability == model::Durability::lossless ?", "return move && move->writer.empty() ?"),)),
+    OldFault(
+        "lease-ends-with-pacemaker",
+        "mmm_mond ends with the executor while a promotion goes on, and nobody closes that writer",
+        (("ocf-agent/mond/lease_keeper.cpp", "return may_open || lease_ || guards();", "return lease_ && (may_open || guards());"),)),
 )

@@ -363,6 +363,25 @@ INSTANTIATE_TEST_SUITE_P(
                         "# s1 is 10 transactions ahead (0-1-110)\n"
                         "# what the last writer m1 acknowledged is on another host as well\n")},
         Scenario{
+            "AHostThatHasJustWhatTheLastWriterOpenedWithCountsAllTheSame",
+            Host("m2").has("0-2-16").with_semi_sync(),
+            {silent("m1"), Host("s1").has("0-2-17").quarantined()},
+            with(
+                lossless(),
+                [](PromotionRules& rules) {
+                    rules.record->opened = *Transactions::parse("0-2-17");
+                }),
+            std::string("replicate from s1 (addr-s1)\n"
+                        "wait until 0-2-17 of s1 is applied\n"
+                        "stop replication\n"
+                        "let commits wait for a replica\n"
+                        "open for writes\n"
+                        "forget the source\n"
+                        "take over the scheduled events\n"
+                        "# m1 did not answer: connection refused\n"
+                        "# s1 is 1 transactions ahead (0-2-17)\n"
+                        "# what the last writer m1 acknowledged is on another host as well\n")},
+        Scenario{
             "AFormerWriterWithWritesOfItsOwnIsLeftOut",
             m2(),
             {Host("m1").has("0-1-105").quarantined(), s1("0-1-100")},
