@@ -135,9 +135,17 @@ Result<> tell_own_last_move(
     const ocf::Call& call, const std::optional<model::WriterRecord>& known, Deadline deadline)
 {
     const auto own = last_own_record(call.environment.resource);
-    return own && known && model::follows_directly(*own, *known)
-               ? ClusterMemory(call.environment.resource).write_record(*own, deadline)
-               : Result<>();
+    if (!own || !known) {
+        return {};
+    }
+    const ClusterMemory memory(call.environment.resource);
+    bool is_untold = model::follows_directly(*own, *known);
+    if (known->writer == own->writer && known->move == own->move) {
+        // This host may know of the move from its own history alone.
+        const auto kept = memory.read_record(own->writer, deadline);
+        is_untold = kept && (!*kept || (*kept)->move < own->move);
+    }
+    return is_untold ? memory.write_record(*own, deadline) : Result<>();
 }
 
 /// Before this host follows anybody: what was noted of it while it was away holds no longer.

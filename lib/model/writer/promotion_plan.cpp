@@ -104,15 +104,17 @@ private:
     }
 
     /// The host was away when `self` became the last writer without what this one had received, and
-    /// has got nothing of that writer since. Had `self` not failed, it would have been set apart.
+    /// has got nothing of that writer since; or the host has written by itself beside that writer.
+    /// Had `self` not failed, the host would have been set apart.
     [[nodiscard]] bool was_passed_over(const HostFacts& host) const
     {
         const auto& record = rules_.record;
         return rules_.durability == Durability::available && rules_.has_all_it_wrote && record &&
                record->writer == self_.name && rules_.promoted_since.empty() &&
                !only_at(self_, host).empty() && !host.facts->held().within(self_.facts->held()) &&
-               !host.facts->held().beyond_has_writes_of(
-                   self_.facts->identity, record->opened.with_gap_before(self_.facts->executed));
+               (differs_by_own_writes_only(host, self_) ||
+                !host.facts->held().beyond_has_writes_of(
+                    self_.facts->identity, record->opened.with_gap_before(self_.facts->executed)));
     }
 
     /// A quarantined host was compared with a writer, and what it has more was decided about when

@@ -33,11 +33,11 @@ bool left_with_nothing_else(
     return left != rules.departed.end() && lacking(left->second, reach).empty();
 }
 
-/// What clients were told of was in its own log first. A later writer may have been lost before
-/// the record told of it: then a replica of it has what it acknowledged, so one host at most may
-/// be silent. When all answer, one of them would be that writer, and would have it in its own log:
-/// what the others still have to apply does not matter.
-bool is_whole_writer(
+/// A later writer may have been lost before the record told of that writer. Then a replica has the
+/// acknowledged writes, so one host at most may be silent. When all answer, one of them would be
+/// that writer, with the writes in its own log: what the others still have to apply does not
+/// matter.
+bool a_later_writer_would_show(
     const HostFacts& self, const std::vector<HostFacts>& peers, const PromotionRules& rules)
 {
     const auto silent = std::ranges::count_if(rules.hosts, [&](const std::string& host) {
@@ -47,7 +47,24 @@ bool is_whole_writer(
     const bool all_answer = std::ranges::all_of(rules.hosts, [&](const std::string& host) {
         return host == self.name || answered(peers, host);
     });
-    return rules.has_all_it_wrote && (silent <= 1 || all_answer);
+    return silent <= 1 || all_answer;
+}
+
+/// What clients were told of was in the writer's own log first.
+bool is_whole_writer(
+    const HostFacts& self, const std::vector<HostFacts>& peers, const PromotionRules& rules)
+{
+    return rules.has_all_it_wrote && a_later_writer_would_show(self, peers, rules);
+}
+
+/// Nobody has acknowledged anything since the last writer was closed. A writer that gets its role
+/// back was closed for another master, which may have opened for a moment.
+bool is_closing_the_end(
+    const HostFacts& self, const std::vector<HostFacts>& peers, const PromotionRules& rules)
+{
+    return rules.closed &&
+           (rules.durability == Durability::available || rules.record->writer != self.name ||
+            a_later_writer_would_show(self, peers, rules));
 }
 
 class Prover {
@@ -70,7 +87,7 @@ public:
             return std::move(proof_); // the very first writer
         }
         check_opening();
-        if (check_later_writer() || check_closing() || check_own_log()) {
+        if (check_later_writer() || check_later_writes() || check_closing() || check_own_log()) {
             return std::move(proof_);
         }
         check_lost_end();
@@ -122,10 +139,31 @@ private:
         return true;
     }
 
+    /// The same when `self` has forgotten that promotion, and only a slave's transactions tell.
+    bool check_later_writes()
+    {
+        const auto own = self_.facts->held().merged_with(rules_.record->opened);
+        const auto later = lacking(reach_, own);
+        const bool a_master_answers = std::ranges::any_of(
+            peers_, [](const HostFacts& peer) { return peer.is_master && peer.facts; });
+        if (rules_.durability != Durability::available || rules_.record->writer != self_.name ||
+            later.empty() || later.beyond_is_written_by(self_.facts->identity, own) ||
+            a_master_answers) {
+            return false;
+        }
+        proof_.gaps.push_back(
+            cat("a master that does not answer has written after ",
+                self_.name,
+                " (",
+                later.to_text(),
+                ") and may have acknowledged transactions that no replica got"));
+        return true;
+    }
+
     /// True when the last writer said, closed, what it had: nothing can be beyond that.
     bool check_closing()
     {
-        if (!rules_.closed) {
+        if (!is_closing_the_end(self_, peers_, rules_)) {
             return false;
         }
         const auto missing = lacking(*rules_.closed, reach_);
@@ -225,7 +263,8 @@ Proof prove_completeness(
 bool knows_the_last_writes(
     const HostFacts& self, const std::vector<HostFacts>& peers, const PromotionRules& rules)
 {
-    return rules.record && (rules.closed || is_whole_writer(self, peers, rules));
+    return rules.record &&
+           (is_closing_the_end(self, peers, rules) || is_whole_writer(self, peers, rules));
 }
 
 } // namespace mmm::model

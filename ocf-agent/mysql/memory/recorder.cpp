@@ -141,6 +141,7 @@ void tell_move(
     const auto told = memory.write_opening(record, soon);
     log::failure(told);
     if (told) {
+        keep_first_record(resource);
         // Not before: a promotion that is killed there leaves an open server of which nobody knows.
         let_address_come(resource, record.writer);
     }

@@ -382,6 +382,16 @@ INSTANTIATE_TEST_SUITE_P(
                         "# s1 is 1 transactions ahead (0-2-17)\n"
                         "# what the last writer m1 acknowledged is on another host as well\n")},
         Scenario{
+            "ItsOwnClosingDoesNotTellWhatTwoSilentHostsDidAfterwards",
+            m2(),
+            {silent("m1"), silent("s1")},
+            with(
+                of_the_last_writer(),
+                [](PromotionRules& rules) { rules.closed = *Transactions::parse("0-1-100"); }),
+            std::string("refuse: m1 does not answer and may hold acknowledged transactions that "
+                        "nobody else has") +
+                give_up},
+        Scenario{
             "AFormerWriterWithWritesOfItsOwnIsLeftOut",
             m2(),
             {Host("m1").has("0-1-105").quarantined(), s1("0-1-100")},
@@ -459,6 +469,27 @@ INSTANTIATE_TEST_SUITE_P(
             "# m1 did not answer: connection refused\n"
             "! m1 does not answer, was promoted after m2 and may have acknowledged transactions "
             "that no replica got\n"},
+        Scenario{
+            "TellsOfALaterWriterOfWhichOnlyASlaveKnows",
+            m2(),
+            {silent("m1"), Host("s1").has("0-1-110")},
+            with(
+                available(),
+                [](PromotionRules& rules) {
+                    rules.record->writer = "m2";
+                    rules.has_all_it_wrote = true;
+                }),
+            "replicate from s1 (addr-s1)\n"
+            "wait until 0-1-110 of s1 is applied\n"
+            "stop replication\n"
+            "let commits wait for a replica for a moment\n"
+            "open for writes\n"
+            "forget the source\n"
+            "take over the scheduled events\n"
+            "# m1 did not answer: connection refused\n"
+            "# s1 is 10 transactions ahead (0-1-110)\n"
+            "! a master that does not answer has written after m2 (0-1-110) and may have "
+            "acknowledged transactions that no replica got\n"},
         Scenario{
             "TellsWhatTheDeadWriterMayHaveHadAlone",
             m2(),
