@@ -411,6 +411,7 @@ void Pacemaker::control()
 /// which it waits for the notifications.
 void Pacemaker::server_opened(Host& host)
 {
+    world().judge.promoted(host);
     if (address_ == nullptr && !host.database.read_only && world().chance.percent(50)) {
         address_ = &host;
     }
@@ -541,9 +542,7 @@ void Pacemaker::after_operation(Instance& instance, std::string_view operation, 
     instance.role = operation == "promote" ? Role::promoted
                     : operation == "stop"  ? Role::stopped
                                            : Role::started;
-    if (operation == "promote") {
-        world().judge.promoted(*instance.host);
-    } else if (operation == "demote" && address_ == instance.host) {
+    if (operation == "demote" && address_ == instance.host) {
         address_ = nullptr;
     }
     if (operation == "stop") {
@@ -637,7 +636,7 @@ void Pacemaker::run_next(Instance& instance)
 void Pacemaker::run(Instance& instance, Order order)
 {
     auto& host = *instance.host;
-    if (!host.powered || !host.runs_cluster) {
+    if (!host.powered || !host.runs_cluster || instance.member_boot != host.boot) {
         return; // nobody answers, until the cluster notices
     }
     const bool is_sent = order.action != "monitor";

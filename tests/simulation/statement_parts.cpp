@@ -170,7 +170,13 @@ Rows close_for_writes(Session& session, std::string_view /*sql*/)
     auto& database = *session.database;
     database.closing = true;
     const auto limit = std::chrono::microseconds(session.lock_wait).count();
-    const bool is_quiet = wait_until(session, limit, [&] { return database.waiting() == 0; });
+    bool is_quiet = false;
+    try {
+        is_quiet = wait_until(session, limit, [&] { return database.waiting() == 0; });
+    } catch (const Killed&) {
+        database.closing = false; // a server stops waiting for the lock of a client that is gone
+        throw;
+    }
     database.closing = false;
     if (!session.is_alive()) {
         return {};

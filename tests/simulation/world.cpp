@@ -171,6 +171,9 @@ int World::perform(const std::string& action, const MetaVariables& variables)
     changed.run = run_with_parameters;
     const auto outcome = mmm::ocf::perform({}, changed, SentVariables{variables});
     if (action == "promote") {
+        if (outcome.code == mmm::ocf::ExitCode::success) {
+            judge.promoted(here());
+        }
         // A replica can follow before the controller hears of this end, as seen in the lab.
         scheduler.wait(delay(millisecond, 30 * millisecond));
     }
