@@ -65,7 +65,10 @@ public:
             return std::move(*refusal_);
         }
         if (!self_.facts->read_only && plan_.steps.empty()) {
-            return leave_open(self_, rules_.durability);
+            auto plan = leave_open(self_, rules_.durability);
+            plan.possible_loss = std::move(plan_.possible_loss);
+            plan.accepted_loss = std::move(plan_.accepted_loss);
+            return plan;
         }
         leave_source();
         apply_without_acknowledgement();

@@ -491,6 +491,14 @@ INSTANTIATE_TEST_SUITE_P(
             "! a master that does not answer has written after m2 (0-1-110) and may have "
             "acknowledged transactions that no replica got\n"},
         Scenario{
+            "TellsOfALossAlsoWhenTheServerIsOpenAlready",
+            Host("m2").has("0-1-100").open(),
+            {silent("m1"), s1("0-1-100")},
+            available(),
+            "# m2 is open for writes already\n"
+            "! the last writer m1 does not answer and may have acknowledged transactions after "
+            "0-1-100 that no replica got\n"},
+        Scenario{
             "TellsWhatTheDeadWriterMayHaveHadAlone",
             m2(),
             {silent("m1"), s1("0-1-100")},
