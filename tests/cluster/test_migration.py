@@ -81,7 +81,8 @@ class TheMigration(ClusterTest):
             self.run_on(node, "sh", "-c", "rm -f /etc/mysql/mariadb.conf.d/*; mkdir -p /etc/mysql/mariadb.conf.d")
             self.write_on(node, "/etc/mysql/my.cnf", MMM_CNF.format(number=number, masters=masters), "644")
             self.write_on(node, "/etc/mysql/90-mmm.cnf",
-                          block("```ini").replace("server_id = 1 ", f"server_id = {number} ")
+                          block("```ini").replace("log_bin = binlog\n", "")  # as step 3 says
+                          .replace("server_id = 1 ", f"server_id = {number} ")
                           .replace("auto_increment_offset = 1 ", f"auto_increment_offset = {number} "), "644")
             self.write_on(node, "/usr/local/sbin/systemctl", SYSTEMCTL, "755")
             self.write_on(node, "/etc/mysql-mmm/agentd", self.agent(node, writer="M1"))
