@@ -4,6 +4,7 @@
 
 #include "lib/base/cat.h"
 #include "lib/model/gtid/closed_domain.h"
+#include "lib/model/log/own_writes.h"
 
 #include <algorithm>
 #include <array>
@@ -153,6 +154,34 @@ bool is_empty(const Logged& transaction)
     return transaction.types == std::vector{query_event, query_event};
 }
 
+/// With the event's checksum behind, if the log has any. Empty when the event is too short.
+std::string_view statement_of(std::string_view binlog, const Event& query)
+{
+    constexpr std::size_t schema_size_at = header_size + 8;
+    constexpr std::size_t variables_size_at = header_size + 11;
+    constexpr std::size_t variables_at = header_size + 13;
+    const auto bytes = binlog.substr(query.at, query.size);
+    if (bytes.size() < variables_at) {
+        return {};
+    }
+    const auto schema_at = variables_at + number_at(bytes, variables_size_at, 2);
+    const auto begin =
+        static_cast<std::size_t>(schema_at + number_at(bytes, schema_size_at, 1) + 1);
+    return bytes.substr(std::min(begin, bytes.size()));
+}
+
+/// FLUSH, ANALYZE and the like.
+bool is_maintenance(std::string_view binlog, const Logged& transaction)
+{
+    const auto query = event_at(binlog, transaction.begin.at + transaction.begin.size);
+    if (!query || transaction.types != std::vector{query_event}) {
+        return false;
+    }
+    const auto statement = statement_of(binlog, *query);
+    return !statement.empty() &&
+           !model::DataWatch(model::SystemTables::matter).changes_data(statement);
+}
+
 /// The last one may be torn: then the server itself takes it out of the log.
 bool is_rolled_back_without_its_log(const Logged& transaction, bool is_last)
 {
@@ -232,7 +261,9 @@ end_to_roll_back(std::string_view binlog, const model::Transactions& theirs)
         const bool is_known = theirs.covers(*transaction);
         if (!is_rolled_back_without_its_log(*one, one == logged.rbegin())) {
             const bool is_fetched = one->begin.server_id != self;
-            return is_known || known > 0 || is_fetched ? end : std::nullopt;
+            const bool may_stay =
+                is_known || known > 0 || is_fetched || is_maintenance(binlog, *one);
+            return may_stay ? end : std::nullopt;
         }
         known += is_known ? 1 : 0;
         end = is_known ? end : one->begin.at;

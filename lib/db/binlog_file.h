@@ -32,7 +32,8 @@ std::vector<std::string> transactions_from(std::string_view binlog, std::size_t 
 /// Of a crashed MySQL: where the transactions at the end of the file begin that a server with
 /// `theirs` lacks. Nothing when there are none, or when crash recovery would not roll them all back
 /// if the file ended there: it does so with transactions of InnoDB, not with definitions. What this
-/// server has fetched from another stays: nobody waited here for that.
+/// server has fetched from another stays: nobody waited here for that. So does maintenance,
+/// which sets no host apart.
 std::optional<std::size_t>
 end_to_roll_back(std::string_view binlog, const model::Transactions& theirs);
 

@@ -110,6 +110,10 @@ std::string mysql_log_bytes(std::uint32_t server, std::span<const Transaction> t
             changes_data ? xid : query,
             gtid.server_id(),
             begin + transaction_size - bytes.size());
+        if (transaction.kind == Transaction::Kind::maintenance) {
+            constexpr std::size_t before_statement = 14; // without variables and schema
+            bytes.append(before_statement, '\0').append("FLUSH TABLES ");
+        }
         bytes.resize(begin + transaction_size);
     }
     return bytes;

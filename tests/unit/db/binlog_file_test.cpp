@@ -180,6 +180,24 @@ TEST(ALogOfMysql, IsCutBehindAFlushThatASlaveWroteByItself)
     EXPECT_EQ(end_to_roll_back(log, up_to(7)), log.find(mysql_transaction(8)));
 }
 
+TEST(ALogOfMysql, IsCutBehindItsOwnMaintenanceButNotBehindItsOwnDefinition)
+{
+    const auto log_with = [](const std::string& statement, std::uint64_t variables_size = 9) {
+        const auto query = little_endian(0, 8) + little_endian(3, 3) +
+                           little_endian(variables_size, 2) + "variables" + "app" + '\0' +
+                           statement + "\x9a\x01\x02\x03";
+        return mysql_log(
+            event(33, 1, "\x01" + uuid_bytes + little_endian(8, 8)) + event(2, 1, query) +
+            mysql_transaction(9));
+    };
+    for (const auto* statement : {"FLUSH TABLES", "analyze table t"}) {
+        const auto log = log_with(statement);
+        EXPECT_EQ(end_to_roll_back(log, up_to(7)), log.find(mysql_transaction(9))) << statement;
+    }
+    EXPECT_EQ(end_to_roll_back(log_with("DROP TABLE t"), up_to(7)), std::nullopt);
+    EXPECT_EQ(end_to_roll_back(log_with("FLUSH TABLES", 60000), up_to(7)), std::nullopt);
+}
+
 TEST(ALogOfMysql, IsCutBeforeAnEmptyTransactionToo)
 {
     const auto log =
