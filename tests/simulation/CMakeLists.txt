@@ -43,12 +43,14 @@ mmm_simulated(simulated_adapters lib
     db/relay_log_reader.cpp db/relay_log_scan.cpp db/rows.cpp db/scheduled_events.cpp db/server.cpp db/sessions.cpp)
 
 add_executable(simulation EXCLUDE_FROM_ALL
-    attributes.cpp binary_log.cpp clients.cpp connection.cpp configuration.cpp coverage.cpp database.cpp faults.cpp files.cpp frequency.cpp
-    gtid_set.cpp history.cpp host.cpp judge.cpp libc.cpp log_bytes.cpp main.cpp mariadb_database.cpp
+    attributes.cpp binary_log.cpp clients.cpp connection.cpp configuration.cpp course.cpp coverage.cpp database.cpp faults.cpp files.cpp
+    frequency.cpp gtid_set.cpp history.cpp host.cpp judge.cpp libc.cpp log_bytes.cpp main.cpp mariadb_database.cpp
     mariadb_replica.cpp mariadb_statements.cpp memory.cpp mond.cpp mond_parts.cpp mysql_database.cpp mysql_log.cpp mysql_replica.cpp
     mysql_statements.cpp network.cpp outline.cpp pacemaker.cpp processes.cpp replica.cpp scheduler.cpp
     stack_switch.cpp statement_parts.cpp statements.cpp story.cpp told_moves.cpp tools.cpp world.cpp)
 set_target_properties(simulation PROPERTIES UNITY_BUILD_BATCH_SIZE 10)
+# Its functions have the same names as those for MariaDB.
+set_source_files_properties(mysql_statements.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
 target_include_directories(simulation BEFORE PRIVATE ${CMAKE_CURRENT_SOURCE_DIR}/instead)
 add_dependencies(simulation mmm_model)
 target_link_libraries(simulation PRIVATE

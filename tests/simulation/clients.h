@@ -23,6 +23,8 @@ public:
 
     void begin();
 
+    void change_luck(std::uint64_t luck) { luck_ = Chance(luck); }
+
     /// The numbers of the writes whose commit a client was told of, in that order.
     [[nodiscard]] const std::vector<int>& acknowledged() const { return acknowledged_; }
 

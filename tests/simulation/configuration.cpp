@@ -3,6 +3,7 @@
 #include "tests/simulation/configuration.h"
 
 #include "ocf-agent/mysql/actions.h"
+#include "tests/simulation/memory.h"
 #include "tests/simulation/world.h"
 
 #include <algorithm>
@@ -43,11 +44,15 @@ Environment known_environment(std::string_view action, const Variables& variable
 {
     static std::map<std::string, Environments> known; // by the action
     const auto& sent = variables.target<simulation::SentVariables>()->variables;
-    auto& of_action = known.try_emplace(std::string(action)).first->second;
-    const auto found = of_action.find(sent);
-    return found != of_action.end()
-               ? found->second
-               : of_action.emplace(sent, read_environment(action, variables)).first->second;
+    const auto look_up = [&]() -> const Environment& {
+        const simulation::UseMemory use(simulation::Memory::lasting);
+        auto& of_action = known.try_emplace(std::string(action)).first->second;
+        const auto found = of_action.find(sent);
+        return found != of_action.end()
+                   ? found->second
+                   : of_action.emplace(sent, read_environment(action, variables)).first->second;
+    };
+    return look_up(); // the copy is the history's
 }
 
 } // namespace mmm::ocf
@@ -99,22 +104,13 @@ mmm::ocf::Parameters read_parameters(const Rules& rules)
         });
 }
 
-Configuration read_configuration(const Rules& rules)
+} // namespace
+
+Configuration configuration_of(const Rules& rules)
 {
     auto parameters = read_parameters(rules);
     auto settings = mmm::mysql::settings_from_parameters(parameters);
     return {std::move(parameters), std::move(settings)};
-}
-
-} // namespace
-
-const Configuration& configuration_of(const Rules& rules)
-{
-    static std::map<decltype(Rules::parameters), Configuration> known;
-    const auto found = known.find(rules.parameters);
-    return found != known.end()
-               ? found->second
-               : known.emplace(rules.parameters, read_configuration(rules)).first->second;
 }
 
 } // namespace simulation

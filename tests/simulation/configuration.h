@@ -27,7 +27,6 @@ struct SentVariables {
     std::optional<std::string> operator()(std::string_view name) const;
 };
 
-/// Of all histories that have these rules.
-const Configuration& configuration_of(const Rules& rules);
+Configuration configuration_of(const Rules& rules);
 
 } // namespace simulation

@@ -184,14 +184,12 @@ mmm::Result<Fault> Fault::parse(std::string_view text)
     return fault;
 }
 
-std::vector<Fault> choose_faults(Chance& chance)
+std::vector<Fault> choose_faults(Chance& chance, Time first_at)
 {
     constexpr int most_faults = 5;
     constexpr int most_waits = 60;
     std::vector<Fault> faults;
-    // As a rule the cluster has just got its first writer.
-    Time at = chance.percent(70) ? chance.between(2500 * millisecond, 4 * second)
-                                 : chance.between(0, 12 * second);
+    auto at = first_at;
     for (auto left = chance.between(1, most_faults); left > 0; --left) {
         Fault fault;
         fault.at = at;

@@ -51,7 +51,7 @@ struct Fault {
     static mmm::Result<Fault> parse(std::string_view text);
 };
 
-std::vector<Fault> choose_faults(Chance& chance);
+std::vector<Fault> choose_faults(Chance& chance, Time first_at);
 
 void let_happen(const Fault& fault);
 

@@ -30,7 +30,6 @@ namespace simulation {
 namespace {
 
 constexpr int first_file = 1 << 24;
-int last_file = first_file;
 
 } // namespace
 
@@ -40,8 +39,9 @@ int open_locked(const std::string& path)
     if (locks.contains(path)) {
         return -1;
     }
-    locks[path] = {++last_file, world().scheduler.current()->number};
-    return last_file;
+    const auto file = first_file + ++world().opened_files;
+    locks[path] = {file, world().scheduler.current()->number};
+    return file;
 }
 
 bool close_simulated(int file)

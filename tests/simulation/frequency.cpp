@@ -3,7 +3,7 @@
 #include "tests/simulation/frequency.h"
 
 #include "lib/base/cat.h"
-#include "tests/simulation/world.h"
+#include "tests/simulation/course.h"
 
 #include <algorithm>
 #include <cstdio>
@@ -21,13 +21,11 @@ namespace {
 
 std::string outline_of(const History& history)
 {
-    World world(history.luck, history.rules, false);
-    world.run(history.faults);
+    const auto [verdict, story, outline] = run(history, Telling::outline);
     std::string text;
-    for (const auto& line : world.outline.finish()) {
+    for (const auto& line : outline) {
         text += line + "\n";
     }
-    const auto& verdict = world.judge.verdict();
     return verdict.empty() ? text : cat(text, "=== ", verdict, "\n");
 }
 

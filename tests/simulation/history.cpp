@@ -4,7 +4,6 @@
 
 #include "lib/base/cat.h"
 #include "lib/base/text.h"
-#include "tests/simulation/world.h"
 
 #include <algorithm>
 #include <utility>
@@ -14,6 +13,9 @@ namespace simulation {
 using mmm::cat;
 
 namespace {
+
+/// The time before the first fault is a third of the work, and the same again and again.
+constexpr std::uint64_t seeds_of_a_beginning = 50;
 
 constexpr std::string_view of_mysql = "server=mysql";
 constexpr std::string_view with_recovery = "relay_log_recovery=1";
@@ -36,18 +38,24 @@ Rules parse_rules(std::string_view line)
 
 History History::of_seed(std::uint64_t seed, mmm::model::ServerFamily server)
 {
-    Chance chance(seed);
+    Chance shared(~(seed / seeds_of_a_beginning));
     History history;
     // One by one, here and elsewhere: compilers differ in which argument they evaluate first.
-    const bool syncs_relay_log = chance.percent(50);
-    const bool is_lossless = chance.percent(70);
+    const bool syncs_relay_log = shared.percent(50);
+    const bool is_lossless = shared.percent(70);
     history.rules = Rules(is_lossless, syncs_relay_log);
-    history.faults = choose_faults(chance);
-    history.luck = chance.next();
+    // As a rule the cluster has just got its first writer.
+    const auto lasts = shared.percent(70) ? shared.between(2500 * millisecond, 4 * second)
+                                          : shared.between(0, 12 * second);
+    history.beginning = {shared.next(), lasts};
     if (server == mmm::model::ServerFamily::mysql) {
         history.rules.server = server;
-        history.rules.recovers_relay_log = chance.percent(50);
+        history.rules.recovers_relay_log = shared.percent(50);
     }
+    Chance own(seed);
+    const auto first_at = lasts + own.between(0, 100 * millisecond);
+    history.faults = choose_faults(own, first_at);
+    history.luck = own.next();
     return history;
 }
 
@@ -56,6 +64,7 @@ History History::varied(std::uint64_t seed) const
     constexpr std::size_t most_faults = 5;
     Chance chance(seed);
     History history = *this;
+    history.beginning.reset(); // a fault may come earlier
     const bool is_lossless = chance.percent(30) != rules.is_lossless;
     const bool syncs_relay_log = chance.percent(30) != rules.syncs_relay_log;
     const auto server = rules.server;
@@ -71,7 +80,7 @@ History History::varied(std::uint64_t seed) const
         }
     }
     if (history.faults.size() < most_faults && chance.percent(70)) {
-        auto others = choose_faults(chance);
+        auto others = choose_faults(chance, 0);
         const auto last = history.faults.empty() ? 0 : history.faults.back().at;
         others.front().at = chance.between(0, last + 5 * second);
         history.faults.push_back(std::move(others.front()));
@@ -111,28 +120,6 @@ mmm::Result<History> History::parse(std::string_view text)
                 return std::move(fault).error();
             }
             history.faults.push_back(std::move(*fault));
-        }
-    }
-    return history;
-}
-
-Course run(const History& history, bool tells_story)
-{
-    World world(history.luck, history.rules, tells_story);
-    world.run(history.faults);
-    return {world.judge.verdict(), world.story.lines()};
-}
-
-History made_smaller(History history)
-{
-    for (std::size_t i = 0; i < history.faults.size();) {
-        auto smaller = history;
-        smaller.faults.erase(smaller.faults.begin() + static_cast<std::ptrdiff_t>(i));
-        if (run(smaller, false).verdict.empty()) {
-            ++i;
-        } else {
-            history = std::move(smaller);
-            i = 0;
         }
     }
     return history;

@@ -1,25 +1,33 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
-// A history before it happens: what its seed says, how it goes, and a smaller one that goes as
-// badly.
+// A history before it happens: what its seed says, or its file.
 #pragma once
 
 #include "lib/base/result.h"
 #include "tests/simulation/faults.h"
 #include "tests/simulation/rules.h"
-#include "tests/simulation/story.h"
 
 #include <cstdint>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
 
 namespace simulation {
 
+/// A time without faults, which neighbouring seeds have in common.
+struct Beginning {
+    std::uint64_t luck = 0;
+    Time lasts = 0;
+
+    bool operator==(const Beginning&) const = default;
+};
+
 struct History {
     Rules rules;
+    std::optional<Beginning> beginning;
     std::vector<Fault> faults;
-    std::uint64_t luck = 0; ///< decides how long everything takes
+    std::uint64_t luck = 0; ///< decides how long everything takes after the beginning
 
     /// The same faults with each family.
     static History of_seed(std::uint64_t seed, mmm::model::ServerFamily server);
@@ -34,15 +42,5 @@ struct History {
     /// Text of to_text(), with comments behind "#". Errors: malformed_input.
     static mmm::Result<History> parse(std::string_view text);
 };
-
-struct Course {
-    std::string verdict; ///< what must not happen and did; empty when all went well
-    std::vector<Story::Line> story;
-};
-
-Course run(const History& history, bool tells_story);
-
-/// Without the faults that it goes as badly without.
-History made_smaller(History history);
 
 } // namespace simulation

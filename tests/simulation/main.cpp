@@ -4,6 +4,7 @@
 #include "lib/base/cat.h"
 #include "lib/base/result.h"
 #include "lib/base/text.h"
+#include "tests/simulation/course.h"
 #include "tests/simulation/coverage.h"
 #include "tests/simulation/frequency.h"
 #include "tests/simulation/history.h"
@@ -28,6 +29,7 @@ namespace {
 
 using mmm::cat;
 using simulation::History;
+using simulation::Telling;
 
 /// So many stories are told; of the others the seed is enough.
 constexpr int most_stories = 3;
@@ -39,7 +41,7 @@ void print(const std::string& line)
 
 void tell(const History& history)
 {
-    const auto course = simulation::run(history, true);
+    const auto course = simulation::run(history, Telling::story);
     print(history.to_text());
     for (const auto& line : course.story) {
         print(line.to_text());
@@ -130,7 +132,8 @@ public:
     void run(const History& history, const std::string& name)
     {
         ++done_;
-        const auto [verdict, story] = simulation::run(history, prints_digests_ || prints_coverage_);
+        const auto [verdict, story, outline] = simulation::run(
+            history, prints_digests_ || prints_coverage_ ? Telling::story : Telling::nothing);
         coverage_.add(story);
         if (prints_digests_) {
             print(cat(name, ": ", digest(story)));
@@ -230,7 +233,7 @@ int run_file(const Options& options)
 int run_seed(const Options& options)
 {
     const auto history = History::of_seed(number_of(options, "--seed", 1), server_of(options));
-    const bool fails = !simulation::run(history, false).verdict.empty();
+    const bool fails = !simulation::run(history, Telling::nothing).verdict.empty();
     tell(fails && !options.contains("--whole") ? made_smaller(history) : history);
     return fails ? 1 : 0;
 }

@@ -1,113 +1,167 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
-// In the place of the C library's memory for small things: the simulation has one thread, and a
-// quarter of its time went to what others need.
-#include <sys/mman.h>
+#include "tests/simulation/memory.h"
+
+#include <cxxabi.h>
 
 #include <algorithm>
 #include <array>
-#include <cstddef>
+#include <bit>
 #include <cstdint>
+#include <cstdio>
 #include <cstdlib>
 #include <new>
+#include <utility>
+
+namespace simulation {
 
 namespace {
 
 constexpr std::size_t step = 16; ///< also what each piece is aligned to
-constexpr std::size_t largest = 1024;
-constexpr std::size_t page_size = std::size_t{1} << 16U; ///< of pieces that all have one size
-constexpr std::size_t most_pages = std::size_t{1} << 16U;
+/// Up to here each step has a class of its own, beyond it each power of two.
+constexpr std::size_t most_steps = 64;
+constexpr std::size_t area_size = std::size_t{1} << 28U;
+
+constexpr std::size_t class_of(std::size_t size)
+{
+    return size <= most_steps * step
+               ? (size + step - 1) / step
+               : most_steps + static_cast<std::size_t>(std::bit_width(size - 1));
+}
+
+constexpr std::size_t size_of_class(std::size_t size_class)
+{
+    return size_class <= most_steps ? std::max<std::size_t>(size_class, 1) * step
+                                    : std::size_t{1} << (size_class - most_steps);
+}
 
 struct Free {
     Free* next;
 };
 
-std::array<Free*, largest / step + 1> free_pieces{}; ///< by their steps
-/// Where small pieces are. It takes no memory before it is used.
-std::byte* area = nullptr;
-std::size_t pages = 0;
-std::array<std::uint8_t, most_pages> steps_in{}; ///< of the pieces of each page
+struct Heap {
+    std::array<Free*, class_of(SIZE_MAX) + 1> free_pieces{}; ///< by their class
+    std::size_t used = 0;                                    ///< of the area
+};
 
-bool is_small(const void* piece)
+Memory memory_in_use = Memory::lasting;
+int unfinished_statics = 0;
+Heap heap;
+alignas(step) std::array<std::byte, area_size> area; ///< takes no memory before it is used
+/// Of the piece that begins at each step. A piece keeps its class, so no snapshot needs these.
+std::array<std::uint8_t, area_size / step> classes;
+
+/// At least area_size for a lasting piece.
+std::size_t place_of(const void* piece)
 {
-    return reinterpret_cast<std::uintptr_t>(piece) - reinterpret_cast<std::uintptr_t>(area) <
-           most_pages * page_size;
+    return reinterpret_cast<std::uintptr_t>(piece) - reinterpret_cast<std::uintptr_t>(area.data());
 }
 
-std::byte* reserve_area()
+void* new_piece(std::size_t size_class)
 {
-    constexpr auto access = PROT_READ | PROT_WRITE;
-    constexpr auto kind = MAP_PRIVATE | MAP_ANONYMOUS | MAP_NORESERVE;
-    auto* memory = ::mmap(nullptr, most_pages * page_size, access, kind, -1, 0);
-    if (memory == MAP_FAILED) {
-        throw std::bad_alloc();
+    const auto size = size_of_class(size_class);
+    if (size > area_size - heap.used) {
+        // An exception would pass for a failed action of the agent.
+        std::fputs("a history needs more memory than memory.cpp has for it\n", stderr);
+        std::abort();
     }
-    ::madvise(memory, most_pages * page_size, MADV_HUGEPAGE); // free pieces are soon far apart
-    return static_cast<std::byte*>(memory);
+    classes[heap.used / step] = static_cast<std::uint8_t>(size_class);
+    return &area[std::exchange(heap.used, heap.used + size)];
 }
 
-/// Gives one piece of a new page, and keeps the others.
-void* begin_page(std::size_t steps)
+void* take_piece(std::size_t size)
 {
-    if (area == nullptr) {
-        area = reserve_area();
+    if (memory_in_use == Memory::lasting || unfinished_statics > 0) {
+        auto* piece = std::malloc(size);
+        return piece == nullptr ? throw std::bad_alloc() : piece;
     }
-    if (pages == most_pages) {
-        throw std::bad_alloc();
-    }
-    steps_in[pages] = static_cast<std::uint8_t>(steps);
-    auto* const page = area + pages * page_size;
-    ++pages;
-    const auto size = std::max<std::size_t>(steps, 1) * step;
-    for (auto at = page_size / size - 1; at > 0; --at) {
-        free_pieces[steps] = new (page + at * size) Free{free_pieces[steps]};
-    }
-    return page;
+    auto*& first = heap.free_pieces[class_of(size)];
+    return first == nullptr ? new_piece(class_of(size)) : std::exchange(first, first->next);
 }
 
-void free_small(void* piece, std::size_t steps)
+void free_piece(void* piece)
 {
-    free_pieces[steps] = new (piece) Free{free_pieces[steps]};
-}
-
-constexpr std::size_t steps_of(std::size_t size)
-{
-    return (size + step - 1) / step;
+    const auto place = place_of(piece);
+    if (place >= area_size) {
+        std::free(piece);
+        return;
+    }
+    auto*& first = heap.free_pieces[classes[place / step]];
+    first = new (piece) Free{first};
 }
 
 } // namespace
 
+UseMemory::UseMemory(Memory memory)
+    : before_(std::exchange(memory_in_use, memory))
+{
+}
+
+UseMemory::~UseMemory()
+{
+    memory_in_use = before_;
+}
+
+void drop_history()
+{
+    heap = {};
+}
+
+Snapshot::Snapshot(std::vector<std::span<std::byte>> stacks)
+    : places_(std::move(stacks))
+{
+    places_.push_back(std::as_writable_bytes(std::span(&heap, 1)));
+    places_.emplace_back(area.data(), heap.used);
+    for (const auto place : places_) {
+        contents_.insert(contents_.end(), place.begin(), place.end());
+    }
+}
+
+void Snapshot::restore() const
+{
+    const auto* content = contents_.data();
+    for (const auto place : places_) {
+        std::copy_n(content, place.size(), place.data());
+        content += place.size();
+    }
+}
+
+} // namespace simulation
+
 void* operator new(std::size_t size)
 {
-    if (size > largest) {
-        auto* memory = std::malloc(size);
-        return memory == nullptr ? throw std::bad_alloc() : memory;
-    }
-    auto*& first = free_pieces[steps_of(size)];
-    if (first == nullptr) {
-        return begin_page(steps_of(size));
-    }
-    void* piece = first;
-    first = first->next;
-    return piece;
+    return simulation::take_piece(size);
 }
 
 void operator delete(void* piece) noexcept
 {
-    if (is_small(piece)) {
-        const auto page =
-            static_cast<std::size_t>(static_cast<std::byte*>(piece) - area) / page_size;
-        free_small(piece, steps_in[page]);
-    } else {
-        std::free(piece);
-    }
+    simulation::free_piece(piece);
 }
 
-void operator delete(void* piece, std::size_t size) noexcept
+void operator delete(void* piece, std::size_t /*size*/) noexcept
 {
-    if (size > largest || piece == nullptr) {
-        std::free(piece);
-    } else {
-        free_small(piece, steps_of(size));
+    simulation::free_piece(piece);
+}
+
+// The compiler calls these around the making of a function's static variable (Itanium C++ ABI,
+// 3.3.3). The first byte of the guard says that the variable is made.
+
+int __cxxabiv1::__cxa_guard_acquire(__guard* guard)
+{
+    if (*reinterpret_cast<char*>(guard) != 0) {
+        return 0;
     }
+    ++simulation::unfinished_statics;
+    return 1;
+}
+
+void __cxxabiv1::__cxa_guard_release(__guard* guard) noexcept
+{
+    *reinterpret_cast<char*>(guard) = 1;
+    --simulation::unfinished_statics;
+}
+
+void __cxxabiv1::__cxa_guard_abort(__guard* /*guard*/) noexcept
+{
+    --simulation::unfinished_statics;
 }

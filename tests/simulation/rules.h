@@ -31,6 +31,8 @@ struct Rules {
     /// What runs on each host.
     mmm::model::ServerFamily server = mmm::model::ServerFamily::mariadb;
     bool recovers_relay_log = false; ///< relay_log_recovery = 1, which matters to MySQL only
+
+    bool operator==(const Rules&) const = default;
 };
 
 } // namespace simulation

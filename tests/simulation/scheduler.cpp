@@ -3,6 +3,7 @@
 #include "tests/simulation/scheduler.h"
 
 #include "tests/simulation/host.h"
+#include "tests/simulation/memory.h"
 
 #include <algorithm>
 #include <exception>
@@ -18,31 +19,35 @@ constexpr std::size_t stack_size = std::size_t{512} * 1024;
 Fiber* beginning = nullptr;
 
 /// Stacks are kept from one history to the next: what was touched once costs nothing more.
-std::vector<std::unique_ptr<std::byte[]>>& spare_stacks()
+std::span<std::byte> stack_of_fiber(std::size_t number)
 {
     static std::vector<std::unique_ptr<std::byte[]>> stacks;
-    return stacks;
-}
-
-std::unique_ptr<std::byte[]> take_stack()
-{
-    auto& spare = spare_stacks();
-    if (spare.empty()) {
-        return std::unique_ptr<std::byte[]>(new std::byte[stack_size]);
+    if (number == stacks.size()) {
+        const UseMemory use(Memory::lasting);
+        stacks.push_back(std::make_unique_for_overwrite<std::byte[]>(stack_size));
     }
-    auto stack = std::move(spare.back());
-    spare.pop_back();
-    return stack;
+    return {stacks[number].get(), stack_size};
 }
 
 } // namespace
 
-Scheduler::~Scheduler()
+void Scheduler::change_luck(std::uint64_t seed)
 {
-    kill_all();
-    for (auto& fiber : fibers_) {
-        spare_stacks().push_back(std::move(fiber->stack));
+    seed_ = seed;
+    for (const auto& process : processes_) {
+        process->chance = Chance(process->chance.next() ^ seed);
     }
+}
+
+std::vector<std::span<std::byte>> Scheduler::used_stacks() const
+{
+    std::vector<std::span<std::byte>> used;
+    for (const auto& fiber : fibers_) {
+        if (fiber->begun && !fiber->over) {
+            used.push_back(used_part(fiber->place, fiber->stack));
+        }
+    }
+    return used;
 }
 
 void Scheduler::after(Time delay, std::function<void()> event)
@@ -114,7 +119,7 @@ Fiber& Scheduler::new_fiber(Process& process, std::function<void()> work)
 {
     if (idle_fibers_.empty()) {
         fibers_.push_back(std::make_unique<Fiber>());
-        fibers_.back()->stack = take_stack();
+        fibers_.back()->stack = stack_of_fiber(fibers_.size() - 1);
         idle_fibers_.push_back(fibers_.back().get());
     }
     auto& fiber = *idle_fibers_.back();
@@ -151,7 +156,7 @@ void Scheduler::resume(Fiber& fiber)
     auto* back_before = std::exchange(fiber.back, &here);
     if (!fiber.begun) {
         fiber.begun = true;
-        prepare_stack(fiber.place, fiber.stack.get(), stack_size, &Scheduler::begin_fiber);
+        prepare_stack(fiber.place, fiber.stack.data(), fiber.stack.size(), &Scheduler::begin_fiber);
         beginning = &fiber;
     }
     switch_stack(here, fiber.place);
@@ -202,13 +207,6 @@ void Scheduler::kill(Process& process)
             fiber->over = true;
             leave(*fiber);
         }
-    }
-}
-
-void Scheduler::kill_all()
-{
-    while (!processes_.empty()) {
-        kill(*processes_.back());
     }
 }
 

@@ -13,6 +13,7 @@
 #include <functional>
 #include <map>
 #include <memory>
+#include <span>
 #include <string>
 #include <utility>
 #include <vector>
@@ -39,7 +40,7 @@ struct Process;
 struct Fiber {
     StackPlace place;
     StackPlace* back = nullptr; ///< who runs it now
-    std::unique_ptr<std::byte[]> stack;
+    std::span<std::byte> stack;
     std::function<void()> work;
     Process* process = nullptr;
     std::uint64_t waits = 0; ///< number of the wait it is in: an older one's end wakes nobody
@@ -72,7 +73,12 @@ public:
     Scheduler& operator=(const Scheduler&) = delete;
     Scheduler(Scheduler&&) = delete;
     Scheduler& operator=(Scheduler&&) = delete;
-    ~Scheduler();
+    ~Scheduler() = default;
+
+    void change_luck(std::uint64_t seed);
+
+    /// What programs that wait have on their stacks.
+    [[nodiscard]] std::vector<std::span<std::byte>> used_stacks() const;
 
     [[nodiscard]] Time now() const { return now_; }
 
@@ -89,7 +95,6 @@ public:
     /// with its next wait.
     void kill(Process& process);
     void kill_all_on(const Host& host);
-    void kill_all();
     /// Nothing when it has ended.
     [[nodiscard]] Process* find(int number) const;
 

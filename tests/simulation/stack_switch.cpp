@@ -56,6 +56,11 @@ void switch_stack(StackPlace& left, StackPlace& entered)
     simulation_switch_stack(&left.top, &entered.top);
 }
 
+std::span<std::byte> used_part(const StackPlace& place, std::span<std::byte> stack)
+{
+    return {static_cast<std::byte*>(place.top), stack.data() + stack.size()};
+}
+
 } // namespace simulation
 
 #else
@@ -74,6 +79,12 @@ void prepare_stack(StackPlace& place, std::byte* stack, std::size_t size, void (
 void switch_stack(StackPlace& left, StackPlace& entered)
 {
     ::swapcontext(&left.context, &entered.context);
+}
+
+/// Where a context has its stack pointer differs from processor to processor.
+std::span<std::byte> used_part(const StackPlace& /*place*/, std::span<std::byte> stack)
+{
+    return stack;
 }
 
 } // namespace simulation

@@ -5,6 +5,7 @@
 #pragma once
 
 #include <cstddef>
+#include <span>
 
 #if !defined(__x86_64__)
 #include <ucontext.h>
@@ -26,5 +27,8 @@ void prepare_stack(StackPlace& place, std::byte* stack, std::size_t size, void (
 
 /// Comes back when somebody enters `left` again.
 void switch_stack(StackPlace& left, StackPlace& entered);
+
+/// What is needed of a stack that was left, to go on there.
+std::span<std::byte> used_part(const StackPlace& place, std::span<std::byte> stack);
 
 } // namespace simulation

@@ -66,23 +66,38 @@ World::World(std::uint64_t seed, Rules its_rules, bool tells_story)
     }
 }
 
-World::~World()
+void World::begin(std::uint64_t luck, const Rules& rules, bool tells_story)
 {
-    scheduler.kill_all();
-    for (const auto& host : hosts) {
-        host->mond.reset();
-    }
     current = nullptr;
+    current = new World(luck, rules, tells_story);
+    std::vector<Host*> all;
+    for (const auto& host : current->hosts) {
+        all.push_back(host.get());
+    }
+    current->pacemaker.begin(all);
+    current->clients.begin();
+}
+
+void World::run_until(Time end)
+{
+    while (judge.verdict().empty() && scheduler.now() < end) {
+        scheduler.run_until(std::min(end, scheduler.now() + second));
+        judge.look_at_leases();
+    }
+}
+
+void World::change_luck(std::uint64_t luck)
+{
+    chance = Chance(luck);
+    scheduler.change_luck(chance.next());
+    clients.change_luck(chance.next());
+    for (const auto& host : hosts) {
+        host->luck = Chance(chance.next());
+    }
 }
 
 void World::run(const std::vector<Fault>& faults)
 {
-    std::vector<Host*> all;
-    for (const auto& host : hosts) {
-        all.push_back(host.get());
-    }
-    pacemaker.begin(all);
-    clients.begin();
     Time last = 0;
     Time longest_statement = 0;
     for (const auto& fault : faults) {
@@ -90,12 +105,9 @@ void World::run(const std::vector<Fault>& faults)
         if (fault.kind == Fault::Kind::long_statement) {
             longest_statement = std::max(longest_statement, fault.lasts);
         }
-        scheduler.after(fault.at, [fault] { let_happen(fault); });
+        scheduler.after(fault.at - scheduler.now(), [fault] { let_happen(fault); });
     }
-    while (judge.verdict().empty() && scheduler.now() < last) {
-        scheduler.run_until(std::min(last, scheduler.now() + second));
-        judge.look_at_leases();
-    }
+    run_until(last);
     // A master may have to wait until a slave has applied it, and then applies it itself.
     const auto deadline = last + longest_recovery + longest_statement;
     constexpr Time time_to_be_well = 10 * second;

@@ -28,18 +28,26 @@ namespace simulation {
 
 class World {
 public:
-    World(std::uint64_t seed, Rules its_rules, bool tells_story);
+    /// Makes the one of world(), whose hosts have just booted. It ends with its memory (memory.h).
+    static void begin(std::uint64_t luck, const Rules& rules, bool tells_story);
+
     World(const World&) = delete;
     World& operator=(const World&) = delete;
     World(World&&) = delete;
     World& operator=(World&&) = delete;
-    ~World();
+    ~World() = delete;
+
+    /// Or until the judge has a verdict.
+    void run_until(Time end);
+
+    /// For all that has not been decided yet.
+    void change_luck(std::uint64_t luck);
 
     /// Lets the faults happen, and looks whether all is well afterwards.
     void run(const std::vector<Fault>& faults);
 
     Rules rules;
-    const Configuration& configuration;
+    Configuration configuration;
     Chance chance;
     Scheduler scheduler;
     Story story;
@@ -83,6 +91,7 @@ public:
     /// How many faults a host has met that may cost it what it had, or keep it from telling.
     int blows = 0;
 
+    int opened_files = 0;
     unsigned changed_states = 0; ///< how often an agent has changed its own
 
     /// The next write of a client takes so long on replicas.
@@ -93,6 +102,8 @@ public:
     [[noreturn]] void give_up(std::string_view why) const;
 
 private:
+    World(std::uint64_t seed, Rules its_rules, bool tells_story);
+
     void power_on(Host& host);
     void network_changed();
 
