@@ -3,6 +3,7 @@
 // Text inside of a format that has characters of its own: these are written as %XX. Pure.
 #pragma once
 
+#include <algorithm>
 #include <concepts>
 #include <string>
 #include <string_view>
@@ -14,6 +15,9 @@ constexpr std::string_view hexadecimal_digits = "0123456789ABCDEF";
 /// Replaces each character for which `reserved` is true; '%' has to be among them.
 std::string percent_encode(std::string_view text, const std::predicate<char> auto& reserved)
 {
+    if (std::ranges::none_of(text, reserved)) {
+        return std::string(text);
+    }
     std::string out;
     out.reserve(text.size());
     for (const char c : text) {
@@ -30,6 +34,9 @@ std::string percent_encode(std::string_view text, const std::predicate<char> aut
 /// What was never encoded stays as it is.
 inline std::string percent_decode(std::string_view text)
 {
+    if (text.find('%') == std::string_view::npos) {
+        return std::string(text);
+    }
     std::string out;
     out.reserve(text.size());
     for (std::size_t i = 0; i < text.size(); ++i) {

@@ -17,11 +17,16 @@ constexpr std::string_view blanks = " \t\r\n";
 
 inline std::string_view trim(std::string_view text, std::string_view characters = blanks)
 {
-    const auto first = text.find_first_not_of(characters);
-    if (first == std::string_view::npos) {
-        return {};
+    const auto goes = [characters](char character) {
+        return std::ranges::find(characters, character) != characters.end();
+    };
+    while (!text.empty() && goes(text.front())) {
+        text.remove_prefix(1);
     }
-    return text.substr(first, text.find_last_not_of(characters) - first + 1);
+    while (!text.empty() && goes(text.back())) {
+        text.remove_suffix(1);
+    }
+    return text;
 }
 
 /// The non-empty pieces between any of the separator characters.
@@ -59,9 +64,7 @@ inline std::string to_lower(std::string_view text)
 {
     std::string out(text);
     for (char& c : out) {
-        if (c >= 'A' && c <= 'Z') {
-            c = static_cast<char>(c - 'A' + 'a');
-        }
+        c = c >= 'A' && c <= 'Z' ? static_cast<char>(c - 'A' + 'a') : c;
     }
     return out;
 }

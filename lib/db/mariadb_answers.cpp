@@ -192,8 +192,8 @@ Result<std::optional<std::string>> corrected_position(const Rows& variables)
 void parse_semi_sync_status(const Rows& status, model::SemiSync& semi_sync)
 {
     for (std::size_t row = 0; row < status.size(); ++row) {
-        const auto name = status.text(row, "Variable_name");
-        const auto value = status.text(row, "Value");
+        const std::string_view name = status.text(row, "Variable_name");
+        const std::string_view value = status.text(row, "Value");
         if (name == "Rpl_semi_sync_master_status") {
             semi_sync.source_active = value == "ON";
         } else if (name == "Rpl_semi_sync_master_clients") {

@@ -5,6 +5,7 @@
 #include "lib/base/cat.h"
 #include "lib/base/text.h"
 
+#include <algorithm>
 #include <utility>
 
 namespace mmm::db {
@@ -25,7 +26,7 @@ public:
     /// "@" stands for Source or Master, "#" for Replica or Slave.
     [[nodiscard]] const std::string& text(std::string_view column) const
     {
-        const auto mark = column.find_first_of("@#");
+        const auto mark = std::min(column.find('@'), column.find('#'));
         if (mark == std::string_view::npos) {
             return rows_.text(row_, column);
         }
@@ -97,7 +98,13 @@ Result<model::ReplicationLink> parse_link(const StatusRow& row)
     return link;
 }
 
-bool is_on(const std::string& value)
+/// The rest of a variable's name; empty when the variable is not one of this plugin.
+std::string_view setting_of(std::string_view plugin, std::string_view name)
+{
+    return !plugin.empty() && name.starts_with(plugin) ? name.substr(plugin.size()) : "";
+}
+
+bool is_on(std::string_view value)
 {
     return parse_boolean(value).value_or(false);
 }
@@ -107,18 +114,26 @@ bool is_on(const std::string& value)
 model::SemiSync parse_mysql_semi_sync(const Rows& variables)
 {
     const auto names = semi_sync_names(variables);
-    const auto value = [&](const std::string& plugin, std::string_view setting) {
-        return plugin.empty() ? "" : variable_value(variables, cat(plugin, setting));
-    };
     model::SemiSync semi_sync;
     semi_sync.available = !names.source.empty() && !names.replica.empty();
-    semi_sync.source_enabled = is_on(value(names.source, "_enabled"));
-    const auto wait_point = value(names.source, "_wait_point");
-    semi_sync.after_sync = wait_point == "AFTER_SYNC";
-    semi_sync.only_after_commit = !names.source.empty() && wait_point.empty();
-    semi_sync.waits_alone = is_on(value(names.wait_without_replica(), ""));
-    semi_sync.timeout_ms = parse_number<std::uint64_t>(value(names.source, "_timeout")).value_or(0);
-    semi_sync.replica_enabled = is_on(value(names.replica, "_enabled"));
+    semi_sync.only_after_commit = !names.source.empty(); // unless a wait point can be chosen
+    for (std::size_t row = 0; row < variables.size(); ++row) {
+        const std::string_view name = variables.text(row, "Variable_name");
+        const std::string_view value = variables.text(row, "Value");
+        const auto of_source = setting_of(names.source, name);
+        if (of_source == "_enabled") {
+            semi_sync.source_enabled = is_on(value);
+        } else if (of_source == "_wait_point") {
+            semi_sync.after_sync = value == "AFTER_SYNC";
+            semi_sync.only_after_commit = value.empty();
+        } else if (of_source == "_wait_no_replica" || of_source == "_wait_no_slave") {
+            semi_sync.waits_alone = is_on(value);
+        } else if (of_source == "_timeout") {
+            semi_sync.timeout_ms = parse_number<std::uint64_t>(value).value_or(0);
+        } else if (setting_of(names.replica, name) == "_enabled") {
+            semi_sync.replica_enabled = is_on(value);
+        }
+    }
     return semi_sync;
 }
 
@@ -165,15 +180,15 @@ SemiSyncNames semi_sync_names(const Rows& variables)
     constexpr std::string_view setting = "_enabled";
     SemiSyncNames names;
     for (std::size_t row = 0; row < variables.size(); ++row) {
-        auto name = variables.text(row, "Variable_name");
+        std::string_view name = variables.text(row, "Variable_name");
         if (!name.ends_with(setting)) {
             continue;
         }
-        name.resize(name.size() - setting.size());
+        name.remove_suffix(setting.size());
         if (name.ends_with("_source") || name.ends_with("_master")) {
-            names.source = std::move(name);
+            names.source = name;
         } else {
-            names.replica = std::move(name);
+            names.replica = name;
         }
     }
     return names;
@@ -189,8 +204,8 @@ std::string SemiSyncNames::wait_without_replica() const
 void parse_mysql_semi_sync_status(const Rows& status, model::SemiSync& semi_sync)
 {
     for (std::size_t row = 0; row < status.size(); ++row) {
-        const auto name = status.text(row, "Variable_name");
-        const auto value = status.text(row, "Value");
+        const std::string_view name = status.text(row, "Variable_name");
+        const std::string_view value = status.text(row, "Value");
         if (name.ends_with("source_status") || name.ends_with("master_status")) {
             semi_sync.source_active = value == "ON";
         } else if (name.ends_with("_clients")) {

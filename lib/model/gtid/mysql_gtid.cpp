@@ -6,6 +6,7 @@
 #include "lib/base/text.h"
 
 #include <algorithm>
+#include <array>
 #include <limits>
 #include <optional>
 #include <utility>
@@ -14,7 +15,6 @@ namespace mmm::model {
 
 namespace {
 
-constexpr std::size_t uuid_length = 36;
 constexpr std::size_t longest_tag = 32;
 
 bool is_digit(char c)
@@ -25,16 +25,18 @@ bool is_digit(char c)
 /// "3E11FA47-71CA-11E1-9E33-C80AA9429562" in lower case.
 std::optional<std::string> parse_uuid(std::string_view text)
 {
-    const auto uuid = to_lower(text);
-    if (uuid.size() != uuid_length) {
+    constexpr std::string_view form = "00000000-0000-0000-0000-000000000000";
+    if (text.size() != form.size()) {
         return std::nullopt;
     }
-    for (std::size_t i = 0; i < uuid.size(); ++i) {
-        const bool is_dash_place = i == 8 || i == 13 || i == 18 || i == 23;
-        const bool is_hexadecimal = is_digit(uuid[i]) || (uuid[i] >= 'a' && uuid[i] <= 'f');
-        if (is_dash_place ? uuid[i] != '-' : !is_hexadecimal) {
-            return std::nullopt;
-        }
+    auto uuid = to_lower(text);
+    std::array<char, form.size()> seen{};
+    std::transform(uuid.begin(), uuid.begin() + form.size(), seen.begin(), [](char c) {
+        const bool is_hexadecimal = is_digit(c) || (c >= 'a' && c <= 'f');
+        return is_hexadecimal ? '0' : c;
+    });
+    if (std::string_view(seen.data(), seen.size()) != form) {
+        return std::nullopt;
     }
     return uuid;
 }
@@ -95,11 +97,11 @@ Result<MysqlGtidSet> MysqlGtidSet::parse(std::string_view text)
 Result<> MysqlGtidSet::parse_server(std::string_view text, Members& members)
 {
     const auto parts = pieces_of(text, ':');
-    const auto uuid = parse_uuid(parts.front());
+    auto uuid = parse_uuid(parts.front());
     if (!uuid) {
         return malformed(parts.front(), "the UUID of a MySQL server, with which a GTID begins");
     }
-    Origin origin{*uuid, ""};
+    Origin origin{std::move(*uuid), ""};
     bool is_interval_missing = true;
     for (std::size_t i = 1; i < parts.size(); ++i) {
         if (parts[i].empty() || is_digit(parts[i].front())) {
@@ -147,6 +149,9 @@ Result<MysqlGtidSet::Interval> MysqlGtidSet::parse_interval(std::string_view tex
 
 MysqlGtidSet::Intervals MysqlGtidSet::merged(Intervals intervals)
 {
+    if (intervals.size() == 1) {
+        return intervals;
+    }
     std::ranges::sort(intervals, {}, &Interval::first);
     Intervals result;
     for (const auto& interval : intervals) {

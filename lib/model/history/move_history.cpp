@@ -72,10 +72,12 @@ public:
     {
         auto words = split(line, " ");
         kind_ = words.empty() ? "" : words.front();
+        fields_.reserve(words.size());
         for (std::size_t i = 1; i < words.size(); ++i) {
-            const auto equals = words[i].find('=');
-            const auto value = equals == std::string::npos ? "" : words[i].substr(equals + 1);
-            left_.emplace_back(percent_decode(words[i].substr(0, equals)), percent_decode(value));
+            const std::string_view word = words[i];
+            const auto equals = word.find('=');
+            const auto value = equals == std::string_view::npos ? "" : word.substr(equals + 1);
+            fields_.push_back({percent_decode(word.substr(0, equals)), percent_decode(value)});
         }
     }
 
@@ -84,12 +86,12 @@ public:
     std::vector<std::string> take_all(std::string_view name)
     {
         std::vector<std::string> values;
-        for (auto& [known, value] : left_) {
-            if (known == name && !value.empty()) { // none is written
-                values.push_back(std::move(value));
+        for (auto& field : fields_) {
+            const bool is_wanted = field.name == name && !std::exchange(field.is_taken, true);
+            if (is_wanted && !field.value.empty()) { // none is written
+                values.push_back(std::move(field.value));
             }
         }
-        std::erase_if(left_, [name](const auto& field) { return field.first == name; });
         return values;
     }
 
@@ -105,11 +107,26 @@ public:
         return parse_number<Number>(take(name));
     }
 
-    [[nodiscard]] UnknownFields rest() && { return std::move(left_); }
+    [[nodiscard]] UnknownFields rest() &&
+    {
+        UnknownFields left;
+        for (auto& field : fields_) {
+            if (!field.is_taken) {
+                left.emplace_back(std::move(field.name), std::move(field.value));
+            }
+        }
+        return left;
+    }
 
 private:
+    struct Field {
+        std::string name;
+        std::string value;
+        bool is_taken = false;
+    };
+
     std::string kind_;
-    UnknownFields left_;
+    std::vector<Field> fields_;
 };
 
 Error unreadable(std::string_view kind, std::string_view name)

@@ -138,8 +138,8 @@ Result<WriterRecord> WriterRecord::parse(std::string_view text)
     record.former_place = std::move(*former_place);
     record.former = field(fields, "former");
     record.opened_at_ms = parse_number<std::int64_t>(field(fields, "opened_at")).value_or(0);
-    if (const auto events = fields.find("events"); events != fields.end()) {
-        record.events = names_in(events->second);
+    if (const auto events = find_field(fields, "events")) {
+        record.events = names_in(*events);
     }
     record.absent = split(field(fields, "absent"), ",");
     record.identity = {
