@@ -40,7 +40,7 @@ mmm_simulated(simulated_adapters lib
     db/binlog_file.cpp db/grants.cpp db/log_events.cpp db/mariadb_answers.cpp db/mariadb_domain.cpp
     db/mariadb_position.cpp db/mariadb_server.cpp db/mariadb_source.cpp db/mysql_answers.cpp db/mysql_dialect.cpp db/mysql_relay_log.cpp
     db/mysql_semi_sync.cpp db/mysql_server.cpp db/mysql_source.cpp db/mysql_wait.cpp db/preflight_queries.cpp
-    db/relay_log_reader.cpp db/relay_log_scan.cpp db/rows.cpp db/scheduled_events.cpp db/server.cpp db/sessions.cpp)
+    db/relay_log_reader.cpp db/relay_log_scan.cpp db/scheduled_events.cpp db/server.cpp db/sessions.cpp)
 
 add_executable(simulation EXCLUDE_FROM_ALL
     attributes.cpp binary_log.cpp clients.cpp connection.cpp configuration.cpp course.cpp coverage.cpp database.cpp faults.cpp files.cpp

@@ -23,13 +23,18 @@ std::string value_in(const auto& map, const std::string& first, const std::strin
 bool put(Attributes::ByName& values, const std::string& name, const std::string& value)
 {
     const auto before = values.find(name);
-    const bool same = before == values.end() ? value.empty() : before->second == value;
-    if (value.empty()) {
-        values.erase(name);
-    } else {
-        values[name] = value;
+    if (before == values.end()) {
+        return !value.empty() && values.emplace(name, value).second;
     }
-    return !same;
+    if (before->second == value) {
+        return false;
+    }
+    if (value.empty()) {
+        values.erase(before);
+    } else {
+        before->second = value;
+    }
+    return true;
 }
 
 } // namespace

@@ -9,6 +9,7 @@
 #include <functional>
 #include <map>
 #include <string>
+#include <unordered_map>
 
 namespace simulation {
 
@@ -58,7 +59,7 @@ private:
 
     Scheduler& scheduler_;
     std::function<void()> changed_;
-    std::map<std::string, Attribute, std::less<>> attributes_;
+    std::unordered_map<std::string, Attribute> attributes_;
     std::map<std::string, ByName, std::less<>> status_;
     std::map<std::string, ByName, std::less<>> permanent_;
     unsigned configuration_ = 1;

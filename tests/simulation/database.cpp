@@ -180,6 +180,7 @@ void Database::tell_replicas() const
 std::vector<int> Database::writes() const
 {
     std::vector<int> numbers;
+    numbers.reserve(committed_);
     for (std::size_t i = 0; i < committed_; ++i) {
         if (const auto number = log.transactions()[i].write; number != 0) {
             numbers.push_back(number);

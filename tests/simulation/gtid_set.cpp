@@ -71,6 +71,10 @@ void GtidSet::add(const GtidSet& other)
 void GtidSet::add(std::uint32_t server, Interval added)
 {
     auto& intervals = servers_[server];
+    if (!intervals.empty() && intervals.back().last + 1 == added.first) {
+        intervals.back().last = added.last;
+        return;
+    }
     const auto first = std::ranges::find_if(
         intervals, [&](const Interval& one) { return one.last + 1 >= added.first; });
     auto behind = first;

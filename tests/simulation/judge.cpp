@@ -22,22 +22,45 @@ namespace {
 
 constexpr Time quiet_limit = 3 * second;
 
-/// Most of them are in order already.
-std::vector<int> sorted(std::vector<int> writes)
-{
-    if (!std::ranges::is_sorted(writes)) {
-        std::ranges::sort(writes);
+/// Numbers of clients' writes, which count up from 1.
+class WriteSet {
+public:
+    WriteSet() = default;
+
+    explicit WriteSet(const std::vector<int>& writes)
+    {
+        for (const int write : writes) {
+            add(write);
+        }
     }
-    return writes;
-}
+
+    void add(int write)
+    {
+        const auto place = place_of(write);
+        if (place >= marks_.size()) {
+            marks_.resize(2 * place + 256);
+        }
+        marks_[place] = true;
+    }
+
+    [[nodiscard]] bool has(int write) const
+    {
+        return place_of(write) < marks_.size() && marks_[place_of(write)];
+    }
+
+private:
+    static std::size_t place_of(int write) { return static_cast<std::size_t>(write); }
+
+    std::vector<bool> marks_;
+};
 
 /// The first write that a client was told of and that is not there; 0 for none.
 int first_lost(const Database& database)
 {
-    const auto writes = sorted(database.writes());
+    const WriteSet writes(database.writes());
     const auto& acknowledged = world().clients.acknowledged();
-    const auto lost = std::ranges::find_if(
-        acknowledged, [&](int number) { return !std::ranges::binary_search(writes, number); });
+    const auto lost =
+        std::ranges::find_if(acknowledged, [&](int number) { return !writes.has(number); });
     return lost == acknowledged.end() ? 0 : *lost;
 }
 
@@ -89,12 +112,11 @@ bool has_any_diverged()
 /// yet is still to come.
 int first_passed_by(const Database& writer, const Database& replica)
 {
-    auto theirs = replica.writes();
+    WriteSet theirs(replica.writes());
     for (const auto& transaction : replica.replica.relay_log()) {
-        theirs.push_back(transaction.write);
+        theirs.add(transaction.write);
     }
-    theirs = sorted(std::move(theirs));
-    const auto has = [&](int number) { return std::ranges::binary_search(theirs, number); };
+    const auto has = [&](int number) { return theirs.has(number); };
     const auto all = writer.writes();
     const auto last = std::find_if(all.rbegin(), all.rend(), has).base();
     const auto missing = std::find_if_not(all.begin(), last, has);
@@ -125,10 +147,12 @@ HostReason told_reason(const Host& host)
 bool has_got_what_the_writer_lacks(const Host& host)
 {
     const auto* writer = world().pacemaker.promoted();
-    const auto writes = writer == nullptr ? std::vector<int>() : sorted(writer->database.writes());
+    const auto has = [](const Host& one, const Gtid& gtid) {
+        return std::ranges::count(one.database.log.transactions(), gtid, &Transaction::gtid) > 0;
+    };
     return std::ranges::any_of(host.database.log.transactions(), [&](const auto& transaction) {
         return transaction.kind == Transaction::Kind::administrator &&
-               !std::ranges::binary_search(writes, transaction.write);
+               (writer == nullptr || !has(*writer, transaction.gtid));
     });
 }
 
@@ -372,14 +396,12 @@ void Judge::settle()
     } else if (lost != 0 && !is_loss_told()) {
         blame("acknowledged writes are lost, and the history of moves does not tell of it");
     }
-    std::vector<int> writes;
+    WriteSet writes;
     for (const auto& transaction : writer.database.log.transactions()) {
-        writes.push_back(transaction.write);
-    }
-    writes = sorted(std::move(writes));
-    const auto twice = std::adjacent_find(std::ranges::upper_bound(writes, 0), writes.end());
-    if (twice != writes.end()) {
-        blame(cat(writer.name, " has executed write ", *twice, " twice"));
+        if (transaction.write > 0 && writes.has(transaction.write)) {
+            blame(cat(writer.name, " has executed write ", transaction.write, " twice"));
+        }
+        writes.add(transaction.write);
     }
     for (const auto& host : world().hosts) {
         const auto& theirs = host->database.log.transactions();
@@ -387,7 +409,7 @@ void Judge::settle()
             continue;
         }
         for (const auto& transaction : theirs) {
-            if (transaction.write != 0 && !std::ranges::binary_search(writes, transaction.write)) {
+            if (transaction.write != 0 && !writes.has(transaction.write)) {
                 blame(
                     cat(host->name,
                         " serves, and has write ",

@@ -66,9 +66,12 @@ void Scheduler::add(Time delay, Fiber* fiber, std::uint64_t detail)
 {
     const Event event{now_ + delay, fiber, detail};
     // Most of them come soon, so that few stand behind their place.
-    const auto earlier = std::find_if(
-        queue_.rbegin(), queue_.rend(), [&](const Event& one) { return one.when > event.when; });
-    queue_.insert(earlier.base(), event);
+    queue_.push_back(event);
+    auto place = queue_.end() - 1;
+    for (; place != queue_.begin() && (place - 1)->when <= event.when; --place) {
+        *place = *(place - 1);
+    }
+    *place = event;
 }
 
 void Scheduler::run_until(Time end)

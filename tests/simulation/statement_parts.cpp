@@ -25,7 +25,7 @@ constexpr unsigned no_such_event = 1220;
 
 Rows one_row(std::initializer_list<Cell> cells)
 {
-    std::vector<std::string> columns;
+    std::vector<std::string_view> columns;
     std::vector<Rows::Row> rows(1);
     columns.reserve(cells.size());
     rows.front().reserve(cells.size());

@@ -70,8 +70,12 @@ constexpr std::array common_statements{
 
 const Statement* find(std::span<const Statement> statements, std::string_view sql)
 {
-    const auto found = std::ranges::find_if(
-        statements, [&](const Statement& one) { return sql.starts_with(one.beginning); });
+    const auto found = std::ranges::find_if(statements, [&](const Statement& one) {
+        // The last letter first: most statements begin alike.
+        const auto size = one.beginning.size();
+        return size <= sql.size() && sql[size - 1] == one.beginning.back() &&
+               sql.starts_with(one.beginning);
+    });
     return found == statements.end() ? nullptr : &*found;
 }
 

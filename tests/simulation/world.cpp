@@ -100,16 +100,19 @@ void World::run(const std::vector<Fault>& faults)
 {
     Time last = 0;
     Time longest_statement = 0;
+    Time all_statements = 0;
     for (const auto& fault : faults) {
         last = std::max(last, fault.at + fault.lasts);
         if (fault.kind == Fault::Kind::long_statement) {
             longest_statement = std::max(longest_statement, fault.lasts);
+            all_statements += fault.lasts;
         }
         scheduler.after(fault.at - scheduler.now(), [fault] { let_happen(fault); });
     }
     run_until(last);
-    // A master may have to wait until a slave has applied it, and then applies it itself.
-    const auto deadline = last + longest_recovery + longest_statement;
+    // A master may have to wait until a slave has applied them, and then applies them itself. The
+    // time of one has passed already.
+    const auto deadline = last + longest_recovery + 2 * all_statements - longest_statement;
     constexpr Time time_to_be_well = 10 * second;
     Time waits_until = 0;
     int well = 0;
