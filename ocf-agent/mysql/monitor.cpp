@@ -11,6 +11,7 @@
 #include "ocf-agent/mysql/host/power_notes.h"
 #include "ocf-agent/mysql/host/reach.h"
 #include "ocf-agent/mysql/host/report_check.h"
+#include "ocf-agent/mysql/memory/binlog_archive.h"
 #include "ocf-agent/mysql/memory/cluster_memory.h"
 #include "ocf-agent/mysql/memory/lease_notes.h"
 #include "ocf-agent/mysql/memory/recorder.h"
@@ -163,7 +164,9 @@ void look_for_writer(
         update_agent_state(
             call.environment.resource, [&](AgentState& current) { current.writer = state.writer; });
     }
-    complete_history(call.environment.resource, *record);
+    if (complete_history(call.environment.resource, *record)) {
+        state.compared_configuration.clear();
+    }
 }
 
 /// Whether replication has to be pointed at the writer again, which is said.
@@ -266,7 +269,9 @@ bool is_still_set_apart(
     state.ring_tried_at = wall_clock();
     const auto writer = observe_hosts(settings, {state.writer}, call.deadline.within(ring_budget));
     const auto& facts = writer.front().facts;
-    return !facts || facts->read_only || !self.facts->held().within(facts->executed);
+    return !facts || facts->read_only || !self.facts->held().within(facts->executed) ||
+           model::lacks_own_writes(
+               self, writer.front(), last_own_record(call.environment.resource));
 }
 
 /// A replica whose writer was out of reach at its notification tries again.

@@ -37,10 +37,18 @@ bool is_address_of(const Settings& settings, const std::string& address, const s
     return known && *known == address;
 }
 
-void remember_writer(const ocf::Call& call, const std::string& writer)
+/// False when that is outdated: the cluster has told of another promotion since, or this host has
+/// opened. Its lease holds only as long as it knows itself as the writer.
+bool remember_writer(const ocf::Call& call, const std::string& writer, const std::string& promotion)
 {
-    update_agent_state(
-        call.environment.resource, [&](AgentState& state) { state.writer = writer; });
+    bool holds = false;
+    update_agent_state(call.environment.resource, [&](AgentState& state) {
+        holds = state.told_promotion == promotion && state.writer != call.environment.node;
+        if (holds) {
+            state.writer = writer;
+        }
+    });
+    return holds;
 }
 
 /// Gives the promotion a name, and makes it the last one that this host was told of.
@@ -201,11 +209,8 @@ void settle_behind(
     if (!take_on(call.environment.resource, promotion)) {
         return;
     }
-    if (is_last_promotion(call, promotion)) {
-        remember_writer(call, writer);
-        if (find_server(settings)) {
-            follow(call, settings, writer);
-        }
+    if (remember_writer(call, writer, promotion) && find_server(settings)) {
+        follow(call, settings, writer);
     }
     keep_history(call.environment.resource, writer);
 }

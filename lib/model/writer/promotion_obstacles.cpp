@@ -74,6 +74,12 @@ std::optional<std::string> broken_link(const ReplicationLink& link)
     return std::nullopt;
 }
 
+bool is_cut_off_from_source(const ServerFacts& facts)
+{
+    return facts.link && facts.link->uses_gtid && facts.link->receiver == Receiver::connecting &&
+           facts.unapplied().empty();
+}
+
 std::optional<std::string> open_host(const HostFacts& self, const std::vector<HostFacts>& peers)
 {
     const auto open = std::ranges::find_if(

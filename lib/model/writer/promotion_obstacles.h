@@ -23,6 +23,9 @@ std::string only_at(const HostFacts& host, const HostFacts& other);
 /// Why a link gets no further by itself: one of its threads stopped with an error.
 std::optional<std::string> broken_link(const ReplicationLink& link);
 
+/// The server has applied all that it received, and does not reach its source for more.
+bool is_cut_off_from_source(const ServerFacts& facts);
+
 /// Two of the hosts have transactions that the other one lacks.
 std::optional<std::string> any_divergence(const std::vector<const HostFacts*>& hosts);
 

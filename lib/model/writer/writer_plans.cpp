@@ -240,6 +240,30 @@ InTheWay judge_blocked_closing(const ServerFacts& first, const ServerFacts& seco
     return wait && !get_on ? InTheWay::end_server : InTheWay::end_sessions;
 }
 
+std::optional<std::string> lacks_own_writes(
+    const HostFacts& self, const HostFacts& writer, const std::optional<WriterRecord>& own)
+{
+    const auto& facts = *self.facts;
+    const bool has_new_uuid = own && facts.family == ServerFamily::mysql &&
+                              own->identity.server_id == facts.identity.server_id &&
+                              own->identity.uuid != facts.identity.uuid;
+    if (!has_new_uuid || !facts.read_only || !writer.facts || writer.facts->read_only) {
+        return std::nullopt;
+    }
+    const auto lost = writer.facts->executed.written_by(own->identity).beyond(facts.held());
+    if (lost.empty()) {
+        return std::nullopt;
+    }
+    return cat(
+        self.name,
+        " has lost transactions of its own that the writer ",
+        writer.name,
+        " has: ",
+        lost,
+        "; replication does not bring them back; mmm_clone ",
+        self.name);
+}
+
 Decision plan_follow(const HostFacts& self, const HostFacts& writer)
 {
     if (auto reason = reason_not_to_follow(self, writer)) {

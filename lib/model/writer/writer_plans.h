@@ -127,6 +127,12 @@ Transactions known_own(const ServerFacts& self, const ServerFacts& source);
 /// The same plan for a host of which the source has `known` (known_own()).
 Plan behind_known(Plan plan, const Transactions& known);
 
+/// Why `self` can never have the data of the open `writer`: it has lost transactions that it wrote
+/// after its `own` last opening, and the writer has them. MySQL passes over all that comes with its
+/// own server_id. A server that has lost some has got a new UUID since.
+std::optional<std::string> lacks_own_writes(
+    const HostFacts& self, const HostFacts& writer, const std::optional<WriterRecord>& own);
+
 /// What `self` must do to follow `writer`. Read `self` before `writer`: a replica that keeps up
 /// could otherwise look as if it were ahead. Only a writer that is open tells what `self` has too
 /// much: others are not followed.

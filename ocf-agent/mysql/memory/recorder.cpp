@@ -251,12 +251,14 @@ void catch_up_history(const std::string& resource, const std::string& writer)
     static_cast<void>(add_told_move(resource, writer, Deadline::after(tell_budget)));
 }
 
-void complete_history(const std::string& resource, const model::WriterRecord& last)
+bool complete_history(const std::string& resource, const model::WriterRecord& last)
 {
-    if (model::is_new_opening(last, config::HistoryFile(resource).read().value_or({}))) {
-        log::failure(run_in_background(
-            "mmm-recorder", {}, [=] { catch_up_history(resource, last.writer); }));
+    if (!model::is_new_opening(last, config::HistoryFile(resource).read().value_or({}))) {
+        return false;
     }
+    log::failure(
+        run_in_background("mmm-recorder", {}, [=] { catch_up_history(resource, last.writer); }));
+    return wall_clock_ms() - last.opened_at_ms < recent_ms; // of an older move nobody may ever tell
 }
 
 void keep_loss(const std::string& resource, const model::LossEntry& loss)

@@ -40,8 +40,9 @@ void keep_history(const std::string& resource, const std::string& writer);
 void catch_up_history(const std::string& resource, const std::string& writer);
 
 /// The same in the background, if the history lacks the last move: the notification was dropped, or
-/// the process that waited for the move was killed.
-void complete_history(const std::string& resource, const model::WriterRecord& last);
+/// the process that waited for the move was killed. True when another look is worth while: this
+/// process may fail, too.
+bool complete_history(const std::string& resource, const model::WriterRecord& last);
 
 /// Adds what became of transactions that only this host had, and tells the others.
 void keep_loss(const std::string& resource, const model::LossEntry& loss);

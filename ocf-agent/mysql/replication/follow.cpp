@@ -44,13 +44,16 @@ std::string keep_evidence(const ocf::Call& call, db::Server& server, const model
     return kept ? cat(" (kept in ", *kept, ")") : "";
 }
 
-/// Stops replication before anything of the writer comes in on top. The relay log stays.
-Error quarantine(const ocf::Call& call, db::Server& server, const model::Refusal& refusal)
+/// Before anything of the writer comes in on top. The relay log stays.
+void stand_still(db::Server& server)
 {
     if (auto stopped = server.stop_replication(); !stopped) {
         log::error(stopped.error().message);
     }
-    const auto reason = cat(refusal.reason, keep_evidence(call, server, refusal));
+}
+
+Error quarantine(const ocf::Call& call, const std::string& reason)
+{
     update_agent_state(
         call.environment.resource, [&](AgentState& state) { state.quarantine = reason; });
     return Error{Errc::refused, cat("quarantined: ", reason)};
@@ -121,12 +124,19 @@ Result<> follow_writer(
         return std::move(decision).error();
     }
     if (auto* refusal = std::get_if<model::Refusal>(&*decision)) {
-        if (refusal->quarantine) {
-            add_own_writes(*refusal, self.name, own_writes);
-        }
         leave_alone(call, *refusal);
-        return refusal->quarantine ? quarantine(call, server, *refusal)
-                                   : Error{Errc::refused, refusal->reason};
+        if (!refusal->quarantine) {
+            return Error{Errc::refused, refusal->reason};
+        }
+        add_own_writes(*refusal, self.name, own_writes);
+        stand_still(server);
+        return quarantine(call, cat(refusal->reason, keep_evidence(call, server, *refusal)));
+    }
+    if (const auto lack = model::lacks_own_writes(
+            self, writers.front(), last_own_record(call.environment.resource))) {
+        leave_alone(call, {.reason = *lack, .quarantine = true});
+        stand_still(server);
+        return quarantine(call, *lack);
     }
     const auto own_move = move_without_loss(call.environment.resource, settings.datadir);
     if (auto forgotten = forget_writing(call.environment.resource); !forgotten) {

@@ -26,6 +26,8 @@ namespace {
 /// While transactions are waited for.
 constexpr std::chrono::milliseconds look_interval{2000};
 constexpr std::chrono::milliseconds first_look{300};
+/// The cluster starts a source that was lost only when this action has ended.
+constexpr std::chrono::seconds patience_with_source{10};
 
 /// How long statements and locks of clients are waited for again after each round of ending them.
 constexpr std::chrono::milliseconds kill_reserve{5000};
@@ -280,13 +282,14 @@ private:
     [[nodiscard]] Result<>
     wait(const model::Transactions& transactions, const std::string& from) const
     {
+        auto patience = Deadline::after(patience_with_source);
         for (auto interval = first_look;; interval = look_interval) {
             auto applied =
                 server_.wait_until_applied(transactions, call_.deadline.within(interval));
             if (!applied || *applied || call_.deadline.passed()) {
                 return applied_or_error(std::move(applied), transactions.to_text(), from);
             }
-            if (auto alive = look_at_link(); !alive) {
+            if (auto alive = look_at_link(patience); !alive) {
                 return alive;
             }
             end_locks_of_clients(call_, server_);
@@ -294,9 +297,22 @@ private:
     }
 
     /// What cannot come any more is not waited for: another host may do better.
-    [[nodiscard]] Result<> look_at_link() const
+    [[nodiscard]] Result<> look_at_link(Deadline& patience) const
     {
         const auto facts = server_.read_facts();
+        if (!facts || !model::is_cut_off_from_source(*facts)) {
+            patience = Deadline::after(patience_with_source);
+        } else if (patience.passed()) {
+            return Error{
+                Errc::query_failed,
+                cat("replication has not reached ",
+                    facts->link->source_host,
+                    " for ",
+                    patience_with_source.count(),
+                    " s (",
+                    facts->link->receiver_error,
+                    "); the cluster tries again")};
+        }
         const auto broken = facts && facts->link ? model::broken_link(*facts->link) : std::nullopt;
         return broken ? Result<>(Error{
                             Errc::query_failed,
