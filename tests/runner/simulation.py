@@ -9,7 +9,7 @@ from results import FAILED, PASSED, SKIPPED, Result, say, tell
 
 SECONDS = 30  # of each family
 FOUND = 1  # exit status of a simulation with histories that must not happen
-PARTS = {"found": ["run", "--found", "--times", "100"], "real": ["compare"],  # of tests/simulation
+PARTS = {"found": ["run", "--found", "--times", "100"], "real": ["compare"], "repeatable": ["repeatable"],  # of tests/simulation
          "new": ["run"], "new-mysql": ["run", "--server", "mysql"]}
 
 

@@ -20,6 +20,13 @@ constexpr std::uint64_t seeds_of_a_beginning = 50;
 constexpr std::string_view of_mysql = "server=mysql";
 constexpr std::string_view with_recovery = "relay_log_recovery=1";
 
+std::optional<std::uint64_t> seed_in(std::string_view line)
+{
+    constexpr std::string_view name = "seed=";
+    return line.starts_with(name) ? mmm::parse_number<std::uint64_t>(line.substr(name.size()))
+                                  : std::nullopt;
+}
+
 Rules parse_rules(std::string_view line)
 {
     const auto words = mmm::split(line);
@@ -114,6 +121,8 @@ mmm::Result<History> History::parse(std::string_view text)
         const auto content = mmm::trim(std::string_view(line).substr(0, line.find('#')));
         if (content.starts_with("durability=")) {
             history.rules = parse_rules(content);
+        } else if (const auto seed = seed_in(content)) {
+            history.found_by = seed;
         } else if (!content.empty()) {
             auto fault = Fault::parse(content);
             if (!fault) {

@@ -28,6 +28,7 @@ struct History {
     std::optional<Beginning> beginning;
     std::vector<Fault> faults;
     std::uint64_t luck = 0; ///< decides how long everything takes after the beginning
+    std::optional<std::uint64_t> found_by; ///< the seed, where a file names one
 
     /// The same faults with each family.
     static History of_seed(std::uint64_t seed, mmm::model::ServerFamily server);
@@ -39,7 +40,8 @@ struct History {
     /// perhaps "relay_log_recovery=1", then a fault a line.
     [[nodiscard]] std::string to_text() const;
 
-    /// Text of to_text(), with comments behind "#". Errors: malformed_input.
+    /// Text of to_text(), with comments behind "#" and perhaps a line "seed=4711". Errors:
+    /// malformed_input.
     static mmm::Result<History> parse(std::string_view text);
 };
 

@@ -77,16 +77,20 @@ bool is_loss_told()
     });
 }
 
+bool has_logged(const Host& host, const Gtid& gtid)
+{
+    const auto& logged = host.database.log.transactions();
+    return std::ranges::find(logged, gtid, &Transaction::gtid) != logged.end();
+}
+
 /// Clients or an administrator wrote what the other host has not got.
 bool has_more(const Host& one, const Host& other)
 {
-    const auto& theirs = other.database.log.transactions();
     return std::ranges::any_of(
         one.database.log.transactions(), [&](const Transaction& transaction) {
             const bool is_a_write =
                 transaction.write != 0 || transaction.kind == Transaction::Kind::administrator;
-            return is_a_write &&
-                   std::ranges::find(theirs, transaction.gtid, &Transaction::gtid) == theirs.end();
+            return is_a_write && !has_logged(other, transaction.gtid);
         });
 }
 
@@ -106,6 +110,20 @@ bool has_any_diverged()
         }
     }
     return left.size() == 2 && have_diverged(*left.front(), *left.back());
+}
+
+/// The slave has followed a master on which an administrator wrote, and the other master has writes
+/// that the slave lacks (docs/reliability.md, "Known faults").
+bool is_split_by_hand()
+{
+    const auto& hosts = world().hosts;
+    const auto& slave = *hosts.back();
+    return std::ranges::any_of(slave.database.log.transactions(), [&](const Transaction& one) {
+        const auto author = one.gtid.server_id();
+        const auto& other = *hosts[author == hosts[0]->server_id ? 1 : 0];
+        return one.kind == Transaction::Kind::administrator && author != slave.server_id &&
+               !has_logged(other, one.gtid) && has_more(other, slave);
+    });
 }
 
 /// The first write of the writer that a replica has passed by; 0 for none. What it has not applied
@@ -147,12 +165,9 @@ HostReason told_reason(const Host& host)
 bool has_got_what_the_writer_lacks(const Host& host)
 {
     const auto* writer = world().pacemaker.promoted();
-    const auto has = [](const Host& one, const Gtid& gtid) {
-        return std::ranges::count(one.database.log.transactions(), gtid, &Transaction::gtid) > 0;
-    };
     return std::ranges::any_of(host.database.log.transactions(), [&](const auto& transaction) {
         return transaction.kind == Transaction::Kind::administrator &&
-               (writer == nullptr || !has(*writer, transaction.gtid));
+               (writer == nullptr || !has_logged(*writer, transaction.gtid));
     });
 }
 
@@ -382,9 +397,11 @@ bool Judge::may_wait_for_operator()
         return is_set_apart(*host) && replica.applied_count() < replica.relay_log().size();
     });
     const auto* writer = now.pacemaker.promoted(); // also one whose promotion has just failed
-    return (writer == nullptr || !is_open(*writer)) && is_somebody_lost &&
-           (may_lack || is_master_apart || is_any_kept_back ||
-            (!now.rules.is_lossless && has_any_diverged()));
+    const bool misses_the_lost =
+        is_somebody_lost && (may_lack || is_master_apart || is_any_kept_back ||
+                             (!now.rules.is_lossless && has_any_diverged()));
+    return (writer == nullptr || !is_open(*writer)) &&
+           (misses_the_lost || (!tells_apart && is_split_by_hand()));
 }
 
 void Judge::settle()

@@ -221,6 +221,10 @@ int run_file(const Options& options)
         return 0;
     }
     Round round(options);
+    if (const auto seed = history->found_by) {
+        round.run(
+            History::of_seed(*seed, history->rules.server), cat(path, ", luck of seed ", *seed));
+    }
     const bool varies = options.contains("--vary");
     const auto first = number_of(options, "--first", 1);
     for (std::uint64_t i = first; i < first + times && !round.is_over(); ++i) {
