@@ -4,6 +4,7 @@
 
 #include "lib/base/cat.h"
 #include "lib/model/host/attribute_names.h"
+#include "lib/model/writer/promotion_proof.h"
 
 #include <algorithm>
 
@@ -30,6 +31,11 @@ UnprovenHosts parse_unproven(const std::map<std::string, std::string, std::less<
 bool needs_acknowledgements(
     const HostFacts& self, const std::vector<HostFacts>& peers, const PromotionRules& rules)
 {
+    if (std::ranges::any_of(peers, [&](const HostFacts& peer) {
+            return shows_later_writer(peer, self, peers, rules);
+        })) {
+        return true;
+    }
     if (rules.durability != Durability::lossless || !rules.record || rules.closed) {
         return false;
     }
@@ -61,12 +67,13 @@ std::optional<std::string> doubt_after_power_loss(
         return std::nullopt;
     }
     const auto& writer = rules.record->writer;
+    const bool is_on_record = writer != self.name;
     return cat(
         doubtful->first,
-        " may lack what it had acknowledged to the last writer ",
-        writer,
+        " may lack what it had acknowledged to the last writer",
+        is_on_record ? cat(" ", writer) : "",
         ", which does not answer: it has lost its power, or was fetching that again; bring ",
-        writer,
+        is_on_record ? writer : "the other master",
         " back, or give up what only it has: mmm_control promote --accept-loss ",
         self.name);
 }

@@ -84,7 +84,7 @@ private:
             plan_.reasons.push_back(cat(peer.name, " did not answer: ", peer.error));
         } else if (
             peer.quarantined && !has_last_writes(peer) && !has_missing_opening(peer) &&
-            !may_witness_later_writer(peer)) {
+            !shows_later_writer(peer, self_, asked_, rules_)) {
             plan_.reasons.push_back(cat(peer.name, " is quarantined and left out"));
         } else if (
             differs_by_own_writes_only(peer, self_) &&
@@ -132,18 +132,6 @@ private:
                (record->writer == host.name ||
                 (record->identity.server_id != 0 &&
                  host.facts->held().beyond_has_writes_of(record->identity, self_.facts->held())));
-    }
-
-    /// The other master is silent, and may have been the writer without the record telling of that.
-    /// Only a replica shows then what was acknowledged, whichever state the replica is in.
-    [[nodiscard]] bool may_witness_later_writer(const HostFacts& host) const
-    {
-        const bool a_master_answers = std::ranges::any_of(
-            asked_, [](const HostFacts& peer) { return peer.is_master && peer.facts; });
-        return rules_.durability == Durability::lossless && rules_.record &&
-               rules_.record->writer == self_.name && !a_master_answers &&
-               !host.facts->held().of_writers().within(self_.facts->held()) &&
-               !differs_by_own_writes_only(host, self_);
     }
 
     /// The host has just what the last writer had when it opened, and `self` has less. Such a host

@@ -18,6 +18,12 @@ bool answered(const std::vector<HostFacts>& peers, const std::string& host)
     });
 }
 
+bool a_master_answers(const std::vector<HostFacts>& peers)
+{
+    return std::ranges::any_of(
+        peers, [](const HostFacts& peer) { return peer.is_master && peer.facts; });
+}
+
 /// What these lack of what is known of another host. What a closed server of MariaDB wrote by
 /// itself is no reason to keep anybody out: it has a domain of its own for that.
 Transactions lacking(const Transactions& known, const Transactions& reach)
@@ -144,11 +150,9 @@ private:
     {
         const auto own = self_.facts->held().merged_with(rules_.record->opened);
         const auto later = lacking(reach_, own);
-        const bool a_master_answers = std::ranges::any_of(
-            peers_, [](const HostFacts& peer) { return peer.is_master && peer.facts; });
         if (rules_.durability != Durability::available || rules_.record->writer != self_.name ||
             later.empty() || later.beyond_is_written_by(self_.facts->identity, own) ||
-            a_master_answers) {
+            a_master_answers(peers_)) {
             return false;
         }
         proof_.gaps.push_back(
@@ -265,6 +269,26 @@ bool knows_the_last_writes(
 {
     return rules.record &&
            (is_closing_the_end(self, peers, rules) || is_whole_writer(self, peers, rules));
+}
+
+bool shows_later_writer(
+    const HostFacts& host,
+    const HostFacts& self,
+    const std::vector<HostFacts>& peers,
+    const PromotionRules& rules)
+{
+    if (rules.durability != Durability::lossless || !rules.record ||
+        rules.record->writer != self.name || !host.facts || a_master_answers(peers)) {
+        return false;
+    }
+    const auto theirs = host.facts->held();
+    const auto ours = self.facts->held();
+    if (!theirs.of_writers().within(ours)) {
+        return !theirs.beyond_is_written_by(host.facts->identity, ours);
+    }
+    const auto& link = host.facts->link;
+    return link && !rules.last_writer_address.empty() &&
+           link->source_host != rules.last_writer_address;
 }
 
 } // namespace mmm::model

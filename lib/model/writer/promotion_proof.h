@@ -40,4 +40,13 @@ bool has_told_all(const std::vector<HostFacts>& peers, const std::string& host);
 bool knows_the_last_writes(
     const HostFacts& self, const std::vector<HostFacts>& peers, const PromotionRules& rules);
 
+/// With durability=lossless: `self` is the last writer on record, no other master answers, and by
+/// the transactions or the source of `host` one of these may have been the writer since. Only
+/// replicas know then what was acknowledged, whichever state they are in.
+bool shows_later_writer(
+    const HostFacts& host,
+    const HostFacts& self,
+    const std::vector<HostFacts>& peers,
+    const PromotionRules& rules);
+
 } // namespace mmm::model

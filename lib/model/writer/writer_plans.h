@@ -69,7 +69,7 @@ struct PromotionRules {
     /// Without GTID: where `self` goes on in the log of the host that is ahead of it, or why that
     /// is not certain; none when no host is.
     std::optional<Result<LogPlace>> catch_up;
-    /// Without GTID: the last writer's address, by which its replicas name it.
+    /// By which replicas name the last writer; with GTID only when that is the host to be promoted.
     std::string last_writer_address;
     /// Who accepted that transactions may be lost, and when; empty when nobody did.
     std::string loss_accepted;

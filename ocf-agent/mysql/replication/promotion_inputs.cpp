@@ -222,6 +222,10 @@ Result<PromotionInputs> gather_promotion_inputs(
     inputs.rules.hosts = call.environment.lists.all;
     if (const auto& last = inputs.rules.record) {
         inputs.rules.events = last->events;
+        if (last->writer == call.environment.node) {
+            const auto own = host_address(settings, last->writer).value_or(std::string());
+            inputs.rules.last_writer_address = is_loopback(own) ? "" : own; // as others know it
+        }
         inputs.rules.writer_lost_end =
             last->writer == call.environment.node
                 ? lost_own

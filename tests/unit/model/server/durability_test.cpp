@@ -348,6 +348,13 @@ INSTANTIATE_TEST_SUITE_P(
             "refuse: m2 and s1 have diverged: only s1 has 0-1-91..100, only m2 has 0-2-91..95; "
             "decide which data counts, rebuild the other host, then promote\n"},
         Scenario{
+            "AHostThatHasWritesOfAnUnrecordedWriterCountsAllTheSame",
+            Host("m2").has("0-2-91").with_semi_sync(),
+            {silent("m1"), Host("s1").has("0-2-90,0-1-100").quarantined()},
+            of_the_last_writer(),
+            "refuse: m2 and s1 have diverged: only s1 has 0-1-91..100, only m2 has 0-2-91; "
+            "decide which data counts, rebuild the other host, then promote\n"},
+        Scenario{
             "WhatItReceivedOfTheLastWriterIsFetched",
             m2(),
             {silent("m1"), Host("s1").has("0-1-110").quarantined()},

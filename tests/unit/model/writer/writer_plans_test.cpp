@@ -456,5 +456,36 @@ TEST(AStep, IsToldInWords)
     EXPECT_EQ(to_text(Decision{Refusal{"no way", true}}), "quarantine: no way\n");
 }
 
+TEST(AFormerWriterOfMysql, NeverGetsBackWhatItHasLostOfItsOwn)
+{
+    const std::string former = "00000000-0000-0000-0000-0000000000aa";
+    WriterRecord own;
+    own.identity = {1, former};
+    const auto with_up_to = [&](const std::string& host, const std::string& last) {
+        return Host(host).has_set(former + ":1-" + last);
+    };
+    const HostFacts writer = with_up_to("m2", "52").open();
+    EXPECT_EQ(
+        lacks_own_writes(with_up_to("m1", "51"), writer, own),
+        "m1 has lost transactions of its own that the writer m2 has: " + former +
+            ":52; replication does not bring them back; mmm_clone m1");
+    EXPECT_FALSE(lacks_own_writes(with_up_to("m1", "52"), writer, own));
+    EXPECT_FALSE(lacks_own_writes(with_up_to("m1", "51").numbered(7), writer, own));
+    EXPECT_FALSE(lacks_own_writes(with_up_to("m1", "51"), with_up_to("m2", "52"), own))
+        << "not open";
+    EXPECT_FALSE(lacks_own_writes(with_up_to("m1", "51"), writer, std::nullopt));
+}
+
+TEST(AReplicaThatConnects, IsCutOffOnceItHasAppliedAll)
+{
+    const auto is_cut_off = [](const HostFacts& host) {
+        return is_cut_off_from_source(*host.facts);
+    };
+    auto replica = Host("m2").has("0-1-10").follows("m1");
+    EXPECT_FALSE(is_cut_off(replica));
+    EXPECT_TRUE(is_cut_off(replica.connecting()));
+    EXPECT_FALSE(is_cut_off(replica.received("0-1-11")));
+}
+
 } // namespace
 } // namespace mmm::model
