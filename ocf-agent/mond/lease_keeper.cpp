@@ -121,8 +121,7 @@ bool LeaseKeeper::guards() const
     if (!server_.runs() || policy_.in_force() || policy_.unmanaged()) {
         return false;
     }
-    const auto& state = mysql::read_agent_state(call_.environment.resource);
-    return state.writer == call_.environment.node || state.is_closing;
+    return mysql::read_agent_state(call_.environment.resource).has_lease(call_.environment.node);
 }
 
 void LeaseKeeper::look()

@@ -45,16 +45,13 @@ void tell_closing(const ocf::Call& call, const model::Transactions& had)
 
 Result<> close_server(const ocf::Call& call, const Settings& settings, db::Server& server)
 {
-    // Killed between closing and telling, the demotion runs again and finds the server closed.
-    const bool was_writer =
-        read_agent_state(call.environment.resource).writer == call.environment.node;
     const auto before = server.read_facts();
     auto had = close_writer(call, settings, server, candidate(call));
     if (!had) {
         return std::move(had).error();
     }
     // One whose promotion has failed is demoted as well: what it has is not the writer's last word.
-    if (was_writer || (before && !before->read_only)) {
+    if (before && !before->read_only) {
         tell_closing(call, *had);
     }
     return {};

@@ -33,8 +33,23 @@ Deadline time_to_kill(const ocf::Call& call)
 /// What is left of a start is done again by the next one, or another host has taken over by then.
 constexpr std::chrono::milliseconds patience_with_start{3000};
 
-/// One whose demotion was killed. When an open server is asked to end, MySQL tells clients that
-/// commits are done which wait for a replica, and MariaDB keeps them.
+/// The cluster answers a killed demotion with a stop. The server is closed while mmm_mond still
+/// keeps the lease: closing may take longer than the lease lasts.
+void finish_demotion(const ocf::Call& call, const Settings& settings)
+{
+    const auto& environment = call.environment;
+    if (!environment.promotable ||
+        !read_agent_state(environment.resource).has_lease(environment.node) ||
+        !find_server(settings)) {
+        return;
+    }
+    auto closing = call;
+    closing.deadline = time_to_kill(call);
+    static_cast<void>(demote(closing)); // the stop ends the server in any case
+}
+
+/// One that was opened by hand, or by a promotion that was killed. When an open server is asked to
+/// end, MySQL tells clients that commits are done which wait for a replica, and MariaDB keeps them.
 Result<> close_open_server(const ocf::Call& call, const Settings& settings)
 {
     auto closing = call;
@@ -137,6 +152,7 @@ ocf::Outcome stop(const ocf::Call& call)
 {
     const auto settings = settings_of(call.parameters);
     ocf::note_closed_server(call.environment.resource);
+    finish_demotion(call, settings);
     if (auto ended = end_mond(call.environment.resource, call.deadline); !ended) {
         log::warning(ended.error().message);
     }

@@ -241,6 +241,11 @@ Result<FileLock> lock_replication(const std::string& resource, Deadline deadline
     return FileLock::take(run_file(resource, ".replication-lock"), deadline);
 }
 
+Result<FileLock> lock_telling(const std::string& resource, Deadline deadline)
+{
+    return FileLock::take(run_file(resource, ".telling-lock"), deadline);
+}
+
 Result<FileLock> lock_record(const std::string& resource, Deadline deadline)
 {
     return FileLock::take(run_file(resource, ".record-lock"), deadline);

@@ -128,6 +128,12 @@ struct AgentState {
     /// When the writer last tried to replicate from the other master.
     std::int64_t ring_tried_at = 0;
 
+    /// The server of `self`, which is this host, may be open by the cluster's will.
+    [[nodiscard]] bool has_lease(const std::string& self) const
+    {
+        return writer == self || is_closing;
+    }
+
     bool operator==(const AgentState&) const = default;
 };
 
@@ -155,7 +161,10 @@ void update_agent_state(
 /// Held by whoever changes where the local server replicates from.
 Result<FileLock> lock_replication(const std::string& resource, Deadline deadline);
 
-/// Held by whoever tells the cluster of a move.
+/// Held by whoever tells the other hosts of a move.
+Result<FileLock> lock_telling(const std::string& resource, Deadline deadline);
+
+/// Held by whoever is to write a move into the configuration.
 Result<FileLock> lock_record(const std::string& resource, Deadline deadline);
 
 /// Held by whoever writes to the cluster what this host says of itself.

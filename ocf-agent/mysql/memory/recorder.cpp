@@ -136,6 +136,8 @@ void let_address_come(const std::string& resource, const std::string& writer)
 void tell_move(
     const std::string& resource, const model::WriterRecord& record, const UntoldMove& move)
 {
+    // A slow word of this host's move before would replace the word of this move.
+    const auto turn = lock_telling(resource, Deadline::after(tell_budget));
     const ClusterMemory memory(resource);
     const auto soon = Deadline::after(tell_budget);
     const auto told = memory.write_opening(record, soon);
