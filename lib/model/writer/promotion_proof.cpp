@@ -3,6 +3,7 @@
 #include "lib/model/writer/promotion_proof.h"
 
 #include "lib/base/cat.h"
+#include "lib/base/text.h"
 #include "lib/model/writer/promotion_obstacles.h"
 
 #include <algorithm>
@@ -22,6 +23,19 @@ bool a_master_answers(const std::vector<HostFacts>& peers)
 {
     return std::ranges::any_of(
         peers, [](const HostFacts& peer) { return peer.is_master && peer.facts; });
+}
+
+std::vector<std::string>
+addresses_of_silent_masters(const std::vector<HostFacts>& peers, const PromotionRules& rules)
+{
+    std::vector<std::string> addresses;
+    for (const auto& [name, address] : rules.other_masters) {
+        const auto peer = std::ranges::find(peers, name, &HostFacts::name);
+        if (peer == peers.end() || !peer->facts) {
+            addresses.push_back(address);
+        }
+    }
+    return addresses;
 }
 
 /// What these lack of what is known of another host. What a closed server of MariaDB wrote by
@@ -278,7 +292,11 @@ bool shows_later_writer(
     const PromotionRules& rules)
 {
     if (rules.durability != Durability::lossless || !rules.record ||
-        rules.record->writer != self.name || !host.facts || a_master_answers(peers)) {
+        rules.record->writer != self.name || !host.facts) {
+        return false;
+    }
+    const auto silent = addresses_of_silent_masters(peers, rules);
+    if (silent.empty()) {
         return false;
     }
     const auto theirs = host.facts->held();
@@ -287,8 +305,8 @@ bool shows_later_writer(
         return !theirs.beyond_is_written_by(host.facts->identity, ours);
     }
     const auto& link = host.facts->link;
-    return link && !rules.last_writer_address.empty() &&
-           link->source_host != rules.last_writer_address;
+    const auto& own = rules.last_writer_address;
+    return link && (own.empty() ? contains(silent, link->source_host) : link->source_host != own);
 }
 
 } // namespace mmm::model

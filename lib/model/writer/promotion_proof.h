@@ -40,8 +40,8 @@ bool has_told_all(const std::vector<HostFacts>& peers, const std::string& host);
 bool knows_the_last_writes(
     const HostFacts& self, const std::vector<HostFacts>& peers, const PromotionRules& rules);
 
-/// With durability=lossless: `self` is the last writer on record, no other master answers, and by
-/// the transactions or the source of `host` one of these may have been the writer since. Only
+/// With durability=lossless: `self` is the last writer on record, another master is silent, and by
+/// the transactions or the source of `host` that master may have been the writer since. Only
 /// replicas know then what was acknowledged, whichever state they are in.
 bool shows_later_writer(
     const HostFacts& host,

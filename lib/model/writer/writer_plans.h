@@ -71,6 +71,8 @@ struct PromotionRules {
     std::optional<Result<LogPlace>> catch_up;
     /// By which replicas name the last writer; with GTID only when that is the host to be promoted.
     std::string last_writer_address;
+    /// By which replicas name each other master; only when `self` is the last writer.
+    std::map<std::string, std::string, std::less<>> other_masters;
     /// Who accepted that transactions may be lost, and when; empty when nobody did.
     std::string loss_accepted;
 };

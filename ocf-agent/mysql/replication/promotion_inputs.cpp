@@ -171,6 +171,19 @@ std::optional<model::Transactions> greatest_of(
                                                             : std::nullopt;
 }
 
+/// As other hosts know them: on a host its own name may stand for loopback.
+void add_addresses_of_masters(
+    const Settings& settings, const std::string& self, model::PromotionRules& rules)
+{
+    const auto own = host_address(settings, self).value_or(std::string());
+    rules.last_writer_address = is_loopback(own) ? "" : own;
+    for (const auto& master : settings.masters) {
+        if (master != self) {
+            rules.other_masters[master] = host_address(settings, master).value_or(std::string());
+        }
+    }
+}
+
 } // namespace
 
 model::UnprovenHosts read_unproven(const ocf::Call& call)
@@ -223,8 +236,7 @@ Result<PromotionInputs> gather_promotion_inputs(
     if (const auto& last = inputs.rules.record) {
         inputs.rules.events = last->events;
         if (last->writer == call.environment.node) {
-            const auto own = host_address(settings, last->writer).value_or(std::string());
-            inputs.rules.last_writer_address = is_loopback(own) ? "" : own; // as others know it
+            add_addresses_of_masters(settings, last->writer, inputs.rules);
         }
         inputs.rules.writer_lost_end =
             last->writer == call.environment.node

@@ -64,6 +64,7 @@ TEST(TheWriterOnRecord, NeedsProvenReplicasOnlyWhenOneShowsALaterWriter)
     PromotionRules own;
     own.durability = Durability::lossless;
     own.record.emplace().writer = "m1";
+    own.other_masters = {{"m2", "addr-m2"}};
     const auto doubt_with = [&](const std::vector<HostFacts>& peers) {
         return doubt_after_power_loss(Host("m1").has("0-1-13"), peers, own, {{"s1", std::nullopt}});
     };
@@ -72,11 +73,15 @@ TEST(TheWriterOnRecord, NeedsProvenReplicasOnlyWhenOneShowsALaterWriter)
         "s1 may lack what it had acknowledged to the last writer, which does not answer: it has "
         "lost its power, or was fetching that again; bring the other master back, or give up what "
         "only it has: mmm_control promote --accept-loss m1");
-    own.last_writer_address = "addr-m1";
-    EXPECT_TRUE(doubt_with({Host("s1").has("0-1-13").follows("m2")}));
-    EXPECT_FALSE(doubt_with({Host("s1").has("0-1-13").follows("m1")}));
+    for (const auto* address : {"", "addr-m1"}) { // unknown where the own name means loopback
+        own.last_writer_address = address;
+        EXPECT_TRUE(doubt_with({Host("s1").has("0-1-13").follows("m2")}));
+        EXPECT_FALSE(doubt_with({Host("s1").has("0-1-13").follows("m1")}));
+    }
     EXPECT_FALSE(doubt_with({Host("s1").has("0-1-13,0-11-14")})) << "the slave's own";
     EXPECT_FALSE(doubt_with({Host("s1").has("0-1-13,0-2-53"), Host("m2").has("0-1-13,0-2-54")}));
+    own.other_masters["m3"] = "addr-m3";
+    EXPECT_TRUE(doubt_with({Host("s1").has("0-1-13,0-3-53"), Host("m2").has("0-1-13")}));
 }
 
 } // namespace
