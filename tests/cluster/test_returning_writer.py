@@ -33,13 +33,16 @@ class AWriterOfMySQL(MovesOnAServer):
     def commits_wait(self, writer):
         return self.sql(writer, "SELECT 1 FROM information_schema.PROCESSLIST WHERE STATE = 'Waiting for semi-sync ACK from replica'")
 
+    def log_unacknowledged(self, writer, statement, sign):
+        """The statement waits for a replica, and `sign` shows it in the binary log."""
+        waiting = subprocess.Popen([PROGRAM, "sql", writer, statement], stdin=subprocess.DEVNULL, stderr=subprocess.DEVNULL)
+        self.addCleanup(waiting.wait)
+        log = self.sql(writer, "SHOW BINARY LOG STATUS").split()[0]
+        self.wait_for(f"{sign} to be in the log", lambda: sign in self.sql(writer, f"SHOW BINLOG EVENTS IN '{log}'"), 20)
+
     def accept_as_empty(self, writer):
         """What the agent does on a writer when a closed server wrote something by itself that changed nothing."""
-        statement = f"SET gtid_next='{OF_A_CLOSED_SERVER}'; BEGIN; COMMIT"
-        accepting = subprocess.Popen([PROGRAM, "sql", writer, statement], stdin=subprocess.DEVNULL, stderr=subprocess.DEVNULL)
-        self.addCleanup(accepting.wait)
-        log = self.sql(writer, "SHOW BINARY LOG STATUS").split()[0]
-        self.wait_for("it to be in the log", lambda: OF_A_CLOSED_SERVER in self.sql(writer, f"SHOW BINLOG EVENTS IN '{log}'"), 20)
+        self.log_unacknowledged(writer, f"SET gtid_next='{OF_A_CLOSED_SERVER}'; BEGIN; COMMIT", OF_A_CLOSED_SERVER)
 
     def test_1_takes_back_what_nobody_was_told_of(self):
         uuids = {host: self.sql(host, "SELECT @@server_uuid") for host in self.masters()}
@@ -53,6 +56,20 @@ class AWriterOfMySQL(MovesOnAServer):
         self.assertGreater(loss["count"], 0)
         self.wait_until_whole()
         self.assert_all_alike(run)
+
+    def test_1_takes_it_back_behind_a_flush(self):
+        """The FLUSH stays in the log, and sets no host apart."""
+        writer, other = self.masters()
+        self.sql(writer, "CREATE DATABASE flushed; CREATE TABLE flushed.late (id INT PRIMARY KEY)")
+        self.cut_replication(writer, other, "slave1")
+        self.log_unacknowledged(writer, "FLUSH OPTIMIZER_COSTS", "OPTIMIZER_COSTS")
+        self.log_unacknowledged(writer, "INSERT INTO flushed.late VALUES (1)", "(flushed.late)")
+        lab("mysqld", writer, "kill")
+        self.wait(f"writer={other}")
+        self.heal_replication(writer)
+        self.assertEqual(self.wait_until_back(writer), "ONLINE")
+        self.wait_until_whole()
+        self.assertEqual([int(self.sql(host, "SELECT COUNT(*) FROM flushed.late")) for host in (writer, other)], [0, 0])
 
     def test_1_takes_it_back_while_nobody_can_be_asked(self):
         """The new writer is away when the former one returns, which then is the only master."""
