@@ -24,7 +24,8 @@ OLD_FAULTS = (
         "the notification after a refused promotion is believed, replicas set themselves apart, and the next try leaves them out",
         ((NOTIFY, "if (wait_for_opening(call, writer, Deadline::after(opening_budget))) {", "if (!writer.empty()) {"),
          (PLAN, "return record &&\n", "return record && record->writer.empty() &&\n"),
-         (PROMOTE, "if (read_agent_state(resource).writer != call.environment.node) {", "if (resource.empty()) {"))),
+         (PROMOTE, "if (read_agent_state(resource).writer != call.environment.node) {", "if (resource.empty()) {"),
+         (PROMOTE, "if (outcome.code != ocf::ExitCode::success) {", "if (resource.empty()) {"))),
     OldFault(
         "numbers-are-given-again",
         "new transactions get the GTIDs of lost ones, and a replica that still has these takes them for the same",
