@@ -309,8 +309,11 @@ bool pass_over_harmless_writes(
             known.covers(own)
                 ? Result<std::vector<model::OwnWrite>>()
                 : read_writes_of(self.facts->identity, call, settings, server, self, known);
-        if (!writes || std::ranges::any_of(*writes, &model::OwnWrite::changes_data)) {
-            return false;
+        if (!writes) {
+            break; // each further try may take as long
+        }
+        if (std::ranges::any_of(*writes, &model::OwnWrite::changes_data)) {
+            continue; // a host that lags lacks writes of clients as well; another host may not
         }
         if (!writes->empty()) {
             log::notice(
