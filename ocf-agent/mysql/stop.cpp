@@ -129,9 +129,9 @@ last_word(const ocf::Call& call, const Settings& settings, pid_t pid)
         return std::nullopt;
     }
     const auto deadline = call.deadline.within(settings.check_timeout);
-    auto server = connect_local(settings, deadline);
+    const auto server = connect_local(settings, deadline);
     const auto facts =
-        server ? (*server)->read_facts() : Result<model::ServerFacts>(std::move(server).error());
+        server ? (*server)->read_facts() : Result<model::ServerFacts>(server.error());
     if (!facts || !facts->read_only || !facts->uses_gtid) {
         return std::nullopt;
     }
@@ -144,6 +144,20 @@ last_word(const ocf::Call& call, const Settings& settings, pid_t pid)
     const auto held = self.facts ? held_during_salvage(environment.resource, *self.facts)
                                  : std::optional<model::Transactions>();
     return held ? std::optional(held->of_writers()) : std::nullopt;
+}
+
+/// Whoever reads a departure relies on the record for this host's last move (shows_later_writer()).
+Result<> tell_departure(const ocf::Call& call, const model::Transactions& had)
+{
+    const auto& environment = call.environment;
+    const ClusterMemory memory(environment.resource);
+    const auto untold = read_agent_state(environment.resource).untold_move;
+    if (const auto record = model::WriterRecord::parse(untold ? untold->record : "")) {
+        if (auto kept = memory.write_record(*record, call.deadline.within(tool_budget)); !kept) {
+            return kept;
+        }
+    }
+    return memory.write_departure(environment.node, had, call.deadline.within(tool_budget));
 }
 
 } // namespace
@@ -166,9 +180,7 @@ ocf::Outcome stop(const ocf::Call& call)
         note_server_ended(call.environment.resource, settings);
     }
     if (had) {
-        log::failure(
-            ClusterMemory(call.environment.resource)
-                .write_departure(call.environment.node, *had, call.deadline.within(tool_budget)));
+        log::failure(tell_departure(call, *had));
     }
     note_successor(
         call.environment.resource, read_agent_state(call.environment.resource).told_promotion);

@@ -50,7 +50,7 @@ OLD_FAULTS = (
     OldFault(
         "lost-relay-log-counts",
         "what a replica had acknowledged before a power cut, and not synced, is not missed",
-        (("lib/model/writer/power_loss.cpp", "if (!needs_acknowledgements(self, peers, rules)) {", "if (self.facts) {"),)),
+        (("lib/model/writer/power_loss.cpp", "if (!needs_acknowledgements(", "if (self.facts || !needs_acknowledgements("),)),
     OldFault(
         "opens-before-commits-wait",
         "the first commits of a new writer wait for nobody",

@@ -10,6 +10,19 @@
 
 namespace mmm::model {
 
+namespace {
+
+/// A master that calls itself unproven has been started, and a start tells the host's last move.
+/// So this master is no writer of which the record does not know.
+PromotionRules without_unproven_masters(PromotionRules rules, const UnprovenHosts& unproven)
+{
+    std::erase_if(
+        rules.other_masters, [&](const auto& master) { return unproven.contains(master.first); });
+    return rules;
+}
+
+} // namespace
+
 std::string unproven_attribute(std::string_view resource)
 {
     return attribute_name("unproven", resource);
@@ -51,7 +64,7 @@ std::optional<std::string> doubt_after_power_loss(
     const PromotionRules& rules,
     const UnprovenHosts& unproven)
 {
-    if (!needs_acknowledgements(self, peers, rules)) {
+    if (!needs_acknowledgements(self, peers, without_unproven_masters(rules, unproven))) {
         return std::nullopt;
     }
     auto reach = self.facts->held();

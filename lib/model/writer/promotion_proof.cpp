@@ -3,7 +3,6 @@
 #include "lib/model/writer/promotion_proof.h"
 
 #include "lib/base/cat.h"
-#include "lib/base/text.h"
 #include "lib/model/writer/promotion_obstacles.h"
 
 #include <algorithm>
@@ -26,16 +25,16 @@ bool a_master_answers(const std::vector<HostFacts>& peers)
 }
 
 std::vector<std::string>
-addresses_of_silent_masters(const std::vector<HostFacts>& peers, const PromotionRules& rules)
+silent_masters(const std::vector<HostFacts>& peers, const PromotionRules& rules)
 {
-    std::vector<std::string> addresses;
+    std::vector<std::string> silent;
     for (const auto& [name, address] : rules.other_masters) {
         const auto peer = std::ranges::find(peers, name, &HostFacts::name);
         if (peer == peers.end() || !peer->facts) {
-            addresses.push_back(address);
+            silent.push_back(name);
         }
     }
-    return addresses;
+    return silent;
 }
 
 /// What these lack of what is known of another host. What a closed server of MariaDB wrote by
@@ -295,7 +294,7 @@ bool shows_later_writer(
         rules.record->writer != self.name || !host.facts) {
         return false;
     }
-    const auto silent = addresses_of_silent_masters(peers, rules);
+    const auto silent = silent_masters(peers, rules);
     if (silent.empty()) {
         return false;
     }
@@ -306,7 +305,14 @@ bool shows_later_writer(
     }
     const auto& link = host.facts->link;
     const auto& own = rules.last_writer_address;
-    return link && (own.empty() ? contains(silent, link->source_host) : link->source_host != own);
+    // The source may as well be the writer before `self`. A master that has left has its last move
+    // on record; waiting for that master, the two would be refused and stopped in turn.
+    const auto may_be_later_source = [&](const std::string& master) {
+        return !rules.departed.contains(master) &&
+               (own.empty() ? link->source_host == rules.other_masters.at(master)
+                            : link->source_host != own);
+    };
+    return link && std::ranges::any_of(silent, may_be_later_source);
 }
 
 } // namespace mmm::model

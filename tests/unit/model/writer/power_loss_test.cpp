@@ -80,6 +80,11 @@ TEST(TheWriterOnRecord, NeedsProvenReplicasOnlyWhenOneShowsALaterWriter)
     }
     EXPECT_FALSE(doubt_with({Host("s1").has("0-1-13,0-11-14")})) << "the slave's own";
     EXPECT_FALSE(doubt_with({Host("s1").has("0-1-13,0-2-53"), Host("m2").has("0-1-13,0-2-54")}));
+    const UnprovenHosts both{{"m2", std::nullopt}, {"s1", std::nullopt}};
+    EXPECT_FALSE(doubt_after_power_loss(Host("m1"), {Host("s1").follows("m2")}, own, both));
+    own.departed["m2"] = {};
+    EXPECT_FALSE(doubt_with({Host("s1").has("0-1-13").follows("m2")})) << "its move is on record";
+    EXPECT_TRUE(doubt_with({Host("s1").has("0-1-13,0-2-53")}));
     own.other_masters["m3"] = "addr-m3";
     EXPECT_TRUE(doubt_with({Host("s1").has("0-1-13,0-3-53"), Host("m2").has("0-1-13")}));
 }
