@@ -24,8 +24,7 @@ std::uint32_t server_of(std::string_view uuid)
 
 std::string uuid_of(std::uint32_t server)
 {
-    constexpr std::uint32_t smallest_of_two_digits = 10;
-    return cat(uuid_begin, server < smallest_of_two_digits ? "0" : "", server);
+    return cat(uuid_begin, server / 10, server % 10);
 }
 
 std::string to_mysql_text(const Gtid& gtid)
@@ -121,11 +120,19 @@ std::uint64_t GtidSet::first_free(std::uint32_t server, std::uint64_t from) cons
 
 std::string GtidSet::to_text() const
 {
+    constexpr std::size_t usual_size_of_server = 50;
     std::string text;
+    text.reserve(servers_.size() * usual_size_of_server);
     for (const auto& [server, intervals] : servers_) {
-        text += cat(text.empty() ? "" : ",\n", uuid_of(server));
+        if (!text.empty()) {
+            text += ",\n";
+        }
+        text += uuid_of(server);
         for (const auto& [first, last] : intervals) {
-            text += first == last ? cat(":", first) : cat(":", first, "-", last);
+            text.append(":").append(std::to_string(first));
+            if (last != first) {
+                text.append("-").append(std::to_string(last));
+            }
         }
     }
     return text;

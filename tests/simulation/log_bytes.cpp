@@ -7,6 +7,7 @@
 
 #include <charconv>
 #include <cstdint>
+#include <map>
 
 namespace simulation {
 
@@ -46,14 +47,16 @@ void append_header(
     append_number(bytes, flags, 2);
 }
 
-void append_uuid(std::string& bytes, std::string uuid)
+std::string uuid_bytes(std::string uuid)
 {
+    std::string bytes;
     std::erase(uuid, '-');
     for (std::size_t i = 0; i + 1 < uuid.size(); i += 2) {
         unsigned byte = 0;
         std::from_chars(uuid.data() + i, uuid.data() + i + 2, byte, 16);
         bytes += static_cast<char>(byte);
     }
+    return bytes;
 }
 
 } // namespace
@@ -91,6 +94,8 @@ std::string mysql_log_bytes(std::uint32_t server, std::span<const Transaction> t
     bytes.resize(first_event_at + first_event_size);
     append_header(bytes, previous_gtids, server, first_transaction_at - bytes.size());
     bytes.resize(first_transaction_at);
+    bytes.reserve(first_transaction_at + transactions.size() * transaction_size);
+    std::map<std::uint32_t, std::string> uuids;
     for (const auto& transaction : transactions) {
         const auto begin = bytes.size();
         const auto& gtid = transaction.gtid;
@@ -98,7 +103,11 @@ std::string mysql_log_bytes(std::uint32_t server, std::span<const Transaction> t
                                   transaction.kind == Transaction::Kind::administrator;
         append_header(bytes, mysql_gtid, gtid.server_id(), gtid_size);
         append_number(bytes, 1, 1); // flags
-        append_uuid(bytes, uuid_of(gtid.server));
+        auto& uuid = uuids[gtid.server];
+        if (uuid.empty()) {
+            uuid = uuid_bytes(uuid_of(gtid.server));
+        }
+        bytes += uuid;
         append_number(bytes, gtid.sequence, 8);
         bytes.resize(begin + gtid_size);
         if (transaction.kind == Transaction::Kind::empty) {

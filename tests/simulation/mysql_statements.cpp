@@ -34,9 +34,9 @@ Rows facts(Session& session, std::string_view /*sql*/)
         {{"server_id", std::to_string(server)},
          {"server_uuid", uuid_of(database.uuid())},
          {"read_only", text_of(database.read_only)},
+         {"offline_mode", "0"},
          {"gtid_mode", "ON"},
-         {"gtid_executed", database.executed().to_text()},
-         {"offline_mode", "0"}});
+         {"gtid_executed", database.executed().to_text()}});
 }
 
 Rows replication_status(Session& session, std::string_view /*sql*/)

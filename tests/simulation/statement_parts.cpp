@@ -29,9 +29,9 @@ Rows one_row(std::initializer_list<Cell> cells)
     std::vector<Rows::Row> rows(1);
     columns.reserve(cells.size());
     rows.front().reserve(cells.size());
-    for (const auto& [column, value] : cells) {
-        columns.emplace_back(column);
-        rows.front().push_back(value);
+    for (const auto& cell : cells) {
+        columns.emplace_back(cell.column);
+        rows.front().push_back(std::move(cell.value));
     }
     return {std::move(columns), std::move(rows)};
 }
@@ -40,10 +40,10 @@ Rows names_and_values(std::initializer_list<Cell> variables)
 {
     std::vector<Rows::Row> rows(variables.size());
     auto row = rows.begin();
-    for (const auto& [name, value] : variables) {
+    for (const auto& variable : variables) {
         row->reserve(2);
-        row->emplace_back(name);
-        row->push_back(value);
+        row->emplace_back(variable.column);
+        row->push_back(std::move(variable.value));
         ++row;
     }
     return {{"Variable_name", "Value"}, std::move(rows)};

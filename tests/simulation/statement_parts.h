@@ -16,7 +16,7 @@ namespace simulation {
 
 struct Cell {
     std::string_view column;
-    std::optional<std::string> value;
+    mutable std::optional<std::string> value; ///< is moved out of the constant list
 };
 
 mmm::db::Rows one_row(std::initializer_list<Cell> cells);

@@ -59,6 +59,7 @@ std::optional<std::string> parse_tag(std::string_view text)
 std::vector<std::string_view> pieces_of(std::string_view text, char separator)
 {
     std::vector<std::string_view> pieces;
+    pieces.reserve(2); // a UUID and one interval, or the sets of two masters
     for (;;) {
         const auto end = text.find(separator);
         pieces.push_back(trim(text.substr(0, end)));

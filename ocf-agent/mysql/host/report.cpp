@@ -71,6 +71,9 @@ std::vector<Change> changes_of(const AgentState& state)
 {
     std::vector<Change> changes;
     const bool stale = is_stale(state);
+    if (!stale && state.wanted == state.published) {
+        return changes;
+    }
     for (const auto& [name, value] : state.wanted) {
         const auto written = state.published.find(name);
         const bool known = written != state.published.end();

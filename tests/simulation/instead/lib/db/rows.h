@@ -32,10 +32,15 @@ public:
     [[nodiscard]] const std::optional<std::string>&
     value(std::size_t row, std::string_view column) const
     {
-        for (std::size_t i = 0; i < columns_.size() && row < rows_.size(); ++i) {
-            const auto name = columns_[i];
+        if (row >= rows_.size()) {
+            return no_value;
+        }
+        for (auto left = columns_.size(); left > 0; --left) {
+            const auto at = next_column_;
+            next_column_ = at + 1 < columns_.size() ? at + 1 : 0;
+            const auto name = columns_[at];
             if (name.size() == column.size() && (name.data() == column.data() || name == column)) {
-                return rows_[row][i];
+                return rows_[row][at];
             }
         }
         return no_value;
@@ -53,6 +58,8 @@ private:
 
     std::vector<std::string_view> columns_;
     std::vector<Row> rows_;
+    /// Where a search begins: the agent mostly reads the columns in their order.
+    mutable std::size_t next_column_ = 0;
 };
 
 } // namespace mmm::db
