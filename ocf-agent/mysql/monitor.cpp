@@ -214,12 +214,11 @@ void help_receiver(
     AgentState& state)
 {
     const auto& resource = call.environment.resource;
-    const auto lost = [](AgentState& current) { current.followed.clear(); };
     Result<> helped;
     if (model::receives_silently(*self.facts)) {
         log::warning(
             "the replica does not acknowledge what it receives: starting its receiver again");
-        update_agent_state(resource, lost); // a receiver that stays stopped is nobody's wish
+        forget_followed(resource);
         helped = server.stop_receiver();
         helped = helped ? server.start_replication() : std::move(helped);
     } else if (model::finds_no_place(*self.facts)) {
@@ -227,7 +226,7 @@ void help_receiver(
             cat("clients take all places of the server of ",
                 state.writer,
                 ": making room for replication; raise max_connections there if it happens often"));
-        update_agent_state(resource, lost);
+        forget_followed(resource);
         const auto is_in = let_receiver_in(call, settings, server, state.writer);
         helped = is_in ? Result<>() : Result<>(is_in.error());
         if (is_in && !*is_in) {
@@ -236,7 +235,7 @@ void help_receiver(
     } else if (
         model::is_refused(*self.facts) && wall_clock() - state.ring_tried_at >= ring_interval) {
         state.ring_tried_at = wall_clock();
-        update_agent_state(resource, lost);
+        forget_followed(resource);
         const auto renewed = renew_login(call, settings, server, state.writer);
         helped = renewed ? Result<>() : Result<>(renewed.error());
         if (renewed && *renewed) {

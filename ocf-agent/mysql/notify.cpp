@@ -146,9 +146,7 @@ void stop_receiving(
     if (!follows_former) {
         return;
     }
-    // Following starts it again. Should nobody tell of the new writer, it is nobody's wish.
-    update_agent_state(
-        call.environment.resource, [](AgentState& state) { state.followed.clear(); });
+    forget_followed(call.environment.resource); // nobody may tell of the new writer
     if (stop_receiver_at_once(**server) &&
         !contains(call.environment.lists.demote, call.environment.node)) {
         turn_early(call, settings, **server, *facts, next_writer);

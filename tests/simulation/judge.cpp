@@ -83,6 +83,14 @@ bool has_logged(const Host& host, const Gtid& gtid)
     return std::ranges::find(logged, gtid, &Transaction::gtid) != logged.end();
 }
 
+/// Also what relay_log_recovery has passed over: the files still hold that.
+bool has_unapplied(const Host& host)
+{
+    return std::ranges::any_of(
+        host.database.replica.relay_log(),
+        [&](const Transaction& transaction) { return !has_logged(host, transaction.gtid); });
+}
+
 /// Clients or an administrator wrote what the other host has not got.
 bool has_more(const Host& one, const Host& other)
 {
@@ -392,10 +400,8 @@ bool Judge::may_wait_for_operator()
                 (!tells_apart && host->database.has_administrators_writes()));
     });
     // It is left alone, with the writes that it has received and not applied.
-    const bool is_any_kept_back = std::ranges::any_of(now.hosts, [&](const auto& host) {
-        const auto& replica = host->database.replica;
-        return is_set_apart(*host) && replica.applied_count() < replica.relay_log().size();
-    });
+    const bool is_any_kept_back = std::ranges::any_of(
+        now.hosts, [](const auto& host) { return is_set_apart(*host) && has_unapplied(*host); });
     const auto* writer = now.pacemaker.promoted(); // also one whose promotion has just failed
     const bool misses_the_lost =
         is_somebody_lost && (may_lack || is_master_apart || is_any_kept_back ||

@@ -108,9 +108,7 @@ void keep_still(const ocf::Call& call, db::Server& server, const model::ServerFa
     if (!lock) {
         return; // the next look does it
     }
-    // What stands still by our own doing is set up again when the order ends.
-    update_agent_state(
-        call.environment.resource, [](AgentState& state) { state.followed.clear(); });
+    forget_followed(call.environment.resource); // set up again when the order ends
     auto stopped = server.stop_replication();
     if (stopped) {
         log::notice("set offline by an operator: replication is stopped");

@@ -236,6 +236,11 @@ void update_agent_state(const std::string& resource, const std::function<void(Ag
     log::failure(save_agent_state(resource, state));
 }
 
+void forget_followed(const std::string& resource)
+{
+    update_agent_state(resource, [](AgentState& state) { state.followed.clear(); });
+}
+
 Result<FileLock> lock_replication(const std::string& resource, Deadline deadline)
 {
     return FileLock::take(run_file(resource, ".replication-lock"), deadline);

@@ -158,6 +158,10 @@ const AgentState& read_agent_state(const std::string& resource);
 void update_agent_state(
     const std::string& resource, const std::function<void(AgentState&)>& change);
 
+/// Comes before the agent stops replication. The program may be killed next, and the monitor must
+/// not take the stopped link for an operator's wish.
+void forget_followed(const std::string& resource);
+
 /// Held by whoever changes where the local server replicates from.
 Result<FileLock> lock_replication(const std::string& resource, Deadline deadline);
 

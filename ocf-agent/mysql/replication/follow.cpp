@@ -45,8 +45,9 @@ std::string keep_evidence(const ocf::Call& call, db::Server& server, const model
 }
 
 /// Before anything of the writer comes in on top. The relay log stays.
-void stand_still(db::Server& server)
+void stand_still(const ocf::Call& call, db::Server& server)
 {
+    forget_followed(call.environment.resource);
     if (auto stopped = server.stop_replication(); !stopped) {
         log::error(stopped.error().message);
     }
@@ -129,13 +130,13 @@ Result<> follow_writer(
             return Error{Errc::refused, refusal->reason};
         }
         add_own_writes(*refusal, self.name, own_writes);
-        stand_still(server);
+        stand_still(call, server);
         return quarantine(call, cat(refusal->reason, keep_evidence(call, server, *refusal)));
     }
     if (const auto lack = model::lacks_own_writes(
             self, writers.front(), last_own_record(call.environment.resource))) {
         leave_alone(call, {.reason = *lack, .quarantine = true});
-        stand_still(server);
+        stand_still(call, server);
         return quarantine(call, *lack);
     }
     const auto own_move = move_without_loss(call.environment.resource, settings.datadir);
@@ -145,9 +146,7 @@ Result<> follow_writer(
     if (drops_unapplied(*self.facts)) {
         note_fetching_again(call, settings, self.facts->held());
     }
-    // Killed between two steps, this leaves a stopped link that is nobody's wish.
-    update_agent_state(
-        call.environment.resource, [](AgentState& state) { state.followed.clear(); });
+    forget_followed(call.environment.resource);
     auto done = run_plan(
         model::behind_known(
             model::as_a_replica(std::get<model::Plan>(std::move(*decision)), *self.facts), known),
