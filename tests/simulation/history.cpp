@@ -20,9 +20,8 @@ constexpr std::uint64_t seeds_of_a_beginning = 50;
 constexpr std::string_view of_mysql = "server=mysql";
 constexpr std::string_view with_recovery = "relay_log_recovery=1";
 
-std::optional<std::uint64_t> seed_in(std::string_view line)
+std::optional<std::uint64_t> number_in(std::string_view line, std::string_view name)
 {
-    constexpr std::string_view name = "seed=";
     return line.starts_with(name) ? mmm::parse_number<std::uint64_t>(line.substr(name.size()))
                                   : std::nullopt;
 }
@@ -94,6 +93,12 @@ History History::varied(std::uint64_t seed) const
     }
     std::ranges::stable_sort(history.faults, {}, &Fault::at);
     history.luck = chance.next();
+    if (chance.percent(30)) { // a repair may have been made for one family only
+        const bool is_mysql = server != mmm::model::ServerFamily::mysql;
+        history.rules.server =
+            is_mysql ? mmm::model::ServerFamily::mysql : mmm::model::ServerFamily::mariadb;
+        history.rules.recovers_relay_log = is_mysql && chance.percent(50);
+    }
     return history;
 }
 
@@ -121,8 +126,10 @@ mmm::Result<History> History::parse(std::string_view text)
         const auto content = mmm::trim(std::string_view(line).substr(0, line.find('#')));
         if (content.starts_with("durability=")) {
             history.rules = parse_rules(content);
-        } else if (const auto seed = seed_in(content)) {
+        } else if (const auto seed = number_in(content, "seed=")) {
             history.found_by = seed;
+        } else if (const auto luck = number_in(content, "luck=")) {
+            history.found_with = luck;
         } else if (!content.empty()) {
             auto fault = Fault::parse(content);
             if (!fault) {

@@ -42,6 +42,9 @@ void print(const std::string& line)
 void tell(const History& history)
 {
     const auto course = simulation::run(history, Telling::story);
+    if (!history.beginning) {
+        print(cat("luck=", history.luck));
+    }
     print(history.to_text());
     for (const auto& line : course.story) {
         print(line.to_text());
@@ -224,6 +227,10 @@ int run_file(const Options& options)
     if (const auto seed = history->found_by) {
         round.run(
             History::of_seed(*seed, history->rules.server), cat(path, ", luck of seed ", *seed));
+    }
+    if (const auto luck = history->found_with) {
+        history->luck = *luck;
+        round.run(*history, cat(path, ", luck ", *luck));
     }
     const bool varies = options.contains("--vary");
     const auto first = number_of(options, "--first", 1);

@@ -411,7 +411,11 @@ void Pacemaker::control()
 /// which it waits for the notifications.
 void Pacemaker::server_opened(Host& host)
 {
-    world().judge.promoted(host);
+    // A monitor, too, tells of an opening, when the recorder was killed: that is no new one.
+    const auto* action = scheduler_.find(instance_of(host).process);
+    if (action != nullptr && action->name == "promote") {
+        world().judge.promoted(host);
+    }
     if (address_ == nullptr && !host.database.read_only && world().chance.percent(50)) {
         address_ = &host;
     }
