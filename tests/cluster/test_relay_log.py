@@ -2,6 +2,7 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 """What a replica acknowledged is in its relay log: it is applied before the replica opens, also
 after a restart, and also when another replica has it."""
+import re
 import time
 
 from support.cluster import lab
@@ -44,6 +45,19 @@ class MariaDBNotRecovering(Salvage, MovesOnAServer):
 class MySQLRecovering(Salvage, MovesOnAServer):
     server = "mysql-9.7"
     more_arguments = ("--my-cnf", "relay_log_recovery=1")
+
+    def test_a_restarted_replica_tells_what_it_fetches_again(self):
+        """Its server drops what it had acknowledged, and until that is back only the writer has it."""
+        writer, other = self.masters()
+        with self.writes() as run:
+            self.applier(other, "STOP")
+            self.wait_for_writes(run, time.time() + 1)
+            lab("mysqld", other, "kill")
+            told = rf"Setting mmm-unproven-mysql\[{other}\].* -> {self.sql(writer, 'SELECT @@server_uuid').strip()}:"
+            self.wait_for("its doubt", lambda: re.search(told, lab("logs")), 60)
+        self.wait_until_whole()
+        self.wait_for("the end of its doubt", lambda: not self.attribute(other, "mmm-unproven-mysql"), 20)
+        self.assert_all_alike(run)
 
 
 class MySQLNotRecovering(Salvage, MovesOnAServer):

@@ -14,11 +14,8 @@ constexpr int refused_by_source = 1236;
 /// Why `self` may not follow at all now, whatever it holds.
 std::optional<std::string> reason_not_to_follow(const HostFacts& self, const HostFacts& writer)
 {
-    if (!writer.facts) {
-        return cat("could not reach the server of the writer ", writer.name, ": ", writer.error);
-    }
-    if (writer.facts->read_only) {
-        return cat(writer.name, " is not open for writes, so that nobody can follow it");
+    if (auto reason = why_nobody_follows(writer)) {
+        return reason;
     }
     if (!self.facts->read_only) {
         return cat(
@@ -262,6 +259,17 @@ std::optional<std::string> lacks_own_writes(
         lost,
         "; replication does not bring them back; mmm_clone ",
         self.name);
+}
+
+std::optional<std::string> why_nobody_follows(const HostFacts& writer)
+{
+    if (!writer.facts) {
+        return cat("could not reach the server of the writer ", writer.name, ": ", writer.error);
+    }
+    if (writer.facts->read_only) {
+        return cat(writer.name, " is not open for writes, so that nobody can follow it");
+    }
+    return std::nullopt;
 }
 
 Decision plan_follow(const HostFacts& self, const HostFacts& writer)

@@ -135,6 +135,9 @@ Plan behind_known(Plan plan, const Transactions& known);
 std::optional<std::string> lacks_own_writes(
     const HostFacts& self, const HostFacts& writer, const std::optional<WriterRecord>& own);
 
+/// Nothing while `writer` answers and is open.
+std::optional<std::string> why_nobody_follows(const HostFacts& writer);
+
 /// What `self` must do to follow `writer`. Read `self` before `writer`: a replica that keeps up
 /// could otherwise look as if it were ahead. Only a writer that is open tells what `self` has too
 /// much: others are not followed.

@@ -173,10 +173,11 @@ void note_fetching_again(
 {
     const auto& resource = call.environment.resource;
     auto memory = read_state_file(memory_of(resource));
-    if (settings.durability != model::Durability::lossless || !value_of(memory, had_key).empty()) {
-        return;
+    const auto before = model::Transactions::parse(value_of(memory, had_key));
+    if (settings.durability != model::Durability::lossless || !before) {
+        return; // nobody_knows is the greater doubt
     }
-    const auto had = received.of_writers().to_text();
+    const auto had = received.merged_with(*before).to_text();
     memory[had_key] = had;
     memory[goal_key] = had;
     remember(resource, memory);

@@ -29,7 +29,7 @@ void look_for_power_loss(const ocf::Call& call, const Settings& settings, db::Se
 void note_server_ended(const std::string& resource, const Settings& settings);
 
 /// Before this host fetches from the writer again what it has received and acknowledged already.
-/// MariaDB drops the relay log of a restarted server for that.
+/// The server drops its relay log for that.
 void note_fetching_again(
     const ocf::Call& call, const Settings& settings, const model::Transactions& received);
 

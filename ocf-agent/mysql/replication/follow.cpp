@@ -16,6 +16,7 @@
 #include "ocf-agent/mysql/server/budgets.h"
 #include "ocf-agent/mysql/server/observe.h"
 
+#include <algorithm>
 #include <variant>
 
 namespace mmm::mysql {
@@ -73,11 +74,94 @@ void add_own_writes(
     }
 }
 
-/// Of a server that stands still: as soon as it starts, its relay log is gone.
-bool drops_unapplied(const model::ServerFacts& facts)
+/// Replication has been stopped since `before` was read. A receiver that ran may have got more.
+Result<model::Transactions> left_in_relay_log(db::Server& server, const model::ServerFacts& before)
 {
-    return facts.family == model::ServerFamily::mariadb && facts.link &&
-           facts.link->relay_log_read && !facts.unapplied().of_writers().empty();
+    const bool may_differ =
+        before.link && !before.link->stands_still() &&
+        (before.link->receiver != model::Receiver::stopped || !before.unapplied().empty());
+    const auto now = may_differ ? server.read_facts() : Result(before);
+    return now ? Result(now->unapplied().of_writers()) : now.error();
+}
+
+/// As they were seen when the plan was made.
+struct SelfAndWriter {
+    const model::HostFacts& self;
+    const model::HostFacts& writer;
+};
+
+/// A new source drops the relay log, and clients may have been told of what is in there. The stop
+/// may have waited for a long statement, so the writer is asked once more.
+Result<> give_up_relay_log(
+    const ocf::Call& call, const Settings& settings, db::Server& server, SelfAndWriter hosts)
+{
+    const auto& [self, writer] = hosts;
+    const auto left = left_in_relay_log(server, *self.facts);
+    if (!left || left->empty()) {
+        return left ? Result<>() : left.error();
+    }
+    // What came from a former writer is in the record of the move.
+    if (self.replicates_from(writer) || (self.facts->link && self.facts->link->relay_log_read)) {
+        note_fetching_again(call, settings, *left);
+    }
+    const auto seen = observe_hosts(settings, {writer.name}, call.deadline.within(peer_budget));
+    const auto against = model::why_nobody_follows(seen.front());
+    return against ? Result<>(Error{Errc::refused, *against}) : Result<>();
+}
+
+Result<> run_follow_plan(
+    model::Plan plan,
+    const ocf::Call& call,
+    const Settings& settings,
+    db::Server& server,
+    SelfAndWriter hosts)
+{
+    const auto run = [&](const model::Plan& part) {
+        auto done = run_plan(part, call, settings, server);
+        return done ? Result<>() : Result<>(std::move(done).error());
+    };
+    const auto new_source = std::ranges::find_if(plan.steps, [](const model::Step& step) {
+        return std::holds_alternative<model::ReplicateFrom>(step);
+    });
+    if (new_source == plan.steps.end()) {
+        return run(plan);
+    }
+    const model::Plan rest{{new_source, plan.steps.end()}, {}, {}};
+    plan.steps.erase(new_source, plan.steps.end());
+    auto done = run(plan);
+    done = done ? give_up_relay_log(call, settings, server, hosts) : std::move(done);
+    return done ? run(rest) : std::move(done);
+}
+
+/// Carries the plan out, and notes what has come of it.
+Result<> follow_by_plan(
+    model::Plan plan,
+    const ocf::Call& call,
+    const Settings& settings,
+    db::Server& server,
+    SelfAndWriter hosts)
+{
+    const auto& resource = call.environment.resource;
+    const auto own_move = move_without_loss(resource, settings.datadir);
+    if (auto forgotten = forget_writing(resource); !forgotten) {
+        log::warning(forgotten.error().message); // the number of the move tells as well
+    }
+    forget_followed(resource);
+    auto done = run_follow_plan(std::move(plan), call, settings, server, hosts);
+    update_agent_state(resource, [&](AgentState& state) {
+        state.quarantine.reset();
+        state.why_not_following.clear();
+        state.followed = done ? hosts.writer.name : "";
+        state.followed_address = done ? hosts.writer.address : "";
+    });
+    if (!done) {
+        return done;
+    }
+    note_writers_data(resource, hosts.writer.facts->executed);
+    if (own_move != 0) {
+        settle_loss(resource, call.environment.node, own_move);
+    }
+    return {};
 }
 
 /// The monitor tells why.
@@ -139,34 +223,9 @@ Result<> follow_writer(
         stand_still(call, server);
         return quarantine(call, *lack);
     }
-    const auto own_move = move_without_loss(call.environment.resource, settings.datadir);
-    if (auto forgotten = forget_writing(call.environment.resource); !forgotten) {
-        log::warning(forgotten.error().message); // the number of the move tells as well
-    }
-    if (drops_unapplied(*self.facts)) {
-        note_fetching_again(call, settings, self.facts->held());
-    }
-    forget_followed(call.environment.resource);
-    auto done = run_plan(
-        model::behind_known(
-            model::as_a_replica(std::get<model::Plan>(std::move(*decision)), *self.facts), known),
-        call,
-        settings,
-        server);
-    update_agent_state(call.environment.resource, [&](AgentState& state) {
-        state.quarantine.reset();
-        state.why_not_following.clear();
-        state.followed = done ? writer : "";
-        state.followed_address = done ? writers.front().address : "";
-    });
-    if (!done) {
-        return std::move(done).error();
-    }
-    note_writers_data(call.environment.resource, writers.front().facts->executed);
-    if (own_move != 0) {
-        settle_loss(call.environment.resource, call.environment.node, own_move);
-    }
-    return {};
+    auto plan = model::behind_known(
+        model::as_a_replica(std::get<model::Plan>(std::move(*decision)), *self.facts), known);
+    return follow_by_plan(std::move(plan), call, settings, server, {self, writers.front()});
 }
 
 } // namespace mmm::mysql
