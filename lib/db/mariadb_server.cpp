@@ -140,9 +140,15 @@ Result<> MariadbServer::read_relay_log(model::ServerFacts& facts, Deadline deadl
     }
     RelayLogScan scan(facts.executed);
     const bool is_applied_from = *oldest == link->applier_place.file;
-    const auto from =
-        is_applied_from ? link->applier_place : model::LogPlace{*oldest, first_event_position};
-    if (auto read = scan_relay_log(connection(), scan, from, deadline); !read) {
+    const model::LogPlace beginning{*oldest, first_event_position};
+    auto read = scan_relay_log(
+        connection(), scan, is_applied_from ? link->applier_place : beginning, deadline);
+    // Crash recovery may have taken back what stands before the applier's place.
+    if (read && is_applied_from && scan.begins_behind_gap()) {
+        scan = RelayLogScan(facts.executed);
+        read = scan_relay_log(connection(), scan, beginning, deadline);
+    }
+    if (!read) {
         return read;
     }
     link->received = link->received.merged_with(scan.received());

@@ -41,6 +41,9 @@ public:
         return first_unapplied_;
     }
 
+    /// The numbers of MariaDB leave room for a transaction between the executed ones and that one.
+    [[nodiscard]] bool begins_behind_gap() const { return begins_behind_gap_; }
+
 private:
     static bool is_part_of_payload(std::string_view type);
     static bool begins_transaction(std::string_view type);
@@ -67,6 +70,7 @@ private:
     std::optional<Open> open_;
     model::LogPlace last_;
     bool in_payload_ = false;
+    bool begins_behind_gap_ = false;
 };
 
 /// The file that comes after "relay.000007": "relay.000008".

@@ -57,6 +57,13 @@ TEST(ARelayLog, BeginsWithTheFirstTransactionThatIsNotExecuted)
     EXPECT_EQ(scanned(two_inserts, "0-1-8").first_unapplied(), std::nullopt);
 }
 
+TEST(ARelayLog, TellsWhenTransactionsMayStandBeforeWhatWasRead)
+{
+    EXPECT_TRUE(scanned(two_inserts, "0-1-5").begins_behind_gap());
+    EXPECT_FALSE(scanned(two_inserts, "0-1-6").begins_behind_gap());
+    EXPECT_FALSE(scanned(two_inserts, "0-1-7").begins_behind_gap());
+}
+
 TEST(ARelayLog, OfAServerThatIsUpToDateIsEmpty)
 {
     const auto scan = scanned(
