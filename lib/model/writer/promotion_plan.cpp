@@ -43,7 +43,7 @@ public:
              {quarantined_self(self_),
               denying_host(asked_),
               same_identity(with_self()),
-              any_divergence(with_self()),
+              any_divergence(self_and_those_ahead()),
               passed_by(self_, peers_),
               broken_applier(self_),
               unknown_relay_log()}) {
@@ -95,31 +95,47 @@ private:
                     " and left out: it wrote ",
                     peer.facts->executed.beyond(self_.facts->held()),
                     " itself"));
-        } else if (was_passed_over(peer)) {
+        } else if (const auto* last = continued_writer();
+                   last != nullptr && was_passed_over(peer, *last)) {
             plan_.possible_loss.push_back(
                 cat(peer.name,
                     " has ",
-                    only_at(peer, self_),
+                    only_at(peer, *last),
                     ", without which ",
-                    self_.name,
+                    last->name,
                     " has become the writer before"));
         } else {
             peers_.push_back(&peer);
         }
     }
 
-    /// The host was away when `self` became the last writer without what this one had received, and
-    /// has got nothing of that writer since; or the host has written by itself beside that writer.
-    /// Had `self` not failed, the host would have been set apart.
-    [[nodiscard]] bool was_passed_over(const HostFacts& host) const
+    /// With durability=available: the last writer, if `self` goes on from where that one ended. It
+    /// is `self` with its whole log, or answers and has all that `self` has.
+    [[nodiscard]] const HostFacts* continued_writer() const
     {
-        const auto& record = rules_.record;
-        return rules_.durability == Durability::available && rules_.has_all_it_wrote && record &&
-               record->writer == self_.name && rules_.promoted_since.empty() &&
-               !only_at(self_, host).empty() && !host.facts->held().within(self_.facts->held()) &&
-               (differs_by_own_writes_only(host, self_) ||
-                !host.facts->held().beyond_has_writes_of(
-                    self_.facts->identity, record->opened.with_gap_before(self_.facts->executed)));
+        const auto& later = rules_.promoted_since;
+        if (rules_.durability != Durability::available || !rules_.record ||
+            !(later.empty() || later == self_.name)) {
+            return nullptr;
+        }
+        if (rules_.record->writer == self_.name) {
+            return rules_.has_all_it_wrote ? &self_ : nullptr;
+        }
+        const auto last = std::ranges::find(asked_, rules_.record->writer, &HostFacts::name);
+        const bool has_all = last != asked_.end() && last->facts && only_at(self_, *last).empty();
+        return has_all ? &*last : nullptr;
+    }
+
+    /// The host was away when `writer` became the last writer without what this one had received,
+    /// and has got nothing of that writer since; or the host has written by itself beside that
+    /// writer. Had `writer` not failed, the host would have been set apart.
+    [[nodiscard]] bool was_passed_over(const HostFacts& peer, const HostFacts& writer) const
+    {
+        const auto& last = *writer.facts;
+        return !only_at(writer, peer).empty() && !peer.facts->held().within(last.held()) &&
+               (differs_by_own_writes_only(peer, writer) ||
+                !peer.facts->held().beyond_has_writes_of(
+                    last.identity, rules_.record->opened.with_gap_before(last.executed)));
     }
 
     /// A quarantined host was compared with a writer, and what it has more was decided about when
@@ -208,6 +224,16 @@ private:
     {
         std::vector<const HostFacts*> hosts{&self_};
         hosts.insert(hosts.end(), peers_.begin(), peers_.end());
+        return hosts;
+    }
+
+    /// How hosts differ among themselves does not matter where `self` has all that they have.
+    [[nodiscard]] std::vector<const HostFacts*> self_and_those_ahead() const
+    {
+        auto hosts = with_self();
+        std::erase_if(hosts, [this](const HostFacts* host) {
+            return host != &self_ && only_at(*host, self_).empty();
+        });
         return hosts;
     }
 

@@ -567,6 +567,34 @@ TEST(APromotionOfTheLastWriter, GoesOnWithoutWhatItHadLostBeforeItOpened)
     EXPECT_TRUE(std::holds_alternative<Plan>(plan_promotion(m2, {s1}, rules)));
 }
 
+TEST(APromotionOfTheLastWriter, IsNotKeptBackByHostsThatDifferOnlyAmongThemselves)
+{
+    const std::string first = "00000000-0000-0000-0000-000000000001";
+    const std::string second = "00000000-0000-0000-0000-000000000002";
+    const HostFacts m1 = Host("m1").has_set(first + ":1-5," + second + ":1");
+    const HostFacts s1 = Host("s1").has_set(first + ":1-6");
+    const HostFacts with_all = Host("m2").has_set(first + ":1-9," + second + ":1");
+    EXPECT_TRUE(std::holds_alternative<Plan>(plan_promotion(with_all, {m1, s1})));
+    const HostFacts with_less = Host("m2").has_set(first + ":1-5");
+    EXPECT_TRUE(std::holds_alternative<Refusal>(plan_promotion(with_less, {m1, s1})));
+}
+
+TEST(APromotionBesideTheLastWriter, GoesOnWithoutWhatThatOneHadOpenedWithout)
+{
+    const HostFacts m1 = Host("m1").has("0-1-100");
+    const HostFacts m2 = Host("m2").has("0-1-100,0-2-110");
+    const HostFacts s1 = Host("s1").has("0-1-105");
+    auto rules = with_last_writer_m2();
+    const auto decision = plan_promotion(m1, {m2, s1}, rules);
+    ASSERT_TRUE(std::holds_alternative<Plan>(decision));
+    EXPECT_EQ(
+        std::get<Plan>(decision).possible_loss,
+        std::vector<std::string>{
+            "s1 has 0-1-101..105, without which m2 has become the writer before"});
+    rules.durability = Durability::lossless;
+    EXPECT_TRUE(std::holds_alternative<Refusal>(plan_promotion(m1, {m2, s1}, rules)));
+}
+
 TEST(APromotionBesideTheLastWriter, SetsApartWhoHasLeftThatOne)
 {
     const HostFacts m1 = Host("m1").has("0-1-105");
