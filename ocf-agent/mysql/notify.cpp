@@ -192,7 +192,9 @@ bool take_on(const std::string& resource, const std::string& promotion)
     bool is_first = false;
     update_agent_state(resource, [&](AgentState& state) {
         is_first = state.settled_promotion != promotion;
-        state.settled_promotion = promotion;
+        if (state.told_promotion == promotion) { // an outdated one would hide the last one
+            state.settled_promotion = promotion;
+        }
     });
     return is_first;
 }
@@ -249,7 +251,7 @@ void follow_new_writer(const ocf::Call& call)
     const auto writer = call.environment.lists.promote.front();
     const auto promotion = name_of_ended_promotion(call);
     if (writer == call.environment.node) {
-        keep_first_record(resource);
+        log::failure(keep_first_record(resource));
         return;
     }
     if (read_agent_state(resource).settled_promotion == promotion) {

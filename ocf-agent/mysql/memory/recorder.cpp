@@ -140,10 +140,10 @@ void tell_move(
     const auto turn = lock_telling(resource, Deadline::after(tell_budget));
     const ClusterMemory memory(resource);
     const auto soon = Deadline::after(tell_budget);
-    const auto told = memory.write_opening(record, soon);
+    auto told = memory.write_opening(record, soon);
+    told = told ? keep_first_record(resource) : std::move(told);
     log::failure(told);
     if (told) {
-        keep_first_record(resource);
         // Not before: a promotion that is killed there leaves an open server of which nobody knows.
         let_address_come(resource, record.writer);
     }
@@ -226,13 +226,13 @@ void finish_record(const ocf::Call& call)
     }));
 }
 
-void keep_first_record(const std::string& resource)
+Result<> keep_first_record(const std::string& resource)
 {
     const auto untold = read_agent_state(resource).untold_move;
     const auto record = model::WriterRecord::parse(untold ? untold->record : "");
-    if (record && record->move == 1) {
-        log::failure(ClusterMemory(resource).write_record(*record, Deadline::after(tell_budget)));
-    }
+    return record && record->move == 1
+               ? ClusterMemory(resource).write_record(*record, Deadline::after(tell_budget))
+               : Result<>();
 }
 
 void keep_history(const std::string& resource, const std::string& writer)

@@ -30,7 +30,7 @@ void finish_record(const ocf::Call& call);
 /// Of the very first writer, without waiting until the cluster has nothing else to do: later ones
 /// that are lost before that are known from the record before theirs, and the history. Before
 /// clients get to the server: a promotion without a record proves nothing.
-void keep_first_record(const std::string& resource);
+Result<> keep_first_record(const std::string& resource);
 
 /// Adds the move that made `writer` the writer to this node's history, once it is told, and the
 /// losses that were told till then. Waits some seconds for it: for a process in the background.
