@@ -208,17 +208,17 @@ ocf::Call in_good_time(ocf::Call call)
     return call;
 }
 
-/// Closes the server if it is open, and tells why at the level of a warning.
-Result<> close_if_open(
+/// Closes the server if it is open, and tells why at the level of a warning. True when it was open.
+Result<bool> close_if_open(
     const ocf::Call& call, const Settings& settings, db::Server& server, std::string_view why)
 {
     const auto facts = server.read_facts();
     if (!facts || facts->read_only) {
-        return facts ? Result<>() : Result<>(facts.error());
+        return facts ? Result(false) : facts.error();
     }
     log::warning(cat(call.environment.node, why));
     auto closed = close_writer(call, settings, server, {});
-    return closed ? Result<>() : Result<>(std::move(closed).error());
+    return closed ? Result(true) : std::move(closed).error();
 }
 
 /// An open server counts as the writer, and would keep the cluster from taking the role away. Until
@@ -232,9 +232,16 @@ Outcome put_off(
     if (auto closed = close_if_open(call, settings, server, opened_by_hand); !closed) {
         return failed(closed.error());
     }
-    auto outcome = put_off_promotion(call, settings, work);
-    auto closed = close_if_open(call, settings, server, opened_by_hand);
-    return closed ? std::move(outcome) : failed(closed.error());
+    for (;;) {
+        auto outcome = put_off_promotion(call, settings, work);
+        const auto was_open = close_if_open(call, settings, server, opened_by_hand);
+        if (!was_open) {
+            return failed(was_open.error());
+        }
+        if (!*was_open || outcome.code == ocf::ExitCode::success || call.deadline.passed()) {
+            return outcome;
+        }
+    }
 }
 
 /// Of relay log from before a restart, which is applied by position: only the plan tells how far.

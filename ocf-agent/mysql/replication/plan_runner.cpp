@@ -147,6 +147,12 @@ public:
         if (forgotten || forgotten.error().code != Errc::query_failed) {
             return forgotten;
         }
+        if (before_opening_) {
+            // A stop of the applier would wait for its commit, and that commit for replicas, which
+            // follow only after this promotion.
+            log::warning("replication was started during the promotion: stopping its receiver");
+            return stop_receiver_at_once(server_);
+        }
         return stop_replication_at_once(server_) ? server_.forget_source() : std::move(forgotten);
     }
 
