@@ -6,6 +6,7 @@
 #include "lib/base/errno_text.h"
 
 #include <sys/mman.h>
+#include <sys/stat.h>
 #include <unistd.h>
 
 namespace mmm::copies {
@@ -44,7 +45,8 @@ secret_options(const std::string& included, const std::string& group, const db::
 Result<Fd> secret_file(const std::string& text)
 {
     Fd file(::memfd_create("mmm-options", MFD_CLOEXEC));
-    if (!file.valid() ||
+    // Such a file begins writable for all, and the tools ignore an option file that is.
+    if (!file.valid() || ::fchmod(file.get(), S_IRUSR | S_IWUSR) != 0 ||
         ::write(file.get(), text.data(), text.size()) != static_cast<ssize_t>(text.size()) ||
         ::lseek(file.get(), 0, SEEK_SET) != 0) {
         return system_error("hand the account to the tool");
