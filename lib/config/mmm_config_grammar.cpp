@@ -23,6 +23,14 @@ bool is_name(std::string_view text)
     return !text.empty() && text.find_first_not_of(letters) == std::string_view::npos;
 }
 
+/// Nodes are often named with their domain. MMM takes no such name, so its own files have none.
+bool is_name_with_domain(std::string_view text, std::string_view file)
+{
+    const bool is_of_mmm = file.substr(file.rfind('/') + 1).starts_with("mmm_");
+    const auto labels = split(text, ".");
+    return !is_of_mmm && join(labels, ".") == text && std::ranges::all_of(labels, is_name);
+}
+
 using model::shown;
 
 /// "<host db1>", "<check mysql/>" or "</host>".
@@ -68,7 +76,7 @@ std::string_view why_no_directive(std::string_view name, bool has_value)
     return has_value ? std::string_view{} : "no value";
 }
 
-std::optional<Tag> parse_tag(std::string_view line)
+std::optional<Tag> parse_tag(std::string_view line, std::string_view file)
 {
     if (line.size() < 3 || line.front() != '<' || line.back() != '>') {
         return std::nullopt;
@@ -88,8 +96,9 @@ std::optional<Tag> parse_tag(std::string_view line)
     const auto blank = std::min(inner.find_first_of(mmm_blanks), inner.size());
     tag.word = inner.substr(0, blank);
     tag.name = trim(inner.substr(blank));
-    return is_name(tag.word) && (tag.name.empty() || is_name(tag.name)) ? std::optional(tag)
-                                                                        : std::nullopt;
+    const bool is_named_well = tag.name.empty() || is_name(tag.name) ||
+                               (tag.word == "host" && is_name_with_domain(tag.name, file));
+    return is_name(tag.word) && is_named_well ? std::optional(tag) : std::nullopt;
 }
 
 class Parser {
@@ -186,7 +195,7 @@ private:
 
     void read_tag(std::string_view line)
     {
-        const auto tag = parse_tag(line);
+        const auto tag = parse_tag(line, file_);
         if (!tag) {
             wrong_tag(line);
         } else if (tag->closing) {

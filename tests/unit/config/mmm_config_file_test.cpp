@@ -45,6 +45,16 @@ Lines told(const MmmFileContents& contents)
     return lines;
 }
 
+TEST(AHost, MayHaveItsDomainInItsNameButNotInAFileOfMmm)
+{
+    constexpr std::string_view text = "<host db1.example.org>\nmode master\n</host>\n";
+    EXPECT_THAT(told(parsed(text)), ElementsAre("host db1.example.org mode=master"));
+
+    MmmFileContents of_mmm;
+    parse_mmm_config(text, "/etc/mysql-mmm/mmm_common.conf", {}, of_mmm);
+    EXPECT_THAT(of_mmm.errors, ElementsAre(testing::HasSubstr("on line 1! It has a name of")));
+}
+
 TEST(ALine, IsANameAndTheRestOfIt)
 {
     const auto contents = parsed("debug 1\r\n \tmax_kill_retries\t 5 and more  \n\n # no\n");
@@ -218,8 +228,8 @@ INSTANTIATE_TEST_SUITE_P(
             "<socket/> <socket/>\n",
             {"Invalid config line in file 'f.conf' on line 1!"}},
         Mistake{
-            "dotted",
-            "<host db1.example.org>\nip 1.2.3.4\nmode master\n</host>\ndebug 1\n",
+            "badly_dotted",
+            "<host db1..org>\nip 1.2.3.4\nmode master\n</host>\ndebug 1\n",
             {"Invalid config line in file 'f.conf' on line 1! It has a name of other characters "
              "than letters, digits, \"_\" and \"-\""}},
         Mistake{
