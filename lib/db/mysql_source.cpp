@@ -17,8 +17,8 @@ namespace {
 /// ER_MTS_CHANGE_MASTER_CANT_RUN_WITH_GAPS: 5.6 and 5.7 after a crash with parallel workers.
 constexpr std::chrono::seconds gaps_limit{30};
 
-/// All hosts are taken to be set up alike: what this server offers, its source does. The receiver
-/// itself cannot prefer TLS, only demand it.
+constexpr std::chrono::milliseconds time_for_source{1000};
+
 Result<bool> offers_tls(Connection& connection)
 {
     auto status = connection.query("SHOW GLOBAL STATUS LIKE 'Ssl\\_server\\_not\\_after'");
@@ -26,6 +26,23 @@ Result<bool> offers_tls(Connection& connection)
         return std::move(status).error().during("looking for TLS");
     }
     return !variable_value(*status, "Ssl_server_not_after").empty();
+}
+
+/// A receiver cannot prefer TLS, only demand it, and 5.7 often has no certificates. A source that
+/// cannot be asked is taken to be set up like its replica.
+Result<bool> both_offer_tls(Connection& connection, const Source& source)
+{
+    auto own = offers_tls(connection);
+    if (!own || !*own) {
+        return own;
+    }
+    Endpoint endpoint;
+    endpoint.address = source.address;
+    endpoint.port = source.port;
+    endpoint.tls = Tls::if_demanded;
+    endpoint.connect_limit = time_for_source;
+    auto there = Connection::open(endpoint, source.account, Deadline::after(time_for_source));
+    return !there || offers_tls(*there).value_or(true);
 }
 
 Result<bool> uses_gtid(Connection& connection)
@@ -109,7 +126,7 @@ Result<> point_at_source(Connection& connection, const MysqlDialect& dialect, co
                 " is needed to go on from; point replication at it by hand, or set gtid_mode=ON "
                 "on all hosts")};
     }
-    const auto tls = offers_tls(connection);
+    const auto tls = both_offer_tls(connection, source);
     if (!tls) {
         return Error(tls.error());
     }

@@ -112,6 +112,15 @@ class Tls(unittest.TestCase):
         self.receives(new.writer, new.replica)
         self.assertIn(new.replica.sql("SHOW SLAVE STATUS")[0]["Master_SSL_Verify_Server_Cert"], ("Yes", 1))
 
+    def test_is_not_demanded_of_a_source_that_has_none(self):
+        """MySQL 8.0 makes its own certificates; 5.7 may not."""
+        old = Pair("mysql-5.7")
+        self.addCleanup(old.close)
+        self.use("mysql-8.0")
+        for source, encrypted in ((old.writer, "No"), (self.pair.writer, "Yes")):
+            self.receives(source, self.pair.replica)
+            self.assertEqual(self.pair.replica.sql("SHOW REPLICA STATUS")[0]["Source_SSL_Allowed"], encrypted)
+
     def test_is_missed_where_a_server_has_none(self):
         for kind in ("mariadb-10.11", "mysql-5.6"):
             with self.subTest(kind):
