@@ -187,9 +187,9 @@ Result<model::ServerSettings> MysqlServer::read_settings()
         "'server_id','log_bin','log_slave_updates','log_replica_updates','gtid_mode',"
         "'enforce_gtid_consistency','binlog_format','sync_binlog',"
         "'innodb_flush_log_at_trx_commit','auto_increment_increment','auto_increment_offset',"
-        "'skip_name_resolve','bind_address','slave_parallel_workers','sync_relay_log','slave_net_"
-        "timeout',"
-        "'replica_net_timeout')");
+        "'skip_name_resolve','bind_address','slave_parallel_workers','sync_relay_log',"
+        "'slave_net_timeout','replica_net_timeout','relay_log_info_repository',"
+        "'relay_log_recovery','clone_buffer_size')");
     auto status = connection().query(std::string(dialect_.show_replica_status));
     if (!variables || !status) {
         return (variables ? std::move(status).error() : std::move(variables).error())
@@ -205,10 +205,13 @@ Result<model::ServerSettings> MysqlServer::read_settings()
         auto filters =
             connection().query("SELECT FILTER_NAME AS Variable_name, FILTER_RULE AS Value"
                                " FROM performance_schema.replication_applier_global_filters");
-        if (!filters) {
+        // An account of 5.7 has no such privilege after the upgrade.
+        if (!filters && connection().last_error_number() == table_access_denied) {
+            settings.unread.push_back(cat("the replication filters: ", filters.error().message));
+        } else if (!filters) {
             return std::move(filters).error().during("reading the replication filters");
         }
-        for (std::size_t row = 0; row < filters->size(); ++row) {
+        for (std::size_t row = 0; filters && row < filters->size(); ++row) {
             settings.variables[to_lower(filters->text(row, "Variable_name"))] =
                 filters->text(row, "Value");
         }

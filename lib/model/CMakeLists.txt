@@ -2,7 +2,7 @@
 # Decisions: no I/O, no clock, no log. Tested without anything around them. docs/architecture.md says which room knows which.
 mmm_library(mmm_model
     gtid/closed_domain.cpp gtid/mariadb_gtid.cpp gtid/mysql_gtid.cpp gtid/transactions.cpp
-    server/account_statements.cpp server/log_place.cpp server/preflight.cpp server/preflight_data.cpp
+    server/account_statements.cpp server/local_changes.cpp server/log_place.cpp server/preflight.cpp server/preflight_data.cpp
     server/privileges.cpp
     history/move_history.cpp history/move_history_text.cpp
     host/admin_order.cpp host/host_checks.cpp host/host_progress.cpp host/host_reason.cpp host/host_report.cpp host/host_state.cpp

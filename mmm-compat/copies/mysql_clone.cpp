@@ -6,6 +6,7 @@
 #include "lib/base/errno_text.h"
 #include "lib/base/text.h"
 #include "lib/db/grants.h"
+#include "lib/model/server/local_changes.h"
 #include "mmm-compat/copies/file_moves.h"
 #include "mmm-compat/copies/scratch_server.h"
 #include "mmm-compat/copies/server_files.h"
@@ -217,9 +218,7 @@ Result<> check_clone_donor(const LocalServer& server, Deadline deadline)
     if (plugin->text(0, "status") != "ACTIVE") {
         return Error{
             Errc::missing_software,
-            "the server has no plugin \"clone\"; add plugin-load-add=mysql_clone.so to its option "
-            "file, and as root for now: SET GLOBAL super_read_only=0; INSTALL PLUGIN clone SONAME "
-            "'mysql_clone.so'; SET GLOBAL super_read_only=1"};
+            cat("the server has no plugin \"clone\"; ", model::advice_to_load_clone())};
     }
     const auto granted = db::read_privileges(*connection);
     if (!granted) {
@@ -235,9 +234,8 @@ Result<> check_clone_donor(const LocalServer& server, Deadline deadline)
         Errc::access_denied,
         cat("the account ",
             server.account.user,
-            " may not give the data away; on the writer: GRANT BACKUP_ADMIN ON *.* TO ",
-            server.account.user,
-            "@... (mmm_config grants prints it)")};
+            " may not give the data away; \"mmm_config host\" grants what it lacks (BACKUP_ADMIN), "
+            "and \"mmm_config grants\" prints that")};
 }
 
 Result<> fetch_clone(

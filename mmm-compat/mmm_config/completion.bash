@@ -5,7 +5,7 @@ _mmm_config()
 {
     local word=${COMP_WORDS[COMP_CWORD]} before=${COMP_WORDS[COMP_CWORD - 1]}
     local command=${COMP_WORDS[1]} options="" series
-    series="mysql-5.6 mysql-5.7 mysql-8.0 mysql-8.4 mysql-9.7 mariadb-10.5 mariadb-10.11 mariadb-11.8 mariadb-12.0"
+    series="mysql-5.6 mysql-5.7 mysql-8.0 mysql-8.4 mysql-9.7 mariadb-10.5 mariadb-10.6 mariadb-10.11 mariadb-11.4 mariadb-11.8 mariadb-12.0"
     COMPREPLY=()
     case $before in
         --config-dir) mapfile -t COMPREPLY < <(compgen -d -- "$word"); return ;;

@@ -19,15 +19,6 @@ Error wrong(std::string message)
     return Error{Errc::bad_parameter, std::move(message)};
 }
 
-std::string known_series()
-{
-    std::vector<std::string> names;
-    for (const auto& series : model::named_series()) {
-        names.push_back(series.to_text());
-    }
-    return join(names, " ");
-}
-
 /// The program's commands, and the values that their options got.
 class CommandLine {
 public:
@@ -184,7 +175,7 @@ private:
     {
         grants_ = app_.add_subcommand(
             "grants", "print the SQL that makes the accounts of the agent and of replication");
-        grants_->add_option("--server", server_, cat("one of: ", known_series()));
+        grants_->add_option("--server", server_, std::string(model::supported_series()));
         grants_->add_option("--agent-user", names_.agent, "mmm_agent when not given");
         grants_->add_option(
             "--replication-user", names_.replication, "mmm_replication when not given");
@@ -282,11 +273,13 @@ private:
                               : Result<Command>(wrong("--table stands alone"));
         }
         if (server_.empty()) {
-            return wrong(cat("which server? give --server and one of: ", known_series()));
+            return wrong(
+                cat("which server? give --server and its series: ", model::supported_series()));
         }
         const auto series = model::parse_series(server_);
         if (!series) {
-            return wrong(cat("server \"", server_, "\" is not known; one of: ", known_series()));
+            return wrong(
+                cat("server \"", server_, "\" is not known; give ", model::supported_series()));
         }
         return Command(PrintGrants{*series, names_});
     }

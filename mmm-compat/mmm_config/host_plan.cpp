@@ -5,8 +5,8 @@
 #include "lib/base/cat.h"
 #include "lib/base/text.h"
 #include "lib/model/server/account_statements.h"
+#include "lib/model/server/local_changes.h"
 #include "mmm-compat/mmm_config/credentials_file.h"
-#include "mmm-compat/mmm_config/server_settings.h"
 
 #include <algorithm>
 #include <iterator>
@@ -96,17 +96,33 @@ statements_for(const HostAccounts& accounts, const HostSituation& situation, std
     for (const auto& account : {accounts.agent, accounts.replication}) {
         replace_all(*text, model::password_placeholder(account.user), sql_text(account.password));
     }
-    const model::ServerSeries first_with_super_read_only{model::ServerFamily::mysql, 5, 7};
-    const bool has_super_read_only = situation.series >= first_with_super_read_only &&
-                                     situation.series.family == model::ServerFamily::mysql;
-    return cat(
-        has_super_read_only ? "SET @closed = @@GLOBAL.super_read_only;\n"
-                              "SET GLOBAL super_read_only = 0;\n"
-                            : "",
-        "SET sql_mode = '';\n"
-        "SET sql_log_bin = 0;\n",
-        *text,
-        has_super_read_only ? "SET GLOBAL super_read_only = @closed;\n" : "");
+    return model::on_this_server_only(situation.series, cat("SET sql_mode = '';\n", *text));
+}
+
+/// Accounts that let their users in only get privileges: MySQL 5.7 may not know the plugin that
+/// would come with a password, and its hosts still log in here.
+Result<std::optional<HostStep>> step_for_accounts(
+    const HostAccounts& accounts,
+    const HostSituation& situation,
+    const std::string& network,
+    bool are_passwords_new)
+{
+    const std::vector<std::string> users{accounts.agent.user, accounts.replication.user};
+    if (!situation.lets_agent_in || situation.accounts.size() < 3 || are_passwords_new ||
+        situation.has_outdated_login) {
+        auto statements = statements_for(accounts, situation, network);
+        if (!statements) {
+            return statements.error();
+        }
+        return std::optional<HostStep>(MakeAccounts{users, std::move(*statements)});
+    }
+    if (!situation.lacks_privileges) {
+        return std::optional<HostStep>();
+    }
+    const auto grants = model::privilege_statements(
+        situation.series, {.agent = users[0], .replication = users[1], .network = network});
+    return std::optional<HostStep>(
+        GrantPrivileges{users, model::on_this_server_only(situation.series, grants)});
 }
 
 /// A number that somebody has given to the server stays; a new server has 1, or 0.
@@ -149,6 +165,16 @@ struct Description {
     std::string operator()(const MakeAccounts& step) const
     {
         return cat("make the accounts ", join(step.users, " and "), ", past the binary log");
+    }
+
+    std::string operator()(const GrantPrivileges& step) const
+    {
+        return cat("grant ", join(step.users, " and "), " what they lack, past the binary log");
+    }
+
+    std::string operator()(const LoadClone&) const
+    {
+        return "load the plugin clone, which mmm_clone and mmm_backup need";
     }
 
     std::string operator()(const WriteSettings& step) const
@@ -254,14 +280,13 @@ plan_host(const model::MmmConfig& config, const HostSituation& situation)
     }
     std::vector<HostStep> steps;
     const auto passwords = credentials_text({accounts->agent, accounts->replication});
-    if (!situation.lets_agent_in || situation.accounts.size() < 3 ||
-        situation.credentials != passwords) {
-        auto statements = statements_for(*accounts, situation, network_of(config));
-        if (!statements) {
-            return statements.error();
-        }
-        steps.emplace_back(MakeAccounts{
-            {accounts->agent.user, accounts->replication.user}, std::move(*statements)});
+    auto for_accounts = step_for_accounts(
+        *accounts, situation, network_of(config), situation.credentials != passwords);
+    if (!for_accounts) {
+        return for_accounts.error();
+    }
+    if (*for_accounts) {
+        steps.push_back(std::move(**for_accounts));
     }
     if (situation.credentials != passwords) {
         if (situation.replicates) {
@@ -271,13 +296,16 @@ plan_host(const model::MmmConfig& config, const HostSituation& situation)
         }
         steps.emplace_back(WritePasswords{passwords_path, passwords});
     }
-    const auto settings = settings_text(situation.series, place_of(config, situation));
+    const auto logs = log_names(situation.logs, situation.replicates || situation.unit.empty());
+    const auto settings = settings_text(situation.series, place_of(config, situation), logs);
+    const bool restarts = situation.settings != settings && !situation.unit.empty();
     if (situation.settings != settings) {
-        steps.emplace_back(
-            WriteSettings{situation.settings_path, settings, situation.unit.empty()});
-        if (!situation.unit.empty()) {
-            steps.emplace_back(RestartServer{situation.unit});
-        }
+        steps.emplace_back(WriteSettings{situation.settings_path, settings, !restarts});
+    }
+    if (restarts) {
+        steps.emplace_back(RestartServer{situation.unit});
+    } else if (situation.lacks_clone) {
+        steps.emplace_back(LoadClone{model::load_clone_statements(situation.series)});
     }
     if (!situation.enabled_units.empty()) {
         steps.emplace_back(DisableUnits{situation.enabled_units});

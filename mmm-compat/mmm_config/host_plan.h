@@ -7,6 +7,7 @@
 #include "lib/model/mmm_files/mmm_accounts.h"
 #include "lib/model/mmm_files/mmm_config.h"
 #include "lib/model/server/privileges.h"
+#include "mmm-compat/mmm_config/server_settings.h"
 
 #include <cstdint>
 #include <string>
@@ -32,6 +33,12 @@ struct HostSituation {
     /// "'slave'@'192.168.0.%'" of those that the cluster needs.
     std::vector<std::string> accounts;
     bool lets_agent_in = false; ///< with the password of the description
+    /// One of these accounts lacks a privilege, as after an upgrade of the server.
+    bool lacks_privileges = false;
+    /// One of these accounts logs in by a plugin that this series does not load by itself.
+    bool has_outdated_login = false;
+    bool lacks_clone = false; ///< the server offers the plugin, and has not loaded it
+    PresentLogs logs = {};
     bool replicates = false;
     /// The distribution's example of a cluster, of this host alone, is configured.
     bool has_sample_cluster = false;
@@ -41,6 +48,15 @@ struct HostSituation {
 
 struct MakeAccounts {
     std::vector<std::string> users;
+    std::string statements;
+};
+
+struct GrantPrivileges {
+    std::vector<std::string> users;
+    std::string statements;
+};
+
+struct LoadClone {
     std::string statements;
 };
 
@@ -76,6 +92,8 @@ struct SetClusterPassword {
 
 using HostStep = std::variant<
     MakeAccounts,
+    GrantPrivileges,
+    LoadClone,
     WriteSettings,
     WritePasswords,
     RestartServer,
@@ -91,7 +109,8 @@ std::string describe(const HostStep& step);
 /// in common.
 std::string network_of(const model::MmmConfig& config);
 
-/// The accounts that the cluster needs on each host, as the server writes them.
+/// The accounts that the cluster needs on each host, as the server writes them: the agent's two,
+/// then the replicas'.
 Result<std::vector<std::string>> wanted_accounts(const model::MmmConfig& config);
 
 /// An option file with which a client logs in as the agent.

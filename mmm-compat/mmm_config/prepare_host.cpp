@@ -4,15 +4,20 @@
 
 #include "lib/base/cat.h"
 #include "lib/base/text.h"
+#include "lib/model/server/local_changes.h"
 #include "mmm-compat/mmm_config/host_plan.h"
 
 #include <algorithm>
+#include <iterator>
+#include <map>
 
 namespace mmm::config_tool {
 
 namespace {
 
 constexpr const char* corosync_path = "/etc/corosync/corosync.conf";
+constexpr std::string_view all_accounts =
+    "SELECT CONCAT('''', User, '''@''', Host, '''') FROM mysql.user";
 
 Error bad_host(std::string message)
 {
@@ -53,7 +58,9 @@ public:
               &Look::find_server,
               &Look::start_server,
               &Look::ask_server,
+              &Look::find_logs,
               &Look::find_accounts,
+              &Look::find_privileges,
               &Look::read_files}) {
             if (auto done = (this->*step)(); !done) {
                 return std::move(done).error();
@@ -186,6 +193,35 @@ private:
         }
         situation_.series = *series;
         situation_.server_id = parse_number<std::uint64_t>(words[0]).value_or(0);
+        if (!model::offers_clone(words[1])) {
+            return {};
+        }
+        const auto plugin = ask("SELECT PLUGIN_STATUS FROM information_schema.PLUGINS WHERE "
+                                "PLUGIN_NAME = 'clone'");
+        situation_.lacks_clone = plugin && trim(*plugin).empty();
+        return plugin ? Result<>() : plugin.error();
+    }
+
+    Result<> find_logs()
+    {
+        const auto answer =
+            ask("SHOW GLOBAL VARIABLES WHERE Variable_name IN ('datadir', "
+                "'log_bin_basename', 'relay_log', 'relay_log_basename', 'hostname')");
+        if (!answer) {
+            return answer.error();
+        }
+        std::map<std::string, std::string> values;
+        for (const auto& line : split(*answer, "\n")) {
+            const auto tab = std::min(line.find('\t'), line.size());
+            values[line.substr(0, tab)] = trim(std::string_view(line).substr(tab));
+        }
+        // 8.0 shows the name that it has made itself as if an option had said so.
+        const auto& relay = values["relay_log"];
+        const auto host = values["hostname"].substr(0, values["hostname"].find('.'));
+        const bool is_named =
+            !relay.empty() && !(relay.starts_with(host) && relay.ends_with("-relay-bin"));
+        situation_.logs = {
+            values["datadir"], values["log_bin_basename"], values["relay_log_basename"], is_named};
         return {};
     }
 
@@ -196,10 +232,11 @@ private:
         if (!wanted || !login) {
             return wanted ? login.error() : wanted.error();
         }
-        const auto there = ask("SELECT CONCAT('''', User, '''@''', Host, '''') FROM mysql.user");
+        const auto there = ask(std::string(all_accounts));
         if (!there) {
             return there.error();
         }
+        account_of_replicas_ = wanted->back();
         const auto lines = split(*there, "\n");
         std::ranges::copy_if(
             *wanted, std::back_inserter(situation_.accounts), [&](const std::string& account) {
@@ -212,6 +249,36 @@ private:
         situation_.replicates = link && !trim(*link).empty();
         situation_.lets_agent_in = bool(host_.run(
             {installation_.client, "--defaults-file=/dev/stdin", "--execute=SELECT 1"}, *login));
+        return {};
+    }
+
+    /// An upgrade of the server leaves the accounts as the older series had them.
+    Result<> find_privileges()
+    {
+        const auto& series = situation_.series;
+        const bool dislikes_native =
+            series >= model::ServerSeries{model::ServerFamily::mysql, 8, 4};
+        const auto native = dislikes_native
+                                ? ask(cat(all_accounts, " WHERE plugin = 'mysql_native_password'"))
+                                : Result(std::string());
+        if (!native) {
+            return native.error();
+        }
+        for (const auto& account : situation_.accounts) {
+            const auto grants = ask(cat("SHOW GRANTS FOR ", account));
+            if (!grants) {
+                return grants.error();
+            }
+            std::vector<std::string> granted;
+            for (const auto& line : split(*grants, "\n")) {
+                std::ranges::move(model::privileges_in_grant(line), std::back_inserter(granted));
+            }
+            const auto needed = account == account_of_replicas_
+                                    ? model::replication_privileges(series)
+                                    : model::agent_privileges(series);
+            situation_.lacks_privileges |= !model::not_granted(needed, granted).empty();
+            situation_.has_outdated_login |= native->find(account) != std::string::npos;
+        }
         return {};
     }
 
@@ -245,6 +312,7 @@ private:
     ThisHost& host_;
     HostSituation situation_;
     Installation installation_;
+    std::string account_of_replicas_;
 };
 
 /// Carries out one step.
@@ -252,12 +320,11 @@ struct Doer {
     ThisHost& host;
     std::string client;
 
-    Result<> operator()(const MakeAccounts& step) const
-    {
-        return said_nothing(host.run({client, "--batch"}, step.statements));
-    }
+    template<typename Step>
 
-    Result<> operator()(const TellReplica& step) const
+    requires requires(Step step) { step.statements; }
+
+    Result<> operator()(const Step& step) const
     {
         return said_nothing(host.run({client, "--batch"}, step.statements));
     }

@@ -31,7 +31,19 @@ std::string mariadb_settings(const ServerSeries& series, const PlaceInCluster& p
                   : "");
 }
 
-std::string mysql_settings(const ServerSeries& series)
+/// A server takes what follows a dot for an ending, and leaves it out.
+std::string as_option(std::string_view base, std::string_view datadir)
+{
+    if (!datadir.empty() && base.starts_with(datadir) &&
+        base.find('/', datadir.size()) == std::string_view::npos) {
+        base.remove_prefix(datadir.size());
+    }
+    const bool has_dot = base.find('.', base.rfind('/') + 1) != std::string_view::npos;
+    const auto name = cat(base, has_dot ? ".log" : "");
+    return name.find_first_of("# \t") == std::string::npos ? name : cat("\"", name, "\"");
+}
+
+std::string mysql_settings(const ServerSeries& series, const LogNames& logs)
 {
     // 8.4 has the new names only; 8.0 has them since 8.0.26, and still knows the old ones.
     const bool has_new_names = is_mysql_from(series, 8, 4);
@@ -46,7 +58,18 @@ std::string mysql_settings(const ServerSeries& series)
                         "skip_slave_start\n",
         is_mysql_from(series, 5, 7) ? "super_read_only = 1\n" : "",
         has_new_names ? "plugin_load_add = semisync_source.so;semisync_replica.so\n"
-                      : "plugin_load_add = semisync_master.so;semisync_slave.so\n");
+                      : "plugin_load_add = semisync_master.so;semisync_slave.so\n",
+        is_mysql_from(series, 8, 0)
+            ? "# mmm_clone and mmm_backup copy the data with it.\n"
+              "plugin_load_add = mysql_clone.so\n"
+            : "# A replica's place outlasts a crash. \"loose\": 8.4 knows no other way.\n"
+              "loose_master_info_repository = TABLE\n"
+              "loose_relay_log_info_repository = TABLE\n",
+        is_mysql_from(series, 5, 7)
+            ? cat("# Else it is named after the host, and lost with that name.\nrelay_log = ",
+                  logs.relay,
+                  "\n")
+            : "");
 }
 
 std::string keys_of_masters(const PlaceInCluster& place)
@@ -62,7 +85,20 @@ std::string keys_of_masters(const PlaceInCluster& place)
 
 } // namespace
 
-std::string settings_text(const ServerSeries& series, const PlaceInCluster& place)
+LogNames log_names(const PresentLogs& present, bool may_use_relay_log)
+{
+    LogNames names;
+    if (!present.binary.empty()) {
+        names.binary = as_option(present.binary, present.datadir);
+    }
+    if (!present.relay.empty() && (present.is_relay_log_named || may_use_relay_log)) {
+        names.relay = as_option(present.relay, present.datadir);
+    }
+    return names;
+}
+
+std::string
+settings_text(const ServerSeries& series, const PlaceInCluster& place, const LogNames& logs)
 {
     return cat(
         "# Made by \"mmm_config host\", which replaces it when it is run again.\n"
@@ -71,12 +107,13 @@ std::string settings_text(const ServerSeries& series, const PlaceInCluster& plac
         place.server_id,
         "\nbind_address = *\n"
         "skip_name_resolve\n"
-        "log_bin = binlog\n"
-        "binlog_format = ROW\n"
+        "log_bin = ",
+        logs.binary,
+        "\nbinlog_format = ROW\n"
         "sync_binlog = 1\n"
         "innodb_flush_log_at_trx_commit = 1\n",
         series.family == ServerFamily::mariadb ? mariadb_settings(series, place)
-                                               : mysql_settings(series),
+                                               : mysql_settings(series, logs),
         "# The cluster alone opens a server for writes.\n"
         "read_only = 1\n",
         place.durability == model::Durability::lossless

@@ -21,7 +21,28 @@ struct PlaceInCluster {
     model::Durability durability = model::Durability::available;
 };
 
-/// An option file, with the reason of what is not obvious.
-std::string settings_text(const model::ServerSeries& series, const PlaceInCluster& place);
+/// The files of a server's logs without their numbers, as its options name them.
+struct LogNames {
+    std::string binary = "binlog";
+    /// MariaDB and MySQL 5.6 name the relay log after their pid file, and need not be told.
+    std::string relay = "relay-bin";
+};
+
+/// What a server says of its logs (log_bin_basename, relay_log_basename); empty when it has none.
+struct PresentLogs {
+    std::string datadir = {};
+    std::string binary = {};
+    std::string relay = {};
+    bool is_relay_log_named = false; ///< an option says so; else the name is made of the host's
+};
+
+/// A server that finds its logs under another name has lost them, so the present names stay. Only
+/// a relay log that is named after the host, and that nothing uses before the next start, gets the
+/// name that all hosts have.
+LogNames log_names(const PresentLogs& present, bool may_use_relay_log);
+
+/// An option file, with the reason of what is not obvious. The next series starts with it, too.
+std::string settings_text(
+    const model::ServerSeries& series, const PlaceInCluster& place, const LogNames& logs = {});
 
 } // namespace mmm::config_tool

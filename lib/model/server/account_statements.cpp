@@ -124,6 +124,16 @@ std::string grant_statements(const std::vector<Privilege>& privileges, const Acc
     return text;
 }
 
+std::string at_network(const AccountNames& names, std::string_view user)
+{
+    return cat("'", user, "'@'", names.network, "'");
+}
+
+Accounts accounts_of_agent(const AccountNames& names)
+{
+    return {cat("'", names.agent, "'@'localhost'"), at_network(names, names.agent)};
+}
+
 std::string
 monitor_statements(const ServerSeries& series, const Accounts& accounts, std::string_view user)
 {
@@ -133,6 +143,13 @@ monitor_statements(const ServerSeries& series, const Accounts& accounts, std::st
 }
 
 } // namespace
+
+std::string privilege_statements(const ServerSeries& series, const AccountNames& names)
+{
+    return cat(
+        grant_statements(agent_privileges(series), accounts_of_agent(names)),
+        grant_statements(replication_privileges(series), {at_network(names, names.replication)}));
+}
 
 std::string password_placeholder(std::string_view user)
 {
@@ -144,11 +161,8 @@ Result<std::string> account_statements(const ServerSeries& series, const Account
     if (auto checked = check(series, names); !checked) {
         return std::move(checked).error();
     }
-    const auto at_network = [&](std::string_view user) {
-        return cat("'", user, "'@'", names.network, "'");
-    };
-    const Accounts agent{cat("'", names.agent, "'@'localhost'"), at_network(names.agent)};
-    const Accounts replication{at_network(names.replication)};
+    const auto agent = accounts_of_agent(names);
+    const Accounts replication{at_network(names, names.replication)};
     return cat(
         "-- Accounts for ",
         series.to_text(),
@@ -161,7 +175,7 @@ Result<std::string> account_statements(const ServerSeries& series, const Account
         grant_statements(replication_privileges(series), replication),
         names.monitor.empty()
             ? ""
-            : monitor_statements(series, {at_network(names.monitor)}, names.monitor),
+            : monitor_statements(series, {at_network(names, names.monitor)}, names.monitor),
         "SET sql_log_bin = 1;\n");
 }
 

@@ -29,4 +29,8 @@ std::string password_placeholder(std::string_view user);
 /// bad_parameter for a name or network that an account of that series cannot have.
 Result<std::string> account_statements(const ServerSeries& series, const AccountNames& names);
 
+/// Only the GRANT statements of the agent's and the replicas' accounts, for names that
+/// account_statements() takes.
+std::string privilege_statements(const ServerSeries& series, const AccountNames& names);
+
 } // namespace mmm::model

@@ -4,11 +4,13 @@
 
 #include "lib/base/cat.h"
 #include "lib/base/text.h"
+#include "lib/model/server/local_changes.h"
 #include "lib/model/server/preflight_data.h"
 #include "lib/model/server/privileges.h"
 
 #include <algorithm>
 #include <array>
+#include <iterator>
 
 namespace mmm::model {
 
@@ -318,6 +320,15 @@ void check_auto_increment(
     }
 }
 
+/// A GRANT in the writer's binary log would stop replicas of an older series.
+std::string how_to_grant(const ServerSeries& series)
+{
+    return cat(
+        "\"mmm_config host\" grants what is missing, and \"mmm_config grants --server ",
+        series.to_text(),
+        "\" prints the statements for each host");
+}
+
 void check_privileges(Findings& findings, const PreflightHost& self)
 {
     const auto series = series_of(self);
@@ -329,21 +340,53 @@ void check_privileges(Findings& findings, const PreflightHost& self)
         return;
     }
     std::vector<std::string> names;
-    std::vector<std::string> grants;
-    for (const auto& privilege : missing) {
-        names.push_back(privilege.to_text());
-        if (privilege.object == missing.front().object) {
-            grants.emplace_back(privilege.name);
+    std::ranges::transform(missing, std::back_inserter(names), &Privilege::to_text);
+    findings.add(cat(
+        "the agent's account lacks privileges: ", join(names, ", "), "; ", how_to_grant(*series)));
+}
+
+/// Nobody notices before the day on which a host needs new data.
+void check_copies(Findings& findings, const PreflightHost& self)
+{
+    const auto series = series_of(self);
+    if (!series || !offers_clone(self.facts->version)) {
+        return;
+    }
+    constexpr std::string_view harm = ", so mmm_clone and mmm_backup cannot copy this host; ";
+    if (findings.variable("clone_buffer_size").empty()) {
+        findings.warn(cat("the plugin \"clone\" is not loaded", harm, advice_to_load_clone()));
+    }
+    for (const auto& lacking : not_granted(agent_privileges(*series), self.settings->privileges)) {
+        if (is_for_copies(lacking)) {
+            findings.warn(
+                cat("the agent's account lacks ", lacking.name, harm, how_to_grant(*series)));
         }
     }
-    findings.add(
-        cat("the agent's account lacks privileges: ",
-            join(names, ", "),
-            "; GRANT ",
-            join(grants, ", "),
-            " ON ",
-            missing.front().object,
-            " TO it"));
+}
+
+/// Without GTID nothing but the replica's place says what it has executed.
+void check_place_after_crash(Findings& findings)
+{
+    if (findings.variable("gtid_mode") != "OFF") {
+        return;
+    }
+    if (findings.variable("relay_log_info_repository") == "FILE") {
+        findings.add(
+            "relay_log_info_repository is FILE, and there is no GTID: after a crash this replica "
+            "executes transactions a second time; set relay_log_info_repository=TABLE and "
+            "master_info_repository=TABLE in my.cnf");
+    }
+    check_switch(
+        findings,
+        {"relay_log_recovery",
+         "without GTID this replica stops at a relay log that a crash has torn (error 1594)"});
+}
+
+void check_unread(Findings& findings, const PreflightHost& self)
+{
+    for (const auto& what : self.settings->unread) {
+        findings.add(cat("not checked: ", what));
+    }
 }
 
 void check_server_ids(
@@ -414,7 +457,10 @@ std::vector<Fault> preflight_faults(
         check_memory_tables(findings, self);
         check_bind_address(findings);
         check_auto_increment(findings, self, peers);
+        check_place_after_crash(findings);
         check_privileges(findings, self);
+        check_copies(findings, self);
+        check_unread(findings, self);
     }
     check_server_ids(findings, self, peers);
     check_source(findings, self, peers);

@@ -25,6 +25,8 @@ struct ServerSettings {
     /// The names of schemas, and "schema.table" of tables, but for the server's own. Nothing when
     /// it does not tell.
     std::optional<std::vector<std::string>> tables = std::nullopt;
+    /// What the server did not let the agent read, each with the server's reason.
+    std::vector<std::string> unread = {};
 };
 
 /// One host as a preflight sees it; facts and settings are missing when it did not answer.

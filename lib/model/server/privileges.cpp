@@ -31,7 +31,6 @@ struct Need {
 constexpr auto mariadb = ServerFamily::mariadb;
 constexpr auto mysql = ServerFamily::mysql;
 
-/// The cluster does without it: only who copies misses it, and says so.
 constexpr std::string_view for_copies = "BACKUP_ADMIN";
 
 /// 8.0 split SUPER up; so did MariaDB 10.5, and 11.0 took out of SUPER what has a name of its own.
@@ -179,14 +178,29 @@ const std::vector<ServerSeries>& named_series()
     return all;
 }
 
+std::string_view supported_series()
+{
+    return "mysql-5.6, mysql-5.7, mysql-8.0 and later, or mariadb-10.5 and later";
+}
+
 std::optional<ServerSeries> parse_series(std::string_view name)
 {
-    for (const auto& series : named_series()) {
-        if (series.to_text() == name) {
-            return series;
-        }
+    const auto lower = to_lower(trim(name));
+    const auto dash = std::min(lower.find('-'), lower.size());
+    const auto family = lower.substr(0, dash);
+    const auto numbers = lower.substr(std::min(dash + 1, lower.size()));
+    auto series = series_of_version(numbers);
+    if (!series || numbers.find_first_not_of("0123456789.") != std::string::npos) {
+        return std::nullopt;
     }
-    return std::nullopt;
+    const Version version{series->major, series->minor};
+    if (family == "mariadb") {
+        series->family = mariadb;
+        return version >= Version{10, 5} ? series : std::nullopt;
+    }
+    const bool is_supported =
+        version == Version{5, 6} || version == Version{5, 7} || version >= Version{8, 0};
+    return family == "mysql" && is_supported ? series : std::nullopt;
 }
 
 std::string Privilege::to_text() const
@@ -213,13 +227,41 @@ std::vector<Privilege> monitor_privileges(const ServerSeries& series)
     return those_of(monitor_needs, series);
 }
 
+std::vector<std::string> privileges_in_grant(std::string_view line)
+{
+    constexpr std::string_view grant_word = "GRANT ";
+    const auto on = line.find(" ON ");
+    const auto to = line.find(" TO ", on);
+    if (!line.starts_with(grant_word) || to == std::string_view::npos || on < grant_word.size()) {
+        return {};
+    }
+    std::string scope(line.substr(on, to - on));
+    std::erase(scope, '`');
+    std::vector<std::string> privileges;
+    for (const auto& name : split(line.substr(grant_word.size(), on - grant_word.size()), ",")) {
+        privileges.push_back(cat(trim(name), scope == " ON *.*" ? "" : scope));
+    }
+    return privileges;
+}
+
+std::vector<Privilege>
+not_granted(std::vector<Privilege> wanted, const std::vector<std::string>& granted)
+{
+    std::erase_if(
+        wanted, [&](const Privilege& privilege) { return is_granted(privilege, granted); });
+    return wanted;
+}
+
+bool is_for_copies(const Privilege& privilege)
+{
+    return privilege.name == for_copies;
+}
+
 std::vector<Privilege>
 missing_privileges(const ServerSeries& series, const std::vector<std::string>& granted)
 {
-    auto privileges = agent_privileges(series);
-    std::erase_if(privileges, [&](const Privilege& privilege) {
-        return privilege.name == for_copies || is_granted(privilege, granted);
-    });
+    auto privileges = not_granted(agent_privileges(series), granted);
+    std::erase_if(privileges, is_for_copies);
     return privileges;
 }
 

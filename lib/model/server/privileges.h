@@ -2,8 +2,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 // The least privileges of the agent's and the replication account, by version of the server, and
 // why each is needed. Pure. The preflight, mmm_config and docs/privileges.md all have them from
-// here; those of MySQL 5.6 and 9.7 and of MariaDB 10.11 and 11.8 were found by trying, the others
-// are after the manuals.
+// here. Those of the lab's servers were found by trying, the others are after the manuals.
 #pragma once
 
 #include "lib/model/server/server_facts.h"
@@ -31,10 +30,14 @@ struct ServerSeries {
 /// Of the version that a server says: "10.11.6-MariaDB", "8.0.36-28". Nothing for other text.
 std::optional<ServerSeries> series_of_version(std::string_view version);
 
-/// The series with names of their own, oldest first: those that are documented.
+/// The series that the documents' tables have a column for, oldest first.
 const std::vector<ServerSeries>& named_series();
 
-/// Of a name as to_text() makes it, for named series only.
+/// "mysql-5.6, mysql-5.7, mysql-8.0 and later, or mariadb-10.5 and later"
+std::string_view supported_series();
+
+/// Of a name as to_text() makes it, in any case and perhaps with a patch release behind it. Nothing
+/// for a series that is not supported.
 std::optional<ServerSeries> parse_series(std::string_view name);
 
 struct Privilege {
@@ -55,8 +58,17 @@ std::vector<Privilege> replication_privileges(const ServerSeries& series);
 /// What mmm_agentx and mmm_metrics need to ask a server for its role, position and replication.
 std::vector<Privilege> monitor_privileges(const ServerSeries& series);
 
-/// The agent's privileges that are not among those that were granted; a granted one is upper case
-/// and as Privilege::to_text() has it, "ALL PRIVILEGES" stands for all.
+/// The privileges in one line of SHOW GRANTS, each as Privilege::to_text() has it; none for a role.
+std::vector<std::string> privileges_in_grant(std::string_view line);
+
+/// The wanted privileges that are not among the granted ones; "ALL PRIVILEGES" stands for all.
+std::vector<Privilege>
+not_granted(std::vector<Privilege> wanted, const std::vector<std::string>& granted);
+
+/// Only mmm_clone and mmm_backup need it; the cluster runs without it.
+bool is_for_copies(const Privilege& privilege);
+
+/// The privileges that the agent lacks and the cluster cannot do without.
 std::vector<Privilege>
 missing_privileges(const ServerSeries& series, const std::vector<std::string>& granted);
 

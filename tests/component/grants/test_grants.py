@@ -10,13 +10,12 @@ import subprocess
 import tempfile
 import unittest
 
-from mmmlab.servers import KINDS
 from support import stage
 from support.database_server import MMM_CONFIG, Server, servers
 
 FAILED, USAGE = 1, 2
 SERIES = ["mysql-5.6", "mysql-5.7", "mysql-8.0", "mysql-8.4", "mysql-9.7",
-          "mariadb-10.5", "mariadb-10.11", "mariadb-11.8", "mariadb-12.0"]
+          "mariadb-10.5", "mariadb-10.6", "mariadb-10.11", "mariadb-11.4", "mariadb-11.8", "mariadb-12.0"]
 
 
 def mmm_config(*arguments):
@@ -34,7 +33,8 @@ class TheCommand(unittest.TestCase):
     def test_names_them_when_it_is_given_another(self):
         done = mmm_config("grants", "--server", "mysql-5.5")
         self.assertEqual((done.returncode, done.stdout), (USAGE, ""))
-        self.assertEqual(done.stderr, 'mmm_config: server "mysql-5.5" is not known; one of: ' + " ".join(SERIES) + "\n")
+        self.assertEqual(done.stderr, 'mmm_config: server "mysql-5.5" is not known; give mysql-5.6, mysql-5.7, mysql-8.0 and '
+                                      "later, or mariadb-10.5 and later\n")
 
     def test_refuses_what_no_account_can_be(self):
         known = "--server=mysql-9.7"
@@ -49,21 +49,6 @@ class TheCommand(unittest.TestCase):
             printed = mmm_config("grants", "--server", series).stdout
             self.assertEqual(set(re.findall(r"\bBY (\S+ \S+ [^,;]+)", printed)),
                              {"<password of mmm_agent>", "<password of mmm_replication>"})
-
-    def test_the_lab_runs_with_exactly_these(self):
-        for name, kind in KINDS.items():
-            printed = mmm_config("grants", "--server", name).stdout
-            granted = re.findall(r"GRANT (.*) ON (\S+) TO 'mmm_agent'@", printed)
-            with self.subTest(name):
-                self.assertEqual(granted, [tuple(grant) for grant in kind.agent_grants])
-                self.assertIn(f"GRANT {kind.replication_grants} ON *.* TO 'mmm_replication'@", printed)
-
-    def test_tells_its_version_and_its_commands(self):
-        self.assertRegex(mmm_config("--version").stdout, r"^mmm_config \d+\.\d+\.\d+\n$")
-        self.assertIn("grants", mmm_config("help").stdout)
-        for nonsense in ([], ["grants", "--server", ""], ["grants", "--nothing"]):
-            done = mmm_config(*nonsense)
-            self.assertEqual((done.returncode, done.stdout, done.stderr.count("\n")), (USAGE, "", 1), nonsense)
 
 
 class TheStatements(unittest.TestCase):

@@ -137,12 +137,10 @@ TEST_P(AMistake, IsToldInOneLine)
     EXPECT_EQ(parsed.error().message, GetParam().told);
 }
 
-constexpr const char* unknown_server =
-    "server \"mysql-5.5\" is not known; one of: mysql-5.6 mysql-5.7 mysql-8.0 mysql-8.4 mysql-9.7 "
-    "mariadb-10.5 mariadb-10.11 mariadb-11.8 mariadb-12.0";
-constexpr const char* no_server =
-    "which server? give --server and one of: mysql-5.6 mysql-5.7 mysql-8.0 mysql-8.4 mysql-9.7 "
-    "mariadb-10.5 mariadb-10.11 mariadb-11.8 mariadb-12.0";
+constexpr const char* unknown_server = "server \"mysql-5.5\" is not known; give mysql-5.6, "
+                                       "mysql-5.7, mysql-8.0 and later, or mariadb-10.5 and later";
+constexpr const char* no_server = "which server? give --server and its series: mysql-5.6, "
+                                  "mysql-5.7, mysql-8.0 and later, or mariadb-10.5 and later";
 
 INSTANTIATE_TEST_SUITE_P(
     Examples,

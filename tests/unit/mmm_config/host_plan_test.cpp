@@ -79,9 +79,11 @@ TEST(ANewHost, GetsAllInOrder)
             HasSubstr("\nsync_relay_log = 1\n")));
 }
 
-TEST(AHostThatIsReady, GetsNothingButWhatNobodyCanSee)
+/// A host on which all that the plan says has been done.
+HostSituation ready_host(std::string_view series)
 {
     auto host = new_host();
+    host.series = *model::parse_series(series);
     for (const auto& step : plan_of_host(host)) {
         if (const auto* settings = std::get_if<WriteSettings>(&step)) {
             host.settings = settings->text;
@@ -94,11 +96,63 @@ TEST(AHostThatIsReady, GetsNothingButWhatNobodyCanSee)
     host.lets_agent_in = true;
     host.enabled_units.clear();
     host.has_sample_cluster = false;
+    return host;
+}
 
-    const auto steps = plan_of_host(host);
+TEST(AHostThatIsReady, GetsNothingButWhatNobodyCanSee)
+{
+    const auto steps = plan_of_host(ready_host("mariadb-10.11"));
 
     ASSERT_EQ(steps.size(), 1U);
     EXPECT_TRUE(std::holds_alternative<SetClusterPassword>(steps.front()));
+}
+
+TEST(AnUpgradedHost, GetsWhatItsSeriesNeedsWithoutARestart)
+{
+    auto host = ready_host("mysql-5.7");
+    host.series = *model::parse_series("mysql-8.0");
+    host.unit.clear();
+    host.has_cluster = host.lacks_privileges = host.lacks_clone = true;
+
+    const auto steps = plan_of_host(host);
+
+    ASSERT_EQ(steps.size(), 3U);
+    // Hosts that still have 5.7 could not log in with the plugin of a new password.
+    EXPECT_THAT(
+        std::get<GrantPrivileges>(steps[0]).statements,
+        AllOf(
+            HasSubstr("SET sql_log_bin = 0;\nGRANT "),
+            HasSubstr("BACKUP_ADMIN"),
+            Not(HasSubstr("IDENTIFIED"))));
+    EXPECT_THAT(std::get<WriteSettings>(steps[1]).text, HasSubstr("= mysql_clone.so\n"));
+    EXPECT_THAT(std::get<LoadClone>(steps[2]).statements, HasSubstr("INSTALL PLUGIN clone"));
+}
+
+TEST(AnUpgradedHost, LeavesTheLoginThatItsSeriesDoesNotLoad)
+{
+    auto host = ready_host("mysql-8.4");
+    host.has_outdated_login = true;
+
+    EXPECT_THAT(
+        std::get<MakeAccounts>(plan_of_host(host).front()).statements,
+        HasSubstr("ALTER USER 'mmm_agent'@'localhost' IDENTIFIED WITH caching_sha2_password"));
+}
+
+TEST(TheLogs, KeepTheirNames)
+{
+    const PresentLogs elsewhere{
+        "/var/lib/mysql/", "/var/log/mysql/mysql-bin", "/var/lib/mysql/relay/db.one", true};
+    EXPECT_EQ(log_names(elsewhere, false).binary, "/var/log/mysql/mysql-bin");
+    EXPECT_EQ(log_names(elsewhere, false).relay, "/var/lib/mysql/relay/db.one.log");
+    EXPECT_EQ(log_names({"/d/", "/d/my logs"}, false).binary, "\"my logs\"");
+    EXPECT_EQ(log_names({"/d/"}, false).binary, "binlog");
+}
+
+TEST(TheLogs, LoseTheHostsNameOnlyWhileTheyAreNotInUse)
+{
+    const PresentLogs of_host{"/var/lib/mysql/", "", "/var/lib/mysql/M2-relay-bin", false};
+    EXPECT_EQ(log_names(of_host, true).relay, "M2-relay-bin");
+    EXPECT_EQ(log_names(of_host, false).relay, "relay-bin");
 }
 
 TEST(AHostOfMmm, KeepsItsAccountsAndItsServerId)
@@ -232,7 +286,14 @@ INSTANTIATE_TEST_SUITE_P(
         Example{
             "mariadb-11.8", {"slave_connections_needed_for_purge = 0"}, {"super_read_only = 1"}},
         Example{"mysql-5.6", {"skip_slave_start", "gtid_mode = ON"}, {"super_read_only = 1"}},
-        Example{"mysql-8.0", {"skip_slave_start", "super_read_only = 1"}, {"skip_replica_start"}},
+        Example{
+            "mysql-5.7",
+            {"relay_log = relay-bin", "loose_relay_log_info_repository = TABLE"},
+            {"plugin_load_add = mysql_clone.so"}},
+        Example{
+            "mysql-8.0",
+            {"skip_slave_start", "super_read_only = 1", "plugin_load_add = mysql_clone.so"},
+            {"skip_replica_start"}},
         Example{
             "mysql-9.7",
             {"skip_replica_start", "log_replica_updates", "super_read_only = 1"},

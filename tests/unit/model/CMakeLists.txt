@@ -6,7 +6,7 @@ mmm_unit_test(model_gtid_test
     LIBRARIES mmm_model)
 mmm_unit_test(model_server_test
     SOURCES server/durability_test.cpp server/preflight_data_test.cpp server/preflight_test.cpp
-        server/privileges_test.cpp
+        server/local_changes_test.cpp server/privileges_test.cpp
     LIBRARIES mmm_model)
 mmm_unit_test(model_history_test
     SOURCES history/move_history_test.cpp

@@ -171,16 +171,18 @@ INSTANTIATE_TEST_SUITE_P(
         Example{
             "one_privilege",
             [](Set& set) { std::erase(set.m1.settings->privileges, "READ_ONLY ADMIN"); },
-            "the agent's account lacks privileges: READ_ONLY ADMIN; GRANT READ_ONLY ADMIN ON *.* "
-            "TO it"},
+            "the agent's account lacks privileges: READ_ONLY ADMIN; \"mmm_config host\" grants "
+            "what is missing, and \"mmm_config grants --server mariadb-10.11\" prints the "
+            "statements for each host"},
         Example{
             "two_privileges",
             [](Set& set) {
                 std::erase(set.m1.settings->privileges, "PROCESS");
                 std::erase(set.m1.settings->privileges, "RELOAD");
             },
-            "the agent's account lacks privileges: PROCESS, RELOAD; GRANT PROCESS, RELOAD ON *.* "
-            "TO it"}),
+            "the agent's account lacks privileges: PROCESS, RELOAD; \"mmm_config host\" grants "
+            "what is missing, and \"mmm_config grants --server mariadb-10.11\" prints the "
+            "statements for each host"}),
     [](const auto& example) { return example.param.name; });
 
 INSTANTIATE_TEST_SUITE_P(
@@ -391,6 +393,8 @@ Set mysql_set(const std::string& gtid_mode)
         variables["log_replica_updates"] = "ON";
         variables["gtid_mode"] = gtid_mode;
         variables["enforce_gtid_consistency"] = gtid_mode;
+        variables["relay_log_recovery"] = "ON";
+        variables["clone_buffer_size"] = "4194304";
         host->settings->privileges = {"ALL PRIVILEGES"};
     }
     return set;
@@ -409,16 +413,49 @@ TEST(AMysqlHost, HasTheFaultsOfItsFamilyTold)
     set.set("enforce_gtid_consistency", "WARN");
     set.m1.facts->link->uses_gtid = false;
     set.m1.facts->identity.uuid = set.s1.facts->identity.uuid;
-    set.m1.settings->privileges = {"PROCESS", "USAGE"};
+    set.m1.settings->privileges = {"PROCESS", "USAGE", "BACKUP_ADMIN"};
     const auto faults = set.faults_of_m1();
 
     ASSERT_EQ(faults.size(), 5U);
     EXPECT_TRUE(faults[0].starts_with("log_replica_updates is \"OFF\"")) << faults[0];
     EXPECT_TRUE(faults[1].starts_with("enforce_gtid_consistency is \"WARN\"")) << faults[1];
     EXPECT_NE(faults[2].find("lacks privileges: REPLICATION CLIENT, "), std::string::npos);
-    EXPECT_NE(faults[2].find("; GRANT REPLICATION CLIENT, "), std::string::npos) << faults[2];
+    EXPECT_NE(faults[2].find("grants --server mysql-9.7"), std::string::npos) << faults[2];
     EXPECT_NE(faults[3].find("is that of s1 as well"), std::string::npos) << faults[3];
     EXPECT_NE(faults[4].find("use auto position"), std::string::npos) << faults[4];
+}
+
+TEST(AMysqlHost, IsWarnedWhenItCannotBeCopied)
+{
+    auto set = mysql_set("ON");
+    set.m1.settings->variables.erase("clone_buffer_size");
+    const auto faults = preflight_faults(set.m1, {set.m2, set.s1});
+
+    ASSERT_EQ(faults.size(), 1U);
+    EXPECT_TRUE(faults[0].is_warning);
+    EXPECT_TRUE(faults[0].text.starts_with("the plugin \"clone\" is not loaded")) << faults[0].text;
+
+    set.m1.facts->version = "5.7.44";
+    EXPECT_EQ(set.faults_of_m1(), std::vector<std::string>{});
+}
+
+TEST(AMysqlHost, NeedsAPlaceThatOutlastsACrashOnlyWithoutGtid)
+{
+    for (const auto& [mode, count] : {std::pair{"ON", 0U}, std::pair{"OFF", 2U}}) {
+        auto set = mysql_set(mode);
+        set.set("relay_log_info_repository", "FILE");
+        set.set("relay_log_recovery", "OFF");
+        EXPECT_EQ(set.faults_of_m1().size(), count) << mode;
+    }
+}
+
+TEST(AMysqlHost, IsNotFineWhereNothingCouldBeRead)
+{
+    auto set = mysql_set("ON");
+    set.m1.settings->unread = {"the replication filters: denied"};
+    EXPECT_EQ(
+        set.faults_of_m1(),
+        std::vector<std::string>{"not checked: the replication filters: denied"});
 }
 
 TEST(AMysqlHost, TakesNoLongPasswordForReplication)

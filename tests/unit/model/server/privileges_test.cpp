@@ -36,8 +36,25 @@ TEST(ASeries, IsFoundByNameAndByVersion)
     EXPECT_EQ(series_of_version("11.4.2-MariaDB"), (ServerSeries{ServerFamily::mariadb, 11, 4}));
     EXPECT_EQ(series_of_version(""), std::nullopt);
     EXPECT_EQ(series_of_version("server"), std::nullopt);
-    EXPECT_EQ(parse_series("mysql-9.8"), std::nullopt);
-    EXPECT_EQ(parse_series("mariadb"), std::nullopt);
+}
+
+TEST(ASeries, IsKnownThroughoutTheSupportedRange)
+{
+    for (const std::string name : {"mariadb-10.6", "mariadb-11.4", "mysql-8.1", "mysql-9.8"}) {
+        EXPECT_EQ(series(name).to_text(), name);
+    }
+    EXPECT_EQ(parse_series(" MariaDB-10.6.18"), series("mariadb-10.6"));
+    for (const auto* name :
+         {"mariadb",
+          "mariadb-10.4",
+          "mysql-5.5",
+          "mysql-7.0",
+          "mysql-8",
+          "mysql-8.0x",
+          "-8.0",
+          ""}) {
+        EXPECT_EQ(parse_series(name), std::nullopt) << name;
+    }
 }
 
 TEST(TheAgent, NeedsWhatWasFoundByTrying)
