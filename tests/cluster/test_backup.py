@@ -125,8 +125,8 @@ class MariaDB1011(Backups):
         self.assertIn("type it on slave1", said)
 
 
-class MySQL97(Backups):
-    server = "mysql-9.7"
+class MySQL80(Backups):
+    server = "mysql-8.0"
     last_transaction = "SELECT @@global.gtid_executed"
 
     def test_bring_an_empty_cluster_back_to_before_a_mistake(self):

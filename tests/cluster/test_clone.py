@@ -45,8 +45,8 @@ class MariaDB118(Clones):
         self.rebuild_under_writes()
 
 
-class MySQL97(Clones):
-    server = "mysql-9.7"
+class MySQL80(Clones):
+    server = "mysql-8.0"
 
     def test_rebuilds_a_host_under_writes(self):
         self.rebuild_under_writes()

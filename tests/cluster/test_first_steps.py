@@ -14,7 +14,6 @@ OLD_TABLE = "SET sql_log_bin = 0; CREATE DATABASE shop; CREATE TABLE shop.orders
 class TheShortWay(FirstSteps):
     lab_arguments = ("--no-configure",)
     server = """
-ln -s mariadb.cnf /etc/mysql/my.cnf
 systemctl enable --now mariadb.service
 systemctl enable mariadb.socket
 """

@@ -5,42 +5,15 @@ import glob
 import os
 import unittest
 
-from mmmlab import servers
 from support.cluster import REPOSITORY
 from support.first_steps import FirstSteps, on_all
 
-KIND = servers.kind("mysql-9.7")
 FILES = os.path.join(REPOSITORY, "tests", "data", "mmm-config", "seed-a")
 
 
 class TheFilesOfMmmOnMySQL(FirstSteps):
-    lab_arguments = ("--no-configure", "--server", KIND.name)
-    server = f"""
-ln -sf {KIND.prefix}/usr/sbin/mysqld /usr/sbin/mysqld
-ln -sf {KIND.prefix}/usr/bin/mysql /usr/bin/mysql
-rm -rf /lib/systemd/system/mariadb* /lib/systemd/system/mysql*
-install -d -o mysql -m 700 /var/lib/mysql-files
-touch /lib/systemd/system/mysql.service
-rm -rf /etc/mysql/*
-mkdir -p /etc/mysql/mysql.conf.d
-cat >/etc/mysql/my.cnf <<end
-[mysqld]
-{"".join(f"{name} = {value}{chr(10)}" for name, value in KIND.places().items())}
-innodb_redo_log_capacity = 32M
-!includedir /etc/mysql/mysql.conf.d/
-end
-cat >/etc/mysql/mysql.conf.d/mysqld.cnf <<end
-[mysqld]
-user = mysql
-pid-file = /run/mysqld/mysqld.pid
-socket = /run/mysqld/mysqld.sock
-datadir = /var/lib/mysql
-log-error = /var/log/mysql/error.log
-bind-address = 127.0.0.1
-mysqlx-bind-address = 127.0.0.1
-end
-systemctl enable --now mysql.service
-"""
+    lab_arguments = ("--no-configure", "--server", "mysql-8.0")
+    server = "systemctl enable --now mysql.service"
 
     def put_files_of_mmm(self, node):
         self.run_on(node, "mkdir", "-p", "/etc/mysql-mmm")
@@ -60,6 +33,7 @@ systemctl enable --now mysql.service
         self.apply()
         self.wait_until_whole()
         self.fail_over()
+        self.assertIn("OK: slave1 has the data of ", self.run_on("M1", "mmm_clone", "slave1", within=300))
 
 
 if __name__ == "__main__":

@@ -5,10 +5,9 @@ import re
 import shlex
 import xml.etree.ElementTree as ElementTree
 
-from mmmlab import configure, servers, topology
 from support.cluster import NODES, ClusterTest
 from support.documents import is_as_shown
-from support.installation import DEVICE, block, blocks, meaning, option_file, pcs_lines, settings
+from support.installation import DEVICE, block, blocks, meaning, option_file, pcs_lines
 
 SCRATCH = "/run/home/crmsh.xml"
 SETTINGS = "/etc/mysql/mariadb.conf.d/90-mmm.cnf"
@@ -40,7 +39,7 @@ class TheInstallation(ClusterTest):
 
     def set_up_server(self, number, node):
         """A host as Debian's packages leave it, and then the document's steps 2 to 4."""
-        self.run_on(node, "sh", "-ec", "rm -r /etc/mysql/my.cnf /etc/mmm-ha; ln -s mariadb.cnf /etc/mysql/my.cnf")
+        self.run_on(node, "sh", "-ec", "rm -r /etc/mysql/mariadb.conf.d/zz* /etc/mmm-ha")
         self.write_on(node, SETTINGS, option_file(number, node))
         self.run_on(node, "sh", "-c", START)
         self.wait(f"mysqld={node}:up")
@@ -72,20 +71,6 @@ class TheInstallation(ClusterTest):
 
     def cib(self):
         return ElementTree.fromstring(self.run_on("M1", "pcs", "cluster", "cib"))
-
-    def test_the_pcs_commands_are_those_of_the_lab(self):
-        expected = [argv for argv in configure.commands(topology.build(list(NODES))) if argv[1] != "stonith"]
-        self.assertEqual([shlex.split(line) for line in pcs_lines()], expected)
-
-    def test_the_servers_settings_and_privileges_are_those_of_the_lab(self):
-        shape = topology.build(list(NODES))
-        kind = servers.kind(shape.server)
-        ours = settings(kind.settings(shape, shape.nodes[0]))
-        for name, value in settings(block("```ini")).items():
-            self.assertEqual(ours.get(name), value, name)
-        granted = re.search(r"GRANT (.*?)\s+ON \*\.\*", block("```sql"), re.DOTALL)[1]
-        accounts = " ".join(kind.account_sql(dict.fromkeys(servers.ACCOUNTS, "x")))
-        self.assertIn(f"GRANT {' '.join(granted.split())} ON *.* TO mmm_agent", accounts)
 
     def test_the_cluster_looks_as_shown(self):
         command, *shown = blocks("console")[-1].splitlines()

@@ -43,8 +43,8 @@ class MariaDB118(Kills, MovesOnAServer):
     server = "mariadb-11.8"
 
 
-class MySQL97(Kills, MovesOnAServer):
-    server = "mysql-9.7"
+class MySQL80(Kills, MovesOnAServer):
+    server = "mysql-8.0"
 
 
 class MySQL56(Kills, MovesOnAServer):

@@ -89,7 +89,7 @@ class TheMigration(ClusterTest):
             for path in glob.glob(os.path.join(SEED, "*")):
                 with open(path, encoding="utf-8") as file:
                     self.write_on(node, f"/etc/mysql-mmm/{os.path.basename(path)}", file.read())
-            self.run_on(node, "rm", "/etc/mmm-ha/credentials.cnf")
+            self.run_on(node, "sh", "-c", "rm /etc/mmm-ha/*")
             self.run_on(node, "systemctl", "enable", "--now", "mariadb")
             self.sql(node, ACCOUNTS)
 

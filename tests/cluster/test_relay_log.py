@@ -43,7 +43,7 @@ class MariaDBNotRecovering(Salvage, MovesOnAServer):
 
 
 class MySQLRecovering(Salvage, MovesOnAServer):
-    server = "mysql-9.7"
+    server = "mysql-8.0"
     more_arguments = ("--my-cnf", "relay_log_recovery=1")
 
     def test_a_restarted_replica_tells_what_it_fetches_again(self):
@@ -61,7 +61,7 @@ class MySQLRecovering(Salvage, MovesOnAServer):
 
 
 class MySQLNotRecovering(Salvage, MovesOnAServer):
-    server = "mysql-9.7"
+    server = "mysql-8.0"
     more_arguments = ("--my-cnf", "relay_log_recovery=0")
 
 
@@ -91,7 +91,7 @@ class MariaDBCatchUp(CatchUp, MovesOnAServer):
 
 
 class MySQLCatchUp(CatchUp, MovesOnAServer):
-    server = "mysql-9.7"
+    server = "mysql-8.0"
 
 
 if __name__ == "__main__":

@@ -2,11 +2,9 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 """A writer of MySQL is killed with transactions that no replica has. What clients were not told of is rolled back, and the host
 is a replica again; what they were told of is kept."""
-import os
 import subprocess
 import time
 
-from mmmlab import servers
 
 from support.cluster import PROGRAM, lab
 from support.durability import MovesOnAServer
@@ -15,7 +13,7 @@ OF_A_CLOSED_SERVER = "11111111-2222-4333-8444-555555555555:1"
 
 
 class AWriterOfMySQL(MovesOnAServer):
-    server = "mysql-9.7"
+    server = "mysql-8.0"
 
     def kill_with_more(self, run, is_ahead, then=lambda _writer: None):
         """Kills the writer as soon as it has what no replica gets, and `then` was done; waits until it is judged, and says how."""
@@ -103,7 +101,7 @@ class AWriterOfMySQL(MovesOnAServer):
         self.assertEqual(self.sql(killed, "SELECT @@gtid_purged"), purged[killed])
         loss = self.losses(killed)[-1]
         self.assertEqual((loss["host"], loss["fate"]), (killed, "quarantined"))
-        reader = os.path.join(servers.kind(self.server).prefix, "usr", "bin", "mysqlbinlog")
+        reader = "mysqlbinlog"
         log = self.run_on(killed, "sh", "-c", f"{reader} {loss['archive']}/binlog.*")
         for number in loss["transactions"].split(":")[1].split("-"):
             self.assertIn(f":{number}'", log)

@@ -54,8 +54,8 @@ class MariaDB1011(Events, MovesOnAServer):
     pass
 
 
-class MySQL97(Events, MovesOnAServer):
-    server = "mysql-9.7"
+class MySQL80(Events, MovesOnAServer):
+    server = "mysql-8.0"
 
 
 if __name__ == "__main__":

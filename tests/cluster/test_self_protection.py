@@ -18,7 +18,7 @@ SAMPLER = """
 import time, pymysql
 while True:
     try:
-        server = pymysql.connect(unix_socket="/run/mysqld/mysqld.sock", user="root", autocommit=True,
+        server = pymysql.connect(unix_socket="/run/mysqld/mysqld.sock", read_default_file="~/.my.cnf", autocommit=True,
                                  connect_timeout=1, read_timeout=1)
         with server.cursor() as cursor:
             while True:

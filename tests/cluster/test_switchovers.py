@@ -38,8 +38,8 @@ class MariaDB1011(Moves, MovesOnAServer):
     pass
 
 
-class MySQL97(Moves, MovesOnAServer):
-    server = "mysql-9.7"
+class MySQL80(Moves, MovesOnAServer):
+    server = "mysql-8.0"
 
 
 if __name__ == "__main__":

@@ -10,7 +10,7 @@ import threading
 
 import lab_modules  # noqa: F401  pylint: disable=unused-import
 import pymysql
-from mmmlab import template, workload
+from mmmlab import passwords, workload
 from mmmlab.lab import Lab
 
 TRY_SECONDS = 0.2
@@ -28,7 +28,7 @@ def stay_connected(account, stop):
 
 def main(count):
     lab = Lab.from_environment()
-    account = {"host": lab.topology.writer_ip, "user": "app", "database": "app", "password": template.passwords(lab)["app"]}
+    account = {"host": lab.topology.writer_ip, "user": "app", "database": "app", "password": passwords.of(lab)["app"]}
     stop = threading.Event()
     signal.signal(signal.SIGTERM, lambda *_: stop.set())
     workload._enter_client(lab)

@@ -1,10 +1,7 @@
 # SPDX-FileCopyrightText: mmm-ha contributors
 # SPDX-License-Identifier: GPL-2.0-or-later
 """Hosts lose their power, stand still, and come back."""
-from faults.scenario import BOTH, LOSSLESS, scenario
-
-# Else a replica that lost its power may have lost what it had acknowledged, and the last writer is waited for.
-SYNCED = (*LOSSLESS, "--my-cnf", "sync_relay_log=1")
+from faults.scenario import BOTH, scenario
 
 
 def switch_on(scene, *nodes):
@@ -80,7 +77,7 @@ def power_off_all(scene):
     scene.writes_go_on(120)
 
 
-@scenario(moves=1, servers=BOTH, lab=SYNCED, longest=120)
+@scenario(moves=1, servers=BOTH, longest=120)
 def cold_start_without_the_last_writer(scene):
     """All lose their power; the last writer stays away: the others know together that nothing is missing, and serve."""
     for node in scene.nodes:
@@ -102,7 +99,7 @@ def cold_start_without_the_other_master(scene):
     switch_on(scene, scene.other)
 
 
-@scenario(moves=range(0, 2), servers=BOTH, lab=SYNCED, longest=120)
+@scenario(moves=range(0, 2), servers=BOTH, longest=120)
 def power_off_writer_and_slave(scene):
     """Two of three hosts are gone: without quorum nobody serves; one comes back, and with it the writes."""
     scene.power(scene.writer_, "off")

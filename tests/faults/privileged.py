@@ -9,14 +9,15 @@ import threading
 
 import lab_modules  # noqa: F401  pylint: disable=unused-import
 import pymysql
+from mmmlab import passwords
 from mmmlab.dialect import SOCKET
 from mmmlab.lab import Lab
 from mmmlab.node import Node
 
 
-def write(path, stop):
+def write(path, password, stop):
     try:
-        connection = pymysql.connect(unix_socket=path, user="root", autocommit=True)
+        connection = pymysql.connect(unix_socket=path, user="root", password=password, autocommit=True)
         with connection.cursor() as cursor:
             while not stop.is_set():
                 cursor.execute("INSERT INTO app.privileged (v) VALUES (1)")
@@ -27,9 +28,10 @@ def write(path, stop):
 def main(node, count):
     stop = threading.Event()
     signal.signal(signal.SIGTERM, lambda *_: stop.set())
-    path = Node(Lab.from_environment(), node).root(SOCKET)
+    lab = Lab.from_environment()
+    path = Node(lab, node).root(SOCKET)
     for _ in range(int(count)):
-        threading.Thread(target=write, args=(path, stop), daemon=True).start()
+        threading.Thread(target=write, args=(path, passwords.of(lab)["root"], stop), daemon=True).start()
     stop.wait()
 
 

@@ -6,7 +6,7 @@ import dataclasses
 from support.lab_cluster import NODES
 
 MARIADB = "mariadb-10.11"
-MYSQL = "mysql-9.7"
+MYSQL = "mysql-8.0"
 BOTH = (MARIADB, MYSQL)
 # With the defaults else: what is broken again and again flaps, and an operator sets it online (Scene.wait_back).
 LOSSLESS = ("--durability", "lossless")

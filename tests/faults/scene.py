@@ -12,7 +12,6 @@ from support.lab_cluster import ADDRESSES, NODES, PROGRAM, RATE, LabCluster, Lab
 
 from faults import lab_modules  # noqa: F401  pylint: disable=unused-import
 from faults.watched import Watch
-from mmmlab.servers import kind
 
 FOLDER = os.path.dirname(os.path.realpath(__file__))
 STEP = 0.05
@@ -121,11 +120,7 @@ class Scene(LabCluster):
 
     def replica_sql(self, node, statement):
         """A statement with the words SLAVE or REPLICA, as the server wants it."""
-        self.sql(node, statement.replace("REPLICA", "SLAVE") if self.is_mariadb else statement)
-
-    def tool(self, name):
-        """A client program of this kind of server: MySQL's own are beside its server."""
-        return name if self.is_mariadb else os.path.join(kind(self.server).prefix, "usr", "bin", name)
+        self.sql(node, statement.replace("REPLICA", "SLAVE") if self.is_mariadb or self.server.startswith("mysql-5.") else statement)
 
     @property
     def is_mariadb(self):

@@ -26,6 +26,7 @@ import time
 import lab_modules  # noqa: F401  pylint: disable=unused-import
 import pymysql
 from mmmlab.base import LabError
+from mmmlab import passwords
 from mmmlab.dialect import SOCKET
 from mmmlab.lab import Lab
 from mmmlab.node import Node
@@ -130,6 +131,7 @@ class ServerWatch(Repeating):
     def sample(self):
         if self._connection is None:
             self._connection = pymysql.connect(unix_socket=self._node.root(SOCKET), user="root",
+                                               password=passwords.of(self._node.lab)["root"],
                                                connect_timeout=1, read_timeout=ANSWER_SECONDS,
                                                write_timeout=ANSWER_SECONDS, autocommit=True)
         began = time.monotonic()

@@ -1,45 +1,30 @@
 # SPDX-FileCopyrightText: mmm-ha contributors
 # SPDX-License-Identifier: GPL-2.0-or-later
-"""The pcs commands, corosync.conf, my.cnf and the nft rules that a topology leads to."""
-import os
-import re
-import shlex
+"""The commands, corosync.conf and the nft rules that a topology leads to."""
+import dataclasses
 import unittest
 
-from mmmlab import cluster, configure, faults, servers, topology
+from mmmlab import cluster, configure, faults, hosts, servers, topology
 from mmmlab.base import UsageError
 
-REPOSITORY = os.path.dirname(os.path.dirname(os.path.dirname(os.path.realpath(__file__))))
-# What the lab has besides.
-DEVICE = shlex.split('pcs stonith create power fence_lab socket=/run/lab-power/socket pcmk_host_list="M1 M2 slave1"')
+APPLY = ["mmm_config", "apply", "--yes"]
 
 
-def documented(name, mark):
-    """The pcs commands of the first block of shell commands behind the mark."""
-    with open(os.path.join(REPOSITORY, name), encoding="utf-8") as file:
-        text = file.read().partition(mark)[2]
-    block = re.search(r"^```sh\n(.*?)^```", text, re.MULTILINE | re.DOTALL)
-    return [shlex.split(line) for line in block[1].splitlines()]
+class Commands(unittest.TestCase):
+    def test_describe_the_cluster_as_the_documents_do(self):
+        self.assertEqual(" ".join(hosts.new_arguments(topology.build(["M1", "M2", "slave1"]))),
+                         "--masters M1=192.168.0.65,M2=192.168.0.66 --slaves slave1=192.168.0.67 --writer 192.168.0.70 "
+                         "--readers 192.168.0.71,192.168.0.72,192.168.0.73 --durability available")
 
+    def test_add_nothing_but_a_fencing_device(self):
+        shape = topology.build(["a", "b"], durability="lossless")
+        self.assertEqual(configure.commands(shape), [configure.device(shape), APPLY])
 
-class TheDocumentedConfiguration(unittest.TestCase):
-    """A unit test of mmm_config compares what that prints with docs/installation.md."""
-
-    def setUp(self):
-        self.maxDiff = None
-        self.installation = documented("docs/installation.md", "<!-- tested: pcs -->")
-
-    def test_is_that_of_the_lab(self):
-        lab = configure.commands(topology.build(["M1", "M2", "slave1"]))
-        self.assertEqual([command for command in lab if command != DEVICE], self.installation)
-        self.assertIn(DEVICE, lab)
-
-
-class PcsCommands(unittest.TestCase):
-    def test_durability_and_parameters(self):
-        shape = topology.build(["a", "b"], ["b"], durability="available", params=["max_backlog=9"])
-        create = next(c for c in configure.commands(shape) if "ocf:mmm:mysql" in c)
-        self.assertEqual(create[5:8], ["masters=b", "durability=available", "max_backlog=9"])
+    def test_add_what_the_files_cannot_say_before_anything_starts(self):
+        shape = topology.build(["a", "b"], durability="lossless", params=["max_backlog=9"])
+        _, hold, applied, update, release = configure.commands(dataclasses.replace(shape, by_mmm_config=True))
+        self.assertEqual((hold[-1], applied, release[-1]), ("true", APPLY, "--delete"))
+        self.assertEqual(update[3:], ["mysql", "durability=lossless", "max_backlog=9"])
 
 
 class Files(unittest.TestCase):
@@ -48,16 +33,6 @@ class Files(unittest.TestCase):
         self.assertIn("two_node: 1", two)
         self.assertNotIn("two_node", three)
         self.assertIn("sched_rr: no", three)
-
-    def test_my_cnf(self):
-        shape = topology.build(["M1", "M2", "slave1"])
-        kind = servers.kind("mariadb-10.11")
-        second, slave = (kind.settings(shape, shape.nodes[i]) for i in (1, 2))
-        self.assertIn("server-id = 2\n", second)
-        self.assertIn("auto_increment_increment = 2\nauto_increment_offset = 2\n", second)
-        self.assertNotIn("auto_increment", slave)
-        for line in ("read_only = 1", "skip-slave-start", "log-bin = binlog", "sync_binlog = 1"):
-            self.assertIn(line + "\n", slave)
 
     def test_unknown_server(self):
         with self.assertRaisesRegex(UsageError, "not supported yet"):

@@ -7,7 +7,7 @@ import types
 import unittest
 from unittest import mock
 
-from mmmlab import boot, disk, topology
+from mmmlab import disk, layout, topology
 from mmmlab.base import LabError, write_file
 from mmmlab.lab import Lab
 
@@ -87,7 +87,7 @@ class ADisk(unittest.TestCase):
         self.assertEqual([call[0] for call in calls.mock_calls], ["kill", "thaw"])
 
     def test_that_is_still_mounted_is_waited_for(self):
-        write_file(f"{boot.disk_image(self.lab, 'M2')}.new", "")
+        write_file(f"{layout.data_image(self.lab, 'M2')}.new", "")
         self.mounted()
         with mock.patch.object(disk, "FREE_SECONDS", 0.01), self.assertRaises(LabError) as caught:
             disk.await_free(self.lab, "M2")

@@ -1,131 +1,71 @@
 # SPDX-FileCopyrightText: mmm-ha contributors
 # SPDX-License-Identifier: GPL-2.0-or-later
-"""What each kind of server gets: my.cnf, accounts, programs; and how positions are understood."""
+"""What the lab itself gives each kind of server; and how positions are understood."""
 import os
 import unittest
 from unittest import mock
 
-from mmmlab import configure, dialect, firststart, rebuild, servers, status, topology
+from mmmlab import dialect, firststart, hosts, network, servers, status, topology
 from mmmlab.base import UsageError
 from mmmlab.observe import Server, World
 
-PASSWORDS = dict.fromkeys(servers.ACCOUNTS, "secret")
+
+def site_files(kind, my_cnf=(), layout=()):
+    """{name of a file: its lines}"""
+    shape = topology.build(["M1", "M2"], server=kind, my_cnf=my_cnf).with_layout(layout)
+    return {os.path.basename(path): text.splitlines()[1:] for path, text in hosts.site_files(servers.kind(kind), shape).items()}
 
 
-def settings(kind, my_cnf=(), host=0):
-    """The [mysqld] group of a node's my.cnf as a dictionary; '' for names that stand alone."""
-    shape = topology.build(["M1", "M2", "slave1"], server=kind, my_cnf=my_cnf)
-    text = servers.kind(kind).settings(shape, shape.nodes[host])
-    group = text.split("[mysqld]\n")[1].split("\n\n")[0]
-    return {name.strip(): value.strip() for name, _, value in
-            (line.partition("=") for line in group.splitlines())}
-
-
-class MyCnf(unittest.TestCase):
-    def test_every_server_starts_closed_and_logs_what_it_replicates(self):
-        for kind in servers.KINDS:
-            found = {dialect.same_name(name): value for name, value in settings(kind).items()}
-            self.assertEqual(found["read_only"], "1", kind)
-            self.assertEqual(found["log_bin"], "binlog", kind)
-            self.assertTrue({"skip_slave_start", "skip_replica_start"} & set(found), kind)
-            self.assertTrue({"log_slave_updates", "log_replica_updates"} & set(found), kind)
-            self.assertNotIn("event_scheduler", found, kind)
-
-    def test_mysql_9_gets_no_name_that_was_removed(self):
-        text = " ".join(settings("mysql-9.7"))
-        for word in ("slave", "master", "log_file_size", "binlog_format"):
-            self.assertNotIn(word, text)
-
-    def test_mysql_9_has_gtids_and_only_the_replicas_side_of_semi_sync(self):
-        found = settings("mysql-9.7")
-        self.assertEqual((found["gtid_mode"], found["super_read_only"]), ("ON", "1"))
-        self.assertEqual(found["plugin-load-add"], "semisync_source.so;semisync_replica.so;mysql_clone.so")
-        self.assertEqual(found["rpl_semi_sync_replica_enabled"], "1")
-        self.assertNotIn("rpl_semi_sync_source_enabled", found)
-
-    def test_mysql_5_6_replicates_by_position_from_tables(self):
-        found = settings("mysql-5.6")
-        self.assertEqual((found["gtid_mode"], found["relay_log_info_repository"]), ("OFF", "TABLE"))
-        self.assertNotIn("super_read_only", found)
+class OptionFiles(unittest.TestCase):
+    def test_the_lab_leaves_replication_to_the_product(self):
+        for kind in servers.KINDS.values():
+            names = " ".join({**kind.places(), **dialect.SMALL, **kind.small_settings()})
+            self.assertNotRegex(names, "relay|log.bin|binlog|gtid|slave|replica|read_only|sync|server.id", kind.name)
+        self.assertEqual(site_files("mysql-8.0"), {"y-layout.cnf": [], "zzz-lab.cnf": []})
 
     def test_a_server_in_a_prefix_is_told_where_its_files_are(self):
         with mock.patch.dict(os.environ, {"MMM_LAB_SERVERS": "/srv/x"}):
-            for kind, name in (("mysql-9.7", "basedir"), ("mysql-5.6", "basedir"),
-                               ("mariadb-11.8", "plugin-dir")):
-                self.assertTrue(settings(kind)[name].startswith(f"/srv/x/{kind}"), kind)
-        self.assertNotIn("plugin-dir", settings("mariadb-10.11"))
+            for kind, name in (("mysql-8.0", "basedir"), ("mysql-5.6", "basedir"), ("mariadb-11.8", "plugin-dir")):
+                self.assertTrue(servers.kind(kind).places()[name].startswith(f"/srv/x/{kind}"), kind)
+        self.assertEqual(servers.kind("mariadb-10.11").places(), {})
 
-    def test_a_change_replaces_the_setting_however_it_is_spelt(self):
-        found = settings("mariadb-10.11", ["slave-parallel-threads=0", "log_warnings=9"])
-        self.assertEqual(found["slave_parallel_threads"], "0")
-        self.assertNotIn("slave-parallel-threads", found)
-        self.assertEqual(found["log_warnings"], "9")
+    def test_a_layout_stands_before_the_products_file_and_a_change_behind_it(self):
+        files = site_files("mariadb-10.11", ["log_warnings=9"], ["logs", "link"])
+        self.assertEqual(sorted([*files, "zz-mmm.cnf"]), ["y-layout.cnf", "zz-mmm.cnf", "zzz-lab.cnf"])
+        self.assertIn("log_bin = /var/log/mysql/mysql-bin.log", files["y-layout.cnf"])
+        self.assertEqual(files["zzz-lab.cnf"], ["log_warnings = 9"])
 
-    def test_the_last_change_counts_and_may_hold_an_equals_sign(self):
-        found = settings("mysql-9.7", ["relay_log_recovery=1", "relay-log-recovery=0", "x=a=b"])
-        self.assertEqual((found["relay_log_recovery"], found["x"]), ("0", "a=b"))
+    def test_the_last_change_counts_however_it_is_spelt_and_may_hold_an_equals_sign(self):
+        found = site_files("mysql-5.6", ["relay-log-recovery=1", "RELAY_log-recovery=0", "x=a=b"])["zzz-lab.cnf"]
+        self.assertEqual(found, ["gtid_mode = OFF", "enforce_gtid_consistency = 0", "relay_log_recovery = 0", "x = a=b"])
 
     def test_a_change_that_is_none_is_refused(self):
         for text in ("", "gtid_mode", "=1", "a b=1", "a=1\nb=2", "1x=2"):
             with self.assertRaises(UsageError, msg=text):
                 topology.build(["a"], my_cnf=[text])
+        with self.assertRaisesRegex(UsageError, "--layout has no 'elsewhere'"):
+            topology.build(["a"]).with_layout(["elsewhere"])
 
-    def test_a_rebuilt_server_has_an_identity_of_its_own(self):
-        text = "[mysqld]\nserver-id = 3\nx = server-id = 3\n"
-        again = rebuild.with_next_server_id(rebuild.with_next_server_id(text))
-        self.assertEqual(again, "[mysqld]\nserver-id = 203\nx = server-id = 3\n")
-
-    def test_changes_are_remembered(self):
-        shape = topology.build(["a"], my_cnf=["x=1", "y=2"])
-        self.assertEqual(topology.loads(topology.dumps(shape)).my_cnf, ("x=1", "y=2"))
+    def test_what_was_asked_for_is_remembered(self):
+        shape = topology.build(["a"], my_cnf=["x=1", "y=2"]).with_layout(["link"]).with_node("a", server="mariadb-11.8")
+        self.assertEqual(topology.loads(topology.dumps(shape)), shape)
 
 
-class Accounts(unittest.TestCase):
-    def statements(self, kind):
-        return servers.kind(kind).account_sql(PASSWORDS)
+class Kinds(unittest.TestCase):
+    def test_an_upgraded_node_has_a_kind_of_its_own(self):
+        shape = topology.build(["a", "b"], server="mysql-5.7").with_node("a", server="mysql-8.0")
+        self.assertEqual([servers.of(shape, name).name for name in ("a", "b", None)], ["mysql-8.0", "mysql-5.7", "mysql-5.7"])
 
-    def granted(self, kind):
-        """Privileges of mmm_agent@localhost on *.*"""
-        rights = [s.split(" ON ")[0].removeprefix("GRANT ") for s in self.statements(kind)
-                  if s.startswith("GRANT") and " ON *.* TO mmm_agent@'localhost'" in s]
-        return {right.strip() for text in rights for right in text.split(",")}
+    def test_those_of_conda_forge_are_unavailable_without_micromamba(self):
+        with mock.patch.dict(os.environ, {"MMM_LAB_SERVERS": "/nonexistent", "PATH": "/nonexistent"}):
+            self.assertEqual([name for name in servers.KINDS if servers.why_unavailable(name)],
+                             ["mysql-5.7", "mysql-8.0", "mysql-8.4"])
+            self.assertEqual(servers.why_unavailable("mysql-8.0"), "mysql-8.0 comes from conda-forge, and micromamba is not installed")
 
-    def test_nothing_reaches_the_binlog(self):
-        for kind in servers.KINDS:
-            self.assertEqual(self.statements(kind)[0], "SET sql_log_bin = 0", kind)
-
-    def test_every_account_has_a_password(self):
-        for kind in servers.KINDS:
-            created = [s for s in self.statements(kind) if s.startswith("CREATE USER")]
-            self.assertEqual(len(created), 4, kind)
-            self.assertTrue(all("IDENTIFIED" in s and s.endswith("'secret'") for s in created), kind)
-
-    def test_mysql_9_says_which_plugin(self):
-        self.assertIn("caching_sha2_password", " ".join(self.statements("mysql-9.7")))
-        self.assertNotIn("WITH", " ".join(self.statements("mysql-5.6")))
-
-    def test_super_is_granted_where_nothing_less_serves(self):
-        self.assertEqual([kind for kind in servers.KINDS if "SUPER" in self.granted(kind)],
-                         ["mariadb-10.11", "mariadb-11.8", "mysql-5.6"])
-
-    def test_no_kind_grants_a_privilege_of_another(self):
-        for kind in servers.KINDS:
-            others = any("_" in right for right in self.granted(kind) if right != "READ_ONLY ADMIN")
-            self.assertEqual(others, kind == "mysql-9.7", kind)
-
-
-class Agent(unittest.TestCase):
-    def create(self, kind, params=()):
-        shape = topology.build(["a", "b"], server=kind, params=params)
-        return next(c for c in configure.commands(shape) if "ocf:mmm:mysql" in c)
-
-    def test_is_told_the_program_of_a_server_in_a_prefix(self):
-        self.assertIn(f"binary={servers.kind('mysql-9.7').binary}", self.create("mysql-9.7"))
-        self.assertNotIn("binary", " ".join(self.create("mariadb-10.11")))
-
-    def test_takes_the_users_word_over_ours(self):
-        found = [w for w in self.create("mysql-5.6", ["binary=/x"]) if w.startswith("binary=")]
-        self.assertEqual(found, ["binary=/x"])
+    def test_long_names_give_devices_of_their_own(self):
+        ports = {network.port(name) for name in ("db1.example.com", "db1.example.org", "M1")}
+        self.assertEqual(len(ports), 3)
+        self.assertLessEqual(max(map(len, ports)), 15)
 
 
 class Cursor:
@@ -200,7 +140,7 @@ class Positions(unittest.TestCase):
         for kind, text in (("mysql-5.6", "CHANGE MASTER TO MASTER_HOST = %s"),
                            ("mysql-9.7", "CHANGE REPLICATION SOURCE TO SOURCE_HOST = %s")):
             cursor = Cursor()
-            servers.kind(kind).replicate_all(cursor, "192.168.0.65", "user", "secret")
+            servers.kind(kind).replicate_all(cursor, "192.168.0.65", "binlog.000001", ("user", "secret"))
             self.assertTrue(cursor.asked[0][0].startswith(text), cursor.asked[0][0])
             self.assertIn("binlog.000001", cursor.asked[0][1])
             self.assertNotIn("secret", cursor.asked[0][0])

@@ -23,7 +23,6 @@ class SeedNames(unittest.TestCase):
     def test_first_two_are_masters(self):
         self.assertEqual(self.seed.masters, ("M1", "M2"))
         self.assertEqual(self.seed.slaves, ["slave1"])
-        self.assertEqual([self.seed.master_number(n) for n in self.seed.names], [1, 2, None])
 
     def test_node_words(self):
         for word, name in (("m1", "M1"), ("M2", "M2"), ("SLAVE1", "slave1"), ("s1", "slave1")):
@@ -60,7 +59,7 @@ class OtherShapes(unittest.TestCase):
 
     def test_what_makes_no_sense_is_refused(self):
         for names, masters in ((["a", "A"], None), (["client"], None), (["1a"], None), ([], None),
-                               (["a" * 12], None), (["a", "b"], ["c"]), (["a", "b"], ["a", "A"]),
+                               (["a" * 64], None), (["a..b"], None), (["a."], None), (["a", "b"], ["c"]), (["a", "b"], ["a", "A"]),
                                ([f"n{i}" for i in range(17)], None)):
             with self.assertRaises(UsageError, msg=names):
                 topology.build(names, masters)

@@ -9,6 +9,7 @@ import tempfile
 import time
 import unittest
 
+from mmmlab import servers
 from support.lab_cluster import ADDRESSES, NODES, PROGRAM, RATE, REPOSITORY, WRITER_IP, LabCluster, LabError, Writes, lab  # noqa: F401
 
 LOGS = os.path.join(REPOSITORY, "build", "logs")
@@ -46,6 +47,9 @@ class ClusterTest(LabCluster, unittest.TestCase):
         cls.broken = True
 
     def setUp(self):
+        for option, value in zip(self.lab_arguments, self.lab_arguments[1:]):
+            if option == "--server" and (why := servers.why_unavailable(value)):
+                self.skipTest(why)
         if type(self).broken:
             lab("down")
             lab("up", *self.lab_arguments)

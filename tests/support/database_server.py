@@ -8,6 +8,7 @@ import signal
 import socket
 import subprocess
 import tempfile
+import unittest
 
 import pymysql
 
@@ -35,6 +36,23 @@ def free_port():
     with socket.socket() as probe:
         probe.bind(("127.0.0.1", 0))
         return probe.getsockname()[1]
+
+
+def replication_settings(kind):
+    """These servers have no cluster that would set them up."""
+    older = {"log-slave-updates": None, "binlog_format": "ROW", "slave_net_timeout": 4, "skip-slave-start": None}
+    if kind.unit == "mariadb":
+        return {**older, "gtid_strict_mode": 1, "slave_parallel_threads": 4}
+    gtids = {"gtid_mode": "ON", "enforce_gtid_consistency": "ON"}
+    tables = {"master_info_repository": "TABLE", "relay_log_info_repository": "TABLE"}
+    if kind.name == "mysql-5.6":
+        return {**older, **tables}
+    closed = {"super_read_only": 1, "secure_file_priv": "NULL"}
+    if kind.name == "mysql-5.7":
+        return {**older, **gtids, **tables, **closed, "plugin-load-add": "semisync_master.so;semisync_slave.so",
+                "rpl_semi_sync_slave_enabled": 1}
+    return {**gtids, **closed, "skip-replica-start": None, "log_replica_updates": 1, "replica_net_timeout": 4,
+            "plugin-load-add": "semisync_source.so;semisync_replica.so;mysql_clone.so", "rpl_semi_sync_replica_enabled": 1}
 
 
 def account_statements(kind):
@@ -108,7 +126,8 @@ class Server:
                 "log-error": f"{self.folder}/error.log", "bind-address": "127.0.0.1", "server-id": self.number,
                 "log-bin": "binlog", "relay-log": "relay", "skip-name-resolve": None,
                 "innodb_buffer_pool_size": "16M", "read_only": 1}
-        return {**mine, **self.kind.places(), **self.kind.own_settings(), **self._changes}
+        return {**mine, **self.kind.places(), **self.kind.small_settings(), **replication_settings(self.kind),
+                **self.kind.site_settings(), **self._changes}
 
     def create(self):
         words = self.kind.install_input()
@@ -167,6 +186,8 @@ class Pair:
     """A writer and a replica, both closed, made from one installation."""
 
     def __init__(self, kind_name, **changes):
+        if why := servers.why_unavailable(kind_name):
+            raise unittest.SkipTest(why)
         self.kind = servers.kind(kind_name)
         fetch.ensure(self.kind)
         self._folder = tempfile.TemporaryDirectory(prefix="mmm-dialects-", dir="/var/tmp")

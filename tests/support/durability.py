@@ -66,7 +66,7 @@ class MovesOnAServer(ClusterTest):
 
     def applier(self, node, verb):
         """STOP or START of the thread that applies what was received."""
-        word = "SLAVE" if self.is_mariadb or self.server == "mysql-5.6" else "REPLICA"
+        word = "SLAVE" if self.is_mariadb or self.server.startswith("mysql-5.") else "REPLICA"
         self.sql(node, f"{verb} {word} SQL_THREAD")
 
     def assert_all_alike(self, run, nodes=NODES):

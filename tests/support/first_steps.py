@@ -2,11 +2,10 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 """Hosts as the distribution leaves them, and the commands of docs/installation.md, "The short way", typed there."""
 import concurrent.futures
-import os
 import re
 import subprocess
 
-from support.cluster import NODES, PROGRAM, REPOSITORY, ClusterTest
+from support.cluster import NODES, PROGRAM, ClusterTest
 from support.installation import DEVICE, document
 from support.waiting import patient
 
@@ -14,7 +13,7 @@ DESCRIPTION = "/etc/mmm-ha/cluster.conf"
 # What Debian's packages leave on a host: a cluster of its own, and a server that listens to nobody else.
 FRESH_HOST = """
 for name in pacemakerd corosync; do pkill -x $name || true; while pgrep -x $name >/dev/null; do sleep 0.1; done; done
-rm -rf /etc/corosync/* /etc/mmm-ha /var/lib/pcsd/* /var/lib/pacemaker/cib/* /var/lib/corosync/* /etc/mysql/my.cnf
+rm -rf /etc/corosync/* /etc/mmm-ha /var/lib/pcsd/* /var/lib/pacemaker/cib/* /var/lib/corosync/* /etc/mysql/*.conf.d/zz*
 mkdir -p /etc/mmm-ha
 cat >/etc/corosync/corosync.conf <<end
 totem {
@@ -61,8 +60,6 @@ class FirstSteps(ClusterTest):
                     path, text, mode)
 
     def make_fresh(self, node):
-        with open(os.path.join(REPOSITORY, "tests", "support", "systemctl"), encoding="utf-8") as file:
-            self.write_on(node, "/usr/bin/systemctl", file.read(), "755")
         self.run_on(node, "sh", "-ec", FRESH_HOST + self.server, within=120)
         self.sql(node, ACCOUNTS)  # the lab's own
 

@@ -39,13 +39,6 @@ def pcs_lines():
     return block("<!-- tested: pcs -->\n```sh").splitlines()
 
 
-def settings(option_file):
-    """name -> value of an option file, in one spelling."""
-    lines = (line.partition("#")[0].strip() for line in option_file.splitlines())
-    parts = (line.partition("=") for line in lines if line and not line.startswith("["))
-    return {name.strip().replace("-", "_"): value.strip() for name, _, value in parts}
-
-
 def pairs(element, path):
     return {pair.get("name"): pair.get("value") for pair in element.findall(path)}
 

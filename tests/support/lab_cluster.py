@@ -122,7 +122,7 @@ class LabCluster:
     def masters(self):
         """(writer, the other master)"""
         writer = self.writer()
-        return writer, "M2" if writer == "M1" else "M1"
+        return writer, self.nodes[1] if writer == self.nodes[0] else self.nodes[0]
 
     def readers_of(self, host):
         return [role for role in self.hosts()[host][2] if role.startswith("reader(")]

@@ -183,7 +183,7 @@ class OfMariadb(Copies):
 
 
 class OfMysql(Copies):
-    kind = "mysql-9.7"
+    kind = "mysql-8.0"
 
     def test_under_writes_goes_on_where_it_was_taken(self):
         with Writing(self.writer):

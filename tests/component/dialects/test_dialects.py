@@ -413,6 +413,16 @@ class MySQL97(Dialect, unittest.TestCase):
     recoveries = (0, 1)
 
 
+class MySQL80(MySQL97):
+    kind = "mysql-8.0"
+
+
+class MySQL57(MySQL97):
+    kind = "mysql-5.7"
+    stop_applier = "STOP SLAVE SQL_THREAD"
+    without_starting = {"skip-slave-start": 1, "rpl_semi_sync_slave_enabled": 0}
+
+
 class MySQL56(Dialect, unittest.TestCase):
     kind = "mysql-5.6"
     changes = {"gtid_mode": "ON", "enforce_gtid_consistency": 1}

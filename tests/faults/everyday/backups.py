@@ -11,7 +11,7 @@ COPY = "/var/lib/mysql-copy"  # on the disk of the node's data
 def a_dump_on_each_host(scene):
     """A consistent dump with new logs is taken on each host in turn: nothing moves, and nobody is kept apart."""
     for node in (scene.writer_, scene.other, "slave1"):
-        scene.shell(node, f"{scene.tool('mysqldump')} {DUMP} >/dev/null")
+        scene.shell(node, f"mysqldump {DUMP} >/dev/null")
         scene.writes_go_on()
 
 
@@ -20,7 +20,7 @@ def dumps_with_positions_and_locks(scene):
     """What backup scripts add to a dump: the position in the log, a lock over everything, the place of the replica, for which
     mysqldump stops its applier."""
     source, replica = ("--master-data", "--dump-slave") if scene.is_mariadb else ("--source-data", "--dump-replica")
-    whole = f"{scene.tool('mysqldump')} --all-databases --routines --events --triggers"
+    whole = "mysqldump --all-databases --routines --events --triggers"
     for node in (scene.writer_, scene.other, "slave1"):
         with scene.work("a dump with its position", node):
             scene.shell(node, f"{whole} --single-transaction {source}=2 >/dev/null")

@@ -50,7 +50,7 @@ def log_reader(scene, node):
     """gh-ost, Debezium and their like read the binary log as a replica does, under a server id of their own."""
     number = "stop-never-slave-server-id" if scene.is_mariadb else "connection-server-id"
     first = scene.sql(node, "SHOW BINARY LOGS").split()[0]
-    with scene.beside(PROGRAM, "exec", node, "--", "sh", "-c", f"{scene.tool('mysqlbinlog')} --socket=/run/mysqld/mysqld.sock "
+    with scene.beside(PROGRAM, "exec", node, "--", "sh", "-c", "mysqlbinlog --socket=/run/mysqld/mysqld.sock "
                       f"--read-from-remote-server --stop-never --{number}=99999 {first} >/dev/null 2>/var/log/reader.log"):
         scene.wait_for("the reader", lambda: "Binlog Dump" in scene.sql(
             node, "SELECT GROUP_CONCAT(COMMAND) FROM information_schema.PROCESSLIST WHERE HOST LIKE 'localhost%'"))

@@ -44,7 +44,7 @@ def tables_are_checked_and_upgraded(scene):
 @scenario(moves=1, servers=BOTH, longest=10)
 def time_zones_on_each_host(scene):
     """mysql_tzinfo_to_sql | mysql on each host, as installation guides say: on a replica it writes to tables of the system."""
-    tool = scene.tool("mysql_tzinfo_to_sql") if not scene.is_mariadb else "mariadb-tzinfo-to-sql"
+    tool = "mysql_tzinfo_to_sql" if not scene.is_mariadb else "mariadb-tzinfo-to-sql"
     for node in ("slave1", scene.other, scene.writer_):
         with scene.work("time zones", node):
             scene.shell(node, f"{tool} /usr/share/zoneinfo/Europe 2>/dev/null | mysql --force mysql 2>&1 | head -3 >&2")
@@ -57,7 +57,7 @@ def time_zones_on_each_host(scene):
 def shutdown_typed_by_hand(scene):
     """SHUTDOWN in a session, mysqladmin shutdown: the cluster starts the server again, and another writer is there meanwhile."""
     for node in ("slave1", scene.other, scene.writer_):
-        for how in ("mysql -e SHUTDOWN", f"{scene.tool('mysqladmin')} shutdown") if node == "slave1" else ("mysql -e SHUTDOWN",):
+        for how in ("mysql -e SHUTDOWN", "mysqladmin shutdown") if node == "slave1" else ("mysql -e SHUTDOWN",):
             with scene.work(how.rsplit("/", 1)[-1], node):
                 scene.shell(node, how)
                 scene.writes_for(2)

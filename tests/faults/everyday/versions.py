@@ -9,12 +9,8 @@ import tempfile
 
 from support.lab_cluster import LabError
 
-from faults import lab_modules  # noqa: F401  pylint: disable=unused-import
 from faults.everyday.own_log import follows_on
 from faults.scenario import MARIADB, MYSQL, scenario
-from mmmlab import fetch
-from mmmlab.dialect import option_lines
-from mmmlab.servers import kind
 
 
 @contextlib.contextmanager
@@ -25,7 +21,7 @@ def standby(scene, node):
     scene.wait(f"mysqld={node}:down")
     yield
     scene.run_on(helper, "pcs", "node", "unstandby", node)
-    scene.wait(f"mysqld={node}:up", 120)
+    scene.wait(f"mysqld={node}:up", 180)
 
 
 @scenario(servers=(MYSQL,), longest=10, moves=1)
@@ -40,24 +36,50 @@ def mysql_upgrades_its_tables(scene):
             scene.shell(node, "mv /etc/mysql/my.cnf.usual /etc/mysql/my.cnf")
 
 
-@scenario(servers=(MARIADB,), longest=10, moves=1, spoils=True)
-def a_new_release_host_by_host(scene):
-    """MariaDB 11.8 in place of 10.11, as docs/runbooks.md says: the slave, the other master, then the writer after a move. Each
-    pair of versions replicates under writes for a while."""
-    new = kind("mariadb-11.8")
-    fetch.ensure(new)
-    for node in ("slave1", scene.other, scene.writer_):
-        with scene.work("MariaDB 11.8", node):
-            if node == scene.writer():
-                scene.move_to(scene.other)
-                follows_on(scene, node)
-            with standby(scene, node):
-                settings = "\\n".join(["[mysqld]", *option_lines(new.places())])
-                scene.shell(node, f"cp --remove-destination {new.binary} /usr/sbin/mariadbd; printf '{settings}\\n' >>/etc/mysql/my.cnf")
-            scene.shell(node, f"{new.prefix}/usr/bin/mariadb-upgrade --skip-write-binlog >/var/log/upgrade.log 2>&1")
-            follows_on(scene, node)
+NEXT_SERIES = {"mariadb-10.5": "mariadb-10.11", "mariadb-10.11": "mariadb-11.8", "mysql-8.0": "mysql-8.4"}
+OLD_LOGINS = "printf '[mysqld]\\nloose_mysql_native_password = ON\\n' >/etc/mysql/mysql.conf.d/zzz-logins.cnf"
+
+
+def upgrade_host(scene, node, series):
+    """docs/runbooks.md, rolling upgrade of the database."""
+    with standby(scene, node):
+        scene.lab("upgrade", node, series, within=900)
+        if series == "mysql-8.4":
+            scene.shell(node, OLD_LOGINS)
+    if scene.is_mariadb:
+        scene.shell(node, "mariadb-upgrade --skip-write-binlog >/var/log/upgrade.log 2>&1", within=300)
+    told = scene.run_on(node, "mmm_config", "host", "--yes")
+    assert f"{node} is ready" in told, told
+    follows_on(scene, node)
+
+
+def upgrade_cluster(scene, series):
+    """The slave, the other master, then the writer after a move. Each pair of versions replicates under writes for a while."""
+    writer, other = scene.masters()
+    for node in ("slave1", other, writer):
+        with scene.work(f"upgrade to {series}", node):
+            if node == writer:
+                scene.move_to(other)
+            upgrade_host(scene, node, series)
     versions = {scene.sql(node, "SELECT VERSION()") for node in scene.nodes}
-    assert all(version.startswith("11.8.") for version in versions), f"versions: {versions}"
+    assert all(version.startswith(f"{series.partition('-')[2]}.") for version in versions), f"versions: {versions}"
+    for node in scene.nodes:
+        told = scene.shell(node, "crm_resource --resource mysql --validate=10 2>&1")
+        assert "returned 0 (ok)" in told and "WARNING" not in told, told
+
+
+@scenario(servers=("mariadb-10.5", MARIADB, MYSQL), longest=10, moves=1, spoils=True)
+def a_new_release_host_by_host(scene):
+    """The next series, as docs/runbooks.md says: MariaDB 10.5 to 10.11, 10.11 to 11.8, MySQL 8.0 to 8.4."""
+    upgrade_cluster(scene, NEXT_SERIES[scene.server])
+
+
+@scenario(servers=("mysql-5.7",), longest=10, moves=2, spoils=True)
+def two_new_releases_host_by_host(scene):
+    """MySQL 5.7 to 8.0, and on to 8.4 with the accounts of 5.7. In the end a host can be cloned."""
+    upgrade_cluster(scene, "mysql-8.0")
+    upgrade_cluster(scene, "mysql-8.4")
+    scene.run_on(scene.writer(), "mmm_clone", "slave1", within=300)
 
 
 PACKAGES = ("mariadb-server", "mariadb-server-core")

@@ -6,9 +6,8 @@ import json
 import os
 import shutil
 
-from . import servers, systems, topology
+from . import layout, servers, systems, topology
 from .base import write_file
-from .dialect import DATADIR
 from .lab import SOURCE_DIR
 from .topology import CLIENT, NETWORK
 
@@ -20,30 +19,24 @@ OWN_DIRS = [
     ("/var/lib/pacemaker/blackbox", 0o750, "hacluster", "haclient"),
     ("/var/lib/pacemaker/cores", 0o750, "hacluster", "haclient"),
     ("/var/lib/corosync", 0o755, "root", "root"),
-    ("/var/lib/mysql", 0o700, "mysql", "mysql"),
     ("/var/log", 0o755, "root", "root"),
     ("/var/log/pacemaker", 0o770, "hacluster", "haclient"),
     ("/var/log/cluster", 0o755, "root", "root"),
     ("/var/log/crmsh", 0o750, "root", "root"),
-    ("/var/log/mysql", 0o750, "mysql", "adm"),
+    (layout.LOG_DIR, 0o750, "mysql", "adm"),
 ]
-BOUND = ["/var/lib/pacemaker", "/var/lib/corosync", "/var/lib/mysql", "/var/log"]
+BOUND = ["/var/lib/pacemaker", "/var/lib/corosync", "/var/log"]
 # Trees of its system that a node sees and may change for itself; the stage adds to each.
 OVERLAID = ["/usr", "/etc", "/var/lib"]
 
 
 def create_layer(lab):
-    """The lab's own layer over /usr: the fencing agent, and the program that holds servers down."""
-    sbin = lab.path("layer", "usr", "sbin")
-    os.makedirs(sbin, exist_ok=True)
-    shutil.copy(os.path.join(SOURCE_DIR, "fence_lab"), sbin)
-    os.chmod(os.path.join(sbin, "fence_lab"), 0o755)
+    """The lab's own layer over /usr: the fencing agent, what stands in for systemd, and the program that holds servers
+    down."""
+    for folder, program in (("sbin", "fence_lab"), ("bin", "systemctl")):
+        with open(os.path.join(SOURCE_DIR, program), encoding="utf-8") as file:
+            write_file(lab.path("layer", "usr", folder, program), file.read(), 0o755)
     write_file(lab.path("layer", "held"), "#!/bin/sh\necho 'held down by the lab' >&2\nexit 1\n", 0o755)
-
-
-def disk_image(lab, name):
-    """The disk that the node's data are on, when there is such a file (see disk.py)."""
-    return lab.node_path(name, "disk.img")
 
 
 def system_of(lab, name):
@@ -63,7 +56,8 @@ def _overlays(lab, name):
 
 
 def _config(lab, name):
-    kind = servers.of(lab.topology)
+    kind = servers.of(lab.topology, None if name == CLIENT.name else name)
+    bound = [*BOUND, layout.data_mount(lab, name)]
     return {
         "hostname": name,
         "cluster": name != CLIENT.name,
@@ -73,8 +67,9 @@ def _config(lab, name):
         "held_program": lab.path("layer", "held"),
         "server_programs": kind.programs,
         "overlays": _overlays(lab, name),
-        "binds": [{"source": lab.node_path(name, "own") + path, "target": path} for path in BOUND],
-        "disk": {"source": disk_image(lab, name), "target": DATADIR},
+        "binds": [{"source": lab.node_path(name, "own") + path, "target": path} for path in bound],
+        "disks": layout.disks(lab, name),
+        "home": lab.node_path(name, "home"),
     }
 
 
@@ -97,6 +92,8 @@ def create_host(lab, name):
         os.makedirs(real, exist_ok=True)
         os.chmod(real, mode)
         shutil.chown(real, owner, group)
+    os.makedirs(lab.node_path(name, "home"), mode=0o700)
+    layout.create(lab, name)
     write_file(etc_path(lab, name, "hosts"), hosts_file(lab.topology))
     write_file(etc_path(lab, name, "hostname"), f"{name}\n")
     write_file(etc_path(lab, name, "resolv.conf"), f"# no name server in {NETWORK}.0/24\n")
@@ -107,10 +104,16 @@ def _write_config(lab, name):
     write_file(lab.node_path(name, "init.json"), json.dumps(_config(lab, name), indent=1))
 
 
-def change_system(lab, name, system):
-    """A node that is off gets another system. Its data and its configuration stay; programs that it changed do not."""
-    write_file(lab.path("topology.json"), topology.dumps(lab.topology.with_system(name, system)))
+def change_node(lab, name, **changes):
+    """Notes that a node has another system or another server, also for its next boot."""
+    write_file(lab.path("topology.json"), topology.dumps(lab.topology.with_node(name, **changes)))
     lab.forget_topology()
+    _write_config(lab, name)
+
+
+def change_system(lab, name, system):
+    """A node that is off gets another system, with that system's server. Its data and its configuration stay; programs
+    that it changed do not."""
     with contextlib.suppress(FileNotFoundError):
         shutil.rmtree(lab.node_path(name, "overlay", "usr"))
-    _write_config(lab, name)
+    change_node(lab, name, system=system, server=servers.default(system))

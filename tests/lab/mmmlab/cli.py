@@ -51,6 +51,7 @@ def _add_up(commands):
     up.add_argument("--durability", choices=topology.DURABILITIES, default="")
     up.add_argument("--param", action="append", default=[], metavar="NAME=VALUE")
     up.add_argument("--my-cnf", action="append", default=[], metavar="NAME=VALUE")
+    up.add_argument("--layout", type=_names, nargs="?", default=(), const=topology.LAYOUTS, metavar=",".join(topology.LAYOUTS))
     up.add_argument("--config", metavar="DIR")
     up.add_argument("--no-configure", action="store_true")
 
@@ -94,6 +95,9 @@ def parser():
     release = commands.add_parser("system", help="what the node runs, while it is off")
     release.add_argument("node")
     release.add_argument("system")
+    upgrade = commands.add_parser("upgrade", help="the programs of another server, while the node's does not run")
+    upgrade.add_argument("node")
+    upgrade.add_argument("server")
     storage = commands.add_parser("disk", help="the disk of a node's data")
     storage.add_argument("node")
     storage.add_argument("action", choices=["own", "stall", "fail", "mend"])
@@ -123,7 +127,7 @@ def _up(lab, options):
         files = mmm_files.read(lab, options.config, system)
         nodes, masters = files.names, files.masters
     wanted = topology.build(nodes or DEFAULT_NODES, masters, options.server or servers.default(options.system),
-                            options.durability, options.param, options.my_cnf, options.system)
+                            options.durability, options.param, options.my_cnf, options.system).with_layout(options.layout)
     if files:
         wanted = files.applied_to(wanted)
     setup.up(lab, wanted, not options.no_configure, files)
@@ -163,6 +167,10 @@ def _power(lab, options):
 
 def _system(lab, options):
     setup.change_system(lab, _node(lab, options), systems.system(options.system))
+
+
+def _upgrade(lab, options):
+    setup.change_server(_node(lab, options), options.server)
 
 
 def _disk(lab, options):
@@ -205,8 +213,8 @@ def _down(lab, _options):
 
 
 COMMANDS = {"up": _up, "exec": _exec, "client": _exec, "sql": _sql, "status": _status,
-            "mysqld": _mysqld, "rebuild": _rebuild, "power": _power, "system": _system, "disk": _disk, "net": _net, "wait": _wait,
-            "write": _write, "verify": _verify, "logs": _logs, "down": _down}
+            "mysqld": _mysqld, "rebuild": _rebuild, "power": _power, "system": _system, "upgrade": _upgrade,
+            "disk": _disk, "net": _net, "wait": _wait, "write": _write, "verify": _verify, "logs": _logs, "down": _down}
 
 
 def parse(argv):

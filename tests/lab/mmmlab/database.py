@@ -5,6 +5,7 @@ import contextlib
 
 import pymysql
 
+from . import passwords
 from .base import PATIENCE, LabError
 from .dialect import SOCKET
 
@@ -26,8 +27,8 @@ def socket_cursor(path, timeout=2 * PATIENCE, **options):
 
 
 def node_cursor(node, timeout=2 * PATIENCE, **options):
-    """The same for the server of a node; the path goes through the node's own mounts."""
-    return socket_cursor(node.root(SOCKET), timeout, **options)
+    """A cursor as root of a node's server; the path goes through the node's own mounts."""
+    return socket_cursor(node.root(SOCKET), timeout, password=passwords.of(node.lab)["root"], **options)
 
 
 def sql_message(error):

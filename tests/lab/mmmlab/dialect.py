@@ -1,40 +1,19 @@
 # SPDX-FileCopyrightText: mmm-ha contributors
 # SPDX-License-Identifier: GPL-2.0-or-later
-"""What every kind of database server has: its programs, its my.cnf, its accounts. Pure."""
+"""What every kind of database server has: its programs, its files, what makes it small. Pure."""
 import os
-
-from .topology import NETWORK
 
 SOCKET = "/run/mysqld/mysqld.sock"
 DATADIR = "/var/lib/mysql"
-ACCOUNTS = ("mmm_agent", "mmm_replication", "app")
 DEFAULT_SERVERS = "/var/cache/mmm-lab"
 
-# What is the same on every server, by the names that all of them know.
-COMMON_SETTINGS = {
-    "user": "mysql",
-    "datadir": DATADIR,
-    "socket": SOCKET,
-    "pid-file": "/run/mysqld/mysqld.pid",
+# Many servers share one machine. Their /tmp would be the same, and a server that starts removes the temporary tables
+# that it finds, as left behind by a crash.
+SMALL = {
     "tmpdir": "/run/mysqld",
-    "log-error": "/var/log/mysql/error.log",
-    "bind-address": "*",
-    "skip-name-resolve": None,
-    "log-bin": "binlog",
-    "relay-log": "relay",
-    "sync_binlog": 1,
-    "innodb_flush_log_at_trx_commit": 1,
-    "read_only": 1,
     "innodb_buffer_pool_size": "32M",
     "key_buffer_size": "1M",
     "max_connections": 100,
-}
-# How replication was called until MySQL 8.0.22; MariaDB and MySQL 5.6 know nothing else.
-SLAVE_SETTINGS = {
-    "log-slave-updates": None,
-    "binlog_format": "ROW",
-    "slave_net_timeout": 4,
-    "skip-slave-start": None,
 }
 
 
@@ -63,22 +42,28 @@ def option_lines(settings):
     return [name if value is None else f"{name} = {value}" for name, value in settings.items()]
 
 
+def option_file(settings, group="mysqld"):
+    """The text of an option file with one group."""
+    return "\n".join([f"[{group}]", *option_lines(settings)]) + "\n"
+
+
 def option_arguments(settings):
-    """The same as arguments of a server."""
+    """Settings as arguments of a server."""
     return [f"--{name}" if value is None else f"--{name}={value}"
             for name, value in settings.items()]
 
 
 class Dialect:
-    """A kind of server. Which SQL it understands and which privileges it has say the subclasses.
+    """A kind of server. Which SQL it understands say the subclasses.
 
     origin tells where to get it (see fetch.py); without one it is what the host has installed.
     """
 
     program = ""             # below the prefix, or the host's own path
     process_names = ()
-    agent_grants = ()        # (privileges, on what): the least that the agent needs
-    replication_grants = "REPLICATION SLAVE"
+    unit = ""                # of systemd, as the distribution's package calls it
+    folder = ""              # where the distribution's my.cnf looks for the server's option files
+    has_clients = True       # the prefix has the client programs too
 
     def __init__(self, name, origin=None):
         self.name = name
@@ -98,37 +83,21 @@ class Dialect:
         """What is held down by `lab mysqld NODE stop`."""
         return [self.binary]
 
-    @property
-    def agent_parameters(self):
-        """Parameters of the agent that differ from its defaults."""
-        return [f"binary={self.binary}"] if self.origin else []
-
-    def daemon_argv(self):
-        return [self.binary, "--defaults-file=/etc/mysql/my.cnf"]
-
     def places(self):
         """Settings that name what else is in the prefix: the compiled in paths are the host's."""
         return {}
 
-    def own_settings(self):
-        """What this kind has beyond COMMON_SETTINGS."""
+    def small_settings(self):
+        """What makes this kind small, beyond SMALL."""
+        return {}
+
+    def site_settings(self):
+        """What the users of this kind have in a file of their own."""
         return {}
 
     def bare_settings(self):
         """What a server needs whose only purpose is to make the data directory."""
-        return {}
-
-    def settings(self, topology, host):
-        """The text of a node's my.cnf."""
-        chosen = {"server-id": host.number, **COMMON_SETTINGS, **self.places(),
-                  **self.own_settings()}
-        offset = topology.master_number(host.name)
-        if offset is not None:
-            chosen["auto_increment_increment"] = len(topology.masters)
-            chosen["auto_increment_offset"] = offset
-        lines = option_lines(overridden(chosen, topology.my_cnf))
-        return "\n".join(["# written by the lab", "[mysqld]", *lines,
-                          "", "[client]", f"socket = {SOCKET}"]) + "\n"
+        return self.small_settings()
 
     def install_argv(self, datadir, directory):
         """The command that fills an empty data directory."""
@@ -146,33 +115,18 @@ class Dialect:
         return [self.binary, "--no-defaults",
                 *option_arguments({**mine, **self.places(), **self.bare_settings()})]
 
-    def identified(self, password):
-        return f"IDENTIFIED BY '{password}'"
-
-    def account_sql(self, passwords, names=ACCOUNTS[:2]):
-        """Statements that make the accounts; root is there and logs in by the socket. names: what
-        the agent's and replication's are called."""
-        agent, replication, app = (self.identified(passwords[name]) for name in ACCOUNTS)
-        agent_user, replication_user = names
-        statements = ["SET sql_log_bin = 0", "CREATE DATABASE app"]
-        for where in ("localhost", f"{NETWORK}.%"):
-            statements.append(f"CREATE USER {agent_user}@'{where}' {agent}")
-            statements += [f"GRANT {rights} ON {what} TO {agent_user}@'{where}'"
-                           for rights, what in self.agent_grants]
-        return statements + [
-            f"CREATE USER {replication_user}@'{NETWORK}.%' {replication}",
-            f"GRANT {self.replication_grants} ON *.* TO {replication_user}@'{NETWORK}.%'",
-            f"CREATE USER app@'{NETWORK}.%' {app}",
-            f"GRANT ALL ON app.* TO app@'{NETWORK}.%'"]
+    def root_password_sql(self, password):
+        """After this statement root gets in by no other way."""
+        return f"ALTER USER root@localhost IDENTIFIED BY '{password}'"
 
     def replication(self, cursor):
         """What the server replicates: None, or source, io, sql, lag, the first error, and, when
         positions are coordinates, what it has executed in its source's (else None)."""
         raise NotImplementedError
 
-    def replicate_all(self, cursor, address, user, password):
+    def replicate_all(self, cursor, address, first_log, account):
         """Start replication from the first event of a source's first binlog, as an operator does
-        once when servers replicate by file and position."""
+        once when servers replicate by file and position. account: (user, password)."""
         raise NotImplementedError
 
     def position(self, cursor):

@@ -11,11 +11,10 @@ import glob
 import os
 import struct
 
-from . import boot, mysqld, network, procs, standby
+from . import layout, mysqld, network, procs, standby
 from .base import LabError, run, wait_until, write_file
 from .dialect import DATADIR
 
-SIZE = 1 << 30
 FILL_SECONDS = 120
 FREE_SECONDS = 10
 FIFREEZE = 0xC0045877
@@ -23,8 +22,6 @@ EXT4_IOC_SHUTDOWN = 0x8004587D
 NO_LOG_FLUSH = struct.pack("I", 2)  # what was not synced is lost
 STALLED = "is stalled"
 FAILED = "has failed"
-# No kernel thread goes on writing after the mount, and no room is kept for root.
-MKFS = ["mkfs.ext4", "-q", "-F", "-m", "0", "-E", "lazy_itable_init=0,lazy_journal_init=0"]
 FILL = 'mount -t ext4 -o loop "$1" "$2"; rmdir "$2/lost+found"; cp -a --sparse=always "$3/." "$2"; umount "$2"'
 THAW = 'mount -t ext4 "$1" "$2"; fsfreeze --unfreeze "$2" || true'  # it may be thawed already
 
@@ -55,10 +52,10 @@ def _devices(image):
     return run(["losetup", "--noheadings", "--output", "NAME", "--associated", image]).stdout.split()
 
 
-def await_free(lab, name="*"):
+def await_free(lab, name="*", disks="*"):
     """Wait until nothing has the node's (or any node's) image mounted any more: the mounts of a node go after its
     last process."""
-    images = [lab.path("nodes", image) for image in glob.glob(f"{name}/disk.img*", root_dir=lab.path("nodes"))]
+    images = [lab.path("nodes", image) for image in glob.glob(f"{name}/{disks}.img*", root_dir=lab.path("nodes"))]
 
     def probe():
         used = [f"{image} is behind {device}" for image in images for device in _devices(image)]
@@ -75,7 +72,7 @@ def own(node):
     """Returns when the server, if it ran, answers from its new disk. Killed at any point and run again, it makes the
     disk anew, and leaves the server as it is then."""
     node.require_pid()
-    image = boot.disk_image(node.lab, node.name)
+    image = layout.data_image(node.lab, node.name)
     if _devices(image):
         raise LabError(f"{node.name} has a disk of its own already")
     runs = mysqld.pids(node, mysqld.kind_of(node))
@@ -88,16 +85,14 @@ def own(node):
 def _fill(node, image):
     """Make an image of the node's data, the owner and mode of their directory included."""
     lab = node.lab
-    await_free(lab, node.name)
-    with open(image, "wb") as file:
-        file.truncate(SIZE)
-    run([*MKFS, image])
+    await_free(lab, node.name, "disk")
+    layout.make_file_system(image)
     place = lab.node_path(node.name, "disk")
     os.makedirs(place, exist_ok=True)
     # In the switch's namespace, so that `lab down` finds it.
     run(network.in_switch(lab, _mounted_apart(FILL, image, place, node.root(DATADIR))),
         timeout=FILL_SECONDS, shown=["filling", image])
-    await_free(lab, node.name)
+    await_free(lab, node.name, "disk")
 
 
 @contextlib.contextmanager
@@ -106,7 +101,7 @@ def _opened(node):
     to the machine's."""
     fd = os.open(node.root(DATADIR), os.O_RDONLY | os.O_DIRECTORY)
     try:
-        devices = _devices(boot.disk_image(node.lab, node.name))
+        devices = _devices(layout.data_image(node.lab, node.name))
         if os.fstat(fd).st_dev not in [os.stat(device).st_rdev for device in devices]:
             raise LabError(f"{node.name} has no disk of its own (lab disk {node.name} own)")
         yield fd
@@ -152,7 +147,7 @@ def mend(node):
 def _thaw(lab, name):
     """By a second mount: of the node's own there may be no way left to it (a killed server's first thread ends before
     those that wait for the disk), or the mount itself may be gone: a frozen file system outlives it."""
-    for device in _devices(boot.disk_image(lab, name)):
+    for device in _devices(layout.data_image(lab, name)):
         run(_mounted_apart(THAW, device, lab.node_path(name, "disk")), shown=["thawing the disk of", name])
 
 

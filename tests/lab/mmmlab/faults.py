@@ -61,7 +61,7 @@ def rules(faults):
 def _relay_pids(lab, name):
     return [pid for pid in procs.netns_pids(lab.netns_file("switch"))
             if procs.command(pid)[2:5] == [os.path.join(SOURCE_DIR, "mmmlab", "relay.py"),
-                                           f"t-{name}", network.delayed_port(name)]]
+                                           network.device("t", name), network.delayed_port(name)]]
 
 
 def _remove_relay(lab, name):
@@ -75,7 +75,7 @@ def _remove_relay(lab, name):
 def _insert_relay(lab, name, milliseconds):
     """port - small bridge - TAP - relay - TAP - the switch's bridge. Bridges at both ends,
     because a TAP hands out frames as they go over a wire (segmented, with checksums)."""
-    cable, near, far = network.cable_bridge(name), f"t-{name}", network.delayed_port(name)
+    cable, near, far = network.cable_bridge(name), network.device("t", name), network.delayed_port(name)
     network.ip(lab, "switch", "link", "add", cable, "type", "bridge",
                "forward_delay", "0", "stp_state", "0", "mcast_snooping", "0")
     argv = ["/usr/bin/python3", "-B", os.path.join(SOURCE_DIR, "mmmlab", "relay.py"), near, far,

@@ -39,8 +39,7 @@ def obtain(name, needed, build):
         raise LabError(f"MMM_LAB_SERVERS={directory}: nodes do not see what is there")
     missing = [p for p in needed if not shutil.which(p)]
     if missing:
-        raise LabError(f"getting {name}: not installed: {' '.join(missing)} "
-                       "(tests/runner/install-packages debian/tests/control:Depends)")
+        raise LabError(f"getting {name}: not installed: {' '.join(missing)} (see tests/lab/README.md)")
     os.makedirs(directory, exist_ok=True)
     with open(os.path.join(directory, f".{name}.lock"), "w", encoding="utf-8") as lock:
         fcntl.flock(lock, fcntl.LOCK_EX)  # until the holder is done; given up when it dies

@@ -45,6 +45,7 @@ class DebianServer:
             run(["dpkg-deb", "-x", package, made], timeout=PROGRAM_SECONDS)
         for name in UNREAD:
             shutil.rmtree(os.path.join(made, "usr/share", name), ignore_errors=True)
+        merge_usr(made)
         relocate(made, prefix)
 
     def _closure(self, apt):
@@ -109,6 +110,20 @@ def debian_mirror():
         if origin == "Debian/Debian":
             return address
     raise LabError("no Debian mirror among the machine's apt sources (apt-get update?)")
+
+
+def merge_usr(made):
+    """Debian 11 has the C library and its loader outside /usr, and the loader is a link with a full path."""
+    for folder in ("lib", "lib64"):
+        outside = os.path.join(made, folder)
+        if os.path.isdir(outside) and not os.path.islink(outside):
+            shutil.copytree(outside, os.path.join(made, "usr", folder), symlinks=True, dirs_exist_ok=True)
+            shutil.rmtree(outside)
+    for path in glob.glob(f"{made}/usr/lib*/ld-linux*"):
+        target = os.readlink(path) if os.path.islink(path) else ""
+        if target.startswith("/lib"):
+            os.unlink(path)
+            os.symlink(f"..{target}", path)
 
 
 def relocate(made, prefix):

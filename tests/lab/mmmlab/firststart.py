@@ -2,7 +2,7 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 """What an operator does once where servers replicate by file and position: tell a new replica
 where in the writer's binlog it begins. With GTIDs there is nothing to tell."""
-from . import database, observe, servers, template
+from . import database, observe, passwords, servers
 from .base import LabError, wait_until
 from .dialect import coordinates
 from .node import Node
@@ -27,12 +27,13 @@ def point_at_writer(lab, names, within):
             return "no server is open for writes"
         return None
     wait_until(probe, within, "waiting for a writer to replicate from")
-    kind = servers.of(lab.topology)
+    account = (lab.topology.accounts[1], passwords.of(lab)[ACCOUNT])
     for name in candidates(seen[0], names):
-        address = lab.topology.find(seen[0].only_writable).ip
+        writer = lab.topology.find(seen[0].only_writable)
+        first_log = database.sql(Node(lab, writer.name), "SHOW BINARY LOGS")[0].split()[0]
         try:
             with database.node_cursor(Node(lab, name), 10) as cursor:
-                kind.replicate_all(cursor, address, lab.topology.accounts[1], template.passwords(lab)[ACCOUNT])
+                servers.of(lab.topology, name).replicate_all(cursor, writer.ip, first_log, account)
         except database.SQL_ERRORS as error:
             raise LabError(f"starting replication of {name}: "
                            f"{database.sql_message(error)}") from None

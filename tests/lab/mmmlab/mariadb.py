@@ -1,21 +1,14 @@
 # SPDX-FileCopyrightText: mmm-ha contributors
 # SPDX-License-Identifier: GPL-2.0-or-later
 """MariaDB 10.5 and later, as Debian packages it."""
-from .dialect import SLAVE_SETTINGS, Dialect, option_arguments, replication_of
+from .dialect import Dialect, option_arguments, replication_of
 
 
 class MariaDB(Dialect):
     program = "/usr/sbin/mariadbd"
     process_names = ("mariadbd", "mysqld")
-    replication_grants = "REPLICATION SLAVE, CONNECTION ADMIN"
-
-    @property
-    def agent_grants(self):
-        """As `mmm_config grants` prints them, which a test compares."""
-        definers = "SET USER, " if self.name >= "mariadb-11" else ""
-        return (("BINLOG MONITOR, SLAVE MONITOR, PROCESS, RELOAD, EVENT, REPLICATION SLAVE ADMIN, "
-                 "REPLICATION MASTER ADMIN, READ_ONLY ADMIN, CONNECTION ADMIN, BINLOG ADMIN, "
-                 f"{definers}SUPER", "*.*"),)
+    unit = "mariadb"
+    folder = "/etc/mysql/mariadb.conf.d"
 
     def places(self):
         if not self.prefix:
@@ -24,12 +17,8 @@ class MariaDB(Dialect):
                 "plugin-dir": f"{self.prefix}/usr/lib/mysql/plugin",
                 "character-sets-dir": f"{self.prefix}/usr/share/mysql/charsets"}
 
-    def own_settings(self):
-        return {**SLAVE_SETTINGS, "innodb_log_file_size": "32M", "gtid_strict_mode": 1,
-                "slave_parallel_threads": 4}
-
-    def bare_settings(self):
-        return {"innodb-log-file-size": "32M"}
+    def small_settings(self):
+        return {"innodb_log_file_size": "32M"}
 
     def install_argv(self, datadir, directory):
         """The server must not share its tmpdir: one that starts removes the temporary tables of

@@ -3,15 +3,12 @@
 """A lab out of MMM's configuration files, as mmm_config reads them."""
 import dataclasses
 import glob
-import json
 import os
-import re
-import secrets
 import shlex
 import tempfile
 
+from . import passwords
 from .base import LabError, run, write_file
-from .dialect import ACCOUNTS
 
 FOLDER = "mmm-config"  # in the lab's directory
 NODE_FOLDER = "/etc/mysql-mmm"
@@ -44,9 +41,6 @@ class Files:
     def keep(self, lab):
         for name, text in self.texts.items():
             write_file(lab.path(FOLDER, name), text, 0o600)
-        agent, replication = self.passwords.values()
-        known = dict(zip(ACCOUNTS, (agent, replication, secrets.token_urlsafe(12))))
-        write_file(lab.path("passwords.json"), json.dumps(known) + "\n", 0o600)
 
 
 def kept(lab):
@@ -65,7 +59,7 @@ def parse(pcs_commands, credentials, texts):
              if line[:3] == ["pcs", "resource", "create"]}
     created = {name: dict(w.partition("=")[::2] for w in line[4:]) for name, line in words.items()}
     pairs = [pair.split(":", 1) for pair in created["mysql"]["host_map"].split(";")]
-    accounts = re.findall(r'\[(.*)\]\npassword = "(.*)"', credentials)
+    accounts = passwords.accounts_in(credentials)
     if len(accounts) != 2:
         raise LabError("a lab needs an account of the agent and another one of replication")
     readers = created.get("reader", {}).get("ip", "").split()

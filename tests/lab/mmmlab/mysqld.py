@@ -25,7 +25,7 @@ def pids(node, kind):
 
 
 def kind_of(node):
-    return servers.of(node.lab.topology)
+    return servers.of(node.lab.topology, node.name)
 
 
 def _require(node):
@@ -89,7 +89,7 @@ def _hold(node):
             node.run(["mount", "--bind", node.lab.path("layer", "held"), program])
 
 
-def _lift(node):
+def lift(node):
     for program in kind_of(node).programs:
         while os.path.exists(node.root(program)) and _mounted_over(node, program):
             node.run(["umount", program])
@@ -118,8 +118,7 @@ def _start_ourselves(node):
     """Nothing manages the server (lab up --no-configure): the lab starts it."""
     if pids(node, kind_of(node)):
         return
-    node.run(["setsid", "--fork", "sh", "-c", "exec \"$@\" </dev/null >/dev/null 2>&1", "sh",
-              *kind_of(node).daemon_argv()])
+    node.run(["systemctl", "start", kind_of(node).unit], timeout=START_SECONDS)
 
 
 @dataclasses.dataclass
@@ -141,7 +140,7 @@ def managers(lab):
 def start(node):
     """Lift the hold, let the cluster forget its failures, wait until the server answers."""
     node.require_pid()
-    _lift(node)
+    lift(node)
     found = managers(node.lab)
     for resource in found.resources:
         found.node.run(["crm_resource", "--cleanup", "--resource", resource, "--node", node.name])

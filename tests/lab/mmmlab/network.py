@@ -2,6 +2,7 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 """The switch: a bridge in a namespace of its own, and one cable (veth) to each host."""
 import contextlib
+import hashlib
 import os
 import re
 
@@ -11,19 +12,24 @@ from .lab import NETNS_DIR
 from .topology import CLIENT
 
 
+def device(letter, name):
+    """The name of a device that belongs to a host. The kernel takes 15 bytes."""
+    return f"{letter}-{name if len(name) <= 13 else hashlib.sha256(name.encode()).hexdigest()[:13]}"
+
+
 def port(name):
     """The host's port on the switch."""
-    return f"p-{name}"
+    return device("p", name)
 
 
 def delayed_port(name):
     """The port that stands in for it while frames are delayed (see faults.py)."""
-    return f"d-{name}"
+    return device("d", name)
 
 
 def cable_bridge(name):
     """The small bridge between the host's own port and the delay relay."""
-    return f"c-{name}"
+    return device("c", name)
 
 
 def ip(lab, where, *arguments, check=True):
@@ -50,8 +56,8 @@ def create_switch(lab):
     ip(lab, "switch", "link", "set", lab.bridge, "up")
 
 
-def exists(lab, device):
-    return ip(lab, "switch", "link", "show", "dev", device, check=False).returncode == 0
+def exists(lab, name):
+    return ip(lab, "switch", "link", "show", "dev", name, check=False).returncode == 0
 
 
 def plug_in(lab, name):

@@ -10,6 +10,7 @@ imported before.
 import fcntl
 import json
 import os
+import resource
 import shutil
 import signal
 import socket
@@ -18,8 +19,10 @@ import sys
 import time
 import uuid
 
+# As systemd has it for a service: no HOME, so nothing that Pacemaker starts reads root's .my.cnf; and few open files.
+OPEN_FILES = 1024
 ENV = {"PATH": "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin", "LANG": "C.UTF-8",
-       "HOME": "/run/home", "PCMK_logfacility": "none", "PCMK_logpriority": "info"}
+       "PCMK_logfacility": "none", "PCMK_logpriority": "info"}
 # What systemd's tmpfiles would have made: (path, mode, owner, group)
 RUN_DIRS = [
     ("/run/lock", 0o1777, "root", "root"), ("/run/user", 0o755, "root", "root"),
@@ -60,9 +63,9 @@ def mount_own_trees(config):
         if not os.path.isdir(bind["target"]):
             os.makedirs(bind["target"])
         mount("--bind", bind["source"], bind["target"])
-    disk = config["disk"]
-    if os.path.exists(disk["source"]):
-        mount("-t", "ext4", "-o", "loop", disk["source"], disk["target"])
+    for disk in config["disks"]:
+        if os.path.exists(disk["source"]):
+            mount("-t", "ext4", "-o", "loop", disk["source"], disk["target"])
 
 
 def mount_volatile(config):
@@ -77,6 +80,7 @@ def mount_volatile(config):
         except LookupError:
             pass  # the package that brings this account is not installed
     mount("--bind", config["power_dir"], "/run/lab-power")
+    mount("--bind", config["home"], "/run/home")
 
 
 def name_the_boot():
@@ -112,6 +116,7 @@ def start(argv, log):
 
 def start_cluster():
     """corosync, and pacemakerd as soon as corosync answers, like the boot of a real host."""
+    resource.setrlimit(resource.RLIMIT_NOFILE, (OPEN_FILES, resource.getrlimit(resource.RLIMIT_NOFILE)[1]))
     corosync = start(["corosync", "-f"], "/var/log/cluster/corosync.out")
     deadline = time.monotonic() + 120
     while time.monotonic() < deadline and corosync.poll() is None:

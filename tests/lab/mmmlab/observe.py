@@ -80,7 +80,7 @@ def _look_at_node(lab, name, state):
         return Server("off"), []
     node = Node(lab, name)
     try:
-        return look_at_server(node, servers.of(lab.topology)), node.addresses()
+        return look_at_server(node, servers.of(lab.topology, name)), node.addresses()
     except LabError:
         return Server("off"), []  # its power went while we looked
 

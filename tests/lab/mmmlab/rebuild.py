@@ -10,12 +10,11 @@ over.
 import contextlib
 import glob
 import os
-import re
 import shutil
 
-from . import firststart, standby, template
+from . import firststart, hosts, layout, mysqld, standby, template
 from .base import write_file
-from .dialect import DATADIR
+from .dialect import DATADIR, option_file
 
 WRITER_SECONDS = 60
 SERVER_ID_STEP = 100  # a lab's nodes are 1 to 16
@@ -26,11 +25,13 @@ def rebuild(node):
     """Returns when the new server answers."""
     with standby.stopped(node) as managed:
         _forget(node)
-        template.fill_datadir(node.lab, node.root(DATADIR))
-        path = node.root("/etc/mysql/my.cnf")
-        with open(path, encoding="utf-8") as file:
-            text = file.read()
-        write_file(path, with_next_server_id(text))
+        template.create(node.lab, node.name)
+        template.fill_datadir(node, node.root(DATADIR))
+        layout.remove_logs(node)
+        _give_next_server_id(node)
+        mysqld.lift(node)
+        hosts.make_ready(node, expects_faults=True)  # the others have data
+        hosts.stop_server(node)
     if managed:
         firststart.point_at_writer(node.lab, [node.name], WRITER_SECONDS)
 
@@ -46,7 +47,10 @@ def _forget(node):
                     os.unlink(path)
 
 
-def with_next_server_id(text):
-    """The text of my.cnf for the next server that is to live on the node. Pure."""
-    return re.sub(r"(?m)^(server[-_]id\s*=\s*)(\d+)$",
-                  lambda found: f"{found[1]}{int(found[2]) + SERVER_ID_STEP}", text)
+def _give_next_server_id(node):
+    """In the last of the option files."""
+    path = node.root(f"{mysqld.kind_of(node).folder}/zzzz-rebuilt.cnf")
+    number = node.lab.topology.find(node.name).number
+    with contextlib.suppress(FileNotFoundError), open(path, encoding="utf-8") as file:
+        number = int(file.read().rpartition("=")[2])
+    write_file(path, option_file({"server_id": number + SERVER_ID_STEP}))

@@ -6,8 +6,8 @@ import os
 import shutil
 import subprocess
 
-from . import (boot, cluster, conditions, configure, disk, fetch, firststart, network, power,
-               procs, servers, systems, template, topology)
+from . import (boot, cluster, conditions, configure, disk, distribution, fetch, firststart, hosts, mysqld, network,
+               passwords, power, procs, servers, systems, template, topology)
 from .base import CLEAN_ENV, Deadline, LabError, run, wait_until, write_file
 from .lab import DEFAULT_BASE, NETNS_DIR, REPOSITORY
 from .topology import CLIENT
@@ -96,31 +96,47 @@ def _wait_until_settled(lab):
 def up(lab, wanted, configured, files=None):
     """files: MMM's, from which mmm_config makes the cluster."""
     check_machine()
-    servers.check(wanted)
+    servers.check(wanted.nodes[0].system, wanted.server)
     system = systems.system(wanted.nodes[0].system)
     with lab.exclusively("up"):
         _refuse_leftovers(lab)
         _refuse_place(lab)
         system.ensure()
-        if configured:
-            ensure_stage(lab, system)
+        ensure_stage(lab, system)
         fetch.ensure(servers.of(wanted))
         os.makedirs(lab.dir)
         write_file(lab.path("topology.json"), topology.dumps(wanted))
         if files:
             files.keep(lab)
+        passwords.create(lab)
         network.create_switch(lab)
         _create_hosts(lab)
-        template.create(lab)
-        for host in wanted.nodes:
-            template.furnish(lab, host)
         power.start_switch(lab)
         _power_on_everything(lab)
+        template.create(lab, wanted.names[0])
+        hosts.set_up(lab)
         _wait_for_cluster(lab)
         cluster.forget_first_cib(lab)
         if configured:
             configure.apply(lab)
             _wait_until_settled(lab)
+        else:
+            hosts.stop_servers(lab)
+
+
+def change_server(node, name):
+    """Gives a node whose server does not run the programs of another version, as an upgrade of its packages does."""
+    lab = node.lab
+    system = lab.topology.find(node.name).system
+    servers.check(system, name)
+    old, new = mysqld.kind_of(node), servers.on(system, name)
+    if new.unit != old.unit:
+        raise LabError(f"{node.name} has {old.name}, whose data is nothing for {name}")
+    if mysqld.pids(node, old) or mysqld.held(node):
+        raise LabError(f"the server of {node.name} runs, or is held down (pcs node standby {node.name})")
+    fetch.ensure(new)
+    distribution.install(node, new)
+    boot.change_node(lab, node.name, server=name)
 
 
 def change_system(lab, node, system):

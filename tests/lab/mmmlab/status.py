@@ -1,9 +1,12 @@
 # SPDX-FileCopyrightText: mmm-ha contributors
 # SPDX-License-Identifier: GPL-2.0-or-later
 """`lab status` (a table) and `lab logs`."""
+import contextlib
+import glob
 import os
 
 from . import disk, faults, observe
+from .node import Node
 
 HEADINGS = ["host", "address", "power", "cluster", "state", "server", "read_only", "roles",
             "source", "io/sql", "lag", "position"]
@@ -11,6 +14,8 @@ LOGS = [("pacemaker", "var/log/pacemaker/pacemaker.log"),
         ("pacemakerd", "var/log/pacemaker/pacemakerd.out"),
         ("corosync", "var/log/cluster/corosync.log"),
         ("corosync", "var/log/cluster/corosync.out"),
+        ("mysqld", "var/log/units/m*"),
+        ("mysqld", "var/log/mmm-ha/*.log"),
         ("mysqld", "var/log/mysql/error.log")]
 
 
@@ -58,7 +63,8 @@ def _cluster_line(world):
 
 def status(lab):
     world = observe.world(lab)
-    lines = [f"lab {lab.name}: {lab.topology.server}, masters {' '.join(lab.topology.masters)}, "
+    upgraded = "".join(f" ({host.name}: {host.server})" for host in lab.topology.nodes if host.server)
+    lines = [f"lab {lab.name}: {lab.topology.server}{upgraded}, masters {' '.join(lab.topology.masters)}, "
              f"{lab.dir}", _cluster_line(world), ""]
     lines += table([HEADINGS, *(_row(world, host) for host in world.topology.nodes)])
     lines += [f"network: {fault}" for fault in faults.describe(lab)]
@@ -75,11 +81,10 @@ def status(lab):
 def log_lines(lab, names):
     """The nodes' logs, each line with its node and program in front."""
     for name in names:
-        for program, path in LOGS:
-            try:
-                with open(os.path.join(lab.node_path(name, "own"), path), encoding="utf-8",
-                          errors="replace") as file:
+        pid = Node(lab, name).init_pid()
+        root = f"/proc/{pid}/root" if pid else lab.node_path(name, "own")  # only a node that runs shows its other disks
+        for program, pattern in LOGS:
+            for path in sorted(glob.glob(pattern, root_dir=root)):
+                with contextlib.suppress(OSError), open(os.path.join(root, path), encoding="utf-8", errors="replace") as file:
                     for line in file:
                         yield f"{name} {program}: {line.rstrip()}"
-            except FileNotFoundError:
-                continue

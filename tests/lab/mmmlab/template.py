@@ -1,29 +1,26 @@
 # SPDX-FileCopyrightText: mmm-ha contributors
 # SPDX-License-Identifier: GPL-2.0-or-later
-"""The data directory every node starts from: made once per lab, with the accounts in it."""
+"""The data directory as a package leaves it, with root's password and the application's account: made once for each kind of
+server in a lab, and copied to the nodes."""
 import contextlib
-import json
 import os
-import secrets
 import shutil
 import signal
 import subprocess
 
-from . import boot, database, dialect, mmm_files, network, servers
-from .base import CLEAN_ENV, PATIENCE, LabError, run, wait_until, write_file
+from . import boot, database, fetch, network, passwords, servers
+from .base import CLEAN_ENV, PATIENCE, LabError, run, wait_until
+from .topology import NETWORK
 
+INSTALL_SECONDS = 120
 START_SECONDS = 30
 STOP_SECONDS = 60
 
 
-def passwords(lab):
-    """Random per lab, readable for root only."""
-    path = lab.path("passwords.json")
-    if not os.path.exists(path):
-        made = {name: secrets.token_urlsafe(12) for name in servers.ACCOUNTS}
-        write_file(path, json.dumps(made) + "\n", 0o600)
-    with open(path, encoding="utf-8") as file:
-        return json.load(file)
+def _first_statements(kind, known):
+    app = f"app@'{NETWORK}.%'"
+    return ["CREATE DATABASE app", f"CREATE USER {app} IDENTIFIED BY '{known['app']}'", f"GRANT ALL ON app.* TO {app}",
+            kind.root_password_sql(known["root"])]
 
 
 def _run_statements(socket, statements):
@@ -32,14 +29,15 @@ def _run_statements(socket, statements):
             cursor.execute(statement)
 
 
-def _running(lab, argv):
-    """The command line that runs argv in the nodes' system, where `lab down` finds it."""
-    return network.in_switch(lab, boot.system_of(lab, lab.topology.names[0]).running(argv))
+def _running(lab, name, argv):
+    """The command line that runs argv in a node's system, where `lab down` finds it."""
+    return network.in_switch(lab, boot.system_of(lab, name).running(argv))
 
 
-def _create_accounts(lab, kind, directory, datadir):
+def _create_accounts(lab, name, directory, datadir):
     """Run a private server for as long as the account statements take."""
-    argv = _running(lab, kind.bootstrap_argv(datadir, directory))
+    kind = servers.of(lab.topology, name)
+    argv = _running(lab, name, kind.bootstrap_argv(datadir, directory))
     server = subprocess.Popen(argv, env=CLEAN_ENV, stdin=subprocess.DEVNULL,
                               stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL)
     socket = os.path.join(directory, "socket")
@@ -54,7 +52,7 @@ def _create_accounts(lab, kind, directory, datadir):
         return None
     try:
         wait_until(probe, START_SECONDS, "starting the template's server", 0.02)
-        _run_statements(socket, kind.account_sql(passwords(lab), lab.topology.accounts))
+        _run_statements(socket, _first_statements(kind, passwords.of(lab)))
         server.send_signal(signal.SIGTERM)
         server.wait(timeout=STOP_SECONDS * PATIENCE)
     except database.SQL_ERRORS as error:
@@ -66,43 +64,50 @@ def _create_accounts(lab, kind, directory, datadir):
         server.wait()
 
 
-def create(lab):
-    """Everything here runs in the switch's namespace, so that `lab down` finds it."""
-    kind = servers.of(lab.topology)
-    directory = lab.path("template")
-    datadir = os.path.join(directory, "data")
-    os.makedirs(directory, exist_ok=True)
-    shutil.chown(directory, "mysql", "mysql")
-    os.chmod(lab.dir, 0o755)
-    os.makedirs(datadir, mode=0o700)
-    shutil.chown(datadir, "mysql", "mysql")
+def _data(lab, name):
+    return lab.path("template", servers.of(lab.topology, name).name, "data")
+
+
+def _initialise(lab, name, datadir):
+    kind = servers.of(lab.topology, name)
+    directory = os.path.dirname(datadir)
+    os.mkdir(datadir, mode=0o700)
+    for path in (directory, datadir):
+        shutil.chown(path, "mysql", "mysql")
     words = kind.install_input()
-    run(_running(lab, kind.install_argv(datadir, directory)), timeout=60,
-        **({"input": words} if words else {}))
-    _create_accounts(lab, kind, directory, datadir)
+    run(_running(lab, name, kind.install_argv(datadir, directory)), timeout=INSTALL_SECONDS,
+        shown=["initialising", kind.name], **({"input": words} if words else {}))
+
+
+def create(lab, name):
+    """For the server of a node, unless it is there. Everything here runs in the switch's namespace, so that `lab down`
+    finds it."""
+    if os.path.isdir(_data(lab, name)):
+        return
+    kind = servers.of(lab.topology, name)
+    directory = os.path.dirname(_data(lab, name))
+    datadir = os.path.join(directory, "new")
+    shutil.rmtree(directory, ignore_errors=True)
+    os.makedirs(directory)
+    os.chmod(lab.dir, 0o755)
+    if kind.origin:  # its version never changes, and MySQL takes ten seconds for this
+        empty = fetch.obtain(f"{kind.name}.data", (), lambda work: _initialise(lab, name, os.path.join(work, "prefix")))
+        run(["cp", "-a", "--reflink=auto", "--sparse=always", empty, datadir])
+        shutil.chown(directory, "mysql", "mysql")
+    else:
+        _initialise(lab, name, datadir)
+    _create_accounts(lab, name, directory, datadir)
     with contextlib.suppress(FileNotFoundError):
         os.unlink(os.path.join(datadir, "auto.cnf"))  # each server makes up an identity of its own
+    os.rename(datadir, _data(lab, name))
 
 
-def fill_datadir(lab, target):
+def fill_datadir(node, target):
     """Make the data directory of a server that does not run as of a new installation."""
     with os.scandir(target) as entries:
-        for entry in list(entries):
+        for entry in [entry for entry in entries if entry.name != "lost+found"]:
             if entry.is_dir(follow_symlinks=False):
                 shutil.rmtree(entry.path)
             else:
                 os.unlink(entry.path)
-    run(["cp", "-a", "--reflink=auto", "--sparse=always",
-         lab.path("template", "data", "."), target])
-
-
-def furnish(lab, host):
-    """Give a node that is off its data directory, its my.cnf and its credentials."""
-    kind = servers.of(lab.topology)
-    fill_datadir(lab, lab.node_path(host.name, "own") + dialect.DATADIR)
-    write_file(boot.etc_path(lab, host.name, "mysql", "my.cnf"),
-               kind.settings(lab.topology, host))
-    credentials = boot.etc_path(lab, host.name, "mmm-ha", "credentials.cnf")
-    write_file(credentials, servers.credentials_file(passwords(lab), lab.topology.accounts), 0o600)
-    for name, text in mmm_files.kept(lab).items():
-        write_file(boot.etc_path(lab, host.name, "mysql-mmm", name), text, 0o640)
+    run(["cp", "-a", "--reflink=auto", "--sparse=always", os.path.join(_data(node.lab, node.name), "."), f"{target}/"])

@@ -14,8 +14,9 @@ FIRST_READER_OCTET = 71
 FIRST_NODE_OCTET = 65
 CLIENT_OCTET = 50
 RESERVED = ("client", "switch")
-NODE_NAME = re.compile(r"[A-Za-z][A-Za-z0-9-]{0,10}")  # a port is called p-NAME, 15 bytes at most
+NODE_NAME = re.compile(r"(?=.{1,63}$)[A-Za-z][A-Za-z0-9-]*(\.[A-Za-z0-9][A-Za-z0-9-]*)*")
 DURABILITIES = ("lossless", "available")
+LAYOUTS = ("logs", "indexes", "mount", "link")  # see layout.py
 HOST = "host"  # the system of the machine itself
 
 
@@ -26,6 +27,7 @@ class Host:
     number: int
     octet: int
     system: str = HOST  # what it runs (see systems.py)
+    server: str = ""    # its kind of server, once that is not the lab's any more
 
     @property
     def ip(self):
@@ -54,7 +56,8 @@ class Topology:
     params: tuple = ()
     my_cnf: tuple = ()
     accounts: tuple = ("mmm_agent", "mmm_replication")  # of the agent, of replication
-    by_mmm_config: bool = False  # MMM's files configure the cluster
+    by_mmm_config: bool = False  # MMM's files describe the cluster
+    layout: tuple = ()
 
     @property
     def writer_ip(self):
@@ -87,14 +90,17 @@ class Topology:
         """The name of the node with that address, or the address itself."""
         return next((h.name for h in self.nodes if address in (h.ip, h.ip6)), address)
 
-    def with_system(self, name, system):
-        """The same, but for what one node runs."""
+    def with_node(self, name, **changes):
+        """The topology with another system or another server on one node."""
         return dataclasses.replace(self, nodes=tuple(
-            dataclasses.replace(host, system=system) if host.name == name else host for host in self.nodes))
+            dataclasses.replace(host, **changes) if host.name == name else host for host in self.nodes))
 
-    def master_number(self, name):
-        """1, 2, .. for masters (auto_increment_offset), None for slaves."""
-        return self.masters.index(name) + 1 if name in self.masters else None
+    def with_layout(self, words):
+        """The topology with files in other places."""
+        for word in words:
+            if word not in LAYOUTS:
+                raise UsageError(f"--layout has no '{word}' (it has: {' '.join(LAYOUTS)})")
+        return dataclasses.replace(self, layout=tuple(words))
 
 
 def _octets(count):
@@ -106,7 +112,7 @@ def _octets(count):
 def _check_names(names):
     for name in names:
         if not NODE_NAME.fullmatch(name):
-            raise UsageError(f"'{name}' is no node name (a letter, then up to 10 letters, digits or '-')")
+            raise UsageError(f"'{name}' is no node name (a letter, then letters, digits, '-' and '.'; 63 at most)")
         if name.lower() in RESERVED:
             raise UsageError(f"'{name}' is reserved")
     if len({name.lower() for name in names}) != len(names):
@@ -144,7 +150,7 @@ def loads(text):
     try:
         data = json.loads(text)
         nodes = tuple(Host(**host) for host in data.pop("nodes"))
-        for key in ("masters", "params", "my_cnf", "accounts"):
+        for key in ("masters", "params", "my_cnf", "accounts", "layout"):
             data[key] = tuple(data[key])
         return Topology(nodes, **data)
     except (ValueError, KeyError, TypeError) as error:

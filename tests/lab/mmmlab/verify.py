@@ -18,9 +18,8 @@ def _catch_up(lab, world, names, within):
     """Give the replicas that run the time to reach the writer; returns who did not."""
     if world.only_writable is None:
         return []
-    kind = servers.of(lab.topology)
     with database.node_cursor(Node(lab, world.only_writable)) as cursor:
-        position = kind.position(cursor)
+        position = servers.of(lab.topology, world.only_writable).position(cursor)
     deadline = Deadline(within)
     behind = []
     for name in names:
@@ -29,7 +28,7 @@ def _catch_up(lab, world, names, within):
         if name == world.only_writable or source is None or not position or not comparable:
             continue
         with database.node_cursor(Node(lab, name), within + 5) as cursor:
-            if not kind.wait_for(cursor, position, deadline.left()):
+            if not servers.of(lab.topology, name).wait_for(cursor, position, deadline.left()):
                 behind.append(name)
     return behind
 

@@ -10,7 +10,7 @@ import time
 
 import pymysql
 
-from . import template
+from . import passwords
 from .base import LabError
 from .node import Node
 from .topology import CLIENT
@@ -170,7 +170,7 @@ def _enter_client(lab):
 def write(lab, path, rate, seconds, workers, timeout):
     """Write until the time is over or SIGTERM/SIGINT comes; returns the summary line."""
     account = {"host": lab.topology.writer_ip, "user": "app", "database": "app",
-               "password": template.passwords(lab)["app"]}
+               "password": passwords.of(lab)["app"]}
     run = random.randrange(1, 2**31)
     log = Log(path, run, rate)
     stop = threading.Event()

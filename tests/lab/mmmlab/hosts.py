@@ -1,0 +1,97 @@
+# SPDX-FileCopyrightText: mmm-ha contributors
+# SPDX-License-Identifier: GPL-2.0-or-later
+"""The hosts of a lab are made ready by the commands of docs/installation.md: `mmm_config new`, `mmm_config host`."""
+import concurrent.futures
+import os
+
+from . import boot, distribution, layout, mmm_files, mysqld, passwords, template
+from .base import LabError, first_line, write_file
+from .dialect import DATADIR, option_file, overridden
+from .lab import REPOSITORY
+from .node import NODE_ENV, Node
+
+DESCRIPTION = "/etc/mmm-ha/cluster.conf"
+CREDENTIALS = "/etc/mmm-ha/credentials.cnf"
+HOST_SECONDS = 240
+
+
+def new_arguments(topology):
+    """The options of `mmm_config new`. Without --durability a lab has the agent's default. Pure."""
+    def named(names):
+        return ",".join(f"{name}={topology.find(name).ip}" for name in names)
+    return ["--masters", named(topology.masters), *(["--slaves", named(topology.slaves)] if topology.slaves else []),
+            "--writer", topology.writer_ip, "--readers", ",".join(topology.reader_ips),
+            "--durability", topology.durability or "available"]
+
+
+def site_files(kind, topology):
+    """{path: text} of what a site has said itself. The product's file is zz-mmm.cnf: the layout stands before it, as on a
+    host that has served for years, and --my-cnf behind it. Pure."""
+    return {f"{kind.folder}/y-layout.cnf": option_file(layout.settings(topology.layout)),
+            f"{kind.folder}/zzz-lab.cnf": option_file(overridden(kind.site_settings(), topology.my_cnf))}
+
+
+def _read(path):
+    with open(path, encoding="utf-8") as file:
+        return file.read()
+
+
+def _mmm_config(node):
+    """That of the stage, unless it is of a release that cannot make a host ready: then the checkout's."""
+    if node.run(["mmm_config", "host", "--help"], check=False).returncode == 0:
+        return "mmm_config"
+    tree = boot.system_of(node.lab, node.name)
+    return os.path.join(REPOSITORY, "build", f"stage-{tree.name}" if tree.tree else "stage", "usr/sbin/mmm_config")
+
+
+def _install(node):
+    """What the packages do, and what an administrator has done before mmm-ha comes."""
+    kind = mysqld.kind_of(node)
+    distribution.install(node, kind)
+    template.fill_datadir(node, node.root(DATADIR))
+    for path, text in site_files(kind, node.lab.topology).items():
+        write_file(node.root(path), text)
+    login = option_file({"user": "root", "password": passwords.of(node.lab)["root"]}, "client")
+    for path in (f"{NODE_ENV['HOME']}/.my.cnf", "/etc/mysql/debian.cnf"):  # the second is logrotate's
+        write_file(node.root(path), login, 0o600)
+    for name, text in mmm_files.kept(node.lab).items():
+        write_file(node.root(f"{mmm_files.NODE_FOLDER}/{name}"), text, 0o640)
+
+
+def _describe(lab):
+    first, *others = (Node(lab, name) for name in lab.topology.names)
+    first.run([_mmm_config(first), "new", *new_arguments(lab.topology)])
+    for node in others:
+        write_file(node.root(DESCRIPTION), _read(first.root(DESCRIPTION)), 0o600)
+
+
+def make_ready(node, expects_faults):
+    """Starts the server by its unit, and leaves it running. The command prints its steps when all are done; what the
+    preflight then finds is no error where the lab was asked for it."""
+    node.run(["systemctl", "start", mysqld.kind_of(node).unit], timeout=HOST_SECONDS)
+    done = node.run([_mmm_config(node), "host", "--yes"], timeout=HOST_SECONDS, check=False)
+    if done.returncode and not (expects_faults and done.stdout):
+        faults = "\n".join(line for line in done.stderr.splitlines() if not line.startswith("mmm_config: warning: "))
+        raise LabError(f"{node.name}: mmm_config host: exit {done.returncode}: {first_line(faults)}")
+
+
+def stop_server(node):
+    node.run(["systemctl", "stop", mysqld.kind_of(node).unit], timeout=HOST_SECONDS)
+
+
+def _on_all(lab, task):
+    with concurrent.futures.ThreadPoolExecutor() as pool:
+        list(pool.map(task, (Node(lab, name) for name in lab.topology.names)))
+
+
+def set_up(lab):
+    """For nodes that run. Their servers run afterwards, as `mmm_config apply` expects them."""
+    _on_all(lab, _install)
+    if not lab.topology.by_mmm_config:
+        _describe(lab)
+    _on_all(lab, lambda node: make_ready(node, bool(lab.topology.my_cnf)))
+    passwords.learn(lab, _read(Node(lab, lab.topology.names[0]).root(CREDENTIALS)))
+
+
+def stop_servers(lab):
+    _on_all(lab, stop_server)
