@@ -10,6 +10,8 @@ namespace {
 
 constexpr MysqlVersion super_read_only_added{5, 7, 8};
 constexpr MysqlVersion wait_for_executed_added{5, 7, 5};
+constexpr MysqlVersion acknowledgement_thread_added{5, 7, 4};
+constexpr MysqlVersion acknowledgement_thread_mended{5, 7, 23};
 constexpr MysqlVersion public_key_option_added{8, 0, 4};
 constexpr MysqlVersion filter_table_added{8, 0, 2};
 constexpr MysqlVersion replica_statements_added{8, 0, 22};
@@ -62,6 +64,8 @@ MysqlDialect mysql_dialect(const MysqlVersion& version)
     dialect.has_super_read_only = version >= super_read_only_added;
     dialect.has_public_key_option = version >= public_key_option_added;
     dialect.has_filter_table = version >= filter_table_added;
+    dialect.stalls_at_end_of_semi_sync =
+        version >= acknowledgement_thread_added && version < acknowledgement_thread_mended;
     dialect.load_semi_sync =
         has_replica_variables ? "INSTALL PLUGIN rpl_semi_sync_source SONAME 'semisync_source.so'; "
                                 "INSTALL PLUGIN rpl_semi_sync_replica SONAME 'semisync_replica.so'"

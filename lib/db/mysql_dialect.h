@@ -46,6 +46,10 @@ struct MysqlDialect {
     bool has_super_read_only = false;   ///< closes the server to administrators as well
     bool has_public_key_option = false; ///< a replica may ask its source for the key to log in
     bool has_filter_table = false;      ///< performance_schema.replication_applier_global_filters
+    /// The thread that reads acknowledgements keeps its lock while it waits for one, and takes it
+    /// again at once (MySQL bug 89370). To switch semi-sync off needs that lock, and keeps all
+    /// logins out meanwhile: for a second, or for many.
+    bool stalls_at_end_of_semi_sync = false;
 
     /// The statements that load semi-synchronous replication.
     std::string_view load_semi_sync;

@@ -4,6 +4,7 @@
 
 #include "lib/base/cat.h"
 #include "lib/db/error_codes.h"
+#include "lib/db/log_events.h"
 #include "lib/db/relay_log_reader.h"
 
 #include <utility>
@@ -39,6 +40,20 @@ Result<std::vector<RelayLogFile>> list_files(Connection& connection, Deadline de
     return files;
 }
 
+/// Of a server that shows no relay log. A link that was just set has none yet.
+Result<bool> has_nothing_to_open(Connection& connection, const model::LogPlace& applier_place)
+{
+    if (applier_place.position > first_event_position) {
+        return false;
+    }
+    const auto log = read_binary_log(connection);
+    if (!log) {
+        return log.error();
+    }
+    const auto name = log->relay_base.substr(log->relay_base.rfind('/') + 1);
+    return name.empty() || applier_place.file.starts_with(cat(name, "."));
+}
+
 } // namespace
 
 std::optional<model::MysqlGtidSet> previous_gtids(const Rows& first_events)
@@ -69,7 +84,7 @@ files_to_scan(const std::vector<RelayLogFile>& files, const model::MysqlGtidSet&
     return names;
 }
 
-Result<> scan_mysql_relay_log(
+Result<bool> scan_mysql_relay_log(
     Connection& connection,
     RelayLogScan& scan,
     const model::LogPlace& applier_place,
@@ -80,11 +95,8 @@ Result<> scan_mysql_relay_log(
     if (!files) {
         return std::move(files).error();
     }
-    if (files->empty() && applier_place.position > first_event_position) {
-        return Error{
-            Errc::refused,
-            "could not read the relay log: the server did not open it when it started; see its "
-            "error log, and start it with relay_log_recovery=0"};
+    if (files->empty()) {
+        return has_nothing_to_open(connection, applier_place);
     }
     for (const auto& name : files_to_scan(*files, executed)) {
         const auto from =
@@ -93,7 +105,7 @@ Result<> scan_mysql_relay_log(
             return std::move(found).error();
         }
     }
-    return {};
+    return true;
 }
 
 } // namespace mmm::db

@@ -34,9 +34,10 @@ files_to_scan(const std::vector<RelayLogFile>& files, const model::MysqlGtidSet&
 /// Adds every transaction of the relay log that may not be executed. With relay_log_recovery a
 /// server that was restarted points its applier at a new, empty file and forgets what it received,
 /// but the old files are still listed and readable; so all of them are looked at, not only those
-/// from `applier_place` on. Errors: timeout; refused when the server cannot show its relay log (5.6
-/// with relay_log_recovery after a crash of parallel workers).
-Result<> scan_mysql_relay_log(
+/// from `applier_place` on. False when the server could not open its relay log: its files are
+/// missing or have another name, or relay_log_recovery failed after a crash of parallel workers.
+/// Errors: timeout.
+Result<bool> scan_mysql_relay_log(
     Connection& connection,
     RelayLogScan& scan,
     const model::LogPlace& applier_place,

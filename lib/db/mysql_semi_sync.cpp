@@ -16,10 +16,27 @@ namespace {
 
 /// Some 49 days, the longest that every version takes.
 constexpr std::int64_t longest_timeout_ms = 4294967295;
+constexpr std::string_view moment_ms = "200";
 
 Result<> set_global(Connection& connection, std::string_view name, std::string_view value)
 {
     return connection.execute(cat("SET GLOBAL ", name, "=", value));
+}
+
+/// Semi-sync that was left on may have given up waiting, and must wait again from the first commit.
+Result<> make_active(Connection& connection, const std::string& plugin)
+{
+    const auto status = connection.query("SHOW GLOBAL STATUS LIKE 'Rpl\\_semi\\_sync\\_%'");
+    if (!status) {
+        return status.error();
+    }
+    model::SemiSync semi_sync;
+    parse_mysql_semi_sync_status(*status, semi_sync);
+    if (semi_sync.source_active) {
+        return {};
+    }
+    auto off = set_global(connection, plugin + "_enabled", "OFF");
+    return off ? set_global(connection, plugin + "_enabled", "ON") : std::move(off);
 }
 
 } // namespace
@@ -64,18 +81,26 @@ Result<> require_acknowledgement(
             return std::move(set).error().during("making commits wait for a replica");
         }
     }
-    return {};
+    return lossless && dialect.stalls_at_end_of_semi_sync ? make_active(connection, source)
+                                                          : Result<>();
 }
 
-Result<> stop_acknowledgement(Connection& connection)
+Result<> stop_acknowledgement(Connection& connection, const MysqlDialect& dialect)
 {
     auto variables = read_semi_sync_variables(connection);
     if (!variables) {
         return std::move(variables).error();
     }
     const auto names = semi_sync_names(*variables);
-    return names.source.empty() ? Result<>()
-                                : set_global(connection, names.source + "_enabled", "OFF");
+    if (names.source.empty()) {
+        return {};
+    }
+    if (!dialect.stalls_at_end_of_semi_sync) {
+        return set_global(connection, names.source + "_enabled", "OFF");
+    }
+    auto shortened = set_global(connection, names.source + "_timeout", moment_ms);
+    return shortened ? set_global(connection, names.wait_without_replica(), "OFF")
+                     : std::move(shortened);
 }
 
 Result<> acknowledge_received(Connection& connection)

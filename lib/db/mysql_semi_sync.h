@@ -23,8 +23,9 @@ Result<> require_acknowledgement(
     model::Durability durability,
     std::chrono::milliseconds timeout);
 
-/// Server::stop_acknowledgement().
-Result<> stop_acknowledgement(Connection& connection);
+/// Server::stop_acknowledgement(). A version that stalls at this keeps semi-sync on, and its
+/// commits wait only for a replica that is connected, and only for a moment.
+Result<> stop_acknowledgement(Connection& connection, const MysqlDialect& dialect);
 
 /// Lets a replica acknowledge what it receives, if it can; its receiver must be off, for it tells
 /// its source so when it connects.

@@ -54,7 +54,10 @@ public:
         return db::require_acknowledgement(connection(), dialect_, durability, timeout);
     }
 
-    Result<> stop_acknowledgement() override { return db::stop_acknowledgement(connection()); }
+    Result<> stop_acknowledgement() override
+    {
+        return db::stop_acknowledgement(connection(), dialect_);
+    }
 
     Result<> set_scheduled_event(const model::ScheduledEvent& event, bool enabled) override;
 
@@ -168,10 +171,14 @@ Result<> MysqlServer::read_relay_log(model::ServerFacts& facts, Deadline deadlin
         return Error(executed.error());
     }
     RelayLogScan scan(facts.executed);
-    if (auto read =
-            scan_mysql_relay_log(connection(), scan, link->applier_place, *executed, deadline);
-        !read) {
-        return read;
+    const auto opened =
+        scan_mysql_relay_log(connection(), scan, link->applier_place, *executed, deadline);
+    if (!opened) {
+        return opened.error();
+    }
+    link->relay_log_lost = !*opened;
+    if (link->relay_log_lost) {
+        return {};
     }
     // Not what the server says: 5.6 counts a transaction whose end never came.
     link->received = scan.received();

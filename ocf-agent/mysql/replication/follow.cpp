@@ -128,6 +128,12 @@ Result<> run_follow_plan(
     }
     const model::Plan rest{{new_source, plan.steps.end()}, {}, {}};
     plan.steps.erase(new_source, plan.steps.end());
+    // Nobody knows what a lost relay log held, but the writer has all of it.
+    const auto& link = hosts.self.facts->link;
+    if (const auto all = hosts.writer.facts->executed.of_writers();
+        link && link->relay_log_lost && !all.empty()) {
+        note_fetching_again(call, settings, all);
+    }
     auto done = run(plan);
     done = done ? give_up_relay_log(call, settings, server, hosts) : std::move(done);
     return done ? run(rest) : std::move(done);

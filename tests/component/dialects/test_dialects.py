@@ -257,6 +257,24 @@ class Dialect:
         self.at_writer("acknowledge", "available", 1500)
         self.assertEqual(self.at_writer("facts")["semi_sync_timeout"], "1500")
 
+    def test_a_former_writer_waits_for_nobody_and_for_everybody_again_as_the_writer(self):
+        if not self.semi_sync:
+            return
+        self.at_writer("acknowledge", "lossless", 1000)
+        self.addCleanup(self.at_writer, "stop_acknowledgement")
+        wait_until(lambda: self.at_writer("facts")["semi_sync_clients"] == "1", "the replica acknowledges")
+        self.at_writer("stop_acknowledgement")
+        self.at_replica("stop_receiver")
+        write(self.writer)
+        self.at_writer("acknowledge", "lossless", 1000)
+        waiting = threading.Thread(target=write, args=(self.writer,))
+        waiting.start()
+        try:
+            wait_until(lambda: self.at_writer("facts")["semi_sync_waiting"] == "1", "the commit waits")
+        finally:
+            self.at_replica("start")
+            waiting.join()
+
     def test_a_replica_acknowledges_again_after_a_restart(self):
         if not self.semi_sync:
             return
@@ -274,7 +292,7 @@ class Dialect:
         if not self.semi_sync or not self.by_gtid:
             return
         self.at_replica("stop_receiver")
-        switch = "replica" if self.super_read_only else "slave"
+        switch = "replica" if "REPLICA" in self.stop_applier else "slave"
         self.replica.sql(f"SET GLOBAL rpl_semi_sync_{switch}_enabled = 0", f"START {switch.upper()} IO_THREAD")
         self.at_writer("acknowledge", "lossless", 1000)
         self.addCleanup(self.at_writer, "stop_acknowledgement")
