@@ -14,6 +14,7 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
+#include <algorithm>
 #include <filesystem>
 #include <string_view>
 #include <vector>
@@ -162,8 +163,12 @@ Result<> begin_exchange(const DataPlaces& places)
 LogBases logs_elsewhere(const ServerFiles& files)
 {
     LogBases logs;
-    for (const auto& log : {files.binary_log, files.relay_log}) {
-        if (log.starts_with('/')) {
+    for (const auto& log :
+         {files.binary_log, files.relay_log, files.binary_index, files.relay_index}) {
+        const bool goes_with_another = std::ranges::any_of(logs, [&](const std::string& other) {
+            return cat(log, ".").starts_with(cat(other, "."));
+        });
+        if (log.starts_with('/') && !goes_with_another) {
             logs.push_back(log);
         }
     }

@@ -166,8 +166,9 @@ Result<CopyPosition> finish_mysql(
     auto done = run_steps(
         {[&] { return check(*scratch, stopped); },
          [&] {
-             // The files of a stopped replica are a replica.
-             return way == CopyWay::files ? Result<>() : point_mysql(*scratch, deadline);
+             // Without GTID the link in a replica's files is all that says where they stand.
+             const bool needs_link = way == CopyWay::files && position->transactions.empty();
+             return needs_link ? Result<>() : point_mysql(*scratch, deadline);
          },
          [&] { return scratch->end(deadline); }});
     return done ? position : Result<CopyPosition>(std::move(done).error());

@@ -155,7 +155,12 @@ Result<model::CopyPosition> replay_logs(
     }
     // With a binary log of its own the server counts what it is told of.
     auto scratch = ScratchServer::start(
-        server, directory, stopped, {cat("--log-bin=", replay_log), "--binlog-format=ROW"});
+        server,
+        directory,
+        stopped,
+        {cat("--log-bin=", replay_log),
+         cat("--log-bin-index=", replay_log, ".index"),
+         "--binlog-format=ROW"});
     if (!scratch) {
         return std::move(scratch).error();
     }

@@ -54,6 +54,7 @@ arguments_of(const LocalServer& server, const std::string& directory, const std:
         "--skip-grant-tables",
         "--skip-log-bin",
         "--relay-log=mmm-scratch-relay",
+        "--relay-log-index=mmm-scratch-relay.index",
         "--init-file=/dev/null",
         "--read-only=0",
         "--loose-super-read-only=0",

@@ -70,6 +70,12 @@ std::string within(std::string_view path, std::string_view datadir)
     return std::string(path);
 }
 
+/// A server puts the number of a file in place of the ending: "mysql-bin.log", "mysql-bin.000001".
+std::string without_ending(const std::string& path)
+{
+    return std::filesystem::path(path).replace_extension().string();
+}
+
 /// A server that is not told the name takes that of its pid file.
 std::string default_log(const std::string& pid_file)
 {
@@ -104,11 +110,15 @@ ServerFiles server_files_in(std::string_view defaults, const LocalServer& server
         const auto [name, value] = option_in(argument);
         const auto path = within(value, server.datadir);
         if (name == "log_bin") {
-            files.binary_log = path.empty() ? default_log(server.pid_file) : path;
+            files.binary_log = path.empty() ? default_log(server.pid_file) : without_ending(path);
         } else if (name == "skip_log_bin") {
             files.binary_log.clear();
         } else if (name == "relay_log") {
-            files.relay_log = path;
+            files.relay_log = without_ending(path);
+        } else if (name == "log_bin_index") {
+            files.binary_index = without_ending(path);
+        } else if (name == "relay_log_index") {
+            files.relay_index = without_ending(path);
         } else if (
             std::ranges::find(data_options, name) != data_options.end() && path.starts_with('/')) {
             files.data_elsewhere.push_back(cat(name, "=", value));

@@ -17,6 +17,10 @@ struct ServerFiles {
     /// they are in it. Empty without a binary log.
     std::string binary_log;
     std::string relay_log; ///< the same; empty where the option file does not name it
+    /// The same of the lists of these files, where options name them (log_bin_index,
+    /// relay_log_index).
+    std::string binary_index;
+    std::string relay_index;
     /// Options that keep data outside the data directory: "innodb_log_group_home_dir=/fast".
     std::vector<std::string> data_elsewhere;
 };

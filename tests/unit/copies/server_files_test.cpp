@@ -27,6 +27,17 @@ TEST(ABinaryLog, IsNamedByTheOptionFile)
         "/var/log/mysql/mysql-bin");
 }
 
+TEST(ABinaryLog, HasNotTheEndingOfItsOption)
+{
+    const auto files = server_files_in(
+        "--log_bin=/var/log/my.sql/mysql-bin.log --log-bin-index=/var/log/bin.index "
+        "--relay-log=relay.log",
+        server());
+    EXPECT_EQ(files.binary_log, "/var/log/my.sql/mysql-bin");
+    EXPECT_EQ(files.binary_index, "/var/log/bin");
+    EXPECT_EQ(files.relay_log, "relay");
+}
+
 TEST(ABinaryLog, InTheDataDirectoryIsNamedRelativeToIt)
 {
     EXPECT_EQ(
