@@ -58,7 +58,7 @@ public:
               &Look::find_server,
               &Look::start_server,
               &Look::ask_server,
-              &Look::find_logs,
+              &Look::find_files,
               &Look::find_accounts,
               &Look::find_privileges,
               &Look::read_files}) {
@@ -202,10 +202,10 @@ private:
         return plugin ? Result<>() : plugin.error();
     }
 
-    Result<> find_logs()
+    Result<> find_files()
     {
         const auto answer =
-            ask("SHOW GLOBAL VARIABLES WHERE Variable_name IN ('datadir', "
+            ask("SHOW GLOBAL VARIABLES WHERE Variable_name IN ('socket', 'datadir', "
                 "'log_bin_basename', 'relay_log', 'relay_log_basename', 'hostname')");
         if (!answer) {
             return answer.error();
@@ -215,6 +215,7 @@ private:
             const auto tab = std::min(line.find('\t'), line.size());
             values[line.substr(0, tab)] = trim(std::string_view(line).substr(tab));
         }
+        socket_ = values["socket"];
         // 8.0 shows the name that it has made itself as if an option had said so.
         const auto& relay = values["relay_log"];
         const auto host = values["hostname"].substr(0, values["hostname"].find('.'));
@@ -248,7 +249,11 @@ private:
         const auto link = ask(is_new ? "SHOW REPLICA STATUS" : "SHOW SLAVE STATUS");
         situation_.replicates = link && !trim(*link).empty();
         situation_.lets_agent_in = bool(host_.run(
-            {installation_.client, "--defaults-file=/dev/stdin", "--execute=SELECT 1"}, *login));
+            {installation_.client,
+             "--defaults-file=/dev/stdin",
+             cat("--socket=", socket_),
+             "--execute=SELECT 1"},
+            *login));
         return {};
     }
 
@@ -313,6 +318,7 @@ private:
     HostSituation situation_;
     Installation installation_;
     std::string account_of_replicas_;
+    std::string socket_; ///< a client that reads no option file of the host would not find it
 };
 
 /// Carries out one step.
