@@ -26,6 +26,11 @@ def _read(lab):
         return {"cut": [], "cut_from": [], "loss": {}, "delay": {}}
 
 
+def _apply(lab, faults):
+    run(network.in_switch(lab, ["nft", "-f", "-"]), input=rules(faults))
+    write_file(lab.path("net.json"), json.dumps(faults) + "\n")
+
+
 @contextlib.contextmanager
 def _changing(lab):
     """The faults, to be changed; then the switch gets all of them at once."""
@@ -33,8 +38,7 @@ def _changing(lab):
         fcntl.flock(lock, fcntl.LOCK_EX)
         faults = _read(lab)
         yield faults
-        run(network.in_switch(lab, ["nft", "-f", "-"]), input=rules(faults))
-        write_file(lab.path("net.json"), json.dumps(faults) + "\n")
+        _apply(lab, faults)
 
 
 def rules(faults):
@@ -64,11 +68,15 @@ def _relay_pids(lab, name):
                                            network.device("t", name), network.delayed_port(name)]]
 
 
-def _remove_relay(lab, name):
-    for pid in _relay_pids(lab, name):
-        procs.kill_and_wait(pid, 9, 5, "ending the delay relay")
+def _remove_relay(lab, name, faults):
+    """The host is back at the switch before the relay ends: on a busy machine the kernel takes
+    longer to remove the relay's devices than Corosync waits for a host."""
     if network.exists(lab, network.port(name)):
         network.ip(lab, "switch", "link", "set", network.port(name), "master", lab.bridge)
+    faults["delay"].pop(name, None)
+    _apply(lab, faults)  # its other faults go with it to that port
+    for pid in _relay_pids(lab, name):
+        procs.kill_and_wait(pid, 9, 5, "ending the delay relay")
     network.ip(lab, "switch", "link", "del", network.cable_bridge(name), check=False)
 
 
@@ -152,8 +160,7 @@ def delay(lab, name, milliseconds):
     if not 0 <= milliseconds <= 10000:
         raise UsageError("delay is 0 to 10000 ms")
     with _changing(lab) as faults:
-        _remove_relay(lab, name)
-        faults["delay"].pop(name, None)
+        _remove_relay(lab, name, faults)
         if milliseconds:
             _insert_relay(lab, name, milliseconds)
             faults["delay"][name] = milliseconds
@@ -174,12 +181,11 @@ def delay(lab, name, milliseconds):
 def heal(lab, name):
     """Undo every fault that NODE is part of."""
     with _changing(lab) as faults:
-        if name in faults["delay"]:
-            _remove_relay(lab, name)
         faults["cut"] = [n for n in faults["cut"] if n != name]
         faults["cut_from"] = [pair for pair in faults["cut_from"] if name not in pair]
         faults["loss"].pop(name, None)
-        faults["delay"].pop(name, None)
+        if name in faults["delay"]:
+            _remove_relay(lab, name, faults)
         others = [n for n in (*lab.topology.names, CLIENT.name)
                   if n != name and n not in faults["cut"]]
     if not _is_on(lab, name):
