@@ -24,7 +24,7 @@ class Run:
     name: str
     server: str
     seed: int
-    date: str = ""
+    began: str = ""            # UTC, ISO 8601
     seconds: float = 0.0
     broken: list = dataclasses.field(default_factory=list)
     notes: list = dataclasses.field(default_factory=list)
@@ -64,7 +64,7 @@ class Lane:
             lab("up", "--server", server, *arguments, within=900, name=self.name)
 
     def run(self, scenario, server, seed):
-        run = Run(scenario.name, server, seed, time.strftime("%Y-%m-%d"))
+        run = Run(scenario.name, server, seed, time.strftime("%Y-%m-%dT%H:%M:%SZ", time.gmtime()))
         folder = tempfile.mkdtemp(prefix="mmm-faults-")
         began = time.monotonic()
         try:

@@ -4,7 +4,7 @@
 import dataclasses
 import unittest
 
-from faults import evidence, invariants, random_mix, record, watched
+from faults import evidence, invariants, random_mix, watched
 from faults.catalogue import AREAS, CATALOGUE
 from faults.evidence import State, Verdict
 
@@ -170,50 +170,6 @@ class TheCatalogue(unittest.TestCase):
         names = [random_mix.name_of(fault) for fault, _ in random_mix.FAULTS]
         self.assertEqual(len(set(names)), len(names))
         self.assertIn("killed mmm_mond", names)
-
-
-class TheTables(unittest.TestCase):
-    RUN = {"name": "a", "server": "s", "date": "2026-01-02", "version": "v1", "broken": [], "acknowledged": 10, "lost": 0,
-           "duplicated": 0, "two_writers": 0, "interruption": 100, "seconds": 3600, "moves": 1, "samples": 5}
-
-    def test_percentiles_are_values_that_occurred(self):
-        self.assertEqual(record.percentile([3, 1, 2], 0.99), 3)
-        self.assertEqual(record.percentile(list(range(1, 201)), 0.99), 198)
-
-    def test_of_a_scenario_that_passes_again_begin_behind_its_last_failure(self):
-        old, failed, new, other = ({"name": name, "server": "s", "seed": 1, "broken": broken}
-                                   for name, broken in (("a", []), ("a", ["I1"]), ("a", []), ("b", ["I1"])))
-        self.assertEqual(record.current([old, failed, other]), [old, failed, other])
-        self.assertEqual(record.current([old, failed, other, new]), [other, new])
-
-    def test_have_a_row_for_each_scenario_that_ran(self):
-        text = record.catalogue_table([self.RUN, {**self.RUN, "interruption": 300, "broken": ["I1"]}], ["a", "b"])
-        self.assertEqual(text.splitlines()[0], "In all of them: 0 lost, 0 twice, 0 two writers.")
-        self.assertEqual(text.splitlines()[4:], ["| a | 2 | 1 | 20 | 300 |"])
-
-    def test_have_a_row_for_each_piece_of_everyday_work(self):
-        work = {"what": "a dump, the writer", "interruption": 20, "moved": False, "troubled": []}
-        moved = {**work, "interruption": 900, "moved": True, "troubled": ["the slave REPLICATION_FAIL"]}
-        text = record.works_table([{"server": "one", "works": [work]}, {"server": "other", "works": [moved]}, {"server": "other"}])
-        self.assertEqual(text.splitlines()[0], "| work | one | other |")
-        self.assertEqual(text.splitlines()[2:],
-                         ["| a dump, the writer | 20 ms | 900 ms; the writer moved; the slave REPLICATION_FAIL |"])
-
-    def test_tell_the_spread_of_many_runs(self):
-        text = record.catalogue_table([{**self.RUN, "interruption": gap} for gap in (1, 2, 3, 4, 5)], ["a"])
-        self.assertTrue(text.endswith("| a | 5 | 50 | 5 | 3 | 5 |"), text)
-
-    def test_of_everyday_work_stand_apart(self):
-        found = record.sections([self.RUN, {**self.RUN, "name": "b"}], ["a", "b"], {"b"})
-        self.assertIn("| a |", found["catalogue s"])
-        self.assertNotIn("| b |", found["catalogue s"])
-        self.assertIn("| b |", found["everyday"])
-
-    def test_replace_only_their_sections(self):
-        text = "x\n<!-- random: begin -->\nold\n<!-- random: end -->\ny"
-        self.assertEqual(record.replace_sections(text, {"random": "new"}), text.replace("old", "new"))
-        with self.assertRaises(ValueError):
-            record.replace_sections("x", {"random": "new"})
 
 
 if __name__ == "__main__":

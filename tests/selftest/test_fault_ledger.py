@@ -1,0 +1,195 @@
+# SPDX-FileCopyrightText: mmm-ha contributors
+# SPDX-License-Identifier: GPL-2.0-or-later
+"""The ledger of the fault catalogue: it keeps every failure, knows whose turn it is, and says what has not run."""
+import itertools
+import pathlib
+import shutil
+import subprocess
+import tempfile
+import types
+import unittest
+
+from faults import ledger, main, record, turns
+from faults.ledger import EARLIER, Entry
+from faults.runs import Run
+from faults.scenario import MARIADB, MYSQL
+
+
+def day(number):
+    return f"2026-01-{number:02}T00:00:00Z"
+
+
+def passed(name, state, number, server="s"):
+    return Entry(name, server, state, day(number), passed=1, acknowledged=10, longest_ms=100 * number)
+
+
+def failed(name, state, number, server="s"):
+    return Entry(name, server, state, day(number), failed=1, lost=2, failed_seeds=(number,))
+
+
+def job(name, lab=(), server="s"):
+    return types.SimpleNamespace(name=name, lab=lab), server, 1
+
+
+class TheLedger(unittest.TestCase):
+    def test_takes_the_figures_of_a_run(self):
+        run = Run("a", "s", 7, day(1), broken=["I1"], acknowledged=9, lost=1, duplicated=2, two_writers=3, interruption=40)
+        self.assertEqual(ledger.entry_of(run, "s", "x"), Entry("a", "s", "x", day(1), 0, 1, 9, 1, 2, 3, 40, (7,)))
+
+    def test_keeps_a_failure_when_a_later_run_passes(self):
+        self.assertEqual(ledger.condensed([passed("a", "x", 3), failed("a", "x", 1), passed("a", "x", 2)]),
+                         [Entry("a", "s", "x", day(3), 2, 1, 20, 2, 0, 0, 300, (1,))])
+
+    def test_keeps_scenarios_servers_and_states_apart(self):
+        entries = [passed("a", "y", 1), passed("a", "x", 2), passed("b", "x", 1), passed("a", "x", 1, "t")]
+        self.assertEqual(ledger.condensed(reversed(entries)), entries)
+
+    def test_is_bounded_and_still_counts_every_run(self):
+        entries = []
+        for number in range(1, 21):
+            entries = ledger.condensed([*entries, (failed if number < 6 else passed)("a", f"state{number}", number)])
+        self.assertEqual([entry.state for entry in entries], [EARLIER, "state18", "state19", "state20"])
+        self.assertEqual((entries[0].passed, entries[0].failed, entries[0].failed_seeds), (12, 5, (3, 4, 5)))
+
+    def test_is_read_as_it_was_written(self):
+        entries = ledger.condensed([failed("a", "x", 1), failed("a", "x", 2), passed("b", "x", 1)])
+        self.assertEqual(ledger.parse(ledger.to_text(entries)), entries)
+
+    def test_is_refused_with_a_line_that_is_no_entry(self):
+        for line in ("<<<<<<< HEAD", "a\ts\tx\tday\t1\tmany\t0\t0\t0\t0\t0\t-"):
+            with self.assertRaisesRegex(ValueError, "line 5 "):
+                ledger.parse(ledger.to_text([]) + line)
+
+    def test_grows_from_session_to_session(self):
+        with tempfile.TemporaryDirectory() as folder:
+            for entry in (failed("a", "x", 1), passed("a", "x", 2)):
+                ledger.add(f"{folder}/ledger", entry)
+            self.assertEqual([(entry.passed, entry.failed) for entry in ledger.read(f"{folder}/ledger")], [(1, 1)])
+
+    def test_of_the_repository_can_be_read(self):
+        self.assertEqual(ledger.to_text(ledger.read(ledger.PATH)), pathlib.Path(ledger.PATH).read_text(encoding="utf-8"))
+
+
+class TheTurn(unittest.TestCase):
+    @staticmethod
+    def order(jobs, entries):
+        return [scenario.name for scenario, _, _ in turns.longest_waiting_first(jobs, entries, "now")]
+
+    def test_is_of_what_has_not_run_on_this_state_and_then_of_the_oldest(self):
+        entries = [passed("a", "now", 2), failed("b", "now", 1), passed("c", "old", 4), passed("d", "old", 3),
+                   passed("e", "now", 9, "another server")]
+        self.assertEqual(self.order(map(job, "abcde"), entries), list("edcba"))
+
+    def test_is_shared_with_those_of_the_same_lab_that_have_not_run_either(self):
+        jobs = [job("a", "one"), job("b", "two"), job("c", "one"), job("d", "one")]
+        entries = [passed("a", "old", 1), passed("b", "old", 2), passed("c", "old", 3), passed("d", "now", 4)]
+        self.assertEqual(self.order(jobs, entries), list("acbd"))
+
+    def test_of_another_lab_comes_after_a_dozen(self):
+        many = [f"m{number}" for number in range(30)]
+        entries = [passed(many[0], "old", 1), passed("b", "old", 2), *(passed(name, "old", 3) for name in many[1:])]
+        self.assertEqual(self.order([*map(job, many), job("b", "two")], entries).index("b"), turns.IN_ONE_LAB)
+
+    def test_comes_to_all_when_the_catalogue_is_run_in_parts(self):
+        jobs, entries = [job(name, lab) for name, lab in zip("abcdefg", itertools.cycle("xyz"))], []
+        for number in range(1, 8):
+            entries.append(passed(self.order(jobs, entries)[0], "now", number))
+        self.assertEqual(sorted(entry.scenario for entry in entries), list("abcdefg"))
+
+
+class ASession(unittest.TestCase):
+    @staticmethod
+    def plan(*words):
+        return main.plan(main.parse(words), [], "now", lambda server: "no micromamba" if server == MYSQL else "")
+
+    def test_skips_by_name_what_has_no_server(self):
+        jobs, skipped = self.plan("--only", "what-gh-ost-does", "--repeat", "2")
+        self.assertEqual(skipped, [("what-gh-ost-does", MYSQL, "no micromamba")])
+        self.assertEqual([server == MYSQL for _, server, _ in jobs], [False, False])
+
+    def test_mixes_faults_on_the_servers_that_can_be_had(self):
+        jobs, skipped = self.plan("--random", "--seed", "5", "--server", MYSQL, "--server", MARIADB)
+        self.assertEqual([job[1:] for job in itertools.islice(jobs, 2)], [(MARIADB, 5), (MARIADB, 6)])
+        self.assertEqual(skipped, [(record.MIX, MYSQL, "no micromamba")])
+        self.assertEqual(list(self.plan("--random", "--server", MYSQL)[0]), [])
+
+    def test_without_time_begins_no_run(self):
+        self.assertEqual(main.Session([job("a")], 0, self.fail).run(1, "f"), [])
+
+
+class TheSummary(unittest.TestCase):
+    def test_counts_this_state_and_names_what_failed_or_has_not_run(self):
+        entries = ledger.condensed([failed("a", "now", 2), passed("a", "now", 3), passed("b", "now", 4), failed("b", "old", 1),
+                                    passed("c", ledger.UNKNOWN, 5), failed(record.MIX, "now", 4)])
+        lines = record.summary(entries, {"s": ["a", "b", "c"], "t": ["a"]}, "now").splitlines()
+        self.assertEqual(lines[0], "State of the sources: `now`. The last runs of its scenarios: 2026-01-03 to 2026-01-04.")
+        self.assertEqual(lines[4:], ["| s | 3 | 2 | 3 | 1 | 20 | 2 | 0 | 0 | 0.4 | 2 | 1 |",
+                                     "| s, mixed faults | - | - | 1 | 1 | 0 | 2 | 0 | 0 | 0.0 | 0 | 0 |",
+                                     "| t | 1 | 0 | 0 | - | - | - | - | - | - | 0 | 0 |",
+                                     "",
+                                     "* s, failed on this state: `a` (1 of 2), `random-mix` (1 of 1).",
+                                     "* s, failed on other states: `b` (1 of 1).",
+                                     "* s, not run on this state: `c`.",
+                                     "* t, not run on this state: all."])
+
+    def test_tells_of_failures_that_the_catalogue_has_no_place_for(self):
+        self.assertIn("* s, failed on this state: `gone` (1 of 1).", record.summary([failed("gone", "now", 1)], {}, "now"))
+
+    def test_replaces_only_its_part_of_the_document(self):
+        text = f"x\n{record.BEGIN}\nold\n{record.END}\ny"
+        self.assertEqual(record.with_summary(text, "new"), text.replace("old", "new"))
+        with self.assertRaises(ValueError):
+            record.with_summary("x", "new")
+
+
+class TheStateOfTheSources(unittest.TestCase):
+    def setUp(self):
+        self.root = pathlib.Path(tempfile.mkdtemp())
+        self.addCleanup(shutil.rmtree, self.root)
+        for name in ("CMakeLists.txt", "CMakePresets.json", "tests/faults/x", "stage/usr/agent",
+                     *(f"{folder}/x" for folder in ("cmake", "lib", "mmm-compat", "ocf-agent", "snmp", "stonith"))):
+            self.write(name, "first")
+        shutil.copy(f"{ledger.FOLDER}/source-state", self.root / "tests/faults")
+
+    def write(self, name, text):
+        (self.root / name).parent.mkdir(parents=True, exist_ok=True)
+        (self.root / name).write_text(text, encoding="utf-8")
+
+    def state(self, *words):
+        return subprocess.run(["tests/faults/source-state", *words], cwd=self.root, capture_output=True, text=True,
+                              check=True).stdout.strip()
+
+    def test_changes_with_the_product_alone(self):
+        first = self.state()
+        for name in ("docs/a.md", "tests/faults/x", "lib/README.md"):
+            self.write(name, "second")
+        self.assertEqual(self.state(), first)
+        self.write("lib/x", "second")
+        self.assertNotEqual(self.state(), first)
+
+    def test_of_a_stage_is_that_which_it_was_built_from(self):
+        first = self.state()
+        self.assertEqual((self.state("stage"), self.state("none")), (ledger.UNKNOWN, ledger.UNKNOWN))
+        self.state("stage", first)
+        self.write("lib/x", "second")
+        shutil.copytree(self.root / "stage", self.root / "copy")
+        self.write("stage/usr/agent", "by hand")
+        self.assertEqual((self.state("copy"), self.state("stage")), (first, ledger.UNKNOWN))
+
+    def test_of_a_stage_is_unknown_when_they_changed_during_the_build(self):
+        first = self.state()
+        self.write("lib/x", "second")
+        self.state("stage", first)
+        self.assertEqual(self.state("stage"), ledger.UNKNOWN)
+
+    def test_has_every_folder_that_the_product_is_built_from(self):
+        repository = pathlib.Path(ledger.FOLDER).parent.parent
+        lines = (repository / "CMakeLists.txt").read_text(encoding="utf-8").splitlines()
+        for folder in (line[len("add_subdirectory("):-1] for line in lines if line.startswith("add_subdirectory(")):
+            before = self.state()
+            self.write(f"{folder}/new", "second")
+            self.assertNotEqual(self.state(), before, folder)
+
+
+if __name__ == "__main__":
+    unittest.main()
