@@ -48,6 +48,7 @@ def of_faults(whole, budget):
     """Scenarios of the fault catalogue, those with the same kind of cluster in one job. `whole`: not just the part that is
     meant for each run."""
     from faults import main as catalogue, runs  # pylint: disable=import-outside-toplevel
+    from mmmlab import servers  # pylint: disable=import-outside-toplevel
 
     def job(cluster, entries):
         def run(lab, only, results):
@@ -56,8 +57,9 @@ def of_faults(whole, budget):
                 for entry in entries:
                     if only and only not in name_of(*entry):
                         continue
-                    if budget.is_over():
-                        results.append(Result(name_of(*entry), SKIPPED, 0, budget.reason))
+                    reason = servers.why_unavailable(entry[1]) or (budget.reason if budget.is_over() else "")
+                    if reason:
+                        results.append(Result(name_of(*entry), SKIPPED, 0, reason))
                         continue
                     done = lane.run(*entry)
                     results.append(Result(name_of(*entry), FAILED if done.broken else PASSED, done.seconds,
