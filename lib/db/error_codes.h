@@ -9,6 +9,7 @@
 namespace mmm::db {
 
 constexpr unsigned table_access_denied = 1142;
+constexpr unsigned unreadable_source_files = 1201;
 constexpr unsigned lock_wait_timeout = 1205;
 constexpr unsigned no_such_log_event = 1220;
 constexpr unsigned workers_left_gaps = 1802;

@@ -306,7 +306,7 @@ Result<> MariadbServer::set_source(const Source& source)
         return std::move(set).error().during("setting the position to go on from");
     }
     const auto& version = connection().server_version();
-    auto changed = connection().execute(
+    const auto change =
         cat("CHANGE MASTER TO MASTER_HOST=",
             connection().quoted(source.address),
             ", MASTER_PORT=",
@@ -317,7 +317,14 @@ Result<> MariadbServer::set_source(const Source& source)
             connection().quoted(source.account.password),
             ", MASTER_USE_GTID=slave_pos, MASTER_CONNECT_RETRY=1, MASTER_HEARTBEAT_PERIOD=1",
             tls_options(version, version_of_source(version, source)),
-            source.at_once ? ", MASTER_DELAY=0" : ""));
+            source.at_once ? ", MASTER_DELAY=0" : "");
+    auto changed = connection().execute(change);
+    // A power cut may leave master.info or relay-log.info empty, and the server takes no source
+    // before it has removed them. A new source drops the relay log anyway; the position stays.
+    if (!changed && connection().last_error_number() == unreadable_source_files) {
+        changed = forget_source();
+        changed = changed ? connection().execute(change) : std::move(changed);
+    }
     return changed ? std::move(changed)
                    : Result<>(std::move(changed).error().during(
                          cat("pointing replication at ", source.address)));

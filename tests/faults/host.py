@@ -1,7 +1,10 @@
 # SPDX-FileCopyrightText: mmm-ha contributors
 # SPDX-License-Identifier: GPL-2.0-or-later
 """Hosts lose their power, stand still, and come back."""
+import os
+
 from faults.scenario import BOTH, scenario
+from faults.scene import LabError
 
 
 def switch_on(scene, *nodes):
@@ -162,3 +165,44 @@ def all_hosts_lose_what_was_not_synced(scene):
     switch_on(scene, *hosts)
     scene.wait("settled")
     scene.writes_go_on()
+
+
+def cut_power_and_empty(scene, node, name):
+    """MariaDB does not sync master.info and relay-log.info when it makes them, so a power cut may leave them without content."""
+    scene.power(node, "off")
+    os.truncate(scene.lab_path("nodes", node, "own", "var", "lib", "mysql", name), 0)
+
+
+@scenario(longest=10)
+def replicas_cannot_read_their_source(scene):
+    """A power cut leaves master.info empty on one replica, the next one relay-log.info on the other: both follow again."""
+    for node, name in zip(scene.random.sample((scene.other, "slave1"), 2), ("master.info", "relay-log.info")):
+        scene.note(f"{name} of {node}")
+        cut_power_and_empty(scene, node, name)
+        scene.wait(f"node={node}:fenced")
+        switch_on(scene, node)
+        scene.assert_replicates(node, scene.writer_)
+        scene.wait_for(f"the end of the doubt about {node}", lambda node=node: not scene.attribute(node, "mmm-unproven-mysql"))
+
+
+@scenario(moves=range(0, 2), longest=120)
+def the_only_acknowledging_replica_cannot_read_its_source(scene):
+    """The last writes are in the slave's relay log alone when it loses its power with the writer, and its master.info is empty
+    afterwards: the other master is refused until the last writer is back."""
+    scene.cut_replication(scene.other, scene.writer_)
+    scene.replica_sql("slave1", "STOP REPLICA SQL_THREAD")
+    scene.writes_for(1)
+    name = scene.random.choice(("master.info", "relay-log.info"))
+    scene.note(name)
+    cut_power_and_empty(scene, "slave1", name)
+    scene.power(scene.writer_, "off")
+    scene.power("slave1", "on")
+
+    def is_refused():
+        if scene.shell(scene.other, "mysql -Ne 'SELECT @@read_only' || true").strip() == "0":
+            raise LabError(f"{scene.other} has opened without what slave1 had acknowledged")
+        return "slave1 may lack what it had acknowledged" in scene.shell(scene.other, "mmm_control why || true")
+    scene.wait_for("a refusal", is_refused, 120)
+    scene.heal_replication(scene.other)
+    switch_on(scene, scene.writer_)
+    scene.writes_go_on(120)

@@ -308,6 +308,12 @@ Result<> write_back(const std::string& /*directory*/)
     return {};
 }
 
+// A simulated server always reads its master.info, so it has no relay log that it does not show.
+bool has_relay_files(const std::string& /*relay_base*/, const std::string& /*datadir*/)
+{
+    return false;
+}
+
 std::vector<fs::path> files_of(const std::string& log_base)
 {
     const auto& log = world().here().database.log;

@@ -23,6 +23,21 @@ PromotionRules without_unproven_masters(PromotionRules rules, const UnprovenHost
 
 } // namespace
 
+ReceivedDoubt doubt_after_restart(const std::optional<ServerFacts>& facts, const Restart& restart)
+{
+    if (!facts) {
+        return restart.lost_power ? ReceivedDoubt::lost_power : ReceivedDoubt::none;
+    }
+    // By how far it got in master.info and relay-log.info, MariaDB shows no link, or one without a
+    // relay log. It keeps no such files once it has forgotten its source; MySQL does.
+    const bool shows_relay_log = facts->link && !facts->link->applier_place.file.empty();
+    if (facts->family == ServerFamily::mariadb && restart.relay_files && !shows_relay_log) {
+        return ReceivedDoubt::unopened;
+    }
+    return restart.lost_power && facts->link && !restart.relay_synced ? ReceivedDoubt::lost_power
+                                                                      : ReceivedDoubt::none;
+}
+
 std::string unproven_attribute(std::string_view resource)
 {
     return attribute_name("unproven", resource);

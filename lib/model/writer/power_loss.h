@@ -16,6 +16,23 @@
 
 namespace mmm::model {
 
+/// What is known of a host whose server has just started.
+struct Restart {
+    bool lost_power = false;   ///< the host went down under the server that ran before
+    bool relay_synced = false; ///< the server is known to sync what it receives
+    bool relay_files = false;  ///< files of a relay log are on the disk
+};
+
+/// Why a server that has just started may not show all that it had acknowledged.
+enum class ReceivedDoubt {
+    none,
+    lost_power, ///< the end of its relay log may not have reached the disk
+    unopened,   ///< MariaDB has a relay log, and could not read the files that lead to it
+};
+
+/// `facts` is nothing when the server could not be asked.
+ReceivedDoubt doubt_after_restart(const std::optional<ServerFacts>& facts, const Restart& restart);
+
 /// The transient node attribute of such a host: "mmm-unproven-mysql".
 std::string unproven_attribute(std::string_view resource);
 

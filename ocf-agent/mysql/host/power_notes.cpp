@@ -113,13 +113,24 @@ void look_for_power_loss(const ocf::Call& call, const Settings& settings, db::Se
     const bool is_lossless = settings.durability == model::Durability::lossless;
     // A promotion has decided about what it may lack.
     const bool is_decided = was_writer || (facts && !facts->uses_gtid);
-    const bool proves = !facts || !facts->link || (log && log->relay_synced);
+    const auto doubt = model::doubt_after_restart(
+        facts ? std::optional(*facts) : std::nullopt,
+        {.lost_power = lost_power,
+         .relay_synced = log && log->relay_synced,
+         .relay_files = !log || has_relay_files(log->relay_base, settings.datadir)});
+    if (doubt == model::ReceivedDoubt::unopened) {
+        log::warning(
+            cat("the server of ",
+                call.environment.node,
+                " could not read master.info or relay-log.info, so that it is unknown what it had "
+                "received; it forgets its source and fetches that again from the writer"));
+    }
     if (!is_lossless && lost_end) {
         memory[had_key] = nobody_knows;
         memory.erase(goal_key);
     } else if (is_lossless && is_decided) {
         memory.erase(had_key);
-    } else if (is_lossless && lost_power && !proves) {
+    } else if (is_lossless && doubt != model::ReceivedDoubt::none) {
         memory[had_key] = had_at_most(call);
         memory.erase(goal_key);
     }
@@ -135,7 +146,7 @@ void look_for_power_loss(const ocf::Call& call, const Settings& settings, db::Se
     if (had.empty() && !had_doubt) {
         return;
     }
-    if (is_lossless && lost_power && !had.empty()) {
+    if (is_lossless && lost_power && !had.empty() && doubt != model::ReceivedDoubt::unopened) {
         log::warning(
             cat(call.environment.node,
                 " has lost its power, and perhaps received transactions that were not on its disk "

@@ -72,6 +72,27 @@ Result<> remove_server_uuid(const std::string& datadir)
     return removed ? sync(path.parent_path()) : Result<>();
 }
 
+bool has_relay_files(const std::string& relay_base, const std::string& datadir)
+{
+    const auto base = fs::path(datadir) / relay_base;
+    const auto is_of_relay_log = [&](const fs::path& file) {
+        const auto number = file.extension().string();
+        const bool is_numbered =
+            number.size() > 1 && number.find_first_not_of("0123456789", 1) == std::string::npos;
+        // The server's own name for it begins with a name that the host may have had before.
+        return is_numbered && (relay_base.empty() ? file.stem().string().ends_with("-relay-bin")
+                                                  : file.stem() == base.filename());
+    };
+    std::error_code failed;
+    for (fs::directory_iterator entry(base.parent_path(), failed), end; !failed && entry != end;
+         entry.increment(failed)) {
+        if (is_of_relay_log(entry->path())) {
+            return true;
+        }
+    }
+    return static_cast<bool>(failed);
+}
+
 std::vector<fs::path> files_of(const std::string& log_base)
 {
     std::vector<fs::path> files;

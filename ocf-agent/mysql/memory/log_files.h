@@ -27,6 +27,10 @@ Result<> remove_server_uuid(const std::string& datadir);
 /// cannot be read.
 std::vector<std::filesystem::path> files_of(const std::string& log_base);
 
+/// Whether a file of a relay log (db::BinaryLog::relay_base) is there, whatever its index says. One
+/// that no option names is with the data. True as well when the directory cannot be read.
+bool has_relay_files(const std::string& relay_base, const std::string& datadir);
+
 /// Waits until the kernel has written all that the file system of a directory has. Errors: what the
 /// system says.
 Result<> write_back(const std::string& directory);
