@@ -3,7 +3,7 @@
 """Sessions: those of monitoring agents, and those that somebody kills."""
 import contextlib
 
-from support.lab_cluster import PROGRAM
+from support.lab_cluster import PROGRAM, LabError
 
 from faults.scenario import BOTH, LOSSLESS, scenario
 
@@ -94,6 +94,12 @@ def nobody_closes_connections(scene):
     with scene.work("max_connections used up, and a move"), scene.connections(40):
         scene.wait_for("the connections", lambda: is_full(scene, scene.writer_))
         scene.writes_for(5)
-        scene.move_to(scene.other)
+        # Not move_to(), which logs in to the new writer: the pool may fill that one before a replica connects, which then
+        # keeps the one place for administrators. The watcher, which is connected already, sees whether the server opens.
+        told = scene.control("move_role", "writer", scene.other)
+        if not told.startswith("OK: "):
+            raise LabError(f"move_role writer {scene.other}: {told.strip()}")
+        scene.writes_go_on()
+    scene.wait(f"writer={scene.other}")
     for node in (scene.writer_, scene.other):
         scene.sql(node, "SET GLOBAL max_connections = 100")
