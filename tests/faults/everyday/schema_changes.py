@@ -58,14 +58,22 @@ def log_reader(scene, node):
 
 
 def cut_over(scene, writer):
-    """gh-ost's last step: one session keeps both tables locked while another one's RENAME waits for them."""
+    """gh-ost's last step: one session keeps both tables locked until another one's RENAME waits for them."""
+    def sessions(condition):
+        return scene.sql(writer, f"SELECT ID FROM information_schema.PROCESSLIST WHERE {condition}")
     locker = ("SELECT GET_LOCK('gh-ost.1.lock', 0); SET SESSION lock_wait_timeout = 6; CREATE TABLE app._orders_del (id INT "
               "AUTO_INCREMENT PRIMARY KEY) ENGINE=InnoDB COMMENT='ghost-cut-over-sentry'; LOCK TABLES app.orders WRITE, "
-              "app._orders_del WRITE; SELECT SLEEP(2); DROP TABLE app._orders_del; UNLOCK TABLES")
-    with scene.session(writer, locker):
-        scene.wait_for("the lock", lambda: scene.sql(
-            writer, "SELECT COUNT(*) FROM information_schema.PROCESSLIST WHERE INFO LIKE 'SELECT SLEEP(2)%'") == "1")
-        scene.sql(writer, "SET SESSION lock_wait_timeout = 9; RENAME TABLE app.orders TO app._orders_del, app._orders_gho TO app.orders")
+              "app._orders_del WRITE; SELECT GET_LOCK('go-on', 1000); DROP TABLE app._orders_del; UNLOCK TABLES")
+    rename = "RENAME TABLE app.orders TO app._orders_del, app._orders_gho TO app.orders"
+    # The locker goes on when the session that has the lock 'go-on' ends.
+    with scene.session(writer, "SELECT GET_LOCK('go-on', 0); SELECT SLEEP(1000)"):
+        brake = scene.wait_for("the brake", lambda: scene.sql(writer, "SELECT IFNULL(IS_USED_LOCK('go-on'), '')"))
+        with scene.session(writer, locker):
+            scene.wait_for("the lock", lambda: sessions("INFO LIKE 'SELECT GET_LOCK(_go-on_, 1000)'"))
+            with scene.session(writer, rename):
+                scene.wait_for("the RENAME to wait", lambda: sessions("INFO LIKE 'RENAME TABLE%' AND STATE LIKE 'Waiting for table%'"))
+                scene.sql(writer, f"KILL {brake}")
+                scene.wait_for("the new table", lambda: scene.sql(writer, "SHOW TABLES FROM app LIKE '_orders_gho'") == "")
 
 
 @scenario(moves=range(1, 3), servers=BOTH, longest=15)
@@ -85,6 +93,7 @@ def what_gh_ost_does(scene):
         scene.kill(scene.other)
         scene.writes_go_on()
     same_everywhere(scene, "app.orders", "app._orders_del")
+    scene.sql(scene.writer(), "DROP TABLE app.orders, app._orders_del")  # the lab may see this scenario again
 
 
 TABLES = (
