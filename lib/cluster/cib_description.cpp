@@ -189,7 +189,8 @@ void read_constraints(const XmlElement& constraints, ClusterDescription& into)
                 .first_action = first_action,
                 .then = element.text("then"),
                 .then_action = element.text("then-action", first_action),
-                .symmetrical = is_symmetrical(element)});
+                .symmetrical = is_symmetrical(element),
+                .optional = element.text("kind") == "Optional"});
         }
     }
 }

@@ -76,7 +76,7 @@ class TheFilesOfTwoMastersAndASlave(ClusterTest):
             self.assertEqual(status, 3)
             self.assertEqual(told.splitlines(), [
                 '~ parameter of reader: ip "192.168.0.71 192.168.0.72" -> "192.168.0.71 192.168.0.72 192.168.0.73"',
-                "+ constraint demote mysql-clone then stop writer",
+                "+ constraint demote mysql-clone then stop writer (optional)",
                 "  stays: constraint location-writer-M1-5: writer 5 on M1"])
             self.assertEqual(self.config("apply", "--yes")[0], 0)
             self.wait_until_whole()

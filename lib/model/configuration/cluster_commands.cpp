@@ -122,6 +122,7 @@ struct Pcs {
             plan.then_action,
             " ",
             plan.then,
+            plan.optional ? " kind=Optional" : "",
             " symmetrical=",
             plan.symmetrical ? "true" : "false",
             "\n");
@@ -212,7 +213,7 @@ struct Crmsh {
         return cat(
             "order ",
             plan.id,
-            " Mandatory: ",
+            plan.optional ? " Optional: " : " Mandatory: ",
             plan.first,
             ":",
             plan.first_action,

@@ -40,7 +40,8 @@ struct Describe {
             plan.then_action,
             " ",
             plan.then,
-            plan.symmetrical ? " (symmetrical)" : "");
+            plan.symmetrical ? " (symmetrical)" : "",
+            plan.optional ? " (optional)" : "");
     }
 
     std::string operator()(const LocationSpec& plan) const

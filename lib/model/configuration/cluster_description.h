@@ -58,7 +58,7 @@ struct ColocationSpec {
     std::string score = "INFINITY";
 };
 
-/// Mandatory, in one direction only unless symmetrical.
+/// In one direction only unless symmetrical.
 struct OrderingSpec {
     std::string id;
     std::string first;
@@ -66,6 +66,7 @@ struct OrderingSpec {
     std::string then;
     std::string then_action;
     bool symmetrical = false;
+    bool optional = false; ///< holds only when both actions are due; else it is mandatory
 };
 
 struct ExpressionSpec {

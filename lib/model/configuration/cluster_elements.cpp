@@ -103,6 +103,7 @@ struct Element {
             attribute("first-action", plan.first_action),
             attribute("then", plan.then),
             attribute("then-action", plan.then_action),
+            plan.optional ? attribute("kind", "Optional") : "",
             attribute("symmetrical", plan.symmetrical ? "true" : "false"),
             "/>\n");
     }

@@ -320,8 +320,15 @@ private:
             .resource = name,
             .with = clone_id(),
             .with_role = "Promoted"});
-        constraints.emplace_back(
-            OrderingSpec{cat("demote-then-", name), clone_id(), "demote", name, "stop"});
+        constraints.emplace_back(OrderingSpec{
+            .id = cat("demote-then-", name),
+            .first = clone_id(),
+            .first_action = "demote",
+            .then = name,
+            .then_action = "stop",
+            // A mandatory one blocks the stop of the address, and a node's shutdown with it, when
+            // the demotion was done in an earlier transition and no host is promoted.
+            .optional = true});
     }
 
     /// Where the roles may be: first the writer, then each other role.

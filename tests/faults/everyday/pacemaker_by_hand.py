@@ -1,6 +1,9 @@
 # SPDX-FileCopyrightText: mmm-ha contributors
 # SPDX-License-Identifier: GPL-2.0-or-later
 """What administrators type who know Pacemaker, and not mmm_control."""
+import pathlib
+
+from faults.everyday.backups import held, hold
 from faults.scenario import BOTH, scenario
 
 
@@ -48,14 +51,46 @@ def resources_restarted_and_switched_off(scene):
         pcs(scene, "resource", "manage", "mysql-clone")
 
 
+def in_background(scene, node, command):
+    scene.run_on(node, "sh", "-c", 'setsid --fork sh -c "$0" </dev/null >/dev/null 2>&1', command)
+
+
+def stop_pacemaker_at(scene, node, sign):
+    """As soon as that file is there, which all nodes see: on a busy machine commands to one node after the other are seconds apart."""
+    in_background(scene, node, f"until [ -e {sign} ] || [ ! -d {scene.folder} ]; do sleep 0.02; done; exec pacemakerd --shutdown")
+
+
+def start_when_stopped(scene):
+    for node in scene.nodes:
+        scene.wait(f"mysqld={node}:down")
+        scene.wait_for(f"the end of Pacemaker on {node}", lambda node=node: not scene.shell(node, "pgrep -x pacemakerd || true").strip())
+    for node in scene.nodes:
+        in_background(scene, node, "PCMK_logfacility=none exec pacemakerd -f")
+
+
 @scenario(moves=range(0, 2), longest=60)
 def the_cluster_is_switched_off_for_the_night(scene):
-    """pcs cluster stop --all, and start --all: the same writer again, with everything."""
+    """pcs cluster stop --all, and start --all: a writer again, with everything."""
+    sign = pathlib.Path(scene.folder, "stop")
     with scene.work("all of the cluster stopped and started"):
         for node in scene.nodes:
-            scene.run_on(node, "sh", "-c", "setsid --fork pacemakerd --shutdown </dev/null >/dev/null 2>&1")
-        for node in scene.nodes:
-            scene.wait(f"mysqld={node}:down")
-            scene.wait_for("the end of Pacemaker", lambda node=node: scene.shell(node, "pgrep -x pacemakerd || true").strip() == "")
-        for node in scene.nodes:
-            scene.shell(node, "PCMK_logfacility=none setsid --fork pacemakerd -f </dev/null >/dev/null 2>&1")
+            stop_pacemaker_at(scene, node, sign)
+        sign.touch()
+        start_when_stopped(scene)
+
+
+@scenario(moves=range(0, 2), longest=60)
+def the_cluster_is_switched_off_during_a_demotion(scene):
+    """pcs cluster stop --all reaches the writer's host first, and the others while a lock holds up its demotion: the writer's
+    address is stopped although nobody is promoted any more, and Pacemaker ends everywhere."""
+    sign = pathlib.Path(scene.folder, "stop")
+    scene.sql(scene.writer_, "CREATE TABLE app.in_the_way (id INT PRIMARY KEY)")
+    with scene.work("all of the cluster stopped during a demotion, and started"), \
+            hold(scene, scene.writer_, "LOCK TABLES app.in_the_way WRITE"):
+        held(scene, scene.writer_)
+        for node in (scene.other, "slave1"):
+            stop_pacemaker_at(scene, node, sign)
+        scene.shell(scene.writer_, "setsid --fork pacemakerd --shutdown </dev/null >/dev/null 2>&1; "
+                                   f"until mysql -e 'SHOW PROCESSLIST' | grep -q 'read_only=ON'; do sleep 0.02; done; touch {sign}")
+        start_when_stopped(scene)
+    scene.sql(scene.writer(), "DROP TABLE app.in_the_way")

@@ -117,10 +117,12 @@ TEST(OldWords, MeanTheSame)
         constraints(described(
             cib("",
                 R"(<rsc_colocation id="a" rsc="w" with-rsc="m" with-rsc-role="Master"/>)"
-                R"(<rsc_order id="b" first="m" then="w" first-action="promote"/>)"
+                R"(<rsc_order id="b" first="m" then="w" first-action="promote" kind="Optional"/>)"
                 R"(<rsc_location id="c" rsc="w" node="M1" score="5" role="Started"/>)"))),
         ElementsAre(
-            "w with Promoted m (INFINITY)", "promote m then promote w (symmetrical)", "w 5 on M1"));
+            "w with Promoted m (INFINITY)",
+            "promote m then promote w (symmetrical) (optional)",
+            "w 5 on M1"));
 }
 
 class MoreThanADescription : public testing::TestWithParam<const char*> {};

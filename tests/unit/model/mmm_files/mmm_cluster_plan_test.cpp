@@ -78,7 +78,7 @@ TEST(ThePlan, HasTheDatabaseAndTheRoles)
         constraints(made),
         ElementsAre(
             "writer-with-promoted: writer with Promoted mysql-clone (INFINITY)",
-            "demote-then-writer: demote mysql-clone then stop writer",
+            "demote-then-writer: demote mysql-clone then stop writer (optional)",
             "offline-is-no-writer: Promoted mysql-clone -INFINITY where mmm-admin-mysql eq offline",
             "readers-where-served: reader-clone -INFINITY where mmm-admin-mysql eq offline or "
             "mmm-state-mysql eq ADMIN_OFFLINE or mmm-state-mysql eq AWAITING_RECOVERY or "
