@@ -36,6 +36,15 @@ class AnOlderConfiguration(ClusterTest):
         self.carry_out("\n".join(sorted(ADDED)))
         self.assertEqual(self.advice(), (set(), set()))
 
+    def test_is_told_to_make_its_order_optional_by_hand_or_by_mmm_config(self):
+        mandatory = """cibadmin --modify --xml-text '<rsc_order id="demote-then-writer" kind="Mandatory"/>'"""
+        self.carry_out(mandatory)
+        [command] = re.findall(r"^cluster: .* Next: (cibadmin .*)", self.run_on("M1", "mmm_control", "why"), re.MULTILINE)
+        for cure in (command, f"{mandatory}; mmm_config apply --yes"):
+            self.carry_out(cure)
+            self.assertNotIn("cibadmin", self.run_on("M1", "mmm_control", "why"))
+            self.assertIn("nothing to do", self.run_on("M1", "mmm_config", "diff"))
+
 
 if __name__ == "__main__":
     import unittest

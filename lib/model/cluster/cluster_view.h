@@ -145,6 +145,7 @@ struct Ordering {
     std::string first_action;
     std::string then;
     std::string then_action;
+    bool mandatory = false;
 };
 
 /// A location constraint; node is empty for a rule about anything else than a node's name.

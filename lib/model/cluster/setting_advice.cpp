@@ -93,6 +93,26 @@ void advise_on_late_addresses(const ClusterConfiguration& configuration, Advice&
     }
 }
 
+/// Pacemaker cannot stop the address when the demotion was done in an earlier transition.
+void advise_on_blocked_addresses(const ClusterConfiguration& configuration, Advice& advice)
+{
+    for (const auto& order : configuration.orderings) {
+        const bool is_of_address =
+            std::ranges::any_of(configuration.resources, [&](const ResourceDefinition& resource) {
+                return resource.is_named(order.then) && is_address(resource);
+            });
+        if (is_of_address && order.mandatory && order.first_action == "demote") {
+            advice.push_back(
+                {cat("\"pcs cluster stop --all\" may hang on the writer's node (the constraint ",
+                     order.id,
+                     " is mandatory)"),
+                 cat("cibadmin --modify --xml-text '<rsc_order id=\"",
+                     order.id,
+                     "\" kind=\"Optional\"/>'")});
+        }
+    }
+}
+
 /// The delay spares the host whose resources have the highest sum of priorities. The database adds
 /// one more where it is promoted, so nothing else may differ between the hosts.
 void advise_on_fencing_delay(const ClusterConfiguration& configuration, Advice& advice)
@@ -134,6 +154,7 @@ std::vector<SettingAdvice> setting_advice(const ClusterConfiguration& configurat
     advise_on_transitions(configuration, advice);
     advise_on_failed_starts(configuration, advice);
     advise_on_late_addresses(configuration, advice);
+    advise_on_blocked_addresses(configuration, advice);
     advise_on_fencing_delay(configuration, advice);
     return advice;
 }

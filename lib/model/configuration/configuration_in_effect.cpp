@@ -106,7 +106,12 @@ ClusterConfiguration in_effect(const ClusterDescription& description)
                  .together = is_positive(colocation->score)});
         } else if (const auto* order = std::get_if<OrderingSpec>(&constraint)) {
             result.orderings.push_back(
-                {order->id, order->first, order->first_action, order->then, order->then_action});
+                {order->id,
+                 order->first,
+                 order->first_action,
+                 order->then,
+                 order->then_action,
+                 !order->optional});
         } else if (const auto* location = std::get_if<LocationSpec>(&constraint)) {
             result.locations.push_back(location_in_effect(*location));
         }

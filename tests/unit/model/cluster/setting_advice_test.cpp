@@ -83,6 +83,19 @@ TEST(AnAddressThatStartsAfterThePromotion, ShallComeUpWithTheServer)
         ElementsAre(advice("constraint late", "pcs constraint delete late")));
 }
 
+TEST(AnOrderBehindTheDemotion, MustNotBeMandatory)
+{
+    auto configuration = documented();
+    configuration.orderings = {
+        {"blocks", "mysql-clone", "demote", "writer", "stop", true},
+        {"of-others", "mysql-clone", "demote", "web", "stop", true}};
+    EXPECT_THAT(
+        setting_advice(configuration),
+        ElementsAre(advice(
+            "constraint blocks",
+            R"(cibadmin --modify --xml-text '<rsc_order id="blocks" kind="Optional"/>')")));
+}
+
 TEST(AFencingDelay, MustNotSpareTheHostWithTheMostReaders)
 {
     auto configuration = documented();
