@@ -12,8 +12,9 @@ import sys
 import threading
 import time
 
-from faults import ledger, record, turns
+from faults import ledger, record, server_table, turns
 from faults.catalogue import CATALOGUE
+from faults.everyday.versions import LATER_SERIES
 from faults.random_mix import RANDOM
 from faults.runs import Lane
 from faults.scenario import MARIADB
@@ -128,7 +129,7 @@ def parse(argv):
                         help="run first what has waited longest, and begin no run after so many seconds")
     parser.add_argument("--labs", type=int, default=LABS_AT_ONCE, choices=(1, 2, 3, 4), help="clusters at once (2)")
     parser.add_argument("--quick", action="store_true", help="the scenarios that the usual test run has")
-    parser.add_argument("--record", action="store_true", help="write the ledger's summary into docs/reliability.md")
+    parser.add_argument("--record", action="store_true", help="write the ledger's summary into docs/reliability.md and README.md")
     parser.add_argument("--ledger", default=ledger.PATH, metavar="FILE", help="another one than tests/faults/ledger.tsv, for trials")
     parser.add_argument("--list", action="store_true", help="list the scenarios")
     options = parser.parse_args(argv)
@@ -181,6 +182,7 @@ def main(argv):
     entries = ledger.read(options.ledger)
     if options.record:
         record.write_document(record.summary(entries, catalogue_by_server(), ledger.source_state()))
+        record.write_document(server_table.table(entries, kinds.KINDS, LATER_SERIES, ledger.source_state()), record.README)
     tell_progress(entries, state)
     failed = sum(1 for run in runs if run.broken)
     print(f"{len(runs) - failed} passed, {failed} failed, {len(skipped)} skipped")

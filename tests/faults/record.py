@@ -10,6 +10,7 @@ from faults.ledger import grouped, total
 
 MIX = "random-mix"
 DOCUMENT = os.path.join(REPOSITORY, "docs", "reliability.md")
+README = os.path.join(REPOSITORY, "README.md")
 BEGIN, END = "<!-- ledger: begin -->", "<!-- ledger: end -->"
 HEAD = ("server", "scenarios", "ran on this state", "runs", "failed", "acknowledged", "lost", "twice", "two writers",
         "longest s without writes", "runs on other states", "failed there")
@@ -82,12 +83,12 @@ def with_summary(document, text):
     before, begun, rest = document.partition(BEGIN)
     _, ended, after = rest.partition(END)
     if not begun or not ended:
-        raise ValueError(f"docs/reliability.md lacks {BEGIN} or {END}")
+        raise ValueError(f"the document lacks {BEGIN} or {END}")
     return f"{before}{BEGIN}\n{text}\n{END}{after}"
 
 
-def write_document(text):
-    with open(DOCUMENT, encoding="utf-8") as file:
+def write_document(text, path=DOCUMENT):
+    with open(path, encoding="utf-8") as file:
         document = with_summary(file.read(), text)
-    with open(DOCUMENT, "w", encoding="utf-8") as file:
+    with open(path, "w", encoding="utf-8") as file:
         file.write(document)

@@ -36,7 +36,8 @@ def mysql_upgrades_its_tables(scene):
             scene.shell(node, "mv /etc/mysql/my.cnf.usual /etc/mysql/my.cnf")
 
 
-NEXT_SERIES = {"mariadb-10.5": "mariadb-10.11", "mariadb-10.11": "mariadb-11.8", "mysql-8.0": "mysql-8.4"}
+LATER_SERIES = {"mariadb-10.5": ("mariadb-10.11",), "mariadb-10.11": ("mariadb-11.8",), "mysql-5.7": ("mysql-8.0", "mysql-8.4"),
+                "mysql-8.0": ("mysql-8.4",)}
 OLD_LOGINS = "printf '[mysqld]\\nloose_mysql_native_password = ON\\n' >/etc/mysql/mysql.conf.d/zzz-logins.cnf"
 
 
@@ -71,14 +72,14 @@ def upgrade_cluster(scene, series):
 @scenario(servers=("mariadb-10.5", MARIADB, MYSQL), longest=10, moves=1, spoils=True)
 def a_new_release_host_by_host(scene):
     """The next series, as docs/runbooks.md says: MariaDB 10.5 to 10.11, 10.11 to 11.8, MySQL 8.0 to 8.4."""
-    upgrade_cluster(scene, NEXT_SERIES[scene.server])
+    upgrade_cluster(scene, *LATER_SERIES[scene.server])
 
 
 @scenario(servers=("mysql-5.7",), longest=10, moves=2, spoils=True)
 def two_new_releases_host_by_host(scene):
     """MySQL 5.7 to 8.0, and on to 8.4 with the accounts of 5.7. In the end a host can be cloned."""
-    upgrade_cluster(scene, "mysql-8.0")
-    upgrade_cluster(scene, "mysql-8.4")
+    for series in LATER_SERIES[scene.server]:
+        upgrade_cluster(scene, series)
     scene.run_on(scene.writer(), "mmm_clone", "slave1", within=300)
 
 
