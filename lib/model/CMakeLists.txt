@@ -3,7 +3,7 @@
 mmm_library(mmm_model
     gtid/closed_domain.cpp gtid/mariadb_gtid.cpp gtid/mysql_gtid.cpp gtid/transactions.cpp
     server/account_statements.cpp server/local_changes.cpp server/log_place.cpp server/preflight.cpp server/preflight_data.cpp
-    server/privileges.cpp
+    server/privileges.cpp server/version_rule.cpp
     history/move_history.cpp history/move_history_text.cpp
     host/admin_order.cpp host/host_checks.cpp host/host_progress.cpp host/host_reason.cpp host/host_report.cpp host/host_state.cpp
     host/host_verdict.cpp host/operator_request.cpp host/unreached_server.cpp
@@ -19,7 +19,8 @@ mmm_library(mmm_model
     mmm_files/mmm_faults.cpp mmm_files/mmm_merge.cpp mmm_files/mmm_refusals.cpp
     control/admin_plan.cpp control/cluster_findings.cpp control/explanation.cpp control/forced_promotion.cpp
     control/mode_plan.cpp control/move_plan.cpp control/move_preview.cpp control/prospects.cpp
-    control/reader_findings.cpp control/transfer_findings.cpp
+    control/reader_findings.cpp control/transfer_findings.cpp control/version_findings.cpp
+    control/left_behind.cpp
     copies/backup_set.cpp copies/copy_position.cpp copies/copy_way.cpp copies/transfer_look.cpp
     copies/transfer_state.cpp
     monitoring/alert_event.cpp monitoring/cluster_snapshot.cpp monitoring/metric_text.cpp monitoring/mib_values.cpp)

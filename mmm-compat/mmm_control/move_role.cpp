@@ -49,14 +49,21 @@ public:
             return std::move(*reply);
         }
         plan_ = std::get<MovePlan>(std::move(decision));
+        if (plan_.kind == MovePlan::Kind::writer) {
+            followers_ = model::sort_followers(model::series_of_hosts(look_.roles), plan_.host);
+        }
         std::string warning;
         if (auto refusal = ask_servers(warning)) {
             return Reply{std::move(*refusal)};
         }
         auto reply = execute();
-        if (!warning.empty()) {
-            reply.error = reply.error.empty() ? warning : cat(warning, "; ", reply.error);
-        }
+        // On stderr: scripts match MMM's sentence.
+        auto notes =
+            has_moved_ ? model::describe_followers(followers_) : std::vector<std::string>();
+        notes.insert(notes.begin(), warning);
+        notes.push_back(reply.error);
+        std::erase(notes, "");
+        reply.error = join(notes, "; ");
         return reply;
     }
 
@@ -135,10 +142,13 @@ private:
             warning = cat("the servers were not asked: ", situation.error().message);
             return std::nullopt;
         }
+        followers_ = model::find_followers(*situation); // also of hosts with an older agent
         warning = join(model::find_gaps(*situation), "; ");
         const auto objections = model::find_objections(*situation);
-        return objections.empty() ? std::nullopt
-                                  : std::optional(model::objection_reply(plan_, objections));
+        return objections.empty()
+                   ? std::nullopt
+                   : std::optional(model::objection_reply(
+                         plan_, objections, !model::objection_to_versions(*situation)));
     }
 
     /// For the history of moves. That it cannot be written is no reason not to move.
@@ -287,6 +297,7 @@ private:
             const auto now = model::judge_move(plan_, known_, look_.cluster.status, look_.roles);
             // A balanced role may come back at once, as it does with MMM.
             if (plan_.kind == MovePlan::Kind::balanced || now.state == State::reached) {
+                has_moved_ = true;
                 return Reply{model::moved_reply(plan_)};
             }
             progress.reason = cat("it did not stay there: ", now.reason);
@@ -307,6 +318,8 @@ private:
     MoveManner manner_;
     ClusterLook look_;
     MovePlan plan_;
+    model::Followers followers_;
+    bool has_moved_ = false;
     std::vector<model::FailedAction> known_;
 };
 

@@ -38,8 +38,11 @@ Reply plan_move_role(const CommandLine& line, const CommandContext& context, con
     const auto situation = context.servers.observe_move(
         look->cluster, look->roles, plan, Deadline::after(limits.servers));
     if (!situation) {
+        const auto versions = model::describe_followers(
+            model::sort_followers(model::series_of_hosts(look->roles), host));
         return Reply{
             cat(heading,
+                versions.empty() ? "" : cat("versions:\n  ", join(versions, "\n  "), "\n"),
                 "the cluster has nothing against it\nnot known: the servers were not asked: ",
                 situation.error().message,
                 "\n")};

@@ -20,7 +20,7 @@ ROOMS = {
         "host": {"server"},
         "log": {"gtid", "server"},
         "writer": {"history", "host", "log", "server"},
-        "cluster": {"host"},
+        "cluster": {"host", "server"},
         "configuration": {"cluster"},
         "mmm_files": {"cluster", "configuration", "host"},
         "copies": {"cluster", "gtid", "server"},

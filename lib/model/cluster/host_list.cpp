@@ -4,6 +4,7 @@
 
 #include "lib/base/cat.h"
 #include "lib/base/text.h"
+#include "lib/model/host/attribute_names.h"
 
 #include <algorithm>
 #include <utility>
@@ -70,6 +71,10 @@ private:
         const bool failed = read_instances(host);
         host.promotion_score =
             parse_number<int>(value_of(node.attributes, cat("master-", database_.id)));
+        if (host.running) {
+            host.series = series_of_version(
+                value_of(node.attributes, attribute_name("version", database_.id)));
+        }
         if (auto progress =
                 HostProgress::parse(value_of(node.attributes, progress_attribute(database_.id)))) {
             host.progress = std::move(*progress);

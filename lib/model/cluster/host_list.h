@@ -9,6 +9,7 @@
 #include "lib/model/host/host_progress.h"
 #include "lib/model/host/host_reason.h"
 #include "lib/model/host/host_report.h"
+#include "lib/model/server/privileges.h"
 
 #include <cstdint>
 #include <optional>
@@ -39,6 +40,8 @@ struct Host {
     /// Its server runs and does not let the agent in; the reason says why.
     bool kept_out = false;
     std::optional<int> promotion_score;
+    /// Of its server. Unknown while that does not run, and when the host has an older agent.
+    std::optional<ServerSeries> series;
     /// What it is busy with before it can be promoted.
     std::optional<HostProgress> progress;
     Checks reported;

@@ -132,6 +132,9 @@ void explain_successor(Situation& at, const Host& current)
             *next->promotion_score,
             ", ",
             meaning_of_score(*next->promotion_score)));
+    if (next->series != current.series) {
+        explain_left_behind(at, *next);
+    }
 }
 
 void explain_missing_writer(Situation& at)
@@ -187,6 +190,7 @@ void look_at_writer(Situation& at)
     }
     for (const auto* host : hosts) {
         explain_writer(at, *host);
+        explain_left_behind(at, *host);
     }
     explain_successor(at, *hosts.front());
 }
@@ -282,6 +286,7 @@ explain(const ClusterView& view, const MmmView& roles, std::string_view host, Lo
 {
     Situation at{.view = view, .roles = roles, .host = host, .local_time = local_time};
     explain_cluster(at);
+    explain_mixed_versions(at);
     look_at_writer(at);
     look_at_preferences(at);
     look_at_hosts(at);

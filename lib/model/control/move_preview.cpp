@@ -157,6 +157,40 @@ std::vector<std::string> objections_to_clients(const MoveSituation& situation)
 
 } // namespace
 
+Followers find_followers(const MoveSituation& situation)
+{
+    std::vector<HostSeries> hosts;
+    const auto add = [&hosts](const HostFacts& host) {
+        hosts.push_back(
+            {host.name, host.facts ? series_of_version(host.facts->version) : std::nullopt});
+    };
+    add(situation.candidate);
+    std::ranges::for_each(situation.others, add);
+    for (const auto& name : situation.rules.hosts) {
+        if (std::ranges::count(hosts, name, &HostSeries::name) == 0) {
+            hosts.push_back({name, {}}); // its server is down
+        }
+    }
+    std::ranges::sort(hosts, {}, &HostSeries::name);
+    return sort_followers(hosts, situation.candidate.name);
+}
+
+std::optional<std::string> objection_to_versions(const MoveSituation& situation)
+{
+    const auto followers = find_followers(situation);
+    auto replicas = followers.left_behind;
+    std::erase_if(replicas, [&](const HostSeries& host) { return host.name == situation.writer; });
+    if (situation.rules.durability != Durability::lossless || replicas.empty() ||
+        !followers.able.empty()) {
+        return std::nullopt;
+    }
+    return cat(
+        "no host is known to be able to follow ",
+        list_with_versions({followers.writer}),
+        ", so with durability=lossless no other host might ever apply its writes; first upgrade ",
+        list_with_versions(replicas));
+}
+
 Decision preview_promotion(const MoveSituation& situation)
 {
     auto peers = situation.others;
@@ -183,6 +217,9 @@ std::vector<std::string> find_objections(const MoveSituation& situation)
                 situation.max_backlog));
     }
     std::ranges::move(objections_to_clients(situation), std::back_inserter(objections));
+    if (auto objection = objection_to_versions(situation)) {
+        objections.push_back(std::move(*objection));
+    }
     const auto* writer = find_writer(situation);
     if (candidate.facts && (writer == nullptr || writer->facts)) {
         const auto decision = preview_promotion(situation);
@@ -225,12 +262,18 @@ std::string render_preview(const MovePlan& plan, const MoveSituation& situation)
     }
     text += clients(situation);
     text += bullets("not known:", find_gaps(situation));
-    text += objections.empty() ? "nothing speaks against it\n"
-                               : bullets("against it, and move_role would refuse:", objections);
-    return text;
+    const auto versions = describe_followers(find_followers(situation));
+    text += bullets("versions:", versions);
+    if (!objections.empty()) {
+        return text + bullets("against it, and move_role would refuse:", objections);
+    }
+    return text + (versions.empty()
+                       ? "nothing speaks against it\n"
+                       : "nothing else speaks against it, and move_role would do it\n");
 }
 
-std::string objection_reply(const MovePlan& plan, const std::vector<std::string>& objections)
+std::string objection_reply(
+    const MovePlan& plan, const std::vector<std::string>& objections, bool waiting_helps)
 {
     return cat(
         "ERROR: Can't move role '",
@@ -239,7 +282,9 @@ std::string objection_reply(const MovePlan& plan, const std::vector<std::string>
         plan.host,
         "': ",
         join(objections, "; "),
-        ". Nothing was changed. Please, wait some time or use move_role --now.");
+        ". Nothing was changed. ",
+        waiting_helps ? "Please, wait some time or use move_role --now."
+                      : "To move it all the same, use move_role --now.");
 }
 
 } // namespace mmm::model

@@ -3,6 +3,7 @@
 // What a planned move of the writer would do, and what the servers have against it. Pure.
 #pragma once
 
+#include "lib/model/control/left_behind.h"
 #include "lib/model/control/move_plan.h"
 #include "lib/model/server/server_activity.h"
 #include "lib/model/writer/writer_plans.h"
@@ -36,14 +37,23 @@ Decision preview_promotion(const MoveSituation& situation);
 /// them.
 std::vector<std::string> find_objections(const MoveSituation& situation);
 
+/// The one of these objections that no wait ends: with durability=lossless no host is known to
+/// follow the candidate. None against the last move of a rolling upgrade, which leaves only the
+/// old writer behind.
+std::optional<std::string> objection_to_versions(const MoveSituation& situation);
+
+/// Who can follow the candidate, by the versions that the servers say.
+Followers find_followers(const MoveSituation& situation);
+
 /// What could not be asked and is no objection, one line each.
 std::vector<std::string> find_gaps(const MoveSituation& situation);
 
 /// The steps on both hosts with their reasons, the candidate's lag, clients' work on the writer,
-/// and what speaks against the move.
+/// who is left behind, and what speaks against the move.
 std::string render_preview(const MovePlan& plan, const MoveSituation& situation);
 
 /// A refusal of "move_role" because of objections, in the form of MySQL-MMM's.
-std::string objection_reply(const MovePlan& plan, const std::vector<std::string>& objections);
+std::string objection_reply(
+    const MovePlan& plan, const std::vector<std::string>& objections, bool waiting_helps = true);
 
 } // namespace mmm::model

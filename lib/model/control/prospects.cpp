@@ -6,6 +6,7 @@
 #include "lib/base/text.h"
 #include "lib/model/cluster/cluster_fencing.h"
 #include "lib/model/host/host_state.h"
+#include "lib/model/server/version_rule.h"
 
 #include <algorithm>
 #include <array>
@@ -41,6 +42,7 @@ public:
               &Judge::look_at_failures,
               &Judge::look_at_access,
               &Judge::look_at_work,
+              &Judge::look_at_version,
               &Judge::look_at_server,
               &Judge::look_at_mode,
               &Judge::look_at_score}) {
@@ -273,6 +275,30 @@ private:
                              describe(*host_.progress)),
                          "wait"))
                    : std::nullopt;
+    }
+
+    /// The error of such a replica names a character set or an event, and not the cause.
+    [[nodiscard]] std::optional<Prospect> look_at_version() const
+    {
+        const auto writer = std::ranges::find_if(roles_.hosts, &Host::promoted);
+        const auto threads = host_.reported.find("rep_threads");
+        const bool has_stopped =
+            threads != host_.reported.end() && !threads->second.ok &&
+            (host_.state == HostState::replication_fail || host_.why() == HostReason::recovery);
+        if (!has_stopped || host_.promotion_score.value_or(0) > 0 || writer == roles_.hosts.end() ||
+            !host_.series || !writer->series ||
+            can_follow(host_.series, writer->series) != CanFollow::no) {
+            return std::nullopt;
+        }
+        return impossible(
+            cat("does not replicate, and its ",
+                display_name(*host_.series),
+                " cannot follow the ",
+                display_name(*writer->series),
+                " of the writer ",
+                writer->name,
+                reason()),
+            cat("upgrade ", host_.name, "; it then goes on where it has stopped"));
     }
 
     [[nodiscard]] std::optional<Prospect> look_at_server() const

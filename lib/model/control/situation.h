@@ -45,6 +45,12 @@ struct Situation {
 /// Quorum, fencing, maintenance: what keeps the cluster as a whole from acting.
 void explain_cluster(Situation& at);
 
+/// That the servers have different series, if they have.
+void explain_mixed_versions(Situation& at);
+
+/// Who cannot follow this host, which is the writer or the next one.
+void explain_left_behind(Situation& at, const Host& host);
+
 /// Which hosts have no reader address, and why.
 void explain_readers(Situation& at);
 

@@ -63,6 +63,23 @@ void follow_in_three_steps(AFakeCluster& cluster, int pause)
     }
 }
 
+TEST(MoveRole, NamesWhoIsLeftBehindBesideTheSentenceOfMmm)
+{
+    for (const auto* line : {"move_role writer M2", "move_role --now writer M2"}) {
+        AFakeCluster cluster;
+        cluster.on_pause = [&](int pause) { follow_in_three_steps(cluster, pause); };
+        cluster.now.runs("M1", "5.7.20").runs("M2", "8.0.33").runs("slave1", "8.0.33");
+        SomeFakeServers servers;
+        servers.situation.versions("5.7.20", "8.0.33", "8.0.33");
+
+        const auto reply = run(cluster, servers, line, patience(milliseconds(60000)));
+
+        EXPECT_EQ(reply.output, moved);
+        EXPECT_THAT(
+            reply.error, ::testing::StartsWith("M2 (MySQL 8.0) leaves M1 (MySQL 5.7) behind"));
+    }
+}
+
 TEST(MoveRole, WaitsForPromotionAddressAndScoreAndLeavesNoConstraint)
 {
     AFakeCluster cluster;

@@ -7,6 +7,7 @@ mmm_unit_test(model_gtid_test
 mmm_unit_test(model_server_test
     SOURCES server/durability_test.cpp server/preflight_data_test.cpp server/preflight_test.cpp
         server/local_changes_test.cpp server/privileges_test.cpp
+    ALONE server/version_rule_test.cpp
     LIBRARIES mmm_model)
 mmm_unit_test(model_history_test
     SOURCES history/move_history_test.cpp
@@ -41,7 +42,7 @@ mmm_unit_test(model_control_test
     SOURCES control/admin_plan_test.cpp control/explanation_test.cpp control/forced_move_test.cpp
         control/forced_promotion_test.cpp control/mode_plan_test.cpp control/move_preview_test.cpp
         control/reader_findings_test.cpp control/transfer_findings_test.cpp
-    ALONE control/move_plan_test.cpp
+    ALONE control/left_behind_test.cpp control/move_plan_test.cpp
     LIBRARIES mmm_model)
 mmm_unit_test(model_copies_test
     SOURCES copies/backup_set_test.cpp copies/copy_position_test.cpp copies/copy_way_test.cpp

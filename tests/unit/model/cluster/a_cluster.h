@@ -77,6 +77,12 @@ public:
         return *this;
     }
 
+    ACluster& runs(std::string_view host, std::string_view version)
+    {
+        node(host).attributes["mmm-version-mysql"] = version;
+        return *this;
+    }
+
     ACluster& without(std::string_view host, std::string_view attribute)
     {
         auto& attributes = node(host).attributes;

@@ -46,6 +46,15 @@ public:
         return *this;
     }
 
+    AMoveSituation&
+    versions(const std::string& m1, const std::string& m2, const std::string& slave1)
+    {
+        other("M1").facts->version = m1;
+        now.candidate.facts->version = m2;
+        other("slave1").facts->version = slave1;
+        return *this;
+    }
+
     HostFacts& other(const std::string& name)
     {
         return now.others[now.others[0].name == name ? 0 : 1];
