@@ -215,18 +215,15 @@ run_program(const std::vector<std::string>& argv, Deadline deadline, std::string
     return result;
 }
 
-Result<pid_t>
-start_detached(const std::vector<std::string>& argv, std::vector<std::string> environment)
+Result<pid_t> start_detached(
+    const std::vector<std::string>& argv, std::vector<std::string> environment, int output)
 {
     const Fd nothing(::open("/dev/null", O_RDWR | O_CLOEXEC));
     if (!nothing.valid()) {
         return system_error("open /dev/null");
     }
-    return spawn(
-        argv,
-        {std::move(environment),
-         {nothing.get(), nothing.get(), nothing.get()},
-         POSIX_SPAWN_SETSID});
+    const int kept = output < 0 ? nothing.get() : output;
+    return spawn(argv, {std::move(environment), {nothing.get(), kept, kept}, POSIX_SPAWN_SETSID});
 }
 
 } // namespace mmm

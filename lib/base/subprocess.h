@@ -29,10 +29,11 @@ struct ProgramOutput {
 Result<ProgramOutput>
 run_program(const std::vector<std::string>& argv, Deadline deadline, std::string_view input = {});
 
-/// Starts argv[0] with this environment in a session of its own, without input and output, and does
-/// not wait for it: it lives on when the caller's process group is killed. Gives its process id.
+/// Starts argv[0] with this environment in a session of its own, without input, and does not wait
+/// for it: it lives on when the caller's process group is killed. Gives its process id. Both of its
+/// outputs go to the open file `output`, or nowhere.
 /// Errors: missing_software when it cannot be executed.
-Result<pid_t>
-start_detached(const std::vector<std::string>& argv, std::vector<std::string> environment);
+Result<pid_t> start_detached(
+    const std::vector<std::string>& argv, std::vector<std::string> environment, int output = -1);
 
 } // namespace mmm

@@ -3,7 +3,7 @@
 mmm_library(mmm_model
     gtid/closed_domain.cpp gtid/mariadb_gtid.cpp gtid/mysql_gtid.cpp gtid/transactions.cpp
     server/account_statements.cpp server/local_changes.cpp server/log_place.cpp server/preflight.cpp server/preflight_data.cpp
-    server/privileges.cpp server/version_rule.cpp
+    server/error_log.cpp server/privileges.cpp server/version_rule.cpp
     history/move_history.cpp history/move_history_text.cpp
     host/admin_order.cpp host/host_checks.cpp host/host_progress.cpp host/host_reason.cpp host/host_report.cpp host/host_state.cpp
     host/host_verdict.cpp host/operator_request.cpp host/unreached_server.cpp

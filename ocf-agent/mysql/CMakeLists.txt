@@ -5,7 +5,7 @@ mmm_agent(mysql
         promote.cpp slow_start.cpp start.cpp stop.cpp validate_all.cpp
         server/disk_room.cpp server/first_statements.cpp server/host_address.cpp server/hung_server.cpp
         server/killed_process.cpp server/log_reader.cpp server/observe.cpp server/server_connections.cpp
-        server/server_process.cpp server/settings.cpp server/waiting_commits.cpp
+        server/server_log.cpp server/server_process.cpp server/settings.cpp server/waiting_commits.cpp
         memory/agent_state.cpp memory/agent_state_file.cpp memory/binlog_archive.cpp memory/cluster_memory.cpp memory/host_memory.cpp
         memory/lease_notes.cpp memory/log_files.cpp memory/lost_hosts.cpp memory/openings.cpp
         memory/recorder.cpp

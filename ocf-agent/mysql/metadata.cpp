@@ -91,7 +91,9 @@ constexpr std::array parameters{
         .name = "log",
         .default_value = "",
         .shortdesc = "Error log",
-        .longdesc = "File for the server's error log; empty: as the option file says.",
+        .longdesc = "File for the server's error log; empty: as the option file says. What the "
+                    "server writes without one, or before it has opened it, is kept in "
+                    "/var/log/mmm-ha/mysql-RESOURCE.log.",
     },
     ocf::Parameter{
         .name = "pid",

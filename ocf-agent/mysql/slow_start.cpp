@@ -74,14 +74,14 @@ void tell(const ocf::Call& call, const Settings& settings)
 }
 
 /// Until it lets the agent in. Errors: it has ended, or stands still.
-Result<std::unique_ptr<db::Server>> wait_for_login(const Settings& settings, pid_t server)
+Result<std::unique_ptr<db::Server>>
+wait_for_login(const Settings& settings, pid_t server, const std::vector<LogEnd>& logs)
 {
     WorkWatch work(server);
     for (;;) {
         auto connected = connect_local(settings, Deadline::after(login_budget), login_budget);
         if (!is_alive(server)) { // whoever answers is another one
-            return Error{
-                Errc::internal, "the server ended while it was starting; its error log says why"};
+            return ended_start(read_server_words(settings, logs));
         }
         if (connected) {
             return connected;
@@ -93,7 +93,8 @@ Result<std::unique_ptr<db::Server>> wait_for_login(const Settings& settings, pid
                     server,
                     ") is starting and has done nothing for ",
                     idle.count() / 1000,
-                    " s")};
+                    " s; see ",
+                    read_server_words(settings, logs).file)};
         }
         ::poll(nullptr, 0, login_interval_ms);
     }
@@ -142,10 +143,20 @@ std::chrono::milliseconds WorkWatch::idle()
     return std::chrono::duration_cast<milliseconds>(now - busy_at_);
 }
 
+Error ended_start(const ServerWords& words)
+{
+    return Error{
+        Errc::internal,
+        words.reason ? cat("it ended with \"", *words.reason, "\"; see ", words.file)
+                     : cat("it ended and logged no error (killed, or no room for its log?); see ",
+                           words.file)};
+}
+
 Result<> go_on_starting(
     const ocf::Call& call,
     const Settings& settings,
     pid_t server,
+    const std::vector<LogEnd>& logs,
     std::function<Result<>(const ocf::Call& call, db::Server& server)> settle)
 {
     const auto& resource = call.environment.resource;
@@ -157,7 +168,7 @@ Result<> go_on_starting(
         auto later = call;
         later.deadline = Deadline::after(call.environment.timeout);
         tell(later, settings);
-        auto connected = wait_for_login(settings, server);
+        auto connected = wait_for_login(settings, server, logs);
         later.deadline = Deadline::after(call.environment.timeout);
         auto settled =
             connected ? settle(later, **connected) : Result<>(std::move(connected).error());

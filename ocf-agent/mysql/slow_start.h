@@ -8,6 +8,7 @@
 
 #include "lib/base/result.h"
 #include "lib/db/server.h"
+#include "ocf-agent/mysql/server/server_log.h"
 #include "ocf-agent/mysql/server/settings.h"
 #include "ocf-agent/runtime/agent.h"
 
@@ -18,6 +19,7 @@
 #include <functional>
 #include <string>
 #include <string_view>
+#include <vector>
 
 namespace mmm::mysql {
 
@@ -40,6 +42,10 @@ private:
 /// hundredth of a second of processor time, 1 for each KiB read or written.
 std::uint64_t work_done(std::string_view stat, std::string_view io);
 
+/// Of a server that has ended while it was starting. Its own reason comes first, since Pacemaker
+/// keeps only the beginning of an exit reason.
+Error ended_start(const ServerWords& words);
+
 /// Waits in the background until the server lets the agent in, then calls `settle` there. A server
 /// that stands still, or that `settle` fails for, is killed: the monitor then reports that it is
 /// gone.
@@ -47,6 +53,7 @@ Result<> go_on_starting(
     const ocf::Call& call,
     const Settings& settings,
     pid_t server,
+    const std::vector<LogEnd>& logs,
     std::function<Result<>(const ocf::Call& call, db::Server& server)> settle);
 
 /// True while go_on_starting() is at work.

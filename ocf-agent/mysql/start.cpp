@@ -18,6 +18,7 @@
 #include "ocf-agent/mysql/server/budgets.h"
 #include "ocf-agent/mysql/server/disk_room.h"
 #include "ocf-agent/mysql/server/observe.h"
+#include "ocf-agent/mysql/server/server_log.h"
 #include "ocf-agent/mysql/server/server_process.h"
 #include "ocf-agent/mysql/slow_start.h"
 
@@ -27,6 +28,7 @@
 #include <chrono>
 #include <optional>
 #include <utility>
+#include <vector>
 
 namespace mmm::mysql {
 
@@ -45,8 +47,12 @@ constexpr int most_ends = 2;
 
 /// Connects as soon as the server listens: a crash recovery may take long. Ends at once when the
 /// process is gone.
-Result<std::unique_ptr<db::Server>>
-wait_until_ready(const Settings& settings, pid_t pid, Deadline deadline, WorkWatch& work)
+Result<std::unique_ptr<db::Server>> wait_until_ready(
+    const Settings& settings,
+    pid_t pid,
+    const std::vector<LogEnd>& logs,
+    Deadline deadline,
+    WorkWatch& work)
 {
     for (;;) {
         auto server = connect_local(settings, deadline, deadline.remaining());
@@ -55,14 +61,14 @@ wait_until_ready(const Settings& settings, pid_t pid, Deadline deadline, WorkWat
             return server;
         }
         if (!is_alive(pid)) {
-            return Error{
-                Errc::internal, "the server ended while it was starting; its error log says why"};
+            return ended_start(read_server_words(settings, logs));
         }
         if (deadline.passed()) {
             return Error{
                 Errc::timeout,
-                "the server is still starting (crash recovery?); its error log shows how far it "
-                "is"};
+                cat("the server is still starting (crash recovery?); ",
+                    read_server_words(settings, logs).file,
+                    " shows how far it is")};
         }
         static_cast<void>(work.idle());
         ::poll(nullptr, 0, static_cast<int>(poll_interval.count()));
@@ -365,13 +371,14 @@ struct Arrival {
     pid_t pid;
     std::chrono::milliseconds idle; ///< how long it has done next to nothing
     Result<std::unique_ptr<db::Server>> server;
+    std::vector<LogEnd> logs = {}; ///< before it was launched
 };
 
-Arrival await(const Settings& settings, pid_t pid, Deadline deadline)
+Arrival await(const Settings& settings, pid_t pid, std::vector<LogEnd> logs, Deadline deadline)
 {
     WorkWatch work(pid);
-    auto server = wait_until_ready(settings, pid, deadline, work);
-    return {pid, work.idle(), std::move(server)};
+    auto server = wait_until_ready(settings, pid, logs, deadline, work);
+    return {pid, work.idle(), std::move(server), std::move(logs)};
 }
 
 /// MariaDB does not start when it would have to take back what stands before something that is no
@@ -383,16 +390,18 @@ Arrival await_without_roll_back(const ocf::Call& call, const Settings& settings,
     if (!crashed || !is_as_crashed(*crashed)) {
         return failed;
     }
+    const auto why = failed.server.error().message;
     Arrival arrival = std::move(failed);
     // Something else may have been in its way, so a server that ended by itself is tried twice.
     int ended = was_killed(arrival.pid) ? 0 : 1;
     while (!call.deadline.passed()) {
         const auto recovery = ended < most_ends ? Recovery::roll_back : Recovery::commit;
+        auto logs = ends_of_logs(settings);
         const auto pid = launch_server(settings, recovery);
         if (!pid) {
             return arrival;
         }
-        arrival = await(settings, *pid, call.deadline);
+        arrival = await(settings, *pid, std::move(logs), call.deadline);
         if (recovery == Recovery::commit) {
             break;
         }
@@ -404,8 +413,9 @@ Arrival await_without_roll_back(const ocf::Call& call, const Settings& settings,
     }
     if (arrival.server) {
         log::warning(
-            "crash recovery could not take back what no other host had acknowledged (the server's "
-            "error log says why): it is kept, and compared with the writer's data");
+            cat("crash recovery could not take back what no other host had acknowledged (",
+                why,
+                "): it is kept, and compared with the writer's data"));
     }
     return arrival;
 }
@@ -436,8 +446,10 @@ Arrival start_with_whole_log(const ocf::Call& call, const Settings& settings, Ar
             cat("the binary log still lacks what the server had committed: ",
                 completed.error().message));
     }
+    auto logs = ends_of_logs(settings);
     const auto pid = launch_server(settings, Recovery::commit);
-    return pid ? await(settings, *pid, call.deadline) : Arrival{0, {}, pid.error()};
+    return pid ? await(settings, *pid, std::move(logs), call.deadline)
+               : Arrival{0, {}, pid.error()};
 }
 
 /// A new life, but for the quarantine: only a look at the writer's data ends that. Otherwise a
@@ -529,21 +541,16 @@ Outcome start_failed(Error error)
     return Outcome::failure(std::move(error).during("could not start the server"));
 }
 
-} // namespace
-
-ocf::Outcome start(const ocf::Call& call)
+Outcome start_server(const ocf::Call& call, const Settings& settings)
 {
-    const auto settings = settings_of(call.parameters);
-    if (auto usable = check_settings(call, settings); !usable) {
-        return Outcome::failure(usable.error());
-    }
     const auto running = find_server(settings);
+    auto logs = ends_of_logs(settings);
     const auto launched =
         running ? Result<Launched>({*running, Recovery::commit}) : launch(call, settings);
     if (!launched) {
         return start_failed(launched.error());
     }
-    auto arrival = await(settings, launched->pid, call.deadline);
+    auto arrival = await(settings, launched->pid, std::move(logs), call.deadline);
     if (!arrival.server && launched->recovery == Recovery::roll_back && !is_alive(arrival.pid)) {
         arrival = await_without_roll_back(call, settings, std::move(arrival));
     } else if (arrival.server && !running) { // also after a start that was killed
@@ -553,7 +560,11 @@ ocf::Outcome start(const ocf::Call& call)
     if (!server && server.error().code == Errc::timeout && arrival.idle < idle_start_limit) {
         log::notice(cat(server.error().message, "; going on in the background"));
         auto begun = go_on_starting(
-            call, settings, arrival.pid, [=](const ocf::Call& later, db::Server& connected) {
+            call,
+            settings,
+            arrival.pid,
+            arrival.logs,
+            [=](const ocf::Call& later, db::Server& connected) {
                 return settle_late(later, settings, connected, running);
             });
         return begun ? Outcome::success() : start_failed(std::move(begun).error());
@@ -573,6 +584,17 @@ ocf::Outcome start(const ocf::Call& call)
     follow_known_writer(call, settings, **server);
     start_mond(call, true);
     return Outcome::success();
+}
+
+} // namespace
+
+ocf::Outcome start(const ocf::Call& call)
+{
+    const auto settings = settings_of(call.parameters);
+    if (auto usable = check_settings(call, settings); !usable) {
+        return Outcome::failure(usable.error());
+    }
+    return start_server(call, settings);
 }
 
 } // namespace mmm::mysql

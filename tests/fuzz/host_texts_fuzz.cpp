@@ -8,6 +8,8 @@
 #include "lib/model/history/move_history.h"
 #include "lib/model/host/admin_order.h"
 #include "lib/model/host/host_report.h"
+#include "lib/model/server/error_log.h"
+#include "lib/model/server/version_rule.h"
 #include "lib/model/writer/writer_record.h"
 #include "ocf-agent/mysql/memory/host_memory.h"
 #include "tests/fuzz/fuzz_input.h"
@@ -29,6 +31,14 @@ void check_attributes(std::string_view text)
     const auto order = model::parse_admin_order(text);
     require(model::parse_admin_order(model::to_text(order)) == order);
     model::parse_interval(text);
+}
+
+/// What a server prints, whose reason becomes a line in the cluster's status.
+void check_words_of_server(std::string_view text)
+{
+    require(model::reason_in_log(text).value_or("").find('\n') == std::string::npos);
+    model::error_log_files(text, "/data", "/run/mysqld.pid", "db1");
+    model::version_in_banner(text);
 }
 
 void check_state_file(std::string_view text)
@@ -76,5 +86,6 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
     constexpr std::array checks{
         check_attributes, check_state_file, check_writer_record, check_history};
     checks[kind % checks.size()](fuzz::text_of(bytes));
+    check_words_of_server(fuzz::text_of(bytes));
     return 0;
 }

@@ -10,6 +10,7 @@
 #include "ocf-agent/mysql/server/hung_server.h"
 #include "ocf-agent/mysql/server/observe.h"
 #include "ocf-agent/mysql/server/server_connections.h"
+#include "ocf-agent/mysql/server/server_log.h"
 #include "ocf-agent/mysql/server/server_process.h"
 #include "tests/simulation/world.h"
 
@@ -72,6 +73,12 @@ std::optional<pid_t> find_killed_server(const Settings& /*settings*/)
     return std::nullopt;
 }
 
+/// All simulated servers of a cluster have one version, so that none waits for another.
+std::string installed_version(const Settings& /*settings*/)
+{
+    return {};
+}
+
 Result<pid_t> launch_server(const Settings& /*settings*/, Recovery recovery)
 {
     local_database().launch(recovery == Recovery::roll_back);
@@ -117,6 +124,18 @@ Result<> kill_server(const Settings& /*settings*/, pid_t pid, Deadline /*deadlin
         ::poll(nullptr, 0, end_interval_ms);
     }
     return {};
+}
+
+// server_log.h: no simulated server has a log.
+
+std::vector<LogEnd> ends_of_logs(const Settings& /*settings*/)
+{
+    return {};
+}
+
+ServerWords read_server_words(const Settings& /*settings*/, const std::vector<LogEnd>& /*ends*/)
+{
+    return {"its log", {}};
 }
 
 // hung_server.h: no simulated server hangs.

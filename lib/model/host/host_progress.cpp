@@ -104,8 +104,8 @@ progress_of(const HostProgress& before, const ServerFacts& facts, std::int64_t n
 std::string describe(const HostProgress& progress)
 {
     if (progress.work == HostProgress::Work::starting) {
-        return "starts its server (crash recovery, or a large buffer pool); the server's error log "
-               "shows how far it is";
+        return "starts its server (crash recovery, or a large buffer pool); the server's "
+               "log_error, or else its log in /var/log/mmm-ha, shows how far it is";
     }
     if (progress.goal_place.known()) {
         return cat(

@@ -10,9 +10,11 @@
 #include "lib/base/subprocess.h"
 #include "lib/base/text.h"
 #include "lib/base/whole_file.h"
+#include "lib/model/server/version_rule.h"
 #include "ocf-agent/mysql/server/first_statements.h"
 #include "ocf-agent/mysql/server/killed_process.h"
 #include "ocf-agent/mysql/server/server_connections.h"
+#include "ocf-agent/mysql/server/server_log.h"
 
 #include <climits>
 
@@ -39,6 +41,7 @@ namespace {
 
 /// What a server needs to go after SIGKILL, but for one with very much memory.
 constexpr std::chrono::milliseconds kill_time{1000};
+constexpr std::chrono::milliseconds banner_limit{3000};
 
 std::string real_path(const std::string& path)
 {
@@ -269,6 +272,13 @@ std::optional<pid_t> find_killed_server(const Settings& settings)
     return std::nullopt;
 }
 
+std::string installed_version(const Settings& settings)
+{
+    const auto said =
+        run_program({settings.binary, "--no-defaults", "--version"}, Deadline::after(banner_limit));
+    return said ? model::version_in_banner(said->standard_output) : std::string();
+}
+
 Result<pid_t> launch_server(const Settings& settings, Recovery recovery)
 {
     for (const auto& file : {settings.socket, settings.pid_file}) {
@@ -276,8 +286,14 @@ Result<pid_t> launch_server(const Settings& settings, Recovery recovery)
             return std::move(made).error();
         }
     }
+    const auto output = open_server_output(settings);
+    if (!output) {
+        log::warning(
+            cat("the server starts, but its output is not kept: ", output.error().message));
+    }
     // Pacemaker kills an agent's process group at a time-out, and the server must live on.
-    return start_detached(server_arguments(settings, recovery), server_environment());
+    return start_detached(
+        server_arguments(settings, recovery), server_environment(), output ? output->get() : -1);
 }
 
 bool is_out_of_reach(const Settings& settings, pid_t pid)

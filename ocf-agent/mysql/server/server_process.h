@@ -10,6 +10,7 @@
 #include <sys/types.h>
 
 #include <optional>
+#include <string>
 
 namespace mmm::mysql {
 
@@ -21,6 +22,9 @@ std::optional<pid_t> find_server(const Settings& settings);
 /// A server of this instance that was killed, and still holds its files (is_left_in_kernel).
 std::optional<pid_t> find_killed_server(const Settings& settings);
 
+/// The version of the server that would be launched; empty when its program does not tell.
+std::string installed_version(const Settings& settings);
+
 /// What crash recovery makes of transactions that are in the binary log and not committed.
 enum class Recovery {
     commit,   ///< they count: this host may be the only one to have them
@@ -30,6 +34,7 @@ enum class Recovery {
 /// Starts the server in a session of its own, read-only, with replication and events off, as rule 1
 /// of the writer move wants it: only promote opens a server. Returns its process id at once; it is
 /// not ready then. Only MariaDB can roll back (its option init-rpl-role=SLAVE, see MDEV-33465).
+/// Its outputs are kept where that is possible (server_log.h).
 Result<pid_t> launch_server(const Settings& settings, Recovery recovery);
 
 /// True while the process has not ended; a zombie has.

@@ -112,8 +112,7 @@ class AStart(OneHost):
 
     def test_of_a_server_that_ends_at_once_says_so_soon(self):
         self.host.configure(no_such_option_at_all=1)
-        outcome = self.do(self.host, "start", GENERIC, "could not start the server", "ended while it was starting",
-                          "error log")
+        outcome = self.do(self.host, "start", GENERIC, "could not start the server", "no_such_option_at_all")
         self.assertLess(outcome.seconds, patient(5))
         self.probe(self.host, NOT_RUNNING)
 

@@ -86,7 +86,7 @@ class ACrashedLog(MysqlTest):
     def test_is_copied_once_however_often_the_server_does_not_start(self):
         self.host.configure(no_such_option=1)
         for _ in range(3):
-            self.do(self.host, "start", GENERIC, "its error log says why", lists=BESIDE_M2)
+            self.do(self.host, "start", GENERIC, "unknown variable", lists=BESIDE_M2)
         self.assertEqual(len(self.copies()), 1)
         self.host.configure(no_such_option=None)
         self.do(self.host, "start", lists=BESIDE_M2)

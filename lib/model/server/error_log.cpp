@@ -1,0 +1,161 @@
+// SPDX-FileCopyrightText: mmm-ha contributors
+// SPDX-License-Identifier: GPL-2.0-or-later
+#include "lib/model/server/error_log.h"
+
+#include "lib/base/cat.h"
+#include "lib/base/text.h"
+
+#include <algorithm>
+#include <array>
+
+namespace mmm::model {
+
+namespace {
+
+constexpr std::string_view error_tag = "[ERROR]";
+constexpr std::size_t longest_reason = 300;
+
+/// Errors that a server survives, and errors that only accompany the one with the cause.
+constexpr std::array<std::string_view, 12> errors_without_cause{
+    "Aborting",
+    "already exists",
+    "Couldn't load plugin named",
+    "Native table",
+    "Incorrect definition of table",
+    "Missing system table",
+    "Operating system error number",
+    "The error means",
+    "Error number",
+    "Plugin initialization aborted",
+    "Failed to set up SSL",
+    "Failed to setup SSL"};
+
+/// What the loader, the reader of option files and the handler of a crash say has no tag.
+constexpr std::array<std::string_view, 5> untagged_errors{
+    "error", "got signal", "assertion", "not found", "could not open"};
+
+template<std::size_t Size>
+bool has_any(std::string_view line, const std::array<std::string_view, Size>& parts)
+{
+    return std::ranges::any_of(
+        parts, [line](std::string_view part) { return line.find(part) != std::string_view::npos; });
+}
+
+/// MySQL 8 goes on with "[MY-010119] [Server]".
+std::string_view behind_tags(std::string_view line)
+{
+    auto rest = trim(line.substr(line.find(error_tag) + error_tag.size()));
+    if (rest.starts_with("[MY-")) {
+        for (int tag = 0; tag < 2 && rest.find(']') != std::string_view::npos; ++tag) {
+            rest = trim(rest.substr(rest.find(']') + 1));
+        }
+    }
+    return rest;
+}
+
+/// "/usr/sbin/mariadbd: " would take a sixth of what Pacemaker keeps of a reason.
+std::string_view without_program(std::string_view message)
+{
+    const auto first_word = message.substr(0, message.find(' '));
+    const bool is_program = first_word.ends_with("mysqld:") || first_word.ends_with("mariadbd:");
+    return is_program ? trim(message.substr(first_word.size())) : message;
+}
+
+std::string without_secrets(std::string_view message)
+{
+    if (const auto quote = message.find(" near '"); quote != std::string_view::npos) {
+        return std::string(message.substr(0, quote));
+    }
+    const auto equals = message.find('=');
+    if (message.starts_with("unknown variable '") && equals != std::string_view::npos) {
+        return cat(message.substr(0, equals), "'");
+    }
+    return std::string(message);
+}
+
+std::string as_reason(std::string_view message)
+{
+    const auto told = without_secrets(without_program(message));
+    std::string reason(trim(std::string_view(told).substr(0, longest_reason), " .;\t\r"));
+    // The reason goes into the cluster's XML, where a broken character makes an update fail.
+    std::ranges::replace_if(
+        reason, [](char character) { return character < ' ' || character > '~'; }, '?');
+    return reason;
+}
+
+bool has_level(std::string_view line)
+{
+    constexpr std::array<std::string_view, 4> levels{"[Note]", "[Warning]", "[System]", error_tag};
+    return has_any(line, levels);
+}
+
+/// The value of the last log_error; empty for one without a name.
+std::optional<std::string> log_error_in(std::string_view options)
+{
+    std::optional<std::string> found;
+    for (auto begin = options.find("--"); begin != std::string_view::npos;) {
+        const auto end = std::min(options.find(" --", begin), options.size());
+        const auto option = trim(options.substr(begin, end - begin));
+        std::string name(option.substr(0, option.find('=')));
+        std::ranges::replace(name, '_', '-');
+        if (name == "--log-error" || name == "--loose-log-error") {
+            found = option.substr(std::min(name.size() + 1, option.size()));
+        } else if (name == "--skip-log-error" || name == "--disable-log-error") {
+            found.reset();
+        }
+        begin = options.find("--", end);
+    }
+    return found;
+}
+
+std::string_view last_part(std::string_view path)
+{
+    return path.substr(path.rfind('/') + 1);
+}
+
+std::string with_extension_err(std::string_view path)
+{
+    const auto name = last_part(path);
+    const auto extension = name.substr(std::min(name.rfind('.'), name.size()));
+    return cat(path.substr(0, path.size() - extension.size()), ".err");
+}
+
+} // namespace
+
+std::vector<std::string> error_log_files(
+    std::string_view options,
+    std::string_view datadir,
+    std::string_view pid_file,
+    std::string_view host)
+{
+    const auto name = log_error_in(options);
+    if (!name) {
+        return {};
+    }
+    if (name->empty()) {
+        return {
+            cat(datadir, "/", host, ".err"),
+            cat(datadir, "/", with_extension_err(last_part(pid_file))),
+            with_extension_err(pid_file)};
+    }
+    const auto path = name->starts_with('/') ? *name : cat(datadir, "/", *name);
+    return {last_part(path).find('.') == std::string_view::npos ? cat(path, ".err") : path};
+}
+
+std::optional<std::string> reason_in_log(std::string_view text)
+{
+    std::optional<std::string> without_cause;
+    for (const auto& line : split(text, "\n")) {
+        if (line.find(error_tag) != std::string::npos) {
+            if (!has_any(line, errors_without_cause)) {
+                return as_reason(behind_tags(line));
+            }
+            without_cause = without_cause.value_or(as_reason(behind_tags(line)));
+        } else if (!has_level(line) && has_any(to_lower(line), untagged_errors)) {
+            return as_reason(line);
+        }
+    }
+    return without_cause;
+}
+
+} // namespace mmm::model

@@ -1,0 +1,151 @@
+// SPDX-FileCopyrightText: mmm-ha contributors
+// SPDX-License-Identifier: GPL-2.0-or-later
+#include "ocf-agent/mysql/server/server_log.h"
+
+#include "lib/base/cat.h"
+#include "lib/base/errno_text.h"
+#include "lib/base/subprocess.h"
+#include "lib/model/server/error_log.h"
+
+#include <climits>
+
+#include <fcntl.h>
+#include <pwd.h>
+#include <sys/stat.h>
+#include <unistd.h>
+
+#include <algorithm>
+#include <array>
+#include <chrono>
+#include <cstdio>
+#include <utility>
+
+namespace mmm::mysql {
+
+namespace {
+
+constexpr const char* output_folder = "/var/log/mmm-ha";
+constexpr std::uint64_t largest_output = 16U << 20U;
+/// Of one start, from its end: a crash recovery reports its progress for hours.
+constexpr std::uint64_t most_to_read = 1U << 20U;
+constexpr std::chrono::milliseconds options_limit{3000};
+
+std::string output_file(const Settings& settings)
+{
+    return cat(output_folder, "/mysql-", settings.resource, ".log");
+}
+
+/// Whoever else may write there could put a link in the file's place.
+Result<> make_output_folder()
+{
+    struct stat folder {};
+
+    if ((::mkdir(output_folder, 0755) != 0 && errno != EEXIST) ||
+        ::stat(output_folder, &folder) != 0) {
+        return system_error(cat("make the directory \"", output_folder, "\""));
+    }
+    if (folder.st_uid != ::geteuid() || (folder.st_mode & (S_IWGRP | S_IWOTH)) != 0) {
+        return Error{
+            Errc::no_permission,
+            cat("others than root may write in ",
+                output_folder,
+                "; give it to root, with mode 755")};
+    }
+    return {};
+}
+
+std::string host_name()
+{
+    std::array<char, HOST_NAME_MAX + 1> name{};
+    return ::gethostname(name.data(), name.size() - 1) == 0 ? name.data() : "";
+}
+
+/// In the order in which the server takes them: the last one counts.
+std::string server_options(const Settings& settings)
+{
+    const auto defaults = run_program(
+        {settings.binary, cat("--defaults-file=", settings.config), "--print-defaults"},
+        Deadline::after(options_limit));
+    return cat(
+        defaults ? defaults->standard_output : "",
+        settings.log.empty() ? "" : cat(" --log-error=", settings.log),
+        " ",
+        join(settings.additional_parameters, " "));
+}
+
+/// The server's account decides what stands under the name of its log, and everybody in the cluster
+/// reads the reason. So root reads only a file of that account.
+std::string read_behind(const LogEnd& end, const Settings& settings)
+{
+    const Fd file(::open(end.file.c_str(), O_RDONLY | O_NOFOLLOW | O_NONBLOCK | O_CLOEXEC));
+    const auto* account = ::getpwnam(settings.user.c_str());
+
+    struct stat status {};
+
+    if (!file.valid() || account == nullptr || ::fstat(file.get(), &status) != 0 ||
+        !S_ISREG(status.st_mode) || status.st_uid != account->pw_uid) {
+        return {};
+    }
+    const auto size = static_cast<std::uint64_t>(status.st_size);
+    const auto written = size < end.size ? size : size - end.size; // a shorter one was rotated
+    std::string text(std::min(written, most_to_read), '\0');
+    const auto got =
+        ::pread(file.get(), text.data(), text.size(), static_cast<off_t>(size - text.size()));
+    text.resize(static_cast<std::size_t>(std::max<ssize_t>(got, 0)));
+    return text;
+}
+
+LogEnd end_of_log(const std::string& file)
+{
+    struct stat status {};
+
+    const bool exists = ::lstat(file.c_str(), &status) == 0;
+    return {file, exists ? static_cast<std::uint64_t>(status.st_size) : 0};
+}
+
+} // namespace
+
+Result<Fd> open_server_output(const Settings& settings)
+{
+    if (auto made = make_output_folder(); !made) {
+        return std::move(made).error();
+    }
+    const auto path = output_file(settings);
+    if (end_of_log(path).size > largest_output) {
+        static_cast<void>(std::rename(path.c_str(), cat(path, ".old").c_str()));
+    }
+    Fd file(::open(path.c_str(), O_WRONLY | O_APPEND | O_CREAT | O_NOFOLLOW | O_CLOEXEC, 0600));
+    // The server's own, as its log_error is: with log_error=/dev/stderr it opens this file again.
+    const auto* account = ::getpwnam(settings.user.c_str());
+    if (!file.valid() ||
+        (account != nullptr && ::fchown(file.get(), account->pw_uid, account->pw_gid) != 0)) {
+        return system_error(cat("open \"", path, "\""));
+    }
+    return file;
+}
+
+std::vector<LogEnd> ends_of_logs(const Settings& settings)
+{
+    std::vector<LogEnd> ends{end_of_log(output_file(settings))};
+    for (const auto& file : model::error_log_files(
+             server_options(settings), settings.datadir, settings.pid_file, host_name())) {
+        ends.push_back(end_of_log(file));
+    }
+    return ends;
+}
+
+ServerWords read_server_words(const Settings& settings, const std::vector<LogEnd>& ends)
+{
+    ServerWords words{output_file(settings), {}};
+    // A server that has opened its log_error writes nowhere else, so its last words are there.
+    for (const auto& end : ends) {
+        const auto text = read_behind(end, settings);
+        auto reason = model::reason_in_log(text);
+        if (reason || (!text.empty() && !words.reason)) {
+            words = {end.file, std::move(reason)};
+        }
+    }
+    return words;
+}
+
+} // namespace mmm::mysql
