@@ -6,7 +6,7 @@ mmm_library(mmm_model
     server/error_log.cpp server/privileges.cpp server/version_rule.cpp
     history/move_history.cpp history/move_history_text.cpp
     host/admin_order.cpp host/host_checks.cpp host/host_progress.cpp host/host_reason.cpp host/host_report.cpp host/host_state.cpp
-    host/host_verdict.cpp host/operator_request.cpp host/unreached_server.cpp
+    host/host_verdict.cpp host/operator_request.cpp host/unreached_server.cpp host/version_standing.cpp
     log/event_groups.cpp log/log_relocation.cpp log/own_writes.cpp log/placed_events.cpp
     writer/following.cpp writer/plan.cpp writer/place_links.cpp writer/place_plans.cpp
     writer/place_promotion.cpp writer/power_loss.cpp writer/promotion_obstacles.cpp writer/promotion_plan.cpp

@@ -10,7 +10,7 @@ mmm_agent(mysql
         memory/lease_notes.cpp memory/log_files.cpp memory/lost_hosts.cpp memory/openings.cpp
         memory/recorder.cpp
         host/failed_server.cpp host/judge.cpp host/neighbours.cpp host/power_notes.cpp host/progress.cpp host/reach.cpp host/report.cpp
-        host/report_check.cpp
+        host/report_check.cpp host/versions.cpp
         replication/admission.cpp replication/client_locks.cpp replication/closing.cpp
         replication/decisions.cpp replication/early_turn.cpp replication/fault_point.cpp replication/follow.cpp replication/lost_writer.cpp
         replication/own_log.cpp replication/plan_runner.cpp replication/promotion_inputs.cpp

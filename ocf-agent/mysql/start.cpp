@@ -7,6 +7,7 @@
 #include "ocf-agent/mysql/actions.h"
 #include "ocf-agent/mysql/host/judge.h"
 #include "ocf-agent/mysql/host/power_notes.h"
+#include "ocf-agent/mysql/host/versions.h"
 #include "ocf-agent/mysql/memory/binlog_archive.h"
 #include "ocf-agent/mysql/memory/cluster_memory.h"
 #include "ocf-agent/mysql/memory/log_files.h"
@@ -594,7 +595,12 @@ ocf::Outcome start(const ocf::Call& call)
     if (auto usable = check_settings(call, settings); !usable) {
         return Outcome::failure(usable.error());
     }
-    return start_server(call, settings);
+    tell_starting_version(call, settings);
+    auto outcome = start_server(call, settings);
+    if (outcome.code != ocf::ExitCode::success || is_still_starting(call.environment.resource)) {
+        forget_starting_version(call, settings); // otherwise the first look at the server does
+    }
+    return outcome;
 }
 
 } // namespace mmm::mysql

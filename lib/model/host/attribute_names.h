@@ -5,6 +5,7 @@
 //
 // Transient, of the node, and seen by location rules:
 //     state reason since address checks    what a host says of itself (host_report.h)
+//     version                              of its server, while that runs
 //     progress                             what it has to apply before it can be promoted
 //     unproven                             it lost its power, and may lack what it had
 //     unreached                            the masters whose servers it does not reach
@@ -14,6 +15,7 @@
 //     gone back                            what a host had when it left, and since when it is back
 // Private, known to the cluster's attribute daemon alone:
 //     closed opened move loss              what hosts tell each other of a move
+//     starting                             the version of a master's server, until it has a score
 //     request accept-loss                  who asked for a promotion, and what they accept to lose
 #pragma once
 

@@ -45,8 +45,10 @@ struct HostObservation {
     bool has_room = true;
     /// Its promotion was put off until it has applied what it received, and it has not yet.
     std::optional<HostProgress> progress;
-    /// Place in the parameter masters; the first is preferred when nothing else tells them apart.
+    /// place_among_masters(): the first is preferred when nothing else tells them apart.
     int rank = 0;
+    /// VersionStanding::awaited
+    std::string awaited_master;
     /// Some other host is the writer, as far as the cluster told this one.
     bool writer_known = false;
     /// Every other master is ONLINE or AWAITING_RECOVERY.

@@ -49,7 +49,8 @@ struct HostJudgement {
     HostMemory memory;
     /// Why it is not ONLINE, or why its state is frozen; empty otherwise.
     std::string reason;
-    /// No value: the host takes no part in promotion (a slave, or its server is down).
+    /// No value: the host takes no part in promotion (a slave, its server is down, or it waits
+    /// for a master of an older version).
     std::optional<int> score;
     /// The transitions, in MMM's sentences.
     std::vector<std::string> log;

@@ -143,6 +143,12 @@ reason_of(const HostMemory& memory, const HostObservation& seen, const StateRule
         if (seen.progress) {
             return cat("is not promoted before it is through: it ", describe(*seen.progress));
         }
+        if (!seen.awaited_master.empty() && !seen.is_writer()) {
+            return cat(
+                "is not promoted while ",
+                seen.awaited_master,
+                " starts, whose older version more hosts can follow");
+        }
         return seen.has_room ? "" : "there is no room left on its disk, so it is not promoted";
     case HostState::unknown:
         break;
@@ -167,6 +173,9 @@ score_of(const HostMemory& memory, const HostObservation& seen, const StateRules
     }
     if (seen.is_writer()) {
         return memory.state == HostState::hard_offline ? score::cut_off_writer : score::writer;
+    }
+    if (!seen.awaited_master.empty()) {
+        return std::nullopt;
     }
     const int score =
         is_set_aside(memory, seen, rules) ? score::never : candidates_score(memory, seen);

@@ -19,7 +19,8 @@ constexpr int cut_off_writer = 50; ///< reaches none of ping_ips, while other ho
 constexpr int cut_off = 25;        ///< the same, and it is not the writer
 constexpr int never = -1000000;    ///< -INFINITY: not even on an operator's preference
 
-/// What a master's place in the list may take off, so that no meaning reaches into the next one.
+/// What a master's place, by the list and by its version, may take off, so that no meaning reaches
+/// into the next one.
 constexpr int most_for_rank = 9;
 
 } // namespace mmm::model::score

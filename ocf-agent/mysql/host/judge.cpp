@@ -11,6 +11,7 @@
 #include "ocf-agent/mysql/host/progress.h"
 #include "ocf-agent/mysql/host/reach.h"
 #include "ocf-agent/mysql/host/report.h"
+#include "ocf-agent/mysql/host/versions.h"
 #include "ocf-agent/mysql/server/budgets.h"
 #include "ocf-agent/mysql/server/disk_room.h"
 #include "ocf-agent/mysql/server/observe.h"
@@ -49,6 +50,8 @@ struct Answers {
     std::optional<bool> ping_answered;
     CachedNeighbours neighbours;
     CachedReach reach;
+    /// Nothing when the cluster was not asked.
+    std::optional<model::VersionStanding> versions;
     bool other_masters_there = false;
 };
 
@@ -67,6 +70,8 @@ Answers gather(
     answers.neighbours = ask_neighbours(call, state);
     if (facts != nullptr) {
         answers.reach = ask_reach(call, settings, state, *facts);
+        const auto versions = ask_versions(call, settings, state, *facts, answers.reach);
+        answers.versions = versions == state.versions ? std::nullopt : std::optional(versions);
     }
     answers.other_masters_there = other_masters_there(call, settings, state);
     return answers;
@@ -80,7 +85,9 @@ observe_host(const ocf::Call& call, const Settings& settings, const AgentState& 
     seen.host = node;
     seen.is_master = settings.is_master(node);
     seen.has_room = has_room(settings.datadir);
-    seen.rank = settings.rank(node);
+    seen.rank = model::place_among_masters(
+        settings.rank(node), static_cast<int>(settings.masters.size()), state.versions);
+    seen.awaited_master = state.versions.awaited;
     seen.was_writer = state.writer == node;
     seen.writer_known = !state.writer.empty() && state.writer != node;
     seen.quarantine = state.quarantine;
@@ -131,9 +138,13 @@ void judge_look(
     const Look& look)
 {
     model::HostJudgement judgement;
+    bool is_first_look = false;
     update_agent_state(call.environment.resource, [&](AgentState& state) {
+        is_first_look = answers.versions && state.versions.asked_at_ms == 0;
+        state.versions = answers.versions.value_or(state.versions);
         auto seen = observe_host(call, settings, state);
         if (look.facts != nullptr) {
+            want_version(call, look.facts->version, state);
             seen.facts = *look.facts;
             state.reach = answers.reach;
             seen.progress = follow_progress(call.environment.resource, *look.facts, state);
@@ -154,6 +165,9 @@ void judge_look(
     });
     log_all(judgement.log);
     publish(call, settings);
+    if (is_first_look) {
+        forget_starting_version(call, settings);
+    }
 }
 
 } // namespace
@@ -230,6 +244,7 @@ void judge_stop(const ocf::Call& call, const Settings& settings, bool server_run
         judgement = model::judge_host(state.host, seen, settings.rules);
         state.host = judgement.memory;
         want(call, judgement, state);
+        want_version(call, {}, state);
     });
     log_all(judgement.log);
     publish_score(call);

@@ -54,6 +54,11 @@ void parse_answers(const StateValues& values, AgentState& state)
         state.reach = CachedReach{value_of(values, "unreached"), number_of(values, "reach_at_ms")};
     }
     state.missed = {value_of(values, "missed"), number_of(values, "missed_at_ms")};
+    state.versions = {
+        static_cast<int>(number_of(values, "versions.older_series")),
+        value_of(values, "versions.awaited"),
+        number_of(values, "versions.awaited_until_ms"),
+        number_of(values, "versions.asked_at_ms")};
     if (values.contains("order")) {
         state.order = CachedOrder{
             value_of(values, "order_configuration"),
@@ -78,6 +83,10 @@ void print_answers(const AgentState& state, StateValues& values)
     }
     values["missed"] = state.missed.hosts;
     values["missed_at_ms"] = std::to_string(state.missed.at_ms);
+    values["versions.older_series"] = std::to_string(state.versions.older_series);
+    values["versions.awaited"] = state.versions.awaited;
+    values["versions.awaited_until_ms"] = std::to_string(state.versions.awaited_until_ms);
+    values["versions.asked_at_ms"] = std::to_string(state.versions.asked_at_ms);
     if (state.order) {
         values["order_configuration"] = state.order->configuration;
         values["order"] = model::to_text(state.order->order);

@@ -8,6 +8,7 @@
 #include "lib/base/result.h"
 #include "lib/model/host/host_progress.h"
 #include "lib/model/host/host_state.h"
+#include "lib/model/host/version_standing.h"
 
 #include <cstdint>
 #include <functional>
@@ -105,6 +106,7 @@ struct AgentState {
     std::optional<CachedOrder> order;
     std::optional<CachedReach> reach;
     MissedNeighbours missed;
+    model::VersionStanding versions;
     /// Node attributes and the promotion score as the cluster shall have them, and as last written:
     /// a look that finds nothing new calls no tool.
     Values wanted;

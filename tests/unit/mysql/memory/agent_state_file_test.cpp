@@ -23,6 +23,7 @@ AgentState a_state()
     state.order = CachedOrder{"17:1.2", {model::AdminOrder::Kind::online, 1763719000}, 5000003};
     state.reach = CachedReach{"refused", 5000004};
     state.missed = {"db1 db3", 5000005};
+    state.versions = {1, "db3", 5120009, 5000009};
     state.wanted = {{"mmm-state-mysql", "ONLINE"}, {"score", ""}};
     state.published = {{"mmm-state-mysql", "AWAITING_RECOVERY"}};
     state.published_at = 1763719201;
