@@ -65,6 +65,7 @@ Summary:        MySQL and MariaDB master-master high availability - resource age
 Requires:       mariadb-connector-c
 Requires:       pacemaker
 Requires:       pacemaker-cli
+Recommends:     logrotate
 Recommends:     mysql-server
 Suggests:       pcs
 
@@ -138,6 +139,7 @@ it.
 %cmake_install
 install -d -m 755 %{buildroot}%{_sysconfdir}/mmm-ha
 install -d -m 755 %{buildroot}%{_sharedstatedir}/mmm-ha
+install -d -m 755 %{buildroot}%{_localstatedir}/log/mmm-ha
 # They name each other, from where they are in the source.
 install -d -m 755 %{buildroot}%{_docdir}/%{name}/docs
 install -p -m 644 docs/*.md %{buildroot}%{_docdir}/%{name}/docs
@@ -188,6 +190,11 @@ install -p -m 644 docs/*.md %{buildroot}%{_docdir}/%{name}/docs
 %{_mandir}/man8/mmm_mond.8*
 %dir %{_sysconfdir}/mmm-ha
 %dir %{_sharedstatedir}/mmm-ha
+%dir %{_localstatedir}/log/mmm-ha
+%config(noreplace) %{_sysconfdir}/logrotate.d/mmm-ha-resource-agents
+%dir %{_sysconfdir}/needrestart
+%dir %{_sysconfdir}/needrestart/conf.d
+%config(noreplace) %{_sysconfdir}/needrestart/conf.d/mmm-ha.conf
 
 %files fence-agent
 %license LICENSE

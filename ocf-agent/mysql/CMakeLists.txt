@@ -23,3 +23,6 @@ target_compile_definitions(ocf_mysql_actions PRIVATE MMM_MOND_FROM_AGENT="${MMM_
 
 # systemd reads this folder on every distribution, wherever that keeps its own units.
 install(FILES pacemaker.service.conf DESTINATION ${MMM_SYSTEMD_DIR}/pacemaker.service.d RENAME mmm-ha.conf)
+# These programs look below /etc, whatever the installation prefix is.
+install(FILES logrotate.conf DESTINATION /etc/logrotate.d RENAME mmm-ha-resource-agents)
+install(FILES needrestart.conf DESTINATION /etc/needrestart/conf.d RENAME mmm-ha.conf)

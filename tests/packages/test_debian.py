@@ -16,7 +16,7 @@ CREDENTIALS = "/etc/mmm-ha/credentials.cnf"
 # What the agents leave on a host, a password, and a database that is nobody's business.
 USED = f"""umask 077; echo secret >{CREDENTIALS}; echo secret >/etc/mmm-ha/monitor.cnf; echo secret >/etc/mmm-ha/alert.cnf; mkdir -p /run/mmm-ha /var/lib/mysql
 echo x >/run/mmm-ha/mysql-mysql.state; echo x >/var/lib/mmm-ha/mysql-mysql.history; echo x >/var/lib/mmm-ha/mysql-mysql.history.lock
-echo data >/var/lib/mysql/ibdata1"""
+echo x >/var/log/mmm-ha/mysql-mysql.log; echo data >/var/lib/mysql/ibdata1"""
 # A host that runs systemd, as far as packages' scripts ask, which lets services be started, and keeps what it was told.
 WITH_SYSTEMD = """mkdir -p /run/systemd/system; rm /usr/sbin/policy-rc.d
 printf '#!/bin/sh\\necho "$@" >>/srv/systemctl\\n' >/usr/bin/systemctl; chmod 755 /usr/bin/systemctl; : >/srv/systemctl"""
@@ -84,6 +84,14 @@ class InACleanDebian(Packages):
     def test_passwords_and_state_have_their_folders(self):
         there = self.installed.files()
         self.assertEqual((there["/etc/mmm-ha"], there["/var/lib/mmm-ha"]), ("d 755 root:root", "d 755 root:root"))
+
+    def test_needrestart_is_told_to_leave_pacemaker_alone(self):
+        """Its main file evaluates ours in this way, behind its own exceptions."""
+        ask = """our %nrconf = (override_rc => {qr(^dbus) => 0}); eval `cat /etc/needrestart/conf.d/mmm-ha.conf`; die $@ if $@;
+            for my $unit (@ARGV) { print "$unit\\n" if grep { $unit =~ $_ && !$nrconf{override_rc}{$_} } keys %{$nrconf{override_rc}} }"""
+        with root_over(self.installed) as host:
+            spared = host.run("perl", "-e", ask, "dbus.service", "pacemaker.service", "corosync.service", "ssh.service")
+        self.assertEqual(spared.split(), ["dbus.service", "pacemaker.service", "corosync.service"])
 
     def test_the_programs_run_with_what_the_packages_depend_on(self):
         with root_over(self.installed) as host:

@@ -19,7 +19,7 @@ def files(listed):
     """path -> (mode, owner), under the names that are the same everywhere; of directories those that are ours."""
     found = {re.sub(r"^/lib/", "/usr/lib/", path): what for path, what in listed.items()}
     return {path: what for path, what in found.items() if not re.match(OF_A_DISTRIBUTION, path)
-            and (what[0][0] != "d" or path in ("/etc/mmm-ha", "/var/lib/mmm-ha"))}
+            and (what[0][0] != "d" or path in ("/etc/mmm-ha", "/var/lib/mmm-ha", "/var/log/mmm-ha"))}
 
 
 class TheRpms(unittest.TestCase):
