@@ -1,7 +1,6 @@
 # SPDX-FileCopyrightText: mmm-ha contributors
 # SPDX-License-Identifier: GPL-2.0-or-later
 """Three masters on their way from MySQL 5.7 to 8.0: the cluster prefers a writer that all can follow."""
-import shutil
 import time
 import unittest
 
@@ -10,7 +9,6 @@ from support.cluster import ClusterTest
 MASTERS = ("M1", "M2", "M3")
 
 
-@unittest.skipUnless(shutil.which("micromamba"), "MySQL 5.7 and 8.0 come from conda-forge, and there is no micromamba")
 class MixedVersions(ClusterTest):
     nodes = MASTERS
     # MMM's files know masters in pairs only, so the third one comes by the agent's parameter.
