@@ -9,6 +9,7 @@
 #include "lib/db/grants.h"
 #include "lib/db/log_events.h"
 #include "lib/db/mysql_answers.h"
+#include "lib/db/mysql_cut_transaction.h"
 #include "lib/db/mysql_relay_log.h"
 #include "lib/db/mysql_semi_sync.h"
 #include "lib/db/mysql_source.h"
@@ -85,7 +86,11 @@ public:
         return acknowledging ? tell("START") : std::move(acknowledging);
     }
 
-    Result<> stop_replication() override { return tell("STOP"); }
+    Result<> stop_replication() override
+    {
+        auto given_up = give_up_cut_transaction(connection(), dialect_);
+        return given_up ? tell("STOP") : std::move(given_up);
+    }
 
     Result<> stop_receiver() override { return tell("STOP", " IO_THREAD"); }
 

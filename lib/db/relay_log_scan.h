@@ -41,6 +41,9 @@ public:
         return first_unapplied_;
     }
 
+    /// The last transaction so far has begun, and not ended.
+    [[nodiscard]] bool is_within_transaction() const { return open_.has_value(); }
+
     /// The numbers of MariaDB leave room for a transaction between the executed ones and that one.
     [[nodiscard]] bool begins_behind_gap() const { return begins_behind_gap_; }
 

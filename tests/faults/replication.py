@@ -50,6 +50,29 @@ def the_candidate_gets_the_rest_from_the_slave(scene):
     switch_on(scene, scene.writer_)
 
 
+@scenario(moves=1, servers=BOTH, longest=25)
+def the_writer_dies_while_it_sends_a_transaction(scene):
+    """The replicas have the beginning of a large transaction, whose end never comes: nobody waits for it."""
+    replicas = (scene.other, "slave1")
+    scene.sql(scene.writer_, "CREATE TABLE app.large (id INT PRIMARY KEY AUTO_INCREMENT, b BLOB)")
+    for node in replicas:  # the megabyte of the transaction below is cut off in its middle
+        scene.shell(node, "nft add table inet part; nft add chain inet part in '{ type filter hook input priority 0 ; }'; "
+                          f"nft add rule inet part in ip saddr {scene.address(scene.writer_)} tcp sport 3306 "
+                          "meta length gt 1400 quota over 300 kbytes counter drop")
+    rows = ", ".join(["(REPEAT('x', 4000))"] * 250)
+    with scene.session(scene.writer_, f"INSERT INTO app.large (b) VALUES {rows}"):
+        for node in replicas:
+            scene.wait_for(f"a part of the transaction on {node}",
+                           lambda node=node: "packets 0 " not in scene.shell(node, "nft list table inet part"))
+        scene.kill(scene.writer_)
+    scene.wait(f"writer={scene.other}", 120)
+    scene.writes_go_on()
+    for node in replicas:
+        scene.shell(node, "nft delete table inet part")
+    scene.wait_back(scene.writer_)
+    scene.sql(scene.other, "DROP TABLE app.large")
+
+
 def restarted_with_unapplied_relay_log(scene, how):
     scene.replica_sql(scene.other, "STOP REPLICA SQL_THREAD")
     scene.cut_replication("slave1", scene.writer_)
