@@ -11,9 +11,8 @@ MASTERS = ("M1", "M2", "M3")
 
 class MixedVersions(ClusterTest):
     nodes = MASTERS
-    # MMM's files know masters in pairs only, so the third one comes by the agent's parameter.
     lab_arguments = ("--server", "mysql-5.7", "--durability", "lossless", "--nodes", ",".join(MASTERS),
-                     "--masters", "M1,M2", "--param", f"masters={' '.join(MASTERS)}")
+                     "--masters", ",".join(MASTERS))
 
     def control(self, *arguments):
         """Both outputs."""

@@ -60,8 +60,13 @@ public:
         }
     }
 
+    /// Only MMM needs peers, and its masters come in pairs. Our own description may have any
+    /// number.
     void check_peers()
     {
+        if (file_.ends_with("/cluster.conf")) {
+            return;
+        }
         for (const auto& host : config_.hosts) {
             if (host.text("mode") == "master" && !host.given("peer")) {
                 found_.errors.push_back(
