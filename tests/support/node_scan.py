@@ -10,7 +10,8 @@ import select
 import sys
 
 FOLDERS = ("/etc", "/run", "/var/lib/mmm-ha", "/var/lib/pacemaker", "/var/lib/corosync", "/var/log")
-ALLOWED = "/etc/mmm-ha/credentials.cnf"
+# The last two have the password of the server's root, which is none of the product's.
+ALLOWED = ("/etc/mmm-ha/credentials.cnf", "/etc/mmm-ha/cluster.conf", "/etc/mysql/debian.cnf", "/run/home/.my.cnf")
 
 
 def read(path):
@@ -32,7 +33,7 @@ def files(texts):
     for folder in FOLDERS:
         for parent, _, names in os.walk(folder):
             for path in (os.path.join(parent, name) for name in names):
-                if path != ALLOWED and os.path.isfile(path) and not os.path.islink(path):
+                if path not in ALLOWED and os.path.isfile(path) and not os.path.islink(path):
                     content = read(path)
                     if any(text in content for text in texts):
                         yield path

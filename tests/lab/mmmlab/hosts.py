@@ -3,6 +3,7 @@
 """The hosts of a lab are made ready by the commands of docs/installation.md: `mmm_config new`, `mmm_config host`."""
 import concurrent.futures
 import os
+import re
 
 from . import boot, distribution, layout, mmm_files, mysqld, passwords, template
 from .base import LabError, first_line, write_file
@@ -55,7 +56,8 @@ def _install(node):
     for path in (f"{NODE_ENV['HOME']}/.my.cnf", "/etc/mysql/debian.cnf"):  # the second is logrotate's
         write_file(node.root(path), login, 0o600)
     for name, text in mmm_files.kept(node.lab).items():
-        write_file(node.root(f"{mmm_files.NODE_FOLDER}/{name}"), text, 0o640)
+        own = re.sub(r"(?m)^(\s*this\s+)\S+", rf"\g<1>{node.name}", text)
+        write_file(node.root(f"{mmm_files.NODE_FOLDER}/{name}"), own, 0o640)
 
 
 def _describe(lab):

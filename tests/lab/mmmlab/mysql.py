@@ -78,6 +78,11 @@ class MySQL84(MySQL):
 
     program = "/usr/bin/mysqld"
     plugins = "lib/plugin"
+    character_set = "utf8mb4"
+
+    def places(self):
+        """conda-forge compiles another character set in than MySQL's own default."""
+        return {**super().places(), "character_set_server": self.character_set}
 
 
 class MySQL80(MySQL84):
@@ -85,6 +90,7 @@ class MySQL80(MySQL84):
 
 
 class MySQL57(MySQL80):
+    character_set = "latin1"
     words = ("Master", "Slave")
     change_source = "CHANGE MASTER TO"
     wait_for_position = "MASTER_POS_WAIT"
