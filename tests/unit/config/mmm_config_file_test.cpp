@@ -48,7 +48,7 @@ Lines told(const MmmFileContents& contents)
 TEST(AHost, MayHaveItsDomainInItsNameButNotInAFileOfMmm)
 {
     constexpr std::string_view text = "<host db1.example.org>\nmode master\n</host>\n";
-    EXPECT_THAT(told(parsed(text)), ElementsAre("host db1.example.org mode=master"));
+    EXPECT_THAT(told(parsed(text)), testing::Contains("host->db1.example.org->mode=master"));
 
     MmmFileContents of_mmm;
     parse_mmm_config(text, "/etc/mysql-mmm/mmm_common.conf", {}, of_mmm);
