@@ -95,10 +95,8 @@ class TheFilesOfTwoMastersAndASlave(ClusterTest):
     def test_have_their_passwords_in_a_file_of_root_alone(self):
         self.assertEqual(self.config("credentials", "--output", "/run/made/credentials.cnf")[0], 0)
         self.assertEqual(self.run_on("M1", "stat", "-c", "%a %U", "/run/made/credentials.cnf"), "600 root\n")
-        made, ours = (self.run_on("M1", "cat", path).split()
-                      for path in ("/run/made/credentials.cnf", "/etc/mmm-ha/credentials.cnf"))
-        self.assertEqual([w.strip('"') for w in made if w not in ("password", "=")],
-                         [w.removeprefix("password=") for w in ours])
+        self.assertEqual(self.run_on("M1", "cat", "/run/made/credentials.cnf").split(),
+                         ["[mmm_agent]", "password", "=", '"123456"', "[slave]", "password", "=", '"123456"'])
         self.assertNotIn("123456", self.run_on("M1", "cibadmin", "--query"))
 
     def empty_cib(self):

@@ -3,7 +3,10 @@
 """Name services that are wrong on one host."""
 import contextlib
 
-from faults.scenario import BOTH, scenario
+from faults.scenario import BOTH, LOSSLESS, scenario
+
+# As a cluster that was configured by hand: mmm_config gives the agents the addresses.
+BY_NAME = (*LOSSLESS, "--param", "host_map=")
 
 
 @contextlib.contextmanager
@@ -16,7 +19,7 @@ def wrong_names(scene, node):
         scene.shell(node, "cat /etc/hosts.right >/etc/hosts; rm /etc/hosts.right")
 
 
-@scenario(servers=BOTH, longest=2)
+@scenario(lab=BY_NAME, servers=BOTH, longest=2)
 def a_slave_does_not_know_the_masters(scene):
     """The slave's /etc/hosts is wrong, and its server is restarted: it replicates, the other servers notice nothing."""
     with wrong_names(scene, "slave1"):
@@ -26,7 +29,7 @@ def a_slave_does_not_know_the_masters(scene):
         scene.writes_go_on()
 
 
-@scenario(moves=1, servers=BOTH, longest=10)
+@scenario(lab=BY_NAME, moves=1, servers=BOTH, longest=10)
 def the_next_writer_does_not_know_the_others(scene):
     """The other master's /etc/hosts is wrong when the writer's server is killed: it takes over all the same."""
     with wrong_names(scene, scene.other):
