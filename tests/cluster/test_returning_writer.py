@@ -29,13 +29,13 @@ class AWriterOfMySQL(MovesOnAServer):
         return writer, self.wait_until_back(writer)
 
     def commits_wait(self, writer):
-        return self.sql(writer, "SELECT 1 FROM information_schema.PROCESSLIST WHERE STATE = 'Waiting for semi-sync ACK from replica'")
+        return self.sql(writer, "SELECT 1 FROM information_schema.PROCESSLIST WHERE STATE LIKE 'Waiting for semi-sync ACK from %'")
 
     def log_unacknowledged(self, writer, statement, sign):
         """The statement waits for a replica, and `sign` shows it in the binary log."""
         waiting = subprocess.Popen([PROGRAM, "sql", writer, statement], stdin=subprocess.DEVNULL, stderr=subprocess.DEVNULL)
         self.addCleanup(waiting.wait)
-        log = self.sql(writer, "SHOW BINARY LOG STATUS").split()[0]
+        log = self.sql(writer, "SHOW MASTER STATUS").split()[0]
         self.wait_for(f"{sign} to be in the log", lambda: sign in self.sql(writer, f"SHOW BINLOG EVENTS IN '{log}'"), 20)
 
     def accept_as_empty(self, writer):
@@ -101,8 +101,7 @@ class AWriterOfMySQL(MovesOnAServer):
         self.assertEqual(self.sql(killed, "SELECT @@gtid_purged"), purged[killed])
         loss = self.losses(killed)[-1]
         self.assertEqual((loss["host"], loss["fate"]), (killed, "quarantined"))
-        reader = "mysqlbinlog"
-        log = self.run_on(killed, "sh", "-c", f"{reader} {loss['archive']}/binlog.*")
+        log = self.run_on(killed, "sh", "-c", f"mysqlbinlog {loss['archive']}/binlog.*")
         for number in loss["transactions"].split(":")[1].split("-"):
             self.assertIn(f":{number}'", log)
 

@@ -362,6 +362,9 @@ class Explaining(MmmControlTest):
                    "cluster: after each promotion clients wait until all hosts have been told of it (the constraint "
                    "order-mysql-clone-writer-mandatory). Next: pcs resource update writer writer_of=mysql && pcs constraint "
                    "delete order-mysql-clone-writer-mandatory\n"
+                   'cluster: "pcs cluster stop --all" may hang on the writer\'s node (the constraint '
+                   "order-mysql-clone-writer-mandatory-1 is mandatory). Next: cibadmin --modify --xml-text "
+                   ''''<rsc_order id="order-mysql-clone-writer-mandatory-1" kind="Optional"/>'\n'''
                    "writer: M2 is the writer and has the role writer\n"
                    "writer: M1 would be promoted if M2 were lost: score 100, it is more than max_backlog behind\n"
                    "slave1: is in standby. Next: pcs node unstandby slave1\n"

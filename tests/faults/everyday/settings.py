@@ -4,10 +4,6 @@
 from faults.scenario import BOTH, MARIADB, MYSQL, scenario
 
 
-def names(scene):
-    return ("master", "slave") if scene.is_mariadb else ("source", "replica")
-
-
 def switch(scene, node, **settings):
     """SET GLOBAL; gives what the settings were."""
     before = {name: scene.sql(node, f"SELECT @@global.{name}") for name in settings}
@@ -38,18 +34,17 @@ def settings_for_speed(scene):
 def semi_synchronous_replication_is_switched_off(scene):
     """Somebody switches it off on the writer because "it is slow", or on the replicas: it is on again, or writes go on, and the
     writer's server may die then."""
-    source, replica = names(scene)
     with scene.work("semi-synchronous replication switched off on the writer"):
-        scene.sql(scene.writer_, f"SET GLOBAL rpl_semi_sync_{source}_enabled = 0")
+        scene.sql(scene.writer_, "SET GLOBAL rpl_semi_sync_master_enabled = 0")
         scene.wait_for("it to be on again", lambda: scene.sql(
-            scene.writer_, f"SELECT @@global.rpl_semi_sync_{source}_enabled") == "1", 60)
+            scene.writer_, "SELECT @@global.rpl_semi_sync_master_enabled") == "1", 60)
     with scene.work("the time-out of semi-synchronous replication shortened"):
-        scene.sql(scene.writer_, f"SET GLOBAL rpl_semi_sync_{source}_timeout = 10")
+        scene.sql(scene.writer_, "SET GLOBAL rpl_semi_sync_master_timeout = 10")
         scene.wait_for("the old time-out", lambda: scene.sql(
-            scene.writer_, f"SELECT @@global.rpl_semi_sync_{source}_timeout") != "10", 60)
+            scene.writer_, "SELECT @@global.rpl_semi_sync_master_timeout") != "10", 60)
     with scene.work("semi-synchronous replication switched off on both replicas"):
         for node in (scene.other, "slave1"):
-            scene.sql(node, f"SET GLOBAL rpl_semi_sync_{replica}_enabled = 0")
+            scene.sql(node, "SET GLOBAL rpl_semi_sync_slave_enabled = 0")
             scene.replica_sql(node, "STOP REPLICA IO_THREAD; START REPLICA IO_THREAD")
         scene.writes_go_on(90)
     with scene.work("the writer killed after that"):
