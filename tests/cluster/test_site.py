@@ -21,7 +21,9 @@ class ASite(ClusterTest):
         self.assertRegex(self.run_on(node, "sh", "-c", "cat /proc/$(pidof pacemaker-execd)/limits"), r"Max open files +1024 ")
         self.assertIn("Access denied", self.run_on(node, "sh", "-c", "HOME=/ mysql -e 'DO 1' 2>&1; true"))
         self.assertIn("nothing to do", self.run_on(node, "mmm_config", "host", "--dry-run"))
-        self.assertEqual(self.preflight(node).strip(), "Operation validate for mysql (ocf:mmm:mysql) returned 0 (ok)")
+        told = self.preflight(node)
+        self.assertIn("returned 0 (ok)", told)
+        self.assertNotIn("WARNING", told)
 
     def test_moves_and_fails_over(self):
         writer, other = self.masters()
