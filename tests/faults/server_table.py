@@ -14,7 +14,8 @@ def outcome(entries):
     if not entries:
         return "not run"
     whole = total(entries)
-    return f"{whole.passed} of {whole.runs} runs passed; {whole.lost} of {whole.acknowledged} writes lost"
+    counted = f"{whole.lost} of {whole.acknowledged} writes lost" if whole.acknowledged else "no writes were counted"
+    return f"{whole.passed} of {whole.runs} runs passed; {counted}"
 
 
 def table(entries, servers, upgrades, state):

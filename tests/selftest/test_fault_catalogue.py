@@ -4,7 +4,7 @@
 import dataclasses
 import unittest
 
-from faults import evidence, invariants, random_mix, watched
+from faults import evidence, invariants, ledger, random_mix, server_table, watched
 from faults.catalogue import AREAS, CATALOGUE
 from faults.evidence import State, Verdict
 
@@ -170,6 +170,15 @@ class TheCatalogue(unittest.TestCase):
         names = [random_mix.name_of(fault) for fault, _ in random_mix.FAULTS]
         self.assertEqual(len(set(names)), len(names))
         self.assertIn("killed mmm_mond", names)
+
+
+class TheTableOfServers(unittest.TestCase):
+    def test_tells_only_what_ran_on_the_state(self):
+        entries = [ledger.Entry(server_table.FOUR[0], "mysql-5.7", "now", "2026-01-01", passed=1, failed=1, acknowledged=9),
+                   ledger.Entry(server_table.UPGRADES[1], "mysql-5.7", "before", "2026-01-01", passed=1)]
+        lines = server_table.table(entries, ["mysql-5.7", "mariadb-11.8"], {"mysql-5.7": ("mysql-8.0", "mysql-8.4")}, "now")
+        self.assertEqual(lines.splitlines()[2:], [
+            "| MySQL 5.7 | 1 of 2 runs passed; 0 of 9 writes lost | to 8.0 and 8.4: not run |", "| MariaDB 11.8 | not run |  |"])
 
 
 if __name__ == "__main__":
