@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
-# base <- model <- {config, db, cluster, net, tls} <- programs; tests/lint/includes.py holds it.
+# base <- model <- {config, db, cluster, net, tls} <- node <- copies <- programs; tests/lint/includes.py holds it.
 mmm_library(mmm_base
     base/background.cpp base/file_lock.cpp base/file_passing.cpp base/ip_address.cpp base/local_socket.cpp base/log.cpp base/process_lock.cpp base/saved_text.cpp base/state_file.cpp
     base/subprocess.cpp)
@@ -34,3 +34,6 @@ target_link_libraries(mmm_net PUBLIC mmm_icmp PRIVATE PkgConfig::NL)
 
 mmm_library(mmm_tls tls/identity.cpp tls/openssl_error.cpp tls/stream.cpp)
 target_link_libraries(mmm_tls PUBLIC mmm_base PRIVATE PkgConfig::OPENSSL)
+
+add_subdirectory(node)
+add_subdirectory(copies)

@@ -1,5 +1,4 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
-add_subdirectory(copies)
 add_subdirectory(mmm_control)
 add_dependencies(programs mmm_control)
 add_subdirectory(mmm_config)

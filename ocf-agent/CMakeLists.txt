@@ -1,8 +1,7 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 mmm_library(mmm_ocf
-    runtime/environment.cpp runtime/metadata.cpp runtime/open_server.cpp runtime/parameters.cpp
-    runtime/run_agent.cpp)
-target_link_libraries(mmm_ocf PUBLIC mmm_base)
+    runtime/environment.cpp runtime/metadata.cpp runtime/open_server.cpp runtime/run_agent.cpp)
+target_link_libraries(mmm_ocf PUBLIC mmm_parameters)
 target_compile_definitions(mmm_ocf PRIVATE MMM_VERSION="${PROJECT_VERSION}")
 
 # An agent is a small static library and a main, so that unit tests link all but the main. The

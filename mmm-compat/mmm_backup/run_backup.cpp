@@ -5,13 +5,13 @@
 #include "lib/base/cat.h"
 #include "lib/base/json_text.h"
 #include "lib/base/text.h"
+#include "lib/copies/backup_folder.h"
+#include "lib/copies/compression.h"
+#include "lib/copies/mmm_tools_file.h"
+#include "lib/copies/own_database.h"
+#include "lib/copies/take_backup.h"
 #include "lib/model/copies/backup_set.h"
 #include "lib/model/copies/transfer_state.h"
-#include "mmm-compat/copies/backup_folder.h"
-#include "mmm-compat/copies/compression.h"
-#include "mmm-compat/copies/mmm_tools_file.h"
-#include "mmm-compat/copies/own_database.h"
-#include "mmm-compat/copies/take_backup.h"
 
 #include <chrono>
 

@@ -4,10 +4,11 @@
 
 #include "lib/base/cat.h"
 #include "lib/model/server/preflight_data.h"
+#include "lib/node/observe.h"
+#include "lib/node/settings.h"
 #include "ocf-agent/mysql/actions.h"
 #include "ocf-agent/mysql/host_setup.h"
-#include "ocf-agent/mysql/server/observe.h"
-#include "ocf-agent/mysql/server/settings.h"
+#include "ocf-agent/mysql/server/check_settings.h"
 #include "ocf-agent/vip/actions.h"
 
 #include <algorithm>

@@ -6,7 +6,7 @@ target_link_libraries(mmm_control_commands PUBLIC mmm_cluster_view mmm_config)
 
 # It asks the servers with the code, and the settings, of the agent.
 add_executable(mmm_control main.cpp agent_servers.cpp)
-target_link_libraries(mmm_control PRIVATE mmm_control_commands ocf_mysql_actions)
+target_link_libraries(mmm_control PRIVATE mmm_control_commands mmm_node)
 target_compile_definitions(mmm_control PRIVATE MMM_VERSION="${PROJECT_VERSION}")
 install(TARGETS mmm_control DESTINATION ${CMAKE_INSTALL_SBINDIR})
 install(FILES completion.bash DESTINATION ${CMAKE_INSTALL_DATADIR}/bash-completion/completions RENAME mmm_control)

@@ -4,8 +4,8 @@
 
 #include "lib/base/cat.h"
 #include "lib/model/host/attribute_names.h"
-#include "ocf-agent/mysql/configured_settings.h"
-#include "ocf-agent/mysql/server/observe.h"
+#include "lib/node/configured_settings.h"
+#include "lib/node/observe.h"
 
 #include <algorithm>
 #include <utility>

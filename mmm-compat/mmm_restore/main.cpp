@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 // mmm_restore: brings this host's data back from a backup.
 #include "lib/base/cat.h"
-#include "mmm-compat/copies/program_signals.h"
+#include "lib/copies/program_signals.h"
 #include "mmm-compat/mmm_restore/run_restore.h"
 
 #include <cstdio>

@@ -4,7 +4,7 @@
 #pragma once
 
 #include "lib/base/result.h"
-#include "mmm-compat/copies/replay.h"
+#include "lib/copies/replay.h"
 
 #include <string>
 #include <vector>

@@ -4,17 +4,17 @@
 
 #include "lib/base/cat.h"
 #include "lib/base/json_text.h"
+#include "lib/copies/backup_folder.h"
+#include "lib/copies/copy.h"
+#include "lib/copies/data_places.h"
+#include "lib/copies/file_moves.h"
+#include "lib/copies/mmm_tools_file.h"
+#include "lib/copies/own_database.h"
+#include "lib/copies/replaced_data.h"
+#include "lib/copies/scratch_server.h"
+#include "lib/copies/steps.h"
 #include "lib/model/copies/transfer_state.h"
-#include "mmm-compat/copies/backup_folder.h"
-#include "mmm-compat/copies/copy.h"
-#include "mmm-compat/copies/data_places.h"
-#include "mmm-compat/copies/file_moves.h"
-#include "mmm-compat/copies/half_exchange.h"
-#include "mmm-compat/copies/mmm_tools_file.h"
-#include "mmm-compat/copies/own_database.h"
-#include "mmm-compat/copies/replaced_data.h"
-#include "mmm-compat/copies/scratch_server.h"
-#include "mmm-compat/copies/steps.h"
+#include "lib/node/half_exchange.h"
 
 #include <poll.h>
 

@@ -8,8 +8,8 @@
 #include "lib/cluster/process_group.h"
 #include "lib/net/known_clients.h"
 #include "lib/net/tcp_connections.h"
+#include "lib/node/host_address.h"
 #include "ocf-agent/mysql/memory/lost_hosts.h"
-#include "ocf-agent/mysql/server/host_address.h"
 
 #include <poll.h>
 #include <sys/eventfd.h>

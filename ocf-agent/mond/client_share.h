@@ -8,9 +8,9 @@
 #include "lib/base/deadline.h"
 #include "lib/base/fd.h"
 #include "lib/net/tcp_counters.h"
+#include "lib/node/settings.h"
 #include "ocf-agent/mond/child_task.h"
 #include "ocf-agent/mond/event_loop.h"
-#include "ocf-agent/mysql/server/settings.h"
 #include "ocf-agent/runtime/agent.h"
 
 #include <cstdint>

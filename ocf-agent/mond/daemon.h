@@ -5,6 +5,7 @@
 
 #include "lib/base/fd.h"
 #include "lib/base/process_lock.h"
+#include "lib/node/settings.h"
 #include "ocf-agent/mond/child_keeper.h"
 #include "ocf-agent/mond/client_share.h"
 #include "ocf-agent/mond/cluster_policy.h"
@@ -17,7 +18,6 @@
 #include "ocf-agent/mond/server_life.h"
 #include "ocf-agent/mond/server_ping.h"
 #include "ocf-agent/mond/server_watch.h"
-#include "ocf-agent/mysql/server/settings.h"
 #include "ocf-agent/runtime/agent.h"
 
 #include <sys/types.h>

@@ -5,11 +5,11 @@
 #pragma once
 
 #include "lib/base/deadline.h"
+#include "lib/node/settings.h"
 #include "ocf-agent/mond/child_task.h"
 #include "ocf-agent/mond/event_loop.h"
 #include "ocf-agent/mond/server_life.h"
 #include "ocf-agent/mysql/host/failed_server.h"
-#include "ocf-agent/mysql/server/settings.h"
 #include "ocf-agent/runtime/agent.h"
 
 #include <functional>

@@ -6,8 +6,8 @@
 #pragma once
 
 #include "lib/base/deadline.h"
+#include "lib/node/settings.h"
 #include "ocf-agent/mond/child_task.h"
-#include "ocf-agent/mysql/server/settings.h"
 #include "ocf-agent/runtime/agent.h"
 
 #include <optional>

@@ -5,11 +5,11 @@
 #include "lib/base/cat.h"
 #include "lib/base/clock.h"
 #include "lib/base/log.h"
+#include "lib/node/agent_state.h"
+#include "lib/node/observe.h"
 #include "ocf-agent/mond/daemon_call.h"
-#include "ocf-agent/mysql/memory/agent_state.h"
 #include "ocf-agent/mysql/memory/lease_notes.h"
 #include "ocf-agent/mysql/replication/closing.h"
-#include "ocf-agent/mysql/server/observe.h"
 
 #include <algorithm>
 #include <string_view>

@@ -5,12 +5,12 @@
 #pragma once
 
 #include "lib/model/writer/writer_lease.h"
+#include "lib/node/settings.h"
 #include "ocf-agent/mond/child_task.h"
 #include "ocf-agent/mond/cluster_policy.h"
 #include "ocf-agent/mond/event_loop.h"
 #include "ocf-agent/mond/manager_watch.h"
 #include "ocf-agent/mond/quorum_watch.h"
-#include "ocf-agent/mysql/server/settings.h"
 #include "ocf-agent/runtime/agent.h"
 
 #include <functional>

@@ -4,8 +4,8 @@
 #pragma once
 
 #include "lib/net/icmp.h"
+#include "lib/node/settings.h"
 #include "ocf-agent/mond/event_loop.h"
-#include "ocf-agent/mysql/server/settings.h"
 
 #include <cstdint>
 #include <functional>

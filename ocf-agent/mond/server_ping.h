@@ -9,10 +9,10 @@
 
 #include "lib/base/deadline.h"
 #include "lib/base/fd.h"
+#include "lib/node/settings.h"
 #include "ocf-agent/mond/child_task.h"
 #include "ocf-agent/mond/event_loop.h"
 #include "ocf-agent/mysql/server/hung_server.h"
-#include "ocf-agent/mysql/server/settings.h"
 
 #include <cstdint>
 #include <functional>

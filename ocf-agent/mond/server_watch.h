@@ -4,8 +4,8 @@
 #pragma once
 
 #include "lib/base/fd.h"
+#include "lib/node/settings.h"
 #include "ocf-agent/mond/event_loop.h"
-#include "ocf-agent/mysql/server/settings.h"
 
 #include <sys/types.h>
 

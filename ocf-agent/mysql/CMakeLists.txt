@@ -1,13 +1,13 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 mmm_agent(mysql
     SOURCES
-        cluster_settings.cpp configured_settings.cpp demote.cpp host_setup.cpp metadata.cpp mond_process.cpp monitor.cpp monitor_helper.cpp notify.cpp
+        cluster_settings.cpp demote.cpp host_setup.cpp metadata.cpp mond_process.cpp monitor.cpp monitor_helper.cpp notify.cpp
         promote.cpp slow_start.cpp start.cpp stop.cpp validate_all.cpp
-        server/disk_room.cpp server/first_statements.cpp server/host_address.cpp server/hung_server.cpp
-        server/killed_process.cpp server/log_reader.cpp server/observe.cpp server/server_connections.cpp
-        server/server_log.cpp server/server_process.cpp server/settings.cpp server/waiting_commits.cpp
-        memory/agent_state.cpp memory/agent_state_file.cpp memory/binlog_archive.cpp memory/cluster_memory.cpp memory/host_memory.cpp
-        memory/lease_notes.cpp memory/log_files.cpp memory/lost_hosts.cpp memory/openings.cpp
+        server/disk_room.cpp server/first_statements.cpp server/hung_server.cpp
+        server/killed_process.cpp
+        server/server_log.cpp server/server_process.cpp server/check_settings.cpp server/waiting_commits.cpp
+        memory/cluster_memory.cpp
+        memory/lease_notes.cpp memory/lost_hosts.cpp memory/openings.cpp
         memory/recorder.cpp
         host/failed_server.cpp host/judge.cpp host/neighbours.cpp host/power_notes.cpp host/progress.cpp host/reach.cpp host/report.cpp
         host/report_check.cpp host/versions.cpp
@@ -16,8 +16,7 @@ mmm_agent(mysql
         replication/own_log.cpp replication/plan_runner.cpp replication/promotion_inputs.cpp
         replication/put_off.cpp replication/ring_pause.cpp replication/salvage.cpp
         replication/stop_replication.cpp
-    LIBRARIES mmm_model mmm_config mmm_db mmm_cluster_tools mmm_net mmm_half_exchange Threads::Threads)
-target_compile_definitions(ocf_mysql_actions PRIVATE MMM_DEFAULT_MYSQLD="${MMM_DEFAULT_MYSQLD}")
+    LIBRARIES mmm_node)
 file(RELATIVE_PATH MMM_MOND_FROM_AGENT ${MMM_OCF_AGENT_DIR} ${MMM_LIBEXEC_DIR}/mmm_mond)
 target_compile_definitions(ocf_mysql_actions PRIVATE MMM_MOND_FROM_AGENT="${MMM_MOND_FROM_AGENT}")
 

@@ -4,11 +4,11 @@
 #include "lib/base/cat.h"
 #include "lib/base/clock.h"
 #include "lib/base/log.h"
+#include "lib/node/observe.h"
 #include "ocf-agent/mysql/actions.h"
 #include "ocf-agent/mysql/memory/cluster_memory.h"
 #include "ocf-agent/mysql/replication/closing.h"
 #include "ocf-agent/mysql/server/hung_server.h"
-#include "ocf-agent/mysql/server/observe.h"
 #include "ocf-agent/mysql/server/server_process.h"
 #include "ocf-agent/runtime/open_server.h"
 

@@ -5,10 +5,10 @@
 #include "lib/base/cat.h"
 #include "lib/base/log.h"
 #include "lib/model/cluster/setting_advice.h"
+#include "lib/node/observe.h"
 #include "ocf-agent/mysql/actions.h"
 #include "ocf-agent/mysql/cluster_settings.h"
 #include "ocf-agent/mysql/server/budgets.h"
-#include "ocf-agent/mysql/server/observe.h"
 
 #include <algorithm>
 #include <filesystem>

@@ -4,7 +4,7 @@
 #pragma once
 
 #include "lib/base/result.h"
-#include "ocf-agent/mysql/server/settings.h"
+#include "lib/node/settings.h"
 #include "ocf-agent/runtime/agent.h"
 
 #include <string>

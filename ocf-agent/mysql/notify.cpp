@@ -6,10 +6,11 @@
 #include "lib/base/haste.h"
 #include "lib/base/log.h"
 #include "lib/base/text.h"
+#include "lib/node/binlog_archive.h"
+#include "lib/node/observe.h"
 #include "ocf-agent/mysql/actions.h"
 #include "ocf-agent/mysql/host/judge.h"
 #include "ocf-agent/mysql/host/report.h"
-#include "ocf-agent/mysql/memory/binlog_archive.h"
 #include "ocf-agent/mysql/memory/cluster_memory.h"
 #include "ocf-agent/mysql/memory/openings.h"
 #include "ocf-agent/mysql/memory/recorder.h"
@@ -18,7 +19,6 @@
 #include "ocf-agent/mysql/replication/ring_pause.h"
 #include "ocf-agent/mysql/replication/salvage.h"
 #include "ocf-agent/mysql/replication/stop_replication.h"
-#include "ocf-agent/mysql/server/observe.h"
 #include "ocf-agent/mysql/server/server_process.h"
 
 #include <algorithm>

@@ -7,10 +7,11 @@
 #include "lib/cluster/pacemaker_tools.h"
 #include "lib/model/writer/power_loss.h"
 #include "lib/model/writer/promotion_obstacles.h"
+#include "lib/node/binlog_archive.h"
+#include "lib/node/observe.h"
 #include "ocf-agent/mysql/actions.h"
 #include "ocf-agent/mysql/host/judge.h"
 #include "ocf-agent/mysql/host/report.h"
-#include "ocf-agent/mysql/memory/binlog_archive.h"
 #include "ocf-agent/mysql/memory/lease_notes.h"
 #include "ocf-agent/mysql/memory/recorder.h"
 #include "ocf-agent/mysql/replication/closing.h"
@@ -24,7 +25,6 @@
 #include "ocf-agent/mysql/server/budgets.h"
 #include "ocf-agent/mysql/server/disk_room.h"
 #include "ocf-agent/mysql/server/hung_server.h"
-#include "ocf-agent/mysql/server/observe.h"
 #include "ocf-agent/mysql/server/server_process.h"
 
 #include <poll.h>
@@ -121,7 +121,7 @@ decide_patiently(const ocf::Call& call, const Settings& settings, db::Server& se
     if (!lost_writer) {
         return lost_writer.error();
     }
-    auto peers = running_peers(call.environment);
+    auto peers = call.environment.running_peers();
     if (*lost_writer) {
         peers.push_back(**lost_writer);
     }

@@ -10,9 +10,9 @@
 #include "lib/base/text.h"
 #include "lib/base/whole_file.h"
 #include "lib/model/host/host_progress.h"
+#include "lib/node/agent_state.h"
+#include "lib/node/observe.h"
 #include "ocf-agent/mysql/host/report.h"
-#include "ocf-agent/mysql/memory/agent_state.h"
-#include "ocf-agent/mysql/server/observe.h"
 #include "ocf-agent/mysql/server/server_process.h"
 
 #include <poll.h>

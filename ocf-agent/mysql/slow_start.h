@@ -8,8 +8,8 @@
 
 #include "lib/base/result.h"
 #include "lib/db/server.h"
+#include "lib/node/settings.h"
 #include "ocf-agent/mysql/server/server_log.h"
-#include "ocf-agent/mysql/server/settings.h"
 #include "ocf-agent/runtime/agent.h"
 
 #include <sys/types.h>

@@ -6,6 +6,7 @@
 #include "ocf-agent/mysql/actions.h"
 #include "ocf-agent/mysql/host_setup.h"
 #include "ocf-agent/mysql/mond_process.h"
+#include "ocf-agent/mysql/server/check_settings.h"
 
 #include <algorithm>
 

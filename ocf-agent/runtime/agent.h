@@ -5,9 +5,9 @@
 #pragma once
 
 #include "lib/base/deadline.h"
+#include "lib/node/parameters.h"
 #include "ocf-agent/runtime/environment.h"
 #include "ocf-agent/runtime/exit_code.h"
-#include "ocf-agent/runtime/parameters.h"
 
 #include <functional>
 #include <span>

@@ -122,10 +122,17 @@ std::optional<std::string> Environment::coming_promoted() const
     return std::nullopt;
 }
 
-std::string read_resource(const Variables& variables)
+std::vector<std::string> Environment::running_peers() const
 {
-    const auto instance = variables("OCF_RESOURCE_INSTANCE").value_or("default");
-    return instance.substr(0, instance.find(':'));
+    std::vector<std::string> peers;
+    for (const auto* list : {&lists.active, &lists.promoted, &lists.unpromoted, &lists.start}) {
+        for (const auto& host : *list) {
+            if (host != node && std::ranges::find(peers, host) == peers.end()) {
+                peers.push_back(host);
+            }
+        }
+    }
+    return peers;
 }
 
 Environment read_environment(std::string_view action, const Variables& variables)

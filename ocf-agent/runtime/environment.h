@@ -4,19 +4,17 @@
 // come from a function.
 #pragma once
 
+#include "lib/node/variables.h"
+
 #include <sys/types.h>
 
 #include <chrono>
-#include <functional>
 #include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
 
 namespace mmm::ocf {
-
-/// Gives the value of an environment variable; nothing when it is not set.
-using Variables = std::function<std::optional<std::string>(std::string_view name)>;
 
 /// The variables of this process.
 Variables process_variables();
@@ -77,10 +75,10 @@ struct Environment {
 
     /// The node that is promoted once this transition is through, as far as the lists tell.
     [[nodiscard]] std::optional<std::string> coming_promoted() const;
-};
 
-/// The resource that an action is for, without an instance number.
-std::string read_resource(const Variables& variables);
+    /// The other nodes whose instances run, as far as the lists tell.
+    [[nodiscard]] std::vector<std::string> running_peers() const;
+};
 
 /// Resource agent API 1.1; Pacemaker's additions are those of 2.0 to 3.0 (both Promoted and Master
 /// spellings). A list without nodes is a single blank and reads as empty.

@@ -5,12 +5,12 @@
 #include "lib/base/cat.h"
 #include "lib/base/subprocess.h"
 #include "lib/base/text.h"
+#include "lib/copies/copy.h"
 #include "lib/db/server.h"
 #include "lib/model/copies/copy_way.h"
 #include "lib/model/server/privileges.h"
-#include "mmm-compat/copies/copy.h"
-#include "ocf-agent/mysql/server/host_address.h"
-#include "ocf-agent/mysql/server/observe.h"
+#include "lib/node/host_address.h"
+#include "lib/node/observe.h"
 
 #include <sys/statvfs.h>
 

@@ -3,7 +3,7 @@
 // What a transfer was ordered to do: the parameters of ocf:mmm:transfer as values.
 #pragma once
 
-#include "ocf-agent/mysql/server/settings.h"
+#include "lib/node/settings.h"
 #include "ocf-agent/runtime/agent.h"
 
 #include <cstdint>

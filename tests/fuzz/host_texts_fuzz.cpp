@@ -11,7 +11,7 @@
 #include "lib/model/server/error_log.h"
 #include "lib/model/server/version_rule.h"
 #include "lib/model/writer/writer_record.h"
-#include "ocf-agent/mysql/memory/host_memory.h"
+#include "lib/node/host_memory.h"
 #include "tests/fuzz/fuzz_input.h"
 
 #include <array>

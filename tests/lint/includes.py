@@ -1,6 +1,6 @@
 # SPDX-FileCopyrightText: mmm-ha contributors
 # SPDX-License-Identifier: GPL-2.0-or-later
-"""Who may include whom: base <- model <- adapters <- programs (docs/architecture.md).
+"""Who may include whom: base <- model <- adapters <- node <- copies <- programs (docs/architecture.md).
 
 Nothing else keeps a decision free of the world it decides about, or a C library in its one place.
 """
@@ -46,14 +46,10 @@ LIBRARIES = {
     r"netlink/": r"lib/net/(.*\.cpp|netlink_parts\.h)",
     r"net-snmp/": r"snmp/.*\.cpp",
     r"openssl/": r"lib/tls/.*\.cpp",
-    r"CLI/": r"mmm-compat/(mmm_config/.*\.cpp|copies/command_options\.h)",
+    r"CLI/": r"mmm-compat/mmm_config/.*\.cpp|lib/copies/command_options\.h",
 }
-AGENT_EYES = {"ocf-agent/mysql/" + name for name in (
-    "actions.h", "configured_settings.h", "host_setup.h", "server/observe.h", "server/settings.h")} | {
-    "ocf-agent/runtime/parameters.h", "ocf-agent/vip/actions.h"}
-REPLACING = {"ocf-agent/mysql/memory/agent_state.h", "ocf-agent/mysql/memory/binlog_archive.h"}
-ASKING = {"mmm-compat/mmm_control/agent_servers.cpp", "mmm-compat/mmm_config/agent_preflight.cpp",
-          "mmm-compat/copies/own_database.cpp"}
+AGENT_EYES = {"ocf-agent/mysql/" + name for name in ("actions.h", "host_setup.h", "server/check_settings.h")} | {
+    "ocf-agent/vip/actions.h"}
 INCLUDE = re.compile(r'^[ \t]*#[ \t]*include[ \t]*(?:"([^"]+)"|<([^>]+)>)', re.MULTILINE)
 
 
@@ -81,8 +77,8 @@ def _quoted(path, included, tree):
         return _between_rooms(path, included)
     if included.startswith("lib/"):
         return _from_lib(path, included)
-    if (path.startswith(_own_folder(included)) or _is_runtime(path, included) or _asks_servers(path, included)
-            or _is_the_agents_daemon(path, included) or _copies_data(path, included)):
+    if (path.startswith(_own_folder(included)) or _is_runtime(path, included) or _validates_a_host(path, included)
+            or _serves_the_agent(path, included)):
         return None
     return "programs know nothing of each other"
 
@@ -106,7 +102,11 @@ def _from_lib(path, included):
         return "lib/base knows nobody"
     if own == "lib/model/":
         return None if included in PURE_BASE else "lib/model takes only the pure headers of lib/base"
-    if other.split("/")[1] in ADAPTERS:
+    if own == "lib/copies/":
+        return None
+    if other == "lib/copies/" or (other == "lib/node/" and own != other):
+        return "adapters <- node <- copies: no arrow points back"
+    if own != "lib/node/" and other.split("/")[1] in ADAPTERS:
         return "adapters know nothing of each other"
     return None
 
@@ -121,22 +121,14 @@ def _is_runtime(path, included):
     return path.startswith("ocf-agent/") and included.startswith("ocf-agent/runtime/")
 
 
-def _asks_servers(path, included):
-    """The preview of a move, and the preflight of a new host, must see what the agent would see, and a copy the server
-    that the agent starts."""
-    return path in ASKING and included in AGENT_EYES
+def _validates_a_host(path, included):
+    """mmm_config runs the agents' own validation on a new host."""
+    return path == "mmm-compat/mmm_config/agent_preflight.cpp" and included in AGENT_EYES
 
 
-def _is_the_agents_daemon(path, included):
-    """mmm_mond looks at the server with the eyes of the agent that starts it."""
-    return path.startswith("ocf-agent/mond/") and included.startswith("ocf-agent/mysql/")
-
-
-def _copies_data(path, included):
-    """A transfer needs the server as its agent knows it; the library of copies is that of all who copy."""
-    return (path.startswith("ocf-agent/transfer/") and included.startswith("ocf-agent/mysql/")
-            or path == "mmm-compat/copies/replaced_data.cpp" and included in REPLACING
-            or included.startswith("mmm-compat/copies/"))
+def _serves_the_agent(path, included):
+    """mmm_mond and the transfer judge, start and stop the server as the mysql agent does."""
+    return path.startswith(("ocf-agent/mond/", "ocf-agent/transfer/")) and included.startswith("ocf-agent/mysql/")
 
 
 def _system(path, header):

@@ -90,8 +90,8 @@ class Includes(unittest.TestCase):
     def test_rooms_know_each_other_one_way(self):
         self.assert_refused("lib/model/gtid/transactions.h", '"lib/model/writer/plan.h"', "gtid does not know writer")
         self.assert_accepted("lib/model/writer/plan.h", '"lib/model/server/server_facts.h"')
-        self.assert_refused("ocf-agent/mysql/server/observe.h", '"ocf-agent/mysql/actions.h"', "does not know actions.h")
-        self.assert_accepted("ocf-agent/mysql/start.cpp", '"ocf-agent/mysql/server/observe.h"')
+        self.assert_refused("ocf-agent/mysql/server/budgets.h", '"ocf-agent/mysql/actions.h"', "does not know actions.h")
+        self.assert_accepted("ocf-agent/mysql/start.cpp", '"lib/node/observe.h"')
 
     def test_adapters_do_not_meet(self):
         self.assert_refused("lib/db/server.h", '"lib/net/netlink.h"', "each other")

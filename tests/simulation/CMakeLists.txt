@@ -11,8 +11,8 @@ endfunction()
 mmm_simulated(simulated_agent ocf-agent/mysql
     cluster_settings.cpp demote.cpp host_setup.cpp metadata.cpp monitor.cpp notify.cpp
     promote.cpp slow_start.cpp start.cpp stop.cpp validate_all.cpp
-    server/host_address.cpp server/log_reader.cpp server/observe.cpp server/settings.cpp server/waiting_commits.cpp
-    memory/agent_state.cpp memory/binlog_archive.cpp memory/cluster_memory.cpp memory/host_memory.cpp
+    server/check_settings.cpp server/waiting_commits.cpp
+    memory/cluster_memory.cpp
     memory/lease_notes.cpp memory/lost_hosts.cpp memory/openings.cpp memory/recorder.cpp
     host/failed_server.cpp host/judge.cpp host/neighbours.cpp host/power_notes.cpp host/progress.cpp host/reach.cpp host/report.cpp
     host/report_check.cpp host/versions.cpp
@@ -20,17 +20,21 @@ mmm_simulated(simulated_agent ocf-agent/mysql
     replication/follow.cpp replication/lost_writer.cpp replication/own_log.cpp replication/plan_runner.cpp
     replication/promotion_inputs.cpp replication/put_off.cpp replication/ring_pause.cpp replication/salvage.cpp
     replication/stop_replication.cpp)
-target_compile_definitions(simulated_agent PRIVATE MMM_DEFAULT_MYSQLD="/usr/sbin/mysqld")
 set_target_properties(simulated_agent PROPERTIES UNITY_BUILD_BATCH_SIZE 6)
+
+mmm_simulated(simulated_node lib/node
+    agent_state.cpp binlog_archive.cpp host_address.cpp host_memory.cpp log_reader.cpp observe.cpp parameter_table.cpp
+    parameters.cpp settings.cpp)
+target_compile_definitions(simulated_node PRIVATE MMM_DEFAULT_MYSQLD="/usr/sbin/mysqld")
 # The simulation has quicker ones of some functions, which call these (files.cpp, configuration.cpp).
-set_source_files_properties(${PROJECT_SOURCE_DIR}/ocf-agent/mysql/memory/agent_state.cpp PROPERTIES
+set_source_files_properties(${PROJECT_SOURCE_DIR}/lib/node/agent_state.cpp PROPERTIES
     COMPILE_DEFINITIONS update_agent_state=update_copied_agent_state)
-set_source_files_properties(${PROJECT_SOURCE_DIR}/ocf-agent/mysql/server/settings.cpp PROPERTIES
+set_source_files_properties(${PROJECT_SOURCE_DIR}/lib/node/settings.cpp PROPERTIES
     COMPILE_DEFINITIONS "settings_of=settings_from_parameters;read_accounts=accounts_from_file")
 
 mmm_simulated(simulated_mond ocf-agent/mond daemon_call.cpp failure_report.cpp judging.cpp lease_keeper.cpp server_life.cpp)
 
-mmm_simulated(simulated_runtime ocf-agent/runtime environment.cpp metadata.cpp parameters.cpp run_agent.cpp)
+mmm_simulated(simulated_runtime ocf-agent/runtime environment.cpp metadata.cpp run_agent.cpp)
 target_compile_definitions(simulated_runtime PRIVATE MMM_VERSION="${PROJECT_VERSION}")
 set_source_files_properties(${PROJECT_SOURCE_DIR}/ocf-agent/runtime/run_agent.cpp PROPERTIES
     COMPILE_DEFINITIONS read_environment=known_environment)
@@ -54,7 +58,7 @@ set_source_files_properties(mysql_statements.cpp PROPERTIES SKIP_UNITY_BUILD_INC
 target_include_directories(simulation BEFORE PRIVATE ${CMAKE_CURRENT_SOURCE_DIR}/instead)
 add_dependencies(simulation mmm_model)
 target_link_libraries(simulation PRIVATE
-    mmm_build_flags simulated_agent simulated_mond simulated_runtime simulated_adapters $<TARGET_FILE:mmm_model>)
+    mmm_build_flags simulated_agent simulated_node simulated_mond simulated_runtime simulated_adapters $<TARGET_FILE:mmm_model>)
 
 mmm_unit_test(simulation_test
     SOURCES binary_log.cpp binary_log_test.cpp gtid_set.cpp log_bytes.cpp mysql_log.cpp mysql_log_test.cpp LIBRARIES mmm_db)

@@ -4,8 +4,8 @@
 // again, and takes long: once is enough.
 #pragma once
 
-#include "ocf-agent/mysql/server/settings.h"
-#include "ocf-agent/runtime/parameters.h"
+#include "lib/node/parameters.h"
+#include "lib/node/settings.h"
 #include "tests/simulation/pacemaker.h"
 #include "tests/simulation/rules.h"
 

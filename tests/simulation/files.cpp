@@ -10,10 +10,10 @@
 #include "lib/base/whole_file.h"
 #include "lib/config/history_file.h"
 #include "lib/config/option_file.h"
-#include "mmm-compat/copies/half_exchange.h"
-#include "ocf-agent/mysql/memory/agent_state_file.h"
-#include "ocf-agent/mysql/memory/host_memory.h"
-#include "ocf-agent/mysql/memory/log_files.h"
+#include "lib/node/agent_state_file.h"
+#include "lib/node/half_exchange.h"
+#include "lib/node/host_memory.h"
+#include "lib/node/log_files.h"
 #include "ocf-agent/runtime/open_server.h"
 #include "tests/simulation/log_bytes.h"
 #include "tests/simulation/mysql_database.h"
@@ -226,7 +226,7 @@ bool is_half_exchanged(const std::string& /*datadir*/)
 
 namespace mysql {
 
-// ocf-agent/mysql/memory/agent_state_file.h
+// lib/node/agent_state_file.h
 
 namespace {
 
@@ -275,7 +275,7 @@ void update_agent_state(const std::string& resource, const std::function<void(Ag
     }
 }
 
-// ocf-agent/mysql/memory/log_files.h
+// lib/node/log_files.h
 
 namespace {
 

@@ -6,7 +6,7 @@
 #include "lib/base/state_file.h"
 #include "lib/model/history/move_history.h"
 #include "lib/model/server/server_facts.h"
-#include "ocf-agent/mysql/memory/agent_state.h"
+#include "lib/node/agent_state.h"
 #include "tests/simulation/chance.h"
 #include "tests/simulation/database.h"
 

@@ -95,7 +95,7 @@ OLD_FAULTS = (
     OldFault(
         "forgotten-writer",
         "a new writer that loses its power within seconds does not know that it was one",
-        (("ocf-agent/mysql/memory/binlog_archive.cpp",
+        (("lib/node/binlog_archive.cpp",
           '{gap_key, has_left_out ? "1" : ""}},\n        Lasting::durable);', '{gap_key, has_left_out ? "1" : ""}});'),)),
     OldFault(
         "nobody-to-ask",

@@ -4,8 +4,8 @@
 
 #include "lib/base/log.h"
 #include "lib/cluster/pacemaker_tools.h"
+#include "lib/node/agent_state.h"
 #include "ocf-agent/mysql/host/report.h"
-#include "ocf-agent/mysql/memory/agent_state.h"
 #include "ocf-agent/mysql/memory/cluster_memory.h"
 
 #include <poll.h>

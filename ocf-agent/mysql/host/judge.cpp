@@ -7,6 +7,7 @@
 #include "lib/base/clock.h"
 #include "lib/base/log.h"
 #include "lib/cluster/pacemaker_tools.h"
+#include "lib/node/observe.h"
 #include "ocf-agent/mysql/host/neighbours.h"
 #include "ocf-agent/mysql/host/progress.h"
 #include "ocf-agent/mysql/host/reach.h"
@@ -14,7 +15,6 @@
 #include "ocf-agent/mysql/host/versions.h"
 #include "ocf-agent/mysql/server/budgets.h"
 #include "ocf-agent/mysql/server/disk_room.h"
-#include "ocf-agent/mysql/server/observe.h"
 
 #include <poll.h>
 #include <sys/stat.h>

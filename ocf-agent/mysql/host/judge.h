@@ -9,7 +9,7 @@
 #include "lib/db/server.h"
 #include "lib/model/host/admin_order.h"
 #include "lib/model/server/server_facts.h"
-#include "ocf-agent/mysql/server/settings.h"
+#include "lib/node/settings.h"
 #include "ocf-agent/runtime/agent.h"
 
 #include <optional>

@@ -4,8 +4,8 @@
 #pragma once
 
 #include "lib/model/host/host_observation.h"
-#include "ocf-agent/mysql/memory/agent_state.h"
-#include "ocf-agent/mysql/server/settings.h"
+#include "lib/node/agent_state.h"
+#include "lib/node/settings.h"
 #include "ocf-agent/runtime/agent.h"
 
 #include <optional>

@@ -6,7 +6,7 @@
 
 #include "lib/db/server.h"
 #include "lib/model/writer/writer_plans.h"
-#include "ocf-agent/mysql/server/settings.h"
+#include "lib/node/settings.h"
 #include "ocf-agent/runtime/agent.h"
 
 #include <string>

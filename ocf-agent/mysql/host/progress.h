@@ -4,7 +4,7 @@
 #pragma once
 
 #include "lib/model/host/host_progress.h"
-#include "ocf-agent/mysql/memory/agent_state.h"
+#include "lib/node/agent_state.h"
 
 #include <optional>
 #include <string>

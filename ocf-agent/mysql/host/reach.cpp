@@ -11,7 +11,7 @@
 #include "lib/model/host/attribute_names.h"
 #include "lib/model/host/host_report.h"
 #include "lib/model/host/unreached_server.h"
-#include "ocf-agent/mysql/server/observe.h"
+#include "lib/node/observe.h"
 
 #include <algorithm>
 #include <utility>

@@ -5,8 +5,8 @@
 
 #include "lib/base/result.h"
 #include "lib/model/host/host_state.h"
-#include "ocf-agent/mysql/memory/agent_state.h"
-#include "ocf-agent/mysql/server/settings.h"
+#include "lib/node/agent_state.h"
+#include "lib/node/settings.h"
 #include "ocf-agent/runtime/agent.h"
 
 namespace mmm::mysql {

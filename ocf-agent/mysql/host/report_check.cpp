@@ -9,7 +9,7 @@
 #include "lib/base/whole_file.h"
 #include "lib/cluster/pacemaker_tools.h"
 #include "lib/model/host/attribute_names.h"
-#include "ocf-agent/mysql/memory/agent_state.h"
+#include "lib/node/agent_state.h"
 #include "ocf-agent/mysql/server/budgets.h"
 
 #include <chrono>

@@ -5,8 +5,8 @@
 
 #include "lib/model/host/version_standing.h"
 #include "lib/model/server/server_facts.h"
-#include "ocf-agent/mysql/memory/agent_state.h"
-#include "ocf-agent/mysql/server/settings.h"
+#include "lib/node/agent_state.h"
+#include "lib/node/settings.h"
 #include "ocf-agent/runtime/agent.h"
 
 #include <string>

@@ -4,7 +4,7 @@
 
 #include "lib/config/history_file.h"
 #include "lib/model/writer/writer_record.h"
-#include "ocf-agent/mysql/memory/agent_state.h"
+#include "lib/node/agent_state.h"
 #include "ocf-agent/mysql/memory/cluster_memory.h"
 
 #include <poll.h>

@@ -6,7 +6,7 @@
 
 #include "lib/base/deadline.h"
 #include "lib/model/writer/writer_record.h"
-#include "ocf-agent/mysql/server/settings.h"
+#include "lib/node/settings.h"
 #include "ocf-agent/runtime/agent.h"
 
 #include <optional>

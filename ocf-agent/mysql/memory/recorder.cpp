@@ -7,7 +7,7 @@
 #include "lib/base/clock.h"
 #include "lib/base/log.h"
 #include "lib/config/history_file.h"
-#include "ocf-agent/mysql/memory/agent_state.h"
+#include "lib/node/agent_state.h"
 #include "ocf-agent/mysql/memory/cluster_memory.h"
 #include "ocf-agent/mysql/server/budgets.h"
 #include "ocf-agent/runtime/open_server.h"

@@ -6,9 +6,9 @@
 #include "lib/cluster/pacemaker_tools.h"
 #include "lib/db/late_acknowledgement.h"
 #include "lib/model/host/host_report.h"
-#include "ocf-agent/mysql/memory/log_files.h"
+#include "lib/node/log_files.h"
+#include "lib/node/observe.h"
 #include "ocf-agent/mysql/server/budgets.h"
-#include "ocf-agent/mysql/server/observe.h"
 
 #include <poll.h>
 

@@ -6,7 +6,7 @@
 
 #include "lib/base/result.h"
 #include "lib/db/server.h"
-#include "ocf-agent/mysql/server/settings.h"
+#include "lib/node/settings.h"
 #include "ocf-agent/runtime/agent.h"
 
 #include <string>

@@ -5,12 +5,12 @@
 #include "lib/base/cat.h"
 #include "lib/base/log.h"
 #include "lib/model/writer/place_plans.h"
-#include "ocf-agent/mysql/memory/agent_state.h"
+#include "lib/node/agent_state.h"
+#include "lib/node/log_reader.h"
+#include "lib/node/observe.h"
 #include "ocf-agent/mysql/memory/cluster_memory.h"
 #include "ocf-agent/mysql/replication/plan_runner.h"
 #include "ocf-agent/mysql/server/budgets.h"
-#include "ocf-agent/mysql/server/log_reader.h"
-#include "ocf-agent/mysql/server/observe.h"
 
 #include <algorithm>
 #include <map>

@@ -9,8 +9,8 @@
 #include "lib/db/server.h"
 #include "lib/model/writer/plan.h"
 #include "lib/model/writer/writer_plans.h"
+#include "lib/node/settings.h"
 #include "ocf-agent/mysql/replication/promotion_inputs.h"
-#include "ocf-agent/mysql/server/settings.h"
 #include "ocf-agent/runtime/agent.h"
 
 #include <vector>

@@ -4,8 +4,8 @@
 
 #include "lib/base/log.h"
 #include "lib/model/writer/writer_plans.h"
+#include "lib/node/observe.h"
 #include "ocf-agent/mysql/replication/plan_runner.h"
-#include "ocf-agent/mysql/server/observe.h"
 
 #include <chrono>
 

@@ -5,16 +5,16 @@
 #include "lib/base/cat.h"
 #include "lib/base/clock.h"
 #include "lib/base/log.h"
+#include "lib/node/agent_state.h"
+#include "lib/node/binlog_archive.h"
+#include "lib/node/observe.h"
 #include "ocf-agent/mysql/host/power_notes.h"
-#include "ocf-agent/mysql/memory/agent_state.h"
-#include "ocf-agent/mysql/memory/binlog_archive.h"
 #include "ocf-agent/mysql/memory/recorder.h"
 #include "ocf-agent/mysql/replication/decisions.h"
 #include "ocf-agent/mysql/replication/own_log.h"
 #include "ocf-agent/mysql/replication/plan_runner.h"
 #include "ocf-agent/mysql/replication/salvage.h"
 #include "ocf-agent/mysql/server/budgets.h"
-#include "ocf-agent/mysql/server/observe.h"
 
 #include <algorithm>
 #include <variant>

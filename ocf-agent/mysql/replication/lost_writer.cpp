@@ -7,8 +7,8 @@
 #include "lib/base/text.h"
 #include "lib/cluster/pacemaker_tools.h"
 #include "lib/model/writer/writer_lease.h"
+#include "lib/node/observe.h"
 #include "ocf-agent/mysql/memory/cluster_memory.h"
-#include "ocf-agent/mysql/server/observe.h"
 
 #include <poll.h>
 

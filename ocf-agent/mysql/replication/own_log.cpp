@@ -7,9 +7,9 @@
 #include "lib/base/state_file.h"
 #include "lib/base/text.h"
 #include "lib/db/binlog_file.h"
-#include "ocf-agent/mysql/memory/log_files.h"
-#include "ocf-agent/mysql/server/host_address.h"
-#include "ocf-agent/mysql/server/observe.h"
+#include "lib/node/host_address.h"
+#include "lib/node/log_files.h"
+#include "lib/node/observe.h"
 
 #include <algorithm>
 #include <cstdint>

@@ -6,11 +6,11 @@
 #include "lib/base/log.h"
 #include "lib/model/writer/promotion_obstacles.h"
 #include "lib/model/writer/writer_plans.h"
+#include "lib/node/log_reader.h"
+#include "lib/node/observe.h"
 #include "ocf-agent/mysql/replication/client_locks.h"
 #include "ocf-agent/mysql/replication/fault_point.h"
 #include "ocf-agent/mysql/replication/stop_replication.h"
-#include "ocf-agent/mysql/server/log_reader.h"
-#include "ocf-agent/mysql/server/observe.h"
 #include "ocf-agent/mysql/server/waiting_commits.h"
 
 #include <poll.h>

@@ -10,12 +10,12 @@
 #include "lib/cluster/pacemaker_tools.h"
 #include "lib/model/host/host_reason.h"
 #include "lib/model/host/host_report.h"
-#include "ocf-agent/mysql/memory/agent_state.h"
-#include "ocf-agent/mysql/memory/binlog_archive.h"
+#include "lib/node/agent_state.h"
+#include "lib/node/binlog_archive.h"
+#include "lib/node/observe.h"
 #include "ocf-agent/mysql/memory/cluster_memory.h"
 #include "ocf-agent/mysql/memory/lost_hosts.h"
 #include "ocf-agent/mysql/server/budgets.h"
-#include "ocf-agent/mysql/server/observe.h"
 
 #include <algorithm>
 #include <functional>

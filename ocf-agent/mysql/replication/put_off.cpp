@@ -8,8 +8,8 @@
 #include "lib/base/text.h"
 #include "lib/cluster/pacemaker_tools.h"
 #include "lib/model/host/promotion_score.h"
+#include "lib/node/agent_state.h"
 #include "ocf-agent/mysql/host/judge.h"
-#include "ocf-agent/mysql/memory/agent_state.h"
 #include "ocf-agent/mysql/replication/client_locks.h"
 #include "ocf-agent/mysql/server/budgets.h"
 

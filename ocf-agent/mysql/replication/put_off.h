@@ -9,7 +9,7 @@
 
 #include "lib/db/server.h"
 #include "lib/model/host/host_progress.h"
-#include "ocf-agent/mysql/server/settings.h"
+#include "lib/node/settings.h"
 #include "ocf-agent/runtime/agent.h"
 
 #include <optional>

@@ -3,8 +3,8 @@
 #include "ocf-agent/mysql/replication/ring_pause.h"
 
 #include "lib/base/log.h"
-#include "ocf-agent/mysql/memory/agent_state.h"
-#include "ocf-agent/mysql/server/observe.h"
+#include "lib/node/agent_state.h"
+#include "lib/node/observe.h"
 
 #include <algorithm>
 

@@ -8,13 +8,13 @@
 #include "lib/base/log.h"
 #include "lib/model/host/host_progress.h"
 #include "lib/model/writer/writer_plans.h"
+#include "lib/node/agent_state.h"
+#include "lib/node/observe.h"
 #include "ocf-agent/mysql/host/judge.h"
-#include "ocf-agent/mysql/memory/agent_state.h"
 #include "ocf-agent/mysql/memory/cluster_memory.h"
 #include "ocf-agent/mysql/replication/plan_runner.h"
 #include "ocf-agent/mysql/replication/stop_replication.h"
 #include "ocf-agent/mysql/server/budgets.h"
-#include "ocf-agent/mysql/server/observe.h"
 
 #include <poll.h>
 

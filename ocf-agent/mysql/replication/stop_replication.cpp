@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "ocf-agent/mysql/replication/stop_replication.h"
 
-#include "ocf-agent/mysql/server/server_connections.h"
+#include "lib/node/server_connections.h"
 
 #include <optional>
 

@@ -6,7 +6,7 @@
 // log.
 #pragma once
 
-#include "ocf-agent/mysql/server/settings.h"
+#include "lib/node/settings.h"
 
 #include <string>
 #include <string_view>

@@ -6,7 +6,7 @@
 #include "lib/base/fd.h"
 #include "lib/base/state_file.h"
 #include "lib/base/text.h"
-#include "ocf-agent/mysql/server/observe.h"
+#include "lib/node/observe.h"
 
 #include <poll.h>
 #include <sys/socket.h>

@@ -6,7 +6,7 @@
 
 #include "lib/base/deadline.h"
 #include "lib/base/result.h"
-#include "ocf-agent/mysql/server/settings.h"
+#include "lib/node/settings.h"
 
 #include <sys/types.h>
 

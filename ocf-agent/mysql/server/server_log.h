@@ -7,7 +7,7 @@
 
 #include "lib/base/fd.h"
 #include "lib/base/result.h"
-#include "ocf-agent/mysql/server/settings.h"
+#include "lib/node/settings.h"
 
 #include <cstdint>
 #include <optional>

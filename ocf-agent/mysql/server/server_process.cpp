@@ -11,9 +11,9 @@
 #include "lib/base/text.h"
 #include "lib/base/whole_file.h"
 #include "lib/model/server/version_rule.h"
+#include "lib/node/server_connections.h"
 #include "ocf-agent/mysql/server/first_statements.h"
 #include "ocf-agent/mysql/server/killed_process.h"
-#include "ocf-agent/mysql/server/server_connections.h"
 #include "ocf-agent/mysql/server/server_log.h"
 
 #include <climits>

@@ -6,12 +6,12 @@
 // standard error and exit status 1. A stream goes through standard output and input.
 #include "lib/base/cat.h"
 #include "lib/base/text.h"
-#include "mmm-compat/copies/copy.h"
-#include "mmm-compat/copies/data_places.h"
-#include "mmm-compat/copies/mysql_clone.h"
-#include "mmm-compat/copies/replay.h"
-#include "mmm-compat/copies/scratch_server.h"
-#include "mmm-compat/copies/take_backup.h"
+#include "lib/copies/copy.h"
+#include "lib/copies/data_places.h"
+#include "lib/copies/mysql_clone.h"
+#include "lib/copies/replay.h"
+#include "lib/copies/scratch_server.h"
+#include "lib/copies/take_backup.h"
 
 #include <unistd.h>
 

@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
-#include "mmm-compat/copies/half_exchange.h"
+#include "lib/node/half_exchange.h"
 
 #include <gtest/gtest.h>
 

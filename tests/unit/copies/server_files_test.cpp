@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
-#include "mmm-compat/copies/server_files.h"
+#include "lib/copies/server_files.h"
 
 #include <gmock/gmock.h>
 

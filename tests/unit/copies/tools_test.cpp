@@ -1,9 +1,9 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
-#include "mmm-compat/copies/backup_folder.h"
-#include "mmm-compat/copies/backup_tool.h"
-#include "mmm-compat/copies/child_program.h"
-#include "mmm-compat/copies/secret_options.h"
+#include "lib/copies/backup_folder.h"
+#include "lib/copies/backup_tool.h"
+#include "lib/copies/child_program.h"
+#include "lib/copies/secret_options.h"
 
 #include <gmock/gmock.h>
 

@@ -1,9 +1,10 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
 // What check_settings() refuses is tested with the real agent: tests/component/mysql.
+#include "lib/node/observe.h"
+#include "lib/node/settings.h"
 #include "ocf-agent/mysql/actions.h"
-#include "ocf-agent/mysql/server/observe.h"
-#include "ocf-agent/mysql/server/settings.h"
+#include "ocf-agent/mysql/server/check_settings.h"
 #include "tests/unit/runtime/variables.h"
 
 #include <gtest/gtest.h>
@@ -134,7 +135,7 @@ TEST(RunningPeers, AreThoseTheClusterNamesButNotThisHost)
     environment.lists.unpromoted = {"m2"};
     environment.lists.start = {"s1"};
 
-    EXPECT_EQ(running_peers(environment), (std::vector<std::string>{"m1", "s1"}));
+    EXPECT_EQ(environment.running_peers(), (std::vector<std::string>{"m1", "s1"}));
 }
 
 } // namespace

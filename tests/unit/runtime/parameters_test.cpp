@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
-#include "ocf-agent/runtime/parameters.h"
+#include "lib/node/parameters.h"
 #include "tests/unit/runtime/variables.h"
 
 #include <gmock/gmock.h>

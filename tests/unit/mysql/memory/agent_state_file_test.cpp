@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
-#include "ocf-agent/mysql/memory/agent_state_file.h"
+#include "lib/node/agent_state_file.h"
 
 #include <gtest/gtest.h>
 

@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
-#include "ocf-agent/mysql/memory/host_memory.h"
+#include "lib/node/host_memory.h"
 
 #include <gtest/gtest.h>
 

@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
-#include "ocf-agent/mysql/memory/log_files.h"
+#include "lib/node/log_files.h"
 
 #include <gtest/gtest.h>
 

@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "lib/base/fd.h"
-#include "ocf-agent/mysql/server/server_connections.h"
+#include "lib/node/server_connections.h"
 
 #include <gtest/gtest.h>
 

@@ -1,0 +1,260 @@
+// SPDX-FileCopyrightText: mmm-ha contributors
+// SPDX-License-Identifier: GPL-2.0-or-later
+#include "lib/copies/copy.h"
+
+#include "lib/base/cat.h"
+#include "lib/base/errno_text.h"
+#include "lib/base/text.h"
+#include "lib/base/whole_file.h"
+#include "lib/copies/backup_tool.h"
+#include "lib/copies/child_program.h"
+#include "lib/copies/data_places.h"
+#include "lib/copies/early_writing.h"
+#include "lib/copies/file_moves.h"
+#include "lib/copies/mysql_clone.h"
+#include "lib/copies/scratch_server.h"
+#include "lib/copies/secret_options.h"
+#include "lib/copies/steps.h"
+
+#include <filesystem>
+#include <fstream>
+
+namespace mmm::copies {
+
+namespace {
+
+using model::CopyWay;
+
+constexpr auto tar = "/usr/bin/tar";
+constexpr std::string_view own_info = "mmm_binlog_info";
+
+bool has_tool(CopyWay way)
+{
+    return way == CopyWay::mariadb_backup || way == CopyWay::xtrabackup;
+}
+
+/// The tools log in by the socket, and read from the option file where the server's files are.
+Result<> take_by_tool(
+    const LocalServer& server,
+    CopyWay way,
+    int output,
+    const Stopped& stopped,
+    const TakeOptions& wishes)
+{
+    const auto tool = find_backup_tool(server, way);
+    if (!tool) {
+        return tool.error();
+    }
+    const auto group = way == CopyWay::mariadb_backup ? "mariadb-backup" : "xtrabackup";
+    const auto options = secret_file(secret_options(server.config, group, server.account));
+    if (!options) {
+        return options.error();
+    }
+    std::vector<std::string> argv{
+        tool->backup,
+        cat("--defaults-file=", child_options),
+        "--backup",
+        cat("--stream=", tool->format),
+        "--slave-info",
+        cat("--datadir=", server.datadir),
+        cat("--socket=", server.socket)};
+    if (!wishes.after_lsn.empty()) {
+        argv.push_back(cat("--incremental-lsn=", wishes.after_lsn));
+    }
+    if (!wishes.notes.empty()) {
+        argv.push_back(cat("--extra-lsndir=", wishes.notes));
+    }
+    return run_to_end(
+        {.argv = std::move(argv), .output = output, .options = options->get()}, stopped);
+}
+
+/// What makes a server this very one, and what is of its process, stays behind.
+Result<> pack(const std::string& directory, int output, const Stopped& stopped)
+{
+    return run_to_end(
+        {.argv =
+             {tar,
+              "--create",
+              "--file=-",
+              cat("--directory=", directory),
+              "--exclude=./auto.cnf",
+              "--exclude=./.mmm-*",
+              "--exclude=./*.pid",
+              "--exclude=./*.pem",
+              "."},
+         .output = output},
+        stopped);
+}
+
+/// CLONE LOCAL writes nothing into the server's own data directory, and where that is the root of a
+/// file system nothing else is on the same disk. A second server there may fetch the data.
+Result<> clone_beside(
+    const LocalServer& server,
+    const DataPlaces& places,
+    const std::string& directory,
+    const Stopped& stopped)
+{
+    if (!places.inside || server.address.empty()) {
+        return clone_locally(server, directory, stopped);
+    }
+    const CloneDonor itself{"its own server", server.address, server.port, server.account};
+    return fetch_clone(server, itself, directory, {}, stopped);
+}
+
+/// MySQL tells the position of a clone when a server has started on it.
+Result<>
+take_clone(const LocalServer& server, int output, const Stopped& stopped, const TakeOptions& wishes)
+{
+    const auto places = places_of(server);
+    if (!places) {
+        return places.error();
+    }
+    const auto directory = cat(places->incoming, "-backup");
+    auto done = run_steps(
+        {[&] { return remove_tree(directory); },
+         [&] { return clone_beside(server, *places, directory, stopped); },
+         [&] {
+             const auto position =
+                 finish_copy(server, CopyWay::mysql_clone, directory, {}, stopped);
+             if (!position) {
+                 return Result<>(position.error());
+             }
+             auto noted = note_position(directory, *position);
+             return !noted || wishes.notes.empty() ? noted : note_position(wishes.notes, *position);
+         },
+         [&] { return pack(directory, output, stopped); }});
+    const auto removed = remove_tree(directory);
+    remove_if_empty(std::filesystem::path(directory).parent_path().string());
+    return done ? removed : done;
+}
+
+std::string first_present(const std::string& directory, const std::vector<std::string_view>& names)
+{
+    for (const auto name : names) {
+        if (auto text = read_whole_file(cat(directory, "/", name)); !text.empty()) {
+            return text;
+        }
+    }
+    return {};
+}
+
+} // namespace
+
+Result<> take_copy(
+    const LocalServer& server,
+    CopyWay way,
+    int output,
+    const Stopped& stopped,
+    const TakeOptions& options)
+{
+    if (has_tool(way)) {
+        return take_by_tool(server, way, output, stopped, options);
+    }
+    return way == CopyWay::mysql_clone ? take_clone(server, output, stopped, options)
+                                       : pack(server.datadir, output, stopped);
+}
+
+Result<CopyNotes> read_notes(const std::string& directory)
+{
+    const auto own = read_whole_file(cat(directory, "/", own_info));
+    auto position = own.empty() ? model::parse_backup_info(first_present(
+                                      directory, {"mariadb_backup_info", "xtrabackup_info"}))
+                                : model::parse_binlog_info(own);
+    if (!position) {
+        return std::move(position).error();
+    }
+    CopyNotes notes{std::move(*position), {}};
+    const auto points =
+        first_present(directory, {"mariadb_backup_checkpoints", "xtrabackup_checkpoints"});
+    const auto words = split(points);
+    for (std::size_t i = 0; i + 2 < words.size(); ++i) {
+        if (words[i] == "to_lsn") {
+            notes.lsn = words[i + 2];
+        }
+    }
+    return notes;
+}
+
+Result<> unpack_copy(
+    const LocalServer& server,
+    CopyWay way,
+    int input,
+    const std::string& directory,
+    const Stopped& stopped)
+{
+    if (auto made = make_directory(directory); !made) {
+        return made;
+    }
+    const EarlyWriting writes(directory);
+    if (!has_tool(way)) {
+        return run_to_end(
+            {.argv = {tar, "--extract", "--file=-", cat("--directory=", directory)},
+             .input = input},
+            stopped);
+    }
+    const auto tool = find_backup_tool(server, way);
+    return tool ? run_to_end(
+                      {.argv = {tool->stream, "-x", "-C", directory}, .input = input}, stopped)
+                : Result<>(tool.error());
+}
+
+Result<> prepare_copy(
+    const LocalServer& server,
+    CopyWay way,
+    const std::string& directory,
+    const Stopped& stopped,
+    const std::vector<std::string>& increments)
+{
+    if (!has_tool(way)) {
+        return {};
+    }
+    const auto tool = find_backup_tool(server, way);
+    if (!tool) {
+        return tool.error();
+    }
+    const std::vector<std::string> prepare{
+        tool->backup, "--prepare", cat("--target-dir=", directory)};
+    // XtraBackup must not roll back before the last increment.
+    const bool goes_on = way == CopyWay::xtrabackup && !increments.empty();
+    auto first = prepare;
+    if (goes_on) {
+        first.emplace_back("--apply-log-only");
+    }
+    auto done = run_to_end({.argv = std::move(first)}, stopped);
+    for (std::size_t i = 0; done && i < increments.size(); ++i) {
+        auto next = prepare;
+        next.push_back(cat("--incremental-dir=", increments[i]));
+        if (goes_on && i + 1 < increments.size()) {
+            next.emplace_back("--apply-log-only");
+        }
+        done = run_to_end({.argv = std::move(next)}, stopped);
+    }
+    return done;
+}
+
+Result<> note_position(const std::string& directory, const model::CopyPosition& position)
+{
+    const auto path = cat(directory, "/", own_info);
+    std::ofstream file(path);
+    file << model::print_binlog_info(position);
+    file.close();
+    return file ? Result<>() : Result<>(system_error(cat("write \"", path, "\"")));
+}
+
+Result<model::CopyPosition> read_copy_position(const std::string& directory)
+{
+    auto position = model::parse_binlog_info(first_present(
+        directory, {own_info, "mariadb_backup_binlog_info", "xtrabackup_binlog_info"}));
+    if (!position) {
+        return position;
+    }
+    auto place = model::parse_slave_info(
+        first_present(directory, {"mariadb_backup_slave_info", "xtrabackup_slave_info"}));
+    if (!place) {
+        return std::move(place).error();
+    }
+    position->source_log = std::move(*place);
+    return position;
+}
+
+} // namespace mmm::copies

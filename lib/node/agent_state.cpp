@@ -1,0 +1,278 @@
+// SPDX-FileCopyrightText: mmm-ha contributors
+// SPDX-License-Identifier: GPL-2.0-or-later
+#include "lib/node/agent_state.h"
+
+#include "lib/base/cat.h"
+#include "lib/base/clock.h"
+#include "lib/base/encoded_field.h"
+#include "lib/base/log.h"
+#include "lib/base/text.h"
+#include "lib/node/agent_state_file.h"
+#include "lib/node/host_memory.h"
+
+#include <chrono>
+#include <optional>
+#include <string_view>
+
+namespace mmm::mysql {
+
+namespace {
+
+constexpr std::string_view published_prefix = "published.";
+constexpr std::string_view wanted_prefix = "wanted.";
+
+/// Nobody holds the state for longer than it takes to read and write a small file.
+constexpr std::chrono::milliseconds state_lock_budget{500};
+
+std::string run_file(const std::string& resource, std::string_view suffix)
+{
+    return cat("/run/mmm-ha/mysql-", resource, suffix);
+}
+
+Values values_below(const StateValues& values, std::string_view prefix)
+{
+    Values found;
+    for (const auto& [name, value] : values) {
+        if (name.starts_with(prefix)) {
+            found[name.substr(prefix.size())] = value;
+        }
+    }
+    return found;
+}
+
+void parse_answers(const StateValues& values, AgentState& state)
+{
+    if (values.contains("ping")) {
+        state.ping = CachedPing{value_of(values, "ping") == "1", number_of(values, "ping_at_ms")};
+    }
+    if (values.contains("elsewhere")) {
+        state.neighbours = CachedNeighbours{
+            static_cast<model::Elsewhere>(number_of(values, "elsewhere")),
+            number_of(values, "elsewhere_at_ms")};
+    }
+    if (values.contains("reach_at_ms")) {
+        state.reach = CachedReach{value_of(values, "unreached"), number_of(values, "reach_at_ms")};
+    }
+    state.missed = {value_of(values, "missed"), number_of(values, "missed_at_ms")};
+    state.versions = {
+        static_cast<int>(number_of(values, "versions.older_series")),
+        value_of(values, "versions.awaited"),
+        number_of(values, "versions.awaited_until_ms"),
+        number_of(values, "versions.asked_at_ms")};
+    if (values.contains("order")) {
+        state.order = CachedOrder{
+            value_of(values, "order_configuration"),
+            model::parse_admin_order(value_of(values, "order")),
+            number_of(values, "order_at_ms")};
+    }
+}
+
+void print_answers(const AgentState& state, StateValues& values)
+{
+    if (state.ping) {
+        values["ping"] = std::to_string(static_cast<int>(state.ping->answered));
+        values["ping_at_ms"] = std::to_string(state.ping->at_ms);
+    }
+    if (state.neighbours) {
+        values["elsewhere"] = std::to_string(static_cast<int>(state.neighbours->elsewhere));
+        values["elsewhere_at_ms"] = std::to_string(state.neighbours->at_ms);
+    }
+    if (state.reach) {
+        values["unreached"] = state.reach->why;
+        values["reach_at_ms"] = std::to_string(state.reach->at_ms);
+    }
+    values["missed"] = state.missed.hosts;
+    values["missed_at_ms"] = std::to_string(state.missed.at_ms);
+    values["versions.older_series"] = std::to_string(state.versions.older_series);
+    values["versions.awaited"] = state.versions.awaited;
+    values["versions.awaited_until_ms"] = std::to_string(state.versions.awaited_until_ms);
+    values["versions.asked_at_ms"] = std::to_string(state.versions.asked_at_ms);
+    if (state.order) {
+        values["order_configuration"] = state.order->configuration;
+        values["order"] = model::to_text(state.order->order);
+        values["order_at_ms"] = std::to_string(state.order->at_ms);
+    }
+}
+
+/// Sentences, one after the other.
+std::string print_sentences(const std::vector<std::string>& sentences)
+{
+    std::vector<std::string> parts;
+    for (const auto& sentence : sentences) {
+        parts.push_back(encode_field(sentence));
+    }
+    return join(parts, ";");
+}
+
+std::vector<std::string> parse_sentences(const std::string& text)
+{
+    auto sentences = split(text, ";");
+    for (auto& sentence : sentences) {
+        sentence = decode_field(sentence);
+    }
+    return sentences;
+}
+
+std::optional<UntoldMove> parse_untold_move(const StateValues& values)
+{
+    auto record = value_of(values, "untold.record");
+    return record.empty() ? std::nullopt
+                          : std::optional(UntoldMove{
+                                std::move(record),
+                                parse_sentences(value_of(values, "untold.possible_loss")),
+                                parse_sentences(value_of(values, "untold.accepted_loss")),
+                                number_of(values, "untold.noticed_at_ms")});
+}
+
+void print_untold_move(const UntoldMove& move, StateValues& values)
+{
+    values["untold.record"] = move.record;
+    values["untold.possible_loss"] = print_sentences(move.possible_loss);
+    values["untold.accepted_loss"] = print_sentences(move.accepted_loss);
+    values["untold.noticed_at_ms"] = std::to_string(move.noticed_at_ms);
+}
+
+} // namespace
+
+AgentState parse_agent_state(const std::string& resource, const StateValues& values)
+{
+    AgentState state;
+    state.writer = value_of(values, "writer");
+    state.told_promotion = value_of(values, "told_promotion");
+    state.settled_promotion = value_of(values, "settled_promotion");
+    state.followed = value_of(values, "followed");
+    state.followed_address = value_of(values, "followed_address");
+    if (auto quarantine = value_of(values, "quarantine"); !quarantine.empty()) {
+        state.quarantine = std::move(quarantine);
+    }
+    state.why_not_following = value_of(values, "left_alone");
+    if (auto progress = model::HostProgress::parse(value_of(values, "progress"))) {
+        state.progress = std::move(*progress);
+    }
+    state.host = parse_host_memory(values);
+    if (state.host.state == model::HostState::unknown) {
+        state.host.flaps = read_flap_window(resource);
+    }
+    parse_answers(values, state);
+    state.published_at = number_of(values, "published_at");
+    state.report_check = {
+        value_of(values, "report.daemons"),
+        number_of(values, "report.changed_ms"),
+        number_of(values, "report.asked_ms")};
+    state.untold_move = parse_untold_move(values);
+    state.compared_configuration = value_of(values, "compared_configuration");
+    state.closed_since_ms = number_of(values, "closed_since_ms");
+    state.is_closing = number_of(values, "closing") != 0;
+    state.ring_tried_at = number_of(values, "ring_tried_at");
+    state.noticed_at_ms = number_of(values, "noticed_at_ms");
+    if (const auto told = values.find("told_events"); told != values.end()) {
+        state.told_events = told->second;
+    }
+    state.wanted = values_below(values, wanted_prefix);
+    state.published = values_below(values, published_prefix);
+    return state;
+}
+
+ToldPromotion told_promotion(const AgentState& state)
+{
+    const auto& told = state.told_promotion;
+    const auto end_of_name = told.rfind(' ');
+    const auto at_ms = end_of_name == std::string::npos
+                           ? std::nullopt
+                           : parse_number<std::int64_t>(told.substr(end_of_name + 1));
+    return at_ms ? ToldPromotion{told.substr(0, end_of_name), *at_ms} : ToldPromotion{};
+}
+
+std::string promotion_of(const std::string& host)
+{
+    return cat(host, " ", wall_clock_ms());
+}
+
+StateValues print_agent_state(const AgentState& state)
+{
+    StateValues values;
+    values["writer"] = state.writer;
+    values["told_promotion"] = state.told_promotion;
+    values["settled_promotion"] = state.settled_promotion;
+    values["followed"] = state.followed;
+    values["followed_address"] = state.followed_address;
+    values["quarantine"] = state.quarantine.value_or("");
+    values["left_alone"] = state.why_not_following;
+    values["progress"] = state.progress ? state.progress->to_text() : "";
+    print_host_memory(state.host, values);
+    print_answers(state, values);
+    values["published_at"] = std::to_string(state.published_at);
+    values["report.daemons"] = state.report_check.daemons;
+    values["report.changed_ms"] = std::to_string(state.report_check.changed_ms);
+    values["report.asked_ms"] = std::to_string(state.report_check.asked_ms);
+    if (state.untold_move) {
+        print_untold_move(*state.untold_move, values);
+    }
+    values["compared_configuration"] = state.compared_configuration;
+    values["closed_since_ms"] = std::to_string(state.closed_since_ms);
+    values["closing"] = std::to_string(state.is_closing ? 1 : 0);
+    values["ring_tried_at"] = std::to_string(state.ring_tried_at);
+    values["noticed_at_ms"] = std::to_string(state.noticed_at_ms);
+    if (state.told_events) {
+        values["told_events"] = *state.told_events;
+    }
+    for (const auto& [name, value] : state.wanted) {
+        values[cat(wanted_prefix, name)] = value;
+    }
+    for (const auto& [name, value] : state.published) {
+        values[cat(published_prefix, name)] = value;
+    }
+    return values;
+}
+
+void update_agent_state(const std::string& resource, const std::function<void(AgentState&)>& change)
+{
+    const auto lock =
+        FileLock::take(run_file(resource, ".state-lock"), Deadline::after(state_lock_budget));
+    const auto& before = read_agent_state(resource);
+    auto state = before;
+    change(state);
+    if (state == before) {
+        return; // most looks find nothing new
+    }
+    if (!lock) {
+        log::warning(lock.error().message);
+        return;
+    }
+    if (state.host.flaps != before.host.flaps) {
+        log::failure(write_flap_window(resource, state.host.flaps));
+    }
+    log::failure(save_agent_state(resource, state));
+}
+
+void forget_followed(const std::string& resource)
+{
+    update_agent_state(resource, [](AgentState& state) { state.followed.clear(); });
+}
+
+Result<FileLock> lock_replication(const std::string& resource, Deadline deadline)
+{
+    return FileLock::take(run_file(resource, ".replication-lock"), deadline);
+}
+
+Result<FileLock> lock_telling(const std::string& resource, Deadline deadline)
+{
+    return FileLock::take(run_file(resource, ".telling-lock"), deadline);
+}
+
+Result<FileLock> lock_record(const std::string& resource, Deadline deadline)
+{
+    return FileLock::take(run_file(resource, ".record-lock"), deadline);
+}
+
+Result<FileLock> lock_publication(const std::string& resource, Deadline deadline)
+{
+    return FileLock::take(run_file(resource, ".publication-lock"), deadline);
+}
+
+Result<FileLock> lock_power_notes(const std::string& resource, Deadline deadline)
+{
+    return FileLock::take(run_file(resource, ".power-lock"), deadline);
+}
+
+} // namespace mmm::mysql

@@ -1,0 +1,253 @@
+// SPDX-FileCopyrightText: mmm-ha contributors
+// SPDX-License-Identifier: GPL-2.0-or-later
+#include "lib/node/log_files.h"
+
+#include "lib/base/cat.h"
+#include "lib/base/errno_text.h"
+#include "lib/base/fd.h"
+
+#include <fcntl.h>
+#include <sys/mman.h>
+#include <sys/stat.h>
+#include <unistd.h>
+
+#include <fstream>
+#include <iterator>
+#include <string_view>
+#include <system_error>
+
+namespace mmm::mysql {
+
+namespace {
+
+namespace fs = std::filesystem;
+
+constexpr std::string_view archive_root = "/var/lib/mmm-ha/archive";
+
+Error file_error(std::string_view what, const fs::path& path, const std::error_code& code)
+{
+    const bool full = code == std::errc::no_space_on_device;
+    return Error{
+        Errc::no_permission,
+        cat("could not ",
+            what,
+            " \"",
+            path.string(),
+            "\": ",
+            code.message(),
+            full ? "; make room in /var/lib/mmm-ha, then clean up the resource's failure" : "")};
+}
+
+/// A file, and its name in its directory.
+Result<> sync(const fs::path& file)
+{
+    for (const auto& path : {file, file.parent_path()}) {
+        const Fd fd(::open(path.c_str(), O_RDONLY | O_CLOEXEC));
+        if (!fd.valid() || ::fsync(fd.get()) != 0) {
+            return system_error(cat("write \"", path.string(), "\" to the disk"));
+        }
+    }
+    return {};
+}
+
+} // namespace
+
+// Other than a log, which the server replaces, this file lives as long as the data.
+std::string mark_of_data(const std::string& datadir)
+{
+    struct stat status {};
+
+    const auto path = cat(datadir, "/ibdata1");
+    return ::stat(path.c_str(), &status) == 0 ? cat(status.st_dev, ":", status.st_ino) : "";
+}
+
+Result<> remove_server_uuid(const std::string& datadir)
+{
+    const auto path = fs::path(datadir) / "auto.cnf";
+    std::error_code failed;
+    const bool removed = fs::remove(path, failed);
+    if (failed) {
+        return file_error("remove", path, failed);
+    }
+    return removed ? sync(path.parent_path()) : Result<>();
+}
+
+bool has_relay_files(const std::string& relay_base, const std::string& datadir)
+{
+    const auto base = fs::path(datadir) / relay_base;
+    const auto is_of_relay_log = [&](const fs::path& file) {
+        const auto number = file.extension().string();
+        const bool is_numbered =
+            number.size() > 1 && number.find_first_not_of("0123456789", 1) == std::string::npos;
+        // The server's own name for it begins with a name that the host may have had before.
+        return is_numbered && (relay_base.empty() ? file.stem().string().ends_with("-relay-bin")
+                                                  : file.stem() == base.filename());
+    };
+    std::error_code failed;
+    for (fs::directory_iterator entry(base.parent_path(), failed), end; !failed && entry != end;
+         entry.increment(failed)) {
+        if (is_of_relay_log(entry->path())) {
+            return true;
+        }
+    }
+    return static_cast<bool>(failed);
+}
+
+std::vector<fs::path> files_of(const std::string& log_base)
+{
+    std::vector<fs::path> files;
+    const auto directory = fs::path(log_base).parent_path();
+    std::ifstream index(cat(log_base, ".index"));
+    for (std::string line; std::getline(index, line);) {
+        if (!line.empty()) {
+            files.push_back(directory / fs::path(line).filename());
+        }
+    }
+    return files;
+}
+
+Result<> write_back(const std::string& directory)
+{
+    const Fd there(::open(directory.c_str(), O_RDONLY | O_DIRECTORY | O_CLOEXEC));
+    const bool done = there.valid() && ::syncfs(there.get()) == 0;
+    return done ? Result<>()
+                : system_error(cat("write what is in \"", directory, "\" to the disk"));
+}
+
+std::string bytes_of(const fs::path& path)
+{
+    std::ifstream file(path, std::ios::binary);
+    return {std::istreambuf_iterator<char>(file), std::istreambuf_iterator<char>()};
+}
+
+void look_into(const fs::path& path, const std::function<void(std::string_view)>& look)
+{
+    const int file = ::open(path.c_str(), O_RDONLY | O_CLOEXEC);
+    const auto size = static_cast<std::size_t>(size_of(path).value_or(0));
+    void* const memory =
+        file < 0 || size == 0 ? MAP_FAILED : ::mmap(nullptr, size, PROT_READ, MAP_PRIVATE, file, 0);
+    if (file >= 0) {
+        ::close(file);
+    }
+    if (memory == MAP_FAILED) {
+        look({});
+        return;
+    }
+    ::madvise(memory, size, MADV_SEQUENTIAL);
+    look({static_cast<const char*>(memory), size});
+    ::munmap(memory, size);
+}
+
+std::string beginning_of(const fs::path& path)
+{
+    std::string bytes(64, '\0');
+    std::ifstream file(path, std::ios::binary);
+    file.read(bytes.data(), static_cast<std::streamsize>(bytes.size()));
+    bytes.resize(static_cast<std::size_t>(file.gcount()));
+    return bytes;
+}
+
+std::optional<std::uintmax_t> size_of(const fs::path& file)
+{
+    std::error_code failed;
+    const auto size = fs::file_size(file, failed);
+    return failed ? std::nullopt : std::optional(size);
+}
+
+Result<fs::path> make_archive(const std::string& name)
+{
+    const auto directory = fs::path(archive_root) / name;
+    std::error_code failed;
+    fs::create_directories(directory, failed);
+    if (failed) {
+        return file_error("make the directory", directory, failed);
+    }
+    // Rows of users are in there.
+    fs::permissions(archive_root, fs::perms::owner_all, failed);
+    return directory;
+}
+
+Result<> copy_log(const fs::path& from, const fs::path& to)
+{
+    std::error_code failed;
+    const auto size = fs::file_size(from, failed);
+    const auto space = failed ? fs::space_info{} : fs::space(to.parent_path(), failed);
+    if (failed) {
+        return file_error("read", from, failed);
+    }
+    // The server needs room as well.
+    if (space.available < size * 2) {
+        return Error{
+            Errc::no_permission,
+            cat("could not keep a copy of \"",
+                from.string(),
+                "\": not enough room; make room in /var/lib/mmm-ha, then clean up the resource's "
+                "failure")};
+    }
+    fs::copy_file(from, to, fs::copy_options::overwrite_existing, failed);
+    // The original may be cut off right behind this, and a power cut may follow.
+    return failed ? Result<>(file_error("copy", from, failed)) : sync(to);
+}
+
+Result<> link_log(const fs::path& from, const fs::path& to)
+{
+    std::error_code failed;
+    if (fs::exists(to, failed)) {
+        return {};
+    }
+    // A log is only ever added to: a link keeps it, also when the server purges its own.
+    fs::create_hard_link(from, to, failed);
+    return failed ? copy_log(from, to) : Result<>();
+}
+
+Result<> change_end(const fs::path& file, std::uintmax_t size, std::string_view bytes)
+{
+    const Fd log(::open(file.c_str(), O_WRONLY | O_CLOEXEC));
+    const auto end = static_cast<off_t>(size);
+    bool done = log.valid() && ::ftruncate(log.get(), end) == 0;
+    for (std::size_t written = 0; done && written < bytes.size();) {
+        const auto count = ::pwrite(
+            log.get(),
+            bytes.data() + written,
+            bytes.size() - written,
+            end + static_cast<off_t>(written));
+        done = count > 0;
+        written += done ? static_cast<std::size_t>(count) : 0;
+    }
+    done = done && ::fsync(log.get()) == 0;
+    return done ? Result<>() : system_error(cat("change the end of \"", file.string(), "\""));
+}
+
+Result<> remove_files_behind(const fs::path& file)
+{
+    const auto base = fs::path(file).replace_extension().string();
+    const auto files = files_of(base);
+    const auto index = cat(base, ".index");
+    std::ifstream lines(index);
+    std::uintmax_t end = 0;
+    for (std::string line; std::getline(lines, line);) {
+        end += line.size() + 1;
+        if (fs::path(line).filename() == file.filename()) {
+            break;
+        }
+    }
+    // The index first: no server starts without a file that the index names.
+    if (auto shortened = change_end(index, end, {}); !shortened) {
+        return shortened;
+    }
+    for (auto one = files.rbegin(); one != files.rend() && *one != file; ++one) {
+        std::error_code failed;
+        if (!fs::remove(*one, failed) && failed) {
+            return file_error("remove", *one, failed);
+        }
+    }
+    return {};
+}
+
+void remove_archive(const fs::path& directory)
+{
+    std::error_code ignored; // it only takes room
+    fs::remove_all(directory, ignored);
+}
+
+} // namespace mmm::mysql
