@@ -100,6 +100,14 @@ groups:
           summary: "The host {{ $labels.host }} holds transactions that the writer of {{ $labels.resource }} lacks"
           description: "Carry over by hand what is needed, then rebuild the host from a copy of the writer."
 
+      - alert: MmmPromiseInDoubt
+        expr: max by (resource, host) (mmm_host_doubts{kind="gap"}) > 0
+        labels:
+          severity: critical
+        annotations:
+          summary: "A failover of {{ $labels.resource }} would be refused, or may lose writes, by a finding of {{ $labels.host }}"
+          description: "mmm_control why tells the finding and what to do."
+
       - alert: MmmReplicationLag
         expr: max by (resource, host) (mmm_replication_lag_seconds) > 60
         for: 2m

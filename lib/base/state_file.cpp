@@ -11,19 +11,36 @@
 #include <unistd.h>
 
 #include <algorithm>
+#include <array>
 #include <cerrno>
 #include <cstdio>
 #include <filesystem>
-#include <fstream>
 
 namespace mmm {
 
 StateValues read_state_file(const std::string& path)
 {
+    auto values = load_state_file(path);
+    return values ? *std::move(values) : StateValues();
+}
+
+Result<StateValues> load_state_file(const std::string& path)
+{
+    const Fd file(::open(path.c_str(), O_RDONLY | O_CLOEXEC));
+    if (!file.valid()) {
+        return errno == ENOENT ? Result<StateValues>() : system_error(cat("read \"", path, "\""));
+    }
+    std::string text;
+    std::array<char, 4096> block{};
+    for (ssize_t got = 1; got != 0;) {
+        got = ::read(file.get(), block.data(), block.size());
+        if (got < 0) {
+            return system_error(cat("read \"", path, "\""));
+        }
+        text.append(block.data(), static_cast<std::size_t>(got));
+    }
     StateValues values;
-    std::ifstream in(path);
-    std::string line;
-    while (std::getline(in, line)) {
+    for (const auto& line : split(text, "\n")) {
         const auto equals = line.find('=');
         if (equals != std::string::npos) {
             values[line.substr(0, equals)] = line.substr(equals + 1);

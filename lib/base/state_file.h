@@ -19,6 +19,10 @@ using StateValues = std::map<std::string, std::string>;
 /// The values of the file; empty when it is missing or unreadable.
 StateValues read_state_file(const std::string& path);
 
+/// The same for values that must not be taken for absent. A file that is missing has none. Errors:
+/// what the system says of a file that cannot be read.
+Result<StateValues> load_state_file(const std::string& path);
+
 /// Which version of a state file it is. Each is a new file that is renamed to the old one's name,
 /// and a file system in memory, as /run is, gives no inode number twice.
 struct FileVersion {

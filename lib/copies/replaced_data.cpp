@@ -15,10 +15,12 @@ namespace mmm::copies {
 
 Result<> keep_own_transactions(const std::string& database, const LocalServer& server)
 {
-    if (!mysql::read_agent_state(database).quarantine) {
+    if (!mysql::read_agent_state(database).role.quarantine) {
         return {};
     }
-    mysql::note_lost_own(database); // hosts that are away may have them, too
+    // Hosts that are away may have these transactions, too.
+    log::failure(
+        mysql::change_notes(database, [](model::HostNotes& notes) { notes.has_lost_own = true; }));
     const auto files = read_server_files(server);
     if (!files) {
         return files.error();
@@ -40,7 +42,9 @@ Result<> keep_own_transactions(const std::string& database, const LocalServer& s
 
 Result<> forget_replaced_data(const std::string& database)
 {
-    return mysql::forget_writing(database);
+    auto noted =
+        mysql::change_notes(database, [](model::HostNotes& notes) { notes.data_replaced(); });
+    return noted ? mysql::set_quarantine(database, std::nullopt) : std::move(noted);
 }
 
 } // namespace mmm::copies

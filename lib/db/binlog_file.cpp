@@ -199,6 +199,12 @@ bool is_in_use(std::string_view binlog)
            (number_at(binlog, magic.size() + flags_at, 2) & in_use_flag) != 0;
 }
 
+bool was_closed(std::string_view binlog)
+{
+    return binlog.starts_with(magic) && binlog.size() >= magic.size() + header_size &&
+           !is_in_use(binlog);
+}
+
 bool is_encrypted(std::string_view binlog)
 {
     if (!binlog.starts_with(magic) || binlog.size() < magic.size() + header_size) {
@@ -236,6 +242,19 @@ std::vector<std::string> transactions_from(std::string_view binlog, std::size_t 
         }
     }
     return transactions;
+}
+
+std::string last_transaction(std::string_view binlog)
+{
+    std::optional<Event> last;
+    for (auto event = binlog.starts_with(magic) ? event_at(binlog, magic.size()) : std::nullopt;
+         event;
+         event = event_at(binlog, event->at + event->size)) {
+        if (event->type == mysql_gtid_event || event->type == mariadb_gtid_event) {
+            last = event;
+        }
+    }
+    return last ? gtid_of(binlog, *last).value_or("") : "";
 }
 
 std::optional<std::size_t>

@@ -18,6 +18,9 @@ namespace mmm::db {
 /// The server that wrote the file has not closed it: it runs, or has crashed.
 bool is_in_use(std::string_view binlog);
 
+/// The server that wrote the file has closed it. False as well for a file that does not tell.
+bool was_closed(std::string_view binlog);
+
 /// Only its first event can be read: the second one says that the rest is encrypted
 /// (encrypt_binlog of MariaDB).
 bool is_encrypted(std::string_view binlog);
@@ -28,6 +31,9 @@ bool is_of_mysql(std::string_view binlog);
 /// The GTIDs of the transactions that begin at or behind an offset of the file, in their order.
 /// What is torn or unreadable ends the list, and so does a transaction of MySQL with a tag.
 std::vector<std::string> transactions_from(std::string_view binlog, std::size_t offset);
+
+/// The GTID of the file's last transaction; empty when the file has none, or does not tell.
+std::string last_transaction(std::string_view binlog);
 
 /// Of a crashed MySQL: where the transactions at the end of the file begin that a server with
 /// `theirs` lacks. Nothing when there are none, or when crash recovery would not roll them all back

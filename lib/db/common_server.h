@@ -29,6 +29,11 @@ public:
         return db::applier_waits_for_client(connection_);
     }
 
+    Result<std::vector<std::string>> read_log_readers() override
+    {
+        return db::read_log_readers(connection_);
+    }
+
     Result<int> end_client_sessions() override { return db::end_client_sessions(connection_); }
 
     Result<> change_connection_limit(int by) override

@@ -166,6 +166,10 @@ Connection::connect(const Endpoint& endpoint, const Account& account, Deadline d
     const bool local = !endpoint.socket.empty();
     const bool plain = local || endpoint.tls == Tls::if_demanded;
     set_tls(mysql, plain ? Tls::off : endpoint.tls, endpoint.tls_ca);
+    if (!plain && endpoint.tls != Tls::off && !endpoint.tls_certificate.empty()) {
+        client_library().options(mysql, MYSQL_OPT_SSL_CERT, endpoint.tls_certificate.c_str());
+        client_library().options(mysql, MYSQL_OPT_SSL_KEY, endpoint.tls_key.c_str());
+    }
     if (client_library().real_connect(
             mysql,
             local ? "localhost" : endpoint.address.c_str(),

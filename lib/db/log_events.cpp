@@ -35,7 +35,8 @@ Result<std::vector<model::LogEvent>> read_log_events(
             " FROM ",
             from.position,
             " LIMIT ",
-            limit));
+            limit,
+            kind == model::LogKind::relay ? own_channel_of(connection.server_version()) : ""));
     if (!rows) {
         auto error = std::move(rows).error();
         if (connection.last_error_number() == error_when_showing_events) {

@@ -3,6 +3,7 @@
 #include "lib/db/mariadb_answers.h"
 
 #include "lib/base/text.h"
+#include "lib/db/link_options.h"
 #include "lib/model/gtid/closed_domain.h"
 
 #include <utility>
@@ -13,9 +14,9 @@ namespace {
 
 /// Folds a failure to parse into the reading of one value.
 template<typename Value>
-Result<> read_into(Value& target, const Rows& rows, std::string_view column)
+Result<> read_into(Value& target, const Rows& rows, std::string_view column, std::size_t row = 0)
 {
-    auto parsed = Value::parse(rows.text(0, column));
+    auto parsed = Value::parse(rows.text(row, column));
     if (!parsed) {
         return std::move(parsed).error().during(column);
     }
@@ -36,9 +37,11 @@ int to_errno(const std::string& text)
     return parse_number<int>(text).value_or(0);
 }
 
-model::LogPlace place_in(const Rows& rows, std::string_view file, std::string_view position)
+model::LogPlace
+place_in(const Rows& rows, std::size_t row, std::string_view file, std::string_view position)
 {
-    return {rows.text(0, file), parse_number<std::uint64_t>(rows.text(0, position)).value_or(0)};
+    return {
+        rows.text(row, file), parse_number<std::uint64_t>(rows.text(row, position)).value_or(0)};
 }
 
 std::uint32_t server_id_of(const Rows& variables)
@@ -82,32 +85,51 @@ without(const model::MariadbPosition& position, const model::MariadbPosition& le
 }
 
 /// MariaDB keeps these column names in every version.
-Result<model::ReplicationLink> parse_link(const Rows& rows, const model::MariadbPosition& left_out)
+Result<model::ReplicationLink>
+parse_link(const Rows& rows, std::size_t row, const model::MariadbPosition& left_out)
 {
     model::ReplicationLink link;
-    link.source_host = rows.text(0, "Master_Host");
-    link.source_port = parse_number<unsigned>(rows.text(0, "Master_Port")).value_or(0);
-    link.receiver = parse_receiver(rows.text(0, "Slave_IO_Running"));
+    link.source_host = rows.text(row, "Master_Host");
+    link.source_port = parse_number<unsigned>(rows.text(row, "Master_Port")).value_or(0);
+    link.receiver = parse_receiver(rows.text(row, "Slave_IO_Running"));
     link.source.server_id =
-        parse_number<std::uint32_t>(rows.text(0, "Master_Server_Id")).value_or(0);
-    link.applier_running = rows.text(0, "Slave_SQL_Running") == "Yes";
-    link.receiver_errno = to_errno(rows.text(0, "Last_IO_Errno"));
-    link.receiver_error = rows.text(0, "Last_IO_Error");
-    link.applier_errno = to_errno(rows.text(0, "Last_SQL_Errno"));
-    link.applier_error = rows.text(0, "Last_SQL_Error");
-    link.applier_place = place_in(rows, "Relay_Log_File", "Relay_Log_Pos");
-    link.received_place = place_in(rows, "Master_Log_File", "Read_Master_Log_Pos");
-    link.executed_place = place_in(rows, "Relay_Master_Log_File", "Exec_Master_Log_Pos");
-    link.delay_seconds = parse_number<std::int64_t>(rows.text(0, "SQL_Delay")).value_or(0);
-    link.lag_seconds = parse_number<std::int64_t>(rows.text(0, "Seconds_Behind_Master"));
-    const auto using_gtid = rows.text(0, "Using_Gtid");
+        parse_number<std::uint32_t>(rows.text(row, "Master_Server_Id")).value_or(0);
+    link.applier_running = rows.text(row, "Slave_SQL_Running") == "Yes";
+    link.receiver_errno = to_errno(rows.text(row, "Last_IO_Errno"));
+    link.receiver_error = rows.text(row, "Last_IO_Error");
+    link.applier_errno = to_errno(rows.text(row, "Last_SQL_Errno"));
+    link.applier_error = rows.text(row, "Last_SQL_Error");
+    link.applier_place = place_in(rows, row, "Relay_Log_File", "Relay_Log_Pos");
+    link.received_place = place_in(rows, row, "Master_Log_File", "Read_Master_Log_Pos");
+    link.executed_place = place_in(rows, row, "Relay_Master_Log_File", "Exec_Master_Log_Pos");
+    link.delay_seconds = parse_number<std::int64_t>(rows.text(row, "SQL_Delay")).value_or(0);
+    link.lag_seconds = parse_number<std::int64_t>(rows.text(row, "Seconds_Behind_Master"));
+    const auto using_gtid = rows.text(row, "Using_Gtid");
     link.uses_gtid = !using_gtid.empty() && using_gtid != "No";
+    link.filter = parse_filter(rows, row);
+    link.tls = parse_tls(rows, row, "Master");
+    link.relay_log_emptied =
+        link.uses_gtid && link.receiver != model::Receiver::running && !link.received_place.known();
     model::MariadbPosition received;
-    if (auto read = read_into(received, rows, "Gtid_IO_Pos"); !read) {
+    if (auto read = read_into(received, rows, "Gtid_IO_Pos", row); !read) {
         return std::move(read).error();
     }
     link.received = model::Transactions::up_to(without(received, left_out));
     return link;
+}
+
+/// A feed needs a GTID domain of its own. So on a server with named connections, a domain is fed in
+/// unless this server or the source of its default link writes in that domain.
+model::Transactions
+fed_in(const model::MariadbHistory& all, std::uint32_t own_domain, const model::ServerFacts& facts)
+{
+    const auto writers = model::writers_domain(own_domain, facts.identity.server_id);
+    const auto source = facts.link ? facts.link->source.server_id : 0;
+    return model::Transactions::up_to(
+        all.position.only([&](std::uint32_t domain, std::uint32_t server) {
+            return domain != writers && !model::is_closed_domain(domain, server) &&
+                   all.state.last_of(domain, source) == 0;
+        }));
 }
 
 Result<Positions> parse_positions(const Rows& variables)
@@ -165,14 +187,24 @@ parse_facts(const std::string& version, const Rows& variables, const Rows& statu
     const auto server = facts.identity.server_id;
     const auto left_out = positions->left_out(server);
     const auto applied = without(positions->applied(server), left_out);
-    facts.executed = model::Transactions(model::MariadbHistory{
-        positions->logged.merged_with(applied), positions->log.with(applied)});
-    if (!status.empty()) {
-        auto link = parse_link(status, left_out);
+    const model::MariadbHistory all{
+        positions->logged.merged_with(applied), positions->log.with(applied)};
+    facts.executed = model::Transactions(all);
+    bool has_named_connection = false;
+    for (std::size_t row = 0; row < status.size(); ++row) {
+        if (!status.text(row, "Connection_name").empty()) {
+            has_named_connection = true;
+            continue;
+        }
+        auto link = parse_link(status, row, left_out);
         if (!link) {
             return std::move(link).error();
         }
         facts.link = std::move(*link);
+    }
+    if (has_named_connection) {
+        facts.fed_in = fed_in(
+            all, parse_number<std::uint32_t>(variables.text(0, "domain")).value_or(0), facts);
     }
     return facts;
 }

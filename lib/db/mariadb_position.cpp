@@ -69,6 +69,38 @@ std::string set_earlier_position(const std::string& quoted)
         "; SET GLOBAL gtid_strict_mode=strict; END");
 }
 
+/// The server takes no position while any replication runs. A site's named connections that run are
+/// stopped for the statement, and go on where they stood.
+Result<> execute_without_replication(Connection& connection, const std::string& statement)
+{
+    constexpr unsigned replication_runs = 1198;
+    auto done = connection.execute(statement);
+    if (done || connection.last_error_number() != replication_runs) {
+        return done;
+    }
+    const auto links = connection.query("SHOW ALL SLAVES STATUS");
+    std::vector<std::string> paused;
+    for (std::size_t row = 0; links && row < links->size(); ++row) {
+        const auto& name = links->text(row, "Connection_name");
+        const bool receives = links->text(row, "Slave_IO_Running") != "No";
+        const bool applies = links->text(row, "Slave_SQL_Running") != "No";
+        if (!name.empty() && (receives || applies) &&
+            connection.execute(cat("STOP SLAVE ", connection.quoted(name)))) {
+            paused.push_back(
+                cat(connection.quoted(name),
+                    receives == applies ? ""
+                    : receives          ? " IO_THREAD"
+                                        : " SQL_THREAD"));
+        }
+    }
+    done = paused.empty() ? std::move(done) : connection.execute(statement);
+    for (const auto& link : paused) {
+        auto resumed = connection.execute(cat("START SLAVE ", link));
+        done = done ? std::move(resumed) : std::move(done);
+    }
+    return done;
+}
+
 } // namespace
 
 Result<> set_position(Connection& connection, const Source& source)
@@ -84,7 +116,8 @@ Result<> set_position(Connection& connection, const Source& source)
     // a replica asks its source to go on; gtid_current_pos is the later of both, per domain
     // (MariaDB KB, "gtid_current_pos").
     if (!*corrected && source.left_out.empty() && source.known_own.empty()) {
-        return connection.execute("SET GLOBAL gtid_slave_pos=@@global.gtid_current_pos");
+        return execute_without_replication(
+            connection, "SET GLOBAL gtid_slave_pos=@@global.gtid_current_pos");
     }
     const auto current =
         *corrected ? MariadbPosition::parse(**corrected) : read_current_position(connection);
@@ -93,7 +126,8 @@ Result<> set_position(Connection& connection, const Source& source)
         return position.error();
     }
     const auto quoted = connection.quoted(position->to_text());
-    return connection.execute(
+    return execute_without_replication(
+        connection,
         source.known_own.empty() ? cat("SET GLOBAL gtid_slave_pos=", quoted)
                                  : set_earlier_position(quoted));
 }

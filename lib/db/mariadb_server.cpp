@@ -5,7 +5,7 @@
 #include "lib/base/cat.h"
 #include "lib/db/common_server.h"
 #include "lib/db/error_codes.h"
-#include "lib/db/grants.h"
+#include "lib/db/link_options.h"
 #include "lib/db/log_events.h"
 #include "lib/db/mariadb_answers.h"
 #include "lib/db/mariadb_domain.h"
@@ -38,6 +38,7 @@ public:
     Result<model::ServerFacts> read_facts() override;
     Result<> read_relay_log(model::ServerFacts& facts, Deadline deadline) override;
     Result<model::ServerSettings> read_settings() override;
+    Result<model::ServerSettings> read_variables() override;
 
     Result<> open_for_writes() override;
     Result<> close_for_writes(std::chrono::seconds lock_wait) override;
@@ -80,7 +81,7 @@ public:
 
     Result<> start_applier() override;
     Result<> apply_relay_log(const model::LogPlace& from) override;
-    Result<> start_replication() override;
+    Result<> start_replication(Receipt receipt) override;
     Result<> stop_replication() override;
     Result<> stop_receiver() override;
     Result<> forget_source() override;
@@ -100,7 +101,7 @@ Result<model::ServerFacts> MariadbServer::read_facts()
     auto rows = connection().query(
         "SELECT @@global.server_id AS server_id, @@global.read_only AS read_only,"
         " @@global.gtid_binlog_pos AS gtid_binlog_pos, @@global.gtid_slave_pos AS gtid_slave_pos,"
-        " @@global.gtid_binlog_state AS gtid_binlog_state,"
+        " @@global.gtid_binlog_state AS gtid_binlog_state, @@global.gtid_domain_id AS domain,"
         " @@global.rpl_semi_sync_master_enabled AS semi_sync_source,"
         " @@global.rpl_semi_sync_master_wait_point AS semi_sync_wait_point,"
         " @@global.rpl_semi_sync_master_timeout AS semi_sync_timeout,"
@@ -109,7 +110,7 @@ Result<model::ServerFacts> MariadbServer::read_facts()
     if (!rows) {
         return std::move(rows).error().during("reading the server's role and position");
     }
-    auto status = connection().query("SHOW SLAVE STATUS");
+    auto status = connection().query("SHOW ALL SLAVES STATUS");
     if (!status) {
         return std::move(status).error().during("reading the replication status");
     }
@@ -157,7 +158,7 @@ Result<> MariadbServer::read_relay_log(model::ServerFacts& facts, Deadline deadl
     return {};
 }
 
-Result<model::ServerSettings> MariadbServer::read_settings()
+Result<model::ServerSettings> MariadbServer::read_variables()
 {
     auto variables = connection().query(
         "SELECT LOWER(VARIABLE_NAME) AS name, VARIABLE_VALUE AS value"
@@ -175,21 +176,15 @@ Result<model::ServerSettings> MariadbServer::read_settings()
     for (std::size_t row = 0; row < variables->size(); ++row) {
         settings.variables[variables->text(row, "name")] = variables->text(row, "value");
     }
-    auto privileges = read_privileges(connection());
-    if (!privileges) {
-        return std::move(privileges).error();
-    }
-    settings.privileges = std::move(*privileges);
     if (auto read = read_log_filters(connection(), "SHOW MASTER STATUS", settings); !read) {
         return std::move(read).error();
     }
-    if (auto read = read_memory_tables(connection(), settings); !read) {
-        return std::move(read).error();
-    }
-    if (auto read = read_table_names(connection(), "INNODB_SYS_TABLES", settings); !read) {
-        return std::move(read).error();
-    }
     return settings;
+}
+
+Result<model::ServerSettings> MariadbServer::read_settings()
+{
+    return with_accounts_and_tables(read_variables(), connection(), "INNODB_SYS_TABLES");
 }
 
 Result<> MariadbServer::open_for_writes()
@@ -266,7 +261,7 @@ Result<> MariadbServer::apply_relay_log(const model::LogPlace& from)
     return connection().execute(cat("START SLAVE SQL_THREAD", until_tear(connection(), from)));
 }
 
-Result<> MariadbServer::start_replication()
+Result<> MariadbServer::start_replication(Receipt receipt)
 {
     // The server would start it whenever that is through, and drop its relay log then. By that time
     // the source may be lost, and nobody else may have what was received.
@@ -278,7 +273,9 @@ Result<> MariadbServer::start_replication()
                         : Error(stopping.error());
     }
     // Before the receiver starts: it tells its source then whether it acknowledges.
-    if (auto acknowledging = connection().execute("SET GLOBAL rpl_semi_sync_slave_enabled=ON");
+    if (auto acknowledging = connection().execute(
+            cat("SET GLOBAL rpl_semi_sync_slave_enabled=",
+                receipt == Receipt::acknowledged ? "ON" : "OFF"));
         !acknowledging) {
         return std::move(acknowledging).error().during("acknowledging what is received");
     }
@@ -316,7 +313,9 @@ Result<> MariadbServer::set_source(const Source& source)
             ", MASTER_PASSWORD=",
             connection().quoted(source.account.password),
             ", MASTER_USE_GTID=slave_pos, MASTER_CONNECT_RETRY=1, MASTER_HEARTBEAT_PERIOD=1",
-            tls_options(version, version_of_source(version, source)),
+            source.tls.empty()
+                ? tls_options(version, version_of_source(version, source))
+                : cat(", MASTER_SSL=1", tls_file_options(connection(), "MASTER_", source.tls)),
             source.at_once ? ", MASTER_DELAY=0" : "");
     auto changed = connection().execute(change);
     // A power cut may leave master.info or relay-log.info empty, and the server takes no source

@@ -4,6 +4,7 @@
 
 #include "lib/base/cat.h"
 #include "lib/base/text.h"
+#include "lib/db/link_options.h"
 
 #include <algorithm>
 #include <utility>
@@ -98,6 +99,29 @@ Result<model::ReplicationLink> parse_link(const StatusRow& row)
     return link;
 }
 
+/// What the sources of named channels have written, and the servers behind them as far as a
+/// channel has brought their transactions since the server started.
+model::Transactions
+fed_by_channels(const Rows& status, const MysqlDialect& dialect, const model::ServerFacts& facts)
+{
+    model::Transactions fed;
+    for (std::size_t row = 0; row < status.size(); ++row) {
+        const StatusRow channel(status, row, dialect);
+        if (channel.text("Channel_Name").empty()) {
+            continue;
+        }
+        auto servers =
+            model::MysqlGtidSet::parse(channel.text("Retrieved_Gtid_Set")).value_or({}).servers();
+        servers.push_back(channel.text("@_UUID"));
+        for (const auto& uuid : servers) {
+            if (uuid != facts.identity.uuid && (!facts.link || uuid != facts.link->source.uuid)) {
+                fed = fed.merged_with(facts.executed.written_by({0, uuid}));
+            }
+        }
+    }
+    return fed;
+}
+
 /// The rest of a variable's name; empty when the variable is not one of this plugin.
 std::string_view setting_of(std::string_view plugin, std::string_view name)
 {
@@ -168,7 +192,8 @@ void add_filters(
           "Replicate_Wild_Do_Table",
           "Replicate_Wild_Ignore_Table"}) {
         for (std::size_t row = 0; row < replica_status.size(); ++row) {
-            if (auto value = replica_status.text(row, filter); !value.empty()) {
+            auto value = replica_status.text(row, filter);
+            if (!value.empty() && replica_status.text(row, "Channel_Name").empty()) {
                 settings[to_lower(filter)] = std::move(value);
             }
         }
@@ -247,6 +272,8 @@ Result<model::ServerFacts> parse_mysql_facts(
         if (!link) {
             return std::move(link).error();
         }
+        link->filter = parse_filter(answers.replica_status, *row);
+        link->tls = parse_tls(answers.replica_status, *row, dialect.source_column);
         if (!link->source_host.empty()) { // else it was reset
             facts.link = std::move(*link);
         }
@@ -262,6 +289,12 @@ Result<model::ServerFacts> parse_mysql_facts(
         return std::move(executed).error();
     }
     facts.executed = std::move(*executed);
+    auto purged = parse_set(variables.text(0, "gtid_purged"), "gtid_purged");
+    if (!purged) {
+        return std::move(purged).error();
+    }
+    facts.purged = std::move(*purged);
+    facts.fed_in = fed_by_channels(answers.replica_status, dialect, facts);
     return facts;
 }
 

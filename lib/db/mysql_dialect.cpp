@@ -12,6 +12,7 @@ constexpr MysqlVersion super_read_only_added{5, 7, 8};
 constexpr MysqlVersion wait_for_executed_added{5, 7, 5};
 constexpr MysqlVersion acknowledgement_thread_added{5, 7, 4};
 constexpr MysqlVersion acknowledgement_thread_mended{5, 7, 23};
+constexpr MysqlVersion channels_added{5, 7, 6};
 constexpr MysqlVersion public_key_option_added{8, 0, 4};
 constexpr MysqlVersion filter_table_added{8, 0, 2};
 constexpr MysqlVersion replica_statements_added{8, 0, 22};
@@ -53,6 +54,7 @@ MysqlDialect mysql_dialect(const MysqlVersion& version)
     dialect.replica = says_replica ? "REPLICA" : "SLAVE";
     dialect.show_binlog_status =
         version >= binary_log_status_added ? "SHOW BINARY LOG STATUS" : "SHOW MASTER STATUS";
+    dialect.own_channel = version >= channels_added ? " FOR CHANNEL ''" : "";
     dialect.change_source = changes_source ? "CHANGE REPLICATION SOURCE TO" : "CHANGE MASTER TO";
     dialect.source_option = changes_source ? "SOURCE_" : "MASTER_";
     dialect.wait_for_gtids = version >= wait_for_executed_added
@@ -72,6 +74,12 @@ MysqlDialect mysql_dialect(const MysqlVersion& version)
                               : "INSTALL PLUGIN rpl_semi_sync_master SONAME 'semisync_master.so'; "
                                 "INSTALL PLUGIN rpl_semi_sync_slave SONAME 'semisync_slave.so'";
     return dialect;
+}
+
+std::string_view own_channel_of(std::string_view version)
+{
+    const auto mysql = parse_mysql_version(version);
+    return mysql ? mysql_dialect(*mysql).own_channel : std::string_view();
 }
 
 } // namespace mmm::db

@@ -28,7 +28,9 @@ std::optional<MysqlVersion> parse_mysql_version(std::string_view text);
 struct MysqlDialect {
     std::string_view show_replica_status;
     std::string_view show_binlog_status;
-    std::string_view replica;       ///< in START, STOP and RESET: "REPLICA"
+    std::string_view replica; ///< in START, STOP and RESET: "REPLICA"
+    /// Ends a statement on replication, which is about all channels otherwise: " FOR CHANNEL ''"
+    std::string_view own_channel;
     std::string_view change_source; ///< "CHANGE REPLICATION SOURCE TO"
     std::string_view source_option; ///< begins an option of it: "SOURCE_"
 
@@ -58,5 +60,8 @@ struct MysqlDialect {
 /// For 5.6 and every later version; newer ones than this release knows are taken to be like the
 /// newest.
 MysqlDialect mysql_dialect(const MysqlVersion& version);
+
+/// MysqlDialect::own_channel of a server of either family, by its version.
+std::string_view own_channel_of(std::string_view version);
 
 } // namespace mmm::db

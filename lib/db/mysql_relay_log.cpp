@@ -5,6 +5,7 @@
 #include "lib/base/cat.h"
 #include "lib/db/error_codes.h"
 #include "lib/db/log_events.h"
+#include "lib/db/mysql_dialect.h"
 #include "lib/db/relay_log_reader.h"
 
 #include <utility>
@@ -25,8 +26,11 @@ Result<std::vector<RelayLogFile>> list_files(Connection& connection, Deadline de
         if (deadline.passed()) {
             return Error{Errc::timeout, "could not list the files of the relay log in time"};
         }
-        auto events =
-            connection.query(cat("SHOW RELAYLOG EVENTS IN ", connection.quoted(name), " LIMIT 3"));
+        auto events = connection.query(
+            cat("SHOW RELAYLOG EVENTS IN ",
+                connection.quoted(name),
+                " LIMIT 3",
+                own_channel_of(connection.server_version())));
         if (events) {
             files.push_back({name, previous_gtids(*events)});
         } else if (events.error().message.find(no_such_log) != std::string::npos) {

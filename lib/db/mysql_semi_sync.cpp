@@ -103,7 +103,7 @@ Result<> stop_acknowledgement(Connection& connection, const MysqlDialect& dialec
                      : std::move(shortened);
 }
 
-Result<> acknowledge_received(Connection& connection)
+Result<> acknowledge_received(Connection& connection, bool acknowledges)
 {
     auto variables = read_semi_sync_variables(connection);
     if (!variables) {
@@ -113,7 +113,7 @@ Result<> acknowledge_received(Connection& connection)
     if (names.replica.empty()) {
         return {};
     }
-    auto done = set_global(connection, names.replica + "_enabled", "ON");
+    auto done = set_global(connection, names.replica + "_enabled", acknowledges ? "ON" : "OFF");
     return done ? std::move(done)
                 : Result<>(std::move(done).error().during("acknowledging what is received"));
 }

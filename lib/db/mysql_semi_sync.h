@@ -27,8 +27,8 @@ Result<> require_acknowledgement(
 /// commits wait only for a replica that is connected, and only for a moment.
 Result<> stop_acknowledgement(Connection& connection, const MysqlDialect& dialect);
 
-/// Lets a replica acknowledge what it receives, if it can; its receiver must be off, for it tells
-/// its source so when it connects.
-Result<> acknowledge_received(Connection& connection);
+/// Sets whether a replica that can do so acknowledges what it receives; its receiver must be off,
+/// for it tells its source so when it connects.
+Result<> acknowledge_received(Connection& connection, bool acknowledges);
 
 } // namespace mmm::db

@@ -6,7 +6,6 @@
 #include "lib/base/text.h"
 #include "lib/db/common_server.h"
 #include "lib/db/error_codes.h"
-#include "lib/db/grants.h"
 #include "lib/db/log_events.h"
 #include "lib/db/mysql_answers.h"
 #include "lib/db/mysql_cut_transaction.h"
@@ -37,6 +36,7 @@ public:
     Result<model::ServerFacts> read_facts() override;
     Result<> read_relay_log(model::ServerFacts& facts, Deadline deadline) override;
     Result<model::ServerSettings> read_settings() override;
+    Result<model::ServerSettings> read_variables() override;
 
     Result<> open_for_writes() override;
     Result<> close_for_writes(std::chrono::seconds lock_wait) override;
@@ -73,16 +73,17 @@ public:
                 ", ",
                 dialect_.source_option,
                 "PASSWORD=",
-                connection().quoted(account.password)));
+                connection().quoted(account.password),
+                dialect_.own_channel));
     }
 
     Result<> start_applier() override { return tell("START", " SQL_THREAD"); }
 
     Result<> apply_relay_log(const model::LogPlace& from) override;
 
-    Result<> start_replication() override
+    Result<> start_replication(Receipt receipt) override
     {
-        auto acknowledging = acknowledge_received(connection());
+        auto acknowledging = acknowledge_received(connection(), receipt == Receipt::acknowledged);
         return acknowledging ? tell("START") : std::move(acknowledging);
     }
 
@@ -116,7 +117,7 @@ private:
     /// "START REPLICA SQL_THREAD"
     Result<> tell(std::string_view verb, std::string_view what = "")
     {
-        return connection().execute(cat(verb, " ", dialect_.replica, what));
+        return connection().execute(cat(verb, " ", dialect_.replica, what, dialect_.own_channel));
     }
 
     Result<bool> is_closed_to_administrators();
@@ -141,7 +142,7 @@ Result<model::ServerFacts> MysqlServer::read_facts()
     auto variables = connection().query(
         cat("SELECT @@global.server_id AS server_id, @@global.server_uuid AS server_uuid,"
             " @@global.read_only AS read_only, @@global.gtid_mode AS gtid_mode,"
-            " @@global.gtid_executed AS gtid_executed",
+            " @@global.gtid_executed AS gtid_executed, @@global.gtid_purged AS gtid_purged",
             // 5.7 has brought both.
             dialect_.has_super_read_only ? ", @@global.offline_mode AS offline_mode" : ""));
     if (!variables) {
@@ -192,7 +193,7 @@ Result<> MysqlServer::read_relay_log(model::ServerFacts& facts, Deadline deadlin
     return {};
 }
 
-Result<model::ServerSettings> MysqlServer::read_settings()
+Result<model::ServerSettings> MysqlServer::read_variables()
 {
     auto variables = connection().query(
         "SHOW GLOBAL VARIABLES WHERE Variable_name IN ("
@@ -228,23 +229,27 @@ Result<model::ServerSettings> MysqlServer::read_settings()
                 filters->text(row, "Value");
         }
     }
-    auto privileges = read_privileges(connection());
-    if (!privileges) {
-        return std::move(privileges).error();
+    if (dialect_.has_filter_table) { // SET PERSIST is as old
+        const auto stored = connection().query("SELECT VARIABLE_NAME AS name, VARIABLE_VALUE AS "
+                                               "value FROM performance_schema.persisted_variables");
+        if (!stored) {
+            settings.unread.push_back(cat("what SET PERSIST has stored: ", stored.error().message));
+        }
+        for (std::size_t row = 0; stored && row < stored->size(); ++row) {
+            settings.persisted[to_lower(stored->text(row, "name"))] = stored->text(row, "value");
+        }
     }
-    settings.privileges = std::move(*privileges);
     if (auto read = read_log_filters(connection(), dialect_.show_binlog_status, settings); !read) {
         return std::move(read).error();
     }
-    if (auto read = read_memory_tables(connection(), settings); !read) {
-        return std::move(read).error();
-    }
+    return settings;
+}
+
+Result<model::ServerSettings> MysqlServer::read_settings()
+{
     // Renamed in the version that brought the table of filters.
     const auto* catalogue = dialect_.has_filter_table ? "INNODB_TABLES" : "INNODB_SYS_TABLES";
-    if (auto read = read_table_names(connection(), catalogue, settings); !read) {
-        return std::move(read).error();
-    }
-    return settings;
+    return with_accounts_and_tables(read_variables(), connection(), catalogue);
 }
 
 Result<> MysqlServer::open_for_writes()
@@ -340,7 +345,8 @@ Result<> MysqlServer::apply_relay_log(const model::LogPlace& from)
             "DELAY=0, RELAY_LOG_FILE=",
             connection().quoted(from.file),
             ", RELAY_LOG_POS=",
-            from.position));
+            from.position,
+            dialect_.own_channel));
     // After a crash 5.6 and 5.7 let parallel workers fill the gaps between them before anything is
     // changed; the applier does so, and goes on, from the place it kept.
     const bool has_gaps = connection().last_error_number() == workers_left_gaps;

@@ -4,6 +4,7 @@
 
 #include "lib/base/cat.h"
 #include "lib/db/error_codes.h"
+#include "lib/db/link_options.h"
 #include "lib/db/mysql_answers.h"
 #include "lib/db/mysql_wait.h"
 
@@ -57,8 +58,8 @@ Result<bool> uses_gtid(Connection& connection)
 /// Lets the applier execute what parallel workers left out between them when they were killed.
 Result<> fill_gaps(Connection& connection, const MysqlDialect& dialect)
 {
-    auto started =
-        connection.execute(cat("START ", dialect.replica, " SQL_THREAD UNTIL SQL_AFTER_MTS_GAPS"));
+    auto started = connection.execute(cat(
+        "START ", dialect.replica, " SQL_THREAD UNTIL SQL_AFTER_MTS_GAPS", dialect.own_channel));
     if (!started) {
         return std::move(started).error().during("filling the gaps of the applier");
     }
@@ -88,13 +89,7 @@ std::string change_source_statement(const MysqlDialect& dialect, const SourceOpt
     if (options.at_once) {
         add("DELAY", "0");
     }
-    add("BIND", "''");
     add("SSL", options.tls ? "1" : "0");
-    add("SSL_VERIFY_SERVER_CERT", "0");
-    for (const std::string_view file :
-         {"CA", "CAPATH", "CERT", "KEY", "CIPHER", "CRL", "CRLPATH"}) {
-        add(cat("SSL_", file), "''");
-    }
     if (dialect.has_public_key_option) {
         // Else caching_sha2_password lets nobody in without TLS.
         list.push_back(
@@ -109,7 +104,8 @@ std::string change_source_statement(const MysqlDialect& dialect, const SourceOpt
         add("LOG_FILE", options.log_file);
         add("LOG_POS", std::to_string(options.log_position));
     }
-    return cat(dialect.change_source, " ", join(list, ", "));
+    return cat(
+        dialect.change_source, " ", join(list, ", "), options.tls_files, dialect.own_channel);
 }
 
 Result<> point_at_source(Connection& connection, const MysqlDialect& dialect, const Source& source)
@@ -126,7 +122,7 @@ Result<> point_at_source(Connection& connection, const MysqlDialect& dialect, co
                 " is needed to go on from; point replication at it by hand, or set gtid_mode=ON "
                 "on all hosts")};
     }
-    const auto tls = both_offer_tls(connection, source);
+    const auto tls = source.tls.empty() ? both_offer_tls(connection, source) : Result(true);
     if (!tls) {
         return Error(tls.error());
     }
@@ -137,6 +133,9 @@ Result<> point_at_source(Connection& connection, const MysqlDialect& dialect, co
         connection.quoted(source.account.password),
         *tls,
         source.at_once};
+    if (!source.tls.empty()) {
+        options.tls_files = tls_file_options(connection, dialect.source_option, source.tls);
+    }
     if (!*by_gtid) {
         options.log_file = connection.quoted(source.place->file);
         options.log_position = source.place->position;

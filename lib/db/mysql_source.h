@@ -23,11 +23,12 @@ struct SourceOptions {
     /// The place in the source's binary log to go on from; without a file, by GTID.
     std::string log_file = "";
     std::uint64_t log_position = 0;
+    std::string tls_files = ""; ///< tls_file_options()
 };
 
-/// One statement that leaves nothing of an older source but a delay: the server itself keeps every
-/// option that is not named (manual, "CHANGE REPLICATION SOURCE TO Statement"). The receiver tries
-/// every second, for ever. Pure.
+/// The server keeps every option that the statement does not name (manual, "CHANGE REPLICATION
+/// SOURCE TO Statement"), so a site's delay, address to bind to, and ciphers stay. The receiver
+/// tries every second, for ever. Pure.
 std::string change_source_statement(const MysqlDialect& dialect, const SourceOptions& options);
 
 /// Server::set_source(). Errors: refused when GTIDs are off and the source has no place.

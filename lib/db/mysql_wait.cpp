@@ -128,6 +128,7 @@ Result<bool> wait_for_place(
                 place.position,
                 ", ",
                 seconds_to_wait(dialect, deadline.remaining()),
+                dialect.own_channel.empty() ? "" : ", ''",
                 ")"));
         if (!waited) {
             return Error(waited.error());

@@ -3,6 +3,7 @@
 #include "lib/db/preflight_queries.h"
 
 #include "lib/base/cat.h"
+#include "lib/db/grants.h"
 
 #include <algorithm>
 #include <charconv>
@@ -10,17 +11,7 @@
 
 namespace mmm::db {
 
-Result<> read_log_filters(
-    Connection& connection, std::string_view statement, model::ServerSettings& settings)
-{
-    const auto status = connection.query(std::string(statement));
-    if (!status) {
-        return Error(status.error()).during("reading the filters of the binary log");
-    }
-    settings.variables["binlog_do_db"] = status->text(0, "Binlog_Do_DB");
-    settings.variables["binlog_ignore_db"] = status->text(0, "Binlog_Ignore_DB");
-    return {};
-}
+namespace {
 
 Result<> read_memory_tables(Connection& connection, model::ServerSettings& settings)
 {
@@ -36,8 +27,6 @@ Result<> read_memory_tables(Connection& connection, model::ServerSettings& setti
     }
     return {};
 }
-
-namespace {
 
 /// InnoDB has names as files have them: "@0024" is the character $. Letters with marks have shorter
 /// codes, and stay as they are.
@@ -62,8 +51,6 @@ std::string decoded(std::string_view name)
     }
     return text;
 }
-
-} // namespace
 
 Result<> read_table_names(
     Connection& connection, std::string_view catalogue, model::ServerSettings& settings)
@@ -91,6 +78,36 @@ Result<> read_table_names(
         names.push_back(decoded(tables->text(row, "name")));
     }
     return {};
+}
+
+} // namespace
+
+Result<> read_log_filters(
+    Connection& connection, std::string_view statement, model::ServerSettings& settings)
+{
+    const auto status = connection.query(std::string(statement));
+    if (!status) {
+        return Error(status.error()).during("reading the filters of the binary log");
+    }
+    settings.variables["binlog_do_db"] = status->text(0, "Binlog_Do_DB");
+    settings.variables["binlog_ignore_db"] = status->text(0, "Binlog_Ignore_DB");
+    return {};
+}
+
+Result<model::ServerSettings> with_accounts_and_tables(
+    Result<model::ServerSettings> settings, Connection& connection, std::string_view catalogue)
+{
+    if (!settings) {
+        return settings;
+    }
+    auto privileges = read_privileges(connection);
+    if (!privileges) {
+        return std::move(privileges).error();
+    }
+    settings->privileges = std::move(*privileges);
+    auto read = read_memory_tables(connection, *settings);
+    read = read ? read_table_names(connection, catalogue, *settings) : std::move(read);
+    return read ? std::move(settings) : std::move(read).error();
 }
 
 } // namespace mmm::db

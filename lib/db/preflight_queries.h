@@ -16,11 +16,10 @@ namespace mmm::db {
 Result<> read_log_filters(
     Connection& connection, std::string_view statement, model::ServerSettings& settings);
 
-Result<> read_memory_tables(Connection& connection, model::ServerSettings& settings);
-
-/// The names of all schemas, and of InnoDB's tables: an account without rights on them may see no
-/// others. `catalogue` is InnoDB's table of them in information_schema.
-Result<> read_table_names(
-    Connection& connection, std::string_view catalogue, model::ServerSettings& settings);
+/// Completes what Server::read_variables() gave to what Server::read_settings() gives. The tables
+/// are InnoDB's, since an account without rights on tables may see no others; `catalogue` is
+/// InnoDB's table of them in information_schema.
+Result<model::ServerSettings> with_accounts_and_tables(
+    Result<model::ServerSettings> settings, Connection& connection, std::string_view catalogue);
 
 } // namespace mmm::db

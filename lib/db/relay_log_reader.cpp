@@ -4,6 +4,7 @@
 
 #include "lib/base/cat.h"
 #include "lib/db/error_codes.h"
+#include "lib/db/mysql_dialect.h"
 
 #include <algorithm>
 #include <utility>
@@ -21,7 +22,8 @@ constexpr std::chrono::seconds tear_search_limit{10};
 // Without a name the server shows the oldest file of its list.
 Result<std::string> oldest_relay_log(Connection& connection)
 {
-    auto events = connection.query("SHOW RELAYLOG EVENTS LIMIT 1");
+    auto events = connection.query(
+        cat("SHOW RELAYLOG EVENTS LIMIT 1", own_channel_of(connection.server_version())));
     if (!events) {
         return std::move(events).error().during("looking for the relay log");
     }
@@ -40,7 +42,8 @@ Result<bool> scan_relay_log_file(
                 " FROM ",
                 position,
                 " LIMIT ",
-                count));
+                count,
+                own_channel_of(connection.server_version())));
         // Every file begins with an event. A server that has no relay log open shows nothing,
         // whatever the name.
         if (events && events->empty() && position == first_event_position) {

@@ -38,6 +38,8 @@ struct Source {
     /// How far the source knows what this server wrote by itself while it was closed, when it knows
     /// some of it only: it refuses a replica that goes on behind the rest. Only on MariaDB.
     model::Transactions known_own = {};
+    /// Without files the link has TLS where both servers have it, and nobody is verified.
+    model::TlsFiles tls = {};
 };
 
 /// Where the binary log is, and whether every commit in it outlasts a crash of the host.
@@ -52,6 +54,11 @@ struct BinaryLog {
     std::string relay_base = {}; ///< the same path of what the server receives; may be empty
 };
 
+/// Whether a replica tells its source what it has received.
+enum class Receipt { acknowledged, silent };
+
+/// Every statement on replication is about the server's default link: a site's named channels and
+/// connections are left alone.
 class Server {
 public:
     Server() = default;
@@ -71,6 +78,12 @@ public:
 
     /// Settings, privileges and filters that a preflight judges.
     virtual Result<model::ServerSettings> read_settings() = 0;
+
+    /// Only the variables and filters of these: quick enough for a monitor.
+    virtual Result<model::ServerSettings> read_variables() = 0;
+
+    /// The hosts, without ports, of the connections that read the binary log.
+    virtual Result<std::vector<std::string>> read_log_readers() = 0;
 
     virtual Result<BinaryLog> read_binary_log() = 0;
 
@@ -143,9 +156,9 @@ public:
     /// position then; set_source() or forget_source() ends that.
     virtual Result<> apply_relay_log(const model::LogPlace& from) = 0;
 
-    /// Starts both threads; the receiver acknowledges what it gets where the server can
-    /// (semi-sync).
-    virtual Result<> start_replication() = 0;
+    /// Starts both threads; with Receipt::acknowledged the receiver acknowledges what it gets where
+    /// the server can (semi-sync).
+    virtual Result<> start_replication(Receipt receipt) = 0;
     virtual Result<> stop_replication() = 0;
 
     /// The applier goes on with what has been received.

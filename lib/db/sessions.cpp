@@ -75,6 +75,25 @@ Result<int> end_client_sessions(Connection& connection)
     return ended;
 }
 
+Result<std::vector<std::string>> read_log_readers(Connection& connection)
+{
+    auto sessions = list_processes(connection);
+    if (!sessions) {
+        return std::move(sessions).error().during("listing the replicas");
+    }
+    std::vector<std::string> hosts;
+    for (std::size_t row = 0; row < sessions->size(); ++row) {
+        if (sessions->text(row, "Command").starts_with("Binlog Dump")) {
+            constexpr std::string_view mapped = "::ffff:";
+            std::string_view host = sessions->text(row, "Host");
+            host.remove_prefix(host.starts_with(mapped) ? mapped.size() : 0);
+            hosts.emplace_back(host.substr(0, host.rfind(':')));
+        }
+    }
+    std::ranges::sort(hosts);
+    return hosts;
+}
+
 Result<bool> is_replication_being_stopped(Connection& connection)
 {
     const auto sessions = list_processes(connection);

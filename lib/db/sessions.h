@@ -36,4 +36,7 @@ Result<std::vector<model::Blocker>> read_blockers(Connection& connection);
 /// What one row of the query in read_blockers() is; nothing when it holds up nobody. Pure.
 std::optional<model::Blocker> blocker_in(const Rows& sessions, std::size_t row);
 
+/// Server::read_log_readers().
+Result<std::vector<std::string>> read_log_readers(Connection& connection);
+
 } // namespace mmm::db

@@ -94,6 +94,49 @@ void print_answers(const AgentState& state, StateValues& values)
     }
 }
 
+void parse_watches(const StateValues& values, AgentState& state)
+{
+    state.writer_watch = {
+        value_of(values, "survey.executed"),
+        value_of(values, "survey.of"),
+        number_of(values, "survey.listed_at_ms"),
+        value_of(values, "survey.known_hosts"),
+        number_of(values, "survey.unsettled") != 0,
+        number_of(values, "survey.suspicious") != 0,
+        value_of(values, "survey.doubts")};
+    state.promise = {
+        number_of(values, "promise.variables_at_ms"),
+        value_of(values, "promise.variables"),
+        value_of(values, "promise.log_fault"),
+        number_of(values, "promise.host_at_ms"),
+        value_of(values, "promise.host")};
+    state.ring_tried_at_ms = number_of(values, "ring_tried_at_ms");
+    state.writer_sought_at_ms = number_of(values, "writer_sought_at_ms");
+    state.quarantine_compared_at_ms = number_of(values, "quarantine_compared_at_ms");
+    state.login_renewed_at_ms = number_of(values, "login_renewed_at_ms");
+}
+
+void print_watches(const AgentState& state, StateValues& values)
+{
+    const auto& survey = state.writer_watch;
+    values["survey.executed"] = survey.executed;
+    values["survey.of"] = survey.surveyed;
+    values["survey.listed_at_ms"] = std::to_string(survey.listed_at_ms);
+    values["survey.known_hosts"] = survey.known_hosts;
+    values["survey.unsettled"] = survey.is_unsettled ? "1" : "0";
+    values["survey.suspicious"] = survey.is_suspicious ? "1" : "0";
+    values["survey.doubts"] = survey.doubts;
+    values["promise.variables_at_ms"] = std::to_string(state.promise.variables_at_ms);
+    values["promise.variables"] = state.promise.variable_doubts;
+    values["promise.log_fault"] = state.promise.log_fault;
+    values["promise.host_at_ms"] = std::to_string(state.promise.host_at_ms);
+    values["promise.host"] = state.promise.host_doubts;
+    values["ring_tried_at_ms"] = std::to_string(state.ring_tried_at_ms);
+    values["writer_sought_at_ms"] = std::to_string(state.writer_sought_at_ms);
+    values["quarantine_compared_at_ms"] = std::to_string(state.quarantine_compared_at_ms);
+    values["login_renewed_at_ms"] = std::to_string(state.login_renewed_at_ms);
+}
+
 /// Sentences, one after the other.
 std::string print_sentences(const std::vector<std::string>& sentences)
 {
@@ -121,7 +164,8 @@ std::optional<UntoldMove> parse_untold_move(const StateValues& values)
                                 std::move(record),
                                 parse_sentences(value_of(values, "untold.possible_loss")),
                                 parse_sentences(value_of(values, "untold.accepted_loss")),
-                                number_of(values, "untold.noticed_at_ms")});
+                                number_of(values, "untold.noticed_at_ms"),
+                                number_of(values, "untold.opened_at_ms")});
 }
 
 void print_untold_move(const UntoldMove& move, StateValues& values)
@@ -130,6 +174,7 @@ void print_untold_move(const UntoldMove& move, StateValues& values)
     values["untold.possible_loss"] = print_sentences(move.possible_loss);
     values["untold.accepted_loss"] = print_sentences(move.accepted_loss);
     values["untold.noticed_at_ms"] = std::to_string(move.noticed_at_ms);
+    values["untold.opened_at_ms"] = std::to_string(move.opened_at_ms);
 }
 
 } // namespace
@@ -137,15 +182,15 @@ void print_untold_move(const UntoldMove& move, StateValues& values)
 AgentState parse_agent_state(const std::string& resource, const StateValues& values)
 {
     AgentState state;
-    state.writer = value_of(values, "writer");
-    state.told_promotion = value_of(values, "told_promotion");
-    state.settled_promotion = value_of(values, "settled_promotion");
-    state.followed = value_of(values, "followed");
-    state.followed_address = value_of(values, "followed_address");
+    state.role.writer = value_of(values, "writer");
+    state.role.told_promotion = value_of(values, "told_promotion");
+    state.role.settled_promotion = value_of(values, "settled_promotion");
+    state.role.followed = value_of(values, "followed");
+    state.role.followed_address = value_of(values, "followed_address");
     if (auto quarantine = value_of(values, "quarantine"); !quarantine.empty()) {
-        state.quarantine = std::move(quarantine);
+        state.role.quarantine = std::move(quarantine);
     }
-    state.why_not_following = value_of(values, "left_alone");
+    state.role.why_not_following = value_of(values, "left_alone");
     if (auto progress = model::HostProgress::parse(value_of(values, "progress"))) {
         state.progress = std::move(*progress);
     }
@@ -161,9 +206,12 @@ AgentState parse_agent_state(const std::string& resource, const StateValues& val
         number_of(values, "report.asked_ms")};
     state.untold_move = parse_untold_move(values);
     state.compared_configuration = value_of(values, "compared_configuration");
-    state.closed_since_ms = number_of(values, "closed_since_ms");
-    state.is_closing = number_of(values, "closing") != 0;
-    state.ring_tried_at = number_of(values, "ring_tried_at");
+    state.role.closed_since_ms = number_of(values, "closed_since_ms");
+    state.role.is_closing = number_of(values, "closing") != 0;
+    state.role.bystander = value_of(values, "bystander");
+    state.role.has_told_bound = number_of(values, "told_bound") != 0;
+    state.role.has_emptied_relay_log = number_of(values, "emptied_relay_log") != 0;
+    parse_watches(values, state);
     state.noticed_at_ms = number_of(values, "noticed_at_ms");
     if (const auto told = values.find("told_events"); told != values.end()) {
         state.told_events = told->second;
@@ -175,7 +223,7 @@ AgentState parse_agent_state(const std::string& resource, const StateValues& val
 
 ToldPromotion told_promotion(const AgentState& state)
 {
-    const auto& told = state.told_promotion;
+    const auto& told = state.role.told_promotion;
     const auto end_of_name = told.rfind(' ');
     const auto at_ms = end_of_name == std::string::npos
                            ? std::nullopt
@@ -191,13 +239,13 @@ std::string promotion_of(const std::string& host)
 StateValues print_agent_state(const AgentState& state)
 {
     StateValues values;
-    values["writer"] = state.writer;
-    values["told_promotion"] = state.told_promotion;
-    values["settled_promotion"] = state.settled_promotion;
-    values["followed"] = state.followed;
-    values["followed_address"] = state.followed_address;
-    values["quarantine"] = state.quarantine.value_or("");
-    values["left_alone"] = state.why_not_following;
+    values["writer"] = state.role.writer;
+    values["told_promotion"] = state.role.told_promotion;
+    values["settled_promotion"] = state.role.settled_promotion;
+    values["followed"] = state.role.followed;
+    values["followed_address"] = state.role.followed_address;
+    values["quarantine"] = state.role.quarantine.value_or("");
+    values["left_alone"] = state.role.why_not_following;
     values["progress"] = state.progress ? state.progress->to_text() : "";
     print_host_memory(state.host, values);
     print_answers(state, values);
@@ -209,9 +257,12 @@ StateValues print_agent_state(const AgentState& state)
         print_untold_move(*state.untold_move, values);
     }
     values["compared_configuration"] = state.compared_configuration;
-    values["closed_since_ms"] = std::to_string(state.closed_since_ms);
-    values["closing"] = std::to_string(state.is_closing ? 1 : 0);
-    values["ring_tried_at"] = std::to_string(state.ring_tried_at);
+    values["closed_since_ms"] = std::to_string(state.role.closed_since_ms);
+    values["closing"] = std::to_string(state.role.is_closing ? 1 : 0);
+    values["bystander"] = state.role.bystander;
+    values["told_bound"] = state.role.has_told_bound ? "1" : "0";
+    values["emptied_relay_log"] = state.role.has_emptied_relay_log ? "1" : "0";
+    print_watches(state, values);
     values["noticed_at_ms"] = std::to_string(state.noticed_at_ms);
     if (state.told_events) {
         values["told_events"] = *state.told_events;
@@ -225,7 +276,8 @@ StateValues print_agent_state(const AgentState& state)
     return values;
 }
 
-void update_agent_state(const std::string& resource, const std::function<void(AgentState&)>& change)
+Result<>
+change_agent_state(const std::string& resource, const std::function<void(AgentState&)>& change)
 {
     const auto lock =
         FileLock::take(run_file(resource, ".state-lock"), Deadline::after(state_lock_budget));
@@ -233,21 +285,15 @@ void update_agent_state(const std::string& resource, const std::function<void(Ag
     auto state = before;
     change(state);
     if (state == before) {
-        return; // most looks find nothing new
+        return {}; // most looks find nothing new
     }
     if (!lock) {
-        log::warning(lock.error().message);
-        return;
+        return lock.error();
     }
     if (state.host.flaps != before.host.flaps) {
         log::failure(write_flap_window(resource, state.host.flaps));
     }
-    log::failure(save_agent_state(resource, state));
-}
-
-void forget_followed(const std::string& resource)
-{
-    update_agent_state(resource, [](AgentState& state) { state.followed.clear(); });
+    return save_agent_state(resource, state);
 }
 
 Result<FileLock> lock_replication(const std::string& resource, Deadline deadline)
@@ -270,7 +316,7 @@ Result<FileLock> lock_publication(const std::string& resource, Deadline deadline
     return FileLock::take(run_file(resource, ".publication-lock"), deadline);
 }
 
-Result<FileLock> lock_power_notes(const std::string& resource, Deadline deadline)
+Result<FileLock> lock_notes(const std::string& resource, Deadline deadline)
 {
     return FileLock::take(run_file(resource, ".power-lock"), deadline);
 }

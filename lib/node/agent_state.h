@@ -6,9 +6,11 @@
 #include "lib/base/deadline.h"
 #include "lib/base/file_lock.h"
 #include "lib/base/result.h"
+#include "lib/db/server.h"
 #include "lib/model/host/host_progress.h"
 #include "lib/model/host/host_state.h"
 #include "lib/model/host/version_standing.h"
+#include "lib/model/notes/role.h"
 
 #include <cstdint>
 #include <functional>
@@ -77,26 +79,42 @@ struct UntoldMove {
     std::vector<std::string> possible_loss;
     std::vector<std::string> accepted_loss;
     std::int64_t noticed_at_ms = 0; ///< that the former writer was about to go
+    std::int64_t opened_at_ms = 0;  ///< a moment after the record was made
 
     bool operator==(const UntoldMove&) const = default;
 };
 
+/// What the writer's last look at its replicas leaves for the next.
+struct WriterWatch {
+    /// What the writer had at the last look: a binary log that was reset has less.
+    std::string executed = {};
+    /// How many replicas acknowledged, who read the log, and what was purged at the last survey.
+    std::string surveyed = {};
+    std::int64_t listed_at_ms = 0; ///< of uptime
+    /// Every name and address of a host that was ever seen, separated by blanks.
+    std::string known_hosts = {};
+    /// The last survey found something that the next one has to confirm, or the record has a doubt.
+    bool is_unsettled = false;
+    bool is_suspicious = false;
+    std::string doubts = {}; ///< model::encode_doubts()
+
+    bool operator==(const WriterWatch&) const = default;
+};
+
+/// The last looks at what the promise rests on; times in milliseconds of uptime.
+struct PromiseWatch {
+    std::int64_t variables_at_ms = 0;
+    std::string variable_doubts; ///< model::encode_doubts()
+    std::string log_fault;       ///< model::log_fault()
+    std::int64_t host_at_ms = 0;
+    std::string host_doubts;
+
+    bool operator==(const PromiseWatch&) const = default;
+};
+
+/// The role must not get lost (change_role()). All else is kept to save work, and may.
 struct AgentState {
-    /// The host that is the writer, as the cluster last said; empty when there is none.
-    std::string writer;
-    /// The promotion of which the cluster told last, by its host and the time. What is still done
-    /// in the background for an older one comes too late.
-    std::string told_promotion;
-    /// The one whose writer this host has seen open: it follows that one, or is about to.
-    std::string settled_promotion;
-    /// The writer that replication was last pointed at; something else to do when it is another.
-    std::string followed;
-    /// Its address then; a link to another one is somebody else's work.
-    std::string followed_address;
-    /// Why replication is held, when this host has transactions the writer lacks.
-    std::optional<std::string> quarantine;
-    /// Why replication could not be pointed at the writer; empty when it could.
-    std::string why_not_following;
+    model::Role role;
     /// What this host does before it is promoted: its promotion was put off for that.
     std::optional<model::HostProgress> progress;
     /// The host's state and checks as last judged.
@@ -122,24 +140,18 @@ struct AgentState {
     /// The configuration of the cluster by which this host last made sure who is the writer; empty
     /// when its file cannot be seen.
     std::string compared_configuration;
-    /// Since when a monitor has found the writer closed, though nobody demoted it, in milliseconds
-    /// of uptime; 0: it is open.
-    std::int64_t closed_since_ms = 0;
-    /// A demotion has begun, and the server may still be open: the writer's lease goes on.
-    bool is_closing = false;
-    /// When the writer last tried to replicate from the other master.
-    std::int64_t ring_tried_at = 0;
-
-    /// The server of `self`, which is this host, may be open by the cluster's will.
-    [[nodiscard]] bool has_lease(const std::string& self) const
-    {
-        return writer == self || is_closing;
-    }
+    WriterWatch writer_watch;
+    PromiseWatch promise;
+    /// When a chore that costs another host something was last tried, in milliseconds of uptime.
+    std::int64_t ring_tried_at_ms = 0;
+    std::int64_t writer_sought_at_ms = 0;
+    std::int64_t quarantine_compared_at_ms = 0;
+    std::int64_t login_renewed_at_ms = 0;
 
     bool operator==(const AgentState&) const = default;
 };
 
-/// AgentState::told_promotion in its parts; without a host when the cluster has told of none.
+/// Role::told_promotion in its parts; without a host when the cluster has told of none.
 struct ToldPromotion {
     std::string host;
     std::int64_t at_ms = 0; ///< since the epoch
@@ -155,10 +167,20 @@ std::string promotion_of(const std::string& host);
 const AgentState& read_agent_state(const std::string& resource);
 
 /// Changes the state under a lock: an action, the monitoring daemon and a follower in the
-/// background may come together, and each owns some of the values. What cannot be written is
-/// logged: it only costs speed and the times of last changes.
+/// background may come together, and each owns some of the values. Errors: the lock is not free in
+/// time, or the file cannot be written.
+Result<>
+change_agent_state(const std::string& resource, const std::function<void(AgentState&)>& change);
+
+/// change_agent_state() for values that may get lost; a failure is logged.
 void update_agent_state(
     const std::string& resource, const std::function<void(AgentState&)>& change);
+
+/// change_agent_state() for the role.
+Result<> change_role(const std::string& resource, const std::function<void(model::Role&)>& change);
+
+/// Whether this host's receiver shall acknowledge.
+db::Receipt receipt_of(const std::string& resource);
 
 /// Comes before the agent stops replication. The program may be killed next, and the monitor must
 /// not take the stopped link for an operator's wish.
@@ -170,13 +192,13 @@ Result<FileLock> lock_replication(const std::string& resource, Deadline deadline
 /// Held by whoever tells the other hosts of a move.
 Result<FileLock> lock_telling(const std::string& resource, Deadline deadline);
 
-/// Held by whoever is to write a move into the configuration.
+/// Held by the process that finishes the telling of a move.
 Result<FileLock> lock_record(const std::string& resource, Deadline deadline);
 
 /// Held by whoever writes to the cluster what this host says of itself.
 Result<FileLock> lock_publication(const std::string& resource, Deadline deadline);
 
-/// Of what this host remembers of its power (power_notes.h).
-Result<FileLock> lock_power_notes(const std::string& resource, Deadline deadline);
+/// Held by whoever changes the durable notes (note_store.h).
+Result<FileLock> lock_notes(const std::string& resource, Deadline deadline);
 
 } // namespace mmm::mysql

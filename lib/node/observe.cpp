@@ -3,6 +3,7 @@
 #include "lib/node/observe.h"
 
 #include "lib/base/in_parallel.h"
+#include "lib/base/text.h"
 #include "lib/node/log_reader.h"
 #include "lib/node/server_connections.h"
 
@@ -84,10 +85,7 @@ Result<std::unique_ptr<db::Server>> connect_over_network(
         return std::move(address).error();
     }
     return connect_when_there_is_room(
-        {.socket = {}, .address = *address, .port = settings.port, .tls = db::Tls::if_demanded},
-        accounts->agent,
-        deadline,
-        patience);
+        endpoint_at(settings, *address), accounts->agent, deadline, patience);
 }
 
 } // namespace
@@ -104,6 +102,9 @@ observe_local(const Settings& settings, const std::string& host, db::Server& ser
     model::HostFacts seen;
     seen.name = host;
     seen.is_master = settings.is_master(host);
+    if (!seen.is_master && contains(settings.bystanders, host)) {
+        seen.bystander = "the parameter bystanders names it";
+    }
     auto facts = server.read_facts();
     if (facts) {
         seen.facts = std::move(*facts);

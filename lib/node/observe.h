@@ -7,7 +7,7 @@
 #include "lib/base/result.h"
 #include "lib/db/server.h"
 #include "lib/model/server/preflight.h"
-#include "lib/model/writer/writer_plans.h"
+#include "lib/model/writer/host_facts.h"
 #include "lib/node/settings.h"
 
 #include <memory>

@@ -21,6 +21,14 @@ constexpr std::array parameters{
         .required = true,
     },
     ocf::Parameter{
+        .name = "bystanders",
+        .shortdesc = "Slaves that only replicate",
+        .longdesc = "Names of slaves that acknowledge no commits, and from which no host fetches "
+                    "transactions or data, separated by blanks. A slave whose replication is "
+                    "delayed or filtered is a bystander by itself. Masters cannot be bystanders.",
+        .reloadable = true,
+    },
+    ocf::Parameter{
         .name = "credentials",
         .default_value = "/etc/mmm-ha/credentials.cnf",
         .shortdesc = "File with the passwords of the accounts",
@@ -41,6 +49,29 @@ constexpr std::array parameters{
         .default_value = "mmm_replication",
         .shortdesc = "Account of replication",
         .longdesc = "MySQL account with which replicas log in to their source.",
+    },
+    ocf::Parameter{
+        .name = "tls_ca",
+        .shortdesc = "Certificate authority of the servers",
+        .longdesc =
+            "File with the authority that has signed the servers' certificates. With it the agent "
+            "and replication use TLS only, and verify that a server's certificate names the host's "
+            "address. Replication gets the TLS files when it is next pointed at a source.",
+        .reloadable = true,
+    },
+    ocf::Parameter{
+        .name = "tls_cert",
+        .shortdesc = "Client certificate of this host",
+        .longdesc = "File with the certificate that the agent and replication show to other hosts' "
+                    "servers. The server's account must be able to read it.",
+        .reloadable = true,
+    },
+    ocf::Parameter{
+        .name = "tls_key",
+        .shortdesc = "Key of the client certificate",
+        .longdesc =
+            "File with the private key of tls_cert. The server's account must be able to read it.",
+        .reloadable = true,
     },
     ocf::Parameter{
         .name = "replication_port",

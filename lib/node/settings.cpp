@@ -74,6 +74,12 @@ Settings settings_of(const ocf::Parameters& parameters)
     settings.user = parameters.text("user");
     settings.additional_parameters = parameters.words("additional_parameters");
     settings.masters = parse_masters(parameters.text("masters"));
+    settings.bystanders = split(parameters.text("bystanders"), host_separators);
+    settings.tls = {
+        .ca = parameters.text("tls_ca"),
+        .certificate = parameters.text("tls_cert"),
+        .key = parameters.text("tls_key"),
+        .verifies = !parameters.text("tls_ca").empty()};
     settings.host_map = parse_host_map(parameters.text("host_map"));
     settings.port = static_cast<unsigned>(parameters.number("replication_port"));
     settings.credentials = parameters.text("credentials");
@@ -93,6 +99,18 @@ Settings settings_of(const ocf::Parameters& parameters)
     settings.acknowledgement_timeout =
         std::chrono::milliseconds(parameters.number("acknowledgement_timeout"));
     return settings;
+}
+
+db::Endpoint endpoint_at(const Settings& settings, const std::string& address)
+{
+    return {
+        .socket = {},
+        .address = address,
+        .port = settings.port,
+        .tls = settings.tls.empty() ? db::Tls::if_demanded : db::Tls::required,
+        .tls_ca = settings.tls.ca,
+        .tls_certificate = settings.tls.certificate,
+        .tls_key = settings.tls.key};
 }
 
 Result<Accounts> read_accounts(const Settings& settings)

@@ -33,12 +33,16 @@ struct Settings {
     std::string user;
     std::vector<std::string> additional_parameters;
     std::vector<std::string> masters;
+    /// Slaves that acknowledge nothing, and are no source or donor for others.
+    std::vector<std::string> bystanders;
     /// Addresses by host, where the host's name does not resolve to the right one.
     std::map<std::string, std::string, std::less<>> host_map;
     unsigned port = 3306;
     std::string credentials;
     std::string agent_user;
     std::string replication_user;
+    /// For the agent and for replication; empty when the parameters name no file.
+    model::TlsFiles tls;
     /// What makes a host ONLINE, and what does not.
     model::StateRules rules;
     /// How often the monitoring daemon looks at the server.
@@ -81,6 +85,9 @@ std::span<const ocf::Parameter> parameter_table();
 
 /// Takes the values as they are; says nothing about whether they are usable.
 Settings settings_of(const ocf::Parameters& parameters);
+
+/// Where the server of the host with that address listens, and the TLS that the parameters want.
+db::Endpoint endpoint_at(const Settings& settings, const std::string& address);
 
 /// The accounts of the agent and of replication with their passwords from the file `credentials`.
 struct Accounts {

@@ -4,6 +4,7 @@
 
 #include "lib/base/cat.h"
 #include "lib/model/host/attribute_names.h"
+#include "lib/model/term/terms.h"
 #include "lib/node/configured_settings.h"
 #include "lib/node/observe.h"
 
@@ -30,15 +31,16 @@ model::PromotionRules rules_of(
     for (const auto& host : roles.hosts) {
         rules.hosts.push_back(host.name);
     }
-    // Each writer keeps its record as an attribute of its node; the last one counts.
+    model::Terms terms;
     for (const auto& node : cluster.status.nodes) {
         auto record = model::WriterRecord::parse(
             model::value_of(node.attributes, model::attribute_name("writer", roles.database)));
-        if (record && (!rules.record || rules.record->move < record->move)) {
-            rules.events = record->events;
-            rules.record = std::move(*record);
+        if (record) {
+            terms.recorded.push_back(*std::move(record));
         }
     }
+    rules.record = terms.last();
+    rules.events = rules.record ? rules.record->events : std::nullopt;
     return rules;
 }
 
@@ -49,6 +51,9 @@ void mark_quarantined(const model::MmmView& roles, std::vector<model::HostFacts>
     for (auto& host : hosts) {
         const auto* known = roles.find_host(host.name);
         host.quarantined = known != nullptr && known->state == model::HostState::awaiting_recovery;
+        if (known != nullptr && !known->bystander.empty()) {
+            host.bystander = known->bystander;
+        }
     }
 }
 

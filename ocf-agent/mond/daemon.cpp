@@ -188,7 +188,8 @@ void Daemon::server_was_silent(mysql::Hang hang, const std::string& reason)
 
 bool Daemon::is_writer() const
 {
-    return mysql::read_agent_state(call_.environment.resource).writer == call_.environment.node;
+    return mysql::read_agent_state(call_.environment.resource).role.writer ==
+           call_.environment.node;
 }
 
 /// On record during maintenance, it would be acted upon when that ends, whatever was mended by

@@ -43,10 +43,7 @@ mysql::Settings hurried(mysql::Settings settings)
 /// The writer's own mark goes: the cluster has none here from now on.
 void forget_writer(const std::string& resource)
 {
-    mysql::update_agent_state(resource, [](mysql::AgentState& state) {
-        state.writer.clear();
-        state.is_closing = false;
-    });
+    log::failure(mysql::change_role(resource, &model::Role::is_closed));
 }
 
 /// In the child. Said first, so that a monitor can tell whatever becomes of the rest.
@@ -121,7 +118,8 @@ bool LeaseKeeper::guards() const
     if (!server_.runs() || policy_.in_force() || policy_.unmanaged()) {
         return false;
     }
-    return mysql::read_agent_state(call_.environment.resource).has_lease(call_.environment.node);
+    return mysql::read_agent_state(call_.environment.resource)
+        .role.has_lease(call_.environment.node);
 }
 
 void LeaseKeeper::look()

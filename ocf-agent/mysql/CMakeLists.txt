@@ -1,21 +1,20 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 mmm_agent(mysql
     SOURCES
-        cluster_settings.cpp demote.cpp host_setup.cpp metadata.cpp mond_process.cpp monitor.cpp monitor_helper.cpp notify.cpp
-        promote.cpp slow_start.cpp start.cpp stop.cpp validate_all.cpp
-        server/disk_room.cpp server/first_statements.cpp server/hung_server.cpp
-        server/killed_process.cpp
-        server/server_log.cpp server/server_process.cpp server/check_settings.cpp server/waiting_commits.cpp
-        memory/cluster_memory.cpp
-        memory/lease_notes.cpp memory/lost_hosts.cpp memory/openings.cpp
-        memory/recorder.cpp
-        host/failed_server.cpp host/judge.cpp host/neighbours.cpp host/power_notes.cpp host/progress.cpp host/reach.cpp host/report.cpp
-        host/report_check.cpp host/versions.cpp
-        replication/admission.cpp replication/client_locks.cpp replication/closing.cpp
-        replication/decisions.cpp replication/early_turn.cpp replication/fault_point.cpp replication/follow.cpp replication/lost_writer.cpp
-        replication/own_log.cpp replication/plan_runner.cpp replication/promotion_inputs.cpp
-        replication/put_off.cpp replication/ring_pause.cpp replication/salvage.cpp
-        replication/stop_replication.cpp
+        cluster_settings.cpp demote.cpp host_setup.cpp metadata.cpp mond_process.cpp monitor.cpp monitor_helper.cpp monitor_look.cpp notify.cpp
+        promote.cpp start.cpp stop.cpp validate_all.cpp
+        server/check_settings.cpp server/disk_room.cpp server/first_statements.cpp server/hung_server.cpp server/killed_process.cpp
+        server/server_log.cpp server/server_process.cpp server/waiting_commits.cpp
+        memory/cluster_memory.cpp memory/homecoming.cpp memory/lease_notes.cpp memory/lost_hosts.cpp memory/openings.cpp memory/recorder.cpp
+        host/failed_server.cpp host/judge.cpp host/neighbours.cpp host/power_notes.cpp host/progress.cpp host/promise_watch.cpp
+        host/reach.cpp host/report.cpp host/report_check.cpp host/versions.cpp
+        recovery/launch.cpp recovery/roll_back.cpp recovery/slow_start.cpp
+        replication/admission.cpp replication/client_locks.cpp replication/closing.cpp replication/decisions.cpp
+        replication/early_turn.cpp replication/fault_point.cpp replication/follow.cpp replication/lost_writer.cpp
+        replication/next_writer.cpp replication/own_log.cpp replication/plan_runner.cpp replication/promotion.cpp
+        replication/promotion_inputs.cpp replication/put_off.cpp replication/reconcile.cpp replication/ring_pause.cpp
+        replication/salvage.cpp replication/stop_replication.cpp replication/unopened.cpp replication/writers_chores.cpp
+        replication/writers_survey.cpp
     LIBRARIES mmm_node)
 file(RELATIVE_PATH MMM_MOND_FROM_AGENT ${MMM_OCF_AGENT_DIR} ${MMM_LIBEXEC_DIR}/mmm_mond)
 target_compile_definitions(ocf_mysql_actions PRIVATE MMM_MOND_FROM_AGENT="${MMM_MOND_FROM_AGENT}")

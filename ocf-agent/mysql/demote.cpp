@@ -4,8 +4,13 @@
 #include "lib/base/cat.h"
 #include "lib/base/clock.h"
 #include "lib/base/log.h"
+#include "lib/db/binlog_file.h"
+#include "lib/node/log_files.h"
+#include "lib/node/note_store.h"
 #include "lib/node/observe.h"
+#include "lib/node/term_store.h"
 #include "ocf-agent/mysql/actions.h"
+#include "ocf-agent/mysql/host/report.h"
 #include "ocf-agent/mysql/memory/cluster_memory.h"
 #include "ocf-agent/mysql/replication/closing.h"
 #include "ocf-agent/mysql/server/hung_server.h"
@@ -66,11 +71,41 @@ Outcome end_instead(const ocf::Call& call, const Settings& settings, pid_t pid, 
                  : Outcome::failure(std::move(ended).error().during("could not demote"));
 }
 
+/// A MySQL server that somebody shuts down tells its clients that their waiting commits are done.
+/// So the next writer must have the log's last transaction. A log that does not name that
+/// transaction leaves the term as unsure as one whose commits never waited.
+void record_shutdown(const ocf::Call& call, const Settings& settings, bool has_seen_it)
+{
+    const auto own = read_host_notes(settings.resource).value_or({}).term;
+    const auto files = files_of(own.log);
+    if (!read_agent_state(settings.resource).role.is_closing || !own.record ||
+        own.record->identity.uuid.empty() || settings.durability != model::Durability::lossless ||
+        files.empty() || (!has_seen_it && !db::was_closed(beginning_of(files.back())))) {
+        return;
+    }
+    model::Transactions last;
+    bool tells = false;
+    look_into(files.back(), [&](std::string_view bytes) {
+        last = model::Transactions::parse(db::last_transaction(bytes)).value_or({});
+        tells = !last.empty() || (db::is_of_mysql(bytes) && !own.record->opened.empty());
+    });
+    log::warning("the writer's server was shut down outside the cluster; let the cluster stop it "
+                 "(pcs node standby)");
+    log::failure(TermStore(settings).amend(
+        call.environment.node,
+        [&](model::WriterRecord& term) {
+            term.unreplicated = last;
+            term.durability = tells ? term.durability : model::Durability::available;
+        },
+        call.deadline.within(tell_budget)));
+}
+
 Outcome close_or_end(const ocf::Call& call, const Settings& settings)
 {
     const auto pid = find_server(settings);
     if (!pid) {
         log::info("the server is down already, nothing to close");
+        record_shutdown(call, settings, false);
         return Outcome::success();
     }
     if (is_known_to_hang(call.environment.resource, settings, *pid)) {
@@ -80,7 +115,10 @@ Outcome close_or_end(const ocf::Call& call, const Settings& settings)
     const auto answer_by = call.deadline.within(settings.closing_timeout());
     auto server = connect_local(settings, answer_by, patience_with_clients);
     if (!server) {
-        return end_instead(call, settings, *pid, server.error());
+        auto outcome = end_instead(call, settings, *pid, server.error());
+        // A server that shuts down stops listening first.
+        record_shutdown(call, settings, server.error().code == Errc::unreachable);
+        return outcome;
     }
     auto closed = close_server(call, settings, **server);
     return closed ? Outcome::success() : end_instead(call, settings, *pid, closed.error());
@@ -91,21 +129,21 @@ Outcome close_or_end(const ocf::Call& call, const Settings& settings)
 ocf::Outcome demote(const ocf::Call& call)
 {
     const auto settings = settings_of(call.parameters);
-    update_agent_state(call.environment.resource, [&](AgentState& state) {
-        if (state.writer == call.environment.node) {
-            state.writer.clear();
-            state.is_closing = true;
-        }
+    const auto& resource = call.environment.resource;
+    log::failure(change_role(resource, [&](model::Role& role) {
+        role.begins_to_close(call.environment.node);
         // No notification comes when this host leaves as well.
         if (const auto next = candidate(call); !next.empty()) {
-            state.told_promotion = promotion_of(next);
+            role.told_promotion = promotion_of(next);
         }
-    });
+    }));
     ocf::note_closed_server(call.environment.resource); // second: see let_address_come()
     auto outcome = close_or_end(call, settings);
     if (outcome.code == ocf::ExitCode::success) {
-        update_agent_state(
-            call.environment.resource, [](AgentState& state) { state.is_closing = false; });
+        log::failure(change_agent_state(resource, [&](AgentState& state) {
+            state.role.is_closing = false;
+            want_doubts(resource, state.writer_watch.doubts, {}, state);
+        }));
     }
     return outcome;
 }

@@ -8,6 +8,7 @@
 #include "lib/node/observe.h"
 #include "ocf-agent/mysql/actions.h"
 #include "ocf-agent/mysql/cluster_settings.h"
+#include "ocf-agent/mysql/host/promise_watch.h"
 #include "ocf-agent/mysql/server/budgets.h"
 
 #include <algorithm>
@@ -98,6 +99,16 @@ Result<PreflightReport> look_at_setup(const ocf::Call& call, const Settings& set
     for (const auto& fault : model::preflight_faults(self, peers, read_setup(settings))) {
         (fault.is_warning ? report.warnings : report.faults)
             .push_back(cat(fault.host, ": ", fault.text));
+    }
+    const auto& node = call.environment.node;
+    if (const auto tables = find_tables_without_transactions(settings.datadir);
+        tables && !tables->empty()) {
+        report.warnings.push_back(cat(node, ": ", model::engines_fault(*tables)));
+    }
+    // Before the cluster is there, no Corosync tells.
+    if (const auto lease =
+            find_lease_fault(settings, call.deadline.within(tool_budget)).value_or({})) {
+        report.warnings.push_back(cat(node, ": ", *lease));
     }
     return report;
 }

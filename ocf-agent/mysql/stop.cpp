@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "lib/base/cat.h"
 #include "lib/base/log.h"
-#include "lib/node/binlog_archive.h"
+#include "lib/node/note_store.h"
 #include "lib/node/observe.h"
 #include "ocf-agent/mysql/actions.h"
 #include "ocf-agent/mysql/host/judge.h"
@@ -39,7 +39,7 @@ void finish_demotion(const ocf::Call& call, const Settings& settings)
 {
     const auto& environment = call.environment;
     if (!environment.promotable ||
-        !read_agent_state(environment.resource).has_lease(environment.node) ||
+        !read_agent_state(environment.resource).role.has_lease(environment.node) ||
         !find_server(settings)) {
         return;
     }
@@ -123,9 +123,8 @@ last_word(const ocf::Call& call, const Settings& settings, pid_t pid)
 {
     const auto& environment = call.environment;
     if (settings.durability != model::Durability::lossless || !environment.promotable ||
-        !read_agent_state(environment.resource).writer.empty() || is_out_of_reach(settings, pid) ||
-        is_known_to_hang(environment.resource, settings, pid) ||
-        may_have_lost_received(environment.resource)) {
+        !read_agent_state(environment.resource).role.writer.empty() ||
+        is_out_of_reach(settings, pid) || is_known_to_hang(environment.resource, settings, pid)) {
         return std::nullopt;
     }
     const auto deadline = call.deadline.within(settings.check_timeout);
@@ -133,6 +132,10 @@ last_word(const ocf::Call& call, const Settings& settings, pid_t pid)
     const auto facts =
         server ? (*server)->read_facts() : Result<model::ServerFacts>(server.error());
     if (!facts || !facts->read_only || !facts->uses_gtid) {
+        return std::nullopt;
+    }
+    look_for_dropped_relay_log(call, settings, *facts);
+    if (may_have_lost_received(environment.resource)) {
         return std::nullopt;
     }
     // What it acknowledged afterwards would be in nobody's account.
@@ -143,21 +146,7 @@ last_word(const ocf::Call& call, const Settings& settings, pid_t pid)
     const auto self = observe_fully(settings, environment.node, **server, deadline);
     const auto held = self.facts ? held_during_salvage(environment.resource, *self.facts)
                                  : std::optional<model::Transactions>();
-    return held ? std::optional(held->of_writers()) : std::nullopt;
-}
-
-/// Whoever reads a departure relies on the record for this host's last move (shows_later_writer()).
-Result<> tell_departure(const ocf::Call& call, const model::Transactions& had)
-{
-    const auto& environment = call.environment;
-    const ClusterMemory memory(environment.resource);
-    const auto untold = read_agent_state(environment.resource).untold_move;
-    if (const auto record = model::WriterRecord::parse(untold ? untold->record : "")) {
-        if (auto kept = memory.write_record(*record, call.deadline.within(tool_budget)); !kept) {
-            return kept;
-        }
-    }
-    return memory.write_departure(environment.node, had, call.deadline.within(tool_budget));
+    return held ? std::optional(held->of_writers().without(facts->fed_in)) : std::nullopt;
 }
 
 } // namespace
@@ -179,22 +168,27 @@ ocf::Outcome stop(const ocf::Call& call)
     if (pid) { // what a killed one had written last, a power cut right now would take away
         note_server_ended(call.environment.resource, settings);
     }
+    const auto& resource = call.environment.resource;
     if (had) {
-        log::failure(tell_departure(call, *had));
+        log::failure(ClusterMemory(resource).write_departure(
+            call.environment.node, *had, call.deadline.within(tool_budget)));
     }
-    note_successor(
-        call.environment.resource, read_agent_state(call.environment.resource).told_promotion);
-    update_agent_state(call.environment.resource, [](AgentState& state) {
+    // After a reboot nobody has been told of any promotion before the start is through.
+    if (const auto successor = read_agent_state(resource).role.told_promotion; !successor.empty()) {
+        log::failure(change_notes(resource, [&](model::HostNotes& notes) {
+            notes.term.successor = notes.term.is_last ? successor : "";
+        }));
+    }
+    log::failure(change_agent_state(resource, [](AgentState& state) {
         AgentState left; // all but these ends with the server
-        left.told_promotion = std::move(state.told_promotion);
+        left.role = state.role.without_server();
         left.wanted = std::move(state.wanted);
         left.published = std::move(state.published);
         left.published_at = state.published_at;
-        left.quarantine = std::move(state.quarantine);
         left.host = std::move(state.host);
         left.order = state.order;
         state = std::move(left);
-    });
+    }));
     return ocf::Outcome::success();
 }
 

@@ -9,6 +9,7 @@
 #include "lib/model/copies/copy_way.h"
 #include "lib/net/tcp_link.h"
 #include "lib/node/agent_state.h"
+#include "lib/node/note_store.h"
 #include "lib/tls/stream.h"
 #include "ocf-agent/mysql/replication/own_log.h"
 #include "ocf-agent/transfer/facts.h"
@@ -100,11 +101,12 @@ check_own_writes(const Order& order, const copies::LocalServer& server, const St
     const auto& database = order.database.resource;
     const auto deadline = Deadline::after(own_writes_budget);
     for (;;) {
-        if (const auto reason = mysql::read_agent_state(database).quarantine) {
+        if (const auto reason = mysql::read_agent_state(database).role.quarantine) {
             return Error{Errc::refused, *reason};
         }
         const auto facts = read_local_facts(server);
-        if (facts && !mysql::has_new_own_writes(database, *facts)) {
+        const auto notes = mysql::read_host_notes(database);
+        if (facts && notes && !mysql::has_new_own_writes(*notes, *facts)) {
             return {};
         }
         if (deadline.passed() || stopped()) {

@@ -119,8 +119,25 @@ class Scene(LabCluster):
         return self.run_on(node, "sh", "-c", text, within=within)
 
     def replica_sql(self, node, statement):
-        """A statement with the words SLAVE or REPLICA, as the server wants it."""
-        self.sql(node, statement.replace("REPLICA", "SLAVE") if self.is_mariadb or self.server.startswith("mysql-5.") else statement)
+        self.sql(node, self.in_dialect(statement))
+
+    def in_dialect(self, statement):
+        """A statement with the word REPLICA, as the server wants it."""
+        return statement.replace("REPLICA", "SLAVE") if self.is_mariadb or self.server.startswith("mysql-5.") else statement
+
+    def why_says(self, *words, within=60):
+        """Waits until a line of `mmm_control why` has all these words, and gives that line."""
+        def line():
+            lines = self.told_by_a_member("mmm_control", "why").splitlines()
+            return next((line for line in lines if all(word in line for word in words)), None)
+        return self.wait_for(f"why to say {words}", line, within)
+
+    def why_is_silent_on(self, word, within=90):
+        self.wait_for(f"why not to say {word}", lambda: word not in self.told_by_a_member("mmm_control", "why"), within)
+
+    def logs(self, node, words, within=60):
+        """Waits until the node's log has these words."""
+        self.wait_for(f"{node} to log {words}", lambda: words in self.lab("logs", node), within)
 
     @property
     def is_mariadb(self):

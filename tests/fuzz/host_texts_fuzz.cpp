@@ -10,7 +10,7 @@
 #include "lib/model/host/host_report.h"
 #include "lib/model/server/error_log.h"
 #include "lib/model/server/version_rule.h"
-#include "lib/model/writer/writer_record.h"
+#include "lib/model/term/writer_record.h"
 #include "lib/node/host_memory.h"
 #include "tests/fuzz/fuzz_input.h"
 

@@ -115,8 +115,8 @@ public:
 
     bool read_only = true;
     bool is_opened_by_hand = false; ///< by an administrator, whom nobody can hinder
-    /// Its promotion was killed before this host had a note of it: crash recovery does not know
-    /// then that there is something to take back.
+    /// The host could not write its note of a promotion: crash recovery does not know then that
+    /// there is something to roll back.
     bool has_opened_unnoted = false;
     bool closing = false; ///< somebody waits for read_only: new writes wait as well
     BinaryLog log;

@@ -58,7 +58,11 @@ constexpr std::array kinds{
     NamedKind{Kind::start_slowly, "start_slowly", "the next start takes long", true},
     NamedKind{Kind::kill_cluster, "kill_cluster", "Corosync and Pacemaker are killed", true},
     NamedKind{Kind::freeze_executor, "freeze_executor", "Pacemaker's executor is frozen", true},
-    NamedKind{Kind::kill_mond, "kill_mond", "mmm_mond is killed"}};
+    NamedKind{Kind::kill_mond, "kill_mond", "mmm_mond is killed"},
+    NamedKind{
+        Kind::fail_tools, "fail_tools", "some calls of Pacemaker's tools fail for a while", true},
+    NamedKind{Kind::fail_notes, "fail_notes", "no note can be written for a while", true},
+    NamedKind{Kind::set_clock, "set_clock", "the clock is set wrong", true}};
 constexpr std::size_t frequent_kinds = 4;
 
 constexpr std::array<std::string_view, 8> programs{
@@ -272,6 +276,15 @@ void let_happen(const Fault& fault)
         break;
     case Kind::kill_mond:
         kill_mond(host);
+        break;
+    case Kind::fail_tools:
+        host.tools_fail_until = now.scheduler.now() + fault.lasts;
+        break;
+    case Kind::fail_notes:
+        host.notes_fail_until = now.scheduler.now() + fault.lasts;
+        break;
+    case Kind::set_clock:
+        host.clock_ahead = fault.target == Target::other_master ? -fault.lasts : fault.lasts;
         break;
     }
 }

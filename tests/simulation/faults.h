@@ -34,7 +34,10 @@ struct Fault {
         start_slowly,   ///< the next crash recovery takes long
         kill_cluster,   ///< Corosync and Pacemaker die there, and for a while fencing does not work
         freeze_executor, ///< SIGSTOP to the part of Pacemaker that runs the agents
-        kill_mond
+        kill_mond,
+        fail_tools, ///< one call in five of Pacemaker's tools
+        fail_notes, ///< the file system of the host's durable notes is full
+        set_clock   ///< by as much as the fault lasts: back on the other master, else ahead
     };
 
     Time at = 0; ///< since the cluster was set up

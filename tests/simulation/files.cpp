@@ -72,8 +72,18 @@ StateValues read_state_file(const std::string& path)
     return found == files.end() ? StateValues() : found->second.values;
 }
 
+Result<StateValues> load_state_file(const std::string& path)
+{
+    return read_state_file(path);
+}
+
 Result<> write_state_file(const std::string& path, const StateValues& values, Lasting lasting)
 {
+    if (lasting == Lasting::durable && world().here().notes_fail_until > world().scheduler.now()) {
+        world().here().database.has_opened_unnoted |= path.ends_with(".binlog");
+        return Error{
+            Errc::no_permission, cat("could not write \"", path, "\": No space left on device")};
+    }
     auto& file = world().here().files[path];
     file.written = world().scheduler.now();
     file.is_durable = lasting == Lasting::durable;
@@ -256,16 +266,16 @@ Result<> save_agent_state(const std::string& resource, const AgentState& state)
 }
 
 /// The agent's own, in agent_state.cpp.
-void update_copied_agent_state(
+Result<> change_copied_agent_state(
     const std::string& resource, const std::function<void(AgentState&)>& change);
 
 /// Nobody waits while it changes, so that it needs neither a lock nor a copy: but now and then.
-void update_agent_state(const std::string& resource, const std::function<void(AgentState&)>& change)
+Result<>
+change_agent_state(const std::string& resource, const std::function<void(AgentState&)>& change)
 {
     constexpr unsigned seldom = 100;
     if (++world().changed_states % seldom == 0) {
-        update_copied_agent_state(resource, change);
-        return;
+        return change_copied_agent_state(resource, change);
     }
     auto& state = state_of_host(resource);
     const auto flaps = state.host.flaps;
@@ -273,6 +283,7 @@ void update_agent_state(const std::string& resource, const std::function<void(Ag
     if (state.host.flaps != flaps) {
         log::failure(write_flap_window(resource, state.host.flaps));
     }
+    return {};
 }
 
 // lib/node/log_files.h

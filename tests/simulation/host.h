@@ -58,6 +58,10 @@ struct Host {
     Time frozen_until = 0;    ///< Pacemaker's executor
     Time unfenced_until = 0;  ///< neither its fencing device nor its watchdog works before that
 
+    Time tools_fail_until = 0; ///< some calls of Pacemaker's tools
+    Time notes_fail_until = 0; ///< each write below /var/lib
+    Time clock_ahead = 0;      ///< of the calendar; negative: behind
+
     [[nodiscard]] bool executor_works(Time now) const
     {
         return runs_cluster && frozen_until <= now;

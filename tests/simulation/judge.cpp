@@ -5,7 +5,7 @@
 #include "lib/base/cat.h"
 #include "lib/model/host/host_reason.h"
 #include "lib/model/host/promotion_score.h"
-#include "lib/model/writer/writer_record.h"
+#include "lib/model/term/writer_record.h"
 #include "tests/simulation/world.h"
 
 #include <algorithm>
@@ -175,6 +175,19 @@ std::string told(const Host& host, const std::string& attribute)
     return found == all.end() ? std::string() : found->second;
 }
 
+/// The number of the host's last term in the configuration; 0 for none.
+std::uint64_t last_term(const Host& host)
+{
+    const auto record = mmm::model::WriterRecord::parse(
+        world().attributes.permanent(host.name, "mmm-writer-mysql"));
+    return record ? record->move : 0;
+}
+
+std::uint64_t last_term()
+{
+    return std::max(last_term(*world().hosts[0]), last_term(*world().hosts[1]));
+}
+
 /// Why the host is not ONLINE, as it has told the cluster.
 HostReason told_reason(const Host& host)
 {
@@ -248,19 +261,17 @@ void Judge::opened(Host& host)
         blame(cat(
             host.name, " has become the writer without write ", lost, ", which was acknowledged"));
     }
+    const auto move = last_term(host);
+    if (move != last_term() || (!tenures_.empty() && move <= tenures_.back().move) || move == 0) {
+        blame(cat(host.name, " has opened without a new term on record"));
+    }
     last_opened_ = &host;
-    tenures_.push_back({&host, world().scheduler.now()});
+    tenures_.push_back({&host, move, world().scheduler.now()});
 }
 
 bool Judge::was_last_to_open(const Host& host) const
 {
-    const auto noted_move = [](const Host& writer) {
-        const auto text = world().attributes.permanent(writer.name, "mmm-writer-mysql");
-        const auto record = mmm::model::WriterRecord::parse(text);
-        return record ? record->move : 0;
-    };
-    return last_opened_ == &host || last_opened_ == nullptr ||
-           noted_move(*last_opened_) < noted_move(host);
+    return last_opened_ == &host || last_opened_ == nullptr || last_term(host) == last_term();
 }
 
 void Judge::promoted(Host& host)
@@ -269,7 +280,8 @@ void Judge::promoted(Host& host)
     // closes.
     const auto score = world().attributes.in_status(host.name, "master-mysql");
     const bool is_put_off = score == std::to_string(mmm::model::score::never);
-    if (host.database.is_opened_by_hand && is_open(host) && !is_put_off) {
+    if (host.database.is_opened_by_hand && is_open(host) && !is_put_off &&
+        (tenures_.empty() || tenures_.back().move != last_term(host))) {
         opened(host);
         tenures_.back().opened_at = hits_[{&host, Fault::Kind::open_by_hand}];
     }
@@ -337,7 +349,6 @@ void Judge::look_at_leases()
     for (const auto& host : world().hosts) {
         const auto& server = host->database;
         const bool is_guarded = is_open(*host) && !server.is_opened_by_hand &&
-                                !server.has_opened_unnoted &&
                                 !was_hit(*host, {Fault::Kind::kill_mond});
         const auto look = [&](std::map<const Host*, Time>& since, bool has_sign) {
             if (has_sign || !is_guarded) {

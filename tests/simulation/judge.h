@@ -37,7 +37,7 @@ public:
     /// Each second: no writer outlasts its lease (docs/fencing.md).
     void look_at_leases();
 
-    /// Or the cluster does not know better: the next writer was lost before anybody noted it.
+    /// Or it has the last term, and has not got as far as to open.
     [[nodiscard]] bool was_last_to_open(const Host& host) const;
 
     /// All is as it should be when nothing has been broken for a while (I4 to I6); else why not.

@@ -45,7 +45,8 @@ int clock_gettime(clockid_t clock, timespec* time) noexcept
     const auto* host = world().scheduler.current()->host;
     auto now = world().scheduler.now() + uptime_before;
     if (clock == CLOCK_REALTIME) {
-        now += simulation::calendar_at_start - uptime_before;
+        now += simulation::calendar_at_start - uptime_before +
+               (host != nullptr ? host->clock_ahead : 0);
     } else if (clock == CLOCK_BOOTTIME && host != nullptr) {
         now -= host->booted_at;
     }

@@ -64,6 +64,7 @@ void MariadbReplica::dropped_relay_log()
 {
     passed_over_.clear();
     ++relay_number_;
+    has_reached_source_ = false;
     received_ = database_.slave_position;
     knows_received_ = true;
 }
@@ -95,6 +96,7 @@ ReplicationError MariadbReplica::ask(const Database& source)
     if (is_refused) {
         return refusal();
     }
+    has_reached_source_ = true;
     asked_for_in_vain_ = received_;
     std::erase_if(asked_for_in_vain_, [&](const auto& entry) {
         return source.log.last_in(entry.first) != 0;
@@ -190,7 +192,7 @@ mmm::db::Rows MariadbReplica::status() const
          {"Last_SQL_Error", applier_error().text},
          {"Relay_Log_File", relay_file()},
          {"Relay_Log_Pos", place(applied_count())},
-         {"Master_Log_File", "source.000001"},
+         {"Master_Log_File", has_reached_source_ ? "source.000001" : ""},
          {"Read_Master_Log_Pos", place(relay_log().size())},
          {"Relay_Master_Log_File", "source.000001"},
          {"Exec_Master_Log_Pos", place(applied_count())},

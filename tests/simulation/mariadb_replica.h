@@ -49,6 +49,7 @@ private:
     /// Asked for in domains of which the source had nothing: it looks again when it gets something.
     Position asked_for_in_vain_;
     bool knows_received_ = true;
+    bool has_reached_source_ = false; ///< since the relay log was dropped
     unsigned relay_number_ = 1;
     /// What was received and not kept, as it is this server's own, with how much was kept before:
     /// the applier notes it when it has got there.

@@ -211,6 +211,7 @@ Rows set_domain(Session& session, std::string_view sql)
 
 constexpr std::array statements{
     Statement{"SELECT @@global.server_id AS server_id", facts},
+    Statement{"SHOW ALL SLAVES STATUS", replication_status},
     Statement{"SHOW SLAVE STATUS", replication_status},
     Statement{"SHOW GLOBAL STATUS LIKE 'Rpl_semi_sync_master%'", semi_sync_status},
     Statement{"SELECT @@global.gtid_current_pos AS position", position},

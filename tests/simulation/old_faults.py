@@ -11,8 +11,8 @@ class OldFault:
     changes: tuple  # of (file, text, what stands there instead)
 
 
-PLAN = "lib/model/writer/promotion_plan.cpp"
-PROOF = "lib/model/writer/promotion_proof.cpp"
+PLAN = "lib/model/promotion/catch_up_by_gtid.cpp"
+PROOF = "lib/model/promotion/proof.cpp"
 START = "ocf-agent/mysql/start.cpp"
 PROMOTE = "ocf-agent/mysql/promote.cpp"
 NOTIFY = "ocf-agent/mysql/notify.cpp"
@@ -50,7 +50,7 @@ OLD_FAULTS = (
     OldFault(
         "lost-relay-log-counts",
         "what a replica had acknowledged before a power cut, and not synced, is not missed",
-        (("lib/model/writer/power_loss.cpp", "if (!needs_acknowledgements(", "if (self.facts || !needs_acknowledgements("),)),
+        (("lib/model/notes/power_loss.cpp", "if (!needs_acknowledgements(", "if (self.facts || !needs_acknowledgements("),)),
     OldFault(
         "opens-before-commits-wait",
         "the first commits of a new writer wait for nobody",

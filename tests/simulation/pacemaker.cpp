@@ -703,9 +703,6 @@ void Pacemaker::kill_action(const Host& host)
     if (auto* action = scheduler_.find(instance.process)) {
         world().story.tell(host.name, cat(action->name, " is killed"));
         world().outline.ended(host, action->name, "killed");
-        if (action->name == "promote" && !host.database.read_only) {
-            instance.host->database.has_opened_unnoted = true;
-        }
         scheduler_.kill(*action);
         end_action(instance, killed);
     }

@@ -7,6 +7,7 @@
 #include "lib/base/in_parallel.h"
 #include "lib/node/observe.h"
 #include "lib/node/server_connections.h"
+#include "ocf-agent/mysql/host/promise_watch.h"
 #include "ocf-agent/mysql/replication/fault_point.h"
 #include "ocf-agent/mysql/server/disk_room.h"
 #include "ocf-agent/mysql/server/hung_server.h"
@@ -170,6 +171,27 @@ LastWord ask_for_last_word(const Settings& settings, Deadline deadline)
 HangWatch::HangWatch(
     const std::string& /*resource*/, pid_t /*server*/, std::function<void()> /*handler*/)
 {
+}
+
+// promise_watch.h: all simulated servers are set up as they should be.
+
+void look_at_promise(
+    const ocf::Call& /*call*/,
+    const Settings& /*settings*/,
+    db::Server& /*server*/,
+    const model::HostFacts& /*self*/)
+{
+}
+
+Result<std::vector<std::string>> find_tables_without_transactions(const std::string& /*datadir*/)
+{
+    return {};
+}
+
+Result<std::optional<std::string>>
+find_lease_fault(const Settings& /*settings*/, Deadline /*deadline*/)
+{
+    return {};
 }
 
 // disk_room.h, server_connections.h

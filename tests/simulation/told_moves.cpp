@@ -18,14 +18,11 @@ namespace {
 /// A writer that is lost sooner may have had no time to tell of itself (docs/mmm_control.md).
 constexpr Time time_to_tell = 10 * second;
 
-/// The tenure that had begun last at the time of the move; none when that was another host's.
+/// By the number, since clocks differ; none when no such writer has opened.
 const Tenure* tenure_of(const mmm::model::MoveEntry& move, const std::vector<Tenure>& tenures)
 {
-    const auto at = (move.time_ms + 1) * millisecond - calendar_at_start;
-    const auto found = std::find_if(tenures.rbegin(), tenures.rend(), [at](const Tenure& tenure) {
-        return tenure.opened_at <= at;
-    });
-    return found != tenures.rend() && found->writer->name == move.to ? &*found : nullptr;
+    const auto found = std::ranges::find(tenures, move.number, &Tenure::move);
+    return found != tenures.end() && found->writer->name == move.to ? &*found : nullptr;
 }
 
 std::vector<const mmm::model::MoveEntry*> moves_of(const Host& host)

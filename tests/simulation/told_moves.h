@@ -14,6 +14,7 @@ namespace simulation {
 /// A server was open as the writer.
 struct Tenure {
     const Host* writer = nullptr;
+    std::uint64_t move = 0; ///< the number of its term
     Time opened_at = 0;
     Time heard_at = 0; ///< when a client last heard of a commit; 0: never
 };

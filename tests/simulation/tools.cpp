@@ -178,9 +178,16 @@ run_program(const std::vector<std::string>& argv, Deadline deadline, std::string
         scheduler.wait(std::max<simulation::Time>(left - duration / 2, 0));
         return Error{Errc::timeout, cat("\"", argv.front(), "\" did not end in time")};
     }
-    auto output = here.runs_cluster && now.pacemaker.is_member(here)
-                      ? simulation::run_tool(argv, here)
-                      : simulation::with_exit_status(simulation::not_connected);
+    constexpr int share_of_failures = 20;
+    const bool fails =
+        here.tools_fail_until > scheduler.now() && now.chance.percent(share_of_failures);
+    // A call that fails may have taken effect all the same.
+    const bool arrives =
+        here.runs_cluster && now.pacemaker.is_member(here) && (!fails || now.chance.percent(50));
+    auto output = arrives ? simulation::run_tool(argv, here) : ProgramOutput();
+    if (!arrives || fails) {
+        output = simulation::with_exit_status(simulation::not_connected);
+    }
     scheduler.wait(duration - duration / 2);
     return output;
 }

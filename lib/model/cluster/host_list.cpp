@@ -3,6 +3,7 @@
 #include "lib/model/cluster/host_list.h"
 
 #include "lib/base/cat.h"
+#include "lib/base/encoded_field.h"
 #include "lib/base/text.h"
 #include "lib/model/host/attribute_names.h"
 
@@ -74,6 +75,10 @@ private:
         if (host.running) {
             host.series = series_of_version(
                 value_of(node.attributes, attribute_name("version", database_.id)));
+            host.doubts =
+                parse_doubts(value_of(node.attributes, attribute_name("doubts", database_.id)));
+            host.bystander =
+                decode_field(value_of(node.attributes, attribute_name("bystander", database_.id)));
         }
         if (auto progress =
                 HostProgress::parse(value_of(node.attributes, progress_attribute(database_.id)))) {

@@ -6,6 +6,7 @@
 
 #include "lib/model/cluster/cluster_view.h"
 #include "lib/model/host/admin_order.h"
+#include "lib/model/host/doubts.h"
 #include "lib/model/host/host_progress.h"
 #include "lib/model/host/host_reason.h"
 #include "lib/model/host/host_report.h"
@@ -44,6 +45,10 @@ struct Host {
     std::optional<ServerSeries> series;
     /// What it is busy with before it can be promoted.
     std::optional<HostProgress> progress;
+    /// What it has found against the promise that no acknowledged write is lost.
+    std::vector<Doubt> doubts;
+    /// Why it does not acknowledge, and is no source or donor; empty for a host that is both.
+    std::string bystander;
     Checks reported;
     /// When the host was lost, or its database failed or stopped, if the cluster remembers it.
     std::optional<std::int64_t> down_since;

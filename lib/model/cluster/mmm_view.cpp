@@ -279,6 +279,11 @@ std::vector<std::string> list_warnings(const ClusterView& view, const MmmView& r
         if (host.kept_out) {
             warnings.push_back(cat("host ", host.name, " ", host.reason));
         }
+        for (const auto& doubt : host.doubts) {
+            if (doubt.is_gap) {
+                warnings.push_back(cat("host ", host.name, ": ", doubt.text));
+            }
+        }
     }
     for (const auto& instance : view.status.instances) {
         if (instance.blocked) {

@@ -290,6 +290,7 @@ explain(const ClusterView& view, const MmmView& roles, std::string_view host, Lo
     look_at_writer(at);
     look_at_preferences(at);
     look_at_hosts(at);
+    explain_promise(at);
     explain_readers(at);
     return std::move(at.findings);
 }

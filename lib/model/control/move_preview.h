@@ -5,6 +5,7 @@
 
 #include "lib/model/control/left_behind.h"
 #include "lib/model/control/move_plan.h"
+#include "lib/model/promotion/decide.h"
 #include "lib/model/server/server_activity.h"
 #include "lib/model/writer/writer_plans.h"
 

@@ -339,6 +339,7 @@ private:
             return impossible(host_.reason, "look at the network and at the parameter ping_ips");
         case HostReason::quarantine:
         case HostReason::stuck_commits:
+        case HostReason::failed_applier:
         case HostReason::other:
             break;
         }

@@ -51,6 +51,10 @@ void explain_mixed_versions(Situation& at);
 /// Who cannot follow this host, which is the writer or the next one.
 void explain_left_behind(Situation& at, const Host& host);
 
+/// What the hosts have found against the promise, who is a bystander, and how a stopped applier
+/// gets on.
+void explain_promise(Situation& at);
+
 /// Which hosts have no reader address, and why.
 void explain_readers(Situation& at);
 

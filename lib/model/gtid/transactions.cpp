@@ -125,6 +125,22 @@ Transactions Transactions::ahead_of(const Transactions& other) const
     return mysql ? Transactions(mysql->first.minus(mysql->second)) : *this;
 }
 
+Transactions Transactions::without(const Transactions& part) const
+{
+    if (part.empty()) {
+        return *this;
+    }
+    const auto mariadb = both_as<MariadbHistory>(value_, part.value_);
+    if (!mariadb) {
+        return ahead_of(part);
+    }
+    const auto stays = [&](std::uint32_t domain, std::uint32_t /*writer*/) {
+        return !mariadb->second.position.domains().contains(domain);
+    };
+    return Transactions(
+        MariadbHistory{mariadb->first.position.only(stays), mariadb->first.state.only(stays)});
+}
+
 std::uint64_t Transactions::missing_up_to(const Transactions& other) const
 {
     if (const auto mariadb = both_as<MariadbHistory>(value_, other.value_)) {

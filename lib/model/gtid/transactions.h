@@ -66,6 +66,9 @@ public:
     /// only; its own writes never come that way.)
     [[nodiscard]] Transactions ahead_of(const Transactions& other) const;
 
+    /// These transactions without `part`; on MariaDB, without the domains of `part`.
+    [[nodiscard]] Transactions without(const Transactions& part) const;
+
     /// How many transactions `other` is ahead.
     [[nodiscard]] std::uint64_t missing_up_to(const Transactions& other) const;
 

@@ -216,13 +216,19 @@ bool is_same_move(const MoveEntry& one, const MoveEntry& other)
     return one.number == other.number && one.to == other.to && one.time_ms == other.time_ms;
 }
 
-/// By number and time: clocks differ, and a cluster that is set up anew counts from 1.
+/// By the numbers, since clocks differ. But a cluster that is set up anew counts from 1 again: a
+/// move that is a day younger than the other one is of such a cluster.
 bool is_earlier_move(const HistoryEntry& entry, const HistoryEntry& than)
 {
     const auto* move = std::get_if<MoveEntry>(&entry);
     const auto* other = std::get_if<MoveEntry>(&than);
-    return move != nullptr && other != nullptr && move->number <= other->number &&
-           move->time_ms < other->time_ms;
+    if (move == nullptr || other == nullptr || move->number > other->number) {
+        return false;
+    }
+    constexpr std::int64_t day_ms = 86400000;
+    const bool is_counted_on = move->number < other->number && move->kind != MoveKind::first &&
+                               move->to == other->from && move->time_ms < other->time_ms + day_ms;
+    return is_counted_on || move->time_ms < other->time_ms;
 }
 
 bool is_the_same(const HistoryEntry& a, const HistoryEntry& b)

@@ -3,6 +3,7 @@
 #include "lib/model/host/host_checks.h"
 
 #include "lib/base/cat.h"
+#include "lib/model/host/host_reason.h"
 #include "lib/model/server/server_activity.h"
 
 #include <algorithm>
@@ -187,7 +188,8 @@ std::string replication_trouble(const ServerFacts& facts)
     }
     const auto& link = *facts.link;
     if (link.applier_errno != 0) {
-        return cat("applier error ", link.applier_errno, ": ", link.applier_error);
+        return reason_text(
+            HostReason::failed_applier, cat(link.applier_errno, ": ", link.applier_error));
     }
     if (link.receiver_errno != 0) {
         return cat("receiver error ", link.receiver_errno, ": ", link.receiver_error);

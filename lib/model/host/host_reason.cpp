@@ -13,6 +13,7 @@ constexpr std::string_view frozen_text = "its state is frozen: nobody reaches pi
 constexpr std::string_view other_master_text = "waits for the other master";
 constexpr std::string_view recovery_prefix = "waits for ";
 constexpr std::string_view flapping_prefix = "flapping: ";
+constexpr std::string_view applier_prefix = "applier error ";
 constexpr std::string_view stuck_text =
     "clients' commits wait, since no replica is connected that acknowledges them";
 
@@ -41,6 +42,8 @@ std::string reason_text(HostReason reason, std::string_view detail)
         return cat(recovery_prefix, detail);
     case HostReason::flapping:
         return cat(flapping_prefix, detail);
+    case HostReason::failed_applier:
+        return cat(applier_prefix, detail);
     case HostReason::stuck_commits:
         return std::string(stuck_text);
     case HostReason::quarantine:
@@ -67,6 +70,9 @@ HostReason parse_reason(HostState state, std::string_view text)
     }
     if (text == stuck_text) {
         return HostReason::stuck_commits;
+    }
+    if (state == HostState::replication_fail && text.starts_with(applier_prefix)) {
+        return HostReason::failed_applier;
     }
     return waits ? parse_recovery(text) : HostReason::other;
 }

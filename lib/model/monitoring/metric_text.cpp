@@ -221,6 +221,33 @@ const std::array host_metrics{
             }
         }},
     Metric{
+        "mmm_host_doubts",
+        "gauge",
+        "host, kind",
+        "Findings of the host against the promise; one of kind gap is a gap in the next "
+        "promotion's proof.",
+        [](const Snapshot& seen, Samples& out) {
+            for (const auto& each : seen.hosts) {
+                const auto& doubts = each.host.doubts;
+                const auto gaps = std::ranges::count_if(doubts, &Doubt::is_gap);
+                if (each.host.running) {
+                    out.add({{"host", each.host.name}, {"kind", "gap"}}, gaps);
+                    out.add(
+                        {{"host", each.host.name}, {"kind", "risk"}}, std::ssize(doubts) - gaps);
+                }
+            }
+        }},
+    Metric{
+        "mmm_host_is_bystander",
+        "gauge",
+        "host",
+        "1 when the host acknowledges no commits and is no source for others.",
+        [](const Snapshot& seen, Samples& out) {
+            for (const auto& each : seen.hosts) {
+                out.add({{"host", each.host.name}}, each.host.bystander.empty() ? 0 : 1);
+            }
+        }},
+    Metric{
         "mmm_host_is_writer",
         "gauge",
         "host",

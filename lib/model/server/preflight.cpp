@@ -4,6 +4,7 @@
 
 #include "lib/base/cat.h"
 #include "lib/base/text.h"
+#include "lib/model/server/filters.h"
 #include "lib/model/server/local_changes.h"
 #include "lib/model/server/preflight_data.h"
 #include "lib/model/server/privileges.h"
@@ -126,6 +127,11 @@ void check_values(Findings& findings)
                     "=1 in my.cnf"));
         }
     }
+}
+
+/// A slave that filters is a bystander, and does no harm.
+void check_filters(Findings& findings, const PreflightHost& self)
+{
     for (const std::string_view variable :
          {"replicate_do_db",
           "replicate_ignore_db",
@@ -133,17 +139,23 @@ void check_values(Findings& findings)
           "replicate_ignore_table",
           "replicate_wild_do_table",
           "replicate_wild_ignore_table"}) {
-        if (!findings.variable(variable).empty()) {
+        const auto filter = findings.variable(variable);
+        if (filter.empty()) {
+            continue;
+        }
+        const auto setting = cat(variable, " is \"", filter, "\": ");
+        if (self.is_master) {
             findings.add(
-                cat(variable,
-                    " is \"",
-                    findings.variable(variable),
-                    "\": a host that filters cannot take over; remove the filter from my.cnf"));
+                setting + "a host that filters cannot take over; remove the filter from my.cnf");
+        } else if (!filter_of_data(variable, filter).empty()) {
+            findings.warn(
+                setting +
+                "a slave that filters acknowledges no commits, and no host fetches from it");
         }
     }
 }
 
-void check_binary_log(Findings& findings, const PreflightHost& self)
+void check_log_filters(Findings& findings)
 {
     for (const std::string_view variable : {"binlog_do_db", "binlog_ignore_db"}) {
         if (!findings.variable(variable).empty()) {
@@ -155,6 +167,11 @@ void check_binary_log(Findings& findings, const PreflightHost& self)
                     "when it is needed; remove the filter from my.cnf"));
         }
     }
+}
+
+void check_binary_log(Findings& findings, const PreflightHost& self)
+{
+    check_log_filters(findings);
     if (to_lower(findings.variable("binlog_storage_engine")) == "innodb") {
         findings.add(
             "binlog_storage_engine is innodb: such a log knows neither places for replicas "
@@ -223,6 +240,31 @@ void check_memory_tables(Findings& findings, const PreflightHost& self)
             join(names, ", "),
             count > shown ? cat(" and ", count - shown, " more") : "",
             "; ALTER TABLE ... ENGINE=InnoDB"));
+}
+
+/// The server prefers these to the options with which the agent starts it.
+void check_persisted(Findings& findings, const PreflightHost& self)
+{
+    for (const std::string_view variable :
+         {"read_only",
+          "super_read_only",
+          "event_scheduler",
+          "skip_replica_start",
+          "skip_slave_start",
+          "rpl_semi_sync_source_enabled",
+          "rpl_semi_sync_master_enabled",
+          "init_file"}) {
+        if (const auto stored = self.settings->persisted.find(variable);
+            stored != self.settings->persisted.end()) {
+            findings.warn(
+                cat("SET PERSIST has stored ",
+                    variable,
+                    "=",
+                    stored->second,
+                    ", which is for the cluster to set; RESET PERSIST ",
+                    variable));
+        }
+    }
 }
 
 void check_units(Findings& findings, const PreflightSetup& setup)
@@ -452,9 +494,11 @@ std::vector<Fault> preflight_faults(
     if (self.settings) {
         check_switches(findings, series_of(self));
         check_values(findings);
+        check_filters(findings, self);
         check_binary_log(findings, self);
         check_replication_settings(findings, self, setup);
         check_memory_tables(findings, self);
+        check_persisted(findings, self);
         check_bind_address(findings);
         check_auto_increment(findings, self, peers);
         check_place_after_crash(findings);
@@ -470,6 +514,52 @@ std::vector<Fault> preflight_faults(
     check_ways(findings, self, peers);
     check_units(findings, setup);
     return std::move(findings).take();
+}
+
+std::vector<Fault> promise_faults(const PreflightHost& self)
+{
+    Findings findings(self);
+    check_switches(findings, series_of(self));
+    check_values(findings);
+    check_log_filters(findings);
+    check_memory_tables(findings, self);
+    check_persisted(findings, self);
+    check_place_after_crash(findings);
+    check_unread(findings, self);
+    return std::move(findings).take();
+}
+
+std::string log_fault(const ServerSettings& settings)
+{
+    for (const auto& [name, value] : settings.variables) {
+        const bool is_filter = name == "binlog_do_db" || name == "binlog_ignore_db";
+        if (const auto filter = is_filter ? filter_of_data(name, value) : ""; !filter.empty()) {
+            return cat("its binary log leaves changes out (", filter, ")");
+        }
+    }
+    return {};
+}
+
+std::string engines_fault(const std::vector<std::string>& tables)
+{
+    return cat(
+        "tables without transactions may lose acknowledged writes in a crash: ",
+        join(tables, ", "),
+        "; ALTER TABLE ... ENGINE=InnoDB");
+}
+
+std::optional<std::string> lease_fault(std::chrono::seconds lease, std::chrono::milliseconds token)
+{
+    if (lease.count() == 0 || lease > 2 * token) {
+        return std::nullopt;
+    }
+    return cat(
+        "lease is ",
+        lease.count(),
+        " s and Corosync's token time-out ",
+        token.count(),
+        " ms: the loss of any host may close a healthy writer; set lease to more than twice the "
+        "token time-out");
 }
 
 } // namespace mmm::model

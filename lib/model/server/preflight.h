@@ -6,6 +6,7 @@
 
 #include "lib/model/server/server_facts.h"
 
+#include <chrono>
 #include <cstddef>
 #include <map>
 #include <optional>
@@ -25,6 +26,8 @@ struct ServerSettings {
     /// The names of schemas, and "schema.table" of tables, but for the server's own. Nothing when
     /// it does not tell.
     std::optional<std::vector<std::string>> tables = std::nullopt;
+    /// What SET PERSIST has stored, by name. MySQL prefers that to the agent's options.
+    std::map<std::string, std::string, std::less<>> persisted = {};
     /// What the server did not let the agent read, each with the server's reason.
     std::vector<std::string> unread = {};
 };
@@ -65,5 +68,18 @@ std::vector<Fault> preflight_faults(
     const PreflightHost& self,
     const std::vector<PreflightHost>& peers,
     const PreflightSetup& setup = {});
+
+/// The part of these faults on which the promise rests that no acknowledged write is lost. The
+/// monitor looks for them again and again.
+std::vector<Fault> promise_faults(const PreflightHost& self);
+
+/// Why the binary log does not have all data that the server gets; empty when the log has.
+std::string log_fault(const ServerSettings& settings);
+
+/// What to say of tables ("schema.table") whose engine has no transactions.
+std::string engines_fault(const std::vector<std::string>& tables);
+
+/// A fault when `lease` ends before Corosync, with this time-out, has got over the loss of a host.
+std::optional<std::string> lease_fault(std::chrono::seconds lease, std::chrono::milliseconds token);
 
 } // namespace mmm::model

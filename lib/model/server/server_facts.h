@@ -38,6 +38,22 @@ struct LogPlace {
     std::strong_ordering operator<=>(const LogPlace& other) const;
 };
 
+/// The files with which a client of a server proves who it is, and checks who the server is.
+struct TlsFiles {
+    std::string ca = {};
+    std::string ca_path = {};
+    std::string certificate = {};
+    std::string key = {};
+    bool verifies = false; ///< the server's certificate must name the server's address
+
+    [[nodiscard]] bool empty() const
+    {
+        return ca.empty() && ca_path.empty() && certificate.empty() && key.empty();
+    }
+
+    bool operator==(const TlsFiles&) const = default;
+};
+
 /// A configured replication connection, whether its threads run or not.
 struct ReplicationLink {
     std::string source_host;
@@ -53,6 +69,13 @@ struct ReplicationLink {
     /// How much later the applier executes what was received, because somebody wants it so
     /// (SQL_Delay); 0: at once.
     std::int64_t delay_seconds = 0;
+    /// The setting by which the link leaves changes out ("replicate_ignore_table=app.audit"); empty
+    /// when the link keeps all data of applications.
+    std::string filter;
+    TlsFiles tls;
+    /// MariaDB has emptied the relay log, as it does when both threads start, and has not reached
+    /// the source since.
+    bool relay_log_emptied = false;
     /// Seconds_Behind_Master; the server does not know it while a thread stands still.
     std::optional<std::int64_t> lag_seconds;
     bool uses_gtid = false;
@@ -112,6 +135,10 @@ struct ServerFacts {
     bool uses_gtid = true;
     /// Everything it has executed, written itself or replicated.
     Transactions executed;
+    /// The part of `executed` that the binary log does not have (gtid_purged of MySQL).
+    Transactions purged;
+    /// The part of `executed` that came by replication channels other than the agent's.
+    Transactions fed_in;
     /// Where the next event goes in its own binary log.
     LogPlace binlog_place;
     std::optional<ReplicationLink> link;

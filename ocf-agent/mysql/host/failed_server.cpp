@@ -20,7 +20,7 @@ constexpr int look_interval_ms = 20;
 
 bool is_writer(const ocf::Call& call)
 {
-    return read_agent_state(call.environment.resource).writer == call.environment.node;
+    return read_agent_state(call.environment.resource).role.writer == call.environment.node;
 }
 
 /// True when the cluster has demoted this host.

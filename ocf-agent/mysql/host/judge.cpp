@@ -88,10 +88,10 @@ observe_host(const ocf::Call& call, const Settings& settings, const AgentState& 
     seen.rank = model::place_among_masters(
         settings.rank(node), static_cast<int>(settings.masters.size()), state.versions);
     seen.awaited_master = state.versions.awaited;
-    seen.was_writer = state.writer == node;
-    seen.writer_known = !state.writer.empty() && state.writer != node;
-    seen.quarantine = state.quarantine;
-    seen.why_not_following = state.why_not_following;
+    seen.was_writer = state.role.writer == node;
+    seen.writer_known = !state.role.writer.empty() && state.role.writer != node;
+    seen.quarantine = state.role.quarantine;
+    seen.why_not_following = state.role.why_not_following;
     seen.now = wall_clock();
     seen.uptime_ms = uptime_ms();
     seen.order = last_known_order(state);

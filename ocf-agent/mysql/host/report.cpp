@@ -193,6 +193,53 @@ void publish(const ocf::Call& call, const Settings& settings)
     }
 }
 
+Result<> publish_for_sure(
+    const ocf::Call& call,
+    const Settings& settings,
+    const std::string& name,
+    const std::string& value)
+{
+    constexpr int most_tries = 5;
+    const auto& resource = call.environment.resource;
+    auto wanted =
+        change_agent_state(resource, [&](AgentState& state) { state.wanted[name] = value; });
+    for (int tries = 0; wanted && tries < most_tries; ++tries) {
+        publish(call, settings);
+        const auto& published = read_agent_state(resource).published;
+        if (const auto told = published.find(name);
+            told != published.end() && told->second == value) {
+            return {};
+        }
+    }
+    return wanted ? Error{Errc::tool_failed, cat("could not set the node attribute ", name)}
+                  : std::move(wanted);
+}
+
+void want_if_any(const std::string& name, const std::string& value, AgentState& state)
+{
+    if (!value.empty() || state.wanted.contains(name)) {
+        state.wanted[name] = value;
+    }
+}
+
+void want_doubts(
+    const std::string& resource,
+    std::string& list,
+    const std::vector<model::Doubt>& doubts,
+    AgentState& state)
+{
+    const auto before = model::parse_doubts(std::exchange(list, model::encode_doubts(doubts)));
+    for (const auto& doubt : doubts) {
+        if (std::ranges::find(before, doubt) == before.end()) {
+            log::warning(doubt.text);
+        }
+    }
+    std::vector<std::string> lists{
+        state.writer_watch.doubts, state.promise.variable_doubts, state.promise.host_doubts};
+    std::erase(lists, std::string());
+    want_if_any(model::attribute_name("doubts", resource), join(lists, ";"), state);
+}
+
 void publish_score(const ocf::Call& call)
 {
     const auto& resource = call.environment.resource;

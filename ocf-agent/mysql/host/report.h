@@ -4,6 +4,7 @@
 #pragma once
 
 #include "lib/base/result.h"
+#include "lib/model/host/doubts.h"
 #include "lib/model/host/host_state.h"
 #include "lib/node/agent_state.h"
 #include "lib/node/settings.h"
@@ -18,6 +19,23 @@ void want(const ocf::Call& call, const model::HostJudgement& judgement, AgentSta
 /// an hour. Several processes may come together: one writes, the others wait for it. A cluster that
 /// does not answer is logged, not an error: the next look tries again.
 void publish(const ocf::Call& call, const Settings& settings);
+
+/// Sets one attribute and publishes. Errors: the cluster has not taken the value.
+Result<> publish_for_sure(
+    const ocf::Call& call,
+    const Settings& settings,
+    const std::string& name,
+    const std::string& value);
+
+/// Puts an attribute that most hosts never have into state.wanted, if the host has or had it.
+void want_if_any(const std::string& name, const std::string& value, AgentState& state);
+
+/// Replaces one list of doubts of the state, logs those that are new, and wants all lists told.
+void want_doubts(
+    const std::string& resource,
+    std::string& list,
+    const std::vector<model::Doubt>& doubts,
+    AgentState& state);
 
 /// Of that only the promotion score, by which the cluster chooses the next writer.
 void publish_score(const ocf::Call& call);

@@ -87,7 +87,7 @@ model::VersionStanding ask_versions(
     if (!may_wait && !is_due) {
         return known;
     }
-    const bool writer_known = !state.writer.empty() || !facts.read_only;
+    const bool writer_known = !state.role.writer.empty() || !facts.read_only;
     model::ToldVersions others;
     // In this order: a host tells its version before it says that it is starting no more.
     if (may_wait && !writer_known) {

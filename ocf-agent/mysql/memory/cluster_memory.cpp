@@ -3,12 +3,8 @@
 #include "ocf-agent/mysql/memory/cluster_memory.h"
 
 #include "lib/base/cat.h"
-#include "lib/base/in_parallel.h"
 #include "lib/base/text.h"
-#include "lib/config/history_file.h"
 #include "lib/model/host/attribute_names.h"
-
-#include <poll.h>
 
 #include <utility>
 
@@ -16,7 +12,6 @@ namespace mmm::mysql {
 
 namespace {
 
-constexpr int idle_poll_ms = 100;
 /// Between lines of the history in one attribute, which holds no line breaks.
 constexpr std::string_view loss_separator = ";";
 
@@ -63,67 +58,6 @@ ClusterMemory::ClusterMemory(std::string resource)
 std::string ClusterMemory::name(std::string_view what) const
 {
     return model::attribute_name(what, resource_);
-}
-
-Result<std::optional<model::WriterRecord>>
-ClusterMemory::read_record(const std::string& host, Deadline deadline) const
-{
-    auto record = parsed<model::WriterRecord>(
-        tools_.read_permanent_attribute(name("writer"), host, deadline));
-    if (record || record.error().code != Errc::malformed_input) {
-        return record;
-    }
-    // No host starts or is promoted meanwhile: without the record old data may pass for the latest.
-    return Error{
-        Errc::malformed_input,
-        cat(record.error().message,
-            ": the node attribute ",
-            name("writer"),
-            " of ",
-            host,
-            " was changed by hand; when you are sure that a host with the latest data is up, "
-            "remove "
-            "it (pcs node attribute ",
-            host,
-            " ",
-            name("writer"),
-            "=) and clean up the resource's failures")};
-}
-
-Result<std::optional<model::WriterRecord>>
-ClusterMemory::read_last_record(const std::vector<std::string>& hosts, Deadline deadline) const
-{
-    struct Reading {
-        std::string host;
-        Result<std::optional<model::WriterRecord>> record;
-    };
-
-    std::vector<Reading> readings;
-    for (const auto& host : hosts) {
-        readings.push_back({host, {}});
-    }
-    for_each_in_parallel(
-        readings, [&](Reading& each) { each.record = read_record(each.host, deadline); });
-    std::optional<model::WriterRecord> last;
-    for (auto& each : readings) {
-        if (!each.record) {
-            return std::move(each.record).error();
-        }
-        last = later_of(std::move(last), std::move(*each.record));
-    }
-    if (last) {
-        // A history that cannot be read tells nothing.
-        const auto history = config::HistoryFile(resource_).read().value_or({});
-        auto behind = model::record_behind(*last, history); // before last is moved from
-        last = later_of(std::move(last), std::move(behind));
-    }
-    return last;
-}
-
-Result<> ClusterMemory::write_record(const model::WriterRecord& record, Deadline deadline) const
-{
-    return tools_.set_permanent_attribute(
-        name("writer"), record.to_text(), record.writer, deadline);
 }
 
 Result<std::optional<model::Transactions>>
@@ -198,17 +132,6 @@ Result<> ClusterMemory::forget_closing(Deadline deadline) const
     return tools_.set_private_attribute(name("closed"), "", deadline);
 }
 
-Result<std::optional<model::WriterRecord>>
-ClusterMemory::read_opening(const std::string& host, Deadline deadline) const
-{
-    return parsed<model::WriterRecord>(tools_.read_node_attribute(name("opened"), host, deadline));
-}
-
-Result<> ClusterMemory::write_opening(const model::WriterRecord& record, Deadline deadline) const
-{
-    return tools_.set_private_attribute(name("opened"), record.to_text(), deadline);
-}
-
 std::string ClusterMemory::read_move(const std::string& host, Deadline deadline) const
 {
     auto text = tools_.read_node_attribute(name("move"), host, deadline);
@@ -239,11 +162,11 @@ Result<> ClusterMemory::write_losses(const std::vector<std::string>& lines, Dead
     return tools_.set_private_attribute(name("loss"), join(lines, loss_separator), deadline);
 }
 
-std::optional<model::LossAcceptance>
+Result<std::optional<model::LossAcceptance>>
 ClusterMemory::read_acceptance(const std::string& host, Deadline deadline) const
 {
     const auto text = tools_.read_node_attribute(name("accept-loss"), host, deadline);
-    return text ? model::parse_loss_acceptance(*text) : std::nullopt;
+    return text ? Result(model::parse_loss_acceptance(*text)) : text.error();
 }
 
 std::optional<model::MoveRequest>
@@ -261,32 +184,11 @@ void ClusterMemory::forget_wishes(const std::string& host, Deadline deadline) co
     }
 }
 
-std::optional<model::WriterRecord>
-later_of(std::optional<model::WriterRecord> one, std::optional<model::WriterRecord> other)
-{
-    const auto is_later = [](const model::WriterRecord& first, const model::WriterRecord& second) {
-        return std::pair(first.move, first.opened_at_ms) >
-               std::pair(second.move, second.opened_at_ms);
-    };
-    return !one || (other && is_later(*other, *one)) ? std::move(other) : std::move(one);
-}
-
 Result<bool> is_cluster_idle(Deadline deadline)
 {
     const cluster::PacemakerTools tools;
     auto coordinator = tools.read_coordinator(deadline);
     return coordinator ? tools.is_idle(*coordinator, deadline) : std::move(coordinator).error();
-}
-
-bool wait_until_idle(Deadline deadline)
-{
-    while (!deadline.passed()) {
-        if (is_cluster_idle(deadline).value_or(false)) {
-            return true;
-        }
-        ::poll(nullptr, 0, idle_poll_ms);
-    }
-    return false;
 }
 
 } // namespace mmm::mysql

@@ -7,8 +7,8 @@
 #include "lib/base/deadline.h"
 #include "lib/base/result.h"
 #include "lib/cluster/pacemaker_tools.h"
+#include "lib/model/gtid/transactions.h"
 #include "lib/model/host/operator_request.h"
-#include "lib/model/writer/writer_record.h"
 
 #include <cstdint>
 #include <optional>
@@ -27,23 +27,10 @@ struct Closing {
     [[nodiscard]] std::string to_text() const;
 };
 
-/// Every call runs one tool, some 10 ms. A change in the configuration aborts a transition under
-/// way, so that is done when the cluster has nothing else to do, but for a host's departure.
+/// A call costs a millisecond by mmm_broker, and some 10 ms by a tool.
 class ClusterMemory {
 public:
     explicit ClusterMemory(std::string resource);
-
-    /// The last move that made this host the writer; nothing when none did. Errors: those of the
-    /// tools, and malformed_input.
-    [[nodiscard]] Result<std::optional<model::WriterRecord>>
-    read_record(const std::string& host, Deadline deadline) const;
-
-    /// The last move of all, by the records of these hosts, and by the history of this one where
-    /// that goes on behind them. Errors: any of them cannot be read.
-    [[nodiscard]] Result<std::optional<model::WriterRecord>>
-    read_last_record(const std::vector<std::string>& hosts, Deadline deadline) const;
-
-    [[nodiscard]] Result<> write_record(const model::WriterRecord& record, Deadline deadline) const;
 
     /// What a host that left had at most when it left; nothing while it is here.
     [[nodiscard]] Result<std::optional<model::Transactions>>
@@ -64,13 +51,6 @@ public:
     [[nodiscard]] Result<> write_closing(const Closing& closing, Deadline deadline) const;
     [[nodiscard]] Result<> forget_closing(Deadline deadline) const;
 
-    /// The record as the new writer tells it right when it opens, before it is in the
-    /// configuration.
-    [[nodiscard]] Result<std::optional<model::WriterRecord>>
-    read_opening(const std::string& host, Deadline deadline) const;
-    [[nodiscard]] Result<>
-    write_opening(const model::WriterRecord& record, Deadline deadline) const;
-
     /// The history's line about the move that made a host the writer; empty when it is not known.
     [[nodiscard]] std::string read_move(const std::string& host, Deadline deadline) const;
     [[nodiscard]] Result<> write_move(const std::string& line, Deadline deadline) const;
@@ -83,7 +63,7 @@ public:
 
     /// Who accepted that the promotion of a host loses something, and who asked for it; nothing
     /// when nobody did.
-    [[nodiscard]] std::optional<model::LossAcceptance>
+    [[nodiscard]] Result<std::optional<model::LossAcceptance>>
     read_acceptance(const std::string& host, Deadline deadline) const;
     [[nodiscard]] std::optional<model::MoveRequest>
     read_request(const std::string& host, Deadline deadline) const;
@@ -96,14 +76,6 @@ private:
     std::string resource_;
 };
 
-/// The one with the higher number. Two have the same when a writer was lost before anybody knew of
-/// its move: then the later one.
-std::optional<model::WriterRecord>
-later_of(std::optional<model::WriterRecord> one, std::optional<model::WriterRecord> other);
-
 /// Whether the cluster neither computes nor executes a transition.
 Result<bool> is_cluster_idle(Deadline deadline);
-/// Waits for that. False at the deadline.
-bool wait_until_idle(Deadline deadline);
-
 } // namespace mmm::mysql

@@ -3,9 +3,9 @@
 #include "ocf-agent/mysql/memory/openings.h"
 
 #include "lib/config/history_file.h"
-#include "lib/model/writer/writer_record.h"
+#include "lib/model/term/writer_record.h"
 #include "lib/node/agent_state.h"
-#include "ocf-agent/mysql/memory/cluster_memory.h"
+#include "lib/node/term_store.h"
 
 #include <poll.h>
 
@@ -28,14 +28,14 @@ bool wait_for_opening(const ocf::Call& call, const std::string& host, Deadline d
 {
     const auto& resource = call.environment.resource;
     // The new writer itself notes that in its promotion; others have heard it before.
-    const auto is_known = [&] { return read_agent_state(resource).writer == host; };
+    const auto is_known = [&] { return read_agent_state(resource).role.writer == host; };
     if (is_known() || host == call.environment.node) {
         return is_known();
     }
-    const ClusterMemory memory(resource);
+    const TermStore terms(settings_of(call.parameters));
     const auto history = config::HistoryFile(resource).read().value_or({});
     for (int pause = first_pause_ms;; pause = std::min(2 * pause, longest_pause_ms)) {
-        const auto told = memory.read_opening(host, deadline).value_or(std::nullopt);
+        const auto told = terms.read_opening(host, deadline).value_or(std::nullopt);
         if (told && model::is_new_opening(*told, history)) {
             return true;
         }
@@ -52,27 +52,17 @@ bool wait_for_next_opening(
     const std::optional<model::WriterRecord>& last,
     Deadline deadline)
 {
-    const ClusterMemory memory(call.environment.resource);
+    const TermStore terms(settings_of(call.parameters));
     while (!deadline.passed()) {
         const auto asked = deadline.remaining();
-        const auto told = memory.read_opening(host, deadline).value_or(std::nullopt);
-        if (told && (!last || told->move > last->move)) {
+        const auto told = terms.read_opening(host, deadline).value_or(std::nullopt);
+        if (told && (!last || *told != *last)) {
             return true;
         }
         const auto took = static_cast<int>((asked - deadline.remaining()).count());
         ::poll(nullptr, 0, std::max(first_pause_ms, share_of_questions * took));
     }
     return false;
-}
-
-bool was_last_to_open(
-    const ocf::Call& call, const Settings& settings, const std::string& host, Deadline deadline)
-{
-    const ClusterMemory memory(call.environment.resource);
-    auto told = memory.read_opening(host, deadline).value_or(std::nullopt);
-    auto kept = memory.read_last_record(settings.masters, deadline).value_or(std::nullopt);
-    const auto last = later_of(std::move(kept), std::move(told));
-    return !last || last->writer == host;
 }
 
 } // namespace mmm::mysql

@@ -5,7 +5,7 @@
 #pragma once
 
 #include "lib/base/deadline.h"
-#include "lib/model/writer/writer_record.h"
+#include "lib/model/term/writer_record.h"
 #include "lib/node/settings.h"
 #include "ocf-agent/runtime/agent.h"
 
@@ -25,10 +25,5 @@ bool wait_for_next_opening(
     const std::string& host,
     const std::optional<model::WriterRecord>& last,
     Deadline deadline);
-
-/// `host` was the last to open, by what it says and by the cluster's configuration; also when
-/// nobody knows of any.
-bool was_last_to_open(
-    const ocf::Call& call, const Settings& settings, const std::string& host, Deadline deadline);
 
 } // namespace mmm::mysql

@@ -8,6 +8,7 @@
 #include "lib/base/log.h"
 #include "lib/config/history_file.h"
 #include "lib/node/agent_state.h"
+#include "lib/node/term_store.h"
 #include "ocf-agent/mysql/memory/cluster_memory.h"
 #include "ocf-agent/mysql/server/budgets.h"
 #include "ocf-agent/runtime/open_server.h"
@@ -23,11 +24,7 @@ namespace {
 
 using std::chrono::seconds;
 
-constexpr seconds record_budget{120};
 constexpr seconds tell_budget{10};
-/// A change of the configuration breaks off what the cluster is about, but until then nobody's
-/// memory outlasts the new writer's host.
-constexpr seconds patience_for_idle{10};
 /// Losses that a host tells the others of; one return may find two.
 constexpr std::ptrdiff_t most_told = 5;
 /// An older request, or notice, was about another move.
@@ -74,8 +71,9 @@ model::MoveEntry whole_entry_of(
     }
     if (!record.former.empty()) {
         entry.kind = closing ? model::MoveKind::planned : model::MoveKind::failover;
-        if (since > 0 && record.opened_at_ms - since < recent_ms) {
-            entry.interruption_ms = std::max<std::int64_t>(record.opened_at_ms - since, 0);
+        const auto opened_at_ms = std::max(record.opened_at_ms, move.opened_at_ms);
+        if (since > 0 && opened_at_ms - since < recent_ms) {
+            entry.interruption_ms = std::max<std::int64_t>(opened_at_ms - since, 0);
         }
     }
     return entry;
@@ -126,50 +124,28 @@ bool add_told_move(const std::string& resource, const std::string& writer, Deadl
 void let_address_come(const std::string& resource, const std::string& writer)
 {
     ocf::note_open_server(resource);
-    if (read_agent_state(resource).writer != writer) {
+    if (read_agent_state(resource).role.writer != writer) {
         ocf::note_closed_server(resource);
     }
 }
 
-/// At once, and beside whoever still records an earlier move: replicas wait for the word that this
-/// host has opened.
-void tell_move(
-    const std::string& resource, const model::WriterRecord& record, const UntoldMove& move)
+/// Replicas wait for the word that this host has opened.
+void tell_move(const Settings& settings, const model::WriterRecord& term, const UntoldMove& move)
 {
+    const auto& resource = settings.resource;
     // A slow word of this host's move before would replace the word of this move.
     const auto turn = lock_telling(resource, Deadline::after(tell_budget));
     const ClusterMemory memory(resource);
     const auto soon = Deadline::after(tell_budget);
-    auto told = memory.write_opening(record, soon);
-    told = told ? keep_first_record(resource) : std::move(told);
+    auto told = TermStore(settings).tell_opening(term, soon);
+    const auto entry = whole_entry_of(term, move, memory, soon);
+    told = told ? memory.write_move(print_entry(entry), soon) : std::move(told);
     log::failure(told);
-    if (told) {
-        // Not before: a promotion that is killed there leaves an open server of which nobody knows.
-        let_address_come(resource, record.writer);
-    }
-    const auto entry = whole_entry_of(record, move, memory, soon);
-    log::failure(memory.write_move(print_entry(entry), soon));
     log::failure(config::HistoryFile(resource).append(entry, soon));
     log::failure(memory.forget_closing(soon));
-    memory.forget_wishes(record.writer, soon);
-}
-
-/// Into the configuration, by whoever holds the lock for it. Never in the place of a later one:
-/// this host may have become the writer again meanwhile.
-void keep_record(const std::string& resource, const model::WriterRecord& record)
-{
-    const ClusterMemory memory(resource);
-    const auto deadline = Deadline::after(record_budget);
-    wait_until_idle(deadline.within(patience_for_idle));
-    const auto known = memory.read_record(record.writer, deadline);
-    const bool is_old = known && *known && (*known)->move > record.move;
-    if (const auto written = is_old ? Result<>() : memory.write_record(record, deadline);
-        !written) {
-        log::warning(written.error().message);
-        return;
-    }
+    memory.forget_wishes(term.writer, soon);
     update_agent_state(resource, [&](AgentState& state) {
-        if (state.untold_move && state.untold_move->record == record.to_text()) {
+        if (told && state.untold_move && state.untold_move->record == move.record) {
             state.untold_move.reset();
         }
     });
@@ -177,62 +153,49 @@ void keep_record(const std::string& resource, const model::WriterRecord& record)
 
 } // namespace
 
-void record_move(
-    const ocf::Call& call,
-    const model::WriterRecord& record,
-    const model::Plan& plan,
-    const std::function<void()>& when_told)
+void tell_of_move(
+    const ocf::Call& call, const model::WriterRecord& term, const std::function<void()>& when_told)
 {
-    const auto resource = call.environment.resource;
-    UntoldMove move{record.to_text(), plan.possible_loss, plan.accepted_loss, 0};
+    const auto settings = settings_of(call.parameters);
+    const auto& resource = settings.resource;
+    UntoldMove move{term.to_text(), term.possible_loss, term.accepted_loss, 0, wall_clock_ms()};
     update_agent_state(resource, [&](AgentState& state) {
         move.noticed_at_ms = state.noticed_at_ms;
         state.untold_move = move;
     });
-    if (!move.possible_loss.empty()) {
-        // Before any other host knows of it: all hosts may lose their power next.
-        log::failure(config::HistoryFile(resource).append(
-            entry_of(record, move), call.deadline.within(tell_budget)));
-    }
+    let_address_come(resource, term.writer);
     log::failure(run_in_background("mmm-recorder", {}, [=] {
-        // Held from the beginning if that is possible: else a monitor would do the same beside it.
-        auto lock = lock_record(resource, Deadline::after({}));
-        tell_move(resource, record, move);
+        // Else a monitor would do the same beside this process.
+        const auto lock = lock_record(resource, Deadline::after({}));
+        tell_move(settings, term, move);
         when_told();
-        if (!lock) {
-            lock = lock_record(resource, Deadline::after(record_budget));
-        }
-        if (lock) {
-            keep_record(resource, record);
-        }
         collect_losses(resource);
     }));
 }
 
-void finish_record(const ocf::Call& call)
+void finish_telling(const ocf::Call& call)
 {
     const auto resource = call.environment.resource;
     const auto untold = read_agent_state(resource).untold_move;
     if (!untold || !lock_record(resource, Deadline::after({}))) { // somebody is still at it
         return;
     }
+    const auto settings = settings_of(call.parameters);
     log::failure(run_in_background("mmm-recorder", {}, [=] {
         const auto lock = lock_record(resource, Deadline::after({}));
-        const auto record = model::WriterRecord::parse(untold->record);
-        if (lock && record) {
-            tell_move(resource, *record, *untold);
-            keep_record(resource, *record);
+        const auto term = model::WriterRecord::parse(untold->record);
+        if (!lock || !term) {
+            return;
+        }
+        // The package was upgraded right after a released version had opened the server.
+        const auto recorded = term->is_written_first
+                                  ? Result<>()
+                                  : TermStore(settings).record(*term, Deadline::after(tell_budget));
+        log::failure(recorded);
+        if (recorded) {
+            tell_move(settings, *term, *untold);
         }
     }));
-}
-
-Result<> keep_first_record(const std::string& resource)
-{
-    const auto untold = read_agent_state(resource).untold_move;
-    const auto record = model::WriterRecord::parse(untold ? untold->record : "");
-    return record && record->move == 1
-               ? ClusterMemory(resource).write_record(*record, Deadline::after(tell_budget))
-               : Result<>();
 }
 
 void keep_history(const std::string& resource, const std::string& writer)

@@ -1,12 +1,10 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
-// Keeps what happened: the record of the last writer in the cluster's configuration, and the
-// history of moves on every node.
+// Tells the other hosts of a move, and keeps the history of moves on every node.
 #pragma once
 
 #include "lib/model/history/move_history.h"
-#include "lib/model/writer/plan.h"
-#include "lib/model/writer/writer_record.h"
+#include "lib/model/term/writer_record.h"
 #include "ocf-agent/runtime/agent.h"
 
 #include <functional>
@@ -14,23 +12,14 @@
 
 namespace mmm::mysql {
 
-/// Tells the cluster of a writer that has just opened, in the background. The others learn it at
-/// once, and then `when_told` comes. The record goes into the configuration as soon as the cluster
-/// has nothing else to do.
-void record_move(
-    const ocf::Call& call,
-    const model::WriterRecord& record,
-    const model::Plan& plan,
-    const std::function<void()>& when_told);
+/// Lets the writer's address come, and tells of a writer that has just opened, in the background:
+/// the other hosts learn of it at once, and then `when_told` comes.
+void tell_of_move(
+    const ocf::Call& call, const model::WriterRecord& term, const std::function<void()>& when_told);
 
-/// The same again, if that was cut short. For the writer's monitor, which it costs nothing as a
-/// rule.
-void finish_record(const ocf::Call& call);
-
-/// Of the very first writer, without waiting until the cluster has nothing else to do: later ones
-/// that are lost before that are known from the record before theirs, and the history. Before
-/// clients get to the server: a promotion without a record proves nothing.
-Result<> keep_first_record(const std::string& resource);
+/// Tells of the move again, if that was cut short. For the writer's monitor, which it costs nothing
+/// as a rule.
+void finish_telling(const ocf::Call& call);
 
 /// Adds the move that made `writer` the writer to this node's history, once it is told, and the
 /// losses that were told till then. Waits some seconds for it: for a process in the background.

@@ -6,6 +6,7 @@
 #include "lib/cluster/pacemaker_tools.h"
 #include "lib/db/late_acknowledgement.h"
 #include "lib/model/host/host_report.h"
+#include "lib/node/agent_state.h"
 #include "lib/node/log_files.h"
 #include "lib/node/observe.h"
 #include "ocf-agent/mysql/server/budgets.h"
@@ -114,9 +115,7 @@ Result<bool> renew_login(
         return accounts ? address.error() : accounts.error();
     }
     const auto let_in = db::connect_server(
-        {.socket = {}, .address = *address, .port = settings.port, .tls = db::Tls::if_demanded},
-        accounts->replication,
-        call.deadline.within(entry_budget));
+        endpoint_at(settings, *address), accounts->replication, call.deadline.within(entry_budget));
     if (!let_in) {
         return false;
     }
@@ -129,11 +128,14 @@ Result<bool> renew_login(
     if (!has_applied_all(*facts)) {
         return false;
     }
-    auto renewed = server.stop_replication();
+    auto renewed = change_role(
+        call.environment.resource, [](model::Role& role) { role.has_emptied_relay_log = true; });
+    renewed = renewed ? server.stop_replication() : std::move(renewed);
     if (renewed) {
         renewed = server.change_source_account(accounts->replication);
     }
-    auto started = server.start_replication(); // with the old account, if need be
+    auto started = server.start_replication(
+        receipt_of(call.environment.resource)); // with the old account, if need be
     if (!renewed || !started) {
         return (renewed ? std::move(started) : std::move(renewed)).error();
     }
@@ -152,7 +154,7 @@ Result<bool> let_receiver_in(
         return std::move(stopped).error();
     }
     const MoreRoom room(**source);
-    auto started = server.start_replication();
+    auto started = server.start_replication(receipt_of(call.environment.resource));
     if (!started || !room.made()) {
         return started ? room.made().error() : std::move(started).error();
     }
@@ -185,7 +187,7 @@ acknowledge_for_replicas(const ocf::Call& call, const Settings& settings, db::Se
     }
     const MoreRoom room(server); // the waiting clients may have taken all of it
     return db::acknowledge_up_to(
-        {.socket = {}, .address = *address, .port = settings.port, .tls = db::Tls::if_demanded},
+        endpoint_at(settings, *address),
         accounts->replication,
         place,
         call.deadline.within(entry_budget));

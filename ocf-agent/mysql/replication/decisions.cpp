@@ -4,11 +4,13 @@
 
 #include "lib/base/cat.h"
 #include "lib/base/log.h"
-#include "lib/model/writer/place_plans.h"
+#include "lib/model/following/follow_by_gtid.h"
+#include "lib/model/following/place_plans.h"
 #include "lib/node/agent_state.h"
 #include "lib/node/log_reader.h"
+#include "lib/node/note_store.h"
 #include "lib/node/observe.h"
-#include "ocf-agent/mysql/memory/cluster_memory.h"
+#include "lib/node/term_store.h"
 #include "ocf-agent/mysql/replication/plan_runner.h"
 #include "ocf-agent/mysql/server/budgets.h"
 
@@ -56,13 +58,30 @@ private:
     std::vector<std::unique_ptr<db::Server>> servers_;
 };
 
-/// What the writer told when it opened, or what is kept of it.
-std::optional<model::WriterRecord> read_opening_of(const ocf::Call& call, const std::string& writer)
+/// Nothing unless the host is the writer of the last term.
+Result<std::optional<model::WriterRecord>>
+read_term_of(const ocf::Call& call, const Settings& settings, const std::string& writer)
 {
-    const ClusterMemory memory(call.environment.resource);
-    return later_of(
-        memory.read_opening(writer, call.deadline).value_or(std::nullopt),
-        memory.read_record(writer, call.deadline).value_or(std::nullopt));
+    auto term = TermStore(settings).read_last(call.deadline);
+    return !term || (*term && (*term)->writer == writer) ? std::move(term)
+                                                         : std::optional<model::WriterRecord>();
+}
+
+/// A bystander gets the writer's last transactions as every replica does, also those that no member
+/// acknowledges before the writer is lost. No client was told of these, if the next promotion was
+/// proved.
+bool holds_only_unacknowledged(
+    const ocf::Call& call,
+    const Settings& settings,
+    const model::HostFacts& self,
+    const std::string& writer)
+{
+    if (read_agent_state(settings.resource).role.bystander.empty() || !self.facts->link) {
+        return false;
+    }
+    const auto term = read_term_of(call, settings, writer).value_or(std::nullopt);
+    return term && term->is_proved() && !term->former.empty() &&
+           host_address(settings, term->former).value_or({}) == self.facts->link->source_host;
 }
 
 Deadline time_to_read(const ocf::Call& call)
@@ -89,7 +108,16 @@ public:
 
     Result<model::Decision> decide()
     {
-        rules_.record = read_opening_of(call_, writer_.name);
+        auto term = read_term_of(call_, settings_, writer_.name);
+        const auto notes = read_host_notes(settings_.resource);
+        if (!term || !notes) {
+            return term ? notes.error() : term.error();
+        }
+        rules_.record = *std::move(term);
+        // A place in the former writer's log means nothing in the log of the data that replaced it.
+        if (rules_.record && rules_.record->former == self_.name && notes->has_other_data) {
+            rules_.record->former.clear();
+        }
         if (rules_.record && !rules_.record->former.empty()) {
             rules_.former_address =
                 host_address(settings_, rules_.record->former).value_or(std::string());
@@ -192,8 +220,15 @@ Result<model::Decision> decide_follow(
     model::HostFacts& self,
     const model::HostFacts& writer)
 {
-    return self.facts->uses_gtid ? model::plan_follow(self, writer)
-                                 : Follower(call, settings, server, self, writer).decide();
+    if (!self.facts->uses_gtid) {
+        return Follower(call, settings, server, self, writer).decide();
+    }
+    auto decision = model::plan_follow(self, writer);
+    const auto* refusal = std::get_if<model::Refusal>(&decision);
+    return refusal != nullptr && refusal->quarantine &&
+                   holds_only_unacknowledged(call, settings, self, writer.name)
+               ? model::plan_follow(self, writer, model::Unacknowledged::certainly)
+               : std::move(decision);
 }
 
 Result<> complete_inputs(
@@ -258,13 +293,13 @@ model::Plan decide_ring(
     if (self.facts->uses_gtid) {
         return model::plan_ring(self, peers);
     }
-    const auto record = read_opening_of(call, self.name);
+    const auto record =
+        read_term_of(call, settings_of(call.parameters), self.name).value_or(std::nullopt);
     return model::plan_ring_by_place(
         self, peers, record ? record->opened_place : model::LogPlace{});
 }
 
-void tell_opening_place(
-    const ocf::Call& call,
+void add_opening_places(
     model::WriterRecord& record,
     const model::ServerFacts& opened,
     const model::Plan& plan,
@@ -289,10 +324,6 @@ void tell_opening_place(
     if (!source.empty() && source != inputs.rules.last_writer_address) {
         const auto host = std::ranges::find(inputs.peers, source, &model::HostFacts::address);
         record.former = host == inputs.peers.end() ? "" : host->name;
-    }
-    const ClusterMemory memory(call.environment.resource);
-    if (auto told = memory.write_opening(record, call.deadline); !told) {
-        log::warning(told.error().message);
     }
 }
 

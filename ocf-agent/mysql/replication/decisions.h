@@ -7,8 +7,8 @@
 
 #include "lib/base/result.h"
 #include "lib/db/server.h"
+#include "lib/model/writer/host_facts.h"
 #include "lib/model/writer/plan.h"
-#include "lib/model/writer/writer_plans.h"
 #include "lib/node/settings.h"
 #include "ocf-agent/mysql/replication/promotion_inputs.h"
 #include "ocf-agent/runtime/agent.h"
@@ -38,10 +38,8 @@ model::Plan decide_ring(
     const model::HostFacts& self,
     const std::vector<model::HostFacts>& peers);
 
-/// Without GTID the others go by the record as soon as they are told of the promotion. So the
-/// record gets the places in the logs at which this host opened, and is told at once.
-void tell_opening_place(
-    const ocf::Call& call,
+/// Without GTID the other hosts go by the places in the logs at which this host opens.
+void add_opening_places(
     model::WriterRecord& record,
     const model::ServerFacts& opened,
     const model::Plan& plan,

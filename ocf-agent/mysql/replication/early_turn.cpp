@@ -3,7 +3,7 @@
 #include "ocf-agent/mysql/replication/early_turn.h"
 
 #include "lib/base/log.h"
-#include "lib/model/writer/writer_plans.h"
+#include "lib/model/following/follow_by_gtid.h"
 #include "lib/node/observe.h"
 #include "ocf-agent/mysql/replication/plan_runner.h"
 

@@ -5,8 +5,10 @@
 #include "lib/base/cat.h"
 #include "lib/base/clock.h"
 #include "lib/base/log.h"
+#include "lib/model/following/follow_by_gtid.h"
 #include "lib/node/agent_state.h"
 #include "lib/node/binlog_archive.h"
+#include "lib/node/log_files.h"
 #include "lib/node/observe.h"
 #include "ocf-agent/mysql/host/power_notes.h"
 #include "ocf-agent/mysql/memory/recorder.h"
@@ -56,8 +58,11 @@ void stand_still(const ocf::Call& call, db::Server& server)
 
 Error quarantine(const ocf::Call& call, const std::string& reason)
 {
-    update_agent_state(
-        call.environment.resource, [&](AgentState& state) { state.quarantine = reason; });
+    const auto& resource = call.environment.resource;
+    log::failure(set_quarantine(resource, reason));
+    if (read_host_notes(resource).value_or({}).term.is_last) {
+        forget_unproven(resource); // the host has acknowledged nothing in the present term
+    }
     return Error{Errc::refused, cat("quarantined: ", reason)};
 }
 
@@ -81,7 +86,7 @@ Result<model::Transactions> left_in_relay_log(db::Server& server, const model::S
         before.link && !before.link->stands_still() &&
         (before.link->receiver != model::Receiver::stopped || !before.unapplied().empty());
     const auto now = may_differ ? server.read_facts() : Result(before);
-    return now ? Result(now->unapplied().of_writers()) : now.error();
+    return now ? Result(now->unapplied().of_writers().without(now->fed_in)) : now.error();
 }
 
 /// As they were seen when the plan was made.
@@ -102,7 +107,9 @@ Result<> give_up_relay_log(
     }
     // What came from a former writer is in the record of the move.
     if (self.replicates_from(writer) || (self.facts->link && self.facts->link->relay_log_read)) {
-        note_fetching_again(call, settings, *left);
+        if (auto noted = note_fetching_again(call, settings, *left); !noted) {
+            return noted;
+        }
     }
     const auto seen = observe_hosts(settings, {writer.name}, call.deadline.within(peer_budget));
     const auto against = model::why_nobody_follows(seen.front());
@@ -117,8 +124,7 @@ Result<> run_follow_plan(
     SelfAndWriter hosts)
 {
     const auto run = [&](const model::Plan& part) {
-        auto done = run_plan(part, call, settings, server);
-        return done ? Result<>() : Result<>(std::move(done).error());
+        return run_plan(part, call, settings, server);
     };
     const auto new_source = std::ranges::find_if(plan.steps, [](const model::Step& step) {
         return std::holds_alternative<model::ReplicateFrom>(step);
@@ -132,7 +138,9 @@ Result<> run_follow_plan(
     const auto& link = hosts.self.facts->link;
     if (const auto all = hosts.writer.facts->executed.of_writers();
         link && link->relay_log_lost && !all.empty()) {
-        note_fetching_again(call, settings, all);
+        if (auto noted = note_fetching_again(call, settings, all); !noted) {
+            return noted;
+        }
     }
     auto done = run(plan);
     done = done ? give_up_relay_log(call, settings, server, hosts) : std::move(done);
@@ -148,22 +156,30 @@ Result<> follow_by_plan(
     SelfAndWriter hosts)
 {
     const auto& resource = call.environment.resource;
-    const auto own_move = move_without_loss(resource, settings.datadir);
-    if (auto forgotten = forget_writing(resource); !forgotten) {
-        log::warning(forgotten.error().message); // the number of the move tells as well
+    std::uint64_t own_move = 0;
+    auto noted = change_notes(resource, [&](model::HostNotes& notes) {
+        own_move = notes.term_without_loss(mark_of_data(settings.datadir));
+        notes.followed();
+    });
+    // A host that takes itself for the last writer does not doubt its relay log after a power cut.
+    if (!noted && settings.durability == model::Durability::lossless) {
+        return noted;
     }
+    log::failure(noted);
     forget_followed(resource);
     auto done = run_follow_plan(std::move(plan), call, settings, server, hosts);
-    update_agent_state(resource, [&](AgentState& state) {
-        state.quarantine.reset();
-        state.why_not_following.clear();
-        state.followed = done ? hosts.writer.name : "";
-        state.followed_address = done ? hosts.writer.address : "";
-    });
+    log::failure(set_quarantine(resource, std::nullopt));
+    log::failure(change_role(resource, [&](model::Role& role) {
+        role.why_not_following.clear();
+        role.followed = done ? hosts.writer.name : "";
+        role.followed_address = done ? hosts.writer.address : "";
+    }));
     if (!done) {
         return done;
     }
-    note_writers_data(resource, hosts.writer.facts->executed);
+    log::failure(change_notes(resource, [&](model::HostNotes& notes) {
+        notes.saw_writer(hosts.writer.facts->executed);
+    }));
     if (own_move != 0) {
         settle_loss(resource, call.environment.node, own_move);
     }
@@ -173,9 +189,9 @@ Result<> follow_by_plan(
 /// The monitor tells why.
 void leave_alone(const ocf::Call& call, const model::Refusal& refusal)
 {
-    update_agent_state(call.environment.resource, [&](AgentState& state) {
-        state.why_not_following = refusal.quarantine ? "" : refusal.reason;
-    });
+    log::failure(change_role(call.environment.resource, [&](model::Role& role) {
+        role.why_not_following = refusal.quarantine ? "" : refusal.reason;
+    }));
 }
 
 } // namespace
@@ -224,7 +240,9 @@ Result<> follow_writer(
         return quarantine(call, cat(refusal->reason, keep_evidence(call, server, *refusal)));
     }
     if (const auto lack = model::lacks_own_writes(
-            self, writers.front(), last_own_record(call.environment.resource))) {
+            self,
+            writers.front(),
+            read_host_notes(call.environment.resource).value_or({}).term.record)) {
         leave_alone(call, {.reason = *lack, .quarantine = true});
         stand_still(call, server);
         return quarantine(call, *lack);

@@ -8,6 +8,7 @@
 #include "lib/cluster/pacemaker_tools.h"
 #include "lib/model/writer/writer_lease.h"
 #include "lib/node/observe.h"
+#include "lib/node/term_store.h"
 #include "ocf-agent/mysql/memory/cluster_memory.h"
 
 #include <poll.h>
@@ -36,7 +37,7 @@ bool in_hand(const ocf::Call& call, const std::string& host)
 Result<std::optional<std::string>> lost_writer(const ocf::Call& call, const Settings& settings)
 {
     const ClusterMemory memory(call.environment.resource);
-    auto record = memory.read_last_record(settings.masters, call.deadline);
+    auto record = TermStore(settings).read_last(call.deadline);
     if (!record) {
         return std::move(record).error();
     }

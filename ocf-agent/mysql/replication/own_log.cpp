@@ -4,11 +4,11 @@
 
 #include "lib/base/cat.h"
 #include "lib/base/log.h"
-#include "lib/base/state_file.h"
 #include "lib/base/text.h"
 #include "lib/db/binlog_file.h"
 #include "lib/node/host_address.h"
 #include "lib/node/log_files.h"
+#include "lib/node/note_store.h"
 #include "lib/node/observe.h"
 
 #include <algorithm>
@@ -29,33 +29,10 @@ constexpr std::uint64_t first_event_at = 4;
 constexpr milliseconds own_log_reading_limit{10000};
 constexpr milliseconds writer_answers_within{2000};
 
-// What the memory consists of, as text of transactions.
-const std::string compared_key = "compared";
-const std::string harmless_after_key = "harmless_after";
-const std::string harmless_key = "harmless";
-const std::string fetched_key = "harmless_fetched";
-
-std::string own_log_path(const std::string& resource)
+void remember_writes(const std::string& resource, const model::HarmlessWrites& harmless)
 {
-    return cat("/var/lib/mmm-ha/mysql-", resource, ".own");
-}
-
-model::Transactions remembered_writes(const StateValues& memory, const std::string& key)
-{
-    const auto found = memory.find(key);
-    return found == memory.end()
-               ? model::Transactions()
-               : model::Transactions::parse(found->second).value_or(model::Transactions());
-}
-
-void remember_writes(const std::string& resource, const StateValues& before, const StateValues& now)
-{
-    if (now == before) {
-        return;
-    }
-    if (auto written = write_state_file(own_log_path(resource), now, Lasting::durable); !written) {
-        log::warning(written.error().message);
-    }
+    log::failure(
+        change_notes(resource, [&](model::HostNotes& notes) { notes.harmless = harmless; }));
 }
 
 /// What the log files before this one hold, as the server wrote it at the file's beginning.
@@ -327,15 +304,13 @@ bool pass_over_harmless_writes(
     return !harmless.empty();
 }
 
-bool has_new_own_writes(const std::string& resource, const model::ServerFacts& facts)
+bool has_new_own_writes(const model::HostNotes& notes, const model::ServerFacts& facts)
 {
     if (!facts.uses_gtid || !facts.read_only) {
         return false;
     }
     const auto own = facts.executed.written_by(facts.identity).to_text();
-    const auto memory = read_state_file(own_log_path(resource));
-    const auto compared = memory.find(compared_key);
-    return own != (compared == memory.end() ? "" : compared->second);
+    return own != notes.harmless.compared;
 }
 
 Result<std::vector<model::OwnWrite>> settle_own_writes(
@@ -351,12 +326,11 @@ Result<std::vector<model::OwnWrite>> settle_own_writes(
     }
     const auto& resource = call.environment.resource;
     const auto own = self.facts->executed.written_by(self.facts->identity);
-    const auto memory = read_state_file(own_log_path(resource));
-    auto now = memory;
-    now[compared_key] = own.to_text();
+    auto now = read_host_notes(resource).value_or({}).harmless;
+    now.compared = own.to_text();
     auto known = writer.facts->executed;
     if (known.covers(own)) {
-        remember_writes(resource, memory, now);
+        remember_writes(resource, now);
         return Writes();
     }
     if (is_source_of(settings, self.name, writer)) {
@@ -364,8 +338,8 @@ Result<std::vector<model::OwnWrite>> settle_own_writes(
         writer.facts->executed = writer.facts->executed.merged_with(own);
         return Writes();
     }
-    if (known.covers(remembered_writes(memory, harmless_after_key))) {
-        known = known.merged_with(remembered_writes(memory, harmless_key));
+    if (known.covers(now.own_after)) {
+        known = known.merged_with(now.own);
     }
     if (!known.covers(own)) {
         auto writes = read_writes_of(self.facts->identity, call, settings, server, self, known);
@@ -379,12 +353,12 @@ Result<std::vector<model::OwnWrite>> settle_own_writes(
             self.name,
             " wrote into its own log while it was closed, and changed nothing that it replicates: ",
             model::to_text(*writes)));
-        now[harmless_after_key] = writer.facts->executed.written_by(self.facts->identity).to_text();
-        now[harmless_key] = own.to_text();
+        now.own_after = writer.facts->executed.written_by(self.facts->identity);
+        now.own = own;
     }
     tell_writer(call, settings, writer, own.ahead_of(writer.facts->executed));
     writer.facts->executed = writer.facts->executed.merged_with(own);
-    remember_writes(resource, memory, now);
+    remember_writes(resource, now);
     return Writes();
 }
 
@@ -399,10 +373,9 @@ void settle_fetched_writes(
         return;
     }
     const auto& resource = call.environment.resource;
-    const auto& executed = self.facts->executed;
-    const auto memory = read_state_file(own_log_path(resource));
-    const auto remembered = remembered_writes(memory, fetched_key);
-    auto harmless = remembered;
+    const auto executed = self.facts->executed.without(self.facts->fed_in);
+    auto now = read_host_notes(resource).value_or({}).harmless;
+    auto harmless = now.fetched;
     for (const auto& host : executed.writers_beyond(writer.facts->executed)) {
         const auto theirs = executed.written_by(host);
         if (is_in_the_way(host, *self.facts, *writer.facts)) {
@@ -416,18 +389,16 @@ void settle_fetched_writes(
             }
             log::notice(
                 cat(self.name,
-                    " has fetched what another host wrote while it was closed, and what changed "
-                    "nothing: ",
+                    " has replicated transactions from a read-only host; they changed no data: ",
                     model::to_text(*writes)));
             harmless = harmless.merged_with(theirs);
         }
         tell_writer(call, settings, writer, theirs.ahead_of(writer.facts->executed));
         writer.facts->executed = writer.facts->executed.merged_with(theirs);
     }
-    if (self.facts->family == model::ServerFamily::mariadb && harmless != remembered) {
-        auto now = memory;
-        now[fetched_key] = harmless.to_text();
-        remember_writes(resource, memory, now);
+    if (self.facts->family == model::ServerFamily::mariadb && harmless != now.fetched) {
+        now.fetched = harmless;
+        remember_writes(resource, now);
     }
 }
 

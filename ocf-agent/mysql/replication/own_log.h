@@ -7,7 +7,8 @@
 #include "lib/base/result.h"
 #include "lib/db/server.h"
 #include "lib/model/log/own_writes.h"
-#include "lib/model/writer/writer_plans.h"
+#include "lib/model/notes/host_notes.h"
+#include "lib/model/writer/host_facts.h"
 #include "lib/node/settings.h"
 #include "ocf-agent/runtime/agent.h"
 
@@ -17,8 +18,7 @@
 namespace mmm::mysql {
 
 /// There is something that the host has not compared with the writer yet (follow_writer() does).
-/// Reads a small file and asks nobody: for a monitor.
-bool has_new_own_writes(const std::string& resource, const model::ServerFacts& facts);
+bool has_new_own_writes(const model::HostNotes& notes, const model::ServerFacts& facts);
 
 /// Looks at what `self` wrote by itself and the writer lacks. What changed no data, or on a slave
 /// only its own accounts and the like, counts as known to the writer from now on, also in its facts

@@ -4,9 +4,10 @@
 
 #include "lib/base/cat.h"
 #include "lib/base/log.h"
-#include "lib/model/writer/promotion_obstacles.h"
 #include "lib/model/writer/writer_plans.h"
+#include "lib/node/agent_state.h"
 #include "lib/node/log_reader.h"
+#include "lib/node/note_store.h"
 #include "lib/node/observe.h"
 #include "ocf-agent/mysql/replication/client_locks.h"
 #include "ocf-agent/mysql/replication/fault_point.h"
@@ -56,12 +57,19 @@ take_over_events(db::Server& server, const std::optional<std::vector<std::string
     return server.run_scheduled_events(true);
 }
 
+using BeforeOpening = std::function<Result<>(const model::ServerFacts&)>;
+
 class StepRunner {
 public:
-    StepRunner(const ocf::Call& call, const Settings& settings, db::Server& server)
+    StepRunner(
+        const ocf::Call& call,
+        const Settings& settings,
+        db::Server& server,
+        const BeforeOpening& before_opening)
         : call_(call)
         , settings_(settings)
         , server_(server)
+        , before_opening_(before_opening)
     {
     }
 
@@ -122,6 +130,10 @@ public:
         if (!accounts) {
             return std::move(accounts).error();
         }
+        const auto facts = server_.read_facts();
+        if (!facts) {
+            return facts.error();
+        }
         auto pointed = server_.set_source(
             {step.address,
              settings_.port,
@@ -130,24 +142,32 @@ public:
              step.place,
              step.at_once,
              step.left_out,
-             step.known_own});
-        return pointed ? server_.start_replication() : std::move(pointed);
+             step.known_own,
+             remember_link_tls(settings_, *facts)});
+        pointed = pointed ? change_role(
+                                settings_.resource,
+                                [](model::Role& role) { role.has_emptied_relay_log = true; })
+                          : std::move(pointed);
+        return pointed ? (*this)(model::StartReplication{}) : std::move(pointed);
     }
 
     Result<> operator()(const model::StartReplication&) const
     {
-        return server_.start_replication();
+        return server_.start_replication(receipt_of(settings_.resource));
     }
 
     /// Somebody may have typed START SLAVE since the plan stopped replication. That must not cost a
     /// writer its role which has just opened.
     Result<> operator()(const model::ForgetSource&) const
     {
+        if (const auto facts = server_.read_facts()) {
+            static_cast<void>(remember_link_tls(settings_, *facts));
+        }
         auto forgotten = server_.forget_source();
         if (forgotten || forgotten.error().code != Errc::query_failed) {
             return forgotten;
         }
-        if (before_opening_) {
+        if (has_opened_) {
             // A stop of the applier would wait for its commit, and that commit for replicas, which
             // follow only after this promotion.
             log::warning("replication was started during the promotion: stopping its receiver");
@@ -260,11 +280,10 @@ public:
         if (!facts) {
             return std::move(facts).error();
         }
-        before_opening_ = std::move(*facts);
-        return server_.open_for_writes();
+        auto ready = before_opening_ ? before_opening_(*facts) : Result<>();
+        has_opened_ = true;
+        return ready ? server_.open_for_writes() : std::move(ready);
     }
-
-    std::optional<model::ServerFacts> take_before_opening() { return std::move(before_opening_); }
 
 private:
     static Result<>
@@ -371,13 +390,31 @@ private:
     const ocf::Call& call_;
     const Settings& settings_;
     db::Server& server_;
-    std::optional<model::ServerFacts> before_opening_;
+    const BeforeOpening& before_opening_;
+    bool has_opened_ = false;
 };
 
 } // namespace
 
-Result<std::optional<model::ServerFacts>> run_plan(
-    const model::Plan& plan, const ocf::Call& call, const Settings& settings, db::Server& server)
+model::TlsFiles remember_link_tls(const Settings& settings, const model::ServerFacts& facts)
+{
+    auto files = read_host_notes(settings.resource).value_or({}).link_tls;
+    // A new link has no files yet; one that works without them does not need them any more.
+    const auto& link = facts.link;
+    if (link && link->tls != files && (!link->tls.empty() || link->running())) {
+        files = link->tls;
+        log::failure(change_notes(
+            settings.resource, [&](model::HostNotes& notes) { notes.link_tls = files; }));
+    }
+    return settings.tls.empty() ? files : settings.tls;
+}
+
+Result<> run_plan(
+    const model::Plan& plan,
+    const ocf::Call& call,
+    const Settings& settings,
+    db::Server& server,
+    const BeforeOpening& before_opening)
 {
     for (const auto& reason : plan.reasons) {
         log::info(reason);
@@ -387,7 +424,7 @@ Result<std::optional<model::ServerFacts>> run_plan(
             log::error(loss);
         }
     }
-    StepRunner runner(call, settings, server);
+    StepRunner runner(call, settings, server, before_opening);
     const auto& environment = call.environment;
     std::size_t number = 0;
     for (const auto& step : plan.steps) {
@@ -399,7 +436,7 @@ Result<std::optional<model::ServerFacts>> run_plan(
         log::info(cat("done: ", model::to_text(step)));
     }
     fault_point(environment.resource, environment.action, number);
-    return runner.take_before_opening();
+    return {};
 }
 
 } // namespace mmm::mysql

@@ -10,14 +10,23 @@
 #include "lib/node/settings.h"
 #include "ocf-agent/runtime/agent.h"
 
-#include <optional>
+#include <functional>
 
 namespace mmm::mysql {
 
 /// Carries out a plan on the local server, logging each step. Stops at the first step that fails:
 /// every prefix of a plan is a safe state, also when the agent is killed there.
-/// Returns what the server had right before it was opened, when that was a step.
-Result<std::optional<model::ServerFacts>> run_plan(
-    const model::Plan& plan, const ocf::Call& call, const Settings& settings, db::Server& server);
+/// `before_opening` gets the server's facts right before the step that opens the server; the server
+/// stays closed when that fails.
+Result<> run_plan(
+    const model::Plan& plan,
+    const ocf::Call& call,
+    const Settings& settings,
+    db::Server& server,
+    const std::function<Result<>(const model::ServerFacts&)>& before_opening = {});
+
+/// Keeps the site's TLS settings of the link, for the time when the server has forgotten its
+/// source. Gives the settings for the next link: those of the parameters, or else the site's.
+model::TlsFiles remember_link_tls(const Settings& settings, const model::ServerFacts& facts);
 
 } // namespace mmm::mysql

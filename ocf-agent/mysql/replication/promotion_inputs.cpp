@@ -4,15 +4,20 @@
 
 #include "lib/base/cat.h"
 #include "lib/base/clock.h"
+#include "lib/base/encoded_field.h"
 #include "lib/base/in_parallel.h"
 #include "lib/base/log.h"
 #include "lib/base/text.h"
 #include "lib/cluster/pacemaker_tools.h"
+#include "lib/config/history_file.h"
+#include "lib/model/host/attribute_names.h"
 #include "lib/model/host/host_reason.h"
 #include "lib/model/host/host_report.h"
 #include "lib/node/agent_state.h"
-#include "lib/node/binlog_archive.h"
+#include "lib/node/log_files.h"
+#include "lib/node/note_store.h"
 #include "lib/node/observe.h"
+#include "lib/node/term_store.h"
 #include "ocf-agent/mysql/memory/cluster_memory.h"
 #include "ocf-agent/mysql/memory/lost_hosts.h"
 #include "ocf-agent/mysql/server/budgets.h"
@@ -97,13 +102,14 @@ std::string recent(const std::optional<model::LossAcceptance>& acceptance)
 
 /// A host that waits for an operator's decision about its extra transactions must not keep the
 /// others from having a writer.
-void ask_for_state(
-    const ocf::Call& call, const cluster::PacemakerTools& tools, model::HostFacts& peer)
+Result<>
+ask_for_state(const ocf::Call& call, const cluster::PacemakerTools& tools, model::HostFacts& peer)
 {
     const model::ReportAttributes names(call.environment.resource);
     const auto state = tools.read_node_attribute(names.state, peer.name, call.deadline);
     peer.quarantined =
         state && model::parse_host_state(*state) == model::HostState::awaiting_recovery;
+    return state ? Result<>() : state.error();
 }
 
 /// The host waits for an operator's decision about what it has: for that its promotion was refused.
@@ -118,34 +124,6 @@ bool is_set_apart(
                model::HostReason::quarantine;
 }
 
-/// All that may have been the writer: the last one may have been taken out of the masters.
-std::vector<std::string> possible_writers(const ocf::Call& call, const Settings& settings)
-{
-    auto hosts = settings.masters;
-    std::ranges::copy_if(
-        call.environment.lists.all, std::back_inserter(hosts), [&](const std::string& host) {
-            return !contains(settings.masters, host);
-        });
-    return hosts;
-}
-
-/// Of the other masters, by their own word: a writer that opened a moment ago may not be in the
-/// configuration yet.
-std::vector<model::WriterRecord>
-read_openings(const ocf::Call& call, const Settings& settings, const ClusterMemory& memory)
-{
-    std::vector<model::WriterRecord> openings;
-    for (const auto& master : settings.masters) {
-        auto told = master != call.environment.node
-                        ? memory.read_opening(master, call.deadline).value_or(std::nullopt)
-                        : std::nullopt;
-        if (told) {
-            openings.push_back(std::move(*told));
-        }
-    }
-    return openings;
-}
-
 /// Whom the cluster told of after the last writer on record.
 std::string promoted_since(const model::WriterRecord& last, ToldPromotion told)
 {
@@ -153,46 +131,95 @@ std::string promoted_since(const model::WriterRecord& last, ToldPromotion told)
     return is_later ? std::move(told.host) : std::string();
 }
 
-/// What a host that does not answer has at most, if anybody knows: it left while the writer went
-/// on, or was away when the writer opened and has not been back since.
-std::optional<model::Transactions> greatest_of(
+/// The most that a host can have acknowledged, if anybody knows: the host left while the writer
+/// went on, or was away when the writer opened and has not been back since.
+Result<std::optional<model::Transactions>> greatest_of(
     const ocf::Call& call,
     const ClusterMemory& memory,
     const model::PromotionRules& rules,
     const std::string& host)
 {
-    if (auto had = memory.read_departure(host, call.deadline).value_or(std::nullopt)) {
+    auto had = memory.read_departure(host, call.deadline);
+    if (!had || *had || !rules.record || !contains(rules.record->absent, host)) {
         return had;
     }
-    const bool was_absent = rules.record && contains(rules.record->absent, host);
-    const auto back = was_absent ? memory.read_return(host, call.deadline)
-                                 : Result<std::uint64_t>(std::uint64_t{0});
-    return was_absent && back && *back < rules.record->move ? std::optional(rules.record->opened)
-                                                            : std::nullopt;
+    const auto back = memory.read_return(host, call.deadline);
+    if (!back) {
+        return back.error();
+    }
+    return *back < rules.record->move ? std::optional(rules.record->opened) : std::nullopt;
 }
 
-/// As other hosts know them: on a host its own name may stand for loopback.
-void add_addresses_of_masters(
-    const Settings& settings, const std::string& self, model::PromotionRules& rules)
+/// Nothing when no term can be missing: every other master records its terms first, and this host
+/// has kept its power, and with it the newest configuration, since its own term began.
+std::optional<model::LateRecords> late_records_of(
+    const ocf::Call& call,
+    const Settings& settings,
+    const model::Terms& terms,
+    const model::HostNotes& notes)
 {
-    const auto own = host_address(settings, self).value_or(std::string());
-    rules.last_writer_address = is_loopback(own) ? "" : own;
-    for (const auto& master : settings.masters) {
-        if (master != self) {
-            rules.other_masters[master] = host_address(settings, master).value_or(std::string());
-        }
+    const auto& node = call.environment.node;
+    const auto last = terms.last();
+    const bool was_writer = last && last->writer == node;
+    auto others = settings.masters;
+    std::erase(others, node);
+    if (!last ||
+        (terms.are_written_first(others) && (!was_writer || notes.term.boot == this_boot()))) {
+        return std::nullopt;
     }
+    model::LateRecords late;
+    late.promoted_since =
+        promoted_since(*last, told_promotion(read_agent_state(settings.resource)));
+    for (const auto& opening : terms.told) {
+        late.own_moves[opening.writer] = opening.move;
+    }
+    for (const auto& master : was_writer ? others : std::vector<std::string>()) {
+        late.other_masters[master] = host_address(settings, master).value_or(std::string());
+    }
+    return late;
+}
+
+void add_last_term(
+    const ocf::Call& call,
+    const Settings& settings,
+    const model::Terms& terms,
+    const model::HostNotes& notes,
+    PromotionInputs& inputs)
+{
+    auto& rules = inputs.rules;
+    const auto history = config::HistoryFile(settings.resource).read().value_or({});
+    inputs.next_move = std::max(terms.next_number(history), notes.term.move + 1);
+    rules.record = terms.last();
+    rules.late = late_records_of(call, settings, terms, notes);
+    if (!rules.record) {
+        return;
+    }
+    const auto& last = *rules.record;
+    rules.events = last.events;
+    if (last.writer != call.environment.node) {
+        rules.writer_lost_end = rules.unproven.contains(last.writer);
+        return;
+    }
+    // As other hosts know this one: on a host its own name may stand for loopback.
+    const auto own = host_address(settings, last.writer).value_or(std::string());
+    rules.last_writer_address = is_loopback(own) ? "" : own;
+    rules.writer_lost_end = notes.has_lost_own;
+    rules.has_all_it_wrote = notes.has_all_written_in(last.move, mark_of_data(settings.datadir));
+}
+
+Result<>
+ask_for_closing(const ocf::Call& call, const ClusterMemory& memory, model::PromotionRules& rules)
+{
+    auto closing = memory.read_closing(rules.record->writer, call.deadline);
+    // An older one is of the time before the host opened again; both times are of that host's
+    // clock.
+    if (closing && *closing && (*closing)->at_ms >= rules.record->opened_at_ms) {
+        rules.closed = std::move((*closing)->had);
+    }
+    return closing ? Result<>() : closing.error();
 }
 
 } // namespace
-
-model::UnprovenHosts read_unproven(const ocf::Call& call)
-{
-    const cluster::PacemakerTools tools;
-    const auto told = tools.read_attribute_of_all(
-        model::unproven_attribute(call.environment.resource), call.deadline.within(tool_budget));
-    return told ? model::parse_unproven(*told) : model::UnprovenHosts();
-}
 
 Result<PromotionInputs> gather_promotion_inputs(
     const ocf::Call& call,
@@ -200,54 +227,49 @@ Result<PromotionInputs> gather_promotion_inputs(
     db::Server& server,
     const std::vector<std::string>& peers)
 {
-    const ClusterMemory memory(call.environment.resource);
+    const auto& resource = call.environment.resource;
+    const auto read_of_all = [&](const std::string& name) {
+        return cluster::PacemakerTools().read_attribute_of_all(
+            name, call.deadline.within(tool_budget));
+    };
     PromotionInputs inputs;
-    Result<std::optional<model::WriterRecord>> record;
-    std::vector<model::WriterRecord> openings;
+    Result<model::Terms> terms;
+    Result<Values> unproven;
+    Result<Values> bystanders;
     std::vector<std::function<void()>> tasks{
         [&] { inputs.peers = ask(call, settings, peers); },
-        [&] { record = memory.read_last_record(possible_writers(call, settings), call.deadline); },
-        [&] { openings = read_openings(call, settings, memory); }};
-    if (settings.durability == model::Durability::available ||
-        peers.size() + 1 < call.environment.lists.all.size()) {
-        tasks.emplace_back([&] { inputs.unproven = read_unproven(call); });
-    }
+        [&] { terms = TermStore(settings).read(call.deadline, call.environment.lists.all); },
+        [&] { unproven = read_of_all(model::unproven_attribute(resource)); },
+        [&] { bystanders = read_of_all(model::attribute_name("bystander", resource)); }};
     for_each_in_parallel(tasks, [](const std::function<void()>& task) { task(); });
-    if (!record) {
-        return std::move(record).error();
+    const auto notes = read_host_notes(resource);
+    if (!notes || (!terms && terms.error().code == Errc::malformed_input)) {
+        return notes ? terms.error() : notes.error();
     }
     // After the others, which may have taken a while: what has arrived here until now counts.
     inputs.self = observe_fully(settings, call.environment.node, server, call.deadline);
     if (!inputs.self.facts) {
         return Error{Errc::query_failed, inputs.self.error};
     }
-    inputs.self.quarantined = read_agent_state(call.environment.resource).quarantine.has_value();
+    inputs.self.quarantined = read_agent_state(resource).role.quarantine.has_value();
     inputs.rules.durability = settings.durability;
-    inputs.rules.record = std::move(*record);
-    for (auto& opening : openings) {
-        inputs.rules.own_moves[opening.writer] = opening.move;
-        inputs.rules.record = later_of(std::move(inputs.rules.record), std::move(opening));
-    }
-    const bool lost_own = has_lost_own(call.environment.resource);
-    const auto& executed = inputs.self.facts->executed;
-    inputs.rules.has_lost_own = lost_own || lacks_taken_back(call.environment.resource, executed) ||
-                                has_unused_gap(call.environment.resource, executed);
     inputs.rules.hosts = call.environment.lists.all;
-    if (const auto& last = inputs.rules.record) {
-        inputs.rules.events = last->events;
-        if (last->writer == call.environment.node) {
-            add_addresses_of_masters(settings, last->writer, inputs.rules);
-        }
-        inputs.rules.writer_lost_end =
-            last->writer == call.environment.node
-                ? lost_own
-                : inputs.unproven && inputs.unproven->contains(last->writer);
-        inputs.rules.promoted_since =
-            promoted_since(*last, told_promotion(read_agent_state(call.environment.resource)));
-        inputs.rules.has_all_it_wrote =
-            last->writer == call.environment.node &&
-            has_all_written_since(call.environment.resource, settings.datadir, last->move);
+    inputs.rules.has_lost_own = notes->must_leave_gap(inputs.self.facts->executed);
+    if (!terms || !bystanders || !unproven) {
+        inputs.unread_memory = (!terms      ? terms.error()
+                                : !unproven ? unproven.error()
+                                            : bystanders.error())
+                                   .message;
+        return inputs;
     }
+    for (auto& peer : inputs.peers) {
+        if (const auto told = bystanders->find(peer.name);
+            told != bystanders->end() && !peer.is_master && !told->second.empty()) {
+            peer.bystander = decode_field(told->second);
+        }
+    }
+    inputs.rules.unproven = model::parse_unproven(*unproven);
+    add_last_term(call, settings, *terms, *notes, inputs);
     note_closing(call, inputs);
     return inputs;
 }
@@ -257,46 +279,60 @@ void gather_more(const ocf::Call& call, PromotionInputs& inputs)
     const ClusterMemory memory(call.environment.resource);
     const cluster::PacemakerTools tools;
     auto& rules = inputs.rules;
-    std::vector<std::function<void()>> tasks;
+
+    struct Question {
+        std::function<Result<>()> ask;
+        Result<> answered = {};
+    };
+
+    std::vector<Question> questions;
     for (auto& peer : inputs.peers) {
-        tasks.emplace_back([&] { ask_for_state(call, tools, peer); });
+        questions.push_back({[&] { return ask_for_state(call, tools, peer); }});
     }
-    std::vector<std::pair<std::string, std::optional<model::Transactions>>> left;
-    for (const auto& host : rules.hosts) {
-        if (host != inputs.self.name && answer_of(inputs, host) == nullptr) {
-            left.emplace_back(host, std::nullopt);
+    std::vector<std::optional<model::Transactions>> bounds(rules.hosts.size());
+    for (std::size_t i = 0; i < bounds.size(); ++i) {
+        const auto* answer = answer_of(inputs, rules.hosts[i]);
+        const bool may_have_bound = answer == nullptr || !answer->facts->semi_sync.replica_enabled;
+        if (rules.hosts[i] != inputs.self.name && may_have_bound) {
+            questions.push_back({[&, i] {
+                // A host that answers has been back, whatever the record says of its absence.
+                const auto bound = answer_of(inputs, rules.hosts[i]) == nullptr
+                                       ? greatest_of(call, memory, rules, rules.hosts[i])
+                                       : memory.read_departure(rules.hosts[i], call.deadline);
+                bounds[i] = bound.value_or(std::nullopt);
+                return bound ? Result<>() : bound.error();
+            }});
         }
-    }
-    for (auto& [host, had] : left) {
-        tasks.emplace_back(
-            [&, &host = host, &had = had] { had = greatest_of(call, memory, rules, host); });
     }
     if (rules.record && !rules.closed) {
-        tasks.emplace_back([&] {
-            if (auto closing =
-                    memory.read_closing(rules.record->writer, call.deadline).value_or(std::nullopt);
-                // An older one is of the time before it opened again.
-                closing && closing->at_ms >= rules.record->opened_at_ms) {
-                rules.closed = std::move(closing->had);
-            }
-        });
+        questions.push_back({[&] { return ask_for_closing(call, memory, rules); }});
     }
     bool was_in_vain = false;
-    if (answer_of(inputs, rules.promoted_since) != nullptr) {
-        tasks.emplace_back([&] { was_in_vain = is_set_apart(call, tools, rules.promoted_since); });
+    if (rules.late && answer_of(inputs, rules.late->promoted_since) != nullptr) {
+        questions.push_back({[&] {
+            was_in_vain = is_set_apart(call, tools, rules.late->promoted_since);
+            return Result<>();
+        }});
     }
-    tasks.emplace_back([&] {
-        rules.loss_accepted = recent(memory.read_acceptance(inputs.self.name, call.deadline));
-    });
-    for_each_in_parallel(tasks, [](const std::function<void()>& task) { task(); });
+    questions.push_back({[&] {
+        const auto acceptance = memory.read_acceptance(inputs.self.name, call.deadline);
+        rules.loss_accepted = recent(acceptance.value_or(std::nullopt));
+        return acceptance ? Result<>() : acceptance.error();
+    }});
+    for_each_in_parallel(questions, [](Question& question) { question.answered = question.ask(); });
+    for (const auto& question : questions) {
+        inputs.unread_memory =
+            question.answered ? inputs.unread_memory : question.answered.error().message;
+    }
     if (was_in_vain) {
-        rules.promoted_since.clear();
+        rules.late->promoted_since.clear();
     }
-    for (auto& [host, had] : left) {
-        if (had) {
-            rules.departed[host] = std::move(*had);
+    for (std::size_t i = 0; i < bounds.size(); ++i) {
+        if (bounds[i]) {
+            rules.departed[rules.hosts[i]] = *std::move(bounds[i]);
         }
     }
+    inputs.is_complete = true;
 }
 
 } // namespace mmm::mysql

@@ -6,8 +6,7 @@
 
 #include "lib/base/result.h"
 #include "lib/db/server.h"
-#include "lib/model/writer/power_loss.h"
-#include "lib/model/writer/writer_plans.h"
+#include "lib/model/promotion/decide.h"
 #include "lib/node/settings.h"
 #include "ocf-agent/runtime/agent.h"
 
@@ -17,19 +16,11 @@
 
 namespace mmm::mysql {
 
-struct PromotionInputs {
-    model::HostFacts self;
-    std::vector<model::HostFacts> peers;
-    model::PromotionRules rules;
-    /// Read already where a host is missing; else it is asked for when it matters.
-    std::optional<model::UnprovenHosts> unproven;
-};
-
-/// Hosts that may have lost what they had acknowledged.
-model::UnprovenHosts read_unproven(const ocf::Call& call);
+using model::PromotionInputs;
 
 /// What is enough while all is well: these hosts, whose servers run, are asked, and the record of
-/// the last writer is read at the same time. Errors: the local server or the record cannot be read.
+/// the last writer is read at the same time. Errors: the local server or this host's
+/// notes cannot be read, or a record was changed by hand.
 Result<PromotionInputs> gather_promotion_inputs(
     const ocf::Call& call,
     const Settings& settings,

@@ -86,7 +86,7 @@ ocf::Outcome put_off_promotion(
 {
     update_agent_state(call.environment.resource, [&](AgentState& state) {
         state.progress = progress;
-        state.writer.clear();
+        state.role.is_closed();
     });
     log::notice(cat(
         "the promotion of ", call.environment.node, " is put off, it ", model::describe(progress)));

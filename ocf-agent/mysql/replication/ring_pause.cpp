@@ -35,7 +35,7 @@ void pause_ring(const ocf::Call& call)
     const bool master_starts = std::ranges::any_of(
         lists.start, [&](const std::string& host) { return settings.is_master(host); });
     if (!master_starts ||
-        read_agent_state(call.environment.resource).writer != call.environment.node) {
+        read_agent_state(call.environment.resource).role.writer != call.environment.node) {
         return;
     }
     const auto deadline = call.deadline.within(pause_limit);

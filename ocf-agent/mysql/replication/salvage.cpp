@@ -6,12 +6,12 @@
 #include "lib/base/cat.h"
 #include "lib/base/clock.h"
 #include "lib/base/log.h"
+#include "lib/model/following/follow_by_gtid.h"
 #include "lib/model/host/host_progress.h"
-#include "lib/model/writer/writer_plans.h"
 #include "lib/node/agent_state.h"
 #include "lib/node/observe.h"
+#include "lib/node/term_store.h"
 #include "ocf-agent/mysql/host/judge.h"
-#include "ocf-agent/mysql/memory/cluster_memory.h"
 #include "ocf-agent/mysql/replication/plan_runner.h"
 #include "ocf-agent/mysql/replication/stop_replication.h"
 #include "ocf-agent/mysql/server/budgets.h"
@@ -53,8 +53,7 @@ bool lacks_a_writer(const ocf::Call& call)
 bool replicated_from_last_writer(
     const ocf::Call& call, const Settings& settings, const model::ServerFacts& facts)
 {
-    const auto record = ClusterMemory(call.environment.resource)
-                            .read_last_record(settings.masters, call.deadline.within(tool_budget));
+    const auto record = TermStore(settings).read_last(call.deadline.within(tool_budget));
     if (!record || !*record || (*record)->writer == call.environment.node) {
         return false;
     }
@@ -200,7 +199,7 @@ void apply_what_was_received(
     const std::string& next_writer)
 {
     if (!lacks_a_writer(call) || current_order(call).kind == model::AdminOrder::Kind::offline ||
-        read_agent_state(call.environment.resource).quarantine) {
+        read_agent_state(call.environment.resource).role.quarantine) {
         return;
     }
     if (auto applied = apply_kept_relay_log(call, settings, server, next_writer); !applied) {

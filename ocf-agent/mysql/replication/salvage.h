@@ -5,7 +5,7 @@
 
 #include "lib/db/server.h"
 #include "lib/model/host/host_progress.h"
-#include "lib/model/writer/writer_plans.h"
+#include "lib/model/writer/host_facts.h"
 #include "lib/node/settings.h"
 #include "ocf-agent/runtime/agent.h"
 

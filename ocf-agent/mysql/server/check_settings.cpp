@@ -238,6 +238,47 @@ Result<> check_ping_ips(const Settings& settings)
     return {};
 }
 
+/// Only validate-all refuses: a name that counts for nothing is no reason to keep a server down.
+Result<> check_bystanders(const ocf::Call& call, const Settings& settings)
+{
+    const auto& nodes = call.environment.lists.all;
+    for (const auto& host : settings.bystanders) {
+        if (!settings.is_master(host) && (nodes.empty() || contains(nodes, host))) {
+            continue;
+        }
+        auto fault = ocf::bad_parameter(
+            "bystanders",
+            join(settings.bystanders, " "),
+            cat("\"", host, "\" is no slave of the cluster"),
+            "name slaves only");
+        if (call.environment.action == "validate-all") {
+            return fault;
+        }
+        log::warning(fault.message);
+    }
+    return {};
+}
+
+Result<> check_tls(const Settings& settings)
+{
+    const auto& tls = settings.tls;
+    if (tls.certificate.empty() != tls.key.empty()) {
+        return ocf::bad_parameter(
+            "tls_key",
+            tls.key,
+            "a certificate needs its key",
+            "set both tls_cert and tls_key, or neither");
+    }
+    for (const auto& [name, file] :
+         {std::pair{"tls_ca", &tls.ca}, {"tls_cert", &tls.certificate}, {"tls_key", &tls.key}}) {
+        if (!file->empty() && ::access(file->c_str(), R_OK) != 0) {
+            return ocf::bad_on_this_host(
+                name, *file, errno_text(errno), "put the file on each host");
+        }
+    }
+    return {};
+}
+
 Result<> check_mode(const std::string& text)
 {
     if (text != "active" && text != "wait") {
@@ -266,6 +307,8 @@ Result<> check_settings(const ocf::Call& call, const Settings& settings)
           check_masters(call, settings),
           check_masters_differ(call, settings),
           check_names(call, settings),
+          check_bystanders(call, settings),
+          check_tls(settings),
           check_binary(settings),
           check_config(settings),
           check_datadir(settings),

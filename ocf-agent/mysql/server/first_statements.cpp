@@ -50,6 +50,14 @@ constexpr std::string_view first_statements =
     "SET GLOBAL max_connect_errors=CAST("
     "IF(@@global.skip_name_resolve, @@global.max_connect_errors, 4294967295) AS UNSIGNED);\n";
 
+/// MySQL sets what SET PERSIST has stored after its command line, and before these statements.
+/// MariaDB does not execute what is behind /*!80000.
+constexpr std::string_view closing_statement =
+    "SET GLOBAL read_only=ON /*!80000 , GLOBAL event_scheduler=OFF */;\n";
+
+/// A server without an init file of the agent's must not take what was persisted.
+constexpr std::string_view without_persisted = "--loose-persisted-globals-load=OFF";
+
 std::string own_init_file(const Settings& settings)
 {
     const auto defaults = run_program(
@@ -96,18 +104,22 @@ std::string init_file_in(std::string_view defaults)
 
 std::vector<std::string> first_statements_arguments(const Settings& settings)
 {
-    std::string text(first_statements);
+    auto text = cat(closing_statement, first_statements);
     if (const auto own = own_init_file(settings); !own.empty()) {
         std::ifstream file(own, std::ios::binary);
         if (!file) {
-            return {}; // the server itself tells that it cannot read it
+            return {
+                std::string(without_persisted)}; // the server itself tells that it cannot read it
         }
         text.append(std::istreambuf_iterator<char>(file), std::istreambuf_iterator<char>());
+        if (trim(text).ends_with(';')) { // the site's statements may open the server, too
+            text += cat("\n", closing_statement);
+        }
     }
     const auto path = cat(settings.datadir, "/", first_statements_file);
     if (auto written = write_for_server(path, text, settings.user); !written) {
         log::warning(written.error().message);
-        return {};
+        return {std::string(without_persisted)};
     }
     return {cat("--init-file=", path)};
 }

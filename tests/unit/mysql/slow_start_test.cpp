@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
-#include "ocf-agent/mysql/slow_start.h"
+#include "ocf-agent/mysql/recovery/slow_start.h"
 
 #include <gtest/gtest.h>
 

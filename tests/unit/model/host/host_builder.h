@@ -3,6 +3,8 @@
 // Hosts for scenarios, told in few words.
 #pragma once
 
+#include "lib/model/following/follow_by_gtid.h"
+#include "lib/model/promotion/decide.h"
 #include "lib/model/writer/writer_plans.h"
 
 #include <map>

@@ -5,7 +5,7 @@
 #pragma once
 
 #include "lib/base/cat.h"
-#include "lib/model/writer/place_plans.h"
+#include "lib/model/following/place_plans.h"
 #include "tests/unit/model/writer/place_history.h"
 
 #include <map>

@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
-#include "lib/model/writer/power_loss.h"
+#include "lib/model/notes/power_loss.h"
 #include "tests/unit/model/host/host_builder.h"
 
 #include <gmock/gmock.h>

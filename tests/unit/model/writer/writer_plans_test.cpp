@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
 // How hosts follow the writer, and how the writer follows the other master.
-#include "lib/model/writer/promotion_obstacles.h"
+#include "lib/model/promotion/obstacles.h"
 #include "tests/unit/model/host/host_builder.h"
 
 #include <gtest/gtest.h>

@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "lib/model/gtid/transactions.h"
-#include "lib/model/writer/writer_record.h"
+#include "lib/model/term/writer_record.h"
 #include "tests/unit/model/history/a_history.h"
 
 #include <gtest/gtest.h>

@@ -10,12 +10,12 @@ namespace {
 AgentState a_state()
 {
     AgentState state;
-    state.writer = "db1";
-    state.told_promotion = "db1 1763719200001";
-    state.followed = "db1";
-    state.followed_address = "10.0.0.1";
-    state.quarantine = "db2 has transactions that the writer db1 lacks: 0-2-7; they are kept";
-    state.why_not_following = "could not connect to 10.0.0.1:3306: refused";
+    state.role.writer = "db1";
+    state.role.told_promotion = "db1 1763719200001";
+    state.role.followed = "db1";
+    state.role.followed_address = "10.0.0.1";
+    state.role.quarantine = "db2 has transactions that the writer db1 lacks: 0-2-7; they are kept";
+    state.role.why_not_following = "could not connect to 10.0.0.1:3306: refused";
     state.host.state = model::HostState::awaiting_recovery;
     state.host.since = 1763719200;
     state.ping = CachedPing{true, 5000001};
@@ -32,8 +32,8 @@ AgentState a_state()
     state.told_events = "app.purge";
     state.untold_move = UntoldMove{"a record", {"one; two", "three"}, {"four"}, 1763719200003};
     state.compared_configuration = "17:1.1";
-    state.closed_since_ms = 5000008;
-    state.is_closing = true;
+    state.role.closed_since_ms = 5000008;
+    state.role.is_closing = true;
     state.ring_tried_at = 1763719202;
     return state;
 }

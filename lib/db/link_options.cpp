@@ -1,0 +1,60 @@
+// SPDX-FileCopyrightText: mmm-ha contributors
+// SPDX-License-Identifier: GPL-2.0-or-later
+#include "lib/db/link_options.h"
+
+#include "lib/base/cat.h"
+#include "lib/base/text.h"
+#include "lib/model/server/filters.h"
+
+namespace mmm::db {
+
+std::string parse_filter(const Rows& status, std::size_t row)
+{
+    for (const std::string_view column :
+         {"Replicate_Do_DB",
+          "Replicate_Ignore_DB",
+          "Replicate_Do_Table",
+          "Replicate_Ignore_Table",
+          "Replicate_Wild_Do_Table",
+          "Replicate_Wild_Ignore_Table",
+          "Replicate_Rewrite_DB",
+          "Replicate_Do_Domain_Ids",
+          "Replicate_Ignore_Domain_Ids"}) {
+        if (const auto& value = status.text(row, column); !value.empty()) {
+            if (auto filter = model::filter_of_data(to_lower(column), value); !filter.empty()) {
+                return filter;
+            }
+        }
+    }
+    return {};
+}
+
+model::TlsFiles parse_tls(const Rows& status, std::size_t row, std::string_view source)
+{
+    const auto text = [&](std::string_view name) {
+        return status.text(row, cat(source, "_SSL_", name));
+    };
+    model::TlsFiles files{text("CA_File"), text("CA_Path"), text("Cert"), text("Key")};
+    // Without files, MariaDB's verification is the one by password, which the agent sets.
+    files.verifies = !files.empty() && text("Verify_Server_Cert") == "Yes";
+    return files;
+}
+
+std::string tls_file_options(
+    const Connection& connection, std::string_view prefix, const model::TlsFiles& files)
+{
+    const auto option = [&](std::string_view name, const std::string& file) {
+        return cat(", ", prefix, "SSL_", name, "=", connection.quoted(file));
+    };
+    return cat(
+        option("CA", files.ca),
+        option("CAPATH", files.ca_path),
+        option("CERT", files.certificate),
+        option("KEY", files.key),
+        ", ",
+        prefix,
+        "SSL_VERIFY_SERVER_CERT=",
+        files.verifies ? 1 : 0);
+}
+
+} // namespace mmm::db

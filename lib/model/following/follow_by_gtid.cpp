@@ -1,0 +1,328 @@
+// SPDX-FileCopyrightText: mmm-ha contributors
+// SPDX-License-Identifier: GPL-2.0-or-later
+#include "lib/model/following/follow_by_gtid.h"
+
+#include "lib/base/cat.h"
+
+#include <algorithm>
+
+namespace mmm::model {
+
+namespace {
+
+constexpr int refused_by_source = 1236;
+
+/// Why `self` may not follow at all now, whatever it holds.
+std::optional<std::string> reason_not_to_follow(const HostFacts& self, const HostFacts& writer)
+{
+    if (auto reason = why_nobody_follows(writer)) {
+        return reason;
+    }
+    if (!self.facts->read_only) {
+        return cat(
+            self.name,
+            " is open for writes itself and follows nobody; demote it before it follows ",
+            writer.name);
+    }
+    if (auto same = same_identity({&self, &writer})) {
+        return same;
+    }
+    const auto& link = self.facts->link;
+    // A restart may have ended the agent while it applied a relay log, which it does by position.
+    if (link && !link->uses_gtid && !link->relay_log_read && !self.replicates_from(writer)) {
+        return cat(
+            self.name,
+            " replicates from ",
+            link->source_host,
+            " by file and position, so that it is unknown what it received and has not applied; "
+            "apply its relay log (START SLAVE SQL_THREAD), then RESET SLAVE ALL");
+    }
+    if (link && link->relay_log_lost && !self.replicates_from(writer)) {
+        return cat(
+            "the server of ",
+            self.name,
+            " cannot open what it received from ",
+            link->source_host,
+            ", so that it is unknown what that is; save what you need of its relay log files, then "
+            "RESET SLAVE ALL");
+    }
+    return std::nullopt;
+}
+
+/// A source of MariaDB refuses a replica that goes on behind a transaction which the source has not
+/// got. That may be what the replica wrote by itself while it was closed, when the source has an
+/// earlier one of these: the ring brings it there.
+bool waits_for_ring(const HostFacts& replica, const HostFacts& source)
+{
+    const auto& facts = *replica.facts;
+    return facts.family == ServerFamily::mariadb &&
+           facts.link->receiver_errno == refused_by_source &&
+           !source.facts->executed.covers(facts.executed.written_by(facts.identity));
+}
+
+/// The ring brings what a closed server of MariaDB wrote by itself one transaction after the other,
+/// and while the writer has some of them only, it refuses that server. When nobody else can
+/// acknowledge the first one, the next never comes.
+bool would_wait_for_ever(const HostFacts& writer, const HostFacts& replica)
+{
+    const auto& semi_sync = writer.facts->semi_sync;
+    const unsigned connected = replica.facts->link->running() ? 1 : 0;
+    return writer.facts->family == ServerFamily::mariadb && semi_sync.waits_alone &&
+           semi_sync.replicas <= connected &&
+           replica.facts->executed.count_beyond(writer.facts->executed) > 1;
+}
+
+/// The writer has executed these. With MySQL that is not yet so for a commit that waits for a
+/// replica, and a host that has it may be the one that the writer waits for.
+bool is_known_to(const HostFacts& writer, const Transactions& has)
+{
+    const auto& facts = *writer.facts;
+    return has.within(facts.executed) ||
+           (facts.family == ServerFamily::mysql &&
+            has.beyond_is_written_by(facts.identity, facts.executed) &&
+            has.count_beyond(facts.executed) <= facts.semi_sync.waiting);
+}
+
+/// `self` may not replicate until somebody decided about the `count` transactions `extra`, which it
+/// has and the writer lacks.
+Refusal set_apart(
+    const HostFacts& self,
+    const HostFacts& writer,
+    const std::string& extra,
+    std::uint64_t count,
+    std::string_view verb,
+    std::string_view now)
+{
+    return {
+        .reason =
+            cat(self.name,
+                " ",
+                verb,
+                " transactions that the writer ",
+                writer.name,
+                " lacks: ",
+                extra,
+                "; ",
+                now,
+                "; save what you need of them, then mmm_clone ",
+                self.name),
+        .quarantine = true,
+        .extra = extra,
+        .extra_count = count};
+}
+
+Refusal set_apart(
+    const HostFacts& self,
+    const HostFacts& writer,
+    const Transactions& has,
+    std::string_view verb,
+    std::string_view now)
+{
+    const auto& known = writer.facts->executed;
+    return set_apart(self, writer, has.beyond(known), has.count_beyond(known), verb, now);
+}
+
+/// The last transaction of `self`, when its source has refused it because of that: the source has
+/// lost it, and has left a gap there since (LeaveOutNumbers). By its position it has got further.
+std::string lost_by_source(const ReplicationLink& link)
+{
+    constexpr std::string_view before = "is missing the GTID ";
+    const auto begin = link.receiver_error.find(before);
+    if (link.receiver != Receiver::stopped || link.receiver_errno != refused_by_source ||
+        begin == std::string::npos) {
+        return {};
+    }
+    const auto gtid = link.receiver_error.substr(begin + before.size());
+    return gtid.substr(0, gtid.find(' '));
+}
+
+/// Somebody has stopped it. What it has received stays then: clients may have been told of that,
+/// and when the writer is lost before this host has fetched it again, nobody has it.
+bool only_receiver_stands_still(const ReplicationLink& link)
+{
+    return link.applier_running && link.receiver == Receiver::stopped && link.receiver_errno == 0;
+}
+
+} // namespace
+
+std::optional<Plan> plan_salvage(const HostFacts& self)
+{
+    const auto& link = self.facts->link;
+    const auto pending = self.facts->unapplied();
+    if (!link || !link->stands_still() || !link->first_unapplied || link->applier_errno != 0 ||
+        link->delay_seconds > 0 || pending.empty()) {
+        return std::nullopt;
+    }
+    return Plan{
+        {ApplyKeptRelayLog{*link->first_unapplied},
+         WaitUntilApplied{pending, "the relay log"},
+         StopReplication{},
+         ForgetSource{}},
+        {cat("nobody is the writer, and only what is applied can be fetched from ", self.name)},
+        {}};
+}
+
+Plan as_a_replica(Plan plan, const ServerFacts& self)
+{
+    if (self.semi_sync.source_enabled) {
+        plan.steps.insert(plan.steps.begin(), StopAcknowledgement{});
+    }
+    return plan;
+}
+
+Transactions known_own(const ServerFacts& self, const ServerFacts& source)
+{
+    const auto known = source.executed.written_by(self.identity);
+    const bool knows_some = self.family == ServerFamily::mariadb && !known.empty() &&
+                            !known.covers(self.executed.written_by(self.identity));
+    return knows_some ? known : Transactions();
+}
+
+Plan behind_known(Plan plan, const Transactions& known)
+{
+    for (auto& step : plan.steps) {
+        if (auto* replicate = std::get_if<ReplicateFrom>(&step)) {
+            replicate->known_own = known;
+        }
+    }
+    return plan;
+}
+
+std::optional<std::string> lacks_own_writes(
+    const HostFacts& self, const HostFacts& writer, const std::optional<WriterRecord>& own)
+{
+    const auto& facts = *self.facts;
+    const bool has_new_uuid = own && facts.family == ServerFamily::mysql &&
+                              own->identity.server_id == facts.identity.server_id &&
+                              own->identity.uuid != facts.identity.uuid;
+    if (!has_new_uuid || !facts.read_only || !writer.facts || writer.facts->read_only) {
+        return std::nullopt;
+    }
+    const auto lost = writer.facts->executed.written_by(own->identity).beyond(facts.held());
+    if (lost.empty()) {
+        return std::nullopt;
+    }
+    return cat(
+        self.name,
+        " has lost transactions of its own that the writer ",
+        writer.name,
+        " has: ",
+        lost,
+        "; replication does not bring them back; mmm_clone ",
+        self.name);
+}
+
+std::optional<std::string> why_nobody_follows(const HostFacts& writer)
+{
+    if (!writer.facts) {
+        return cat("could not reach the server of the writer ", writer.name, ": ", writer.error);
+    }
+    if (writer.facts->read_only) {
+        return cat(writer.name, " is not open for writes, so that nobody can follow it");
+    }
+    return std::nullopt;
+}
+
+Decision plan_follow(const HostFacts& self, const HostFacts& writer, Unacknowledged received)
+{
+    if (auto reason = reason_not_to_follow(self, writer)) {
+        return Refusal{std::move(*reason)};
+    }
+    // What a site's own channel feeds into this host is the site's affair.
+    const auto executed = self.facts->executed.without(self.facts->fed_in);
+    const auto held = self.facts->held().without(self.facts->fed_in);
+    if (!is_known_to(writer, executed)) {
+        return set_apart(self, writer, executed, "has", "they are kept here and not replicated");
+    }
+    const bool linked = self.replicates_from(writer) && self.facts->link->uses_gtid;
+    if (linked && self.facts->link->running()) {
+        return Plan{{}, {cat(self.name, " follows ", writer.name, " already")}, {}};
+    }
+    if (const auto lost = linked ? lost_by_source(*self.facts->link) : ""; !lost.empty()) {
+        return set_apart(
+            self, writer, lost, 1, "has", "they are kept here, and the writer refuses this host");
+    }
+    if (linked && self.facts->link->receiver != Receiver::stopped &&
+        !self.facts->link->applier_running) {
+        return Plan{{StartApplier{}}, {}, {}};
+    }
+    if (!is_known_to(writer, held) && received != Unacknowledged::certainly) {
+        return set_apart(
+            self, writer, held, "received", "its relay log is kept and replication stays stopped");
+    }
+    if (linked && only_receiver_stands_still(*self.facts->link)) {
+        return Plan{{StartReplication{}}, {}, {}};
+    }
+    Plan plan;
+    if (self.facts->link) {
+        plan.steps.emplace_back(StopReplication{});
+    }
+    if (self.facts->link && self.facts->link->relay_log_lost) {
+        plan.steps.emplace_back(ForgetSource{});
+        plan.reasons.push_back(
+            cat("the server of ",
+                self.name,
+                " cannot open its relay log; what it held is fetched again from ",
+                writer.name));
+    }
+    plan.steps.emplace_back(ReplicateFrom{writer.name, writer.address});
+    return plan;
+}
+
+Plan plan_turn(const HostFacts& self, const HostFacts& next)
+{
+    if (!self.facts || !next.facts || !self.facts->link || self.replicates_from(next)) {
+        return {};
+    }
+    const auto& ours = *self.facts;
+    const auto& theirs = *next.facts;
+    // Without GTID, as when it applies a kept relay log, a link does not tell all that it holds.
+    const bool are_ready = ours.link->uses_gtid && ours.uses_gtid && theirs.uses_gtid &&
+                           ours.read_only && theirs.read_only && ours.link->applier_running &&
+                           !ours.link->relay_log_lost && !ours.link->relay_log_emptied &&
+                           why_no_source(ours).empty() && !same_identity({&self, &next});
+    // What else it has must be of the writer: it may be set apart for the rest, and not open.
+    const bool has_only_writers =
+        theirs.executed.within(ours.executed) ||
+        theirs.executed.beyond_is_written_by(ours.link->source, ours.executed);
+    if (!are_ready || !has_only_writers || !ours.held().within(ours.executed) ||
+        !ours.executed.within(theirs.executed)) {
+        return {};
+    }
+    return {
+        {StopReplication{}, ReplicateFrom{next.name, next.address}},
+        {cat(next.name, " has all that ", self.name, " has")},
+        {}};
+}
+
+Plan plan_ring(const HostFacts& self, const std::vector<HostFacts>& peers)
+{
+    for (const auto& peer : peers) {
+        const bool clean_follower = peer.is_master && peer.facts && !peer.quarantined &&
+                                    peer.facts->read_only && peer.replicates_from(self) &&
+                                    (peer.facts->link->running() || waits_for_ring(peer, self)) &&
+                                    peer.facts->executed.of_writers()
+                                        .without(peer.facts->fed_in)
+                                        .within(self.facts->executed);
+        if (!clean_follower || would_wait_for_ever(self, peer)) {
+            continue;
+        }
+        if (self.replicates_from(peer) && self.facts->link->running()) {
+            return {};
+        }
+        Plan plan;
+        if (self.facts->link) {
+            plan.steps.emplace_back(StopReplication{});
+        }
+        plan.steps.emplace_back(ReplicateFrom{peer.name, peer.address, false});
+        plan.reasons.push_back(cat(
+            "the other master ",
+            peer.name,
+            peer.facts->link->running() ? " follows without a difference"
+                                        : " can follow when this one has what it wrote by itself"));
+        return plan;
+    }
+    return {};
+}
+
+} // namespace mmm::model

@@ -1,0 +1,63 @@
+// SPDX-FileCopyrightText: mmm-ha contributors
+// SPDX-License-Identifier: GPL-2.0-or-later
+#include "lib/model/following/following.h"
+
+#include "lib/model/server/server_activity.h"
+
+#include <algorithm>
+#include <array>
+
+namespace mmm::model {
+
+namespace {
+
+/// The same in both families.
+constexpr int too_many_connections = 1040;
+
+/// Access denied, without a password (1698) or from that host (1130); the password has expired
+/// (1820, 1862), the account is locked (3118, 4151), TLS is demanded (3159).
+constexpr std::array refusals_of_a_login{1045, 1130, 1698, 1820, 1862, 3118, 3159, 4151};
+
+} // namespace
+
+Following judge_following(const ServerFacts& self, const LastPointed& last)
+{
+    const auto& link = self.link;
+    if (link && !last.address.empty() && link->source_host != last.address) {
+        return Following::elsewhere;
+    }
+    if (!link || last.source != last.writer) {
+        return Following::lost;
+    }
+    if (link->receiver != Receiver::stopped) {
+        return Following::as_set;
+    }
+    const bool failed = link->receiver_errno != 0 || link->applier_errno != 0;
+    return failed || link->relay_log_lost ? Following::lost : Following::stopped_by_hand;
+}
+
+bool receives_silently(const ServerFacts& self)
+{
+    return self.link && self.link->receiver == Receiver::running && self.semi_sync.available &&
+           !self.semi_sync.replica_enabled;
+}
+
+bool finds_no_place(const ServerFacts& self)
+{
+    return self.link && self.link->receiver == Receiver::connecting &&
+           self.link->receiver_errno == too_many_connections;
+}
+
+bool is_refused(const ServerFacts& self)
+{
+    return self.link && self.link->receiver == Receiver::connecting &&
+           std::ranges::find(refusals_of_a_login, self.link->receiver_errno) !=
+               refusals_of_a_login.end();
+}
+
+bool may_stay_stopped(const HostFacts& writer)
+{
+    return !writer.facts || !nobody_acknowledges(writer.facts->semi_sync);
+}
+
+} // namespace mmm::model

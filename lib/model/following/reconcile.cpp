@@ -1,0 +1,123 @@
+// SPDX-FileCopyrightText: mmm-ha contributors
+// SPDX-License-Identifier: GPL-2.0-or-later
+#include "lib/model/following/reconcile.h"
+
+#include "lib/base/cat.h"
+#include "lib/model/following/follow_by_gtid.h"
+#include "lib/model/following/following.h"
+
+namespace mmm::model {
+
+namespace {
+
+/// The writer may have got since what the host was quarantined for: over the ring, say.
+Reconciliation reconcile_quarantine(const ReplicaSituation& at)
+{
+    if (!at.writer) {
+        return {at.may_compare_quarantine ? Chore::ask_writer : Chore::nothing};
+    }
+    const auto& writer = at.writer->facts;
+    const auto& self = *at.self.facts;
+    const bool lasts = !writer || writer->read_only ||
+                       !self.held().without(self.fed_in).within(writer->executed) ||
+                       lacks_own_writes(at.self, *at.writer, at.own_term);
+    return {lasts ? Chore::nothing : Chore::follow};
+}
+
+/// Replication points at the writer. Clients' commits may wait for this very replica.
+Reconciliation reconcile_receiver(const ReplicaSituation& at)
+{
+    const auto& self = *at.self.facts;
+    const auto& role = at.role;
+    if (!role.bystander.empty()) {
+        const bool owes_bound = !role.has_told_bound && !at.is_unproven;
+        // With both threads off, MariaDB would drop the relay log.
+        if ((self.semi_sync.replica_enabled || owes_bound) && self.link->running()) {
+            return {Chore::stop_acknowledging};
+        }
+    } else if (role.has_told_bound) {
+        return {Chore::take_back_bound};
+    } else if (receives_silently(self)) {
+        return {
+            Chore::restart_receiver,
+            "the replica does not acknowledge what it receives: starting its receiver again"};
+    }
+    if (finds_no_place(self)) {
+        return {
+            Chore::make_room,
+            cat("all connections of the server of ",
+                role.writer,
+                " are in use: making room for replication; raise max_connections there if it "
+                "happens often")};
+    }
+    return {is_refused(self) && at.may_renew_login ? Chore::renew_login : Chore::nothing};
+}
+
+} // namespace
+
+Reconciliation plan_reconcile(const ReplicaSituation& situation)
+{
+    const auto& role = situation.role;
+    const auto& self = situation.self;
+    if (role.writer.empty() || role.writer == self.name) {
+        return {};
+    }
+    if (situation.is_news) {
+        return {Chore::follow};
+    }
+    if (role.quarantine) {
+        return reconcile_quarantine(situation);
+    }
+    switch (judge_following(*self.facts, {role.writer, role.followed, role.followed_address})) {
+    case Following::as_set:
+        return situation.has_new_own_writes || (situation.needs_goal && self.facts->link->running())
+                   ? Reconciliation{Chore::follow}
+                   : reconcile_receiver(situation);
+    case Following::lost:
+        return {Chore::follow};
+    case Following::elsewhere:
+        return {
+            Chore::follow,
+            cat(self.name,
+                " replicates from ",
+                self.facts->link->source_host,
+                ", which is not the writer ",
+                role.writer,
+                ": somebody has changed that")};
+    case Following::stopped_by_hand:
+        break;
+    }
+    if (!role.bystander.empty()) {
+        return {}; // no commit waits for this host
+    }
+    if (!situation.writer) {
+        return {Chore::ask_writer};
+    }
+    return may_stay_stopped(*situation.writer)
+               ? Reconciliation{}
+               : Reconciliation{
+                     Chore::follow,
+                     cat("replication was stopped by hand, and clients' commits on ",
+                         role.writer,
+                         " wait for it: starting it again")};
+}
+
+std::string why_bystander(const HostFacts& host, const std::string& log_fault)
+{
+    if (host.is_master) {
+        return {};
+    }
+    if (!host.bystander.empty()) {
+        return host.bystander;
+    }
+    auto why = why_no_source(*host.facts);
+    return why.empty() ? log_fault : why;
+}
+
+bool has_dropped_relay_log(const ServerFacts& self, const WriterRecord& term)
+{
+    return self.read_only && self.link && self.link->relay_log_emptied &&
+           self.link->source.server_id == term.identity.server_id && term.identity.server_id != 0;
+}
+
+} // namespace mmm::model

@@ -1,0 +1,26 @@
+// SPDX-FileCopyrightText: mmm-ha contributors
+// SPDX-License-Identifier: GPL-2.0-or-later
+// What a host reports against the promise that no acknowledged write is lost. Pure.
+#pragma once
+
+#include <string>
+#include <string_view>
+#include <vector>
+
+namespace mmm::model {
+
+struct Doubt {
+    /// What is wrong, and what to do.
+    std::string text;
+    /// The proof of a promotion will have a gap because of the doubt.
+    bool is_gap = false;
+
+    bool operator==(const Doubt&) const = default;
+};
+
+/// One line for the attribute "doubts"; empty for none.
+std::string encode_doubts(const std::vector<Doubt>& doubts);
+
+std::vector<Doubt> parse_doubts(std::string_view text);
+
+} // namespace mmm::model

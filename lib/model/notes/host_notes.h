@@ -1,0 +1,152 @@
+// SPDX-FileCopyrightText: mmm-ha contributors
+// SPDX-License-Identifier: GPL-2.0-or-later
+// What a host remembers of its own data, durably, and the events that change it. Pure.
+#pragma once
+
+#include "lib/model/term/writer_record.h"
+
+#include <cstdint>
+#include <optional>
+#include <string>
+
+namespace mmm::model {
+
+/// The host's last term as the writer.
+struct OwnTerm {
+    std::uint64_t move = 0; ///< 0: the host has never been the writer
+    /// Nothing when the first release made the move, or the data has been replaced since.
+    std::optional<WriterRecord> record;
+    /// The host has followed nobody since, so the host has acknowledged nothing.
+    bool is_last = false;
+    std::string boot = {};      ///< in which the server opened
+    std::string log = {};       ///< the path of the binary log's files, without their numbers
+    bool can_roll_back = false; ///< crash recovery can take back the end of that log
+    /// The mark of the data directory, while the data has all that the host wrote in the term:
+    /// every commit was synced, and none was rolled back.
+    std::string whole_data = {};
+    /// The same mark once crash recovery has been let roll back.
+    std::string recovered_data = {};
+    /// Crash recovery rolled back only what other hosts have.
+    bool was_recovery_harmless = false;
+    /// The promotion left out the numbers of lost transactions.
+    bool has_left_gap = false;
+    /// The promotion that the cluster told of afterwards (promotion/late_records.h).
+    std::string successor = {};
+
+    bool operator==(const OwnTerm&) const = default;
+};
+
+/// A copy of the last file of a binary log as a crashed server left it.
+struct CrashedLog {
+    std::string original;
+    std::string copy;
+
+    bool operator==(const CrashedLog&) const = default;
+};
+
+/// The host may lack transactions that it has acknowledged (power_loss.h).
+struct Unproven {
+    /// What the host had at most; nothing when nobody knows.
+    std::optional<Transactions> had;
+    /// With these transactions the host is proven again; nothing until the host follows a writer.
+    std::optional<Transactions> goal = std::nullopt;
+
+    /// The value of the attribute unproven_attribute().
+    [[nodiscard]] std::string to_text() const { return had ? had->to_text() : "unknown"; }
+
+    bool operator==(const Unproven&) const = default;
+};
+
+/// Transactions that read-only servers logged by themselves, and that changed no data.
+struct HarmlessWrites {
+    /// This host's own, as text, when they were last compared with the writer's data.
+    std::string compared;
+    Transactions own;
+    /// `own` was judged for a writer that had these.
+    Transactions own_after;
+    Transactions fetched; ///< of other hosts
+
+    bool operator==(const HarmlessWrites&) const = default;
+};
+
+struct Quarantine {
+    std::string reason;
+    std::string boot; ///< the last one in which the host has known of the quarantine
+
+    bool operator==(const Quarantine&) const = default;
+};
+
+/// What the agent sees of a server that has just started.
+struct ServerStart {
+    std::string boot;
+    Durability durability = Durability::available;
+    bool uses_gtid = true;
+    bool syncs_commits = true;
+    /// The server may not show all that it had received.
+    bool doubts_relay_log = false;
+    /// What the writer noted when the host left; nothing when nobody knows.
+    std::optional<Transactions> departure = std::nullopt;
+    /// The directory of a relay log that the server does not sync; empty when the server does.
+    std::string unsynced_relay_log = {};
+};
+
+struct HostNotes {
+    OwnTerm term;
+    /// The host lacks transactions of its own that others may have. The next promotion must not
+    /// reuse their GTIDs.
+    bool has_lost_own = false;
+    /// Rolled back, and expected again by replication.
+    Transactions rolled_back;
+    /// Until the history has been told what crash recovery cut off.
+    std::optional<CrashedLog> crashed_log;
+    /// mmm_clone or mmm_restore has replaced the data since the host's last term.
+    bool has_other_data = false;
+
+    /// The boot in which the server was started; empty once the server has ended in good order.
+    std::string running_in_boot;
+    /// ServerStart::unsynced_relay_log, where commits wait for this host.
+    std::string unsynced_relay_log;
+    std::optional<Unproven> unproven;
+
+    HarmlessWrites harmless;
+    std::optional<Quarantine> quarantine;
+    /// The site's TLS settings of replication, which a server forgets together with its source.
+    TlsFiles link_tls;
+
+    // Events
+
+    /// The term is on record, and the server is about to open.
+    void opened(OwnTerm begun);
+    /// The host is about to follow another writer. From then on the host's log has nothing of its
+    /// own to roll back.
+    void followed();
+    void data_replaced();
+    /// Crash recovery is about to take commits back.
+    void begins_roll_back();
+    /// Crash recovery has rolled back only these transactions, which the writer has.
+    void rolled_back_harmlessly(const Transactions& transactions);
+    void server_started(const ServerStart& start);
+    /// All that the server has written is on the disk, or the host lives to write it.
+    void server_ended(const std::string& boot);
+    /// The relay log is about to be dropped, and these transactions to be fetched again.
+    void fetches_again(const Transactions& received);
+    /// The host follows a writer that has these transactions.
+    void saw_writer(const Transactions& executed);
+
+    // Questions
+
+    /// The host went down under its server.
+    [[nodiscard]] bool has_lost_power(const std::string& boot) const;
+    /// The host lost its power as the writer, and the server did not sync each commit.
+    [[nodiscard]] bool has_lost_end(const std::string& boot) const;
+    /// The data with this mark has all that the host wrote in that term.
+    [[nodiscard]] bool has_all_written_in(std::uint64_t move, const std::string& data) const;
+    /// The host's last term, if nothing that the host wrote in the term is lost; else 0.
+    [[nodiscard]] std::uint64_t term_without_loss(const std::string& data) const;
+    /// A promotion must leave out numbers, or it would reuse the GTIDs of lost transactions.
+    [[nodiscard]] bool must_leave_gap(const Transactions& executed) const;
+
+    bool operator==(const HostNotes&) const = default;
+};
+
+} // namespace mmm::model

@@ -1,0 +1,97 @@
+// SPDX-FileCopyrightText: mmm-ha contributors
+// SPDX-License-Identifier: GPL-2.0-or-later
+#include "lib/model/promotion/decide.h"
+
+#include "lib/base/cat.h"
+#include "lib/base/text.h"
+#include "lib/model/following/follow_by_gtid.h"
+#include "lib/model/promotion/catch_up.h"
+#include "lib/model/promotion/obstacles.h"
+
+#include <algorithm>
+
+namespace mmm::model {
+
+namespace {
+
+/// A host that was asked has not told all, begins to apply what the candidate lacks, or was opened
+/// by hand, which its own monitor ends. Not so a host whose server does not run: the cluster starts
+/// that server only when the promotion has ended. A demoted server that does not answer has ended,
+/// too: else the server would be closed, and would answer.
+bool may_learn_more(const PromotionInputs& inputs, const ClusterTransition& transition)
+{
+    const auto may_tell_more = [&](const HostFacts& peer) {
+        const bool ends = contains(transition.stop, peer.name) ||
+                          (contains(transition.demote, peer.name) && !peer.facts);
+        const bool runs = !ends || contains(transition.start, peer.name);
+        return runs && (!peer.facts || peer.unread || !peer.facts->read_only);
+    };
+    const auto is_about_to_apply = [&](const HostFacts& peer) {
+        return peer.facts && plan_salvage(peer) &&
+               !inputs.self.facts->held().covers(peer.facts->unapplied());
+    };
+    return applying_host(inputs.peers) || std::ranges::any_of(inputs.peers, may_tell_more) ||
+           std::ranges::any_of(inputs.peers, is_about_to_apply);
+}
+
+} // namespace
+
+Decision plan_promotion(
+    const HostFacts& self, const std::vector<HostFacts>& peers, const PromotionRules& rules)
+{
+    if (!self.is_master) {
+        return Refusal{
+            cat(self.name,
+                " is not one of the masters and never becomes the writer; add it to the "
+                "parameter masters if it shall")};
+    }
+    if (auto open = open_host(self, peers)) {
+        return Refusal{.reason = std::move(*open), .may_pass = true};
+    }
+    const PromotionView view{self, peers, rules};
+    return self.facts->uses_gtid ? plan_promotion_by_gtid(view) : plan_promotion_by_place(view);
+}
+
+PromotionChoice decide_promotion(
+    const PromotionInputs& inputs,
+    const ClusterTransition& transition,
+    bool may_wait,
+    std::int64_t now)
+{
+    using Next = PromotionChoice::Next;
+    auto decision = inputs.unread_memory.empty()
+                        ? plan_promotion(inputs.self, inputs.peers, inputs.rules)
+                        : Refusal{.reason = inputs.unread_memory, .may_pass = true};
+    const auto* plan = std::get_if<Plan>(&decision);
+    if (plan != nullptr && (inputs.is_complete || !plan->may_lose())) {
+        return {Next::open, std::move(decision)};
+    }
+    const bool is_all_read = inputs.unread_memory.empty();
+    if (!inputs.is_complete && is_all_read) {
+        return {Next::ask_more, std::move(decision)};
+    }
+    // To wait for a host that may just be starting is cheaper than to fail, which restarts the
+    // candidate's server.
+    const bool may_pass = std::get<Refusal>(decision).may_pass &&
+                          (!is_all_read || may_learn_more(inputs, transition));
+    if (may_wait && may_pass) {
+        return {Next::wait, std::move(decision)};
+    }
+    auto work = find_unapplied(*inputs.self.facts, now);
+    return {work ? Next::put_off : Next::refuse, std::move(decision), std::move(work)};
+}
+
+std::vector<std::string>
+absent_hosts(const PromotionInputs& inputs, const ClusterTransition& transition)
+{
+    auto absent = inputs.rules.hosts;
+    std::erase_if(absent, [&](const std::string& host) {
+        const auto asked = std::ranges::find(inputs.peers, host, &HostFacts::name);
+        const bool has_ended = contains(transition.stop, host) && !contains(transition.start, host);
+        return host == inputs.self.name ||
+               (asked != inputs.peers.end() && (asked->facts || !has_ended));
+    });
+    return absent;
+}
+
+} // namespace mmm::model

@@ -1,0 +1,186 @@
+// SPDX-FileCopyrightText: mmm-ha contributors
+// SPDX-License-Identifier: GPL-2.0-or-later
+#include "lib/model/promotion/obstacles.h"
+
+#include "lib/base/cat.h"
+
+#include <algorithm>
+
+namespace mmm::model {
+
+namespace {
+
+/// Without what closed servers wrote by themselves: both can get that from each other. A slave
+/// never was open, so that on MySQL, too, it is clear what that is.
+HostFacts of_writers(HostFacts host)
+{
+    auto& facts = *host.facts;
+    facts.executed = facts.executed.of_writers().without(facts.fed_in);
+    if (!host.is_master && facts.family == ServerFamily::mysql) {
+        facts.executed = facts.executed.ahead_of(facts.executed.written_by(facts.identity));
+    }
+    if (facts.link) {
+        facts.link->received = facts.link->received.of_writers().without(facts.fed_in);
+    }
+    return host;
+}
+
+std::optional<std::string> divergence(const HostFacts& one, const HostFacts& other)
+{
+    // A master may have got what a slave wrote, which is no reason to miss it there.
+    const auto theirs = only_at(of_writers(other), one);
+    const auto ours = only_at(of_writers(one), other);
+    if (theirs.empty() || ours.empty()) {
+        return std::nullopt;
+    }
+    return cat(
+        one.name,
+        " and ",
+        other.name,
+        " have diverged: only ",
+        other.name,
+        " has ",
+        theirs,
+        ", only ",
+        one.name,
+        " has ",
+        ours,
+        "; decide which data counts, rebuild the other host, then promote");
+}
+
+} // namespace
+
+std::string only_at(const HostFacts& host, const HostFacts& other)
+{
+    const auto known = other.facts->held();
+    auto executed = host.facts->executed.beyond(known);
+    return executed.empty() ? host.facts->held().beyond(known) : executed;
+}
+
+std::optional<std::string> open_host(const HostFacts& self, const std::vector<HostFacts>& peers)
+{
+    const auto open = std::ranges::find_if(
+        peers, [](const HostFacts& peer) { return peer.facts && !peer.facts->read_only; });
+    if (open == peers.end()) {
+        return std::nullopt;
+    }
+    return cat(
+        open->name,
+        " is still open for writes; demote or fence it before ",
+        self.name,
+        " may open");
+}
+
+std::optional<std::string> any_divergence(const std::vector<const HostFacts*>& hosts)
+{
+    for (std::size_t i = 0; i < hosts.size(); ++i) {
+        for (std::size_t k = i + 1; k < hosts.size(); ++k) {
+            if (auto found = divergence(*hosts[i], *hosts[k])) {
+                return found;
+            }
+        }
+    }
+    return std::nullopt;
+}
+
+std::optional<std::string>
+passed_by(const HostFacts& self, const std::vector<const HostFacts*>& peers)
+{
+    for (const auto* peer : peers) {
+        const auto missing = self.facts->executed.passed_by(peer->facts->executed);
+        if (!missing.empty()) {
+            return cat(
+                self.name,
+                " lacks ",
+                missing,
+                ", which ",
+                peer->name,
+                " has, and has later ones, so that replication brings them no more; mmm_clone ",
+                self.name,
+                ", or promote another host");
+        }
+    }
+    return std::nullopt;
+}
+
+std::optional<std::string> broken_applier(const HostFacts& self)
+{
+    const auto& link = self.facts->link;
+    if (!link || link->applier_errno == 0 || self.facts->unapplied().empty()) {
+        return std::nullopt;
+    }
+    return cat(
+        "the applier of ",
+        self.name,
+        " stopped with error ",
+        link->applier_errno,
+        " (",
+        link->applier_error,
+        ") before it executed all it received, up to ",
+        link->received.to_text(),
+        "; repair replication on ",
+        self.name,
+        " or promote another host");
+}
+
+std::optional<std::string> denying_host(const std::vector<HostFacts>& peers)
+{
+    const auto denied = std::ranges::find_if(peers, &HostFacts::denied);
+    if (denied == peers.end()) {
+        return std::nullopt;
+    }
+    return cat(
+        "the server of ",
+        denied->name,
+        " turns the agent away, so that it is unknown what it holds (",
+        denied->error,
+        "); let the agent's account in from every host, then promote");
+}
+
+std::optional<std::string> applying_host(const std::vector<HostFacts>& peers)
+{
+    const auto is_applying = [](const HostFacts& peer) {
+        const auto* link = peer.facts && peer.facts->link ? &*peer.facts->link : nullptr;
+        return link != nullptr && peer.facts->uses_gtid && !link->uses_gtid &&
+               link->applier_running &&
+               (link->receiver == Receiver::stopped ||
+                link->received_place != link->executed_place);
+    };
+    const auto found = std::ranges::find_if(peers, is_applying);
+    if (found == peers.end()) {
+        return std::nullopt;
+    }
+    return cat(
+        found->name,
+        " applies relay log by file and position, so that it is unknown what it holds until its "
+        "replication has stopped again; wait for that, then promote");
+}
+
+std::optional<std::string> unread_host(const std::vector<HostFacts>& peers)
+{
+    const auto unread = std::ranges::find_if(peers, &HostFacts::unread);
+    if (unread == peers.end()) {
+        return std::nullopt;
+    }
+    return cat(
+        "the relay log of ",
+        unread->name,
+        " was not read to its end, so that it is unknown what it holds (",
+        unread->error,
+        "); if it is just long, raise the time-out of promote, of which a third is for reading, or "
+        "let it be applied there (START SLAVE SQL_THREAD); RESET SLAVE ALL there gives it up");
+}
+
+std::optional<std::string> quarantined_self(const HostFacts& self)
+{
+    if (!self.quarantined) {
+        return std::nullopt;
+    }
+    return cat(
+        self.name,
+        " is quarantined with transactions no other host has; mmm_clone ",
+        self.name,
+        " before it may become the writer");
+}
+
+} // namespace mmm::model

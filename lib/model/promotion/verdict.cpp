@@ -1,0 +1,55 @@
+// SPDX-FileCopyrightText: mmm-ha contributors
+// SPDX-License-Identifier: GPL-2.0-or-later
+#include "lib/model/promotion/verdict.h"
+
+#include "lib/base/cat.h"
+
+namespace mmm::model {
+
+void Verdict::refuse(const std::string& reason, bool may_pass)
+{
+    if (!view_.rules.loss_accepted.empty()) {
+        plan.accepted_loss.push_back(cat("accepted ", view_.rules.loss_accepted, ": ", reason));
+    } else if (!refusal) {
+        refusal = Refusal{.reason = reason, .may_pass = may_pass};
+    }
+}
+
+void Verdict::add(const Gap& gap)
+{
+    if (!view_.is_lossless()) {
+        plan.possible_loss.push_back(gap.what);
+        return;
+    }
+    refuse(
+        cat(gap.what,
+            "; ",
+            gap.remedy,
+            ", or give up what only it has: mmm_control promote --accept-loss ",
+            view_.self.name),
+        gap.may_pass);
+}
+
+void Verdict::check_semi_sync()
+{
+    if (view_.is_lossless() && !view_.self.facts->semi_sync.available) {
+        refuse(
+            cat("durability=lossless needs semi-synchronous replication, which the server of ",
+                view_.self.name,
+                " does not have; load its plugins, or set durability=available"));
+    }
+}
+
+void Verdict::open(bool forgets_source)
+{
+    if (view_.self.facts->semi_sync.available) {
+        plan.steps.emplace_back(RequireAcknowledgement{view_.rules.durability});
+    }
+    plan.steps.emplace_back(OpenForWrites{});
+    if (forgets_source) {
+        plan.steps.emplace_back(ForgetSource{});
+    }
+    plan.steps.emplace_back(TakeOverEvents{view_.rules.events});
+}
+
+} // namespace mmm::model

@@ -1,0 +1,27 @@
+// SPDX-FileCopyrightText: mmm-ha contributors
+// SPDX-License-Identifier: GPL-2.0-or-later
+#include "lib/model/server/filters.h"
+
+#include "lib/base/cat.h"
+#include "lib/base/text.h"
+
+#include <algorithm>
+
+namespace mmm::model {
+
+std::string filter_of_data(std::string_view name, std::string_view value)
+{
+    if (value.empty()) {
+        return {};
+    }
+    const auto is_servers_own = [](const std::string& entry) {
+        const auto schema = trim(std::string_view(entry).substr(0, entry.find('.')));
+        return schema == "mysql" || schema == "sys" || schema == "information_schema" ||
+               schema == "performance_schema";
+    };
+    const bool is_harmless = name.find("_ignore_") != std::string_view::npos &&
+                             std::ranges::all_of(split(value, ","), is_servers_own);
+    return is_harmless ? std::string() : cat(name, "=", value);
+}
+
+} // namespace mmm::model

@@ -1,0 +1,16 @@
+// SPDX-FileCopyrightText: mmm-ha contributors
+// SPDX-License-Identifier: GPL-2.0-or-later
+// Settings by which a server leaves changes out of what it replicates or logs. Pure.
+#pragma once
+
+#include <string>
+#include <string_view>
+
+namespace mmm::model {
+
+/// "NAME=VALUE" of a filter, named as in my.cnf, that leaves out data of applications. Empty for a
+/// filter that is not set, or that ignores only the server's own schemas: sites keep accounts apart
+/// in that way.
+std::string filter_of_data(std::string_view name, std::string_view value);
+
+} // namespace mmm::model

@@ -1,0 +1,132 @@
+// SPDX-FileCopyrightText: mmm-ha contributors
+// SPDX-License-Identifier: GPL-2.0-or-later
+#include "lib/model/writer/survey.h"
+
+#include "lib/base/cat.h"
+#include "lib/base/text.h"
+
+#include <algorithm>
+#include <utility>
+
+namespace mmm::model {
+
+namespace {
+
+bool is_connected(const HostFacts& member, const HostFacts& writer)
+{
+    return member.facts && member.replicates_from(writer) &&
+           member.facts->link->receiver == Receiver::running;
+}
+
+/// A server counts the replicas that acknowledge, and does not say which they are. The connection
+/// of a lost member lingers for minutes, so each connection from a member's address that no member
+/// owns up to may be one of those counted.
+std::string find_strangers(const WriterSurvey& survey)
+{
+    const auto foreign = foreign_readers(survey.readers, survey.known_hosts);
+    std::ptrdiff_t connected = 0;
+    std::ptrdiff_t acknowledging = 0;
+    for (const auto& member : survey.members) {
+        if (is_connected(member, survey.self)) {
+            ++connected;
+            acknowledging += member.facts->semi_sync.replica_enabled ? 1 : 0;
+        }
+    }
+    const auto lingering =
+        std::max<std::ptrdiff_t>(std::ssize(survey.readers) - std::ssize(foreign) - connected, 0);
+    const auto counted =
+        std::min(survey.self.facts->semi_sync.replicas, survey.after.semi_sync.replicas);
+    if (foreign.empty() || std::cmp_less_equal(counted, acknowledging + lingering)) {
+        return {};
+    }
+    return cat("a replica outside the cluster (", join(foreign, " or "), ") acknowledges commits");
+}
+
+/// Empty when the writer's log continues what the member has.
+std::string
+why_cut_off(const HostFacts& member, const ServerFacts& writer, const ServerFacts& after)
+{
+    const auto& theirs = *member.facts;
+    if (const auto purged = writer.purged.ahead_of(theirs.held()); !purged.empty()) {
+        return cat(
+            member.name,
+            " lacks ",
+            purged.to_text(),
+            ", which the writer's binary log does not have (the log was purged, or a dump has set "
+            "GTID_PURGED)");
+    }
+    // MySQL counts a commit as executed only when a replica has it.
+    const bool has_more = theirs.executed.beyond_has_writes_of(after.identity, after.executed) &&
+                          theirs.executed.count_beyond(after.executed) > after.semi_sync.waiting;
+    return has_more ? cat(member.name,
+                          " has transactions of the writer that the writer's binary log has "
+                          "forgotten (RESET MASTER?)")
+                    : std::string();
+}
+
+bool has_all_of(const HostFacts& member, const HostFacts& writer)
+{
+    if (!is_connected(member, writer) || !why_no_source(*member.facts).empty()) {
+        return false;
+    }
+    return writer.facts->uses_gtid
+               ? member.facts->held().covers(writer.facts->executed.of_writers())
+               : member.facts->link->received_place >= writer.facts->binlog_place;
+}
+
+} // namespace
+
+std::vector<std::string> foreign_readers(
+    const std::vector<std::string>& readers, const std::vector<std::string>& known_hosts)
+{
+    auto foreign = readers;
+    std::erase_if(foreign, [&](const std::string& reader) {
+        return std::ranges::any_of(known_hosts, [&](const std::string& host) {
+            return to_lower(reader).starts_with(to_lower(host) + ".") ||
+                   to_lower(reader) == to_lower(host);
+        });
+    });
+    return foreign;
+}
+
+WriterFindings judge_survey(const WriterSurvey& survey)
+{
+    WriterFindings findings;
+    findings.strangers = find_strangers(survey);
+    bool is_any_continued = false;
+    for (const auto& member : survey.members) {
+        if (!member.facts) {
+            continue;
+        }
+        const auto why = why_cut_off(member, *survey.self.facts, survey.after);
+        if (why.empty()) {
+            is_any_continued = true;
+            findings.is_covered = findings.is_covered || has_all_of(member, survey.self);
+        } else {
+            findings.cut_off.push_back(cat(why, "; mmm_clone ", member.name));
+            findings.broken_log = findings.broken_log.value_or(why);
+        }
+    }
+    if (is_any_continued) {
+        findings.broken_log = "";
+    }
+    return findings;
+}
+
+WriterRecord amend_term(
+    WriterRecord term,
+    const WriterFindings& findings,
+    Durability waits,
+    const std::string& log_fault)
+{
+    if (!findings.strangers.empty() || findings.is_covered) {
+        term.strangers = findings.strangers;
+    }
+    if (waits == Durability::available || findings.is_covered) {
+        term.durability = waits;
+    }
+    term.broken_log = log_fault.empty() ? findings.broken_log.value_or(term.broken_log) : log_fault;
+    return term;
+}
+
+} // namespace mmm::model

@@ -1,0 +1,166 @@
+// SPDX-FileCopyrightText: mmm-ha contributors
+// SPDX-License-Identifier: GPL-2.0-or-later
+#include "lib/node/term_store.h"
+
+#include "lib/base/cat.h"
+#include "lib/base/in_parallel.h"
+#include "lib/base/text.h"
+#include "lib/config/history_file.h"
+#include "lib/model/host/attribute_names.h"
+
+#include <poll.h>
+
+#include <algorithm>
+
+namespace mmm::mysql {
+
+namespace {
+
+/// Nothing for an attribute that is not set.
+Result<std::optional<model::WriterRecord>> record_in(const Result<std::string>& text)
+{
+    if (!text || text->empty()) {
+        return text ? Result<std::optional<model::WriterRecord>>() : text.error();
+    }
+    auto record = model::WriterRecord::parse(*text);
+    return record ? Result(std::optional(*std::move(record))) : std::move(record).error();
+}
+
+} // namespace
+
+TermStore::TermStore(const Settings& settings)
+    : resource_(settings.resource)
+    , masters_(settings.masters)
+{
+}
+
+Result<model::Terms>
+TermStore::read(Deadline deadline, const std::vector<std::string>& others) const
+{
+    auto hosts = masters_;
+    std::ranges::copy_if(others, std::back_inserter(hosts), [this](const auto& host) {
+        return !contains(masters_, host);
+    });
+    std::vector<Result<std::optional<model::WriterRecord>>> records(hosts.size());
+    Result<std::vector<model::WriterRecord>> openings;
+    std::vector<std::function<void()>> tasks{[&] { openings = read_openings(deadline); }};
+    for (std::size_t i = 0; i < hosts.size(); ++i) {
+        tasks.emplace_back([&, i] { records[i] = read_record(hosts[i], deadline); });
+    }
+    for_each_in_parallel(tasks, [](const std::function<void()>& task) { task(); });
+    model::Terms terms;
+    for (auto& record : records) {
+        if (!record) {
+            return std::move(record).error();
+        }
+        if (*record) {
+            terms.recorded.push_back(**std::move(record));
+        }
+    }
+    if (!openings) {
+        return std::move(openings).error();
+    }
+    terms.told = *std::move(openings);
+    // Of a late record the history may be all that is left. One that cannot be read tells nothing.
+    if (const auto last = terms.are_written_first(masters_) ? std::nullopt : terms.last()) {
+        if (auto behind =
+                model::record_behind(*last, config::HistoryFile(resource_).read().value_or({}))) {
+            terms.told.push_back(*std::move(behind));
+        }
+    }
+    return terms;
+}
+
+Result<std::optional<model::WriterRecord>> TermStore::read_last(Deadline deadline) const
+{
+    const auto terms = read(deadline);
+    return terms ? Result(terms->last()) : terms.error();
+}
+
+Result<std::optional<model::WriterRecord>>
+TermStore::read_record(const std::string& host, Deadline deadline) const
+{
+    const auto name = model::attribute_name("writer", resource_);
+    auto record = record_in(tools_.read_permanent_attribute(name, host, deadline));
+    if (record || record.error().code != Errc::malformed_input) {
+        return record;
+    }
+    // No host starts or is promoted meanwhile: without the record old data may pass for the latest.
+    return Error{
+        Errc::malformed_input,
+        cat(record.error().message,
+            ": the node attribute ",
+            name,
+            " of ",
+            host,
+            " was changed by hand; when you are sure that a host with the latest data is up, "
+            "remove it (pcs node attribute ",
+            host,
+            " ",
+            name,
+            "=) and clean up the resource's failures")};
+}
+
+Result<> TermStore::record(const model::WriterRecord& term, Deadline deadline) const
+{
+    constexpr int pause_ms = 100;
+    constexpr int most_tries = 5;
+    const auto name = model::attribute_name("writer", resource_);
+    for (int tries = 1;; ++tries) {
+        auto written = tools_.set_permanent_attribute(name, term.to_text(), term.writer, deadline);
+        if (written || tries == most_tries || deadline.passed()) {
+            return written;
+        }
+        ::poll(nullptr, 0, pause_ms);
+    }
+}
+
+Result<> TermStore::amend(
+    const std::string& host,
+    const std::function<void(model::WriterRecord&)>& change,
+    Deadline deadline) const
+{
+    const auto before = read_record(host, deadline);
+    if (!before || !*before) {
+        return before ? Error{Errc::conflict, cat("no term of ", host, " is on record")}
+                      : before.error();
+    }
+    auto term = **before;
+    change(term);
+    return term == **before ? Result<>() : record(term, deadline);
+}
+
+Result<std::optional<model::WriterRecord>>
+TermStore::read_opening(const std::string& host, Deadline deadline) const
+{
+    return record_in(
+        tools_.read_node_attribute(model::attribute_name("opened", resource_), host, deadline));
+}
+
+Result<> TermStore::tell_opening(const model::WriterRecord& term, Deadline deadline) const
+{
+    return tools_.set_private_attribute(
+        model::attribute_name("opened", resource_), term.to_text(), deadline);
+}
+
+Result<std::vector<model::WriterRecord>> TermStore::read_openings(Deadline deadline) const
+{
+    const auto told =
+        tools_.read_attribute_of_all(model::attribute_name("opened", resource_), deadline);
+    if (!told) {
+        return told.error();
+    }
+    std::vector<model::WriterRecord> openings;
+    for (const auto& [host, text] : *told) {
+        auto opening = record_in(text);
+        if (!opening) {
+            return std::move(opening).error();
+        }
+        if (*opening) {
+            openings.push_back(**std::move(opening));
+        }
+    }
+    return openings;
+}
+
+} // namespace mmm::mysql

@@ -1,0 +1,156 @@
+// SPDX-FileCopyrightText: mmm-ha contributors
+// SPDX-License-Identifier: GPL-2.0-or-later
+#include "ocf-agent/mysql/host/promise_watch.h"
+
+#include "lib/base/background.h"
+#include "lib/base/cat.h"
+#include "lib/base/clock.h"
+#include "lib/base/log.h"
+#include "lib/base/subprocess.h"
+#include "lib/base/text.h"
+#include "lib/model/server/preflight.h"
+#include "lib/node/agent_state.h"
+#include "ocf-agent/mysql/host/report.h"
+#include "ocf-agent/mysql/server/budgets.h"
+
+#include <algorithm>
+#include <filesystem>
+
+namespace mmm::mysql {
+
+namespace {
+
+namespace fs = std::filesystem;
+
+constexpr std::int64_t variables_interval_ms = 30000;
+constexpr std::int64_t host_interval_ms = 900000;
+
+bool is_time_for(std::int64_t done_at_ms, std::int64_t interval_ms)
+{
+    return done_at_ms == 0 || uptime_ms() - done_at_ms >= interval_ms;
+}
+
+std::vector<model::Doubt> doubts_of(const model::PreflightHost& host)
+{
+    std::vector<model::Doubt> doubts;
+    for (auto& fault : model::promise_faults(host)) {
+        doubts.push_back({std::move(fault.text)});
+    }
+    return doubts;
+}
+
+void look_at_variables(
+    const std::string& resource, db::Server& server, const model::HostFacts& self)
+{
+    const auto read = server.read_variables();
+    auto doubts = read ? doubts_of({self.name, self.address, self.is_master, self.facts, *read})
+                       : std::vector<model::Doubt>{{cat("not checked: ", read.error().message)}};
+    if (const auto& link = self.facts->link; self.is_master && link && !link->filter.empty()) {
+        doubts.push_back(
+            {cat("its replication leaves changes out (",
+                 link->filter,
+                 "), so it cannot take over without a loss; remove the filter, then mmm_clone ",
+                 self.name),
+             true});
+    }
+    update_agent_state(resource, [&](AgentState& state) {
+        state.promise.variables_at_ms = uptime_ms();
+        state.promise.log_fault = read ? model::log_fault(*read) : state.promise.log_fault;
+        want_doubts(resource, state.promise.variable_doubts, doubts, state);
+    });
+}
+
+void look_at_host(const ocf::Call& call, const Settings& settings)
+{
+    std::vector<model::Doubt> doubts;
+    const auto tables = find_tables_without_transactions(settings.datadir);
+    if (!tables) {
+        doubts.push_back({cat("not checked: the tables' engines: ", tables.error().message)});
+    } else if (!tables->empty()) {
+        doubts.push_back({model::engines_fault(*tables)});
+    }
+    const auto lease = settings.is_master(call.environment.node)
+                           ? find_lease_fault(settings, Deadline::after(tool_budget))
+                           : Result<std::optional<std::string>>();
+    if (!lease || *lease) {
+        doubts.push_back({lease ? **lease : cat("not checked: lease: ", lease.error().message)});
+    }
+    const auto& resource = call.environment.resource;
+    update_agent_state(resource, [&](AgentState& state) {
+        want_doubts(resource, state.promise.host_doubts, doubts, state);
+    });
+}
+
+} // namespace
+
+void look_at_promise(
+    const ocf::Call& call,
+    const Settings& settings,
+    db::Server& server,
+    const model::HostFacts& self)
+{
+    const auto& resource = call.environment.resource;
+    const auto last = read_agent_state(resource).promise;
+    const bool filters = self.is_master && self.facts->link && !self.facts->link->filter.empty();
+    const bool is_told =
+        std::ranges::any_of(model::parse_doubts(last.variable_doubts), &model::Doubt::is_gap);
+    if (filters != is_told || is_time_for(last.variables_at_ms, variables_interval_ms)) {
+        look_at_variables(resource, server, self);
+    }
+    // A finding is looked at more often, so that it ends soon after its cause.
+    const auto interval_ms =
+        last.host_doubts.empty() ? host_interval_ms : 2 * variables_interval_ms;
+    if (call.environment.promotable && is_time_for(last.host_at_ms, interval_ms)) {
+        update_agent_state(
+            resource, [](AgentState& state) { state.promise.host_at_ms = uptime_ms(); });
+        log::failure(run_in_background("mmm-judge", {}, [=] { look_at_host(call, settings); }));
+    }
+}
+
+Result<std::vector<std::string>> find_tables_without_transactions(const std::string& datadir)
+{
+    constexpr std::size_t enough = 5;
+    std::vector<std::string> tables;
+    std::error_code failed;
+    for (fs::directory_iterator schema(datadir, failed);
+         !failed && schema != fs::directory_iterator();
+         schema.increment(failed)) {
+        const auto name = schema->path().filename().string();
+        if (name == "mysql" || name == "sys" || name.starts_with('.') || name.starts_with('#')) {
+            continue;
+        }
+        std::error_code no_schema; // a file, or a schema that has just been dropped
+        for (fs::directory_iterator file(schema->path(), no_schema);
+             !no_schema && file != fs::directory_iterator() && tables.size() < enough;
+             file.increment(no_schema)) {
+            const auto& path = file->path();
+            if ((path.extension() == ".MYI" || path.extension() == ".MAI") &&
+                !path.stem().string().starts_with('#')) {
+                tables.push_back(cat(name, ".", path.stem().string()));
+            }
+        }
+    }
+    if (failed) {
+        return Error{
+            Errc::no_permission, cat("could not read \"", datadir, "\": ", failed.message())};
+    }
+    std::ranges::sort(tables);
+    return tables;
+}
+
+Result<std::optional<std::string>> find_lease_fault(const Settings& settings, Deadline deadline)
+{
+    const auto said =
+        run_program({"/usr/sbin/corosync-cmapctl", "-g", "runtime.config.totem.token"}, deadline);
+    if (!said) {
+        return said.error();
+    }
+    const auto words = split(said->standard_output); // "NAME (u32) = 3000"
+    const auto token = words.empty() ? std::nullopt : parse_number<std::int64_t>(words.back());
+    if (said->exit_status != 0 || !token) {
+        return Error{Errc::unreachable, "Corosync does not tell its token time-out"};
+    }
+    return model::lease_fault(settings.lease, std::chrono::milliseconds(*token));
+}
+
+} // namespace mmm::mysql

@@ -1,0 +1,60 @@
+// SPDX-FileCopyrightText: mmm-ha contributors
+// SPDX-License-Identifier: GPL-2.0-or-later
+#include "ocf-agent/mysql/memory/homecoming.h"
+
+#include "lib/base/text.h"
+#include "lib/node/note_store.h"
+#include "lib/node/term_store.h"
+#include "ocf-agent/mysql/memory/cluster_memory.h"
+#include "ocf-agent/mysql/server/budgets.h"
+
+#include <algorithm>
+
+namespace mmm::mysql {
+
+namespace {
+
+/// A power cut of all hosts can take the newest record out of the configuration, and a released
+/// version may not have written it yet. The others must not take the writer before for the last
+/// one.
+Result<> restore_own_record(const Settings& settings, const model::Terms& terms, Deadline deadline)
+{
+    const auto notes = read_host_notes(settings.resource);
+    const auto known = terms.last();
+    if (!notes || !notes->term.record || !known) {
+        return notes ? Result<>() : notes.error();
+    }
+    const auto& own = *notes->term.record;
+    // This host may know of the move from its own history alone.
+    const auto kept = std::ranges::find(terms.recorded, own.writer, &model::WriterRecord::writer);
+    const bool is_missing = known->writer == own.writer && known->move == own.move
+                                ? kept == terms.recorded.end() || kept->move < own.move
+                                : model::follows_directly(own, *known);
+    return is_missing ? TermStore(settings).record(own, deadline) : Result<>();
+}
+
+} // namespace
+
+Result<std::optional<model::WriterRecord>>
+announce_return(const ocf::Call& call, const Settings& settings)
+{
+    const auto& node = call.environment.node;
+    const ClusterMemory memory(call.environment.resource);
+    const auto deadline = call.deadline.within(tool_budget);
+    // A closing that stayed would pass for the bound of a server that has been started since.
+    auto done = memory.forget_closing(deadline);
+    done = done ? memory.forget_departure(node, deadline) : std::move(done);
+    const auto terms =
+        done ? TermStore(settings).read(deadline, call.environment.lists.all) : done.error();
+    if (!terms) {
+        return terms.error();
+    }
+    auto last = terms->last();
+    done = restore_own_record(settings, *terms, deadline);
+    if (done && last && contains(last->absent, node)) {
+        done = memory.write_return(node, last->move, deadline);
+    }
+    return done ? Result(std::move(last)) : done.error();
+}
+
+} // namespace mmm::mysql

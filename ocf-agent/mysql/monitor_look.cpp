@@ -1,0 +1,182 @@
+// SPDX-FileCopyrightText: mmm-ha contributors
+// SPDX-License-Identifier: GPL-2.0-or-later
+#include "ocf-agent/mysql/monitor_look.h"
+
+#include "lib/base/cat.h"
+#include "lib/base/clock.h"
+#include "lib/base/log.h"
+#include "lib/base/text.h"
+#include "lib/node/note_store.h"
+#include "lib/node/observe.h"
+#include "ocf-agent/mysql/actions.h"
+#include "ocf-agent/mysql/host/judge.h"
+#include "ocf-agent/mysql/host/power_notes.h"
+#include "ocf-agent/mysql/host/promise_watch.h"
+#include "ocf-agent/mysql/host/reach.h"
+#include "ocf-agent/mysql/host/report_check.h"
+#include "ocf-agent/mysql/memory/lease_notes.h"
+#include "ocf-agent/mysql/memory/recorder.h"
+#include "ocf-agent/mysql/replication/reconcile.h"
+#include "ocf-agent/mysql/replication/salvage.h"
+#include "ocf-agent/mysql/replication/writers_chores.h"
+#include "ocf-agent/runtime/open_server.h"
+
+#include <chrono>
+
+namespace mmm::mysql {
+
+namespace {
+
+using ocf::ExitCode;
+using ocf::Outcome;
+using std::chrono::milliseconds;
+
+/// In which the cluster takes the role from a writer that somebody has closed.
+constexpr milliseconds time_to_move{6000};
+
+/// Somebody opened a server that is not the writer. Two writers are worse than a refused write.
+Result<> close_again(
+    const ocf::Call& call, const Settings& settings, db::Server& server, model::ServerFacts& facts)
+{
+    log::error(cat(
+        call.environment.node,
+        " was open for writes without being promoted: closing it; find out who set read_only=OFF"));
+    auto closed = server.close_for_writes(settings.kill_grace);
+    if (!closed) {
+        return closed;
+    }
+    facts.read_only = true;
+    return {};
+}
+
+/// Left alone while another action or a follower in the background is at it.
+void keep_replication(
+    const ocf::Call& call,
+    const Settings& settings,
+    db::Server& server,
+    const model::HostFacts& self)
+{
+    if (current_order(call).kind == model::AdminOrder::Kind::offline) {
+        return; // the operator wants it to stand still; judging sees to that
+    }
+    const auto lock = lock_replication(call.environment.resource, Deadline::after({}));
+    if (lock && self.facts->read_only) {
+        reconcile(call, settings, server, self);
+    } else if (lock) {
+        do_writers_chores(call, settings, server, self);
+    }
+}
+
+Outcome preflight_outcome(const ocf::Call& call, const Settings& settings, ExitCode code)
+{
+    auto faults = run_preflight(call, settings);
+    if (!faults || faults->empty()) {
+        return Outcome::of(code);
+    }
+    for (const auto& fault : *faults) {
+        log::warning(fault);
+    }
+    return Outcome{
+        code == ExitCode::promoted ? ExitCode::degraded_promoted : ExitCode::degraded,
+        join(*faults, "; ")};
+}
+
+/// By its score another master is better now, and the cluster moves the role as it does on demand.
+/// A failure would first restart this server. That is left for a cluster that moves nothing.
+Outcome judge_closed_writer(const ocf::Call& call, const Settings& settings)
+{
+    const auto& resource = call.environment.resource;
+    if (const auto ended = lease_end(resource); !ended.empty()) {
+        return Outcome::failure(
+            ExitCode::failed_promoted, cat("mmm_mond closed the writer: ", ended));
+    }
+    const auto now = uptime_ms();
+    auto since = now;
+    log::failure(change_role(resource, [&](model::Role& role) {
+        since = role.closed_since_ms == 0 ? now : role.closed_since_ms;
+        role.closed_since_ms = since;
+    }));
+    const bool may_move = settings.masters.size() > 1 && now - since < time_to_move.count();
+    return Outcome{
+        may_move ? ExitCode::degraded_promoted : ExitCode::failed_promoted,
+        "the writer was set read-only by somebody else"};
+}
+
+void tend_host(
+    const ocf::Call& call,
+    const Settings& settings,
+    db::Server& server,
+    const model::HostFacts& self)
+{
+    const auto& resource = call.environment.resource;
+    const auto& facts = *self.facts;
+    if (read_agent_state(resource).host.state == model::HostState::unknown) {
+        log::failure(recall_quarantine(resource)); // somebody else may have started the server
+    }
+    if (!facts.read_only) {
+        log::failure(
+            change_role(resource, [&](model::Role& role) { role.is_seen_open(self.name); }));
+        finish_telling(call);
+        // For the writer's address: an older version of this agent may have opened the server.
+        if (call.environment.expects_promoted() && !ocf::is_server_open(resource)) {
+            ocf::note_open_server(resource);
+        }
+    } else if (read_agent_state(resource).role.writer.empty()) {
+        resume_salvage(call, settings, facts);
+    }
+    look_at_promise(call, settings, server, self);
+    keep_replication(call, settings, server, self);
+    settle_power_loss(call, facts);
+    judge_server(call, settings, server, facts, {});
+    look_at_neighbours(call, settings, facts);
+    check_report(call);
+}
+
+} // namespace
+
+Outcome unreadable(const ocf::Call& call, const Settings& settings, const Error& error)
+{
+    if (error.code != Errc::conflict && !keeps_agent_out(error.code)) {
+        return Outcome::failure(
+            ExitCode::generic, cat("the server does not answer: ", error.message));
+    }
+    if (call.environment.is_probe()) {
+        log::warning(error.message);
+        const bool was_writer =
+            read_agent_state(call.environment.resource).role.writer == call.environment.node;
+        return Outcome::of(was_writer ? ExitCode::promoted : ExitCode::success);
+    }
+    if (keeps_agent_out(error.code)) {
+        judge_kept_out(call, settings, error, {});
+    }
+    return Outcome{
+        call.environment.expects_promoted() ? ExitCode::degraded_promoted : ExitCode::degraded,
+        error.message};
+}
+
+Outcome look_inside(const ocf::Call& call, const Settings& settings, db::Server& server)
+{
+    auto self = observe_local(settings, call.environment.node, server);
+    if (!self.facts) {
+        return unreadable(
+            call, settings, Error{self.denied ? Errc::query_failed : Errc::timeout, self.error});
+    }
+    if (!self.facts->read_only && call.environment.expects_unpromoted()) {
+        if (auto closed = close_again(call, settings, server, *self.facts); !closed) {
+            return Outcome::failure(closed.error());
+        }
+    }
+    if (!call.environment.is_probe()) {
+        tend_host(call, settings, server, self);
+    } else if (!self.facts->read_only && call.environment.promotable) {
+        check_report_of_writer(call);
+    }
+    if (self.facts->read_only && call.environment.expects_promoted()) {
+        return judge_closed_writer(call, settings);
+    }
+    const auto code = self.facts->read_only ? ExitCode::success : ExitCode::promoted;
+    return call.environment.check_level >= preflight_level ? preflight_outcome(call, settings, code)
+                                                           : Outcome::of(code);
+}
+
+} // namespace mmm::mysql

@@ -1,0 +1,184 @@
+// SPDX-FileCopyrightText: mmm-ha contributors
+// SPDX-License-Identifier: GPL-2.0-or-later
+#include "ocf-agent/mysql/recovery/launch.h"
+
+#include "lib/base/cat.h"
+#include "lib/base/log.h"
+#include "lib/node/binlog_archive.h"
+#include "lib/node/observe.h"
+#include "ocf-agent/mysql/recovery/roll_back.h"
+#include "ocf-agent/mysql/recovery/slow_start.h"
+#include "ocf-agent/mysql/server/disk_room.h"
+#include "ocf-agent/mysql/server/server_process.h"
+
+#include <poll.h>
+
+#include <utility>
+
+namespace mmm::mysql {
+
+namespace {
+
+using std::chrono::milliseconds;
+
+/// It has nothing to do but to end.
+constexpr std::chrono::seconds patience_with_closed_server{10};
+constexpr milliseconds poll_interval{10};
+/// So often a server may end by itself when it shall take back what nobody acknowledged.
+constexpr int most_ends = 2;
+
+/// Connects as soon as the server listens: a crash recovery may take long. Ends at once when the
+/// process is gone.
+Result<std::unique_ptr<db::Server>> wait_until_ready(
+    const Settings& settings,
+    pid_t pid,
+    const std::vector<LogEnd>& logs,
+    Deadline deadline,
+    WorkWatch& work)
+{
+    for (;;) {
+        auto server = connect_local(settings, deadline, deadline.remaining());
+        if (server ||
+            (server.error().code != Errc::unreachable && server.error().code != Errc::timeout)) {
+            return server;
+        }
+        if (!is_alive(pid)) {
+            return ended_start(read_server_words(settings, logs));
+        }
+        if (deadline.passed()) {
+            return Error{
+                Errc::timeout,
+                cat("the server is still starting (crash recovery?); ",
+                    read_server_words(settings, logs).file,
+                    " shows how far it is")};
+        }
+        static_cast<void>(work.idle());
+        ::poll(nullptr, 0, static_cast<int>(poll_interval.count()));
+    }
+}
+
+struct Launched {
+    pid_t pid;
+    Recovery recovery;
+};
+
+Result<Launched> launch(const ocf::Call& call, const Settings& settings)
+{
+    if (const auto killed = find_killed_server(settings)) {
+        return Error{
+            Errc::refused,
+            cat("what is left of the server that was killed (pid ",
+                *killed,
+                ") waits for its disk in the kernel; look at the disk of ",
+                settings.datadir)};
+    }
+    // It would wait for room, and the cluster for it, whatever happens elsewhere meanwhile.
+    if (!has_room(settings.datadir)) {
+        return Error{
+            Errc::refused,
+            cat("no room is left in ", settings.datadir, "; make room, then it is started again")};
+    }
+    const auto recovery = prepare_recovery(call, settings);
+    const auto pid = recovery ? launch_server(settings, *recovery) : recovery.error();
+    return pid ? Result<Launched>({*pid, *recovery}) : Result<Launched>(pid.error());
+}
+
+Arrival await(const Settings& settings, pid_t pid, std::vector<LogEnd> logs, Deadline deadline)
+{
+    WorkWatch work(pid);
+    auto server = wait_until_ready(settings, pid, logs, deadline, work);
+    return {pid, work.idle(), std::move(server), std::move(logs)};
+}
+
+/// MariaDB does not start when it would have to take back what stands before something that is no
+/// transaction, as a DDL statement or a write to a MyISAM table. With all that kept it does. What
+/// nobody else has sets the host apart when it looks at the writer.
+Arrival await_without_roll_back(const ocf::Call& call, const Settings& settings, Arrival failed)
+{
+    const auto crashed = untold_crashed_log(call.environment.resource);
+    if (!crashed || !is_as_crashed(*crashed)) {
+        return failed;
+    }
+    const auto why = failed.server.error().message;
+    Arrival arrival = std::move(failed);
+    // Something else may have been in its way, so a server that ended by itself is tried twice.
+    int ended = was_killed(arrival.pid) ? 0 : 1;
+    while (!call.deadline.passed()) {
+        const auto recovery = ended < most_ends ? Recovery::roll_back : Recovery::commit;
+        auto logs = ends_of_logs(settings);
+        const auto pid = launch_server(settings, recovery);
+        if (!pid) {
+            return arrival;
+        }
+        arrival = await(settings, *pid, std::move(logs), call.deadline);
+        if (recovery == Recovery::commit) {
+            break;
+        }
+        const bool has_ended = !arrival.server && !is_alive(arrival.pid);
+        if (!has_ended || !is_as_crashed(*crashed)) {
+            return arrival;
+        }
+        ended += was_killed(arrival.pid) ? 0 : 1;
+    }
+    if (arrival.server) {
+        log::warning(
+            cat("crash recovery could not take back what no other host had acknowledged (",
+                why,
+                "): it is kept, and compared with the writer's data"));
+    }
+    return arrival;
+}
+
+/// What MySQL had committed is there all the same, though its log was cut off before the start. A
+/// server that misses it in its log refuses replicas that lack it, for good ("purged"). So the log
+/// gets it back while no server runs, and the server starts once more.
+Arrival start_with_whole_log(const ocf::Call& call, const Settings& settings, Arrival begun)
+{
+    const auto crashed = untold_crashed_log(call.environment.resource);
+    const auto facts =
+        crashed ? (*begun.server)->read_facts() : Result<model::ServerFacts>(Error{});
+    if (!facts || facts->family != model::ServerFamily::mysql ||
+        !lacks_committed(*crashed, facts->executed)) {
+        return begun;
+    }
+    begun.server->reset();
+    // Nobody has written there since, so that it may be killed as well.
+    auto completed = end_server(
+        settings, begun.pid, call.deadline.within(patience_with_closed_server), call.deadline);
+    // In this order: a start that is killed in between leaves a log that still lacks something, and
+    // the next one does it again.
+    completed =
+        completed ? go_on_behind(*crashed, facts->identity.server_id) : std::move(completed);
+    completed = completed ? put_back(*crashed, facts->executed) : std::move(completed);
+    if (!completed) {
+        log::warning(
+            cat("the binary log still lacks what the server had committed: ",
+                completed.error().message));
+    }
+    auto logs = ends_of_logs(settings);
+    const auto pid = launch_server(settings, Recovery::commit);
+    return pid ? await(settings, *pid, std::move(logs), call.deadline)
+               : Arrival{0, {}, pid.error()};
+}
+
+} // namespace
+
+Result<Arrival>
+bring_up_server(const ocf::Call& call, const Settings& settings, std::optional<pid_t> running)
+{
+    auto logs = ends_of_logs(settings);
+    const auto launched =
+        running ? Result<Launched>({*running, Recovery::commit}) : launch(call, settings);
+    if (!launched) {
+        return launched.error();
+    }
+    auto arrival = await(settings, launched->pid, std::move(logs), call.deadline);
+    if (!arrival.server && launched->recovery == Recovery::roll_back && !is_alive(arrival.pid)) {
+        return await_without_roll_back(call, settings, std::move(arrival));
+    }
+    // Also after a start that was killed.
+    return arrival.server && !running ? start_with_whole_log(call, settings, std::move(arrival))
+                                      : std::move(arrival);
+}
+
+} // namespace mmm::mysql

@@ -1,0 +1,210 @@
+// SPDX-FileCopyrightText: mmm-ha contributors
+// SPDX-License-Identifier: GPL-2.0-or-later
+#include "ocf-agent/mysql/recovery/roll_back.h"
+
+#include "lib/base/cat.h"
+#include "lib/base/clock.h"
+#include "lib/base/log.h"
+#include "lib/model/recovery/roll_back.h"
+#include "lib/node/binlog_archive.h"
+#include "lib/node/log_files.h"
+#include "lib/node/note_store.h"
+#include "lib/node/observe.h"
+#include "lib/node/term_store.h"
+#include "ocf-agent/mysql/memory/recorder.h"
+#include "ocf-agent/mysql/server/budgets.h"
+
+#include <optional>
+
+namespace mmm::mysql {
+
+namespace {
+
+/// Nothing while there is no writer that can be asked, or no GTID to know them by.
+std::optional<model::Transactions>
+writers_transactions(const ocf::Call& call, const Settings& settings)
+{
+    const auto writer = call.environment.coming_promoted();
+    if (!writer || *writer == call.environment.node) {
+        return std::nullopt;
+    }
+    const auto seen = observe_hosts(settings, {*writer}, call.deadline.within(tool_budget));
+    const auto& facts = seen.front().facts;
+    return facts && facts->uses_gtid ? std::optional(facts->executed) : std::nullopt;
+}
+
+/// For a server that has taken so long that the start went on in the background
+/// (start_with_whole_log() otherwise). Clients may have been told of what it had committed.
+Result<> put_back_committed(db::Server& server, const CrashedLog& log)
+{
+    const auto facts = server.read_facts();
+    if (!facts) {
+        return facts.error();
+    }
+    return facts->family == model::ServerFamily::mysql ? put_back(log, facts->executed)
+                                                       : Result<>();
+}
+
+/// While the writer cannot be asked: with durability=lossless the last one had all that counts when
+/// it opened, and has got nothing from this host since.
+std::optional<model::Transactions> last_writers_transactions(
+    const ocf::Call& call, const Settings& settings, const model::StartSituation& situation)
+{
+    auto theirs = writers_transactions(call, settings);
+    const auto* term = theirs ? nullptr : model::later_term(situation);
+    return term != nullptr && term->durability == model::Durability::lossless ? term->opened
+                                                                              : std::move(theirs);
+}
+
+void keep_rolled_back(
+    const ocf::Call& call, std::string transactions, std::uint64_t count, const CrashedLog& log)
+{
+    model::LossEntry loss;
+    loss.time_ms = wall_clock_ms();
+    loss.host = call.environment.node;
+    loss.transactions = std::move(transactions);
+    loss.count = count;
+    loss.fate = model::LossEntry::Fate::rolled_back;
+    loss.archive = log.copy;
+    keep_loss(call.environment.resource, loss);
+}
+
+Result<> note_lost_own(const std::string& resource)
+{
+    return change_notes(resource, [](model::HostNotes& notes) { notes.has_lost_own = true; });
+}
+
+/// Errors: the host cannot note that it has lost transactions, and would reuse their GTIDs.
+Result<> tell_cut_off(
+    const ocf::Call& call, const Settings& settings, db::Server& server, const CrashedLog& log)
+{
+    const auto& resource = call.environment.resource;
+    const auto cut = cut_off_since(log);
+    if (!cut) {
+        log::error(cut.error().message);
+        if (cut.error().code == Errc::unsupported) {
+            keep_rolled_back(call, "unknown transactions (the binary log is encrypted)", 0, log);
+        }
+        return note_lost_own(resource);
+    }
+    log::failure(server.forget_taken_back(*cut));
+    // Crash recovery also rolls back what replicas have and this server had not noted as committed.
+    const auto theirs = cut->empty() ? std::nullopt : writers_transactions(call, settings);
+    const auto rolled_back = model::sort_rolled_back(*cut, theirs.value_or(model::Transactions()));
+    if (rolled_back.lost.empty()) {
+        auto noted = change_notes(resource, [&](model::HostNotes& notes) {
+            notes.rolled_back_harmlessly(rolled_back.to_come);
+        });
+        if (noted) {
+            drop_copy(log);
+        }
+        return noted;
+    }
+    const auto transactions = model::names_of(rolled_back.lost);
+    keep_rolled_back(call, transactions, rolled_back.lost.size(), log);
+    log::warning(
+        cat("crash recovery rolled back ",
+            rolled_back.lost.size(),
+            " transactions that no other host is known to have: ",
+            transactions,
+            "; they are kept in ",
+            log.copy));
+    return note_lost_own(resource);
+}
+
+/// A host that was away when the next writer opened may have what is lost here. What this server
+/// writes later must not have the same names, or that host would take it for the same.
+void write_under_new_names(const Settings& settings)
+{
+    if (auto removed = remove_server_uuid(settings.datadir); !removed) {
+        log::warning(
+            cat("GTIDs of lost transactions may be reused; give hosts that were away new data "
+                "(mmm_clone HOST): ",
+                removed.error().message));
+    }
+}
+
+/// Crash recovery of MariaDB takes back by itself what no other host had acknowledged. MySQL takes
+/// back what its log lacks, so that its log is cut off. True when the server has something to take
+/// back, and a copy of the log is kept. Errors: what cannot be kept is not rolled back.
+Result<bool> make_ready_to_roll_back(
+    const ocf::Call& call, const Settings& settings, const model::StartSituation& situation)
+{
+    const auto& resource = call.environment.resource;
+    const auto file = crashed_log_file(resource);
+    if (!file) {
+        return false;
+    }
+    const bool is_mysql = is_log_of_mysql(*file);
+    const auto end =
+        is_mysql ? end_to_roll_back(*file, last_writers_transactions(call, settings, situation))
+                 : std::optional<std::uintmax_t>();
+    if (is_mysql && !end) {
+        return false;
+    }
+    const auto kept = keep_crashed_log(resource);
+    if (!kept && is_mysql) {
+        log::warning(kept.error().message); // with all it has it starts as well, and is compared
+        return false;
+    }
+    if (!kept || !*kept) {
+        return kept ? Result<bool>(false) : kept.error();
+    }
+    if (auto noted = change_notes(resource, &model::HostNotes::begins_roll_back); !noted) {
+        return std::move(noted).error();
+    }
+    if (!end) {
+        return true;
+    }
+    write_under_new_names(settings); // first: once the log is cut off, nothing tells that it was
+    const auto cut = cut_off(**kept, *end);
+    return cut ? Result<bool>(true) : cut.error();
+}
+
+} // namespace
+
+Result<Recovery> prepare_recovery(const ocf::Call& call, const Settings& settings)
+{
+    const auto& environment = call.environment;
+    const auto notes = read_host_notes(environment.resource);
+    if (!notes) {
+        return notes.error();
+    }
+    if (notes->has_lost_end(this_boot())) {
+        write_under_new_names(settings);
+    }
+    if (!crashed_log_file(environment.resource)) {
+        return Recovery::commit;
+    }
+    const auto term = TermStore(settings).read_last(call.deadline.within(tool_budget));
+    if (!term && environment.promotable) { // without a cluster to ask, everything is kept
+        return term.error();
+    }
+    const model::StartSituation situation{
+        environment.node,
+        environment.coming_promoted().value_or(""),
+        environment.lists.promote.empty(),
+        term.value_or(std::nullopt),
+        notes->term.move};
+    const auto ready = model::shall_roll_back(situation)
+                           ? make_ready_to_roll_back(call, settings, situation)
+                           : false;
+    return ready ? Result(*ready ? Recovery::roll_back : Recovery::commit) : ready.error();
+}
+
+Result<> finish_recovery(const ocf::Call& call, const Settings& settings, db::Server& server)
+{
+    // An earlier start may have waited in vain for this very server.
+    const auto crashed = untold_crashed_log(call.environment.resource);
+    if (!crashed) {
+        return {};
+    }
+    auto done = put_back_committed(server, *crashed);
+    done = done ? tell_cut_off(call, settings, server, *crashed) : std::move(done);
+    if (done) {
+        forget_crashed_log(call.environment.resource);
+    }
+    return done;
+}
+
+} // namespace mmm::mysql

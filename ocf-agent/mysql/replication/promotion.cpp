@@ -1,0 +1,195 @@
+// SPDX-FileCopyrightText: mmm-ha contributors
+// SPDX-License-Identifier: GPL-2.0-or-later
+#include "ocf-agent/mysql/replication/promotion.h"
+
+#include "lib/base/cat.h"
+#include "lib/base/clock.h"
+#include "lib/base/log.h"
+#include "lib/config/history_file.h"
+#include "lib/node/agent_state.h"
+#include "lib/node/log_files.h"
+#include "lib/node/note_store.h"
+#include "lib/node/term_store.h"
+#include "ocf-agent/mysql/replication/decisions.h"
+#include "ocf-agent/mysql/replication/lost_writer.h"
+#include "ocf-agent/mysql/replication/own_log.h"
+#include "ocf-agent/mysql/replication/promotion_inputs.h"
+#include "ocf-agent/mysql/server/budgets.h"
+
+#include <poll.h>
+
+#include <algorithm>
+#include <map>
+
+namespace mmm::mysql {
+
+namespace {
+
+using Next = model::PromotionChoice::Next;
+
+constexpr int promotion_retry_ms = 500;
+
+model::ClusterTransition transition_of(const ocf::Call& call)
+{
+    const auto& lists = call.environment.lists;
+    return {lists.demote, lists.stop, lists.start};
+}
+
+/// A host that holds less than at an earlier look has dropped its relay log while the promotion
+/// waited. `most` has what each host has held at most.
+void doubt_those_with_less(
+    std::map<std::string, model::Transactions>& most, model::PromotionInputs& inputs)
+{
+    const auto look = [&](const model::HostFacts& host) {
+        if (!host.facts || !host.facts->link || !host.facts->semi_sync.replica_enabled) {
+            return;
+        }
+        const auto held = host.facts->held().of_writers().without(host.facts->fed_in);
+        auto& before = most[host.name];
+        if (!held.covers(before)) {
+            inputs.rules.unproven.try_emplace(host.name, before);
+        }
+        before = before.merged_with(held);
+    };
+    look(inputs.self);
+    std::ranges::for_each(inputs.peers, look);
+}
+
+model::PromotionChoice choose(
+    const ocf::Call& call,
+    const Settings& settings,
+    db::Server& server,
+    model::PromotionInputs& inputs,
+    Deadline patience)
+{
+    const auto decide = [&] {
+        return model::decide_promotion(
+            inputs, transition_of(call), !patience.passed(), wall_clock());
+    };
+    auto choice = decide();
+    if (choice.next != Next::ask_more) {
+        return choice;
+    }
+    gather_more(call, inputs);
+    choice = decide();
+    const bool has_more_facts =
+        choice.next != Next::open &&
+        pass_over_harmless_writes(call, settings, server, inputs.self, inputs.peers);
+    return has_more_facts ? decide() : choice;
+}
+
+model::WriterRecord record_of(
+    const ocf::Call& call,
+    const Settings& settings,
+    const Promotion& promotion,
+    const model::ServerFacts& facts)
+{
+    const auto& inputs = promotion.inputs;
+    const auto& plan = std::get<model::Plan>(promotion.choice.decision);
+    const auto& last = inputs.rules.record;
+    model::WriterRecord record;
+    record.move = inputs.next_move;
+    record.writer = inputs.self.name;
+    record.identity = facts.identity;
+    record.durability = settings.durability;
+    record.opened = facts.executed;
+    record.opened_place = facts.binlog_place;
+    record.former = last ? last->writer : "";
+    record.former_place = facts.link ? facts.link->executed_place : model::LogPlace{};
+    record.opened_at_ms = wall_clock_ms();
+    record.absent = model::absent_hosts(inputs, transition_of(call));
+    record.events = inputs.rules.events;
+    record.is_written_first = true;
+    record.possible_loss = plan.possible_loss;
+    record.accepted_loss = plan.accepted_loss;
+    if (last && !(last->possible_loss.empty() && last->accepted_loss.empty())) {
+        model::inherit_untold_losses(
+            record, *last, config::HistoryFile(settings.resource).read().value_or({}));
+    }
+    add_opening_places(record, facts, plan, inputs);
+    return record;
+}
+
+} // namespace
+
+Result<Promotion>
+decide_patiently(const ocf::Call& call, const Settings& settings, db::Server& server)
+{
+    const auto lost_writer = outlast_lost_writer(call, settings);
+    if (!lost_writer) {
+        return lost_writer.error();
+    }
+    auto peers = call.environment.running_peers();
+    if (*lost_writer) {
+        peers.push_back(**lost_writer);
+    }
+    const auto patience = call.deadline.within(call.environment.timeout / 6);
+    std::map<std::string, model::Transactions> most_held;
+    for (bool told = false;; told = true) {
+        auto inputs = gather_promotion_inputs(call, settings, server, peers);
+        if (!inputs) {
+            return std::move(inputs).error();
+        }
+        if (auto completed = inputs->unread_memory.empty()
+                                 ? complete_inputs(call, settings, server, *inputs)
+                                 : Result<>();
+            !completed) {
+            return std::move(completed).error();
+        }
+        doubt_those_with_less(most_held, *inputs);
+        auto choice = choose(call, settings, server, *inputs, patience);
+        if (choice.next != Next::wait) {
+            return Promotion{*std::move(inputs), std::move(choice)};
+        }
+        if (!told) {
+            log::warning(cat(
+                "waiting with the promotion: ", std::get<model::Refusal>(choice.decision).reason));
+        }
+        ::poll(nullptr, 0, promotion_retry_ms);
+    }
+}
+
+Result<model::WriterRecord> begin_term(
+    const ocf::Call& call,
+    const Settings& settings,
+    db::Server& server,
+    const Promotion& promotion,
+    const model::ServerFacts& facts)
+{
+    const auto& resource = call.environment.resource;
+    const auto log = server.read_binary_log();
+    if (!log) {
+        return log.error();
+    }
+    auto record = record_of(call, settings, promotion, facts);
+    if (auto recorded = TermStore(settings).record(record, call.deadline.within(2 * tool_budget));
+        !recorded) {
+        return std::move(recorded).error().during("recording the move");
+    }
+    const auto& steps = std::get<model::Plan>(promotion.choice.decision).steps;
+    const bool has_left_gap = std::ranges::any_of(steps, [](const model::Step& step) {
+        return std::holds_alternative<model::LeaveOutNumbers>(step);
+    });
+    // Without this note the host proves less after a crash, and is quarantined instead of rolling
+    // back. That is no reason to leave the cluster without a writer.
+    log::failure(change_notes(resource, [&](model::HostNotes& notes) {
+        notes.opened(
+            {.move = record.move,
+             .record = record,
+             .boot = this_boot(),
+             .log = log->base,
+             .can_roll_back = log->can_roll_back,
+             .whole_data = log->synced ? mark_of_data(settings.datadir) : "",
+             .has_left_gap = has_left_gap});
+        notes.quarantine.reset();
+    }));
+    // The lease holds from here on.
+    auto known = change_agent_state(resource, [&](AgentState& state) {
+        state.role.opens(record.writer);
+        state.writer_watch = {
+            .known_hosts = state.writer_watch.known_hosts, .doubts = state.writer_watch.doubts};
+    });
+    return known ? Result(std::move(record)) : std::move(known).error();
+}
+
+} // namespace mmm::mysql

@@ -1,0 +1,157 @@
+// SPDX-FileCopyrightText: mmm-ha contributors
+// SPDX-License-Identifier: GPL-2.0-or-later
+#include "ocf-agent/mysql/replication/writers_chores.h"
+
+#include "lib/base/cat.h"
+#include "lib/base/clock.h"
+#include "lib/base/log.h"
+#include "lib/base/text.h"
+#include "lib/model/writer/writer_plans.h"
+#include "lib/node/agent_state.h"
+#include "lib/node/observe.h"
+#include "lib/node/term_store.h"
+#include "ocf-agent/mysql/replication/admission.h"
+#include "ocf-agent/mysql/replication/decisions.h"
+#include "ocf-agent/mysql/replication/plan_runner.h"
+#include "ocf-agent/mysql/replication/writers_survey.h"
+#include "ocf-agent/mysql/server/waiting_commits.h"
+
+#include <chrono>
+
+namespace mmm::mysql {
+
+namespace {
+
+constexpr std::chrono::milliseconds ring_budget{1000};
+constexpr std::int64_t ring_interval_ms = 10000;
+
+/// The writer replicates from the other master as soon as that one follows it cleanly. Not tried at
+/// every monitor: a host that is cut off costs the whole budget.
+void keep_ring(
+    const ocf::Call& call,
+    const Settings& settings,
+    db::Server& server,
+    const model::HostFacts& self)
+{
+    const auto tried_at_ms = read_agent_state(settings.resource).ring_tried_at_ms;
+    if ((self.facts->link && self.facts->link->running()) ||
+        (tried_at_ms != 0 && uptime_ms() - tried_at_ms < ring_interval_ms)) {
+        return;
+    }
+    update_agent_state(
+        settings.resource, [](AgentState& state) { state.ring_tried_at_ms = uptime_ms(); });
+    auto others = settings.masters;
+    std::erase(others, call.environment.node);
+    const auto peers = observe_hosts(settings, others, call.deadline.within(ring_budget));
+    // Read after the others: under writes they would always seem to be ahead.
+    auto us = observe_local(settings, self.name, server);
+    if (!us.facts) {
+        return;
+    }
+    us.address = host_address(settings, us.name).value_or("");
+    const auto done = run_plan(decide_ring(call, us, peers), call, settings, server);
+    if (!done) {
+        log::warning(done.error().message);
+    }
+}
+
+/// Commits wait, replicas that acknowledge are connected, and for a while none of them has. Not for
+/// MySQL: what it counts as executed lacks the commits that wait, so nobody can tell whether a
+/// replica has them. The next commit lets them go there.
+bool are_commits_stuck(const ocf::Call& call, db::Server& server, const model::ServerFacts& first)
+{
+    const auto is_stuck = [&first](const model::ServerFacts& now) {
+        return now.semi_sync.replicas > 0 &&
+               model::judge_blocked_closing(first, now) == model::InTheWay::end_server;
+    };
+    if (first.family != model::ServerFamily::mariadb || !first.uses_gtid || !is_stuck(first)) {
+        return false;
+    }
+    const auto later = watch_waiting_commits(server, first, call.deadline);
+    return later && is_stuck(*later);
+}
+
+/// Somebody turned semi-sync off, or the parameters changed. Not while commits wait: a change would
+/// let them go.
+void keep_acknowledgement(
+    const ocf::Call& call,
+    const Settings& settings,
+    db::Server& server,
+    const model::ServerFacts& facts)
+{
+    if (are_commits_stuck(call, server, facts)) {
+        log::warning(cat(
+            facts.semi_sync.waiting,
+            " commits of clients wait for what a replica has received already: acknowledging it"));
+        if (auto done = acknowledge_for_replicas(call, settings, server); !done) {
+            log::warning(done.error().message);
+        }
+    }
+    if (model::nobody_acknowledges(facts.semi_sync)) {
+        log::warning(
+            cat(facts.semi_sync.waiting,
+                " commits of clients wait, because no replica is connected that could acknowledge "
+                "them; bring one back, or set durability=available"));
+    }
+    if (model::acknowledgement_is_as_wanted(
+            facts.semi_sync, settings.durability, settings.acknowledgement_timeout)) {
+        return;
+    }
+    log::warning("semi-synchronous replication is not set as the parameters want: setting it");
+    auto done =
+        server.require_acknowledgement(settings.durability, settings.acknowledgement_timeout);
+    if (!done) {
+        log::error(done.error().message);
+    }
+}
+
+/// So that the next writer runs the same ones.
+void tell_events(const ocf::Call& call, const Settings& settings, db::Server& server)
+{
+    auto events = server.read_scheduled_events();
+    if (!events) {
+        log::warning(events.error().message);
+        return;
+    }
+    std::vector<std::string> enabled;
+    for (const auto& event : *events) {
+        if (event.enabled) {
+            enabled.push_back(event.full_name());
+        }
+    }
+    const auto text = join(enabled, ",");
+    if (read_agent_state(settings.resource).told_events.value_or("") == text) {
+        return;
+    }
+    if (auto running = server.run_scheduled_events(true); !running) {
+        log::warning(running.error().message);
+    }
+    const auto told = TermStore(settings).amend(
+        call.environment.node,
+        [&](model::WriterRecord& term) { term.events = enabled; },
+        call.deadline);
+    log::failure(told);
+    if (told) {
+        update_agent_state(settings.resource, [&](AgentState& state) { state.told_events = text; });
+    }
+}
+
+} // namespace
+
+void do_writers_chores(
+    const ocf::Call& call,
+    const Settings& settings,
+    db::Server& server,
+    const model::HostFacts& self)
+{
+    // First: the record must know that commits go on alone before they do.
+    survey_replicas(call, settings, server, self);
+    keep_acknowledgement(call, settings, server, *self.facts);
+    if (settings.events) {
+        tell_events(call, settings, server);
+    }
+    static_cast<void>(remember_link_tls(settings, *self.facts));
+    keep_ring(call, settings, server, self);
+}
+
+} // namespace mmm::mysql

@@ -1,0 +1,175 @@
+// SPDX-FileCopyrightText: mmm-ha contributors
+// SPDX-License-Identifier: GPL-2.0-or-later
+#include "ocf-agent/mysql/replication/writers_survey.h"
+
+#include "lib/base/cat.h"
+#include "lib/base/clock.h"
+#include "lib/base/log.h"
+#include "lib/base/text.h"
+#include "lib/model/writer/survey.h"
+#include "lib/model/writer/writer_plans.h"
+#include "lib/node/agent_state.h"
+#include "lib/node/observe.h"
+#include "lib/node/term_store.h"
+#include "ocf-agent/mysql/host/report.h"
+#include "ocf-agent/mysql/server/budgets.h"
+
+#include <chrono>
+
+namespace mmm::mysql {
+
+namespace {
+
+constexpr std::int64_t listing_interval_ms = 10000;
+constexpr std::chrono::milliseconds members_budget{1000};
+
+/// What the writer's commits wait for at present.
+model::Durability durability_in_force(const Settings& settings, const model::SemiSync& semi_sync)
+{
+    return model::acknowledgement_is_as_wanted(
+               semi_sync, settings.durability, settings.acknowledgement_timeout)
+               ? settings.durability
+               : model::Durability::available;
+}
+
+/// Asks the hosts that report to the cluster. `known_hosts` grows by their names and addresses.
+Result<model::WriterSurvey> ask_members(
+    const ocf::Call& call,
+    const Settings& settings,
+    db::Server& server,
+    const model::HostFacts& self,
+    std::string& known_hosts)
+{
+    const auto addresses = cluster::PacemakerTools().read_attribute_of_all(
+        model::ReportAttributes(settings.resource).address, call.deadline.within(hearsay_budget));
+    if (!addresses) {
+        return addresses.error();
+    }
+    model::WriterSurvey survey{self, {}, {}, {}, split(known_hosts)};
+    survey.self.address = host_address(settings, self.name).value_or({});
+    std::vector<std::string> members;
+    for (const auto& [host, address] : *addresses) {
+        for (const auto* name : {&host, &address}) {
+            if (!contains(survey.known_hosts, *name)) {
+                survey.known_hosts.push_back(*name);
+            }
+        }
+        if (host != self.name) {
+            members.push_back(host);
+        }
+    }
+    known_hosts = join(survey.known_hosts, " ");
+    survey.members = observe_hosts(settings, members, call.deadline.within(members_budget));
+    auto after = server.read_facts();
+    if (!after) {
+        return std::move(after).error();
+    }
+    survey.after = *std::move(after);
+    return survey;
+}
+
+std::vector<model::Doubt>
+doubts_of_writer(const model::WriterFindings& findings, const model::WriterRecord& term)
+{
+    std::vector<model::Doubt> doubts;
+    if (!term.strangers.empty()) {
+        doubts.push_back(
+            {cat(term.strangers,
+                 ", so a failover cannot prove that nothing is lost; switch semi-sync off on "
+                 "that replica (rpl_semi_sync_slave_enabled, rpl_semi_sync_replica_enabled), and "
+                 "restart its receiver"),
+             true});
+    }
+    for (const auto& why : findings.cut_off) {
+        doubts.push_back({why, !term.broken_log.empty()});
+    }
+    if (findings.cut_off.empty() && !term.broken_log.empty()) {
+        doubts.push_back(
+            {cat("no other host has all of the writer's data: ", term.broken_log), true});
+    }
+    return doubts;
+}
+
+/// Gives the doubts to publish; nothing while a finding waits for the next look to confirm it, as
+/// replicas connect and leave between two questions.
+Result<std::optional<std::vector<model::Doubt>>> judge_and_record(
+    const ocf::Call& call,
+    const Settings& settings,
+    const model::WriterSurvey& survey,
+    WriterWatch& watch)
+{
+    const auto findings = model::judge_survey(survey);
+    const bool has_found = !findings.strangers.empty() || !findings.cut_off.empty();
+    watch.is_suspicious = has_found && !watch.is_suspicious && watch.doubts.empty();
+    const auto waits = durability_in_force(settings, survey.self.facts->semi_sync);
+    const auto log_fault = read_agent_state(settings.resource).promise.log_fault;
+    const auto confirmed = watch.is_suspicious ? model::WriterFindings{} : findings;
+    model::WriterRecord term;
+    const auto amended = TermStore(settings).amend(
+        survey.self.name,
+        [&](model::WriterRecord& record) {
+            term = record = model::amend_term(record, confirmed, waits, log_fault);
+        },
+        call.deadline.within(tool_budget));
+    if (!amended) {
+        return amended.error();
+    }
+    auto doubts = doubts_of_writer(confirmed, term);
+    watch.is_unsettled = !doubts.empty() || term.durability != settings.durability;
+    return watch.is_suspicious ? std::nullopt : std::optional(std::move(doubts));
+}
+
+} // namespace
+
+void survey_replicas(
+    const ocf::Call& call,
+    const Settings& settings,
+    db::Server& server,
+    const model::HostFacts& self)
+{
+    const auto& facts = *self.facts;
+    const auto& resource = settings.resource;
+    auto watch = read_agent_state(resource).writer_watch;
+    const auto written = facts.executed.of_writers();
+    const bool went_back = !written.covers(model::Transactions::parse(watch.executed).value_or({}));
+    watch.executed = written.to_text();
+    const auto seen =
+        cat(facts.semi_sync.replicas,
+            " ",
+            facts.purged.to_text(),
+            " ",
+            model::to_text(durability_in_force(settings, facts.semi_sync)),
+            " ",
+            read_agent_state(resource).promise.log_fault,
+            " read by ");
+    const bool is_urgent = went_back || watch.is_suspicious || !watch.surveyed.starts_with(seen);
+    std::optional<std::vector<model::Doubt>> doubts;
+    if (call.environment.promotable &&
+        (is_urgent || uptime_ms() - watch.listed_at_ms >= listing_interval_ms)) {
+        watch.listed_at_ms = uptime_ms();
+        const auto readers = server.read_log_readers();
+        const auto now = readers ? seen + join(*readers, " ") : "";
+        if (is_urgent || watch.is_unsettled || now != watch.surveyed) {
+            auto survey = readers ? ask_members(call, settings, server, self, watch.known_hosts)
+                                  : readers.error();
+            if (survey) {
+                survey->readers = *readers;
+            }
+            const auto judged =
+                survey ? judge_and_record(call, settings, *survey, watch) : survey.error();
+            if (!judged) {
+                log::info(cat("could not look at the replicas: ", judged.error().message));
+            }
+            watch.surveyed = judged ? now : "";
+            doubts = judged.value_or(std::nullopt);
+        }
+    }
+    update_agent_state(resource, [&](AgentState& state) {
+        state.writer_watch = watch;
+        if (doubts) {
+            want_doubts(resource, state.writer_watch.doubts, *doubts, state);
+        }
+    });
+}
+
+} // namespace mmm::mysql

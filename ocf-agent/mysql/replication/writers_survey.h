@@ -1,0 +1,22 @@
+// SPDX-FileCopyrightText: mmm-ha contributors
+// SPDX-License-Identifier: GPL-2.0-or-later
+// The writer looks at those who read its binary log (lib/model/writer/survey.h).
+#pragma once
+
+#include "lib/db/server.h"
+#include "lib/model/writer/host_facts.h"
+#include "lib/node/settings.h"
+#include "ocf-agent/runtime/agent.h"
+
+namespace mmm::mysql {
+
+/// Puts what is found into the record of the term, and among the host's doubts. The members are
+/// asked only when the replicas or the purged transactions have changed, or while there is a
+/// finding.
+void survey_replicas(
+    const ocf::Call& call,
+    const Settings& settings,
+    db::Server& server,
+    const model::HostFacts& self);
+
+} // namespace mmm::mysql

@@ -1,0 +1,409 @@
+# SPDX-FileCopyrightText: mmm-ha contributors
+# SPDX-License-Identifier: GPL-2.0-or-later
+"""Set-ups and habits that undermine the promise: who acknowledges, what it holds, and what people do to a server."""
+import json
+import os
+import re
+import time
+
+from faults.host import switch_on
+from faults.outsider import outsider, password
+from faults.scenario import ANY, AVAILABLE, BOTH, LOSSLESS, MARIADB, MYSQL, scenario
+from faults.scene import LabError
+from support.lab_cluster import PROGRAM, WRITER_IP
+from support.waiting import wait_until
+
+FIVE = (*LOSSLESS, "--nodes", "M1,M2,M3,slave1,slave2", "--masters", "M1,M2,M3")
+OTHER_SERVERS_DUMP = "3e11fa47-71ca-11e1-9e33-c80aa9429999:1-500"
+
+
+def change_link(scene, node, options):
+    scene.replica_sql(node, f"STOP REPLICA; CHANGE MASTER TO {options}; START REPLICA")
+
+
+def acknowledging_replicas(scene):
+    return int(scene.sql(scene.writer(), "SHOW STATUS LIKE 'Rpl_semi_sync_master_clients'").split()[1])
+
+
+def becomes_a_bystander(scene, reason):
+    scene.why_says("slave1: is a bystander", reason)
+    scene.wait_for("one replica that acknowledges", lambda: acknowledging_replicas(scene) == 1)
+
+
+def acknowledges_again(scene):
+    scene.why_is_silent_on("bystander")
+    scene.wait_for("two replicas that acknowledge", lambda: acknowledging_replicas(scene) == 2)
+
+
+def stays_closed(scene, node):
+    def is_closed():
+        try:
+            return scene.sql(node, "SELECT @@global.read_only") == "1"
+        except LabError:  # a refused promotion restarts the server
+            return True
+    scene.stays(3, f"{node} closed", is_closed)
+
+
+def last_move(scene):
+    return json.loads(scene.told_by_a_member("mmm_control", "history", "--json"))["moves"][-1]
+
+
+def lose_the_writer_while_only_the_slave_receives(scene, until):
+    scene.cut_replication(scene.other, scene.writer_)
+    until()
+    scene.power(scene.writer_, "off")
+    scene.wait(f"writer={scene.other}")
+    scene.heal_replication(scene.other)
+
+
+def commits_wait(scene):
+    scene.wait_for("waiting commits", lambda: not scene.sql(
+        scene.writer_, "SHOW STATUS LIKE 'Rpl_semi_sync_master_wait_sessions'").endswith("\t0"))
+
+
+# Who acknowledges
+
+@scenario(moves=range(0, 2), servers=BOTH, longest=150)
+def a_replica_outside_acknowledges(scene):
+    """A replica outside the cluster has semi-sync on, and alone gets the last writes before the writer's host is lost: the
+    cluster has told of that replica, and nobody is promoted before the writer is back."""
+    with outsider(scene) as stranger:
+        log, position = scene.sql(scene.writer_, "SHOW MASTER STATUS").split()[:2]
+        stranger.sql(f"CHANGE MASTER TO MASTER_HOST='{WRITER_IP}', MASTER_USER='mmm_replication', MASTER_LOG_FILE='{log}', "
+                     f"MASTER_PASSWORD='{password(scene, 'mmm_replication')}', MASTER_LOG_POS={position}, "
+                     f"{'MASTER_USE_GTID=no' if scene.is_mariadb else 'MASTER_SSL=1'}; START REPLICA IO_THREAD")
+        began = time.monotonic()
+        scene.why_says(f"a replica outside the cluster ({stranger.address()}) acknowledges")
+        scene.note(f"told after {time.monotonic() - began:.0f} s")
+        assert "outside the cluster" in scene.show()
+        assert re.search(rf'mmm_host_doubts{{.*host="{scene.writer_}",kind="gap"}} 1', scene.run_on("slave1", "mmm_metrics"))
+        scene.cut_replication(scene.writer_, scene.other, "slave1")
+        scene.writes_for(1)
+        scene.power(scene.writer_, "off")
+        scene.logs(scene.other, "acknowledges commits, which no host of the cluster may have")
+        stays_closed(scene, scene.other)
+    switch_on(scene, scene.writer_)
+    scene.writes_go_on(120)
+
+
+@scenario(moves=1, servers=BOTH, longest=40)
+def a_slave_that_filters(scene):
+    """A reporting slave leaves a table out, and alone receives when the writer's host is lost: it has not acknowledged, and the
+    other master fetches nothing from it."""
+    set_filter = "SET GLOBAL replicate_ignore_table='{}'" if scene.is_mariadb else "CHANGE REPLICATION FILTER REPLICATE_IGNORE_TABLE=({})"
+    scene.sql("slave1", f"STOP SLAVE; {set_filter.format('app.audit')}; START SLAVE")
+    becomes_a_bystander(scene, "replicate_ignore_table=app.audit")
+    lose_the_writer_while_only_the_slave_receives(scene, lambda: commits_wait(scene))
+    scene.logs(scene.other, "slave1 has acknowledged nothing that")
+    switch_on(scene, scene.writer_)
+    scene.writes_go_on()
+    scene.sql("slave1", f"STOP SLAVE; {set_filter.format('')}")
+    scene.run_on(scene.other, "mmm_clone", "slave1", within=300)  # it has executed what nobody acknowledged
+    acknowledges_again(scene)
+
+
+@scenario(moves=1, servers=BOTH, longest=40)
+def a_delayed_slave(scene):
+    """A slave that is an hour behind on purpose alone receives when the writer's host is lost: it has not acknowledged, nobody
+    waits for it, and it follows the next writer with its delay."""
+    change_link(scene, "slave1", "MASTER_DELAY=3600")
+    becomes_a_bystander(scene, "delayed by 3600 s")
+    lose_the_writer_while_only_the_slave_receives(scene, lambda: commits_wait(scene))
+    scene.wait(f"replicates=slave1:{scene.other}")
+    assert "SQL_Delay: 3600" in scene.sql("slave1", "SHOW SLAVE STATUS\\G")
+    change_link(scene, "slave1", "MASTER_DELAY=0")
+    scene.writes_go_on()
+    switch_on(scene, scene.writer_)
+    acknowledges_again(scene)
+
+
+@scenario(moves=1, servers=BOTH, longest=30, lab=AVAILABLE)
+def a_delayed_slave_has_the_last_writes(scene):
+    """With durability=available only a delayed slave has the last second: the other master takes over, the history names the
+    delay, and the slave keeps the writes."""
+    change_link(scene, "slave1", "MASTER_DELAY=3600")
+    becomes_a_bystander(scene, "delayed by 3600 s")
+    lose_the_writer_while_only_the_slave_receives(scene, lambda: scene.writes_for(2))
+    scene.wait_for("the loss in the history", lambda: "delayed by 3600 s" in str(last_move(scene)))
+    scene.why_says("slave1: is quarantined", "its relay log is kept")
+    scene.power(scene.writer_, "on")
+    scene.wait_back(scene.writer_)
+    scene.kept_apart.append("slave1")
+
+
+@scenario(servers=BOTH, longest=10)
+def an_operator_names_a_bystander(scene):
+    """The parameter bystanders names the slave, and then no longer: it ceases to acknowledge, and begins again."""
+    scene.run_on("slave1", "pcs", "resource", "update", "mysql", "bystanders=slave1")
+    becomes_a_bystander(scene, "the parameter bystanders")
+    scene.run_on("slave1", "pcs", "resource", "update", "mysql", "bystanders=")
+    acknowledges_again(scene)
+
+
+@scenario(moves=2, servers=BOTH, longest=40, lab=FIVE)
+def two_writers_are_lost_in_turn(scene):
+    """Five hosts, three masters: the writer's host is lost, and while it is away the next one's. The third master takes over."""
+    lost = []
+
+    def next_writer():
+        return next((host for host, (_, _, roles) in scene.hosts().items() if f"writer({WRITER_IP})" in roles and host not in lost), None)
+
+    for _ in range(2):
+        lost.append(scene.writer())
+        scene.power(lost[-1], "off")
+        scene.wait(f"writer={scene.wait_for('another writer', next_writer, 90)}")
+        scene.writes_go_on()
+        scene.wait("settled")
+    switch_on(scene, *lost)
+
+
+# What people do to a server
+
+@scenario(moves=1, servers=(MYSQL,), longest=20)
+def read_only_is_persisted(scene):
+    """Somebody has typed SET PERSIST read_only=OFF on the writer, whose server is killed later: it starts closed, and why tells
+    of the stored value."""
+    scene.sql(scene.writer_, "SET PERSIST super_read_only=OFF; SET PERSIST read_only=OFF")
+    scene.kill(scene.writer_)
+    scene.wait(f"writer={scene.other}")
+    scene.wait_back(scene.writer_)
+    assert "was open for writes without being promoted" not in scene.lab("logs", scene.writer_)
+    scene.why_says(f"{scene.writer_}: SET PERSIST has stored read_only=OFF", "RESET PERSIST read_only")
+    scene.sql(scene.writer_, "RESET PERSIST")
+    scene.why_is_silent_on("PERSIST")
+
+
+@scenario(moves=3, servers=BOTH, longest=20, spoils=True)
+def a_second_channel(scene):
+    """The slave has a named channel that never ran, and the other master one that feeds it from outside: two moves and a failover
+    later both channels are there, the feed runs, and all hosts have what was fed in."""
+    def define(node, address):
+        source = f"MASTER_HOST='{address}', MASTER_USER='feed', MASTER_PASSWORD='feed'"
+        scene.sql(node, f"CHANGE MASTER 'erp' TO {source}, MASTER_USE_GTID=no" if scene.is_mariadb else
+                  f"CHANGE MASTER TO {source}, MASTER_AUTO_POSITION=1, MASTER_SSL=1 FOR CHANNEL 'erp'")
+
+    def feed(number):
+        source.sql(f"INSERT INTO erp.orders VALUES ({number})")
+        for node in scene.nodes:
+            scene.wait_for(f"order {number} on {node}", lambda node=node: scene.sql(node, "SHOW DATABASES LIKE 'erp'") and
+                           scene.sql(node, "SHOW TABLES FROM erp") and scene.sql(node, "SELECT MAX(id) FROM erp.orders") == str(number), 60)
+
+    with outsider(scene) as source:
+        source.sql("CREATE USER feed IDENTIFIED BY 'feed'; GRANT replication SLAVE ON *.* TO feed")
+        source.sql("RESET MASTER; CREATE DATABASE erp; CREATE TABLE erp.orders (id INT PRIMARY KEY)")
+        for node in ("slave1", scene.other):
+            define(node, source.address())
+        scene.sql(scene.other, "START SLAVE 'erp'" if scene.is_mariadb else "START REPLICA FOR CHANNEL 'erp'")
+        feed(1)
+        scene.move_to(scene.other)
+        scene.wait(f"replicates=slave1:{scene.other}")
+        feed(2)
+        scene.move_to(scene.writer_)
+        feed(3)
+        scene.kill(scene.writer_)
+        scene.wait(f"writer={scene.other}")
+        scene.wait_back(scene.writer_)
+        feed(4)
+        assert "erp" in scene.sql("slave1", "SHOW ALL SLAVES STATUS" if scene.is_mariadb else "SHOW REPLICA STATUS")
+
+
+@scenario(moves=1, servers=(MYSQL,), longest=90, spoils=True)
+def a_dump_sets_gtid_purged(scene):
+    """A dump of another server is loaded on the writer, with the head that mysqldump writes: the cluster tells at once, refuses a
+    move, and moves when the replicas are cloned."""
+    scene.sql(scene.writer_, f"SET SESSION sql_log_bin=0; SET GLOBAL gtid_purged='+{OTHER_SERVERS_DUMP}'; "
+                             "CREATE TABLE app.imported (id INT PRIMARY KEY)")
+    for node in (scene.other, "slave1"):
+        scene.why_says(f"{node} lacks {OTHER_SERVERS_DUMP}", f"mmm_clone {node}", within=20)
+    assert "GTID_PURGED" in scene.shell("slave1", f"mmm_control move_role writer {scene.other} || true")
+    assert scene.writer() == scene.writer_
+    for node in (scene.other, "slave1"):
+        scene.run_on(scene.writer_, "mmm_clone", node, scene.writer_, within=300)
+    scene.why_is_silent_on("GTID_PURGED")
+    scene.move_to(scene.other)
+
+
+@scenario(servers=BOTH, longest=120, lab=AVAILABLE, spoils=True)
+def the_writers_log_is_reset(scene):
+    """Somebody types RESET MASTER on the writer: the cluster tells that its log continues no replica, and both are cloned."""
+    scene.writes_for(10)
+    scene.run.stop()
+    scene.replica_sql(scene.writer_, "STOP REPLICA; RESET MASTER" + ("; SET GLOBAL gtid_slave_pos=''" if scene.is_mariadb else ""))
+    scene.why_says(f"{scene.other} has transactions of the writer that the writer's binary log has forgotten", within=20)
+    assert "has forgotten" in scene.shell("slave1", f"mmm_control plan move_role writer {scene.other} || true")
+    for node in (scene.other, "slave1"):
+        scene.run_on(scene.writer_, "mmm_clone", node, scene.writer_, within=300)
+    scene.why_is_silent_on("has forgotten")
+    scene.run = type(scene.run)(scene.folder, name=scene.lab_name)
+
+
+CERTIFICATES = """mkdir -p /etc/mysql/tls && cd /etc/mysql/tls && cat > ca.pem <<END && cat > ca-key.pem <<END2 &&
+{ca}
+END
+{key}
+END2
+openssl req -newkey rsa:2048 -nodes -subj /CN={address} -keyout key.pem -out new.csr 2>/dev/null &&
+echo subjectAltName=IP:{address} > names &&
+openssl x509 -req -in new.csr -days 30 -CA ca.pem -CAkey ca-key.pem -CAcreateserial -extfile names -out cert.pem 2>/dev/null &&
+chown mysql *.pem && printf '[mysqld]\\nssl_ca=%s/ca.pem\\nssl_cert=%s/cert.pem\\nssl_key=%s/key.pem\\n' $PWD $PWD $PWD > ../conf.d/tls.cnf"""
+TLS_FILES = {"CA": "/etc/mysql/tls/ca.pem", "CERT": "/etc/mysql/tls/cert.pem", "KEY": "/etc/mysql/tls/key.pem"}
+
+
+def give_certificates(scene):
+    """One authority, a certificate for each host's address, and servers that have started with them."""
+    scene.shell("slave1", "cd /tmp && openssl req -x509 -newkey rsa:2048 -nodes -days 30 -subj /CN=site -keyout ca-key.pem "
+                          "-out ca.pem 2>/dev/null")
+    authority = {name: scene.shell("slave1", f"cat /tmp/{file}").strip() for name, file in (("ca", "ca.pem"), ("key", "ca-key.pem"))}
+    for node in ("slave1", scene.other, scene.writer_):
+        scene.shell(node, CERTIFICATES.format(address=scene.address(node), **authority))
+        scene.run_on(node, "pcs", "node", "standby", node)
+        scene.wait(f"mysqld={node}:down")
+        scene.run_on(node, "pcs", "node", "unstandby", node)
+        scene.wait_back(node)
+        scene.wait("settled")
+
+
+def demand_certificate(scene, account):
+    writer = scene.writer()
+    for host in scene.sql(writer, f"SELECT host FROM mysql.user WHERE user='{account}' AND host <> 'localhost'").split():
+        scene.sql(writer, f"ALTER USER {account}@'{host}' REQUIRE X509")
+
+
+def has_verified_link(scene, node):
+    status = scene.sql(node, "SHOW SLAVE STATUS\\G")
+    return all(line in status for line in (f"Master_SSL_Cert: {TLS_FILES['CERT']}", "Master_SSL_Verify_Server_Cert: Yes"))
+
+
+@scenario(moves=range(4, 6), servers=BOTH, longest=30, spoils=True)
+def replication_logs_in_with_a_certificate(scene):
+    """The DBA has given each link a certificate and verification, which the account demands: the links keep both over a move and
+    a failover. Then the parameters name the files, and the agent's account demands a certificate, too."""
+    give_certificates(scene)
+    files = ", ".join(f"MASTER_SSL_{name}='{path}'" for name, path in TLS_FILES.items())
+    writer, other = scene.masters()
+    scene.wait(f"replicates={writer}:{other}")
+    for node in scene.nodes:
+        change_link(scene, node, f"MASTER_SSL=1, {files}, MASTER_SSL_VERIFY_SERVER_CERT=1")
+    demand_certificate(scene, "mmm_replication")
+    scene.kill(writer)  # the next writer forgets its source
+    scene.wait(f"writer={other}")
+    scene.wait_back(writer)
+    scene.move_to(writer)
+    scene.wait("settled")
+    assert has_verified_link(scene, other) and has_verified_link(scene, "slave1")
+    scene.run_on(writer, "pcs", "resource", "update", "mysql", *(f"tls_{name.lower()}={path}" for name, path in TLS_FILES.items()))
+    scene.wait("settled")
+    demand_certificate(scene, "mmm_agent")
+    scene.move_to(other)
+    scene.wait("settled")
+    assert has_verified_link(scene, writer) and has_verified_link(scene, "slave1")
+
+
+@scenario(servers=BOTH, longest=10)
+def a_transaction_is_skipped(scene):
+    """An applier stops at a duplicate key, after a FLUSH on the other master: the statements that why names skip it."""
+    scene.sql(scene.writer_, "DROP TABLE IF EXISTS app.skip; CREATE TABLE app.skip (id INT PRIMARY KEY)")
+    scene.wait_for("the table", lambda: scene.sql("slave1", "SHOW TABLES FROM app LIKE 'skip'"))
+    opening = "" if scene.is_mariadb else "SET GLOBAL super_read_only=0; "
+    if scene.is_mariadb:
+        scene.sql(scene.other, "FLUSH PRIVILEGES")
+        scene.wait_for("a second domain", lambda: "," in scene.sql("slave1", "SELECT @@global.gtid_slave_pos"))
+    scene.sql("slave1", f"{opening}SET sql_log_bin=0; INSERT INTO app.skip VALUES (1)")
+    scene.sql(scene.writer_, "INSERT INTO app.skip VALUES (1)")
+    advice = scene.why_says("slave1: its applier has stopped").partition("type there: ")[2]
+    gtid = re.search(r"transaction '([^']+)'", scene.sql("slave1", "SHOW SLAVE STATUS\\G"))
+    for statements in advice.split("; and afterwards: "):
+        scene.sql("slave1", statements.replace("GTID OF THE ERROR", gtid[1] if gtid else ""))
+        scene.wait("state=slave1:ONLINE")
+
+
+@scenario(servers=BOTH, longest=10)
+def what_the_promise_rests_on_is_watched(scene):
+    """Somebody makes commits unsafe on a running server: why and the metrics tell without a preflight, and forget it again."""
+    scene.sql(scene.other, "SET GLOBAL sync_binlog=0")
+    scene.why_says(f'{scene.other}: sync_binlog is "0"')
+    assert re.search(rf'mmm_host_doubts{{.*host="{scene.other}",kind="risk"}} 1', scene.run_on("slave1", "mmm_metrics"))
+    scene.sql(scene.other, "SET GLOBAL sync_binlog=1")
+    scene.why_is_silent_on("sync_binlog")
+
+
+@scenario(moves=1, servers=BOTH, longest=90)
+def a_promotion_waits(scene):
+    """The writer's host is lost while the candidate does not reach the slave's server: as long as the promotion waits for the slave, show gives the
+    candidate no writer's role and its own state, and why calls no server open."""
+    scene.run_on(scene.other, "nft", "add table inet cut; add chain inet cut out { type filter hook output priority 0 ; }; "
+                 f"add rule inet cut out ip daddr {scene.address('slave1')} tcp dport 3306 drop")
+    scene.power(scene.writer_, "off")
+    scene.logs(scene.other, "waiting with the promotion")
+    _, state, roles = scene.hosts()[scene.other]
+    why = scene.control("why", node=scene.other)
+    assert state != "HARD_OFFLINE" and f"writer({WRITER_IP})" not in roles, scene.show()
+    assert "is being promoted" in why and "open for writes" not in why and "is the writer" not in why, why
+    scene.heal_replication(scene.other)
+    scene.wait(f"writer={scene.other}")
+    switch_on(scene, scene.writer_)
+
+
+# Losses that nothing told of
+
+@scenario(moves=range(0, 2), servers=(MARIADB,), longest=150)
+def start_slave_while_the_writer_is_lost(scene):
+    """The slave alone has acknowledged, and has not applied. The writer's host is lost, and somebody restarts the slave's
+    replication, which drops its relay log: nobody is promoted before the writer is back."""
+    scene.sql("slave1", "STOP SLAVE SQL_THREAD")
+    scene.cut_replication(scene.other, scene.writer_)
+    scene.writes_for(0.5)
+    scene.power(scene.writer_, "off")
+    scene.sql("slave1", "STOP SLAVE; START SLAVE")
+    scene.logs(scene.other, "slave1 may lack what it had acknowledged", 90)
+    stays_closed(scene, scene.other)
+    scene.heal_replication(scene.other)
+    switch_on(scene, scene.writer_)
+    scene.writes_go_on(120)
+
+
+@scenario(moves=range(0, 2), servers=(MYSQL,), longest=120)
+def the_writer_is_shut_down_while_commits_wait(scene):
+    """No replica receives, and somebody shuts the writer's server down, which tells the waiting clients that their commits are
+    done: the next writer has them."""
+    scene.cut_replication(scene.writer_, scene.other, "slave1")
+    commits_wait(scene)
+    scene.signal(scene.writer_, "TERM", "mysqld")
+    scene.logs(scene.other, "was shut down outside the cluster", 90)
+    scene.heal_replication(scene.writer_)
+    scene.wait_back(scene.writer_)
+    scene.writes_go_on(120)
+
+
+@scenario(moves=ANY, servers=BOTH, longest=150)
+def a_power_cut_right_after_a_move(scene):
+    """Within two seconds of a planned move the power of the new writer's host is cut, or that of all hosts."""
+    victims = scene.random.choice(([scene.other], [scene.other], [scene.other, scene.writer_, "slave1"]))
+    moment = scene.random.uniform(0, 2) * scene.random.random()  # most often while the move is fresh
+    scene.note(f"{' '.join(victims)} after {moment:.2f} s")
+    with scene.beside(PROGRAM, "exec", "slave1", "--", "mmm_control", "move_role", "writer", scene.other):
+        open_mark = scene.root(scene.writer_, "/run/mmm-ha/mysql-mysql.open")
+        wait_until(lambda: not os.path.exists(open_mark), "the demotion", 30, interval=0.002, error=LabError)
+        time.sleep(moment)  # the moment is the fault
+        for node in victims:
+            scene.power(node, "off")
+    if len(victims) == 1:
+        scene.wait(f"writer={scene.writer_}", 90)
+        scene.writes_go_on()
+    switch_on(scene, *reversed(victims))
+    scene.writes_go_on(120)
+
+
+@scenario(servers=(MARIADB,), longest=20)
+def a_quarantine_outlasts_a_boot(scene):
+    """Somebody has written to the slave, whose host then boots and cannot compare its data with the writer's."""
+    scene.sql("slave1", "CREATE DATABASE by_hand")
+    scene.why_says("slave1: is quarantined")
+    scene.cut_replication(scene.writer_, "slave1")
+    scene.power("slave1", "off")
+    scene.wait("node=slave1:fenced")
+    scene.power("slave1", "on")
+    scene.wait("mysqld=slave1:up")
+    scene.why_says("slave1: is quarantined", "by_hand")
+    scene.heal_replication(scene.writer_)
+    scene.kept_apart.append("slave1")
