@@ -176,15 +176,23 @@ Result<model::ServerSettings> MariadbServer::read_variables()
     for (std::size_t row = 0; row < variables->size(); ++row) {
         settings.variables[variables->text(row, "name")] = variables->text(row, "value");
     }
-    if (auto read = read_log_filters(connection(), "SHOW MASTER STATUS", settings); !read) {
-        return std::move(read).error();
-    }
-    return settings;
+    // SHOW MASTER STATUS waits as long as commits do. The filters change only with a restart.
+    const auto facts = read_facts();
+    const auto read = facts && facts->semi_sync.waiting == 0
+                          ? read_log_filters(connection(), "SHOW MASTER STATUS", settings)
+                          : Result<>();
+    return read ? Result(std::move(settings)) : read.error();
 }
 
 Result<model::ServerSettings> MariadbServer::read_settings()
 {
-    return with_accounts_and_tables(read_variables(), connection(), "INNODB_SYS_TABLES");
+    auto settings = read_variables();
+    if (settings && !settings->variables.contains("binlog_do_db")) {
+        if (auto read = read_log_filters(connection(), "SHOW MASTER STATUS", *settings); !read) {
+            return std::move(read).error();
+        }
+    }
+    return with_accounts_and_tables(std::move(settings), connection(), "INNODB_SYS_TABLES");
 }
 
 Result<> MariadbServer::open_for_writes()

@@ -8,9 +8,9 @@ mmm_library(mmm_model
     host/admin_order.cpp host/doubts.cpp host/host_checks.cpp host/host_progress.cpp host/host_reason.cpp host/host_report.cpp host/host_state.cpp
     host/host_verdict.cpp host/operator_request.cpp host/unreached_server.cpp host/version_standing.cpp
     log/event_groups.cpp log/log_relocation.cpp log/own_writes.cpp log/placed_events.cpp
-    term/terms.cpp term/writer_record.cpp notes/host_notes.cpp notes/power_loss.cpp recovery/roll_back.cpp
+    term/terms.cpp term/writer_record.cpp notes/host_notes.cpp notes/power_loss.cpp recovery/crashed_start.cpp
     writer/host_facts.cpp writer/plan.cpp writer/survey.cpp writer/writer_lease.cpp writer/writer_plans.cpp
-    following/follow_by_gtid.cpp following/following.cpp following/place_links.cpp following/place_plans.cpp following/reconcile.cpp
+    following/follow_by_gtid.cpp following/following.cpp following/place_links.cpp following/place_plans.cpp following/chores.cpp
     promotion/catch_up_by_gtid.cpp promotion/catch_up_by_place.cpp promotion/decide.cpp promotion/late_records.cpp
     promotion/obstacles.cpp promotion/proof.cpp promotion/verdict.cpp promotion/witnesses.cpp
     cluster/cluster_fencing.cpp cluster/host_list.cpp cluster/mmm_view.cpp cluster/setting_advice.cpp

@@ -4,7 +4,7 @@
 // of a clone holds. Pure.
 #pragma once
 
-#include "ocf-agent/vip/settings.h"
+#include "ocf-agent/vip/vip_settings.h"
 
 namespace mmm::vip {
 

@@ -5,7 +5,7 @@
 
 #include "lib/net/interface.h"
 #include "lib/net/netlink.h"
-#include "ocf-agent/vip/settings.h"
+#include "ocf-agent/vip/vip_settings.h"
 
 #include <algorithm>
 #include <optional>

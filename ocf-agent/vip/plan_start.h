@@ -5,7 +5,7 @@
 
 #include "lib/base/result.h"
 #include "ocf-agent/vip/network_view.h"
-#include "ocf-agent/vip/settings.h"
+#include "ocf-agent/vip/vip_settings.h"
 
 #include <vector>
 

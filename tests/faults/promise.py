@@ -49,11 +49,10 @@ def last_move(scene):
 
 
 def lose_the_writer_while_only_the_slave_receives(scene, until):
-    scene.cut_replication(scene.other, scene.writer_)
+    scene.cut_replication(scene.writer_, scene.other)
     until()
     scene.power(scene.writer_, "off")
     scene.wait(f"writer={scene.other}")
-    scene.heal_replication(scene.other)
 
 
 def commits_wait(scene):
@@ -94,9 +93,10 @@ def a_slave_that_filters(scene):
     scene.sql("slave1", f"STOP SLAVE; {set_filter.format('app.audit')}; START SLAVE")
     becomes_a_bystander(scene, "replicate_ignore_table=app.audit")
     lose_the_writer_while_only_the_slave_receives(scene, lambda: commits_wait(scene))
-    scene.logs(scene.other, "slave1 has acknowledged nothing that")
+    scene.logs(scene.other, "slave1 has acknowledged nothing that", 5)
     switch_on(scene, scene.writer_)
     scene.writes_go_on()
+    assert "outside the cluster" not in scene.lab("logs", scene.other)
     scene.sql("slave1", f"STOP SLAVE; {set_filter.format('')}")
     scene.run_on(scene.other, "mmm_clone", "slave1", within=300)  # it has executed what nobody acknowledged
     acknowledges_again(scene)
@@ -215,8 +215,8 @@ def a_dump_sets_gtid_purged(scene):
                              "CREATE TABLE app.imported (id INT PRIMARY KEY)")
     for node in (scene.other, "slave1"):
         scene.why_says(f"{node} lacks {OTHER_SERVERS_DUMP}", f"mmm_clone {node}", within=20)
-    assert "GTID_PURGED" in scene.shell("slave1", f"mmm_control move_role writer {scene.other} || true")
-    assert scene.writer() == scene.writer_
+    reply = scene.shell("slave1", f"mmm_control move_role writer {scene.other} 2>&1 || true")
+    assert "GTID_PURGED" in reply and scene.writer() == scene.writer_, reply
     for node in (scene.other, "slave1"):
         scene.run_on(scene.writer_, "mmm_clone", node, scene.writer_, within=300)
     scene.why_is_silent_on("GTID_PURGED")
@@ -230,7 +230,8 @@ def the_writers_log_is_reset(scene):
     scene.run.stop()
     scene.replica_sql(scene.writer_, "STOP REPLICA; RESET MASTER" + ("; SET GLOBAL gtid_slave_pos=''" if scene.is_mariadb else ""))
     scene.why_says(f"{scene.other} has transactions of the writer that the writer's binary log has forgotten", within=20)
-    assert "has forgotten" in scene.shell("slave1", f"mmm_control plan move_role writer {scene.other} || true")
+    reply = scene.shell("slave1", f"mmm_control move_role writer {scene.other} 2>&1 || true")
+    assert "ERROR" in reply and scene.writer() == scene.writer_, reply
     for node in (scene.other, "slave1"):
         scene.run_on(scene.writer_, "mmm_clone", node, scene.writer_, within=300)
     scene.why_is_silent_on("has forgotten")
@@ -351,13 +352,12 @@ def start_slave_while_the_writer_is_lost(scene):
     """The slave alone has acknowledged, and has not applied. The writer's host is lost, and somebody restarts the slave's
     replication, which drops its relay log: nobody is promoted before the writer is back."""
     scene.sql("slave1", "STOP SLAVE SQL_THREAD")
-    scene.cut_replication(scene.other, scene.writer_)
+    scene.cut_replication(scene.writer_, scene.other)
     scene.writes_for(0.5)
     scene.power(scene.writer_, "off")
     scene.sql("slave1", "STOP SLAVE; START SLAVE")
     scene.logs(scene.other, "slave1 may lack what it had acknowledged", 90)
     stays_closed(scene, scene.other)
-    scene.heal_replication(scene.other)
     switch_on(scene, scene.writer_)
     scene.writes_go_on(120)
 

@@ -21,7 +21,10 @@ def outcome(entries):
 def table(entries, servers, upgrades, state):
     """servers: in the order of the rows. upgrades: server -> the series that its scenario leads to."""
     def cell(server, scenarios):
-        return outcome([entry for entry in entries if (entry.server, entry.state) == (server, state) and entry.scenario in scenarios])
+        ran = [entry for entry in entries if entry.server == server and entry.scenario in scenarios]
+        last = max(reversed(ran), key=lambda entry: (entry.state == state, entry.last), default=None)
+        told = outcome([entry for entry in ran if entry.state == last.state])
+        return f"{told} (earlier sources, `{last.state}`)" if last and last.state != state else told
 
     def line(server):
         family, _, series = server.partition("-")

@@ -173,12 +173,13 @@ class TheCatalogue(unittest.TestCase):
 
 
 class TheTableOfServers(unittest.TestCase):
-    def test_tells_only_what_ran_on_the_state(self):
+    def test_names_the_state_of_a_result_that_is_not_of_today(self):
         entries = [ledger.Entry(server_table.FOUR[0], "mysql-5.7", "now", "2026-01-01", passed=1, failed=1, acknowledged=9),
                    ledger.Entry(server_table.UPGRADES[1], "mysql-5.7", "before", "2026-01-01", passed=1)]
         lines = server_table.table(entries, ["mysql-5.7", "mariadb-11.8"], {"mysql-5.7": ("mysql-8.0", "mysql-8.4")}, "now")
         self.assertEqual(lines.splitlines()[2:], [
-            "| MySQL 5.7 | 1 of 2 runs passed; 0 of 9 writes lost | to 8.0 and 8.4: not run |", "| MariaDB 11.8 | not run |  |"])
+            "| MySQL 5.7 | 1 of 2 runs passed; 0 of 9 writes lost | to 8.0 and 8.4: 1 of 1 runs passed; no writes were counted "
+            "(earlier sources, `before`) |", "| MariaDB 11.8 | not run |  |"])
 
 
 if __name__ == "__main__":

@@ -13,18 +13,18 @@ class OldFault:
 
 PLAN = "lib/model/promotion/catch_up_by_gtid.cpp"
 PROOF = "lib/model/promotion/proof.cpp"
-START = "ocf-agent/mysql/start.cpp"
+DECIDE = "lib/model/promotion/decide.cpp"
 PROMOTE = "ocf-agent/mysql/promote.cpp"
-NOTIFY = "ocf-agent/mysql/notify.cpp"
-MONITOR = "ocf-agent/mysql/monitor.cpp"
+REPLICATION = "ocf-agent/mysql/replication/"
 
 OLD_FAULTS = (
     OldFault(
         "failed-promotion-is-followed",
         "the notification after a refused promotion is believed, replicas set themselves apart, and the next try leaves them out",
-        ((NOTIFY, "if (wait_for_opening(call, writer, Deadline::after(opening_budget))) {", "if (!writer.empty()) {"),
+        ((REPLICATION + "next_writer.cpp", "if (wait_for_opening(call, writer, Deadline::after(opening_budget))) {",
+          "if (!writer.empty()) {"),
          (PLAN, "return record &&\n", "return record && record->writer.empty() &&\n"),
-         (PROMOTE, "if (read_agent_state(resource).writer != call.environment.node) {", "if (resource.empty()) {"),
+         (PROMOTE, "if (read_agent_state(resource).role.writer != call.environment.node) {", "if (resource.empty()) {"),
          (PROMOTE, "if (outcome.code != ocf::ExitCode::success) {", "if (resource.empty()) {"))),
     OldFault(
         "numbers-are-given-again",
@@ -39,10 +39,9 @@ OLD_FAULTS = (
     OldFault(
         "long-statement-fails-a-promotion",
         "a promotion that takes long fails, the server is restarted, and the statement begins anew",
-        ((PROMOTE, "return work ? put_off(call, settings, server, **work) : failed(work.error());",
-          'return failed(work ? Error{Errc::timeout, "it takes long"} : work.error());'),
-         (PROMOTE, "if (const auto work = model::find_unapplied(*facts, wall_clock())) {",
-          "if (const auto work = std::optional<model::HostProgress>()) {"))),
+        ((PROMOTE, "return work ? put_off_closed(call, settings, server, **work)",
+          'return work ? promotion_failed(Error{Errc::timeout, "it takes long"})'),
+         (PROMOTE, "return put_off_or_fail(call, settings, server, plan, done.error());", "return promotion_failed(done.error());"))),
     OldFault(
         "rolled-back-writes-count-as-executed",
         "own writes that a crash has taken back are noted as applied, over the ring, and are never fetched again",
@@ -50,28 +49,27 @@ OLD_FAULTS = (
     OldFault(
         "lost-relay-log-counts",
         "what a replica had acknowledged before a power cut, and not synced, is not missed",
-        (("lib/model/notes/power_loss.cpp", "if (!needs_acknowledgements(", "if (self.facts || !needs_acknowledgements("),)),
+        (("lib/model/promotion/witnesses.cpp", "if (unproven == view.rules.unproven.end()) {", "if (!host.empty()) {"),)),
     OldFault(
         "opens-before-commits-wait",
         "the first commits of a new writer wait for nobody",
-        ((PLAN, "if (self_.facts->semi_sync.available) {\n            plan_.steps.emplace_back(RequireAcknowledgement",
-          "if (stopped_ && !stopped_) {\n            plan_.steps.emplace_back(RequireAcknowledgement"),
-         (MONITOR, "if (model::acknowledgement_is_as_wanted(", "if (!facts.read_only || model::acknowledgement_is_as_wanted("),
+        (("lib/model/promotion/verdict.cpp", "if (view_.self.facts->semi_sync.available) {", "if (view_.self.name.empty()) {"),
+         (REPLICATION + "writers_chores.cpp", "if (model::acknowledgement_is_as_wanted(",
+          "if (!facts.read_only || model::acknowledgement_is_as_wanted("),
          ("lib/model/writer/writer_plans.cpp", "if (semi_sync.available && !semi_sync.source_enabled) {",
           "if (semi_sync.available && semi_sync.source_enabled && self.name.empty()) {"))),
     OldFault(
         "old-departure-counts",
         "what a host had when it left once is taken for what it has at most, although it has been back",
-        ((START, "if (auto forgotten = memory.forget_departure(node, deadline); !forgotten) {",
-          "if (Result<> forgotten; !forgotten) {"),)),
+        (("ocf-agent/mysql/memory/homecoming.cpp", "done = done ? memory.forget_departure(node, deadline) : std::move(done);", ""),)),
     OldFault(
         "silent-hosts-are-ignored",
         "a master is promoted while a host that may have acknowledged more does not answer",
-        ((PROOF, "if (host != self_.name && !answered(peers_, host)) {", "if (host.empty()) {"),)),
+        ((PROOF, "return matters ? std::optional(Gap{", "return matters && host.empty() ? std::optional(Gap{"),)),
     OldFault(
         "nothing-is-rolled-back",
         "a crashed writer keeps what nobody had acknowledged, and is set apart",
-        ((START, "launch_server(settings, recovery);\n    return pid", "launch_server(settings, Recovery::commit);\n    return pid"),)),
+        (("ocf-agent/mysql/recovery/launch.cpp", "launch_server(settings, *recovery)", "launch_server(settings, Recovery::commit)"),)),
     OldFault(
         "relay-log-is-left-behind",
         "a master opens before it has applied what it had received",
@@ -80,27 +78,31 @@ OLD_FAULTS = (
     OldFault(
         "missed-notification",
         "a replica that nobody told of the new writer does not ask",
-        ((MONITOR, "if (!has_to_look_for_writer(call, self, state)) {",
-          "if (has_to_look_for_writer(call, self, state) || !state.writer.empty()) {"),)),
+        ((REPLICATION + "reconcile.cpp", "if (!has_to_look_for_writer(self, state)) {",
+          "if (has_to_look_for_writer(self, state) || !state.role.writer.empty()) {"),)),
     OldFault(
         "masters-take-turns",
         "each master refuses its promotion, because the other one was stopped when it had refused",
         (("ocf-agent/mysql/stop.cpp", "const auto had = pid ? last_word(call, settings, *pid) : std::nullopt;",
           "const auto had = pid ? std::nullopt : last_word(call, settings, 0);"),
-         (PROMOTE, "!may_learn_more(call.environment, *inputs) || patience.passed()", "patience.passed()"))),
+         (DECIDE, "(!is_all_read || may_learn_more(inputs, transition))", "(may_wait || may_learn_more(inputs, transition))"))),
     OldFault(
         "untold-move",
         "a writer whose recording process was killed is never followed",
-        ((MONITOR, "            finish_record(call);\n", ""),)),
+        (("ocf-agent/mysql/monitor_look.cpp", "        finish_telling(call);\n", ""),)),
     OldFault(
         "forgotten-writer",
         "a new writer that loses its power within seconds does not know that it was one",
-        (("lib/node/binlog_archive.cpp",
-          '{gap_key, has_left_out ? "1" : ""}},\n        Lasting::durable);', '{gap_key, has_left_out ? "1" : ""}});'),)),
+        (("lib/node/note_store.cpp", "values, Lasting::durable);", "values);"),)),
+    OldFault(
+        "unread-memory-counts-as-empty",
+        "a doubt that the promotion could not read from the cluster is taken for no doubt",
+        ((REPLICATION + "promotion.cpp", "        doubt_those_with_less(most_held, *inputs);",
+          "        inputs->unread_memory.clear();\n        doubt_those_with_less(most_held, *inputs);"),)),
     OldFault(
         "nobody-to-ask",
         "a former writer of MySQL that is back while the new one is away keeps what nobody had acknowledged, and is set apart",
-        ((START, "return move && move->durability == model::Durability::lossless ?", "return move && move->writer.empty() ?"),)),
+        (("ocf-agent/mysql/recovery/roll_back.cpp", "term->durability == model::Durability::lossless ?", "term->writer.empty() ?"),)),
     OldFault(
         "lease-ends-with-pacemaker",
         "mmm_mond ends with the executor while a promotion goes on, and nobody closes that writer",

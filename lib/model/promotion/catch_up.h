@@ -3,7 +3,7 @@
 // How a host gets all that there is before it opens: by GTID, or by places in logs. Pure.
 #pragma once
 
-#include "lib/model/promotion/situation.h"
+#include "lib/model/promotion/promotion_view.h"
 #include "lib/model/writer/plan.h"
 
 namespace mmm::model {

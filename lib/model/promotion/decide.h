@@ -4,7 +4,7 @@
 #pragma once
 
 #include "lib/model/host/host_progress.h"
-#include "lib/model/promotion/situation.h"
+#include "lib/model/promotion/promotion_view.h"
 #include "lib/model/writer/plan.h"
 
 #include <optional>

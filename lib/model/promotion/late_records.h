@@ -6,7 +6,7 @@
 // Pure.
 #pragma once
 
-#include "lib/model/promotion/situation.h"
+#include "lib/model/promotion/promotion_view.h"
 
 #include <optional>
 #include <string>

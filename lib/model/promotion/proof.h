@@ -4,7 +4,7 @@
 // writer's own bound, or by the bounds of all other hosts. Pure.
 #pragma once
 
-#include "lib/model/promotion/situation.h"
+#include "lib/model/promotion/promotion_view.h"
 
 #include <string>
 #include <vector>

@@ -3,7 +3,7 @@
 // For each host one answer to the question: what can the host have acknowledged? Pure.
 #pragma once
 
-#include "lib/model/promotion/situation.h"
+#include "lib/model/promotion/promotion_view.h"
 
 #include <optional>
 #include <string>

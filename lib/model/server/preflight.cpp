@@ -521,7 +521,6 @@ std::vector<Fault> promise_faults(const PreflightHost& self)
     Findings findings(self);
     check_switches(findings, series_of(self));
     check_values(findings);
-    check_log_filters(findings);
     check_memory_tables(findings, self);
     check_persisted(findings, self);
     check_place_after_crash(findings);

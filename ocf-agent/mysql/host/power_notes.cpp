@@ -5,7 +5,7 @@
 #include "lib/base/background.h"
 #include "lib/base/cat.h"
 #include "lib/base/log.h"
-#include "lib/model/following/reconcile.h"
+#include "lib/model/following/chores.h"
 #include "lib/model/notes/power_loss.h"
 #include "lib/node/agent_state.h"
 #include "lib/node/log_files.h"

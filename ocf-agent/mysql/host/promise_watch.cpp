@@ -53,9 +53,16 @@ void look_at_variables(
                  self.name),
              true});
     }
+    // A server whose commits wait does not tell the filters of its log.
+    const auto log_fault = read && read->variables.contains("binlog_do_db")
+                               ? model::log_fault(*read)
+                               : read_agent_state(resource).promise.log_fault;
+    if (!log_fault.empty() && self.is_master) {
+        doubts.push_back({cat(log_fault, "; remove the filter from my.cnf")});
+    }
     update_agent_state(resource, [&](AgentState& state) {
         state.promise.variables_at_ms = uptime_ms();
-        state.promise.log_fault = read ? model::log_fault(*read) : state.promise.log_fault;
+        state.promise.log_fault = log_fault;
         want_doubts(resource, state.promise.variable_doubts, doubts, state);
     });
 }

@@ -5,7 +5,7 @@
 #include "lib/base/cat.h"
 #include "lib/base/clock.h"
 #include "lib/base/log.h"
-#include "lib/model/recovery/roll_back.h"
+#include "lib/model/recovery/crashed_start.h"
 #include "lib/node/binlog_archive.h"
 #include "lib/node/log_files.h"
 #include "lib/node/note_store.h"

@@ -180,7 +180,9 @@ acknowledge_for_replicas(const ocf::Call& call, const Settings& settings, db::Se
     const auto others = other_hosts(call, settings);
     const auto hosts = observe_hosts(settings, others, call.deadline.within(entry_budget));
     const bool is_received = std::ranges::any_of(hosts, [&](const model::HostFacts& host) {
-        return host.facts && host.facts->held().covers(written->executed.of_writers());
+        return host.facts && host.facts->semi_sync.replica_enabled && host.bystander.empty() &&
+               model::why_no_source(*host.facts).empty() &&
+               host.facts->held().covers(written->executed.of_writers());
     });
     if (!is_received) {
         return Error{Errc::refused, "no replica is known to have all that was written"};

@@ -6,7 +6,7 @@
 #include "lib/base/clock.h"
 #include "lib/base/encoded_field.h"
 #include "lib/base/log.h"
-#include "lib/model/following/reconcile.h"
+#include "lib/model/following/chores.h"
 #include "lib/model/host/attribute_names.h"
 #include "lib/node/agent_state.h"
 #include "lib/node/note_store.h"

@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
 // The one way in which a host that is not being promoted follows the writer. Start, notify and
-// monitor note in the role what they have heard, and come here (lib/model/following/reconcile.h).
+// monitor note in the role what they have heard, and come here (lib/model/following/chores.h).
 #pragma once
 
 #include "lib/db/server.h"

@@ -47,13 +47,22 @@ Result<model::WriterSurvey> ask_members(
     }
     model::WriterSurvey survey{self, {}, {}, {}, split(known_hosts)};
     survey.self.address = host_address(settings, self.name).value_or({});
+    const auto know = [&](const std::string& name) {
+        if (!name.empty() && !contains(survey.known_hosts, name)) {
+            survey.known_hosts.push_back(name);
+        }
+    };
+    // A lost master reports no address, and its connection from the time of the ring lingers.
+    for (const auto& master : settings.masters) {
+        if (!contains(survey.known_hosts, master) && !addresses->contains(master)) {
+            know(master);
+            know(host_address(settings, master).value_or({}));
+        }
+    }
     std::vector<std::string> members;
     for (const auto& [host, address] : *addresses) {
-        for (const auto* name : {&host, &address}) {
-            if (!contains(survey.known_hosts, *name)) {
-                survey.known_hosts.push_back(*name);
-            }
-        }
+        know(host);
+        know(address);
         if (host != self.name) {
             members.push_back(host);
         }

@@ -5,7 +5,7 @@ mmm_unit_test(model_gtid_test
     ALONE gtid/transactions_test.cpp
     LIBRARIES mmm_model)
 mmm_unit_test(model_server_test
-    SOURCES server/durability_test.cpp server/preflight_data_test.cpp server/preflight_test.cpp
+    SOURCES server/filters_test.cpp server/preflight_data_test.cpp server/preflight_test.cpp
         server/local_changes_test.cpp server/privileges_test.cpp
     ALONE server/error_log_test.cpp server/version_rule_test.cpp
     LIBRARIES mmm_model)
@@ -23,11 +23,23 @@ mmm_unit_test(model_log_test
     SOURCES log/captured_log_test.cpp log/event_groups_test.cpp log/log_relocation_test.cpp
     ALONE log/own_writes_test.cpp
     LIBRARIES mmm_model)
+mmm_unit_test(model_term_test
+    SOURCES term/terms_test.cpp term/writer_record_test.cpp
+    LIBRARIES mmm_model)
+mmm_unit_test(model_notes_test
+    SOURCES notes/host_notes_test.cpp notes/power_loss_test.cpp
+    LIBRARIES mmm_model)
 mmm_unit_test(model_writer_test
-    SOURCES writer/following_test.cpp writer/promotion_plan_test.cpp
-        writer/writer_lease_test.cpp writer/writer_plans_test.cpp writer/writer_record_test.cpp
-    ALONE writer/place_plans_test.cpp writer/place_promotion_test.cpp writer/power_loss_test.cpp
-        writer/promotion_refusal_test.cpp
+    SOURCES writer/survey_test.cpp writer/writer_lease_test.cpp writer/writer_plans_test.cpp
+    LIBRARIES mmm_model)
+mmm_unit_test(model_following_test
+    SOURCES following/chores_test.cpp following/following_test.cpp
+    ALONE following/place_plans_test.cpp
+    LIBRARIES mmm_model)
+mmm_unit_test(model_promotion_test
+    SOURCES promotion/promotion_plan_test.cpp promotion/witnesses_test.cpp
+    ALONE promotion/place_promotion_test.cpp promotion/promotion_refusal_test.cpp
+        promotion/proof_test.cpp
     LIBRARIES mmm_model)
 mmm_unit_test(model_cluster_test
     SOURCES cluster/host_list_test.cpp cluster/mmm_view_test.cpp cluster/setting_advice_test.cpp

@@ -4,7 +4,7 @@
 #pragma once
 
 #include "ocf-agent/vip/network_view.h"
-#include "ocf-agent/vip/settings.h"
+#include "ocf-agent/vip/vip_settings.h"
 
 #include <string>
 #include <string_view>

@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "ocf-agent/vip/actions.h"
-#include "ocf-agent/vip/settings.h"
+#include "ocf-agent/vip/vip_settings.h"
 #include "tests/unit/vip/a_host.h"
 
 #include <gmock/gmock.h>

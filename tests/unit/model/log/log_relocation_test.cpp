@@ -3,7 +3,7 @@
 // Random histories of an old writer w (server 1), of the new writer a (server 2) and of a replica
 // b, which must get every transaction once. What MySQL-MMM did with the same histories is shown,
 // too.
-#include "tests/unit/model/writer/place_history.h"
+#include "tests/unit/model/following/place_history.h"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>

@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
-#include "lib/model/recovery/roll_back.h"
+#include "lib/model/recovery/crashed_start.h"
 
 #include "lib/base/text.h"
 

@@ -6,7 +6,8 @@
 
 #include "lib/base/cat.h"
 #include "lib/model/following/place_plans.h"
-#include "tests/unit/model/writer/place_history.h"
+#include "lib/model/promotion/decide.h"
+#include "tests/unit/model/following/place_history.h"
 
 #include <map>
 #include <ostream>

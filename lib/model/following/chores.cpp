@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
-#include "lib/model/following/reconcile.h"
+#include "lib/model/following/chores.h"
 
 #include "lib/base/cat.h"
 #include "lib/model/following/follow_by_gtid.h"

@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
-#include "ocf-agent/vip/settings.h"
+#include "ocf-agent/vip/vip_settings.h"
 
 #include "lib/base/cat.h"
 #include "lib/base/text.h"

@@ -441,7 +441,7 @@ INSTANTIATE_TEST_SUITE_P(
             "WhatAFormerWriterWroteWasDecidedAboutWhenTheLastOneOpened",
             Host("m1").has("0-1-100").with_semi_sync(),
             {Host("m2").has("0-1-90,0-2-95"), silent("s1")},
-            with(m1_is_whole(), [](PromotionRules& rules) { rules.own_moves["m2"] = 6; }),
+            with(m1_is_whole(), [](PromotionRules& rules) { rules.late->own_moves["m2"] = 6; }),
             std::string(opens) +
                 "# m2 was not the writer and left out: it wrote 0-2-91..95 itself\n"
                 "# s1 did not answer: connection refused\n"
@@ -468,7 +468,7 @@ INSTANTIATE_TEST_SUITE_P(
                 [](PromotionRules& rules) {
                     rules.record->writer = "m2";
                     rules.has_all_it_wrote = true;
-                    rules.promoted_since = "m1";
+                    rules.late->promoted_since = "m1";
                 }),
             "let commits wait for a replica for a moment\n"
             "open for writes\n"

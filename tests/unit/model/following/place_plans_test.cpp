@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
 // How hosts follow m2 without GTID, which m1 was the writer before; and the ring.
-#include "tests/unit/model/writer/place_scenario.h"
+#include "tests/unit/model/following/place_scenario.h"
 
 #include <gtest/gtest.h>
 

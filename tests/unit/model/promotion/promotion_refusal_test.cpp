@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
 // When m2 does not become the writer, and what the operator reads then.
-#include "tests/unit/model/writer/promotion_scenario.h"
+#include "tests/unit/model/promotion/promotion_scenario.h"
 
 #include <gtest/gtest.h>
 

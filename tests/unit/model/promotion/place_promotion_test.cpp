@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
 // What m2 does to become the writer without GTID. m1 is the old writer.
-#include "tests/unit/model/writer/place_scenario.h"
+#include "tests/unit/model/following/place_scenario.h"
 
 #include <gtest/gtest.h>
 
@@ -22,7 +22,7 @@ class APositionPromotion : public testing::TestWithParam<Scenario> {};
 TEST_P(APositionPromotion, IsPlannedAs)
 {
     const auto& [name, self, peers, rules, expected] = GetParam();
-    EXPECT_EQ(to_text(plan_promotion_by_place(self, peers, rules)), expected);
+    EXPECT_EQ(to_text(plan_promotion(self, peers, rules)), expected);
 }
 
 INSTANTIATE_TEST_SUITE_P(

@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 // What m2 does to become the writer, in every situation that was thought of. m1 is the old writer.
 #include "lib/base/cat.h"
-#include "tests/unit/model/writer/promotion_scenario.h"
+#include "tests/unit/model/promotion/promotion_scenario.h"
 
 #include <gtest/gtest.h>
 

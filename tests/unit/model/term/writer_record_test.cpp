@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "lib/model/gtid/transactions.h"
-#include "lib/model/term/writer_record.h"
+#include "lib/model/term/terms.h"
 #include "tests/unit/model/history/a_history.h"
 
 #include <gtest/gtest.h>
@@ -23,6 +23,12 @@ WriterRecord full()
     record.opened_at_ms = 1795272818379;
     record.absent = {"slave1", "slave2"};
     record.events = std::vector<std::string>{"app.purge", "app.a,b;c=d %"};
+    record.is_written_first = true;
+    record.possible_loss = {"M1 does not answer; it may have more", "another, with a comma"};
+    record.accepted_loss = {"by root on M2"};
+    record.strangers = "a replica outside the cluster (10.0.0.9) acknowledges commits";
+    record.broken_log = "binlog_ignore_db=app";
+    record.unreplicated = *Transactions::parse("0-1-104");
     return record;
 }
 
@@ -86,7 +92,10 @@ TEST(ARecordOfAWriter, FollowsDirectlyOnTheMoveBefore)
     EXPECT_FALSE(follows_directly(full(), older));
     auto of_another_cluster = last;
     of_another_cluster.opened_at_ms += 2000;
-    EXPECT_FALSE(follows_directly(full(), of_another_cluster));
+    EXPECT_TRUE(follows_directly(full(), of_another_cluster)) << "clocks order no terms";
+    auto of_a_release = full();
+    of_a_release.is_written_first = false;
+    EXPECT_FALSE(follows_directly(of_a_release, of_another_cluster));
     auto after_somebody_else = last;
     after_somebody_else.writer = "M3";
     EXPECT_FALSE(follows_directly(full(), after_somebody_else));

@@ -1,0 +1,80 @@
+// SPDX-FileCopyrightText: mmm-ha contributors
+// SPDX-License-Identifier: GPL-2.0-or-later
+#include "lib/model/following/chores.h"
+#include "tests/unit/model/host/host_builder.h"
+
+#include <gtest/gtest.h>
+
+namespace mmm::model {
+namespace {
+
+class AFollower : public testing::Test {
+protected:
+    AFollower()
+    {
+        at_.role.writer = at_.role.followed = "m1";
+        at_.role.followed_address = "addr-m1";
+        at_.self = Host("s1").has("0-1-100").follows("m1");
+    }
+
+    [[nodiscard]] Chore chore() const { return plan_reconcile(at_).chore; }
+
+    ReplicaSituation at_;
+};
+
+TEST_F(AFollower, ThatFollowsTheWriterNeedsNothing)
+{
+    EXPECT_EQ(chore(), Chore::nothing);
+}
+
+TEST_F(AFollower, ComparesItsDataWhenTheWriterOrItsOwnWritesAreNew)
+{
+    at_.is_news = true;
+    EXPECT_EQ(chore(), Chore::follow);
+    at_.is_news = false;
+    at_.has_new_own_writes = true;
+    EXPECT_EQ(chore(), Chore::follow);
+    at_.role.writer.clear();
+    EXPECT_EQ(chore(), Chore::nothing);
+}
+
+TEST_F(AFollower, ThatSomebodyHasPointedElsewhereIsBroughtBack)
+{
+    at_.self = Host("s1").follows("m2");
+    EXPECT_EQ(chore(), Chore::follow);
+    EXPECT_NE(plan_reconcile(at_).warning, "");
+}
+
+TEST_F(AFollower, LeavesItsQuarantineOnlyWhenTheWriterHasItsTransactions)
+{
+    at_.role.quarantine = "it has more";
+    EXPECT_EQ(chore(), Chore::ask_writer);
+    at_.writer = Host("m1").has("0-1-99").open();
+    EXPECT_EQ(chore(), Chore::nothing);
+    at_.writer = Host("m1").silent("no answer");
+    EXPECT_EQ(chore(), Chore::nothing);
+    at_.writer = Host("m1").has("0-1-100").open();
+    EXPECT_EQ(chore(), Chore::follow);
+}
+
+TEST_F(AFollower, TellsItsBoundAsABystanderAndTakesItBackBeforeItAcknowledges)
+{
+    at_.role.bystander = "it is delayed";
+    EXPECT_EQ(chore(), Chore::stop_acknowledging);
+    at_.role.has_told_bound = true;
+    EXPECT_EQ(chore(), Chore::nothing);
+    at_.role.bystander.clear();
+    EXPECT_FALSE(at_.role.acknowledges());
+    EXPECT_EQ(chore(), Chore::take_back_bound);
+}
+
+TEST(ABystander, IsASlaveThatCannotHandOnAllThatItGets)
+{
+    EXPECT_EQ(why_bystander(Host("s1").follows("m1"), ""), "");
+    EXPECT_NE(why_bystander(Host("s1").follows("m1").delayed(3600), ""), "");
+    EXPECT_EQ(why_bystander(Host("s1").follows("m1"), "it logs nothing"), "it logs nothing");
+    EXPECT_EQ(why_bystander(Host("m2").follows("m1").delayed(3600), ""), "");
+}
+
+} // namespace
+} // namespace mmm::model

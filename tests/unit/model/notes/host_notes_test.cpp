@@ -1,0 +1,92 @@
+// SPDX-FileCopyrightText: mmm-ha contributors
+// SPDX-License-Identifier: GPL-2.0-or-later
+#include "lib/model/notes/host_notes.h"
+
+#include <gtest/gtest.h>
+
+namespace mmm::model {
+namespace {
+
+Transactions up_to(std::string_view position)
+{
+    return *Transactions::parse(position);
+}
+
+HostNotes of_a_writer()
+{
+    HostNotes notes;
+    notes.server_started({.boot = "first", .durability = Durability::lossless});
+    WriterRecord record;
+    record.opened = up_to("0-1-5");
+    notes.opened({.move = 4, .record = record, .whole_data = "mark"});
+    return notes;
+}
+
+TEST(TheNotesOfAWriter, VouchForOneTermAndOneDataDirectory)
+{
+    const auto notes = of_a_writer();
+    EXPECT_TRUE(notes.has_all_written_in(4, "mark"));
+    EXPECT_FALSE(notes.has_all_written_in(5, "mark"));
+    EXPECT_FALSE(notes.has_all_written_in(4, "another"));
+    EXPECT_FALSE(HostNotes{}.has_all_written_in(0, ""));
+}
+
+TEST(TheNotesOfAWriter, VouchForNothingOnceTheHostFollowsOrItsDataIsReplaced)
+{
+    auto follower = of_a_writer();
+    follower.followed();
+    EXPECT_FALSE(follower.has_all_written_in(4, "mark"));
+    EXPECT_EQ(follower.term.move, 4U);
+
+    auto clone = of_a_writer();
+    clone.quarantine = Quarantine{"it has more", "first"};
+    clone.data_replaced();
+    EXPECT_TRUE(clone.has_other_data);
+    EXPECT_FALSE(clone.term.record || clone.quarantine);
+}
+
+TEST(ARollBack, IsALossUntilItIsKnownToBeHarmless)
+{
+    auto notes = of_a_writer();
+    notes.begins_roll_back();
+    EXPECT_EQ(notes.term_without_loss("mark"), 0U);
+    notes.rolled_back_harmlessly(up_to("0-1-9"));
+    EXPECT_EQ(notes.term_without_loss("mark"), 4U);
+    EXPECT_TRUE(notes.must_leave_gap(up_to("0-1-8")));
+    EXPECT_FALSE(notes.must_leave_gap(up_to("0-1-9")));
+}
+
+TEST(APowerCut, IsAServerThatRanInAnotherBootAndNeverEnded)
+{
+    auto notes = of_a_writer();
+    EXPECT_FALSE(notes.has_lost_power("first"));
+    notes.server_ended("second");
+    EXPECT_TRUE(notes.has_lost_power("second"));
+    notes.server_ended("first");
+    EXPECT_FALSE(notes.has_lost_power("second"));
+}
+
+TEST(APowerCut, LeavesAWriterThatDidNotSyncWithoutItsEnd)
+{
+    auto notes = of_a_writer();
+    notes.term.whole_data.clear();
+    EXPECT_TRUE(notes.has_lost_end("second"));
+    notes.server_started({.boot = "second", .syncs_commits = false});
+    EXPECT_TRUE(notes.has_lost_own);
+    EXPECT_EQ(notes.unproven, Unproven{});
+}
+
+TEST(AReplicaThatFetchesAgain, KeepsTheGreaterDoubt)
+{
+    HostNotes notes;
+    notes.fetches_again(up_to("0-1-9"));
+    notes.fetches_again(up_to("0-1-7"));
+    EXPECT_EQ(notes.unproven.value().to_text(), "0-1-9");
+    notes.server_started(
+        {.boot = "first", .durability = Durability::lossless, .doubts_relay_log = true});
+    notes.fetches_again(up_to("0-1-12"));
+    EXPECT_EQ(notes.unproven.value().to_text(), "unknown");
+}
+
+} // namespace
+} // namespace mmm::model

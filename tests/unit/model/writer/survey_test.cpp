@@ -1,0 +1,75 @@
+// SPDX-FileCopyrightText: mmm-ha contributors
+// SPDX-License-Identifier: GPL-2.0-or-later
+#include "lib/model/writer/survey.h"
+#include "tests/unit/model/host/host_builder.h"
+
+#include <gmock/gmock.h>
+#include <gtest/gtest.h>
+
+namespace mmm::model {
+namespace {
+
+class ASurvey : public testing::Test {
+protected:
+    ASurvey()
+    {
+        survey_.self = Host("m1").has("0-1-100").open();
+        for (const auto* name : {"m2", "s1"}) {
+            survey_.members.push_back(Host(name).has("0-1-100").follows("m1"));
+            survey_.members.back().facts->semi_sync.replica_enabled = true;
+        }
+        survey_.readers = {"addr-m2", "S1.example.org"};
+        survey_.known_hosts = {"m1", "m2", "s1", "addr-m1", "addr-m2", "addr-s1"};
+    }
+
+    WriterFindings findings(std::uint32_t acknowledging = 2)
+    {
+        survey_.self.facts->semi_sync.replicas = acknowledging;
+        survey_.after = *survey_.self.facts;
+        return judge_survey(survey_);
+    }
+
+    WriterSurvey survey_;
+};
+
+TEST_F(ASurvey, FindsAStrangerOnlyWhenMoreAcknowledgeThanMembersDo)
+{
+    EXPECT_EQ(findings().strangers, "");
+    survey_.readers.emplace_back("10.0.0.9");
+    EXPECT_EQ(findings().strangers, "");
+    EXPECT_EQ(
+        findings(3).strangers, "a replica outside the cluster (10.0.0.9) acknowledges commits");
+}
+
+TEST_F(ASurvey, TakesTheLingeringConnectionOfALostMemberForNoStranger)
+{
+    survey_.readers.emplace_back("10.0.0.9");
+    survey_.members[1] = Host("s1").silent("no answer");
+    EXPECT_EQ(findings().strangers, "");
+}
+
+TEST_F(ASurvey, CallsTheLogBrokenOnlyWhenItContinuesNoMember)
+{
+    survey_.members[1] = Host("s1").has("0-1-200").follows("m1");
+    EXPECT_THAT(findings().cut_off, testing::ElementsAre(testing::EndsWith("mmm_clone s1")));
+    EXPECT_EQ(findings().broken_log, "");
+    survey_.members[0] = Host("m2").silent("no answer");
+    EXPECT_THAT(findings().broken_log.value(), testing::HasSubstr("RESET MASTER"));
+    survey_.members[1] = Host("s1").silent("no answer");
+    EXPECT_EQ(findings().broken_log, std::nullopt) << "unknown, not fine";
+}
+
+TEST_F(ASurvey, EndsADoubtOnlyWhenAMemberHasAll)
+{
+    WriterRecord term;
+    term.strangers = "a stranger";
+    survey_.self = Host("m1").has("0-1-101").open();
+    EXPECT_EQ(amend_term(term, findings(), Durability::lossless, ""), term);
+    survey_.members[0] = Host("m2").has("0-1-101").follows("m1");
+    const auto amended = amend_term(term, findings(), Durability::lossless, "");
+    EXPECT_EQ(amended.strangers, "");
+    EXPECT_EQ(amended.durability, Durability::lossless);
+}
+
+} // namespace
+} // namespace mmm::model
