@@ -101,10 +101,32 @@ Result<> execute_without_replication(Connection& connection, const std::string& 
     return done;
 }
 
+/// What a named connection feeds in goes round the ring, and comes back by the default link. With
+/// gtid_strict_mode that link would stop at the second copy.
+Result<> pass_over_copies_of_feeds(Connection& connection)
+{
+    const auto links = connection.query("SHOW ALL SLAVES STATUS");
+    bool is_fed = false;
+    for (std::size_t row = 0; links && row < links->size(); ++row) {
+        is_fed = is_fed || (!links->text(row, "Connection_name").empty() &&
+                            !links->text(row, "Master_Log_File").empty());
+    }
+    if (!is_fed) {
+        return links ? Result<>() : links.error();
+    }
+    const auto set = connection.query("SELECT @@global.gtid_ignore_duplicates AS is_on");
+    return set && set->text(0, "is_on") == "1"
+               ? Result<>()
+               : execute_without_replication(connection, "SET GLOBAL gtid_ignore_duplicates=ON");
+}
+
 } // namespace
 
 Result<> set_position(Connection& connection, const Source& source)
 {
+    if (auto done = pass_over_copies_of_feeds(connection); !done) {
+        return done;
+    }
     const auto corrected = read_correction(connection);
     if (!corrected) {
         return corrected.error();

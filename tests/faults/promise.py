@@ -264,10 +264,10 @@ def give_certificates(scene):
         scene.wait("settled")
 
 
-def demand_certificate(scene, account):
+def demand_certificate(scene, account, kind="X509"):
     writer = scene.writer()
     for host in scene.sql(writer, f"SELECT host FROM mysql.user WHERE user='{account}' AND host <> 'localhost'").split():
-        scene.sql(writer, f"ALTER USER {account}@'{host}' REQUIRE X509")
+        scene.sql(writer, f"ALTER USER {account}@'{host}' REQUIRE {kind}")
 
 
 def has_verified_link(scene, node):
@@ -298,6 +298,8 @@ def replication_logs_in_with_a_certificate(scene):
     scene.move_to(other)
     scene.wait("settled")
     assert has_verified_link(scene, writer) and has_verified_link(scene, "slave1")
+    demand_certificate(scene, "mmm_agent", "NONE")
+    scene.run_on(writer, "pcs", "resource", "update", "mysql", *(f"tls_{name.lower()}=" for name in TLS_FILES))
 
 
 @scenario(servers=BOTH, longest=10)

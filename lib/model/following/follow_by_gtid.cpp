@@ -3,6 +3,7 @@
 #include "lib/model/following/follow_by_gtid.h"
 
 #include "lib/base/cat.h"
+#include "lib/model/following/following.h"
 
 #include <algorithm>
 
@@ -243,7 +244,7 @@ Decision plan_follow(const HostFacts& self, const HostFacts& writer, Unacknowled
             self, writer, lost, 1, "has", "they are kept here, and the writer refuses this host");
     }
     if (linked && self.facts->link->receiver != Receiver::stopped &&
-        !self.facts->link->applier_running) {
+        !self.facts->link->applier_running && !stops_at_copy_of_feed(*self.facts)) {
         return Plan{{StartApplier{}}, {}, {}};
     }
     if (!is_known_to(writer, held) && received != Unacknowledged::certainly) {

@@ -30,10 +30,16 @@ Following judge_following(const ServerFacts& self, const LastPointed& last)
         return Following::lost;
     }
     if (link->receiver != Receiver::stopped) {
-        return Following::as_set;
+        return stops_at_copy_of_feed(self) ? Following::lost : Following::as_set;
     }
     const bool failed = link->receiver_errno != 0 || link->applier_errno != 0;
     return failed || link->relay_log_lost ? Following::lost : Following::stopped_by_hand;
+}
+
+bool stops_at_copy_of_feed(const ServerFacts& self)
+{
+    constexpr int number_out_of_order = 1950;
+    return self.link && self.link->applier_errno == number_out_of_order && !self.fed_in.empty();
 }
 
 bool receives_silently(const ServerFacts& self)

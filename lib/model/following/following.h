@@ -43,4 +43,8 @@ bool is_refused(const ServerFacts& self);
 /// commit waits for this very replica. A writer that does not answer says nothing.
 bool may_stay_stopped(const HostFacts& writer);
 
+/// MariaDB: what a named connection of the site has fed in has come back round the ring. A link
+/// that is made anew passes over such copies.
+bool stops_at_copy_of_feed(const ServerFacts& self);
+
 } // namespace mmm::model

@@ -68,6 +68,14 @@ TEST_F(AFollower, TellsItsBoundAsABystanderAndTakesItBackBeforeItAcknowledges)
     EXPECT_EQ(chore(), Chore::take_back_bound);
 }
 
+TEST_F(AFollower, FollowsAnewWhenItsOwnFeedHasComeBackRoundTheRing)
+{
+    at_.self = Host("m2").has("0-1-100,7-50-2").follows("m1").applier_stopped(1950);
+    EXPECT_EQ(chore(), Chore::nothing);
+    at_.self.facts->fed_in = *Transactions::parse("7-50-2");
+    EXPECT_EQ(chore(), Chore::follow);
+}
+
 TEST(ABystander, IsASlaveThatCannotHandOnAllThatItGets)
 {
     EXPECT_EQ(why_bystander(Host("s1").follows("m1"), ""), "");
