@@ -5,6 +5,7 @@
 #include "lib/base/cat.h"
 #include "lib/base/encoded_field.h"
 #include "lib/base/text.h"
+#include "lib/model/cluster/waiting_promotion.h"
 #include "lib/model/host/attribute_names.h"
 
 #include <algorithm>
@@ -132,7 +133,8 @@ private:
         if (node.standby || is_banned(node.name)) {
             return HostState::admin_offline;
         }
-        if (!host.running || failed) {
+        if (!host.running ||
+            (failed && !waits_for_promotion(view_.status, database_.id, host.name))) {
             return HostState::hard_offline;
         }
         const auto reported = value_of(node.attributes, attributes_.state);

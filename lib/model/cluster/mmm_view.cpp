@@ -4,6 +4,7 @@
 
 #include "lib/base/cat.h"
 #include "lib/base/text.h"
+#include "lib/model/cluster/waiting_promotion.h"
 #include "lib/model/host/admin_order.h"
 #include "lib/model/host/host_state.h"
 
@@ -184,6 +185,12 @@ std::vector<ClusterRole> read_roles(const ClusterView& view, const ResourceDefin
                 exclusive ? find_preferred_host(view.configuration, definition.id) : std::string{},
             .set_host = exclusive ? value_of(definition.meta, set_host_option) : std::string{},
             .addresses = read_addresses(view, definition)});
+        for (auto& address : roles.back().addresses) {
+            std::erase_if(address.hosts, [&](const std::string& host) {
+                return roles.back().follows_promoted &&
+                       waits_for_promotion(view.status, database.id, host);
+            });
+        }
     }
     std::ranges::sort(roles, {}, &ClusterRole::name);
     return roles;

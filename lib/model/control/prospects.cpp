@@ -426,7 +426,7 @@ std::string_view meaning_of_score(int score)
 {
     // The place in masters is subtracted, so each meaning reaches down to the next one.
     if (score > score::following) {
-        return "it is open for writes";
+        return "it was the writer when it last reported";
     }
     if (score > score::unattached) {
         return "it replicates and is not behind";

@@ -32,6 +32,22 @@ TEST(ARoleView, KnowsTheWriterByItsColocationWithThePromotedDatabase)
     EXPECT_FALSE(view.find_role("reader")->follows_promoted);
 }
 
+TEST(ARoleView, GivesNoWritersAddressToAHostWhosePromotionWaits)
+{
+    ACluster cluster;
+    cluster.database("M1").role = InstanceRole::promoting;
+    EXPECT_EQ(seen(cluster).find_role("writer")->holder(), "");
+
+    cluster.database("M1").role = InstanceRole::promoted;
+    cluster.database("M1").failed = true;
+    cluster.view.status.failures.push_back({"mysql", "M1", "promote", "it waits", "1", 100});
+    EXPECT_EQ(seen(cluster).find_role("writer")->holder(), "");
+    EXPECT_EQ(seen(cluster).find_host("M1")->state, HostState::online);
+
+    cluster.view.status.failures.push_back({"mysql", "M1", "monitor", "it has ended", "2", 200});
+    EXPECT_EQ(seen(cluster).find_host("M1")->state, HostState::hard_offline);
+}
+
 TEST(ARoleView, KnowsAnExclusiveRoleThatFollowsNobody)
 {
     ACluster cluster;

@@ -438,7 +438,7 @@ TEST(AnExplanation, PromisesNoSuccessorWhileTheClusterDoesNotAct)
 
 TEST(AScore, HasAMeaningDownToTheNextOne)
 {
-    EXPECT_EQ(meaning_of_score(1000), "it is open for writes");
+    EXPECT_EQ(meaning_of_score(1000), "it was the writer when it last reported");
     EXPECT_EQ(meaning_of_score(500), "it replicates and is not behind");
     EXPECT_EQ(meaning_of_score(499), "it replicates and is not behind");
     EXPECT_EQ(meaning_of_score(399), "it replicates from nobody");
