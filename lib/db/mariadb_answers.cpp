@@ -108,8 +108,13 @@ parse_link(const Rows& rows, std::size_t row, const model::MariadbPosition& left
     link.uses_gtid = !using_gtid.empty() && using_gtid != "No";
     link.filter = parse_filter(rows, row);
     link.tls = parse_tls(rows, row, "Master");
+    // A relay log that has not heard from its source is one file with a head of some 256 bytes.
+    constexpr std::uint64_t two_heads = 500;
+    const auto space = parse_number<std::uint64_t>(rows.text(row, "Relay_Log_Space"));
     link.relay_log_emptied =
-        link.uses_gtid && link.receiver != model::Receiver::running && !link.received_place.known();
+        link.uses_gtid && link.receiver != model::Receiver::running &&
+        (!link.received_place.known() ||
+         (link.applier_place.file.ends_with(".000001") && space.value_or(two_heads) < two_heads));
     model::MariadbPosition received;
     if (auto read = read_into(received, rows, "Gtid_IO_Pos", row); !read) {
         return std::move(read).error();

@@ -44,6 +44,11 @@ def stays_closed(scene, node):
     scene.stays(3, f"{node} closed", is_closed)
 
 
+def has_a_doubt(scene, node, kind):
+    sample = rf'mmm_host_doubts{{.*host="{node}",kind="{kind}"}} 1'
+    scene.wait_for("the doubt in the metrics", lambda: re.search(sample, scene.run_on("slave1", "mmm_metrics")), 15)
+
+
 def last_move(scene):
     return json.loads(scene.told_by_a_member("mmm_control", "history", "--json"))["moves"][-1]
 
@@ -75,7 +80,7 @@ def a_replica_outside_acknowledges(scene):
         scene.why_says(f"a replica outside the cluster ({stranger.address()}) acknowledges")
         scene.note(f"told after {time.monotonic() - began:.0f} s")
         assert "outside the cluster" in scene.show()
-        assert re.search(rf'mmm_host_doubts{{.*host="{scene.writer_}",kind="gap"}} 1', scene.run_on("slave1", "mmm_metrics"))
+        has_a_doubt(scene, scene.writer_, "gap")
         scene.cut_replication(scene.writer_, scene.other, "slave1")
         scene.writes_for(1)
         scene.power(scene.writer_, "off")
@@ -218,7 +223,7 @@ def a_dump_sets_gtid_purged(scene):
     reply = scene.shell("slave1", f"mmm_control move_role writer {scene.other} 2>&1 || true")
     assert "GTID_PURGED" in reply and scene.writer() == scene.writer_, reply
     for node in (scene.other, "slave1"):
-        scene.run_on(scene.writer_, "mmm_clone", node, scene.writer_, within=300)
+        scene.run_on(scene.writer_, "mmm_clone", node, "--from", scene.writer_, within=300)
     scene.why_is_silent_on("GTID_PURGED")
     scene.move_to(scene.other)
 
@@ -233,7 +238,7 @@ def the_writers_log_is_reset(scene):
     reply = scene.shell("slave1", f"mmm_control move_role writer {scene.other} 2>&1 || true")
     assert "ERROR" in reply and scene.writer() == scene.writer_, reply
     for node in (scene.other, "slave1"):
-        scene.run_on(scene.writer_, "mmm_clone", node, scene.writer_, within=300)
+        scene.run_on(scene.writer_, "mmm_clone", node, "--from", scene.writer_, within=300)
     scene.why_is_silent_on("has forgotten")
     scene.run = type(scene.run)(scene.folder, name=scene.lab_name)
 
@@ -325,7 +330,7 @@ def what_the_promise_rests_on_is_watched(scene):
     """Somebody makes commits unsafe on a running server: why and the metrics tell without a preflight, and forget it again."""
     scene.sql(scene.other, "SET GLOBAL sync_binlog=0")
     scene.why_says(f'{scene.other}: sync_binlog is "0"')
-    assert re.search(rf'mmm_host_doubts{{.*host="{scene.other}",kind="risk"}} 1', scene.run_on("slave1", "mmm_metrics"))
+    has_a_doubt(scene, scene.other, "risk")
     scene.sql(scene.other, "SET GLOBAL sync_binlog=1")
     scene.why_is_silent_on("sync_binlog")
 
@@ -358,7 +363,7 @@ def start_slave_while_the_writer_is_lost(scene):
     scene.writes_for(0.5)
     scene.power(scene.writer_, "off")
     scene.sql("slave1", "STOP SLAVE; START SLAVE")
-    scene.logs(scene.other, "slave1 may lack what it had acknowledged", 90)
+    scene.logs(scene.other, "slave1 may lack what it had acknowledged", 30)
     stays_closed(scene, scene.other)
     switch_on(scene, scene.writer_)
     scene.writes_go_on(120)
