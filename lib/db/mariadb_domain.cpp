@@ -5,6 +5,7 @@
 #include "lib/base/cat.h"
 #include "lib/base/text.h"
 #include "lib/db/mariadb_answers.h"
+#include "lib/db/named_connections.h"
 #include "lib/db/sessions.h"
 #include "lib/model/gtid/closed_domain.h"
 #include "lib/model/gtid/mariadb_gtid.h"
@@ -124,7 +125,8 @@ Result<> leave_out_numbers(Connection& connection)
         model::end_of_gap(last == position->domains().end() ? 0 : last->second.sequence);
     const auto behind =
         position->merged_with(model::to_position({domain, now->server_id, end, end}));
-    return connection.execute(
+    return execute_without_replication(
+        connection,
         cat("SET GLOBAL gtid_slave_pos=",
             connection.quoted(behind.to_text()),
             ", GLOBAL gtid_slave_pos=",

@@ -4,6 +4,7 @@
 
 #include "lib/base/cat.h"
 #include "lib/db/mariadb_answers.h"
+#include "lib/db/named_connections.h"
 #include "lib/model/gtid/mariadb_gtid.h"
 
 #include <algorithm>
@@ -69,57 +70,6 @@ std::string set_earlier_position(const std::string& quoted)
         "; SET GLOBAL gtid_strict_mode=strict; END");
 }
 
-/// The server takes no position while any replication runs. A site's named connections that run are
-/// stopped for the statement, and go on where they stood.
-Result<> execute_without_replication(Connection& connection, const std::string& statement)
-{
-    constexpr unsigned replication_runs = 1198;
-    auto done = connection.execute(statement);
-    if (done || connection.last_error_number() != replication_runs) {
-        return done;
-    }
-    const auto links = connection.query("SHOW ALL SLAVES STATUS");
-    std::vector<std::string> paused;
-    for (std::size_t row = 0; links && row < links->size(); ++row) {
-        const auto& name = links->text(row, "Connection_name");
-        const bool receives = links->text(row, "Slave_IO_Running") != "No";
-        const bool applies = links->text(row, "Slave_SQL_Running") != "No";
-        if (!name.empty() && (receives || applies) &&
-            connection.execute(cat("STOP SLAVE ", connection.quoted(name)))) {
-            paused.push_back(
-                cat(connection.quoted(name),
-                    receives == applies ? ""
-                    : receives          ? " IO_THREAD"
-                                        : " SQL_THREAD"));
-        }
-    }
-    done = paused.empty() ? std::move(done) : connection.execute(statement);
-    for (const auto& link : paused) {
-        auto resumed = connection.execute(cat("START SLAVE ", link));
-        done = done ? std::move(resumed) : std::move(done);
-    }
-    return done;
-}
-
-/// What a named connection feeds in goes round the ring, and comes back by the default link. With
-/// gtid_strict_mode that link would stop at the second copy.
-Result<> pass_over_copies_of_feeds(Connection& connection)
-{
-    const auto links = connection.query("SHOW ALL SLAVES STATUS");
-    bool is_fed = false;
-    for (std::size_t row = 0; links && row < links->size(); ++row) {
-        is_fed = is_fed || (!links->text(row, "Connection_name").empty() &&
-                            !links->text(row, "Master_Log_File").empty());
-    }
-    if (!is_fed) {
-        return links ? Result<>() : links.error();
-    }
-    const auto set = connection.query("SELECT @@global.gtid_ignore_duplicates AS is_on");
-    return set && set->text(0, "is_on") == "1"
-               ? Result<>()
-               : execute_without_replication(connection, "SET GLOBAL gtid_ignore_duplicates=ON");
-}
-
 } // namespace
 
 Result<> set_position(Connection& connection, const Source& source)
@@ -177,7 +127,8 @@ Result<> forget_taken_back(Connection& connection, const std::vector<std::string
     });
     return !*corrected && right == *noted
                ? Result<>()
-               : connection.execute(
+               : execute_without_replication(
+                     connection,
                      cat("SET GLOBAL gtid_slave_pos=", connection.quoted(right.to_text())));
 }
 

@@ -11,6 +11,7 @@
 #include "lib/db/mariadb_domain.h"
 #include "lib/db/mariadb_position.h"
 #include "lib/db/mariadb_source.h"
+#include "lib/db/named_connections.h"
 #include "lib/db/preflight_queries.h"
 #include "lib/db/relay_log_reader.h"
 #include "lib/db/scheduled_events.h"
@@ -281,9 +282,7 @@ Result<> MariadbServer::start_replication(Receipt receipt)
                         : Error(stopping.error());
     }
     // Before the receiver starts: it tells its source then whether it acknowledges.
-    if (auto acknowledging = connection().execute(
-            cat("SET GLOBAL rpl_semi_sync_slave_enabled=",
-                receipt == Receipt::acknowledged ? "ON" : "OFF"));
+    if (auto acknowledging = set_receipts(connection(), receipt == Receipt::acknowledged);
         !acknowledging) {
         return std::move(acknowledging).error().during("acknowledging what is received");
     }

@@ -97,11 +97,12 @@ def a_slave_that_filters(scene):
     set_filter = "SET GLOBAL replicate_ignore_table='{}'" if scene.is_mariadb else "CHANGE REPLICATION FILTER REPLICATE_IGNORE_TABLE=({})"
     scene.sql("slave1", f"STOP SLAVE; {set_filter.format('app.audit')}; START SLAVE")
     becomes_a_bystander(scene, "replicate_ignore_table=app.audit")
+    strangers = scene.lab("logs", scene.other).count("a replica outside the cluster")
     lose_the_writer_while_only_the_slave_receives(scene, lambda: commits_wait(scene))
     scene.logs(scene.other, "slave1 has acknowledged nothing that", 5)
     switch_on(scene, scene.writer_)
     scene.writes_go_on()
-    assert "outside the cluster" not in scene.lab("logs", scene.other)
+    assert scene.lab("logs", scene.other).count("a replica outside the cluster") == strangers, "the lost writer is no stranger"
     scene.sql("slave1", f"STOP SLAVE; {set_filter.format('')}")
     scene.run_on(scene.other, "mmm_clone", "slave1", within=300)  # it has executed what nobody acknowledged
     acknowledges_again(scene)
@@ -233,7 +234,8 @@ def the_writers_log_is_reset(scene):
     """Somebody types RESET MASTER on the writer: the cluster tells that its log continues no replica, and both are cloned."""
     scene.writes_for(10)
     scene.run.stop()
-    scene.replica_sql(scene.writer_, "STOP REPLICA; RESET MASTER" + ("; SET GLOBAL gtid_slave_pos=''" if scene.is_mariadb else ""))
+    scene.replica_sql(scene.writer_, "STOP REPLICA; " + ("SET GLOBAL gtid_strict_mode=0, GLOBAL gtid_slave_pos='', "
+                      "GLOBAL gtid_strict_mode=1; " if scene.is_mariadb else "") + "RESET MASTER")
     scene.why_says(f"{scene.other} has transactions of the writer that the writer's binary log has forgotten", within=20)
     reply = scene.shell("slave1", f"mmm_control move_role writer {scene.other} 2>&1 || true")
     assert "ERROR" in reply and scene.writer() == scene.writer_, reply
@@ -337,12 +339,13 @@ def what_the_promise_rests_on_is_watched(scene):
 
 @scenario(moves=1, servers=BOTH, longest=90)
 def a_promotion_waits(scene):
-    """The writer's host is lost while the candidate does not reach the slave's server: as long as the promotion waits for the slave, show gives the
-    candidate no writer's role and its own state, and why calls no server open."""
+    """The writer's host is lost while the candidate does not reach the slave's server: as long as the promotion waits for the slave,
+    show gives the candidate no writer's role and its own state, and why calls no server open."""
     scene.run_on(scene.other, "nft", "add table inet cut; add chain inet cut out { type filter hook output priority 0 ; }; "
                  f"add rule inet cut out ip daddr {scene.address('slave1')} tcp dport 3306 drop")
+    before = scene.lab("logs", scene.other).count("waiting with the promotion")
     scene.power(scene.writer_, "off")
-    scene.logs(scene.other, "waiting with the promotion")
+    scene.logs(scene.other, "waiting with the promotion", before=before)
     _, state, roles = scene.hosts()[scene.other]
     why = scene.control("why", node=scene.other)
     assert state != "HARD_OFFLINE" and f"writer({WRITER_IP})" not in roles, scene.show()

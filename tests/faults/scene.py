@@ -135,9 +135,9 @@ class Scene(LabCluster):
     def why_is_silent_on(self, word, within=90):
         self.wait_for(f"why not to say {word}", lambda: word not in self.told_by_a_member("mmm_control", "why"), within)
 
-    def logs(self, node, words, within=60):
-        """Waits until the node's log has these words."""
-        self.wait_for(f"{node} to log {words}", lambda: words in self.lab("logs", node), within)
+    def logs(self, node, words, within=60, before=0):
+        """Waits until the node's log has these words more often than before. A lab keeps the log of earlier scenarios."""
+        self.wait_for(f"{node} to log {words}", lambda: self.lab("logs", node).count(words) > before, within)
 
     @property
     def is_mariadb(self):
