@@ -2,11 +2,12 @@
 # base <- model <- {config, db, cluster, net, tls} <- node <- copies <- programs; tests/lint/includes.py holds it.
 mmm_library(mmm_base
     base/background.cpp base/file_lock.cpp base/file_passing.cpp base/ip_address.cpp base/local_socket.cpp base/log.cpp base/process_lock.cpp base/saved_text.cpp base/state_file.cpp
-    base/subprocess.cpp)
+    base/subprocess.cpp base/guarded_path.cpp)
 
 add_subdirectory(model)
 
-mmm_library(mmm_config config/mmm_config_file.cpp config/mmm_config_grammar.cpp config/history_file.cpp config/option_file.cpp)
+mmm_library(mmm_config config/mmm_config_file.cpp config/mmm_config_grammar.cpp config/history_file.cpp config/option_file.cpp
+    config/backup_times_file.cpp)
 target_link_libraries(mmm_config PUBLIC mmm_model)
 
 mmm_library(mmm_db
@@ -32,7 +33,7 @@ mmm_library(mmm_net
     net/tcp_connection.cpp net/tcp_connections.cpp net/tcp_counters.cpp net/tcp_link.cpp)
 target_link_libraries(mmm_net PUBLIC mmm_icmp PRIVATE PkgConfig::NL)
 
-mmm_library(mmm_tls tls/identity.cpp tls/openssl_error.cpp tls/stream.cpp)
+mmm_library(mmm_tls tls/digest.cpp tls/identity.cpp tls/openssl_error.cpp tls/stream.cpp)
 target_link_libraries(mmm_tls PUBLIC mmm_base PRIVATE PkgConfig::OPENSSL)
 
 add_subdirectory(node)

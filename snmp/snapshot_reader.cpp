@@ -7,6 +7,7 @@
 #include "lib/base/log.h"
 #include "lib/base/text.h"
 #include "lib/cluster/read_cluster_view.h"
+#include "lib/config/backup_times_file.h"
 #include "lib/config/history_file.h"
 #include "lib/config/option_file.h"
 #include "lib/db/server.h"
@@ -93,12 +94,17 @@ SnapshotReader::SnapshotReader(SnapshotSources sources)
 model::ClusterSnapshot SnapshotReader::read()
 {
     const std::int64_t now = ::time(nullptr);
+    const auto with_backups = [&](model::ClusterSnapshot snapshot) {
+        snapshot.backups = config::read_backup_times(snapshot.resource, sources_.history_directory);
+        return snapshot;
+    };
     const auto blind = [&](const Error& error) {
         tell_once("cluster", error.message);
         const auto& known = sources_.resource;
         const auto recorded = config::resources_with_history(sources_.history_directory);
         const auto resource = known.empty() && recorded.size() == 1 ? recorded.front() : known;
-        return model::unreachable_snapshot(resource, error.message, read_history(resource), now);
+        return with_backups(
+            model::unreachable_snapshot(resource, error.message, read_history(resource), now));
     };
     const auto view = read_view(sources_.tools);
     if (!view) {
@@ -109,8 +115,8 @@ model::ClusterSnapshot SnapshotReader::read()
         return blind(roles.error());
     }
     tell_once("cluster", "");
-    return model::make_snapshot(
-        *view, *roles, ask_servers(*view, *roles), read_history(roles->database), now);
+    return with_backups(model::make_snapshot(
+        *view, *roles, ask_servers(*view, *roles), read_history(roles->database), now));
 }
 
 model::ServersSeen

@@ -3,36 +3,32 @@
 #include "lib/copies/backup_folder.h"
 
 #include "lib/base/cat.h"
-#include "lib/base/errno_text.h"
+#include "lib/base/clock.h"
 #include "lib/base/state_file.h"
-#include "lib/copies/compression.h"
-#include "lib/copies/copy.h"
-#include "lib/copies/file_moves.h"
 #include "lib/copies/steps.h"
-
-#include <fcntl.h>
-#include <unistd.h>
 
 #include <algorithm>
 #include <array>
 #include <ctime>
-#include <filesystem>
 
 namespace mmm::copies {
 
 namespace {
 
-namespace fs = std::filesystem;
 using model::Backup;
 
-constexpr std::string_view unfinished = ".part";
-constexpr std::string_view about_file = "/about";
+/// In the folder of a backup that is being taken or removed, with the name of the host that does
+/// it.
+constexpr std::string_view unfinished = "unfinished";
+/// The end of the name of such a folder of version 0.1.
+constexpr std::string_view old_unfinished = ".part";
 constexpr std::chrono::milliseconds lock_patience{1000};
 
+/// Version 0.1 reads format 1, and takes no notice of what it does not know.
 StateValues values_of(const Backup& backup)
 {
     return {
-        {"format", "1"},
+        {"format", backup.data.is_encrypted ? "2" : "1"},
         {"host", backup.host},
         {"server", backup.version},
         {"way", std::string(model::to_text(backup.way))},
@@ -43,19 +39,33 @@ StateValues values_of(const Backup& backup)
         {"source_log_position", cat(backup.position.source_log.position)},
         {"base", backup.base},
         {"lsn", backup.lsn},
-        {"compression", backup.compression},
-        {"bytes", cat(backup.bytes)},
+        {"compression", backup.data.compression},
+        {"bytes", cat(backup.data.bytes)},
+        {"sha256", backup.data.sha256},
+        {"tables_bytes", cat(backup.inventory.bytes)},
+        {"tables_sha256", backup.inventory.sha256},
         {"data_bytes", cat(backup.data_bytes)},
         {"taken_at", cat(backup.taken_at)},
-        {"tables", cat(backup.tables)}};
+        {"cluster", backup.cluster},
+        {"own", backup.own.to_text()},
+        {"data_mark", backup.data_mark},
+        {"quarantined", backup.is_apart ? "1" : "0"}};
 }
 
-/// Nothing for what is no backup, or one of a later version of this program.
-std::optional<Backup> backup_of(const std::string& name, const StateValues& values)
+/// Nothing for what is damaged, or of a later version of this program.
+std::optional<Backup> backup_of(const std::string& name, std::string_view about)
 {
+    StateValues values;
+    for (const auto& line : split(about, "\n")) {
+        const auto equals = std::min(line.find('='), line.size());
+        values[line.substr(0, equals)] = line.substr(std::min(equals + 1, line.size()));
+    }
+    const auto format = value_of(values, "format");
+    // The last line: a file that is cut short has none.
     const auto way = model::parse_copy_way(value_of(values, "way"));
     auto position = model::Transactions::parse(value_of(values, "position"));
-    if (value_of(values, "format") != "1" || !way || !position) {
+    auto own = model::Transactions::parse(value_of(values, "own"));
+    if ((format != "1" && format != "2") || !way || !position || !own) {
         return std::nullopt;
     }
     const auto number = [&](const char* value) {
@@ -72,118 +82,145 @@ std::optional<Backup> backup_of(const std::string& name, const StateValues& valu
         {value_of(values, "source_log"), number("source_log_position")}};
     backup.base = value_of(values, "base");
     backup.lsn = value_of(values, "lsn");
-    backup.compression = value_of(values, "compression");
-    backup.bytes = number("bytes");
+    backup.data = {
+        cat(name, "/data"),
+        value_of(values, "compression"),
+        format == "2",
+        number("bytes"),
+        value_of(values, "sha256")};
+    if (values.contains("tables_sha256")) {
+        backup.inventory = {
+            cat(name, "/tables"),
+            "",
+            format == "2",
+            number("tables_bytes"),
+            value_of(values, "tables_sha256")};
+    }
     backup.data_bytes = number("data_bytes");
     backup.taken_at = number_of(values, "taken_at");
-    backup.tables = number("tables");
+    backup.cluster = value_of(values, "cluster");
+    backup.data_mark = value_of(values, "data_mark");
+    backup.own = std::move(*own);
+    backup.is_apart = number("quarantined") != 0;
     return backup;
 }
 
-Result<> sync_file(const std::string& path)
+bool has_form_of_backup(std::string_view name)
 {
-    const Fd file(::open(path.c_str(), O_RDONLY | O_CLOEXEC));
-    return file.valid() && ::fsync(file.get()) == 0
-               ? Result<>()
-               : Result<>(system_error(cat("write \"", path, "\" to the disk")));
+    const auto form = backup_name(0);
+    return std::ranges::equal(name, form, [](char one, char other) {
+        return other == 'T' || other == 'Z' ? one == other : one >= '0' && one <= '9';
+    });
 }
 
-Result<> unpack_one(
-    const LocalServer& server,
-    const BackupFolder& folder,
-    const Backup& backup,
-    const std::string& directory,
-    const Stopped& stopped)
+Result<> add_backup(const Store& store, const std::string& name, BackupList& list)
 {
-    const auto path = cat(folder.path_of(backup.name), "/data");
-    const Fd file(::open(path.c_str(), O_RDONLY | O_CLOEXEC));
-    if (!file.valid()) {
-        return system_error(cat("read \"", path, "\""));
+    const auto path = cat(name, "/about");
+    const auto about = store.read_text(path);
+    if (!about) {
+        return about.error();
     }
-    return read_compressed(backup.compression, file.get(), stopped, [&](int input) {
-        return unpack_copy(server, backup.way, input, directory, stopped);
-    });
+    if (auto backup = backup_of(name, about->value_or(""))) {
+        list.backups.push_back(std::move(*backup));
+    } else if (has_form_of_backup(name)) {
+        const auto files = store.list(name).value_or({});
+        if (*about || (contains(files, "data") && !contains(files, unfinished))) {
+            list.damaged[name] =
+                cat(store.where(path), *about ? " is damaged, or of a later version" : " is gone");
+        }
+    }
+    return {};
+}
+
+/// In a directory the lock says that nobody works on it; behind commands only this host is known.
+Result<> remove_if_left(const Store& store, const std::string& name, const std::string& host)
+{
+    const bool is_directory = !store.settings().directory.empty();
+    if (is_directory && name.ends_with(old_unfinished)) {
+        return store.remove(name);
+    }
+    const auto files =
+        has_form_of_backup(name) ? store.list(name).value_or({}) : std::vector<std::string>();
+    if (!contains(files, unfinished) || contains(files, "about")) {
+        return {};
+    }
+    const bool is_left =
+        is_directory || store.read_text(cat(name, "/", unfinished)).value_or({}) == host;
+    return is_left ? store.remove_folder(name, unfinished) : Result<>();
 }
 
 } // namespace
 
-std::string BackupFolder::path_of(const std::string& name) const
+Result<BackupList> list_backups(const Store& store)
 {
-    return cat(path_, "/", name);
-}
-
-Result<std::vector<Backup>> BackupFolder::list() const
-{
-    std::error_code failed;
-    std::vector<Backup> backups;
-    for (fs::directory_iterator entry(path_, failed); !failed && entry != fs::directory_iterator();
-         entry.increment(failed)) {
-        const auto name = entry->path().filename().string();
-        if (name.ends_with(unfinished)) {
-            continue;
-        }
-        auto backup = backup_of(name, read_state_file(cat(path_of(name), about_file)));
-        if (backup) {
-            backups.push_back(std::move(*backup));
-        }
-    }
-    if (failed) {
+    const auto names = store.list("");
+    if (!names) {
         return Error{
-            Errc::bad_on_this_host,
-            cat("could not read the directory of backups \"", path_, "\": ", failed.message())};
+            Errc::bad_on_this_host, cat("no backups can be found: ", names.error().message)};
     }
-    std::ranges::sort(backups, {}, &Backup::name);
-    return backups;
+    BackupList list;
+    auto read = for_each_step(*names, [&](const std::string& name) {
+        // In a directory an operator may have given a backup another name.
+        const bool may_be_one =
+            store.settings().directory.empty()
+                ? has_form_of_backup(name)
+                : !name.ends_with(old_unfinished) && store.has(cat(name, "/data")).value_or(false);
+        return may_be_one || has_form_of_backup(name) ? add_backup(store, name, list) : Result<>();
+    });
+    return read ? Result<BackupList>(std::move(list)) : std::move(read).error();
 }
 
-Result<FileLock> BackupFolder::lock() const
+Result<FileLock> lock_backups(const Store& store)
 {
-    std::error_code failed;
-    fs::create_directories(path_, failed);
-    if (failed) {
-        return system_error(cat("make the directory \"", path_, "\""), failed.value());
-    }
-    auto lock = FileLock::take(cat(path_, "/.lock"), Deadline::after(lock_patience));
+    const auto& directory = store.settings().directory;
+    auto lock = FileLock::take(
+        directory.empty() ? "/run/mmm-ha/backup.lock" : cat(directory, "/.lock"),
+        Deadline::after(lock_patience));
     return lock || lock.error().code != Errc::timeout
                ? std::move(lock)
-               : Result<FileLock>(
-                     Error{Errc::conflict, cat("another backup to \"", path_, "\" is under way")});
+               : Error{Errc::conflict, cat("another backup to ", store.where(), " is under way")};
 }
 
-Result<std::string> BackupFolder::begin() const
+Result<std::string> begin_backup(const Store& store, const std::string& host)
 {
-    std::error_code failed;
-    for (fs::directory_iterator entry(path_, failed); !failed && entry != fs::directory_iterator();
-         entry.increment(failed)) {
-        if (entry->path().string().ends_with(unfinished)) {
-            if (auto removed = remove_tree(entry->path().string()); !removed) {
-                return std::move(removed).error();
-            }
-        }
+    const auto names = store.list("");
+    auto cleared = !names ? names.error() : for_each_step(*names, [&](const std::string& name) {
+        return remove_if_left(store, name, host);
+    });
+    if (!cleared) {
+        return std::move(cleared).error();
     }
-    auto path = path_of(cat(backup_name(std::time(nullptr)), unfinished));
-    auto made = make_directory(path);
-    return made ? Result<std::string>(std::move(path))
-                : Result<std::string>(std::move(made).error());
+    auto second = wall_clock();
+    while (contains(*names, backup_name(second))) {
+        ++second;
+    }
+    auto name = backup_name(second);
+    auto begun = store.write_text(cat(name, "/", unfinished), host);
+    return begun ? Result<std::string>(std::move(name)) : std::move(begun).error();
 }
 
-Result<> BackupFolder::complete(const std::string& begun, const Backup& backup) const
+Result<> complete_backup(const Store& store, const Backup& backup)
 {
+    std::string about;
+    for (const auto& [name, value] : values_of(backup)) {
+        about += cat(name, "=", value, "\n");
+    }
+    const auto written = store.write_text(cat(backup.name, "/about"), about);
+    return written ? store.remove(cat(backup.name, "/", unfinished)) : written;
+}
+
+Result<> remove_backup(const Store& store, const std::string& name)
+{
+    // Half a backup must look neither like one nor like one that is damaged.
+    const auto about = cat(name, "/about");
     return run_steps(
-        {[&] { return sync_file(cat(begun, "/data")); },
-         [&] {
-             return write_state_file(cat(begun, about_file), values_of(backup), Lasting::durable);
+        {[&] {
+             return store.has(about).value_or(true)
+                        ? store.write_text(cat(name, "/", unfinished), "")
+                        : Result<>();
          },
-         [&] { return rename_file(begun, path_of(backup.name)); },
-         [&] { return sync_file(path_); }});
-}
-
-Result<> BackupFolder::remove(const std::string& name) const
-{
-    // Under another name first: half a backup must not look like one.
-    const auto going = path_of(cat(name, unfinished));
-    auto renamed = rename_file(path_of(name), going);
-    return renamed ? remove_tree(going) : renamed;
+         [&] { return store.has(about).value_or(true) ? store.remove(about) : Result<>(); },
+         [&] { return store.remove_folder(name, unfinished); }});
 }
 
 std::string backup_name(std::int64_t seconds_since_epoch)
@@ -193,66 +230,6 @@ std::string backup_name(std::int64_t seconds_since_epoch)
     std::array<char, 32> text{};
     ::gmtime_r(&time, &parts);
     return {text.data(), std::strftime(text.data(), text.size(), "%Y%m%dT%H%M%SZ", &parts)};
-}
-
-namespace {
-
-/// The tools leave the position of the full backup when they have applied an incremental one.
-Result<> take_position(const std::string& increment, const std::string& directory)
-{
-    std::error_code failed;
-    for (fs::directory_iterator entry(increment, failed);
-         !failed && entry != fs::directory_iterator();
-         entry.increment(failed)) {
-        const auto name = entry->path().filename().string();
-        if (name.ends_with("_binlog_info") || name.ends_with("_slave_info")) {
-            fs::copy_file(
-                entry->path(),
-                fs::path(directory) / name,
-                fs::copy_options::overwrite_existing,
-                failed);
-        }
-    }
-    return failed ? Result<>(system_error("take over the backup's position", failed.value()))
-                  : Result<>();
-}
-
-} // namespace
-
-Result<> unpack_backup(
-    const LocalServer& server,
-    const BackupFolder& folder,
-    const std::vector<Backup>& chain,
-    const std::string& directory,
-    const Stopped& stopped)
-{
-    std::vector<std::string> increments;
-    for (std::size_t i = 0; i < chain.size(); ++i) {
-        const auto place = i == 0 ? directory : cat(directory, "/.mmm-increment-", i);
-        if (auto unpacked = unpack_one(server, folder, chain[i], place, stopped); !unpacked) {
-            return unpacked;
-        }
-        if (i > 0) {
-            increments.push_back(place);
-        }
-    }
-    const auto way = chain.front().way;
-    if (auto prepared = prepare_copy(server, way, directory, stopped, increments); !prepared) {
-        return prepared;
-    }
-    if (!increments.empty()) {
-        auto taken = take_position(increments.back(), directory);
-        taken = taken ? note_position(directory, chain.back().position) : taken;
-        if (!taken) {
-            return taken;
-        }
-    }
-    for (const auto& increment : increments) {
-        if (auto removed = remove_tree(increment); !removed) {
-            return removed;
-        }
-    }
-    return {};
 }
 
 } // namespace mmm::copies

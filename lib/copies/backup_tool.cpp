@@ -5,13 +5,33 @@
 #include "lib/base/cat.h"
 #include "lib/base/subprocess.h"
 #include "lib/base/text.h"
-#include "lib/copies/client_programs.h"
+
+#include <unistd.h>
+
+#include <filesystem>
 
 namespace mmm::copies {
 
 namespace {
 
-constexpr std::chrono::milliseconds version_limit{5000};
+constexpr std::chrono::milliseconds version_limit{10000};
+
+/// The first of these programs that is installed, beside the server's own program first: several
+/// series may be on one host. Empty when none is.
+std::string find_program(const LocalServer& server, const std::vector<std::string>& names)
+{
+    const auto beside = std::filesystem::path(server.binary).parent_path();
+    for (const auto& directory :
+         {beside.parent_path() / "bin", beside, std::filesystem::path("/usr/bin")}) {
+        for (const auto& name : names) {
+            auto path = (directory / name).string();
+            if (::access(path.c_str(), X_OK) == 0) {
+                return path;
+            }
+        }
+    }
+    return {};
+}
 
 } // namespace
 
@@ -43,6 +63,23 @@ std::optional<std::string> version_of_tool(const LocalServer& server, model::Cop
     }
     const auto said = run_program({tool->backup, "--version"}, Deadline::after(version_limit));
     return said ? version_in(cat(said->standard_output, "\n", said->standard_error)) : std::nullopt;
+}
+
+Result<std::string> installed_version(const std::string& binary)
+{
+    const auto said = run_program({binary, "--version"}, Deadline::after(version_limit));
+    if (!said) {
+        return said.error();
+    }
+    // "mariadbd  Ver 10.11.6-MariaDB for debian-linux-gnu ..."
+    const auto version = version_in(said->standard_output);
+    return version ? Result<std::string>(*version)
+                   : Error{Errc::tool_failed, cat("\"", binary, " --version\" names no version")};
+}
+
+bool has_tool(model::CopyWay way)
+{
+    return way == model::CopyWay::mariadb_backup || way == model::CopyWay::xtrabackup;
 }
 
 std::optional<std::string> version_in(std::string_view text)

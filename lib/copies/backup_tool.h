@@ -27,6 +27,12 @@ Result<BackupTool> find_backup_tool(const LocalServer& server, model::CopyWay wa
 /// What it says of itself: "10.11.6-MariaDB"; nothing when it is not there.
 std::optional<std::string> version_of_tool(const LocalServer& server, model::CopyWay way);
 
+/// The version of a server program: "10.11.6-MariaDB". Errors: missing_software, tool_failed.
+Result<std::string> installed_version(const std::string& binary);
+
+/// The way is that of one of these two programs.
+bool has_tool(model::CopyWay way);
+
 /// The tool's version in what it prints for --version. Pure.
 std::optional<std::string> version_in(std::string_view text);
 

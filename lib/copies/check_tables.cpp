@@ -8,11 +8,12 @@ namespace mmm::copies {
 namespace {
 
 constexpr std::chrono::hours longest_check{240};
-constexpr unsigned unknown_engine = 1286;
 
+/// The rows of some engines are on other servers.
 constexpr std::string_view list_tables =
     "SELECT TABLE_SCHEMA AS s, TABLE_NAME AS t FROM information_schema.TABLES"
-    " WHERE TABLE_TYPE='BASE TABLE' AND TABLE_SCHEMA NOT IN"
+    " WHERE TABLE_TYPE NOT LIKE '%VIEW' AND IFNULL(ENGINE, '') NOT IN ('FEDERATED', 'SPIDER',"
+    " 'CONNECT', 'S3') AND TABLE_SCHEMA NOT IN"
     " ('information_schema', 'performance_schema', 'sys') ORDER BY 1, 2";
 
 std::string identifier(std::string_view name)
@@ -31,8 +32,7 @@ std::string fault_of(db::Connection& connection, const std::string& table, Check
         depth == CheckDepth::opens ? cat("SELECT 1 FROM ", table, " LIMIT 1")
                                    : cat("CHECK TABLE ", table));
     if (!answer) {
-        // An engine that was installed by a statement is not loaded without the tables of accounts.
-        return connection.last_error_number() == unknown_engine ? "" : answer.error().message;
+        return answer.error().message;
     }
     std::string fault;
     for (std::size_t row = 0; depth == CheckDepth::all_rows && row < answer->size(); ++row) {
@@ -72,6 +72,15 @@ check_tables(const ScratchServer& server, CheckDepth depth, const Stopped& stopp
         ++check.tables;
     }
     return check;
+}
+
+Result<> open_all_tables(const ScratchServer& server, const Stopped& stopped)
+{
+    const auto checked = check_tables(server, CheckDepth::opens, stopped);
+    if (!checked || checked->faults.empty()) {
+        return checked ? Result<>() : checked.error();
+    }
+    return Error{Errc::tool_failed, cat("the copy is damaged: ", join(checked->faults, "; "))};
 }
 
 } // namespace mmm::copies

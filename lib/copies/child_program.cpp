@@ -13,6 +13,7 @@
 #include <poll.h>
 #include <pwd.h>
 #include <sys/prctl.h>
+#include <sys/resource.h>
 #include <sys/wait.h>
 #include <unistd.h>
 
@@ -53,6 +54,7 @@ Result<std::optional<Identity>> identity_of(const std::string& user)
 struct Preparation {
     const ChildCommand& command;
     std::optional<Identity> identity;
+    const OpenSandbox* sandbox;
     pid_t parent;
     int errors;
     std::vector<char*> arguments;
@@ -62,6 +64,10 @@ struct Preparation {
     [[nodiscard]] int become_program() const
     {
         ::setpgid(0, 0);
+        allow_many_files();
+        if (const int failed = sandbox == nullptr ? 0 : sandbox->enter(); failed != 0) {
+            return failed;
+        }
         if (identity && (::setgroups(0, nullptr) != 0 ||
                          ::setresgid(identity->group, identity->group, identity->group) != 0 ||
                          ::setresuid(identity->user, identity->user, identity->user) != 0)) {
@@ -82,6 +88,17 @@ struct Preparation {
     }
 
 private:
+    /// The copying tools keep the file of every table open, and Pacemaker has room for 1024.
+    static void allow_many_files()
+    {
+        constexpr rlim_t many = 1U << 20U;
+        rlimit limit{many, many};
+        if (::setrlimit(RLIMIT_NOFILE, &limit) != 0 && ::getrlimit(RLIMIT_NOFILE, &limit) == 0) {
+            limit.rlim_cur = limit.rlim_max;
+            ::setrlimit(RLIMIT_NOFILE, &limit);
+        }
+    }
+
     void place_files() const
     {
         // Copies beyond the places that they go to, so that none is overwritten by another.
@@ -113,7 +130,8 @@ std::vector<std::string> environment()
     return variables;
 }
 
-/// The last lines that it said, as one.
+} // namespace
+
 std::string last_lines(std::string_view said)
 {
     constexpr std::size_t shown = 3;
@@ -122,7 +140,11 @@ std::string last_lines(std::string_view said)
     return join(std::vector(lines.begin() + static_cast<std::ptrdiff_t>(first), lines.end()), "; ");
 }
 
-} // namespace
+std::string failure_text(const ChildCommand& command, const ChildProgram::End& end)
+{
+    return cat(
+        "\"", command.argv.front(), "\" failed (", end.exit_status, "): ", last_lines(end.said));
+}
 
 Error was_stopped()
 {
@@ -164,9 +186,10 @@ ChildProgram::~ChildProgram()
 
 Result<ChildProgram> ChildProgram::start(const ChildCommand& command)
 {
-    auto identity = identity_of(command.user);
-    if (!identity) {
-        return std::move(identity).error();
+    const auto identity = identity_of(command.user);
+    const auto sandbox = OpenSandbox::open(command.sandbox.value_or(Sandbox()));
+    if (!identity || !sandbox) {
+        return identity ? sandbox.error() : identity.error();
     }
     std::array<int, 2> errors{};
     std::array<int, 2> failure{};
@@ -186,6 +209,7 @@ Result<ChildProgram> ChildProgram::start(const ChildCommand& command)
     const Preparation preparation{
         command,
         *identity,
+        command.sandbox ? &*sandbox : nullptr,
         ::getpid(),
         errors_write.get(),
         argument_pointers(arguments),
@@ -292,14 +316,7 @@ Result<> run_to_end(const ChildCommand& command, const Stopped& stopped)
         return ended.error();
     }
     if (ended->exit_status != 0) {
-        return Error{
-            Errc::tool_failed,
-            cat("\"",
-                command.argv.front(),
-                "\" failed (",
-                ended->exit_status,
-                "): ",
-                last_lines(ended->said))};
+        return Error{Errc::tool_failed, failure_text(command, *ended)};
     }
     return {};
 }

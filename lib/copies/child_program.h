@@ -6,9 +6,11 @@
 #include "lib/base/fd.h"
 #include "lib/base/result.h"
 #include "lib/copies/local_server.h"
+#include "lib/copies/sandbox.h"
 
 #include <sys/types.h>
 
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -20,6 +22,7 @@ struct ChildCommand {
     int output = -1;               ///< a file of ours, or /dev/null
     int options = -1;              ///< a file that the child sees as child_options
     std::string user = {};         ///< the system account it runs as; empty: ours
+    std::optional<Sandbox> sandbox = std::nullopt;
 };
 
 /// What the child opens to read the file `options`.
@@ -64,6 +67,12 @@ private:
 /// Runs a program to its end. Errors: those of the above, and tool_failed with the end of what it
 /// said when it failed.
 Result<> run_to_end(const ChildCommand& command, const Stopped& stopped);
+
+/// The last lines of what a program has said, as one.
+std::string last_lines(std::string_view said);
+
+/// Which program has failed, and what it said.
+std::string failure_text(const ChildCommand& command, const ChildProgram::End& end);
 
 /// The error of whoever was stopped.
 Error was_stopped();

@@ -3,21 +3,19 @@
 #include "lib/copies/copy.h"
 
 #include "lib/base/cat.h"
-#include "lib/base/errno_text.h"
+#include "lib/base/guarded_path.h"
 #include "lib/base/text.h"
-#include "lib/base/whole_file.h"
 #include "lib/copies/backup_tool.h"
 #include "lib/copies/child_program.h"
 #include "lib/copies/data_places.h"
 #include "lib/copies/early_writing.h"
 #include "lib/copies/file_moves.h"
-#include "lib/copies/mysql_clone.h"
-#include "lib/copies/scratch_server.h"
+#include "lib/copies/host_files.h"
+#include "lib/copies/packed_clone.h"
 #include "lib/copies/secret_options.h"
 #include "lib/copies/steps.h"
 
 #include <filesystem>
-#include <fstream>
 
 namespace mmm::copies {
 
@@ -27,11 +25,6 @@ using model::CopyWay;
 
 constexpr auto tar = "/usr/bin/tar";
 constexpr std::string_view own_info = "mmm_binlog_info";
-
-bool has_tool(CopyWay way)
-{
-    return way == CopyWay::mariadb_backup || way == CopyWay::xtrabackup;
-}
 
 /// The tools log in by the socket, and read from the option file where the server's files are.
 Result<> take_by_tool(
@@ -69,36 +62,28 @@ Result<> take_by_tool(
 }
 
 /// What makes a server this very one, and what is of its process, stays behind.
-Result<> pack(const std::string& directory, int output, const Stopped& stopped)
-{
-    return run_to_end(
-        {.argv =
-             {tar,
-              "--create",
-              "--file=-",
-              cat("--directory=", directory),
-              "--exclude=./auto.cnf",
-              "--exclude=./.mmm-*",
-              "--exclude=./*.pid",
-              "--exclude=./*.pem",
-              "."},
-         .output = output},
-        stopped);
-}
-
-/// CLONE LOCAL writes nothing into the server's own data directory, and where that is the root of a
-/// file system nothing else is on the same disk. A second server there may fetch the data.
-Result<> clone_beside(
-    const LocalServer& server,
-    const DataPlaces& places,
+Result<> pack(
     const std::string& directory,
+    const std::vector<std::string>& left_out,
+    int output,
     const Stopped& stopped)
 {
-    if (!places.inside || server.address.empty()) {
-        return clone_locally(server, directory, stopped);
+    std::vector<std::string> argv{
+        tar,
+        "--create",
+        "--file=-",
+        cat("--directory=", directory),
+        "--exclude=./auto.cnf",
+        "--exclude=.mmm-*",
+        "--exclude=lost+found",
+        "--exclude=./*.pid",
+        "--exclude=./*.pem",
+        "--no-wildcards"};
+    for (const auto& file : left_out) {
+        argv.push_back(cat("--exclude=./", file));
     }
-    const CloneDonor itself{"its own server", server.address, server.port, server.account};
-    return fetch_clone(server, itself, directory, {}, stopped);
+    argv.emplace_back(".");
+    return run_to_end({.argv = std::move(argv), .output = output}, stopped);
 }
 
 /// MySQL tells the position of a clone when a server has started on it.
@@ -112,26 +97,42 @@ take_clone(const LocalServer& server, int output, const Stopped& stopped, const 
     const auto directory = cat(places->incoming, "-backup");
     auto done = run_steps(
         {[&] { return remove_tree(directory); },
-         [&] { return clone_beside(server, *places, directory, stopped); },
          [&] {
-             const auto position =
-                 finish_copy(server, CopyWay::mysql_clone, directory, {}, stopped);
+             const auto position = make_whole_clone(server, directory, stopped);
              if (!position) {
                  return Result<>(position.error());
              }
              auto noted = note_position(directory, *position);
              return !noted || wishes.notes.empty() ? noted : note_position(wishes.notes, *position);
          },
-         [&] { return pack(directory, output, stopped); }});
+         // No key shall lie beside the data that it protects.
+         [&] { return pack(directory, places->keys, output, stopped); }});
     const auto removed = remove_tree(directory);
     remove_if_empty(std::filesystem::path(directory).parent_path().string());
     return done ? removed : done;
 }
 
+/// As the server's account, and in a sandbox: the stream and the files say where the program
+/// writes.
+Result<> run_on_copy(
+    const LocalServer& server,
+    const std::string& directory,
+    ChildCommand command,
+    const Stopped& stopped)
+{
+    auto sandbox = sandbox_for(server, directory);
+    if (!sandbox) {
+        return std::move(sandbox).error();
+    }
+    command.user = server.user;
+    command.sandbox = std::move(*sandbox);
+    return run_to_end(command, stopped);
+}
+
 std::string first_present(const std::string& directory, const std::vector<std::string_view>& names)
 {
     for (const auto name : names) {
-        if (auto text = read_whole_file(cat(directory, "/", name)); !text.empty()) {
+        if (auto text = read_guarded(cat(directory, "/", name)); !text.empty()) {
             return text;
         }
     }
@@ -150,13 +151,13 @@ Result<> take_copy(
     if (has_tool(way)) {
         return take_by_tool(server, way, output, stopped, options);
     }
-    return way == CopyWay::mysql_clone ? take_clone(server, output, stopped, options)
-                                       : pack(server.datadir, output, stopped);
+    return way == CopyWay::files ? pack(server.datadir, {}, output, stopped)
+                                 : take_clone(server, output, stopped, options);
 }
 
 Result<CopyNotes> read_notes(const std::string& directory)
 {
-    const auto own = read_whole_file(cat(directory, "/", own_info));
+    const auto own = read_guarded(cat(directory, "/", own_info));
     auto position = own.empty() ? model::parse_backup_info(first_present(
                                       directory, {"mariadb_backup_info", "xtrabackup_info"}))
                                 : model::parse_binlog_info(own);
@@ -182,20 +183,20 @@ Result<> unpack_copy(
     const std::string& directory,
     const Stopped& stopped)
 {
-    if (auto made = make_directory(directory); !made) {
+    if (auto made = make_directory_of(server.user, directory); !made) {
         return made;
     }
     const EarlyWriting writes(directory);
-    if (!has_tool(way)) {
-        return run_to_end(
-            {.argv = {tar, "--extract", "--file=-", cat("--directory=", directory)},
-             .input = input},
-            stopped);
+    const auto place = place_in_sandbox(server, directory);
+    const auto tool = has_tool(way) ? find_backup_tool(server, way) : BackupTool();
+    if (!tool) {
+        return tool.error();
     }
-    const auto tool = find_backup_tool(server, way);
-    return tool ? run_to_end(
-                      {.argv = {tool->stream, "-x", "-C", directory}, .input = input}, stopped)
-                : Result<>(tool.error());
+    auto argv =
+        has_tool(way)
+            ? std::vector<std::string>{tool->stream, "-x", "-C", place}
+            : std::vector<std::string>{tar, "--extract", "--file=-", cat("--directory=", place)};
+    return run_on_copy(server, directory, {.argv = std::move(argv), .input = input}, stopped);
 }
 
 Result<> prepare_copy(
@@ -212,33 +213,31 @@ Result<> prepare_copy(
     if (!tool) {
         return tool.error();
     }
+    const auto place = place_in_sandbox(server, directory);
     const std::vector<std::string> prepare{
-        tool->backup, "--prepare", cat("--target-dir=", directory)};
+        tool->backup, "--prepare", cat("--target-dir=", place), cat("--tmpdir=", place)};
     // XtraBackup must not roll back before the last increment.
     const bool goes_on = way == CopyWay::xtrabackup && !increments.empty();
     auto first = prepare;
     if (goes_on) {
         first.emplace_back("--apply-log-only");
     }
-    auto done = run_to_end({.argv = std::move(first)}, stopped);
+    auto done = lend_host_files(server, directory);
+    done = done ? run_on_copy(server, directory, {.argv = std::move(first)}, stopped) : done;
     for (std::size_t i = 0; done && i < increments.size(); ++i) {
         auto next = prepare;
-        next.push_back(cat("--incremental-dir=", increments[i]));
+        next.push_back(cat("--incremental-dir=", place, "/", increments[i]));
         if (goes_on && i + 1 < increments.size()) {
             next.emplace_back("--apply-log-only");
         }
-        done = run_to_end({.argv = std::move(next)}, stopped);
+        done = run_on_copy(server, directory, {.argv = std::move(next)}, stopped);
     }
     return done;
 }
 
 Result<> note_position(const std::string& directory, const model::CopyPosition& position)
 {
-    const auto path = cat(directory, "/", own_info);
-    std::ofstream file(path);
-    file << model::print_binlog_info(position);
-    file.close();
-    return file ? Result<>() : Result<>(system_error(cat("write \"", path, "\"")));
+    return write_file(cat(directory, "/", own_info), model::print_binlog_info(position));
 }
 
 Result<model::CopyPosition> read_copy_position(const std::string& directory)

@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 // A copy of a server's data, from the running server to a directory that another server can start
 // on. On the source: observe_source(), choose_way(), take_copy(). Where the copy goes:
-// unpack_copy(), prepare_copy(), then finish_copy() of scratch_server.h, and data_places.h.
+// unpack_copy(), prepare_copy(), then finish_copy.h and data_places.h.
 //
 //     auto source = observe_source(server, "slave1", deadline);
 //     auto choice = choose_way(server, *source, deadline);
@@ -25,6 +25,9 @@
 #include <vector>
 
 namespace mmm::copies {
+
+/// What the running server says of itself.
+Result<model::ServerFacts> read_local_facts(const LocalServer& server, Deadline deadline);
 
 /// What the choice of a way goes by, asked of the local server and its host. `host` is the name
 /// for messages. Errors: those of the connection, and of the directory.
@@ -69,8 +72,8 @@ struct CopyNotes {
 /// Of a copy that was taken with TakeOptions::notes.
 Result<CopyNotes> read_notes(const std::string& directory);
 
-/// Reads the stream into a directory, which is made. That the stream was whole is the word of
-/// whoever wrote it: the end of a file says nothing.
+/// Reads the stream into a directory, which is made for the server's account. That the stream was
+/// whole is the word of whoever wrote it: the end of a file says nothing.
 Result<> unpack_copy(
     const LocalServer& server,
     model::CopyWay way,
@@ -78,8 +81,8 @@ Result<> unpack_copy(
     const std::string& directory,
     const Stopped& stopped);
 
-/// Makes of what was unpacked data that a server can start on. Again does no harm. `increments` are
-/// directories with unpacked incremental copies, oldest first.
+/// Makes of what was unpacked data that a server can start on. Again does no harm. `increments`
+/// name directories in it with unpacked incremental copies, oldest first.
 Result<> prepare_copy(
     const LocalServer& server,
     model::CopyWay way,

@@ -5,9 +5,14 @@
 #include "lib/base/cat.h"
 #include "lib/base/errno_text.h"
 #include "lib/base/fd.h"
+#include "lib/base/guarded_path.h"
+#include "lib/base/text.h"
+#include "lib/copies/data_mounts.h"
 #include "lib/copies/file_moves.h"
+#include "lib/copies/host_files.h"
 #include "lib/copies/server_files.h"
 #include "lib/copies/steps.h"
+#include "lib/copies/table_inventory.h"
 #include "lib/node/half_exchange.h"
 
 #include <fcntl.h>
@@ -25,21 +30,12 @@ namespace {
 
 namespace fs = std::filesystem;
 
-/// MySQL looks for tables in no directory whose name begins with a dot.
-constexpr std::string_view ours = ".mmm-";
-
-bool is_data(std::string_view name)
+template<typename Step>
+Result<> for_each_mount(const DataPlaces& places, const Step& step)
 {
-    return !name.starts_with(ours);
-}
-
-/// A bind mount has the device number of what is around it: the kernel is asked.
-bool is_root_of_file_system(const std::string& path)
-{
-    struct statx status {};
-
-    return ::statx(AT_FDCWD, path.c_str(), AT_SYMLINK_NOFOLLOW, STATX_BASIC_STATS, &status) == 0 &&
-           (status.stx_attributes & STATX_ATTR_MOUNT_ROOT) != 0;
+    return for_each_step(places.mounts, [&](const std::string& name) {
+        return step(cat(places.datadir, "/", name));
+    });
 }
 
 /// Around the new data, and around what else is made for it.
@@ -60,9 +56,13 @@ Result<> clear_place(const DataPlaces& places)
     if (!places.inside) {
         return rename_file(places.datadir, places.outgoing);
     }
+    const auto can_move = [&](std::string_view name) {
+        return is_data(name) && !contains(places.mounts, name);
+    };
     return run_steps(
-        {[&] { return make_directory(leaving(places)); },
-         [&] { return move_entries(places.datadir, leaving(places), is_data); },
+        {[&] { return for_each_mount(places, clear_mount); },
+         [&] { return make_directory(leaving(places)); },
+         [&] { return move_entries(places.datadir, leaving(places), can_move); },
          [&] { return rename_file(leaving(places), places.outgoing); }});
 }
 
@@ -72,14 +72,9 @@ Result<> fill_place(const DataPlaces& places, const std::string& data)
         return rename_file(data, places.datadir);
     }
     return run_steps(
-        {[&] { return move_entries(data, places.datadir, is_data); },
+        {[&] { return for_each_mount(places, fill_mount); },
+         [&] { return move_entries(data, places.datadir, is_data); },
          [&] { return remove_tree(data); }});
-}
-
-void sync_directory(const std::string& path)
-{
-    const Fd opened(::open(path.c_str(), O_RDONLY | O_DIRECTORY | O_CLOEXEC));
-    static_cast<void>(::fsync(opened.get()));
 }
 
 /// Goes on with either direction, by what is on the disk.
@@ -99,8 +94,9 @@ Result<> finish_exchange(const DataPlaces& places)
          [&] { return back ? Result<>() : place_log_states(places.logs, data); },
          [&] { return fill_place(places, data); }});
     remove_if_empty(frame_of(places));
-    sync_directory(places.datadir);
-    sync_directory(fs::path(places.datadir).parent_path().string());
+    static_cast<void>(for_each_mount(places, sync_file));
+    static_cast<void>(sync_file(places.datadir));
+    static_cast<void>(sync_file(fs::path(places.datadir).parent_path()));
     return done;
 }
 
@@ -109,33 +105,66 @@ Result<> keep_mode(const DataPlaces& places)
     struct stat status {};
 
     return ::stat(places.datadir.c_str(), &status) == 0 &&
-                   ::chmod(places.incoming.c_str(), status.st_mode & 07777) == 0
+                   ::fchmod(
+                       open_guarded(places.incoming, O_RDONLY).get(), status.st_mode & 07777) == 0
                ? Result<>()
                : Result<>(system_error(cat("set the mode of \"", places.incoming, "\"")));
 }
 
-/// A MySQL server makes its certificates in its data directory, and operators put theirs there.
-Result<> keep_certificates(const DataPlaces& places)
+/// The files of tables with a DATA DIRECTORY, which would be in the way of new ones of their names.
+/// The server's account has named them, so only what is that account's goes.
+Result<> remove_tables_elsewhere(const std::string& data, const std::string& in_use)
 {
-    std::error_code failed;
-    for (fs::directory_iterator entry(places.datadir, failed);
-         !failed && entry != fs::directory_iterator();
-         entry.increment(failed)) {
-        const auto& path = entry->path();
-        const auto target = fs::path(places.incoming) / path.filename();
+    const auto needed = read_inventory(in_use).value_or({}).elsewhere;
+    return for_each_step(read_inventory(data).value_or({}).elsewhere, [&](const auto& table) {
+        const auto entry = entry_at(table.second);
 
-        struct stat owner {};
+        struct stat schema {};
 
-        if (path.extension() != ".pem" || ::stat(path.c_str(), &owner) != 0) {
-            continue;
+        struct stat file {};
+
+        const bool goes =
+            !needed.contains(table.first) &&
+            ::stat(fs::path(cat(data, "/", table.first)).parent_path().c_str(), &schema) == 0 &&
+            ::fstatat(entry.directory.get(), entry.name.c_str(), &file, AT_SYMLINK_NOFOLLOW) == 0 &&
+            S_ISREG(file.st_mode) && file.st_uid == schema.st_uid && file.st_uid != 0;
+        return !goes || ::unlinkat(entry.directory.get(), entry.name.c_str(), 0) == 0
+                   ? Result<>()
+                   : system_error(cat("remove \"", table.second, "\""));
+    });
+}
+
+/// `folder` is in the data directory, and ends with a slash unless it is empty.
+Result<> empty_folder(const DataPlaces& places, const std::string& folder)
+{
+    const auto names = names_in(cat(places.datadir, "/", folder));
+    return !names ? names.error() : for_each_step(*names, [&](const std::string& name) {
+        const auto inner = cat(folder, name);
+        const auto path = cat(places.datadir, "/", inner);
+        const bool has_key = std::ranges::any_of(
+            places.keys, [&](const std::string& key) { return key.starts_with(cat(inner, "/")); });
+        if (has_key || contains(places.mounts, inner)) {
+            return empty_folder(places, cat(inner, "/"));
         }
-        fs::copy_file(path, target, fs::copy_options::overwrite_existing, failed);
-        if (!failed && ::lchown(target.c_str(), owner.st_uid, owner.st_gid) != 0) {
-            return system_error(cat("give \"", target.string(), "\" to its owner"));
-        }
+        std::error_code failed;
+        const bool stays =
+            !is_data(name) || contains(places.keys, inner) ||
+            (folder.empty() && model::belongs_to_host(name) && !fs::is_directory(path, failed));
+        return stays ? Result<>() : remove_tree(path);
+    });
+}
+
+std::vector<std::string> folders_inside(const ServerFiles& files)
+{
+    std::vector<std::string> folders{files.temporary_directory};
+    for (const auto& log :
+         {files.binary_log, files.relay_log, files.binary_index, files.relay_index}) {
+        folders.push_back(fs::path(log).parent_path());
     }
-    return failed ? Result<>(system_error("keep the host's certificates", failed.value()))
-                  : Result<>();
+    std::erase_if(folders, [](const std::string& folder) {
+        return folder.empty() || folder.starts_with('/') || folder.starts_with("..");
+    });
+    return folders;
 }
 
 Result<> begin_exchange(const DataPlaces& places)
@@ -148,12 +177,24 @@ Result<> begin_exchange(const DataPlaces& places)
             Errc::conflict,
             cat("older data is still in \"", places.outgoing, "\"; remove it first")};
     }
-    auto kept =
-        run_steps({[&] { return keep_certificates(places); }, [&] { return keep_mode(places); }});
+    const auto make_folder = [&](const std::string& folder) {
+        return make_directories_in(places.incoming, folder);
+    };
+    const auto bring_part = [&](const std::string& name) {
+        return bring_part_to_mount(cat(places.incoming, "/", name), cat(places.datadir, "/", name));
+    };
+    auto folders = places.folders;
+    std::erase_if(
+        folders, [&](const std::string& folder) { return contains(places.mounts, folder); });
+    auto kept = run_steps(
+        {[&] { return keep_host_files(places.datadir, places.incoming); },
+         [&] { return keep_mode(places); },
+         [&] { return for_each_step(folders, make_folder); },
+         [&] { return for_each_step(places.mounts, bring_part); }});
     if (!kept) {
         return kept;
     }
-    const Fd data(::open(places.incoming.c_str(), O_RDONLY | O_DIRECTORY | O_CLOEXEC));
+    const auto data = open_guarded(places.incoming, O_RDONLY | O_DIRECTORY);
     if (::syncfs(data.get()) != 0) {
         return system_error("write the new data to the disk");
     }
@@ -181,7 +222,12 @@ Result<DataPlaces> places_of(const LocalServer& server)
 {
     DataPlaces places;
     places.datadir = resolve_datadir(server.datadir);
-    places.inside = is_root_of_file_system(places.datadir);
+    auto mounts = mounts_below(places.datadir);
+    if (!mounts) {
+        return std::move(mounts).error();
+    }
+    places.mounts = std::move(*mounts);
+    places.inside = is_mount(places.datadir) || !places.mounts.empty();
     const auto stem = places.inside ? stem_inside(places.datadir) : stem_beside(places.datadir);
     // MySQL finds the tables of a server whose own directory is hidden neither.
     places.incoming = cat(frame_at(stem), "/data");
@@ -207,6 +253,8 @@ Result<DataPlaces> places_of(const LocalServer& server)
                 "): such data cannot be exchanged by renaming")};
     }
     places.logs = logs_elsewhere(*files);
+    places.folders = folders_inside(*files);
+    places.keys = files_needed_to_start(server).value_or({});
     return places;
 }
 
@@ -233,6 +281,9 @@ Result<> exchange_data(const DataPlaces& places)
 
 Result<> exchange_back(const DataPlaces& places)
 {
+    if (!places.mounts.empty()) {
+        return Error{Errc::refused, "old data cannot be brought back around a mounted file system"};
+    }
     return run_steps(
         {[&] {
              return exchange_state(places) == Exchange::interrupted
@@ -243,37 +294,45 @@ Result<> exchange_back(const DataPlaces& places)
          [&] { return remove_old_data(places); }});
 }
 
+Result<> check_no_old_data(const DataPlaces& places)
+{
+    if (!is_there(places.outgoing)) {
+        return {};
+    }
+    return Error{
+        Errc::conflict,
+        cat("an earlier exchange of data has left \"",
+            places.outgoing,
+            "\"; if that is not needed any more, remove it: mmm_restore --remove-old")};
+}
+
 Result<> remove_old_data(const DataPlaces& places)
 {
     remove_if_empty(frame_of(places)); // left by an exchange that was killed at its end
-    auto removed = remove_old_logs(places.logs);
-    return removed ? remove_tree(places.outgoing) : removed;
+    return run_steps(
+        {[&] { return remove_old_logs(places.logs); },
+         [&] { return remove_tables_elsewhere(places.outgoing, places.datadir); },
+         [&] {
+             return for_each_mount(
+                 places, [](auto mount) { return remove_tree(old_part_of(mount)); });
+         },
+         [&] { return remove_tree(places.outgoing); }});
 }
 
 Result<> empty_data(const DataPlaces& places)
 {
-    std::error_code failed;
-    std::vector<fs::path> entries;
-    for (fs::directory_iterator entry(places.datadir, failed);
-         !failed && entry != fs::directory_iterator();
-         entry.increment(failed)) {
-        // The host's own certificates go over to the new data.
-        if (is_data(entry->path().filename().string()) && entry->path().extension() != ".pem") {
-            entries.push_back(entry->path());
-        }
-    }
-    for (const auto& entry : entries) {
-        if (auto removed = remove_tree(entry.string()); !removed) {
-            return removed;
-        }
-    }
-    return failed ? Result<>(system_error(cat("read \"", places.datadir, "\""), failed.value()))
-                  : Result<>();
+    const auto removed = remove_tables_elsewhere(places.datadir, places.incoming);
+    return removed ? empty_folder(places, "") : removed;
 }
 
 Result<> remove_new_data(const DataPlaces& places)
 {
-    return remove_tree(frame_of(places));
+    // Once an exchange has begun, what is on the mounts is a part of the data.
+    const auto removed =
+        exchange_state(places) == Exchange::interrupted
+            ? Result<>()
+            : for_each_mount(places, [](auto mount) { return remove_tree(new_part_of(mount)); });
+    return removed ? remove_tree(frame_of(places)) : removed;
 }
 
 } // namespace mmm::copies

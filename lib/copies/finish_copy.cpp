@@ -1,19 +1,18 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
+#include "lib/copies/finish_copy.h"
+
 #include "lib/base/cat.h"
-#include "lib/base/errno_text.h"
 #include "lib/base/text.h"
+#include "lib/copies/backup_tool.h"
 #include "lib/copies/copy.h"
-#include "lib/copies/scratch_server.h"
+#include "lib/copies/file_moves.h"
+#include "lib/copies/host_files.h"
 #include "lib/copies/server_files.h"
 #include "lib/copies/steps.h"
 
-#include <sys/stat.h>
-#include <unistd.h>
-
 #include <cstdint>
 #include <filesystem>
-#include <fstream>
 
 namespace mmm::copies {
 
@@ -27,31 +26,20 @@ constexpr std::chrono::milliseconds statement_limit{600000};
 /// MariaDB begins its binary log with what is in this file. Without it a replica that stands right
 /// at the copy's position could not follow this host once it is the writer.
 Result<> write_log_state(
-    const LocalServer& server, const std::string& directory, const CopyPosition& position)
+    const LocalServer& server, const std::string& directory, const model::Transactions& position)
 {
     const auto files = read_server_files(server);
-    if (!files) {
-        return files.error();
-    }
-    if (files->binary_log.empty()) {
-        return {};
+    if (!files || files->binary_log.empty()) {
+        return files ? Result<>() : files.error();
     }
     const std::filesystem::path log(files->binary_log);
-    const auto folder =
-        log.is_absolute() ? std::filesystem::path(directory) : directory / log.parent_path();
-    std::error_code failed;
-    std::filesystem::create_directories(folder, failed);
-    const auto path = folder / cat(log.filename().string(), ".state");
-    if (position.transactions.empty()) {
-        std::filesystem::remove(path, failed);
-        return {};
+    const auto state = cat((log.is_absolute() ? log.filename() : log).string(), ".state");
+    const auto path = cat(directory, "/", state);
+    if (position.empty()) {
+        return remove_tree(path);
     }
-    std::ofstream file(path);
-    for (const auto& gtid : split(position.transactions.to_text(), ",")) {
-        file << gtid << '\n';
-    }
-    file.close();
-    return file ? Result<>() : Result<>(system_error(cat("write \"", path.string(), "\"")));
+    const auto made = make_directories_in(directory, std::filesystem::path(state).parent_path());
+    return made ? write_file(path, cat(join(split(position.to_text(), ","), "\n"), "\n")) : made;
 }
 
 /// The position of MySQL's data is in the data itself.
@@ -89,26 +77,45 @@ Result<> point_mysql(const ScratchServer& scratch, Deadline deadline)
     return agent ? (*agent)->forget_source() : Result<>(std::move(agent).error());
 }
 
-Result<>
-point_mariadb(const ScratchServer& scratch, const CopyPosition& position, Deadline deadline)
+/// XtraBackup copies no binary log, and the data knows its GTIDs only up to the last full file of
+/// that log; the tool notes the rest beside the data.
+Result<> tell_mysql_its_position(const ScratchServer& scratch, const model::Transactions& position)
 {
+    const auto deadline = Deadline::after(statement_limit);
     auto connection = scratch.connect(deadline);
-    return connection ? connection->execute(
-                            cat("SET GLOBAL gtid_slave_pos=",
-                                connection->quoted(position.transactions.to_text())))
-                      : Result<>(std::move(connection).error());
+    if (!connection) {
+        return std::move(connection).error();
+    }
+    return run_statements(
+        *connection,
+        {"RESET MASTER", cat("SET GLOBAL gtid_purged=", connection->quoted(position.to_text()))});
 }
 
-Result<> check(const ScratchServer& scratch, const Stopped& stopped)
+/// MySQL 5.6 keeps its GTIDs in the binary log alone: the copy gets the first file of that.
+Result<ScratchWish> wish_to_keep_gtids(const LocalServer& server, const std::string& directory)
 {
-    const auto checked = check_tables(scratch, CheckDepth::opens, stopped);
-    if (!checked) {
-        return checked.error();
+    if (!installed_version(server.binary).value_or("").starts_with("5.6.")) {
+        return ScratchWish();
     }
-    return checked->faults.empty()
-               ? Result<>()
-               : Result<>(Error{
-                     Errc::tool_failed, cat("the copy is damaged: ", join(checked->faults, "; "))});
+    const auto files = read_server_files(server);
+    if (!files) {
+        return files.error();
+    }
+    const auto& log = files->binary_log;
+    if (log.empty() || log.starts_with('/') || files->binary_index.starts_with('/')) {
+        return Error{
+            Errc::refused,
+            "a copy by xtrabackup keeps the GTIDs of MySQL 5.6 only on a host whose binary log is "
+            "in its data directory; set log_bin and log_bin_index so"};
+    }
+    const auto made = make_directories_in(directory, std::filesystem::path(log).parent_path());
+    return made ? Result<ScratchWish>(ScratchWish{
+                      .arguments =
+                          {"--gtid-mode=ON",
+                           "--enforce-gtid-consistency=ON",
+                           "--log-slave-updates",
+                           cat("--log-bin=", log, ".log")}})
+                : made.error();
 }
 
 Result<CopyPosition> finish_mariadb(
@@ -126,15 +133,11 @@ Result<CopyPosition> finish_mariadb(
         return Error{
             Errc::refused, "the copy has no GTID: the binary log of its source is switched off"};
     }
-    if (auto written = write_log_state(server, directory, *position); !written) {
-        return std::move(written).error();
-    }
-    auto scratch = ScratchServer::start(server, directory, stopped);
+    auto scratch = ScratchServer::start_with_engines(server, directory, stopped);
     if (!scratch) {
         return std::move(scratch).error();
     }
-    const auto deadline = Deadline::after(statement_limit);
-    const auto replicated = scratch->replicated(deadline);
+    const auto replicated = scratch->replicated(Deadline::after(statement_limit));
     if (!replicated) {
         return replicated.error();
     }
@@ -143,34 +146,45 @@ Result<CopyPosition> finish_mariadb(
         position->transactions = position->transactions.without_closed_beyond(*at_writer);
     }
     auto done = run_steps(
-        {[&] { return check(*scratch, stopped); },
-         [&] { return write_log_state(server, directory, *position); },
-         [&] { return point_mariadb(*scratch, *position, deadline); },
-         [&] { return scratch->end(deadline); }});
+        {[&] { return open_all_tables(*scratch, stopped); },
+         [&] { return place_mariadb(server, *scratch, directory, position->transactions); },
+         [&] { return scratch->end(Deadline::after(statement_limit)); }});
     return done ? position : Result<CopyPosition>(std::move(done).error());
 }
 
 Result<CopyPosition> finish_mysql(
     const LocalServer& server, CopyWay way, const std::string& directory, const Stopped& stopped)
 {
-    auto scratch = ScratchServer::start(server, directory, stopped);
+    auto position = way == CopyWay::xtrabackup ? read_copy_position(directory) : CopyPosition();
+    if (!position) {
+        return position;
+    }
+    const bool is_told = !position->transactions.empty();
+    const auto wish = is_told ? wish_to_keep_gtids(server, directory) : ScratchWish();
+    auto scratch =
+        wish ? ScratchServer::start_with_engines(server, directory, stopped, *wish) : wish.error();
     if (!scratch) {
         return std::move(scratch).error();
     }
-    const auto deadline = Deadline::after(statement_limit);
-    auto position = way == CopyWay::xtrabackup ? read_copy_position(directory)
-                                               : position_of_mysql(*scratch, deadline);
+    if (way != CopyWay::xtrabackup) {
+        position = position_of_mysql(*scratch, Deadline::after(statement_limit));
+    }
     if (!position) {
         return position;
     }
     auto done = run_steps(
-        {[&] { return check(*scratch, stopped); },
+        {[&] { return open_all_tables(*scratch, stopped); },
+         [&] {
+             return is_told ? tell_mysql_its_position(*scratch, position->transactions)
+                            : Result<>();
+         },
          [&] {
              // Without GTID the link in a replica's files is all that says where they stand.
              const bool needs_link = way == CopyWay::files && position->transactions.empty();
-             return needs_link ? Result<>() : point_mysql(*scratch, deadline);
+             return needs_link ? Result<>()
+                               : point_mysql(*scratch, Deadline::after(statement_limit));
          },
-         [&] { return scratch->end(deadline); }});
+         [&] { return scratch->end(Deadline::after(statement_limit)); }});
     return done ? position : Result<CopyPosition>(std::move(done).error());
 }
 
@@ -185,6 +199,21 @@ Result<CopyPosition> finish_copy(
 {
     return way == CopyWay::mariadb_backup ? finish_mariadb(server, directory, at_writer, stopped)
                                           : finish_mysql(server, way, directory, stopped);
+}
+
+Result<> place_mariadb(
+    const LocalServer& server,
+    const ScratchServer& scratch,
+    const std::string& directory,
+    const model::Transactions& position)
+{
+    auto connection = scratch.connect(Deadline::after(statement_limit));
+    if (!connection) {
+        return std::move(connection).error();
+    }
+    const auto set = connection->execute(
+        cat("SET GLOBAL gtid_slave_pos=", connection->quoted(position.to_text())));
+    return set ? write_log_state(server, directory, position) : set;
 }
 
 } // namespace mmm::copies

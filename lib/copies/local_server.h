@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
-// The database server of this host as far as a copy needs to know it. Plain values.
+// The database server of this host as far as a copy needs to know it.
 #pragma once
 
 #include "lib/db/connection.h"
@@ -24,7 +24,16 @@ struct LocalServer {
     db::Account account = {}; ///< the agent's: its privileges are enough for a copy
     std::string address = {}; ///< where other hosts reach it, if that is known
     unsigned port = 3306;
+
+    /// Over the socket, as the agent.
+    [[nodiscard]] Result<db::Connection> connect(Deadline deadline) const;
 };
+
+/// By the version that a server names.
+bool is_mariadb(std::string_view version);
+
+/// Until one fails.
+Result<> run_statements(db::Connection& connection, const std::vector<std::string>& statements);
 
 /// True as soon as somebody wants the work to end. Whoever works then ends the programs it has
 /// started, and returns Errc::refused with was_stopped() as its message.

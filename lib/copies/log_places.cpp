@@ -3,15 +3,10 @@
 #include "lib/copies/log_places.h"
 
 #include "lib/base/cat.h"
-#include "lib/base/errno_text.h"
 #include "lib/copies/file_moves.h"
 #include "lib/copies/steps.h"
 
-#include <sys/stat.h>
-#include <unistd.h>
-
 #include <filesystem>
-#include <functional>
 
 namespace mmm::copies {
 
@@ -51,27 +46,11 @@ auto files_of(const std::string& log)
 /// To another file system as a rule, for the same owner.
 Result<> move_state(const std::string& from, const std::string& to)
 {
-    struct stat owner {};
-
-    std::error_code failed;
-    if (::stat(from.c_str(), &owner) != 0) {
-        return system_error(cat("read \"", from, "\""));
-    }
-    fs::copy_file(from, to, fs::copy_options::overwrite_existing, failed);
-    if (failed || ::lchown(to.c_str(), owner.st_uid, owner.st_gid) != 0) {
-        return system_error(cat("write \"", to, "\""), failed ? failed.value() : errno);
-    }
-    return remove_tree(from);
-}
-
-Result<> for_each_log(const LogBases& logs, const std::function<Result<>(const std::string&)>& act)
-{
-    for (const auto& log : logs) {
-        if (auto done = act(log); !done) {
-            return done;
-        }
-    }
-    return {};
+    return run_steps(
+        {[&] { return remove_tree(to); },
+         [&] { return copy_tree(from, to); },
+         [&] { return sync_file(to); },
+         [&] { return remove_tree(from); }});
 }
 
 Result<> move_aside(const std::string& log)
@@ -107,12 +86,12 @@ Result<> bring_back(const std::string& log)
 
 Result<> set_logs_aside(const LogBases& logs)
 {
-    return for_each_log(logs, move_aside);
+    return for_each_step(logs, move_aside);
 }
 
 Result<> place_log_states(const LogBases& logs, const std::string& data)
 {
-    return for_each_log(logs, [&](const std::string& log) {
+    return for_each_step(logs, [&](const std::string& log) {
         const auto state = cat(data, "/", name_of(log), ".state");
         return is_there(state) ? move_state(state, cat(log, ".state")) : Result<>();
     });
@@ -120,12 +99,12 @@ Result<> place_log_states(const LogBases& logs, const std::string& data)
 
 Result<> bring_logs_back(const LogBases& logs)
 {
-    return for_each_log(logs, bring_back);
+    return for_each_step(logs, bring_back);
 }
 
 Result<> remove_old_logs(const LogBases& logs)
 {
-    return for_each_log(logs, [](const std::string& log) { return remove_tree(aside(log)); });
+    return for_each_step(logs, [](const std::string& log) { return remove_tree(aside(log)); });
 }
 
 } // namespace mmm::copies

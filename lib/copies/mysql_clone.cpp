@@ -3,20 +3,18 @@
 #include "lib/copies/mysql_clone.h"
 
 #include "lib/base/cat.h"
-#include "lib/base/errno_text.h"
 #include "lib/base/text.h"
 #include "lib/copies/file_moves.h"
+#include "lib/copies/host_files.h"
 #include "lib/copies/scratch_server.h"
 #include "lib/copies/server_files.h"
 #include "lib/copies/steps.h"
 #include "lib/db/grants.h"
 #include "lib/model/server/local_changes.h"
 
-#include <pwd.h>
-#include <unistd.h>
-
 #include <algorithm>
 #include <atomic>
+#include <filesystem>
 #include <thread>
 #include <utility>
 
@@ -29,6 +27,8 @@ using std::chrono::milliseconds;
 constexpr std::chrono::hours longest_clone{240};
 constexpr milliseconds progress_interval{250};
 constexpr milliseconds end_limit{60000};
+/// In the workshop: the data of the server that fetches.
+constexpr auto seed_folder = "seed";
 
 /// A directory of the server's own, in which it may make others; removed at the end.
 class Workshop {
@@ -45,24 +45,15 @@ public:
 
     ~Workshop() { static_cast<void>(remove_tree(directory_)); }
 
-    /// Of the server that fetches the data.
-    [[nodiscard]] std::string seed() const { return cat(directory_, "/seed"); }
+    [[nodiscard]] const std::string& path() const { return directory_; }
 
     /// Of the data that is fetched.
     [[nodiscard]] std::string data() const { return cat(directory_, "/data"); }
 
     [[nodiscard]] Result<> make(const std::string& user) const
     {
-        const auto* owner = ::getpwnam(user.c_str());
-        return run_steps(
-            {[&] { return remove_tree(directory_); },
-             [&] { return make_directory(directory_); },
-             [&] {
-                 return owner != nullptr &&
-                                ::chown(directory_.c_str(), owner->pw_uid, owner->pw_gid) == 0
-                            ? Result<>()
-                            : Result<>(system_error(cat("give \"", directory_, "\" to ", user)));
-             }});
+        const auto removed = remove_tree(directory_);
+        return removed ? make_directory_of(user, directory_) : removed;
     }
 
 private:
@@ -71,17 +62,36 @@ private:
 
 /// A new and empty server.
 Result<>
-install_server(const LocalServer& server, const std::string& datadir, const Stopped& stopped)
+install_server(const LocalServer& server, const std::string& workshop, const Stopped& stopped)
 {
     const auto options = read_options_of_empty_server(server);
-    if (!options) {
-        return options.error();
+    auto sandbox = options ? sandbox_for(server, workshop) : options.error();
+    if (!sandbox) {
+        return std::move(sandbox).error();
     }
+    const auto place = place_in_sandbox(server, workshop);
     std::vector<std::string> argv{server.binary, "--no-defaults"};
     argv.insert(argv.end(), options->begin(), options->end());
     argv.insert(
-        argv.end(), {"--initialize-insecure", "--skip-log-bin", cat("--datadir=", datadir)});
-    return run_to_end({.argv = std::move(argv), .user = server.user}, stopped);
+        argv.end(),
+        {"--initialize-insecure",
+         "--skip-log-bin",
+         cat("--datadir=", place, "/", seed_folder),
+         cat("--tmpdir=", place)});
+    return run_to_end(
+        {.argv = std::move(argv), .user = server.user, .sandbox = std::move(*sandbox)}, stopped);
+}
+
+/// The server that has fetched the data may have added a key for it to its copy of the keyring.
+Result<> hand_keys_on(const LocalServer& server, const Workshop& workshop)
+{
+    const auto keys = files_needed_to_start(server);
+    return !keys ? keys.error() : for_each_step(*keys, [&](const std::string& key) {
+        const auto made =
+            make_directories_in(workshop.data(), std::filesystem::path(key).parent_path());
+        return made ? rename_file(cat(workshop.path(), "/", key), cat(workshop.data(), "/", key))
+                    : made;
+    });
 }
 
 /// The statement that clones, in a thread of its own: it takes as long as it takes, and is ended by
@@ -127,9 +137,7 @@ void tell_progress(db::Connection& connection, const CloneProgress& progress)
 
 void end_session(const LocalServer& server, const std::string& id)
 {
-    db::Endpoint endpoint;
-    endpoint.socket = server.socket;
-    auto connection = db::Connection::open(endpoint, server.account, Deadline::after(end_limit));
+    auto connection = server.connect(Deadline::after(end_limit));
     if (connection) {
         static_cast<void>(connection->execute(cat("KILL ", id)));
     }
@@ -204,9 +212,7 @@ Result<> clone_with(
 
 Result<> check_clone_donor(const LocalServer& server, Deadline deadline)
 {
-    db::Endpoint endpoint;
-    endpoint.socket = server.socket;
-    auto connection = db::Connection::open(endpoint, server.account, deadline);
+    auto connection = server.connect(deadline);
     if (!connection) {
         return std::move(connection).error();
     }
@@ -248,17 +254,22 @@ Result<> fetch_clone(
     const Workshop workshop(directory);
     auto installed = run_steps(
         {[&] { return workshop.make(server.user); },
-         [&] { return install_server(server, workshop.seed(), stopped); }});
+         [&] { return install_server(server, workshop.path(), stopped); }});
     if (!installed) {
         return std::move(installed).error().during("could not make a server that fetches the data");
     }
     auto scratch = ScratchServer::start(
-        server, workshop.seed(), stopped, {"--plugin-load-add=mysql_clone.so"});
+        server,
+        workshop.path(),
+        stopped,
+        {.data_folder = seed_folder, .arguments = {"--plugin-load-add=mysql_clone.so"}});
     if (!scratch) {
         return std::move(scratch).error();
     }
+    const auto data = cat(place_in_sandbox(server, workshop.path()), "/data");
     return run_steps(
-        {[&] { return clone_with(*scratch, donor, workshop.data(), progress, stopped); },
+        {[&] { return clone_with(*scratch, donor, data, progress, stopped); },
+         [&] { return hand_keys_on(server, workshop); },
          [&] { return rename_file(workshop.data(), directory); }});
 }
 
@@ -269,10 +280,7 @@ clone_locally(const LocalServer& server, const std::string& directory, const Sto
     if (auto made = workshop.make(server.user); !made) {
         return made;
     }
-    db::Endpoint endpoint;
-    endpoint.socket = server.socket;
-    auto connection =
-        db::Connection::open(endpoint, server.account, Deadline::after(longest_clone));
+    auto connection = server.connect(Deadline::after(longest_clone));
     if (!connection) {
         return std::move(connection).error();
     }

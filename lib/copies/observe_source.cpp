@@ -1,29 +1,39 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "lib/base/cat.h"
-#include "lib/base/errno_text.h"
+#include "lib/base/text.h"
 #include "lib/copies/backup_tool.h"
 #include "lib/copies/copy.h"
 #include "lib/copies/mysql_clone.h"
+#include "lib/copies/server_files.h"
+#include "lib/copies/table_inventory.h"
 #include "lib/db/server.h"
 
-#include <algorithm>
-#include <array>
 #include <filesystem>
 
 namespace mmm::copies {
 
 namespace {
 
-/// Logs, which no copy has: "binlog.000001", "mysql-bin.index", "relay.000002".
-bool is_log(const std::string& name)
+/// InnoDB of MySQL 8 notes the place of a table nowhere in the data directory.
+Result<>
+add_tablespaces_elsewhere(const LocalServer& server, model::CopySource& source, Deadline deadline)
 {
-    const auto dot = name.rfind('.');
-    const auto ending = dot == std::string::npos ? std::string() : name.substr(dot + 1);
-    return ending == "index" ||
-           (ending.size() >= 6 &&
-            std::ranges::all_of(ending, [](char c) { return c >= '0' && c <= '9'; }) &&
-            !name.starts_with("aria_log"));
+    if (is_mariadb(source.version) || source.version.starts_with("5.")) {
+        return {};
+    }
+    auto connection = server.connect(deadline);
+    const auto rows =
+        !connection
+            ? connection.error()
+            : connection->query("SELECT NAME, PATH FROM information_schema.INNODB_TABLESPACES_BRIEF"
+                                " WHERE PATH LIKE '/%' AND PATH LIKE '%.ibd'");
+    for (std::size_t row = 0; rows && row < rows->size(); ++row) {
+        if (within_datadir(rows->text(row, "PATH"), server.datadir).starts_with('/')) {
+            source.elsewhere.insert(cat(rows->text(row, "NAME"), ".ibd"));
+        }
+    }
+    return rows ? Result<>() : rows.error();
 }
 
 } // namespace
@@ -43,40 +53,52 @@ std::uint64_t data_bytes(const std::string& directory)
         }
         std::error_code gone; // a table may be dropped meanwhile
         const auto size = entry->is_regular_file(gone) ? entry->file_size(gone) : 0;
-        if (!gone && !is_log(name)) {
+        if (!gone && !model::is_numbered_log(name) && !name.ends_with(".index")) {
             bytes += size;
         }
     }
     return bytes;
 }
 
-Result<model::CopySource>
-observe_source(const LocalServer& server, const std::string& host, Deadline deadline)
+Result<model::ServerFacts> read_local_facts(const LocalServer& server, Deadline deadline)
 {
     db::Endpoint endpoint;
     endpoint.socket = server.socket;
     const auto connected = db::connect_server(endpoint, server.account, deadline);
-    if (!connected) {
-        return connected.error();
+    return connected ? (*connected)->read_facts() : connected.error();
+}
+
+Result<model::CopySource>
+observe_source(const LocalServer& server, const std::string& host, Deadline deadline)
+{
+    const auto facts = read_local_facts(server, deadline);
+    const auto inventory = facts ? read_inventory(server.datadir) : facts.error();
+    if (!inventory) {
+        return inventory.error();
     }
-    const auto facts = (*connected)->read_facts();
-    if (!facts) {
-        return facts.error();
-    }
-    return model::CopySource{
+    model::CopySource source{
         .host = host,
         .version = facts->version,
         .uses_gtid = facts->uses_gtid,
         .bytes = data_bytes(server.datadir),
         .mariadb_backup = version_of_tool(server, model::CopyWay::mariadb_backup),
-        .xtrabackup = version_of_tool(server, model::CopyWay::xtrabackup)};
+        .xtrabackup = version_of_tool(server, model::CopyWay::xtrabackup),
+        .not_innodb = inventory->not_innodb()};
+    for (const auto& [file, place] : inventory->elsewhere) {
+        std::error_code gone;
+        const auto bytes = std::filesystem::file_size(place, gone);
+        source.bytes += gone || !file.ends_with(".ibd") ? 0 : bytes;
+        source.elsewhere.insert(file);
+    }
+    const auto added = add_tablespaces_elsewhere(server, source, deadline);
+    return added ? Result<model::CopySource>(std::move(source)) : added.error();
 }
 
 Result<model::CopyChoice>
 choose_way(const LocalServer& server, const model::CopySource& source, Deadline deadline)
 {
     auto choice = model::choose_copy_way(source);
-    if (!choice || choice->way != model::CopyWay::mysql_clone) {
+    if (!choice || has_tool(choice->way) || choice->way == model::CopyWay::files) {
         return choice;
     }
     auto able = check_clone_donor(server, deadline);

@@ -46,7 +46,8 @@ bool gets_transfer(
     return std::ranges::any_of(configuration.resources, [&](const auto& resource) {
         return resource.agent == "transfer" &&
                model::value_of(resource.parameters, "database") == database &&
-               model::value_of(resource.parameters, "to") == host;
+               (model::value_of(resource.parameters, "to") == host ||
+                model::value_of(resource.parameters, "work") == "restore");
     });
 }
 
@@ -115,7 +116,8 @@ Result<ThisHost> read_this_host(const std::string& database, Deadline deadline)
          .port = settings.port},
         model::value_of(resource->meta, "target-role") != "Stopped",
         gets_transfer(view->configuration, roles->database, self->name),
-        std::move(*roles)};
+        std::move(*roles),
+        *view};
 }
 
 std::optional<model::Transactions> transactions_of_writer(const ThisHost& host, Deadline deadline)
@@ -127,6 +129,13 @@ std::optional<model::Transactions> transactions_of_writer(const ThisHost& host, 
     return database == nullptr
                ? std::nullopt
                : mysql::transactions_of_writer(mysql::configured_settings(*database), deadline);
+}
+
+bool runs_anywhere(const ThisHost& host)
+{
+    return std::ranges::any_of(host.view.status.instances, [&](const auto& instance) {
+        return instance.id == host.roles.database && !instance.nodes.empty();
+    });
 }
 
 Result<> take_server_away(const ThisHost& host, Deadline deadline)

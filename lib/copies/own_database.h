@@ -18,9 +18,10 @@ struct ThisHost {
     std::string name; ///< of the node
     LocalServer server;
     bool enabled = true; ///< false when an operator has taken the database down on all hosts
-    /// mmm_clone is about to replace this host's data.
+    /// mmm_clone, or a restore of the cluster, is about to replace this host's data.
     bool gets_transfer = false;
     model::MmmView roles;
+    model::ClusterView view;
 };
 
 /// Asks Pacemaker, and reads the password of the agent. `database` names the resource where there
@@ -29,6 +30,9 @@ Result<ThisHost> read_this_host(const std::string& database, Deadline deadline);
 
 /// What the writer has; nothing when there is none, or it does not answer.
 std::optional<model::Transactions> transactions_of_writer(const ThisHost& host, Deadline deadline);
+
+/// A server of the database runs, starts or stops on some host.
+bool runs_anywhere(const ThisHost& host);
 
 /// Keeps the database off this host, and waits until its server has gone. Should nobody let it
 /// back, it comes back by itself after an hour.

@@ -3,201 +3,241 @@
 #include "lib/copies/replay.h"
 
 #include "lib/base/cat.h"
-#include "lib/base/errno_text.h"
-#include "lib/copies/child_program.h"
-#include "lib/copies/client_programs.h"
-#include "lib/copies/copy.h"
+#include "lib/base/text.h"
 #include "lib/copies/file_moves.h"
+#include "lib/copies/finish_copy.h"
+#include "lib/copies/host_files.h"
 #include "lib/copies/scratch_server.h"
-#include "lib/db/server.h"
-
-#include <fcntl.h>
-#include <unistd.h>
+#include "lib/copies/steps.h"
+#include "lib/model/server/privileges.h"
 
 #include <algorithm>
-#include <array>
 #include <filesystem>
-#include <fstream>
-#include <string_view>
 
 namespace mmm::copies {
 
 namespace {
 
-namespace fs = std::filesystem;
+constexpr std::chrono::minutes replay_answer_limit{10};
+constexpr std::chrono::milliseconds replay_interval{100};
 
-constexpr std::chrono::milliseconds last_answer{600000};
-constexpr std::string_view replay_log = "mmm-replay";
+const std::vector<std::string> replay_arguments{
+    "--server-id=4294967295", // a server leaves out what it takes for its own
+    "--relay-log-recovery=0",
+    "--loose-slave-parallel-workers=0",
+    "--loose-replica-parallel-workers=0",
+    "--loose-slave-skip-errors=OFF",
+    "--loose-replica-skip-errors=OFF",
+    "--loose-slave-exec-mode=STRICT",
+    "--loose-replica-exec-mode=STRICT",
+    "--sql-mode=NO_DIR_IN_CREATE", // an applier keeps this one; no other directory can be written
+    // Data on which a replay was interrupted is made anew.
+    "--innodb-flush-log-at-trx-commit=0"};
 
-bool is_mariadb(const std::string& version)
+/// The statements of replication, in the words of a server.
+struct ReplayWords {
+    std::string replica;
+    std::string change;
+    std::vector<std::string> without_filters;
+};
+
+ReplayWords replay_words(const std::string& version)
 {
-    return version.find("MariaDB") != std::string::npos;
+    if (is_mariadb(version)) {
+        return {
+            "SLAVE",
+            "CHANGE MASTER TO MASTER_HOST='none', MASTER_USE_GTID=no",
+            {"SET GLOBAL replicate_do_db='', GLOBAL replicate_ignore_db='',"
+             " GLOBAL replicate_do_table='', GLOBAL replicate_ignore_table='',"
+             " GLOBAL replicate_wild_do_table='', GLOBAL replicate_wild_ignore_table=''"}};
+    }
+    const auto series = model::series_of_version(version).value_or(model::ServerSeries());
+    const bool has_new_words = std::pair(series.major, series.minor) > std::pair(8, 0);
+    return {
+        has_new_words ? "REPLICA" : "SLAVE",
+        has_new_words ? "CHANGE REPLICATION SOURCE TO SOURCE_HOST='none', SOURCE_AUTO_POSITION=0"
+                      : "CHANGE MASTER TO MASTER_HOST='none', MASTER_AUTO_POSITION=0",
+        {"CHANGE REPLICATION FILTER REPLICATE_DO_DB=(), REPLICATE_IGNORE_DB=(),"
+         " REPLICATE_DO_TABLE=(), REPLICATE_IGNORE_TABLE=(), REPLICATE_WILD_DO_TABLE=(),"
+         " REPLICATE_WILD_IGNORE_TABLE=(), REPLICATE_REWRITE_DB=()"}};
 }
 
-std::vector<std::string> reader_arguments(
-    const std::string& program,
-    bool mariadb,
-    const model::CopyPosition& position,
-    const std::vector<std::string>& logs,
-    const ReplayEnd& end)
-{
-    std::vector<std::string> argv{program, "--no-defaults"};
-    const auto from = position.transactions.to_text();
-    if (mariadb) {
-        argv.push_back(cat("--start-position=", from));
-        if (!end.gtid.empty()) {
-            argv.push_back(cat("--stop-position=", end.gtid));
+class Replay {
+public:
+    Replay(ScratchServer& scratch, db::Connection connection, const LogSpool& spool)
+        : scratch_(scratch)
+        , connection_(std::move(connection))
+        , words_(replay_words(connection_.server_version()))
+        , spool_(spool)
+    {
+    }
+
+    /// `folder` is the scratch server's own, which that server sees at `seen_at`.
+    Result<> begin(const std::string& folder, const std::string& seen_at)
+    {
+        // The server reads the index of its relay log anew when it is given a source.
+        if (auto reset = connection_.execute(cat("RESET ", words_.replica, " ALL")); !reset) {
+            return reset;
         }
-    } else {
-        argv.push_back(cat("--exclude-gtids=", from));
-        if (!end.gtid.empty()) {
-            argv.push_back(cat("--include-gtids=", end.gtid));
+        std::vector<std::string> names;
+        std::string index;
+        const auto place = [&](const std::string& file) {
+            std::error_code failed;
+            last_size_ = std::filesystem::file_size(file, failed);
+            names.push_back(cat("relay.", first_number + names.size()));
+            index += cat(seen_at, "/", names.back(), "\n");
+            return rename_file(file, cat(folder, "/", names.back()));
+        };
+        const auto start = [&] {
+            const auto first = connection_.quoted(cat(seen_at, "/", names.front()));
+            return run_statements(
+                connection_,
+                {cat(words_.change, ", RELAY_LOG_FILE=", first, ", RELAY_LOG_POS=4"),
+                 cat("START ", words_.replica, " SQL_THREAD")});
+        };
+        return run_steps(
+            {[&] { return find_memory_tables(); },
+             [&] { return for_each_step(spool_.files, place); },
+             [&] { return write_file(cat(folder, "/relay.index"), index); },
+             [&] { return run_statements(connection_, words_.without_filters); },
+             start});
+    }
+
+    Result<> wait(const Stopped& stopped)
+    {
+        for (bool was_at_end = false;;) {
+            if (scratch_.has_ended(replay_interval) || (stopped && stopped())) {
+                return stopped && stopped() ? was_stopped() : failure(scratch_.errors());
+            }
+            const auto status = connection_.query(cat("SHOW ", words_.replica, " STATUS"));
+            const auto has =
+                status ? scratch_.replicated(Deadline::after(replay_answer_limit)) : status.error();
+            if (!has) {
+                return has.error();
+            }
+            if (has->covers(spool_.end) || was_at_end) {
+                return compare(*has);
+            }
+            if (auto goes_on = look_at_applier(*status); !goes_on) {
+                return goes_on;
+            }
+            was_at_end = is_at_end(*status);
         }
     }
-    if (!end.time.empty()) {
-        argv.push_back(cat("--stop-datetime=", end.time));
-    }
-    argv.insert(argv.end(), logs.begin(), logs.end());
-    return argv;
-}
 
-/// By its first bytes; the second are those of an encrypted one.
-bool is_binary_log(const std::string& path)
-{
-    std::array<char, 4> first{};
-    std::ifstream file(path, std::ios::binary);
-    file.read(first.data(), first.size());
-    const std::string_view magic(first.data(), first.size());
-    return file && (magic == "\xfe"
-                             "bin" ||
-                    magic == "\xfd"
-                             "bin");
-}
+    Result<> end()
+    {
+        return run_statements(
+            connection_, {cat("STOP ", words_.replica), cat("RESET ", words_.replica, " ALL")});
+    }
 
-/// One program writes what the other one executes. A failure of the second ends the first.
-Result<>
-execute(std::vector<std::string> reader, std::vector<std::string> client, const Stopped& stopped)
-{
-    std::array<int, 2> ends{};
-    if (::pipe2(ends.data(), O_CLOEXEC) != 0) {
-        return system_error("create a pipe");
-    }
-    Fd out(ends[0]);
-    Fd in(ends[1]);
-    auto executing = ChildProgram::start({.argv = std::move(client), .input = out.get()});
-    if (!executing) {
-        return std::move(executing).error();
-    }
-    out.reset();
-    const auto read = run_to_end({.argv = std::move(reader), .output = in.get()}, stopped);
-    in.reset();
-    const auto done = executing->wait(stopped);
-    if (!done) {
-        return done.error();
-    }
-    if (done->exit_status != 0) {
-        return Error{Errc::tool_failed, cat("could not replay the logs: ", done->said)};
-    }
-    return read;
-}
+private:
+    /// Behind any file that the server has made by itself.
+    static constexpr std::size_t first_number = 100001;
 
-Result<model::CopyPosition>
-position_after(const ScratchServer& scratch, const model::CopyPosition& before)
-{
-    auto agent = scratch.connect_server(Deadline::after(last_answer));
-    const auto facts =
-        agent ? (*agent)->read_facts() : Result<model::ServerFacts>(std::move(agent).error());
-    if (!facts) {
-        return facts.error();
+    static Error failure(std::string_view why)
+    {
+        return Error{Errc::tool_failed, cat("could not replay the logs: ", why)};
     }
-    auto after = before;
-    after.transactions = before.transactions.merged_with(facts->executed);
-    return after;
-}
+
+    Result<> find_memory_tables()
+    {
+        const auto rows = connection_.query(
+            "SELECT CONCAT(TABLE_SCHEMA, '.', TABLE_NAME) AS name FROM information_schema.TABLES"
+            " WHERE ENGINE='MEMORY' AND TABLE_SCHEMA <> 'information_schema'");
+        for (std::size_t row = 0; rows && row < rows->size(); ++row) {
+            memory_tables_.push_back(rows->text(row, "name"));
+        }
+        return rows ? Result<>() : rows.error();
+    }
+
+    /// No copy has the rows of a MEMORY table, and none is there after a start: the applier goes on
+    /// when it misses one. It has no such setting for single tables.
+    Result<> look_at_applier(const db::Rows& status)
+    {
+        constexpr std::string_view row_not_found = "1032";
+        if (status.text(0, "Slave_SQL_Running") == "Yes" ||
+            status.text(0, "Replica_SQL_Running") == "Yes") {
+            return {};
+        }
+        const auto& error = status.text(0, "Last_SQL_Error");
+        const auto logged = cat(error, "; ", scratch_.errors());
+        const bool misses_memory =
+            status.text(0, "Last_SQL_Errno") == row_not_found &&
+            std::ranges::any_of(memory_tables_, [&](const std::string& table) {
+                return logged.find(cat(" ", table, ";")) != std::string::npos;
+            });
+        if (!misses_memory) {
+            return failure(error.empty() ? logged : error);
+        }
+        memory_tables_.clear();
+        return run_statements(
+            connection_,
+            {cat("SET GLOBAL ", to_lower(words_.replica), "_exec_mode=IDEMPOTENT"),
+             cat("START ", words_.replica, " SQL_THREAD")});
+    }
+
+    [[nodiscard]] bool is_at_end(const db::Rows& status) const
+    {
+        const auto& file = status.text(0, "Relay_Log_File");
+        const auto number = parse_number<std::size_t>(file.substr(file.rfind('.') + 1)).value_or(0);
+        const auto offset =
+            parse_number<std::uint64_t>(status.text(0, "Relay_Log_Pos")).value_or(0);
+        return std::pair(number, offset) >=
+               std::pair(first_number + spool_.files.size() - 1, last_size_);
+    }
+
+    [[nodiscard]] Result<> compare(const model::Transactions& has) const
+    {
+        return has.to_text() == spool_.end.to_text() ? Result<>()
+                                                     : failure(
+                                                           cat("the data ends at ",
+                                                               has.to_text(),
+                                                               ", and should at ",
+                                                               spool_.end.to_text()));
+    }
+
+    ScratchServer& scratch_;
+    db::Connection connection_;
+    ReplayWords words_;
+    const LogSpool& spool_;
+    std::uint64_t last_size_ = 0;
+    std::vector<std::string> memory_tables_;
+};
 
 } // namespace
 
-Result<std::vector<std::string>> logs_in(const std::string& directory)
-{
-    std::vector<std::string> logs;
-    std::error_code failed;
-    for (fs::directory_iterator entry(directory, failed);
-         !failed && entry != fs::directory_iterator();
-         entry.increment(failed)) {
-        // A relay log is of the same kind, and has the same transactions.
-        if (is_binary_log(entry->path().string()) &&
-            entry->path().filename().string().find("relay") == std::string::npos) {
-            logs.push_back(entry->path().string());
-        }
-    }
-    if (failed || logs.empty()) {
-        return Error{Errc::bad_on_this_host, cat("there is no binary log in \"", directory, "\"")};
-    }
-    std::ranges::sort(logs);
-    return logs;
-}
-
-Result<model::CopyPosition> replay_logs(
+Result<model::Transactions> replay_logs(
     const LocalServer& server,
     const std::string& directory,
-    const model::CopyPosition& position,
-    const std::vector<std::string>& logs,
-    const ReplayEnd& end,
+    const LogSpool& spool,
+    const std::optional<model::Transactions>& at_writer,
     const Stopped& stopped)
 {
-    const auto last = model::Transactions::parse(end.gtid);
-    if (!end.gtid.empty() && last && last->within(position.transactions)) {
-        return position; // the copy ends right there
-    }
-    const auto programs = find_client_programs(server);
-    if (!programs) {
-        return programs.error();
-    }
-    // With a binary log of its own the server counts what it is told of.
     auto scratch = ScratchServer::start(
-        server,
-        directory,
-        stopped,
-        {cat("--log-bin=", replay_log),
-         cat("--log-bin-index=", replay_log, ".index"),
-         "--binlog-format=ROW"});
-    if (!scratch) {
-        return std::move(scratch).error();
-    }
-    const auto connection = scratch->connect(Deadline::after(last_answer));
+        server, directory, stopped, {.with_accounts = true, .arguments = replay_arguments});
+    auto connection =
+        scratch ? scratch->connect(Deadline::after(replay_answer_limit)) : scratch.error();
     if (!connection) {
-        return connection.error();
+        return std::move(connection).error();
     }
     const bool mariadb = is_mariadb(connection->server_version());
-    auto begin = position;
-    if (mariadb) {
-        const auto replicated = scratch->replicated(Deadline::after(last_answer));
-        if (!replicated) {
-            return replicated.error();
-        }
-        begin.transactions = begin.transactions.merged_with(*replicated);
-    }
-    auto done = execute(
-        reader_arguments(programs->log_reader, mariadb, begin, logs, end),
-        {programs->client, "--no-defaults", cat("--socket=", scratch->socket()), "--user=root"},
-        stopped);
-    auto after = done ? position_after(*scratch, begin)
-                      : Result<model::CopyPosition>(std::move(done).error());
-    if (!after) {
-        return after;
-    }
-    if (auto ended = scratch->end(Deadline::after(last_answer)); !ended) {
-        return std::move(ended).error();
-    }
-    for (fs::directory_iterator entry(directory); entry != fs::directory_iterator(); ++entry) {
-        if (entry->path().filename().string().starts_with(replay_log)) {
-            if (auto removed = remove_tree(entry->path().string()); !removed) {
-                return std::move(removed).error();
-            }
-        }
-    }
-    auto noted = note_position(directory, *after);
-    return noted ? after : Result<model::CopyPosition>(std::move(noted).error());
+    const auto position = at_writer ? spool.end.without_closed_beyond(*at_writer) : spool.end;
+    Replay replay(*scratch, std::move(*connection), spool);
+    auto done = run_steps(
+        {[&] {
+             return replay.begin(
+                 cat(directory, "/", scratch_folder),
+                 cat(place_in_sandbox(server, directory), "/", scratch_folder));
+         },
+         [&] { return replay.wait(stopped); },
+         [&] { return replay.end(); },
+         [&] { return open_all_tables(*scratch, stopped); },
+         [&] {
+             return mariadb ? place_mariadb(server, *scratch, directory, position) : Result<>();
+         },
+         [&] { return scratch->end(Deadline::after(replay_answer_limit)); }});
+    return done ? Result<model::Transactions>(position) : std::move(done).error();
 }
 
 } // namespace mmm::copies

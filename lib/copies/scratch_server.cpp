@@ -4,16 +4,17 @@
 
 #include "lib/base/cat.h"
 #include "lib/base/errno_text.h"
-#include "lib/base/subprocess.h"
+#include "lib/base/guarded_path.h"
+#include "lib/base/random_word.h"
 #include "lib/base/text.h"
-#include "lib/base/whole_file.h"
 #include "lib/copies/backup_tool.h"
+#include "lib/copies/file_moves.h"
+#include "lib/copies/host_files.h"
+#include "lib/copies/steps.h"
+#include "lib/copies/table_inventory.h"
 
-#include <pwd.h>
-#include <sys/stat.h>
-#include <unistd.h>
+#include <fcntl.h>
 
-#include <cstdlib>
 #include <filesystem>
 #include <utility>
 
@@ -25,39 +26,32 @@ using std::chrono::milliseconds;
 
 constexpr milliseconds poll_interval{50};
 constexpr milliseconds login_limit{5000};
-
-/// MySQL 5.6 has GTIDs only with a binary log, and does not start without.
-std::vector<std::string> without_gtid(const LocalServer& server)
-{
-    const auto said = run_program({server.binary, "--version"}, Deadline::after(login_limit));
-    const auto version = said ? version_in(said->standard_output) : std::nullopt;
-    return version && version->starts_with("5.6.")
-               ? std::vector<std::string>{"--gtid-mode=OFF", "--enforce-gtid-consistency=OFF"}
-               : std::vector<std::string>{};
-}
+constexpr milliseconds restart_limit{600000};
 
 /// Everything that the option file may say and that is not meant for a server nobody shall reach,
 /// beside another one that may run on this very host. "loose": for one family or some versions.
 std::vector<std::string>
-arguments_of(const LocalServer& server, const std::string& directory, const std::string& run)
+arguments_of(const LocalServer& server, const std::string& place, const ScratchWish& wish)
 {
+    const auto own = cat(place, "/", scratch_folder);
+    const auto data = wish.data_folder.empty() ? place : cat(place, "/", wish.data_folder);
     std::vector<std::string> arguments{server.binary, cat("--defaults-file=", server.config)};
-    const auto& more = server.additional_parameters;
-    arguments.insert(arguments.end(), more.begin(), more.end());
-    const std::vector<std::string> own{
-        cat("--datadir=", directory),
-        cat("--socket=", run, "/socket"),
-        cat("--pid-file=", run, "/pid"),
-        cat("--log-error=", run, "/error.log"),
-        cat("--tmpdir=", run),
+    const std::vector<std::string> apart{
+        cat("--datadir=", data),
+        cat("--socket=", own, "/socket"),
+        cat("--pid-file=", own, "/pid"),
+        cat("--log-error=", own, "/error.log"),
+        cat("--tmpdir=", own),
+        cat("--relay-log=", own, "/relay"),
+        cat("--relay-log-index=", own, "/relay.index"),
+        wish.with_accounts ? cat("--init-file=", own, "/account.sql") : "--init-file=/dev/null",
+        wish.with_accounts ? "--skip-grant-tables=0" : "--skip-grant-tables",
         "--skip-networking",
-        "--skip-grant-tables",
         "--skip-log-bin",
-        "--relay-log=mmm-scratch-relay",
-        "--relay-log-index=mmm-scratch-relay.index",
-        "--init-file=/dev/null",
         "--read-only=0",
         "--loose-super-read-only=0",
+        "--loose-offline-mode=OFF",
+        "--loose-persisted-globals-load=OFF",
         "--event-scheduler=OFF",
         "--general-log=0",
         "--slow-query-log=0",
@@ -68,62 +62,56 @@ arguments_of(const LocalServer& server, const std::string& directory, const std:
         "--innodb-data-home-dir=",
         "--innodb-log-group-home-dir=./",
         "--loose-innodb-undo-directory=./",
+        "--loose-innodb-directories=",
+        cat("--loose-aria-log-dir-path=", data),
         "--innodb-buffer-pool-size=128M",
         "--loose-innodb-buffer-pool-load-at-startup=OFF",
         "--loose-innodb-buffer-pool-dump-at-shutdown=OFF"};
-    arguments.insert(arguments.end(), own.begin(), own.end());
-    const auto gtid = without_gtid(server);
-    arguments.insert(arguments.end(), gtid.begin(), gtid.end());
+    // MySQL 5.6 has GTIDs only with a binary log, and does not start without.
+    const auto gtid =
+        installed_version(server.binary).value_or("").starts_with("5.6.")
+            ? std::vector<std::string>{"--gtid-mode=OFF", "--enforce-gtid-consistency=OFF"}
+            : std::vector<std::string>{};
+    for (const auto& more : {server.additional_parameters, apart, gtid, wish.arguments}) {
+        arguments.insert(arguments.end(), more.begin(), more.end());
+    }
     return arguments;
 }
 
-/// A directory of its own for socket and log, which only the server's account enters.
-Result<std::string> make_run_directory(const passwd& owner)
+/// The password has all that a plugin for their strength may ask for.
+db::Account new_account()
 {
-    std::string name = "/run/mmm-scratch-XXXXXX";
-    if (::mkdtemp(name.data()) == nullptr ||
-        ::chown(name.c_str(), owner.pw_uid, owner.pw_gid) != 0) {
-        return system_error("make a directory in /run");
-    }
-    return name;
+    return {cat("mmm_", random_word(12)), cat(random_word(), "-_+aaAA11")};
 }
 
-/// A tool that runs as root leaves root's files.
-Result<> give_to(const std::string& directory, const passwd& owner)
+std::string account_statements(const db::Account& account)
 {
-    std::error_code failed;
-    if (::lchown(directory.c_str(), owner.pw_uid, owner.pw_gid) != 0) {
-        return system_error(cat("give \"", directory, "\" to ", owner.pw_name));
-    }
-    std::filesystem::recursive_directory_iterator entry(directory, failed);
-    for (; !failed && entry != std::filesystem::recursive_directory_iterator();
-         entry.increment(failed)) {
-        if (::lchown(entry->path().c_str(), owner.pw_uid, owner.pw_gid) != 0) {
-            return system_error(cat("give \"", entry->path().string(), "\" to ", owner.pw_name));
-        }
-    }
-    return failed ? Result<>(system_error(cat("read \"", directory, "\""), failed.value()))
-                  : Result<>();
+    return cat(
+        "SET SESSION sql_log_bin=0;\nCREATE USER '",
+        account.user,
+        "'@'localhost' IDENTIFIED BY '",
+        account.password,
+        "';\nGRANT ALL ON *.* TO '",
+        account.user,
+        "'@'localhost';\n");
 }
 
-/// The directory above this one that the account cannot enter; empty for none.
-std::string closed_to(const passwd& owner, const std::string& directory)
+/// The copying tools put a table with a DATA DIRECTORY beside the others, and note its old place.
+/// That is the file of a running server: so the note goes, and the place is hidden.
+Result<> adopt_tables(const std::string& directory, Sandbox& sandbox)
 {
-    for (auto path = std::filesystem::path(directory).parent_path(); path.has_relative_path();
-         path = path.parent_path()) {
-        struct stat status {};
-
-        if (::stat(path.c_str(), &status) != 0) {
-            continue;
-        }
-        const bool is_owner = status.st_uid == owner.pw_uid;
-        const bool is_group = status.st_gid == owner.pw_gid;
-        const mode_t needed = is_owner ? S_IXUSR : (is_group ? S_IXGRP : S_IXOTH);
-        if ((status.st_mode & needed) == 0) {
-            return path.string();
-        }
+    const auto inventory = read_inventory(directory);
+    if (!inventory) {
+        return inventory.error();
     }
-    return {};
+    return for_each_step(inventory->elsewhere, [&](const auto& table) {
+        const auto folder = std::filesystem::path(table.second).parent_path();
+        if (folder.is_absolute() && !contains(sandbox.hidden, folder.string())) {
+            sandbox.hidden.push_back(folder);
+        }
+        return remove_tree(
+            std::filesystem::path(cat(directory, "/", table.first)).replace_extension(".isl"));
+    });
 }
 
 /// Of a transaction that was being committed when the copy was taken, the copy may have the first
@@ -133,94 +121,109 @@ std::string closed_to(const passwd& owner, const std::string& directory)
 constexpr std::string_view advice_on_half_commits = "--tc-heuristic-recover";
 constexpr auto take_back_half_commits = "--tc-heuristic-recover=ROLLBACK";
 
-/// The lines of an error log that are errors; the last one when there are none.
-std::string errors_in(const std::string& log)
-{
-    std::string errors;
-    const auto lines = split(log, "\n");
-    for (const auto& line : lines) {
-        const auto found = line.find("[ERROR]");
-        if (found != std::string::npos) {
-            errors += cat(errors.empty() ? "" : "; ", trim(line.substr(found + 7)));
-        }
-    }
-    return errors.empty() && !lines.empty() ? lines.back() : errors;
-}
-
 } // namespace
 
-ScratchServer::ScratchServer(std::string run_directory, ChildProgram program)
-    : run_directory_(std::move(run_directory))
+ScratchServer::ScratchServer(
+    std::string folder, Fd opened, db::Account account, ChildProgram program)
+    : folder_(std::move(folder))
+    , opened_(std::move(opened))
+    , account_(std::move(account))
     , program_(std::move(program))
 {
 }
 
 ScratchServer::~ScratchServer()
 {
-    if (run_directory_.empty()) {
+    if (!opened_.valid()) {
         return;
     }
     {
         const auto killed = std::move(program_);
     }
-    std::error_code ignored;
-    std::filesystem::remove_all(run_directory_, ignored);
+    static_cast<void>(remove_tree(folder_));
 }
 
 Result<ScratchServer> ScratchServer::start(
     const LocalServer& server,
     const std::string& directory,
     const Stopped& stopped,
-    const std::vector<std::string>& further_arguments)
+    const ScratchWish& wish)
 {
-    auto started = start_once(server, directory, stopped, further_arguments);
+    auto started = start_once(server, directory, stopped, wish);
     if (started || started.error().message.find(advice_on_half_commits) == std::string::npos) {
         return started;
     }
-    auto taking_back = further_arguments;
-    taking_back.emplace_back(take_back_half_commits);
-    return start_once(server, directory, stopped, taking_back);
+    auto taking_back = wish;
+    taking_back.arguments.emplace_back(take_back_half_commits);
+    auto recovered = start_once(server, directory, stopped, taking_back);
+    if (recovered || recovered.error().code != Errc::tool_failed) {
+        return recovered;
+    }
+    // Some versions end when they have done it ("Can't init tc log"), and want to be started anew.
+    return start_once(server, directory, stopped, wish);
+}
+
+Result<ScratchServer> ScratchServer::start_with_engines(
+    const LocalServer& server,
+    const std::string& directory,
+    const Stopped& stopped,
+    ScratchWish wish)
+{
+    auto scratch = start(server, directory, stopped, wish);
+    if (!scratch) {
+        return scratch;
+    }
+    auto connection = scratch->connect(Deadline::after(restart_limit));
+    const auto plugins =
+        connection ? connection->query("SELECT name FROM mysql.plugin") : connection.error();
+    if (!plugins || plugins->empty()) {
+        return plugins ? std::move(scratch) : plugins.error();
+    }
+    if (auto ended = scratch->end(Deadline::after(restart_limit)); !ended) {
+        return std::move(ended).error();
+    }
+    wish.with_accounts = true;
+    return start(server, directory, stopped, wish);
 }
 
 Result<ScratchServer> ScratchServer::start_once(
     const LocalServer& server,
     const std::string& directory,
     const Stopped& stopped,
-    const std::vector<std::string>& further)
+    const ScratchWish& wish)
 {
-    const auto* owner = ::getpwnam(server.user.c_str());
-    if (owner == nullptr) {
-        return Error{
-            Errc::bad_on_this_host, cat("there is no account \"", server.user, "\" on this host")};
+    auto sandbox = sandbox_for(server, directory);
+    if (!sandbox) {
+        return std::move(sandbox).error();
     }
-    if (const auto closed = closed_to(*owner, directory); !closed.empty()) {
-        return Error{
-            Errc::no_permission,
-            cat("a server has to start on the data in \"",
-                directory,
-                "\", and its account ",
-                server.user,
-                " may not enter \"",
-                closed,
-                "\"; let it (chmod o+x), or name another directory")};
+    auto folder = cat(directory, "/", scratch_folder);
+    auto account = wish.with_accounts ? new_account() : db::Account{"root", ""};
+    auto ready = run_steps(
+        {[&] { return make_directory_of(server.user, folder); },
+         [&] { return lend_host_files(server, directory); },
+         [&] { return adopt_tables(directory, *sandbox); },
+         [&] {
+             return wish.with_accounts
+                        ? write_file(cat(folder, "/account.sql"), account_statements(account))
+                        : Result<>();
+         }});
+    if (!ready) {
+        return std::move(ready).error();
     }
-    if (auto given = give_to(directory, *owner); !given) {
-        return std::move(given).error();
-    }
-    const auto run = make_run_directory(*owner);
-    if (!run) {
-        return run.error();
-    }
-    auto arguments = arguments_of(server, directory, *run);
-    arguments.insert(arguments.end(), further.begin(), further.end());
-    auto program = ChildProgram::start({.argv = std::move(arguments), .user = server.user});
+    auto opened = open_guarded(folder, O_PATH | O_DIRECTORY);
+    auto program =
+        !opened.valid()
+            ? system_error(cat("open \"", folder, "\""))
+            : ChildProgram::start(
+                  {.argv = arguments_of(server, place_in_sandbox(server, directory), wish),
+                   .user = server.user,
+                   .sandbox = std::move(*sandbox)});
     if (!program) {
-        std::error_code ignored;
-        std::filesystem::remove_all(*run, ignored);
         return std::move(program).error();
     }
-    ScratchServer scratch(*run, std::move(*program));
-    auto ready = scratch.wait_until_ready(stopped);
+    ScratchServer scratch(
+        std::move(folder), std::move(opened), std::move(account), std::move(*program));
+    ready = scratch.wait_until_ready(stopped);
     return ready ? Result<ScratchServer>(std::move(scratch))
                  : Result<ScratchServer>(std::move(ready).error());
 }
@@ -232,15 +235,17 @@ Result<> ScratchServer::wait_until_ready(const Stopped& stopped)
         if (connection) {
             return {};
         }
-        if (program_.has_ended(poll_interval)) {
+        if (has_ended(poll_interval)) {
+            const auto ended = program_.wait({});
+            const auto logged = errors();
             return Error{
                 Errc::tool_failed,
                 cat("the server does not start on the copy: ",
-                    errors_in(read_whole_file(cat(run_directory_, "/error.log"))))};
+                    logged.empty() && ended ? last_lines(ended->said) : logged)};
         }
         if (connection.error().code != Errc::unreachable &&
             connection.error().code != Errc::timeout) {
-            return connection.error();
+            return Error{Errc::tool_failed, cat(connection.error().message, "; ", errors())};
         }
         if (stopped && stopped()) {
             return was_stopped();
@@ -248,21 +253,45 @@ Result<> ScratchServer::wait_until_ready(const Stopped& stopped)
     }
 }
 
+bool ScratchServer::has_ended(std::chrono::milliseconds moment)
+{
+    return program_.has_ended(moment);
+}
+
+std::string ScratchServer::errors() const
+{
+    constexpr std::string_view mark = "[ERROR]";
+    std::string errors;
+    const auto lines = split(read_guarded(cat(folder_, "/error.log")), "\n");
+    for (const auto& line : lines) {
+        if (const auto found = line.find(mark); found != std::string::npos) {
+            errors += cat(errors.empty() ? "" : "; ", trim(line.substr(found + mark.size())));
+        }
+    }
+    return errors.empty() && !lines.empty() ? lines.back() : errors;
+}
+
+std::string ScratchServer::socket() const
+{
+    return cat(folder_, "/socket");
+}
+
+/// The path itself may be longer than the address of a socket can be.
 db::Endpoint ScratchServer::endpoint() const
 {
     db::Endpoint endpoint;
-    endpoint.socket = cat(run_directory_, "/socket");
+    endpoint.socket = cat("/proc/self/fd/", opened_.get(), "/socket");
     return endpoint;
 }
 
 Result<db::Connection> ScratchServer::connect(Deadline deadline) const
 {
-    return db::Connection::open(endpoint(), {"root", ""}, deadline);
+    return db::Connection::open(endpoint(), account_, deadline);
 }
 
 Result<std::unique_ptr<db::Server>> ScratchServer::connect_server(Deadline deadline) const
 {
-    return db::connect_server(endpoint(), {"root", ""}, deadline);
+    return db::connect_server(endpoint(), account_, deadline);
 }
 
 Result<model::Transactions> ScratchServer::replicated(Deadline deadline) const
@@ -271,23 +300,37 @@ Result<model::Transactions> ScratchServer::replicated(Deadline deadline) const
     if (!connection) {
         return std::move(connection).error();
     }
-    const auto rows = connection->query("SELECT @@global.gtid_slave_pos AS position");
+    const auto rows = connection->query(
+        cat("SELECT @@global.",
+            is_mariadb(connection->server_version()) ? "gtid_slave_pos" : "gtid_executed",
+            " AS position"));
     return rows ? model::Transactions::parse(rows->text(0, "position"))
                 : Result<model::Transactions>(rows.error());
 }
 
 Result<> ScratchServer::end(Deadline deadline)
 {
+    if (!account_.password.empty()) {
+        auto connection = connect(deadline);
+        auto dropped = !connection ? connection.error()
+                                   : run_statements(
+                                         *connection,
+                                         {"SET SESSION sql_log_bin=0", "DROP USER CURRENT_USER()"});
+        if (!dropped) {
+            return dropped;
+        }
+    }
     const auto ended = program_.end(deadline);
     if (!ended) {
         return ended.error();
     }
-    return ended->exit_status == 0
-               ? Result<>()
-               : Result<>(Error{
-                     Errc::tool_failed,
-                     cat("the server that checked the copy did not end well: ",
-                         errors_in(read_whole_file(cat(run_directory_, "/error.log"))))});
+    if (ended->exit_status != 0) {
+        return Error{
+            Errc::tool_failed,
+            cat("the server that checked the copy did not end well: ", errors())};
+    }
+    opened_.reset();
+    return remove_tree(folder_);
 }
 
 } // namespace mmm::copies

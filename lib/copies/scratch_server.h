@@ -1,8 +1,9 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
-// The host's own server program on a directory that is not its data directory: to check a copy, and
-// to write into it where replication goes on. Only root and the server's account reach it, by a
-// unix socket; it replicates nothing, runs no events, writes no binary log, and needs no account.
+// The host's own server program on a directory that is not its data directory: to check a copy, to
+// replay logs, and to write into the copy where replication goes on. It can change no file of the
+// host's server (host_files.h). Only root and the server's account reach it, by a unix socket; it
+// fetches from no source, runs no events, and writes no binary log.
 #pragma once
 
 #include "lib/base/result.h"
@@ -10,27 +11,43 @@
 #include "lib/copies/local_server.h"
 #include "lib/db/connection.h"
 #include "lib/db/server.h"
-#include "lib/model/copies/copy_position.h"
-#include "lib/model/copies/copy_way.h"
 
 #include <cstddef>
 #include <memory>
-#include <optional>
 #include <string>
 #include <vector>
 
 namespace mmm::copies {
 
+/// In the directory of a scratch server: its socket, its logs and its temporary files. It is
+/// removed with the server.
+constexpr std::string_view scratch_folder = ".mmm-scratch";
+
+struct ScratchWish {
+    /// The server loads the accounts and plugins of the data, without which it takes no statement
+    /// about accounts or events. It has an account of ours until end().
+    bool with_accounts = false;
+    std::string data_folder = {}; ///< where in the directory the data is, if not at its top
+    std::vector<std::string> arguments = {};
+};
+
 class ScratchServer {
 public:
     /// Starts it with the host's option file, and returns when it answers; crash recovery takes its
-    /// time. The directory and all in it are given to the server's account. Errors: tool_failed
-    /// with the end of its error log.
+    /// time. The directory belongs to the server's account. Errors: tool_failed with the end of
+    /// its error log.
     static Result<ScratchServer> start(
         const LocalServer& server,
         const std::string& directory,
         const Stopped& stopped,
-        const std::vector<std::string>& further_arguments = {});
+        const ScratchWish& wish = {});
+
+    /// The same for whoever reads every table: with accounts if the data has plugins of its own.
+    static Result<ScratchServer> start_with_engines(
+        const LocalServer& server,
+        const std::string& directory,
+        const Stopped& stopped,
+        ScratchWish wish = {});
 
     ScratchServer(ScratchServer&&) noexcept = default;
     ScratchServer& operator=(ScratchServer&&) = delete;
@@ -43,27 +60,35 @@ public:
     /// The same in the terms of the agent.
     [[nodiscard]] Result<std::unique_ptr<db::Server>> connect_server(Deadline deadline) const;
 
-    /// What the data of a MariaDB replica has from its source, by the data itself: what the copying
-    /// tool was told may lack the transactions that were being committed at that moment.
+    /// What the data has from other servers, by the data itself. On MariaDB what the copying tool
+    /// was told may lack the transactions that were being committed at that moment.
     [[nodiscard]] Result<model::Transactions> replicated(Deadline deadline) const;
 
     /// Its unix socket.
-    [[nodiscard]] std::string socket() const { return endpoint().socket; }
+    [[nodiscard]] std::string socket() const;
+
+    /// Whether it has ended by itself within a moment.
+    [[nodiscard]] bool has_ended(std::chrono::milliseconds moment);
+
+    /// The errors in its log.
+    [[nodiscard]] std::string errors() const;
 
     /// Ends it in good order: its data needs no recovery then.
     Result<> end(Deadline deadline);
 
 private:
-    ScratchServer(std::string run_directory, ChildProgram program);
+    ScratchServer(std::string folder, Fd opened, db::Account account, ChildProgram program);
     static Result<ScratchServer> start_once(
         const LocalServer& server,
         const std::string& directory,
         const Stopped& stopped,
-        const std::vector<std::string>& further);
+        const ScratchWish& wish);
     [[nodiscard]] db::Endpoint endpoint() const;
     Result<> wait_until_ready(const Stopped& stopped);
 
-    std::string run_directory_;
+    std::string folder_;
+    Fd opened_; ///< the same; not valid when there is nothing to remove
+    db::Account account_;
     ChildProgram program_;
 };
 
@@ -81,19 +106,7 @@ struct TableCheck {
 Result<TableCheck>
 check_tables(const ScratchServer& server, CheckDepth depth, const Stopped& stopped);
 
-/// What remains to be done with a prepared copy before it is a host's data: a server starts on it,
-/// each table is opened, and the position is written into it, so that whoever starts replication
-/// needs to say no more than from whom. Returns up to where the copy has the data. Errors:
-/// tool_failed when the server does not start or a table cannot be opened.
-///
-/// A closed server writes by itself, too (FLUSH, ANALYZE), and a copy of its data has that in its
-/// position. A host with more of it than the writer would count as one with data of its own.
-/// `at_writer` is what the writer has, if there is one.
-Result<model::CopyPosition> finish_copy(
-    const LocalServer& server,
-    model::CopyWay way,
-    const std::string& directory,
-    const std::optional<model::Transactions>& at_writer,
-    const Stopped& stopped);
+/// Errors: tool_failed when a table cannot be opened.
+Result<> open_all_tables(const ScratchServer& server, const Stopped& stopped);
 
 } // namespace mmm::copies

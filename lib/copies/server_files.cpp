@@ -52,22 +52,10 @@ Option option_in(std::string_view argument)
     return option;
 }
 
-/// Relative to the data directory when it is in it.
-std::string within(std::string_view path, std::string_view datadir)
+bool names_a_key(std::string_view option)
 {
-    while (datadir.ends_with('/')) {
-        datadir.remove_suffix(1);
-    }
-    if (path.starts_with(datadir) && path.substr(datadir.size()).starts_with('/')) {
-        path.remove_prefix(datadir.size());
-        path.remove_prefix(std::min(path.find_first_not_of('/'), path.size()));
-    } else if (path == datadir) {
-        path = {};
-    }
-    while (path.starts_with("./")) {
-        path.remove_prefix(2);
-    }
-    return std::string(path);
+    return option.find("key") != std::string_view::npos ||
+           option.find("ssl_") != std::string_view::npos;
 }
 
 /// A server puts the number of a file in place of the ending: "mysql-bin.log", "mysql-bin.000001".
@@ -100,6 +88,23 @@ Result<std::string> read_defaults(const LocalServer& server)
 
 } // namespace
 
+std::string within_datadir(std::string_view path, std::string_view datadir)
+{
+    while (datadir.ends_with('/')) {
+        datadir.remove_suffix(1);
+    }
+    if (path.starts_with(datadir) && path.substr(datadir.size()).starts_with('/')) {
+        path.remove_prefix(datadir.size());
+        path.remove_prefix(std::min(path.find_first_not_of('/'), path.size()));
+    } else if (path == datadir) {
+        path = {};
+    }
+    while (path.starts_with("./")) {
+        path.remove_prefix(2);
+    }
+    return std::string(path);
+}
+
 ServerFiles server_files_in(std::string_view defaults, const LocalServer& server)
 {
     auto arguments = split(defaults);
@@ -108,7 +113,7 @@ ServerFiles server_files_in(std::string_view defaults, const LocalServer& server
     ServerFiles files;
     for (const auto& argument : arguments) {
         const auto [name, value] = option_in(argument);
-        const auto path = within(value, server.datadir);
+        const auto path = within_datadir(value, server.datadir);
         if (name == "log_bin") {
             files.binary_log = path.empty() ? default_log(server.pid_file) : without_ending(path);
         } else if (name == "skip_log_bin") {
@@ -119,6 +124,16 @@ ServerFiles server_files_in(std::string_view defaults, const LocalServer& server
             files.binary_index = without_ending(path);
         } else if (name == "relay_log_index") {
             files.relay_index = without_ending(path);
+        } else if (name == "plugin_dir") {
+            files.plugin_directory = value;
+        } else if (name == "tmpdir") {
+            files.temporary_directory = path;
+        } else if (name == "keyring_file_data" || name == "keyring_encrypted_file_data") {
+            files.keyrings.push_back(path);
+        } else if (names_a_key(name)) {
+            constexpr std::string_view of_a_file = "FILE:"; // file_key_management_filekey
+            files.keys.push_back(within_datadir(
+                value.substr(value.starts_with(of_a_file) ? of_a_file.size() : 0), server.datadir));
         } else if (
             std::ranges::find(data_options, name) != data_options.end() && path.starts_with('/')) {
             files.data_elsewhere.push_back(cat(name, "=", value));

@@ -23,7 +23,15 @@ struct ServerFiles {
     std::string relay_index;
     /// Options that keep data outside the data directory: "innodb_log_group_home_dir=/fast".
     std::vector<std::string> data_elsewhere;
+    /// What options name as keys and certificates, and as the keyrings of MySQL; paths as above.
+    std::vector<std::string> keys;
+    std::vector<std::string> keyrings;
+    std::string plugin_directory = "/usr/lib/mysql/plugin";
+    std::string temporary_directory; ///< a path as above; empty where no option names it
 };
+
+/// Relative to the data directory when it is in there. Pure.
+std::string within_datadir(std::string_view path, std::string_view datadir);
 
 /// Of what `mysqld --print-defaults` prints, and of the further options. Pure.
 ServerFiles server_files_in(std::string_view defaults, const LocalServer& server);

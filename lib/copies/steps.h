@@ -10,14 +10,20 @@
 
 namespace mmm::copies {
 
-inline Result<> run_steps(std::initializer_list<std::function<Result<>()>> steps)
+template<typename Range, typename Step>
+Result<> for_each_step(const Range& range, const Step& step)
 {
-    for (const auto& step : steps) {
-        if (auto done = step(); !done) {
+    for (const auto& each : range) {
+        if (Result<> done = step(each); !done) {
             return done;
         }
     }
     return {};
+}
+
+inline Result<> run_steps(std::initializer_list<std::function<Result<>()>> steps)
+{
+    return for_each_step(steps, [](const auto& step) { return step(); });
 }
 
 } // namespace mmm::copies

@@ -3,38 +3,33 @@
 #include "lib/copies/take_backup.h"
 
 #include "lib/base/cat.h"
-#include "lib/base/errno_text.h"
-#include "lib/base/text.h"
-#include "lib/copies/compression.h"
+#include "lib/base/clock.h"
+#include "lib/base/random_word.h"
+#include "lib/copies/backup_folder.h"
 #include "lib/copies/copy.h"
 #include "lib/copies/file_moves.h"
-#include "lib/copies/scratch_server.h"
+#include "lib/copies/stored_stream.h"
+#include "lib/copies/table_inventory.h"
 #include "lib/model/copies/transfer_state.h"
-#include "lib/model/server/privileges.h"
-
-#include <fcntl.h>
-#include <sys/stat.h>
+#include "lib/node/log_files.h"
 
 #include <algorithm>
-#include <ctime>
 #include <filesystem>
 
 namespace mmm::copies {
 
 namespace {
 
-namespace fs = std::filesystem;
 using model::Backup;
 using model::size_text;
 
 constexpr std::chrono::milliseconds observe_limit{60000};
-constexpr int first_with_new_names = 8;
 
-Result<> check_room(const BackupFolder& folder, const BackupPlan& plan, const BackupWish& wish)
+Result<> check_room(const Store& store, const BackupPlan& plan, const BackupWish& wish)
 {
     // What is compressed, or only a part, may be small: the disk will tell.
     std::error_code failed;
-    const auto room = fs::space(folder.path(), failed);
+    const auto room = std::filesystem::space(store.settings().directory, failed);
     if (failed || !wish.compression.empty() || !plan.base.empty() ||
         room.available >= plan.source.bytes) {
         return {};
@@ -44,133 +39,71 @@ Result<> check_room(const BackupFolder& folder, const BackupPlan& plan, const Ba
         cat("the data has ",
             size_text(plan.source.bytes),
             ", and ",
-            folder.path(),
+            store.where(),
             " has room for ",
             size_text(room.available),
             "; give it more, or compress (--compress)")};
 }
 
-/// InnoDB's own list, which an account may read that has no right to the tables.
-Result<std::size_t> count_tables(db::Connection& connection)
+/// The stream, and what the tool says of it.
+Result<>
+write_data(const LocalServer& server, const Store& store, const BackupPlan& plan, Backup& backup)
 {
-    const auto series = model::series_of_version(connection.server_version());
-    const bool old_names = !series || series->family == model::ServerFamily::mariadb ||
-                           series->major < first_with_new_names;
-    const auto rows = connection.query(
-        cat("SELECT COUNT(*) AS tables FROM information_schema.",
-            old_names ? "INNODB_SYS_TABLES" : "INNODB_TABLES",
-            " WHERE NAME LIKE '%/%' AND NAME NOT LIKE '%/#sql%' AND NAME NOT LIKE 'mysql/%'"));
-    if (!rows) {
-        return rows.error();
+    const auto folder = cat("/run/mmm-ha/backup-notes-", random_word(8));
+    if (auto made = make_directory(folder); !made) {
+        return made;
     }
-    return parse_number<std::size_t>(rows->text(0, "tables")).value_or(0);
-}
-
-/// 0 when the server does not say it: nothing is compared then.
-std::size_t tables_of(const LocalServer& server)
-{
-    db::Endpoint endpoint;
-    endpoint.socket = server.socket;
-    auto connection =
-        db::Connection::open(endpoint, server.account, Deadline::after(observe_limit));
-    return connection ? count_tables(*connection).value_or(0) : 0;
-}
-
-Result<Backup> write_backup(
-    const LocalServer& server,
-    const BackupFolder& folder,
-    const BackupWish& wish,
-    const BackupPlan& plan,
-    const std::string& directory,
-    const Stopped& stopped)
-{
-    const auto notes_directory = cat(directory, "/notes");
-    const auto data = cat(directory, "/data");
-    if (auto made = make_directory(notes_directory); !made) {
-        return std::move(made).error();
-    }
-    const Fd file(::open(data.c_str(), O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, S_IRUSR | S_IWUSR));
-    if (!file.valid()) {
-        return system_error(cat("write \"", data, "\""));
-    }
-    auto taken = write_compressed(wish.compression, file.get(), stopped, [&](int output) {
-        return take_copy(
-            server,
-            plan.choice.way,
-            output,
-            stopped,
-            {.after_lsn = plan.after_lsn, .notes = notes_directory});
-    });
-    if (!taken) {
-        return std::move(taken).error();
-    }
-    auto notes = read_notes(notes_directory);
+    auto data =
+        write_stored(store, cat(backup.name, "/data"), backup.data.compression, [&](int output) {
+            return take_copy(
+                server,
+                backup.way,
+                output,
+                store.stopped(),
+                {.after_lsn = plan.after_lsn, .notes = folder});
+        });
+    auto notes = data ? read_notes(folder) : data.error();
+    auto removed = remove_tree(folder);
     if (!notes) {
         return std::move(notes).error();
     }
-    Backup backup;
-    backup.taken_at = std::time(nullptr);
-    backup.name = backup_name(backup.taken_at);
-    backup.host = wish.host;
-    backup.version = plan.source.version;
-    backup.way = plan.choice.way;
+    backup.taken_at = wall_clock();
+    backup.data = std::move(*data);
     backup.position = std::move(notes->position);
-    backup.base = plan.base;
     backup.lsn = std::move(notes->lsn);
-    backup.compression = wish.compression;
-    backup.bytes = fs::file_size(data);
-    backup.data_bytes = plan.source.bytes;
-    backup.tables = tables_of(server);
-    auto done = remove_tree(notes_directory);
-    done = done ? folder.complete(directory, backup) : done;
-    return done ? Result<Backup>(std::move(backup)) : Result<Backup>(std::move(done).error());
+    if (plan.facts.read_only) {
+        backup.own = backup.position.transactions.written_by(plan.facts.identity);
+    }
+    return removed;
 }
 
-Result<BackupProof> examine(
-    const LocalServer& server,
-    const BackupFolder& folder,
-    const std::vector<Backup>& chain,
-    const std::string& directory,
-    const Stopped& stopped)
+Result<>
+write_backup(const LocalServer& server, const Store& store, const BackupPlan& plan, Backup& backup)
 {
-    const auto& backup = chain.back();
-    if (auto unpacked = unpack_backup(server, folder, chain, directory, stopped); !unpacked) {
-        return std::move(unpacked).error();
+    const auto before = read_inventory(server.datadir);
+    auto written = before ? write_data(server, store, plan, backup) : before.error();
+    const auto after = written ? read_inventory(server.datadir) : written.error();
+    if (!after) {
+        return after.error();
     }
-    auto scratch = ScratchServer::start(server, directory, stopped);
-    if (!scratch) {
-        return scratch.error().code == Errc::tool_failed
-                   ? Result<BackupProof>(BackupProof{0, {scratch.error().message}})
-                   : Result<BackupProof>(scratch.error());
+    auto inventory = write_stored(store, cat(backup.name, "/tables"), "", [&](int output) {
+        return write_all(output, cat(join(before->lasting_until(*after), "\n"), "\n"));
+    });
+    if (!inventory) {
+        return std::move(inventory).error();
     }
-    const auto checked = check_tables(*scratch, CheckDepth::all_rows, stopped);
-    if (!checked) {
-        return checked.error();
-    }
-    BackupProof proof{checked->tables, checked->faults};
-    auto connection = scratch->connect(Deadline::after(observe_limit));
-    const auto tables = connection ? count_tables(*connection) : Result<std::size_t>(0);
-    if (tables && backup.tables > 0 && *tables != backup.tables) {
-        proof.faults.push_back(
-            cat("it has ", *tables, " tables, and the server had ", backup.tables));
-    }
-    const auto position = read_copy_position(directory);
-    if (!position || !(position->transactions == backup.position.transactions)) {
-        proof.faults.push_back(
-            cat("its data ends at ",
-                position ? position->to_text() : "an unknown position",
-                ", and it says ",
-                backup.position.to_text()));
-    }
-    return proof;
+    backup.inventory = std::move(*inventory);
+    return complete_backup(store, backup);
 }
 
 } // namespace
 
 Result<BackupPlan>
-plan_backup(const LocalServer& server, const BackupFolder& folder, const BackupWish& wish)
+plan_backup(const LocalServer& server, const Store& store, const BackupWish& wish)
 {
-    auto source = observe_source(server, wish.host, Deadline::after(observe_limit));
+    auto facts = read_local_facts(server, Deadline::after(observe_limit));
+    auto source =
+        facts ? observe_source(server, wish.host, Deadline::after(observe_limit)) : facts.error();
     if (!source) {
         return std::move(source).error();
     }
@@ -181,58 +114,50 @@ plan_backup(const LocalServer& server, const BackupFolder& folder, const BackupW
     if (choice->stops_server) {
         return Error{Errc::refused, choice->reasons.front()};
     }
-    BackupPlan plan{std::move(*source), std::move(*choice), {}, {}};
-    const auto earlier = folder.list();
-    if (wish.incremental && earlier) {
-        if (const auto* base = model::base_for(*earlier, wish.host, plan.source.version)) {
-            plan.base = base->name;
-            plan.after_lsn = base->lsn;
-        }
+    BackupPlan plan{std::move(*source), std::move(*choice), {}, {}, std::move(*facts)};
+    auto earlier =
+        wish.incremental ? list_backups(store).value_or({}).backups : std::vector<Backup>();
+    // The pages of other data have numbers of their own: this host may have been given such.
+    const auto data = mysql::mark_of_data(server.datadir);
+    std::erase_if(earlier, [&](const Backup& backup) {
+        return backup.host == wish.host && backup.data_mark != data;
+    });
+    if (const auto* base = model::base_for(earlier, wish.host, plan.source.version)) {
+        plan.base = base->name;
+        plan.after_lsn = base->lsn;
     }
-    auto room = check_room(folder, plan, wish);
+    auto room = check_room(store, plan, wish);
     return room ? Result<BackupPlan>(std::move(plan)) : Result<BackupPlan>(std::move(room).error());
 }
 
 Result<Backup> take_backup(
-    const LocalServer& server,
-    const BackupFolder& folder,
-    const BackupWish& wish,
-    const BackupPlan& plan,
-    const Stopped& stopped)
+    const LocalServer& server, const Store& store, const BackupWish& wish, const BackupPlan& plan)
 {
-    const auto lock = folder.lock();
-    if (!lock) {
-        return lock.error();
+    const auto lock = lock_backups(store);
+    const auto name = lock ? begin_backup(store, wish.host) : lock.error();
+    if (!name) {
+        return name.error();
     }
-    const auto directory = folder.begin();
-    if (!directory) {
-        return directory.error();
-    }
-    auto backup = write_backup(server, folder, wish, plan, *directory, stopped);
-    if (!backup) {
-        static_cast<void>(remove_tree(*directory));
+    Backup backup;
+    backup.name = *name;
+    backup.host = wish.host;
+    backup.version = plan.source.version;
+    // A backup by CLONE is always packed.
+    backup.way = plan.choice.way == model::CopyWay::packed_clone ? model::CopyWay::mysql_clone
+                                                                 : plan.choice.way;
+    backup.base = plan.base;
+    backup.data.compression = wish.compression;
+    backup.data_bytes = plan.source.bytes;
+    backup.data_mark = mysql::mark_of_data(server.datadir);
+    backup.cluster = wish.cluster;
+    backup.is_apart = wish.is_apart;
+    auto written = write_backup(server, store, plan, backup);
+    if (!written) {
+        static_cast<void>(
+            remove_backup(Store(store.settings()), *name)); // also when it was stopped
+        return std::move(written).error();
     }
     return backup;
-}
-
-Result<BackupProof> prove_backup(
-    const LocalServer& server,
-    const BackupFolder& folder,
-    const std::vector<Backup>& chain,
-    const std::string& work_directory,
-    const Stopped& stopped)
-{
-    const auto directory =
-        cat(work_directory.empty() ? folder.path() : work_directory,
-            "/",
-            chain.back().name,
-            "-verify.part");
-    if (auto removed = remove_tree(directory); !removed) {
-        return std::move(removed).error();
-    }
-    auto proof = examine(server, folder, chain, directory, stopped);
-    const auto removed = remove_tree(directory);
-    return proof && !removed ? Result<BackupProof>(removed.error()) : std::move(proof);
 }
 
 } // namespace mmm::copies

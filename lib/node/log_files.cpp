@@ -5,14 +5,16 @@
 #include "lib/base/cat.h"
 #include "lib/base/errno_text.h"
 #include "lib/base/fd.h"
+#include "lib/base/guarded_path.h"
+#include "lib/base/text.h"
 
 #include <fcntl.h>
 #include <sys/mman.h>
+#include <sys/sendfile.h>
 #include <sys/stat.h>
 #include <unistd.h>
 
-#include <fstream>
-#include <iterator>
+#include <sstream>
 #include <string_view>
 #include <system_error>
 
@@ -50,6 +52,32 @@ Result<> sync(const fs::path& file)
     return {};
 }
 
+/// False when it was not there.
+Result<bool> remove_guarded(const fs::path& path)
+{
+    const auto entry = entry_at(path);
+    if (entry.directory.valid() && ::unlinkat(entry.directory.get(), entry.name.c_str(), 0) == 0) {
+        return true;
+    }
+    return errno == ENOENT ? Result<bool>(false)
+                           : file_error("remove", path, {errno, std::generic_category()});
+}
+
+bool copy_guarded(const fs::path& from, const fs::path& to)
+{
+    constexpr std::size_t at_once = 1U << 30U;
+    const auto log = open_guarded(from, O_RDONLY);
+    if (!log.valid()) {
+        return false;
+    }
+    const Fd copy(::open(to.c_str(), O_WRONLY | O_CREAT | O_TRUNC | O_CLOEXEC, S_IRUSR | S_IWUSR));
+    ssize_t sent = copy.valid() ? 1 : -1;
+    while (sent > 0) {
+        sent = ::sendfile(copy.get(), log.get(), nullptr, at_once);
+    }
+    return sent == 0;
+}
+
 } // namespace
 
 // Other than a log, which the server replaces, this file lives as long as the data.
@@ -64,12 +92,11 @@ std::string mark_of_data(const std::string& datadir)
 Result<> remove_server_uuid(const std::string& datadir)
 {
     const auto path = fs::path(datadir) / "auto.cnf";
-    std::error_code failed;
-    const bool removed = fs::remove(path, failed);
-    if (failed) {
-        return file_error("remove", path, failed);
+    const auto removed = remove_guarded(path);
+    if (!removed) {
+        return removed.error();
     }
-    return removed ? sync(path.parent_path()) : Result<>();
+    return *removed ? sync(path.parent_path()) : Result<>();
 }
 
 bool has_relay_files(const std::string& relay_base, const std::string& datadir)
@@ -97,11 +124,8 @@ std::vector<fs::path> files_of(const std::string& log_base)
 {
     std::vector<fs::path> files;
     const auto directory = fs::path(log_base).parent_path();
-    std::ifstream index(cat(log_base, ".index"));
-    for (std::string line; std::getline(index, line);) {
-        if (!line.empty()) {
-            files.push_back(directory / fs::path(line).filename());
-        }
+    for (const auto& line : split(read_guarded(cat(log_base, ".index")), "\n")) {
+        files.push_back(directory / fs::path(line).filename());
     }
     return files;
 }
@@ -116,13 +140,12 @@ Result<> write_back(const std::string& directory)
 
 std::string bytes_of(const fs::path& path)
 {
-    std::ifstream file(path, std::ios::binary);
-    return {std::istreambuf_iterator<char>(file), std::istreambuf_iterator<char>()};
+    return read_guarded(path);
 }
 
 void look_into(const fs::path& path, const std::function<void(std::string_view)>& look)
 {
-    const int file = ::open(path.c_str(), O_RDONLY | O_CLOEXEC);
+    const int file = open_guarded(path, O_RDONLY).release();
     const auto size = static_cast<std::size_t>(size_of(path).value_or(0));
     void* const memory =
         file < 0 || size == 0 ? MAP_FAILED : ::mmap(nullptr, size, PROT_READ, MAP_PRIVATE, file, 0);
@@ -141,9 +164,8 @@ void look_into(const fs::path& path, const std::function<void(std::string_view)>
 std::string beginning_of(const fs::path& path)
 {
     std::string bytes(64, '\0');
-    std::ifstream file(path, std::ios::binary);
-    file.read(bytes.data(), static_cast<std::streamsize>(bytes.size()));
-    bytes.resize(static_cast<std::size_t>(file.gcount()));
+    const auto got = ::read(open_guarded(path, O_RDONLY).get(), bytes.data(), bytes.size());
+    bytes.resize(got < 0 ? 0 : static_cast<std::size_t>(got));
     return bytes;
 }
 
@@ -184,9 +206,9 @@ Result<> copy_log(const fs::path& from, const fs::path& to)
                 "\": not enough room; make room in /var/lib/mmm-ha, then clean up the resource's "
                 "failure")};
     }
-    fs::copy_file(from, to, fs::copy_options::overwrite_existing, failed);
     // The original may be cut off right behind this, and a power cut may follow.
-    return failed ? Result<>(file_error("copy", from, failed)) : sync(to);
+    return copy_guarded(from, to) ? sync(to)
+                                  : file_error("copy", from, {errno, std::generic_category()});
 }
 
 Result<> link_log(const fs::path& from, const fs::path& to)
@@ -196,13 +218,17 @@ Result<> link_log(const fs::path& from, const fs::path& to)
         return {};
     }
     // A log is only ever added to: a link keeps it, also when the server purges its own.
-    fs::create_hard_link(from, to, failed);
-    return failed ? copy_log(from, to) : Result<>();
+    const auto log = open_guarded(from, O_PATH);
+    const auto opened = cat("/proc/self/fd/", log.get());
+    const bool linked =
+        log.valid() &&
+        ::linkat(AT_FDCWD, opened.c_str(), AT_FDCWD, to.c_str(), AT_SYMLINK_FOLLOW) == 0;
+    return linked ? Result<>() : copy_log(from, to);
 }
 
 Result<> change_end(const fs::path& file, std::uintmax_t size, std::string_view bytes)
 {
-    const Fd log(::open(file.c_str(), O_WRONLY | O_CLOEXEC));
+    const auto log = open_guarded(file, O_WRONLY);
     const auto end = static_cast<off_t>(size);
     bool done = log.valid() && ::ftruncate(log.get(), end) == 0;
     for (std::size_t written = 0; done && written < bytes.size();) {
@@ -223,7 +249,7 @@ Result<> remove_files_behind(const fs::path& file)
     const auto base = fs::path(file).replace_extension().string();
     const auto files = files_of(base);
     const auto index = cat(base, ".index");
-    std::ifstream lines(index);
+    std::istringstream lines(read_guarded(index));
     std::uintmax_t end = 0;
     for (std::string line; std::getline(lines, line);) {
         end += line.size() + 1;
@@ -236,9 +262,8 @@ Result<> remove_files_behind(const fs::path& file)
         return shortened;
     }
     for (auto one = files.rbegin(); one != files.rend() && *one != file; ++one) {
-        std::error_code failed;
-        if (!fs::remove(*one, failed) && failed) {
-            return file_error("remove", *one, failed);
+        if (const auto removed = remove_guarded(*one); !removed) {
+            return removed.error();
         }
     }
     return {};

@@ -15,6 +15,7 @@ parse_backup_command(const std::vector<std::string>& arguments, const std::strin
     CLI::App app{"Copies the data of this host's server while it goes on.", "mmm_backup"};
     app.set_version_flag("--version", cat("mmm_backup ", version));
     app.add_option("--dest-dir", command.directory, "the directory of the backups");
+    app.add_option("--settings", command.settings, "a file instead of /etc/mmm-ha/backup.cnf");
     auto* compress = app.add_option(
         "--compress", command.compression, "compress, with gzip or zstd if you want it so");
     compress->expected(0, 1)->check(CLI::IsMember({"gzip", "zstd", ""}));
@@ -27,8 +28,8 @@ parse_backup_command(const std::vector<std::string>& arguments, const std::strin
         "--if-spared",
         command.if_spared,
         "only where this host is the one that can best be spared");
-    bool list = false;
-    auto* listing = app.add_flag("--list", list, "tell which backups there are");
+    auto* listing =
+        app.add_flag("--list")->description("tell the backups, and to when they can be restored");
     auto* verify = app.add_option(
         "--verify",
         command.backup,
@@ -37,7 +38,10 @@ parse_backup_command(const std::vector<std::string>& arguments, const std::strin
     app.add_option(
         "--work-dir", command.work_directory, "where it is restored for that; else in --dest-dir");
     app.add_option("--database", command.database, "the database's resource, if there are several");
-    app.add_flag("--dry-run", command.dry_run, "only say what would be done");
+    auto* dry_run = app.add_flag("--dry-run", command.dry_run, "only say what would be done");
+    auto* archive =
+        app.add_flag("--archive-logs")->description("on the writer: add its new transactions");
+    archive->excludes(listing, verify, incremental, dry_run);
     app.add_flag("--json", command.json, "the answer as a JSON object");
     app.add_option("--host", command.host, "MMM's: the host whose data it is; has to be this one");
     app.add_option("--config", command.tools_file, "MMM's: its file instead of mmm_tools.conf");
@@ -51,10 +55,11 @@ parse_backup_command(const std::vector<std::string>& arguments, const std::strin
         return command;
     }
     command.compress = compress->count() > 0;
-    if (verify->count() > 0) {
-        command.task = Task::verify;
-    } else if (list) {
-        command.task = Task::list;
+    for (const auto& [option, task] :
+         {std::pair(verify, Task::verify),
+          std::pair(listing, Task::list),
+          std::pair(archive, Task::archive)}) {
+        command.task = option->count() > 0 ? task : command.task;
     }
     if (method->count() > 0) {
         command.notes.emplace_back(

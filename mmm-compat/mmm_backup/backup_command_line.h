@@ -12,11 +12,12 @@
 
 namespace mmm::backup {
 
-enum class Task : std::uint8_t { take, verify, list };
+enum class Task : std::uint8_t { take, verify, list, archive };
 
 struct BackupCommand {
     Task task = Task::take;
-    std::string directory = {};  ///< empty: as mmm_tools.conf says, or the usual one
+    std::string directory = {};  ///< empty: as the settings or mmm_tools.conf say, or the usual one
+    std::string settings = {};   ///< their file; empty: the usual one
     std::string backup = {};     ///< to be verified; empty: the last one
     std::string host = {};       ///< MMM's --host; has to be this one
     std::string database = {};   ///< of a cluster with several; empty: the only one

@@ -5,10 +5,11 @@ _mmm_backup()
 {
     local word=${COMP_WORDS[COMP_CWORD]} before=${COMP_WORDS[COMP_CWORD - 1]}
     local options="--dest-dir --compress --incremental --keep --writer --if-spared --list --verify --work-dir"
-    options+=" --database --dry-run --json --help --version"
+    options+=" --archive-logs --settings --database --dry-run --json --help --version"
     COMPREPLY=()
     case $before in
         --dest-dir | --work-dir) mapfile -t COMPREPLY < <(compgen -d -- "$word"); return ;;
+        --settings) mapfile -t COMPREPLY < <(compgen -f -- "$word"); return ;;
         --compress) options+=" gzip zstd" ;;
         --keep | --database) return ;;
     esac

@@ -3,41 +3,34 @@
 #include "mmm-compat/mmm_backup/run_backup.h"
 
 #include "lib/base/cat.h"
+#include "lib/base/clock.h"
 #include "lib/base/json_text.h"
 #include "lib/base/text.h"
+#include "lib/copies/archive_files.h"
 #include "lib/copies/backup_folder.h"
-#include "lib/copies/compression.h"
+#include "lib/copies/cluster_marks.h"
+#include "lib/copies/local_time.h"
 #include "lib/copies/mmm_tools_file.h"
 #include "lib/copies/own_database.h"
+#include "lib/copies/restored_data.h"
+#include "lib/copies/steps.h"
+#include "lib/copies/stored_stream.h"
 #include "lib/copies/take_backup.h"
 #include "lib/model/copies/backup_set.h"
 #include "lib/model/copies/transfer_state.h"
+#include "mmm-compat/mmm_backup/backup_context.h"
 
 #include <chrono>
+#include <filesystem>
 
 namespace mmm::backup {
 
 namespace {
 
-using copies::BackupFolder;
 using model::Backup;
 using model::size_text;
 
 constexpr std::chrono::seconds cluster_limit{30};
-constexpr std::string_view usual_directory = "/var/backups/mmm-ha";
-
-/// Everything that a command works with.
-struct BackupContext {
-    const BackupCommand& command;
-    const copies::ThisHost& host;
-    BackupFolder folder;
-    const copies::Stopped& stopped;
-};
-
-Outcome failed(const Error& error)
-{
-    return {.messages = {error.message}, .exit_status = exit_failed};
-}
 
 std::string json_of(const Backup& backup)
 {
@@ -55,7 +48,7 @@ std::string json_of(const Backup& backup)
         R"(,"taken_at":)",
         backup.taken_at,
         R"(,"bytes":)",
-        backup.bytes,
+        backup.data.bytes,
         "}");
 }
 
@@ -66,10 +59,11 @@ std::string line_of(const Backup& backup)
         "  ",
         backup.host,
         "  ",
-        size_text(backup.bytes),
+        size_text(backup.data.bytes),
         backup.is_incremental() ? cat("  since ", backup.base) : "  full",
         "  up to ",
-        backup.position.to_text());
+        backup.position.to_text(),
+        backup.is_apart ? "  (quarantined)" : "");
 }
 
 /// Why this host's data is not copied; empty when it is.
@@ -103,7 +97,7 @@ Outcome tell_plan(const BackupContext& context, const copies::BackupPlan& plan)
                     R"(,"data":)",
                     plan.source.bytes,
                     R"(,"directory":)",
-                    json_text(context.folder.path()),
+                    json_text(context.store.where()),
                     "}\n")};
     }
     return {
@@ -113,7 +107,7 @@ Outcome tell_plan(const BackupContext& context, const copies::BackupPlan& plan)
                 " (",
                 size_text(plan.source.bytes),
                 ") to ",
-                context.folder.path(),
+                context.store.where(),
                 ". Nothing is changed.\n",
                 join(plan.choice.reasons, "\n"),
                 "\n",
@@ -122,20 +116,71 @@ Outcome tell_plan(const BackupContext& context, const copies::BackupPlan& plan)
                 "\n")};
 }
 
-/// Old backups go only after the new one is there.
-void remove_old(const BackupContext& context, std::vector<std::string>& messages)
+/// Old backups go only after the new one is there, and the logs with the last one that needs them.
+Result<> remove_old(const BackupContext& context, const std::string& mark)
 {
-    const auto backups = context.folder.list();
-    if (context.command.keep == 0 || !backups) {
-        return;
+    const auto& store = context.store;
+    const auto lock = copies::lock_backups(store);
+    auto list = lock ? copies::list_backups(store) : lock.error();
+    if (!list) {
+        return std::move(list).error();
     }
-    const auto lock = context.folder.lock();
-    for (const auto& name : model::backups_to_remove(*backups, context.command.keep)) {
-        const auto removed = lock ? context.folder.remove(name) : Result<>(lock.error());
-        if (!removed) {
-            messages.push_back(cat("warning: ", removed.error().message));
-        }
+    auto& backups = list->backups;
+    const auto marks = copies::marks_of_cluster(context.host);
+    const auto is_foreign = [&](const std::string& cluster) {
+        return !cluster.empty() && cluster != mark && !contains(marks, cluster);
+    };
+    std::erase_if(backups, [&](const Backup& backup) { return is_foreign(backup.cluster); });
+    const auto old = model::backups_to_remove(backups, context.command.keep);
+    const auto removed = copies::for_each_step(
+        old, [&](const std::string& name) { return copies::remove_backup(store, name); });
+    const auto archive = removed ? copies::read_archive(store) : removed.error();
+    if (!archive || is_foreign(archive->index.cluster)) {
+        return archive ? Result<>() : archive.error();
     }
+    if (!archive->damage.empty() || !list->damaged.empty()) {
+        return Error{
+            Errc::refused,
+            cat("no logs expire while ",
+                list->damaged.empty() ? archive->damage : list->damaged.begin()->second)};
+    }
+    std::erase_if(backups, [&](const Backup& backup) { return contains(old, backup.name); });
+    return copies::expire_pieces(store, model::first_needed_piece(backups, archive->index));
+}
+
+Outcome
+take_planned(const BackupContext& context, copies::BackupWish wish, const copies::BackupPlan& plan)
+{
+    const auto begun = wall_clock();
+    const auto mark = copies::own_mark(context.host);
+    wish.cluster = mark.value_or("");
+    const auto backup =
+        mark ? copies::take_backup(context.host.server, context.store, wish, plan) : mark.error();
+    if (!backup) {
+        return failed(backup.error());
+    }
+    Outcome outcome;
+    outcome.text = context.command.json ? cat(json_of(*backup), "\n")
+                                        : cat("OK: ",
+                                              context.host.name,
+                                              " is backed up to ",
+                                              context.store.where(backup->name),
+                                              ": ",
+                                              size_text(backup->data.bytes),
+                                              " in ",
+                                              wall_clock() - begun,
+                                              " s, up to ",
+                                              backup->position.to_text(),
+                                              "\n");
+    context.note(outcome, [&](model::BackupTimes& times) {
+        times.backed_up_at = wish.is_apart ? times.backed_up_at : backup->taken_at;
+        times.verified_at = times.verified_at.value_or(0);
+    });
+    if (const auto removed = context.command.keep == 0 ? Result<>() : remove_old(context, *mark);
+        !removed) {
+        outcome.messages.push_back(cat("warning: ", removed.error().message));
+    }
+    return outcome;
 }
 
 Outcome take(const BackupContext& context)
@@ -148,91 +193,128 @@ Outcome take(const BackupContext& context)
         .compression = context.command.compress && context.command.compression.empty()
                            ? copies::best_compression()
                            : context.command.compression,
-        .incremental = context.command.incremental};
-    const auto plan = copies::plan_backup(context.host.server, context.folder, wish);
-    if (!plan) {
-        return failed(plan.error());
-    }
+        .incremental = context.command.incremental,
+        .is_apart = context.host.roles.find_host(context.host.name)->why() ==
+                    model::HostReason::quarantine};
+    const auto plan = copies::plan_backup(context.host.server, context.store, wish);
     if (context.command.dry_run) {
-        return tell_plan(context, *plan);
+        return plan ? tell_plan(context, *plan) : failed(plan.error());
     }
-    const auto begun = std::chrono::steady_clock::now();
-    const auto backup =
-        copies::take_backup(context.host.server, context.folder, wish, *plan, context.stopped);
-    if (!backup) {
-        return failed(backup.error());
+    auto outcome = plan ? take_planned(context, wish, *plan) : failed(plan.error());
+    if (outcome.exit_status == exit_failed) { // a site whose first backup fails shall hear of it
+        context.note(outcome, [](model::BackupTimes& times) {
+            times.backed_up_at = times.backed_up_at.value_or(0);
+        });
     }
-    const auto took =
-        std::chrono::duration_cast<std::chrono::seconds>(std::chrono::steady_clock::now() - begun);
-    Outcome outcome;
-    outcome.text = context.command.json ? cat(json_of(*backup), "\n")
-                                        : cat("OK: ",
-                                              context.host.name,
-                                              " is backed up to ",
-                                              context.folder.path_of(backup->name),
-                                              ": ",
-                                              size_text(backup->bytes),
-                                              " in ",
-                                              took.count(),
-                                              " s, up to ",
-                                              backup->position.to_text(),
-                                              "\n");
-    remove_old(context, outcome.messages);
     return outcome;
 }
 
 Outcome verify(const BackupContext& context)
 {
-    const auto backups = context.folder.list();
-    const auto chain = backups ? model::chain_of(*backups, context.command.backup)
-                               : Result<std::vector<Backup>>(backups.error());
-    if (!chain) {
-        return failed(chain.error());
+    const auto& server = context.host.server;
+    auto restoration = copies::Restoration::plan(
+        server, context.store, {.wish = {.backup = context.command.backup}});
+    if (!restoration) {
+        return failed(restoration.error());
     }
-    const auto proof = copies::prove_backup(
-        context.host.server,
-        context.folder,
-        *chain,
-        context.command.work_directory,
-        context.stopped);
-    if (!proof) {
-        return failed(proof.error());
+    auto place = context.command.work_directory.empty() ? context.store.settings().directory
+                                                        : context.command.work_directory;
+    place = std::filesystem::absolute(place.empty() ? "/var/tmp" : place);
+    const auto directory =
+        cat(place, "/.mmm-verify-", context.host.roles.database, "-", context.host.name);
+    const auto lock = FileLock::take(
+        cat("/run/mmm-ha/mysql-", context.host.roles.database, ".verifying"),
+        Deadline::after(std::chrono::seconds(1)));
+    const auto proof =
+        lock ? copies::prove_backup(server, *restoration, directory, context.store.stopped())
+             : lock.error();
+    const auto& name = restoration->backup().name;
+    if (!proof || !proof->faults.empty()) {
+        return failed(
+            proof ? Error{Errc::tool_failed, cat(name, " is damaged: ", join(proof->faults, "; "))}
+                  : Error(proof.error()).during(cat(name, " was not restored")));
     }
-    const auto& name = chain->back().name;
-    if (!proof->faults.empty()) {
-        return {
-            .messages = {cat(name, " is damaged: ", join(proof->faults, "; "))},
-            .exit_status = exit_failed};
+    Outcome outcome;
+    outcome.text = context.command.json
+                       ? cat(R"({"name":)", json_text(name), R"(,"tables":)", proof->tables, "}\n")
+                       : cat("OK: ",
+                             name,
+                             " is good: a server runs on it",
+                             restoration->logs_text().empty() ? "" : " and the logs since",
+                             ", and reads all rows of its ",
+                             proof->tables,
+                             " tables\n");
+    for (const auto& warning : restoration->warnings()) {
+        outcome.messages.push_back(cat("warning: ", warning));
     }
-    return {
-        .text = context.command.json
-                    ? cat(R"({"name":)", json_text(name), R"(,"tables":)", proof->tables, "}\n")
-                    : cat("OK: ",
-                          name,
-                          " is good: a server runs on it, and reads all rows of its ",
-                          proof->tables,
-                          " tables\n")};
+    context.note(outcome, [](model::BackupTimes& times) { times.verified_at = wall_clock(); });
+    return outcome;
+}
+
+std::string line_of(const model::RestorableSpan& span, bool json)
+{
+    return json ? cat(R"({"restorable_from":)", span.from, R"(,"restorable_to":)", span.to, "}")
+                : cat("restorable from ",
+                      copies::local_time_text(span.from),
+                      " to ",
+                      copies::local_time_text(span.to));
 }
 
 Outcome list(const BackupContext& context)
 {
-    const auto backups = context.folder.list();
-    if (!backups) {
-        return failed(backups.error());
+    auto found = copies::list_backups(context.store);
+    if (!found) {
+        return failed(found.error());
     }
-    std::string text;
-    for (const auto& backup : *backups) {
-        text += cat(context.command.json ? json_of(backup) : line_of(backup), "\n");
+    Outcome outcome;
+    const auto warn = [&](const std::string& what) {
+        outcome.messages.push_back(cat("warning: ", what));
+    };
+    for (const auto& [name, damage] : found->damaged) {
+        warn(damage);
     }
-    return {.text = std::move(text)};
+    std::vector<Backup> whole;
+    for (const auto& backup : found->backups) {
+        outcome.text += cat(context.command.json ? json_of(backup) : line_of(backup), "\n");
+        const auto there = copies::check_stored(
+            context.store, {.name = backup.data.name, .bytes = backup.data.bytes});
+        there ? whole.push_back(backup) : warn(there.error().message);
+    }
+    const auto archive = copies::read_archive(context.store);
+    const auto missing =
+        archive ? copies::find_missing_pieces(context.store, archive->index) : archive.error();
+    if (!missing) {
+        outcome.messages.push_back(missing.error().message);
+        outcome.exit_status = exit_failed;
+        return outcome;
+    }
+    for (const auto& piece : archive->index.pieces) {
+        if (missing->contains(piece.number)) {
+            warn(cat(context.store.where(piece.file.name), " is gone or damaged"));
+        }
+    }
+    if (!archive->damage.empty()) {
+        warn(archive->damage);
+    }
+    for (const auto& span : model::restorable_spans(whole, archive->index, *missing)) {
+        outcome.text += cat(line_of(span, context.command.json), "\n");
+    }
+    return outcome;
 }
 
-std::string directory_of(const BackupCommand& command, const copies::MmmToolsFile& file)
+Outcome carry_out(const BackupContext& context)
 {
-    if (!command.directory.empty()) {
-        return command.directory;
+    switch (context.command.task) {
+    case Task::take:
+        return take(context);
+    case Task::verify:
+        return verify(context);
+    case Task::list:
+        return list(context);
+    case Task::archive:
+        return run_archiving(context);
     }
-    return file.backup_directory.empty() ? std::string(usual_directory) : file.backup_directory;
+    return {};
 }
 
 } // namespace
@@ -254,10 +336,10 @@ Outcome run_backup(const BackupCommand& command, const copies::Stopped& stopped)
             .exit_status = exit_not_here};
     }
     const auto file = copies::read_mmm_tools_file(command.tools_file, host->name);
-    const BackupContext context{command, *host, BackupFolder(directory_of(command, file)), stopped};
-    auto outcome = command.task == Task::take
-                       ? take(context)
-                       : (command.task == Task::verify ? verify(context) : list(context));
+    const auto settings =
+        copies::read_backup_settings(command.settings, command.directory, file.backup_directory);
+    auto outcome = settings ? carry_out({command, *host, copies::Store(*settings, stopped)})
+                            : failed(settings.error());
     for (const auto& warning : file.warnings) {
         outcome.messages.push_back(cat("warning: ", warning));
     }

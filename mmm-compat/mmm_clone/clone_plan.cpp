@@ -5,6 +5,8 @@
 #include "lib/base/cat.h"
 #include "lib/base/json_text.h"
 #include "lib/base/text.h"
+#include "lib/model/copies/cluster_restore_plan.h"
+#include "lib/model/copies/copy_way.h"
 #include "lib/model/copies/transfer_state.h"
 
 #include <algorithm>
@@ -28,27 +30,85 @@ Error refusal(std::string reason)
     return Error{Errc::refused, std::move(reason)};
 }
 
-/// The data that can best be spared comes first; nothing for a host that cannot give it.
-std::optional<int> rank_of(const Host& host, const model::TransferLook& look)
+/// The data that can best be spared comes first; nothing for a host that cannot give it. The copy
+/// for a master begins only when its host has caught up.
+std::optional<int> rank_of(const Host& host, const model::TransferLook& look, bool for_master)
 {
     constexpr int lagging = 2;
     constexpr int writing = 4;
     constexpr int held = 5; // its server would stand still: rather the writer's data than that
+    constexpr int awaited = 20;
     constexpr int writer_held = 100;
     if (host.promoted) {
-        return writing + (look.holds_server ? writer_held : 0);
+        return writing + (look.holds_server || look.holds_commits ? writer_held : 0);
     }
-    const bool lags = host.state == HostState::replication_delay;
-    if (host.state != HostState::online && !lags) {
+    const bool is_late = host.state == HostState::replication_delay;
+    if (host.state != HostState::online && !is_late) {
         return std::nullopt;
     }
-    return (host.mode == HostMode::slave ? 0 : 1) + (lags ? lagging : 0) +
+    const int lag = for_master ? awaited : lagging;
+    return (host.mode == HostMode::slave ? 0 : 1) + (is_late || look.lags ? lag : 0) +
            (look.holds_server ? held : 0);
 }
 
-/// Why the host cannot give its data; empty when it can.
-std::string obstacle(const Host& host, const Looks& looks, const std::string& series)
+/// By which way the data of `from` gets to `to`.
+std::string way_between(const model::TransferLook& from, const model::TransferLook& to)
 {
+    const bool is_packed = model::parse_copy_way(from.way) == model::CopyWay::mysql_clone &&
+                           !from.version.empty() && !to.version.empty() &&
+                           !model::can_fetch_clone(from.version, to.version);
+    return is_packed ? std::string(model::to_text(model::CopyWay::packed_clone)) : from.way;
+}
+
+std::string obstacle_of_way(
+    const std::string& host, const model::TransferLook& from, const model::TransferLook& to)
+{
+    if (model::parse_copy_way(way_between(from, to)) != model::CopyWay::packed_clone) {
+        return {};
+    }
+    if (from.free < model::room_for_copy(from.data)) {
+        return cat(
+            "has to copy its data on its own disk first, and has only ",
+            model::size_text(from.free),
+            " free");
+    }
+    return to.version.empty() ? ""
+                              : model::copy_obstacle(
+                                    {.host = host, .version = from.version},
+                                    model::CopyWay::packed_clone,
+                                    to.version);
+}
+
+std::string when_writes_wait(
+    const model::MmmView& roles,
+    const Host& from,
+    const model::TransferLook& look,
+    const std::string& to)
+{
+    if (from.promoted && (look.holds_server || look.holds_commits)) {
+        return cat("while ", from.name, ", the writer, is copied");
+    }
+    const auto is_needed = [&](const std::string& name) {
+        const auto acknowledges = [](const Host& host) {
+            return host.running && !host.promoted &&
+                   (host.state == HostState::online || host.state == HostState::replication_delay);
+        };
+        return look.is_lossless && std::ranges::all_of(roles.hosts, [&](const Host& host) {
+                   return acknowledges(host) == (host.name == name);
+               });
+    };
+    constexpr std::string_view why = ": no other replica acknowledges them (durability=lossless)";
+    if (look.holds_server && is_needed(from.name)) {
+        return cat("while ", from.name, " is copied", why);
+    }
+    return is_needed(to) ? cat("while the server of ", to, " is stopped for its new data", why)
+                         : "";
+}
+
+/// Why the host cannot give its data; empty when it can.
+std::string obstacle(const Host& host, const Looks& looks, const model::TransferLook& target)
+{
+    const auto& series = target.series;
     const auto look = looks.find(host.name);
     if (!host.reachable) {
         return "is not in the cluster";
@@ -65,8 +125,8 @@ std::string obstacle(const Host& host, const Looks& looks, const std::string& se
     if (!series.empty() && look->second.series != series) {
         return cat("has ", look->second.series, ", not ", series);
     }
-    return rank_of(host, look->second)
-               ? ""
+    return rank_of(host, look->second, false)
+               ? obstacle_of_way(host.name, look->second, target)
                : cat("is ", model::to_text(host.state), " and may lack transactions");
 }
 
@@ -101,6 +161,7 @@ ClonePlan make_plan(
     const auto rate = wish.limit_rate == 0 ? usual_rate : wish.limit_rate * 1024;
     plan.seconds = look.data / rate + 1;
     if (const auto target = looks.find(wish.to); target != looks.end()) {
+        plan.way = way_between(look, target->second);
         const auto needed = model::room_for_copy(look.data);
         plan.old_data = target->second.present;
         plan.free = target->second.free;
@@ -157,6 +218,10 @@ check_target(const model::ClusterView& cluster, const model::MmmView& roles, con
         return refusal(
             "the cluster does not act now, and it is what runs the transfer: mmm_control why");
     }
+    if (model::find_restore(cluster.configuration, model::RestoreStep::prepare, roles.database) !=
+        nullptr) {
+        return refusal("the cluster is being restored; mmm_restore --cluster finishes that");
+    }
     if (!host->reachable) {
         return refusal(
             cat(wish.to, " is not in the cluster: boot it, or pcs cluster start ", wish.to));
@@ -178,8 +243,10 @@ check_target(const model::ClusterView& cluster, const model::MmmView& roles, con
 
 Result<ClonePlan> plan_clone(const model::MmmView& roles, const Looks& looks, const CloneWish& wish)
 {
-    const auto target = looks.find(wish.to);
-    const auto series = target == looks.end() ? std::string() : target->second.series;
+    const auto target =
+        looks.contains(wish.to) ? looks.find(wish.to)->second : model::TransferLook();
+    const auto* receiver = roles.find_host(wish.to);
+    const bool for_master = receiver != nullptr && receiver->mode == HostMode::master;
     std::vector<std::string> others;
     std::optional<Candidate> best;
     for (const auto& host : roles.hosts) {
@@ -187,11 +254,11 @@ Result<ClonePlan> plan_clone(const model::MmmView& roles, const Looks& looks, co
         if (!is_meant) {
             continue;
         }
-        if (auto why = obstacle(host, looks, series); !why.empty()) {
+        if (auto why = obstacle(host, looks, target); !why.empty()) {
             others.push_back(cat(host.name, ": ", why));
             continue;
         }
-        const auto rank = rank_of(host, looks.find(host.name)->second).value_or(0);
+        const auto rank = rank_of(host, looks.find(host.name)->second, for_master).value_or(0);
         if (!best || rank < best->rank) {
             best = Candidate{&host, rank};
         }
@@ -199,7 +266,10 @@ Result<ClonePlan> plan_clone(const model::MmmView& roles, const Looks& looks, co
     if (!best) {
         return refusal(cat("no host can give its data. ", join(others, "; ")));
     }
-    return make_plan(*best->host, looks.find(best->host->name)->second, looks, wish);
+    const auto& look = looks.find(best->host->name)->second;
+    auto plan = make_plan(*best->host, look, looks, wish);
+    plan.writes_wait = when_writes_wait(roles, *best->host, look, wish.to);
+    return plan;
 }
 
 std::string to_text(const ClonePlan& plan, const CloneWish& wish)
@@ -214,10 +284,13 @@ std::string to_text(const ClonePlan& plan, const CloneWish& wish)
         join(plan.reasons, "; "),
         ")\n",
         plan.holds_server ? cat("The server of ", plan.from, " stands still meanwhile\n") : "",
+        plan.writes_wait.empty() ? "" : cat("Writes will wait ", plan.writes_wait, "\n"),
         model::size_text(plan.data),
         " to copy, about ",
         model::duration_text(plan.seconds),
-        plan.from_writer ? "; the writer goes on, but its disk and network have more to do" : "",
+        plan.from_writer && plan.writes_wait.empty()
+            ? "; the writer goes on, but its disk and network have more to do"
+            : "",
         "\n",
         room_text(plan, wish),
         "\n");
@@ -246,6 +319,8 @@ std::string to_json(const ClonePlan& plan)
         plan.has_room ? "true" : "false",
         R"(,"seconds":)",
         plan.seconds,
+        R"(,"writes_wait":)",
+        plan.writes_wait.empty() ? "false" : "true",
         "}");
 }
 

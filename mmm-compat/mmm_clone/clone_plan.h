@@ -41,6 +41,8 @@ struct ClonePlan {
     bool has_room = true;       ///< for both, the old data and the new
     bool has_room_alone = true; ///< for the new data without the old
     std::uint64_t seconds = 0;  ///< about how long the copy will take
+    /// When the writer takes no writes, as a sentence; empty when it goes on all the time.
+    std::string writes_wait = {};
 };
 
 /// Why the host cannot get anybody's data as the cluster is; nothing when it can.

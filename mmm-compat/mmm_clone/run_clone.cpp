@@ -5,6 +5,7 @@
 #include "lib/base/cat.h"
 #include "lib/base/growing_pause.h"
 #include "lib/base/json_text.h"
+#include "lib/model/copies/copy_way.h"
 #include "lib/model/copies/transfer_state.h"
 
 #include <algorithm>
@@ -266,6 +267,8 @@ private:
         const model::NameValues own{
             {"work", "copy"},
             {"from", plan.from},
+            {"packed",
+             model::parse_copy_way(plan.way) == model::CopyWay::packed_clone ? "true" : "false"},
             {"discard", wish_.discard ? "true" : "false"},
             {"from_standby", was_in_standby_ ? "true" : "false"},
             {"limit_rate", std::to_string(wish_.limit_rate)},

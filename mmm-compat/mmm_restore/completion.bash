@@ -5,9 +5,11 @@ _mmm_restore()
 {
     local word=${COMP_WORDS[COMP_CWORD]} before=${COMP_WORDS[COMP_CWORD - 1]}
     local options="--src-dir --version --logs --to-time --to-gtid --dest-dir --discard --database --dry-run --json --help"
+    options+=" --cluster --serve --remove-old --settings --allow-empty-tables"
     COMPREPLY=()
     case $before in
-        --src-dir | --dest-dir | --logs) mapfile -t COMPREPLY < <(compgen -d -- "$word"); return ;;
+        --src-dir | --dest-dir | --logs | --serve) mapfile -t COMPREPLY < <(compgen -d -- "$word"); return ;;
+        --settings) mapfile -t COMPREPLY < <(compgen -f -- "$word"); return ;;
         --version) options="list" ;;
         --to-time | --to-gtid | --database) return ;;
     esac

@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
-// mmm_restore: brings this host's data back from a backup.
+// mmm_restore: brings data back from a backup.
 #include "lib/base/cat.h"
 #include "lib/copies/program_signals.h"
 #include "mmm-compat/mmm_restore/run_restore.h"

@@ -4,9 +4,12 @@
 
 #include "lib/base/cat.h"
 #include "lib/copies/command_options.h"
+#include "lib/copies/local_time.h"
+#include "lib/copies/steps.h"
 
 #include <algorithm>
 #include <array>
+#include <filesystem>
 #include <string_view>
 
 namespace mmm::restore {
@@ -35,15 +38,93 @@ Result<> take_mode(const std::string& mode, RestoreCommand& command)
     return {};
 }
 
-Result<> check(const RestoreCommand& command)
+/// What the command line has that is not taken as it is.
+struct RestoreWords {
+    std::string mode;
+    std::string time;
+    std::string gtid;
+};
+
+void add_options(CLI::App& app, RestoreCommand& command, RestoreWords& words)
 {
-    const bool ends = !command.end.time.empty() || !command.end.gtid.empty();
-    return ends && command.logs.empty()
-               ? Result<>(Error{
-                     Errc::bad_parameter,
-                     "--to-time and --to-gtid need --logs: the directory of the binary logs that "
-                     "go on from the backup"})
-               : Result<>();
+    auto& order = command.order;
+    app.add_option("--src-dir", command.source, "the directory of the backups");
+    app.add_option("--settings", command.settings, "a file instead of /etc/mmm-ha/backup.cnf");
+    auto* backup = app.add_option(
+        "--version",
+        order.wish.backup,
+        "the backup, the last one if none is named; \"list\" lists them");
+    auto* logs =
+        app.add_option("--logs", order.logs, "a directory of binary logs, instead of the archive");
+    auto* time = app.add_option(
+        "--to-time", words.time, "nothing from then on, like \"2026-12-18 05:30:00\"");
+    auto* gtid =
+        app.add_option("--to-gtid", words.gtid, "nothing behind this position")->excludes(time);
+    auto* destination = app.add_option(
+        "--dest-dir",
+        command.destination,
+        "only the data, into a new directory; no server is touched");
+    auto* discard = app.add_flag(
+        "--discard", command.discard, "remove the old data first, when there is no room for both");
+    auto* cluster =
+        app.add_flag("--cluster", command.cluster, "all hosts")->excludes(destination, discard);
+    app.add_flag(
+        "--allow-empty-tables",
+        order.allows_empty_tables,
+        "take a backup of version 0.1 whose MyISAM tables are empty");
+    auto* dry_run = app.add_flag("--dry-run", command.dry_run, "only say what would be done");
+    auto* serve =
+        app.add_option("--serve", command.served, "run a server on a directory of --dest-dir");
+    serve->excludes(backup, logs, time, gtid, destination, discard, cluster, dry_run);
+    app.add_flag("--remove-old", command.removes_old, "remove the data that a restore has replaced")
+        ->excludes(backup, logs, time, gtid, destination, discard, cluster, serve);
+    app.add_option("--database", command.database, "the database's resource, if there are several");
+    app.add_flag("--json", command.json, "the answer as a JSON object");
+    app.add_option("--config", command.tools_file, "MMM's: its file instead of mmm_tools.conf");
+    app.add_option("--mode", words.mode, "MMM's: data-only, or one of its others");
+}
+
+/// An option without a value is a script's mistake, and must not mean "everything".
+Result<> take_end(const CLI::App& app, const RestoreWords& words, model::RestoreEnd& end)
+{
+    if (app.count("--to-time") > 0) {
+        const auto time = copies::parse_local_time(words.time);
+        end.time = time.value_or(0);
+        return time ? Result<>() : time.error();
+    }
+    if (app.count("--to-gtid") > 0) {
+        const auto last = model::Transactions::parse(words.gtid);
+        end.transactions = last.value_or({});
+        if (end.transactions->empty()) {
+            return Error{
+                Errc::bad_parameter,
+                last ? "--to-gtid names no transaction" : last.error().message};
+        }
+    }
+    return {};
+}
+
+/// Other hosts and programs begin in other directories.
+Result<> make_paths_whole(const CLI::App& app, RestoreCommand& command)
+{
+    for (auto* path :
+         {&command.source,
+          &command.settings,
+          &command.order.logs,
+          &command.destination,
+          &command.served}) {
+        std::error_code failed;
+        *path = path->empty()
+                    ? ""
+                    : std::filesystem::absolute(*path, failed).lexically_normal().string();
+        if (path->size() > 1 && path->ends_with('/')) {
+            path->pop_back();
+        }
+    }
+    const bool is_missing = (app.count("--dest-dir") > 0 && command.destination.empty()) ||
+                            (app.count("--serve") > 0 && command.served.empty());
+    return is_missing ? Error{Errc::bad_parameter, "the name of the directory is empty"}
+                      : Result<>();
 }
 
 } // namespace
@@ -52,29 +133,10 @@ Result<RestoreCommand>
 parse_restore_command(const std::vector<std::string>& arguments, const std::string& version)
 {
     RestoreCommand command;
-    std::string mode;
-    CLI::App app{"Brings this host's data back from a backup of mmm_backup.", "mmm_restore"};
+    RestoreWords words;
+    CLI::App app{"Brings data back from a backup of mmm_backup.", "mmm_restore"};
     app.set_version_flag("--version-of-program", cat("mmm_restore ", version));
-    app.add_option("--src-dir", command.source, "the directory of the backups");
-    app.add_option(
-        "--version",
-        command.backup,
-        "the backup, the last one if none is named; \"list\" lists them");
-    app.add_option("--logs", command.logs, "a directory of binary logs to go on with");
-    auto* time = app.add_option(
-        "--to-time", command.end.time, "nothing from then on, like \"2026-12-18 05:30:00\"");
-    app.add_option("--to-gtid", command.end.gtid, "nothing behind this position")->excludes(time);
-    app.add_option(
-        "--dest-dir",
-        command.destination,
-        "only the data, into a new directory; no server is touched");
-    app.add_flag(
-        "--discard", command.discard, "remove the old data first, when there is no room for both");
-    app.add_option("--database", command.database, "the database's resource, if there are several");
-    app.add_flag("--dry-run", command.dry_run, "only say what would be done");
-    app.add_flag("--json", command.json, "the answer as a JSON object");
-    app.add_option("--config", command.tools_file, "MMM's: its file instead of mmm_tools.conf");
-    auto* mmm_mode = app.add_option("--mode", mode, "MMM's: data-only, or one of its others");
+    add_options(app, command, words);
     // Alone it asks for the program's version, as with MMM's.
     if (arguments == std::vector<std::string>{"--version"}) {
         command.text = cat("mmm_restore ", version, "\n");
@@ -88,16 +150,14 @@ parse_restore_command(const std::vector<std::string>& arguments, const std::stri
         command.text = std::move(*text);
         return command;
     }
-    if (command.backup == "list") {
+    if (command.order.wish.backup == "list") {
         command.list = true;
-        command.backup.clear();
+        command.order.wish.backup.clear();
     }
-    if (mmm_mode->count() > 0) {
-        if (auto taken = take_mode(mode, command); !taken) {
-            return std::move(taken).error();
-        }
-    }
-    auto right = check(command);
+    auto right = copies::run_steps(
+        {[&] { return app.count("--mode") > 0 ? take_mode(words.mode, command) : Result<>(); },
+         [&] { return take_end(app, words, command.order.wish.end); },
+         [&] { return make_paths_whole(app, command); }});
     return right ? Result<RestoreCommand>(std::move(command))
                  : Result<RestoreCommand>(std::move(right).error());
 }

@@ -1,10 +1,10 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
-// The command line of mmm_restore, with MMM's options. Pure.
+// The command line of mmm_restore, with MMM's options.
 #pragma once
 
 #include "lib/base/result.h"
-#include "lib/copies/replay.h"
+#include "lib/copies/restored_data.h"
 
 #include <string>
 #include <vector>
@@ -12,14 +12,16 @@
 namespace mmm::restore {
 
 struct RestoreCommand {
-    std::string source = {};      ///< the directory of the backups; empty: the usual one
-    std::string backup = {};      ///< empty: the last one
+    std::string source = {};   ///< the directory of the backups; empty: the usual one
+    std::string settings = {}; ///< their file; empty: the usual one
+    copies::RestoreOrder order = {};
     std::string destination = {}; ///< only the data, into this directory
-    std::string logs = {};        ///< a directory of binary logs to go on with
-    copies::ReplayEnd end = {};
-    std::string database = {};   ///< of a cluster with several; empty: the only one
-    std::string tools_file = {}; ///< MMM's --config
+    std::string served = {};      ///< only start a server on this directory
+    std::string database = {};    ///< of a cluster with several; empty: the only one
+    std::string tools_file = {};  ///< MMM's --config
     bool list = false;
+    bool cluster = false;     ///< all hosts
+    bool removes_old = false; ///< only remove the data that a restore has replaced
     bool discard = false;
     bool dry_run = false;
     bool json = false;

@@ -6,7 +6,6 @@
 #include "lib/copies/local_server.h"
 #include "mmm-compat/mmm_restore/restore_command_line.h"
 
-#include <functional>
 #include <string>
 #include <vector>
 
@@ -22,8 +21,7 @@ struct Outcome {
     int exit_status = exit_done;
 };
 
-/// Told what is being done, a line each.
-using Tell = std::function<void(const std::string& line)>;
+using copies::Tell;
 
 Outcome
 run_restore(const RestoreCommand& command, const Tell& tell, const copies::Stopped& stopped);

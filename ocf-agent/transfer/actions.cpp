@@ -10,6 +10,7 @@
 #include "ocf-agent/transfer/notes.h"
 #include "ocf-agent/transfer/order.h"
 #include "ocf-agent/transfer/receiver.h"
+#include "ocf-agent/transfer/restoring.h"
 #include "ocf-agent/transfer/sender.h"
 #include "ocf-agent/transfer/worker.h"
 
@@ -36,7 +37,7 @@ Outcome start(const ocf::Call& call)
     if (order.look) {
         return tell_look(order, call.deadline);
     }
-    if (order.self != order.to && order.self != order.from) {
+    if (!order.restore_step && order.self != order.to && order.self != order.from) {
         return Outcome::failure(
             ocf::ExitCode::bad_arguments, cat(order.self, " has no part in this transfer"));
     }
@@ -52,6 +53,10 @@ Outcome stop(const ocf::Call& call)
         return Outcome::success();
     }
     forget_worker(order.resource);
+    if (order.restore_step) {
+        settle_restore(order);
+        return Outcome::success();
+    }
     if (!order.look && order.self != order.to) {
         settle_giving(order);
         return Outcome::success();

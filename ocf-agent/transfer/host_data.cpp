@@ -3,10 +3,9 @@
 #include "ocf-agent/transfer/host_data.h"
 
 #include "lib/base/cat.h"
-#include "lib/base/subprocess.h"
 #include "lib/base/text.h"
+#include "lib/copies/backup_tool.h"
 #include "lib/copies/copy.h"
-#include "lib/db/server.h"
 #include "lib/model/copies/copy_way.h"
 #include "lib/model/server/privileges.h"
 #include "lib/node/host_address.h"
@@ -28,13 +27,8 @@ using std::chrono::milliseconds;
 
 constexpr milliseconds answer_budget{10000};
 
-/// The word after "Ver" in "mariadbd  Ver 10.11.6-MariaDB for debian-linux-gnu ...".
-std::string version_in(const std::string& text)
-{
-    const auto words = split(text);
-    const auto label = std::ranges::find(words, "Ver");
-    return label == words.end() || label + 1 == words.end() ? "" : *(label + 1);
-}
+/// Seconds; a host that is further behind the writer would keep a master waiting for its data.
+constexpr std::int64_t small_lag = 30;
 
 std::string series_text(const std::string& version)
 {
@@ -62,6 +56,9 @@ void look_at_source(const Order& order, model::TransferLook& look)
     look.way = model::to_text(choice->way);
     look.way_reason = join(choice->reasons, "; ");
     look.holds_server = choice->stops_server;
+    look.holds_commits = choice->holds_commits;
+    const auto link = transfer::read_local_facts(*server).value_or({}).link;
+    look.lags = link && (link->delay_seconds > 0 || link->lag_seconds.value_or(0) > small_lag);
 }
 
 } // namespace
@@ -80,16 +77,14 @@ Result<copies::LocalServer> local_server(const Order& order)
         .pid_file = order.database.pid_file,
         .user = order.database.user,
         .additional_parameters = order.database.additional_parameters,
-        .account = std::move(accounts->agent)};
+        .account = std::move(accounts->agent),
+        .address = mysql::host_address(order.database, order.self).value_or(""),
+        .port = order.database.port};
 }
 
 Result<model::ServerFacts> read_local_facts(const copies::LocalServer& server)
 {
-    db::Endpoint endpoint;
-    endpoint.socket = server.socket;
-    auto connected = db::connect_server(endpoint, server.account, Deadline::after(answer_budget));
-    return connected ? (*connected)->read_facts()
-                     : Result<model::ServerFacts>(std::move(connected).error());
+    return copies::read_local_facts(server, Deadline::after(answer_budget));
 }
 
 Result<net::IpAddress> address_of(const Order& order, const std::string& host)
@@ -105,25 +100,14 @@ Result<net::IpAddress> address_of(const Order& order, const std::string& host)
                          cat("the address of ", host, ", \"", *text, "\", is none")});
 }
 
-Result<std::string> installed_version(const std::string& binary)
-{
-    const auto output = run_program({binary, "--version"}, Deadline::after(answer_budget));
-    if (!output) {
-        return output.error();
-    }
-    auto version = version_in(output->standard_output);
-    if (version.empty()) {
-        return Error{Errc::tool_failed, cat("\"", binary, " --version\" names no version")};
-    }
-    return version;
-}
-
 model::TransferLook look_at_host(const Order& order)
 {
     model::TransferLook look{.transfer = order.transfer};
-    if (const auto version = installed_version(order.database.binary)) {
+    if (const auto version = copies::installed_version(order.database.binary)) {
+        look.version = *version;
         look.series = series_text(*version);
     }
+    look.is_lossless = order.database.durability == model::Durability::lossless;
     look.present = bytes_in_directory(order.database.datadir);
     look.free = free_bytes(order.database.datadir);
     if (order.self != order.to) {

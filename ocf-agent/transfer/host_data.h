@@ -25,10 +25,6 @@ Result<model::ServerFacts> read_local_facts(const copies::LocalServer& server);
 /// known.
 Result<net::IpAddress> address_of(const Order& order, const std::string& host);
 
-/// The version of the installed server program: "10.11.6-MariaDB". Errors: missing_software,
-/// tool_failed.
-Result<std::string> installed_version(const std::string& binary);
-
 /// What this host could give, and what room it has.
 model::TransferLook look_at_host(const Order& order);
 

@@ -17,7 +17,9 @@ constexpr std::array transfer_parameters{
         .default_value = "copy",
         .shortdesc = "What is to be done",
         .longdesc = "\"look\": the host tells how its data could be copied, how much it is, and "
-                    "what room it has. \"copy\": the host does its part of the transfer."},
+                    "what room it has. \"copy\": the host does its part of the transfer. "
+                    "\"restore\": the host makes data of a backup beside its own. \"exchange\": it "
+                    "puts that data in the place of its own."},
     Parameter{
         .name = "transfer",
         .shortdesc = "Name of the transfer",
@@ -71,6 +73,54 @@ constexpr std::array transfer_parameters{
                     "it takes to connect. 0: a free port that the system chooses.",
         .lowest = 0,
         .highest = 65535},
+    Parameter{
+        .name = "packed",
+        .type = boolean,
+        .default_value = "false",
+        .shortdesc = "A copy by CLONE comes as a stream",
+        .longdesc = "For hosts whose releases of MySQL cannot clone each other."},
+    Parameter{
+        .name = "backups",
+        .shortdesc = "Directory of the backups",
+        .longdesc = "Of a restore, as mmm_restore --src-dir."},
+    Parameter{
+        .name = "backup_settings",
+        .shortdesc = "File of the settings for backups",
+        .longdesc = "Of a restore, as mmm_restore --settings."},
+    Parameter{
+        .name = "backup",
+        .shortdesc = "Name of the backup",
+        .longdesc = "Of a restore, as mmm_restore --version."},
+    Parameter{
+        .name = "logs",
+        .shortdesc = "Directory of binary logs",
+        .longdesc = "Of a restore, as mmm_restore --logs."},
+    Parameter{
+        .name = "to_time",
+        .shortdesc = "Where a restore ends",
+        .longdesc = "In seconds since the epoch."},
+    Parameter{
+        .name = "to_gtid",
+        .shortdesc = "Last transactions of a restore",
+        .longdesc = "As mmm_restore --to-gtid."},
+    Parameter{
+        .name = "allow_empty_tables",
+        .type = boolean,
+        .default_value = "false",
+        .shortdesc = "Take a backup with empty tables",
+        .longdesc = "As mmm_restore --allow-empty-tables."},
+    Parameter{
+        .name = "position",
+        .shortdesc = "Where the restored data ends",
+        .longdesc = "For the mmm_restore that finishes an exchange."},
+    Parameter{
+        .name = "hosts",
+        .shortdesc = "Hosts that have restored data",
+        .longdesc = "For the mmm_restore that finishes an exchange."},
+    Parameter{
+        .name = "attempt",
+        .shortdesc = "Name of the attempt at an exchange",
+        .longdesc = "With another word the hosts begin again."},
 };
 
 constexpr std::array transfer_actions{
@@ -92,7 +142,8 @@ const ocf::Agent& agent()
             "removed when the data has been transferred: nobody else needs to configure one. The "
             "host that gets the data is responsible for the transfer and for what is left of it. "
             "The data goes over one TLS connection, for which each host makes a key and tells the "
-            "other one its certificate's fingerprint through the cluster.",
+            "other one its certificate's fingerprint through the cluster. mmm_restore --cluster "
+            "creates such resources on all hosts.",
         .parameters = transfer_parameters,
         .actions = transfer_actions};
     return description;

@@ -2,9 +2,32 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "ocf-agent/transfer/order.h"
 
+#include "lib/base/text.h"
 #include "ocf-agent/mysql/actions.h"
 
 namespace mmm::transfer {
+
+namespace {
+
+Result<copies::RestoreOrder> restore_order_of(const ocf::Parameters& given)
+{
+    copies::RestoreOrder order{
+        .wish = {.backup = given.text("backup")},
+        .logs = given.text("logs"),
+        .allows_empty_tables = given.boolean("allow_empty_tables")};
+    const std::string time = given.text("to_time");
+    const auto last = model::Transactions::parse(given.text("to_gtid"));
+    order.wish.end.time = parse_number<std::int64_t>(time);
+    if (!last || (!time.empty() && !order.wish.end.time)) {
+        return Error{Errc::bad_parameter, "to_time or to_gtid cannot be read"};
+    }
+    if (!last->empty()) {
+        order.wish.end.transactions = *last;
+    }
+    return order;
+}
+
+} // namespace
 
 Order order_of(const ocf::Call& call)
 {
@@ -21,9 +44,17 @@ Order order_of(const ocf::Call& call)
         .from_standby = given.boolean("from_standby"),
         .limit_rate = static_cast<std::uint64_t>(given.number("limit_rate")) * 1024,
         .port = static_cast<std::uint16_t>(given.number("port")),
+        .packed = given.boolean("packed"),
+        .restore = restore_order_of(given),
+        .backups = given.text("backups"),
+        .backup_settings = given.text("backup_settings"),
         .database = mysql::settings_of(
             ocf::Parameters::read(mysql::agent().parameters, ocf::process_variables()))};
     order.database.resource = given.text("database");
+    if (given.text("work") == "restore" || given.text("work") == "exchange") {
+        order.restore_step = given.text("work") == "restore" ? model::RestoreStep::prepare
+                                                             : model::RestoreStep::exchange;
+    }
     return order;
 }
 

@@ -3,10 +3,13 @@
 // What a transfer was ordered to do: the parameters of ocf:mmm:transfer as values.
 #pragma once
 
+#include "lib/copies/restored_data.h"
+#include "lib/model/copies/cluster_restore_plan.h"
 #include "lib/node/settings.h"
 #include "ocf-agent/runtime/agent.h"
 
 #include <cstdint>
+#include <optional>
 #include <string>
 
 namespace mmm::transfer {
@@ -23,6 +26,12 @@ struct Order {
     bool from_standby = false;    ///< the host was in standby, and is again if the transfer fails
     std::uint64_t limit_rate = 0; ///< bytes a second; 0: as fast as it goes
     std::uint16_t port = 0;       ///< 0: a free one
+    bool packed = false;          ///< the host that gets the data cannot fetch it by CLONE
+    /// Of a restore of the cluster, in which `to` and `from` mean nothing.
+    std::optional<model::RestoreStep> restore_step = std::nullopt;
+    Result<copies::RestoreOrder> restore = {};
+    std::string backups = {};         ///< their directory; empty: as the settings say
+    std::string backup_settings = {}; ///< their file; empty: the usual one
     /// The parameters of the database, which the transfer's resource has, too.
     mysql::Settings database;
 };

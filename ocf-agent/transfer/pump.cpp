@@ -5,14 +5,13 @@
 #include "lib/base/cat.h"
 #include "lib/base/errno_text.h"
 #include "lib/base/fd.h"
+#include "lib/copies/piped_program.h"
 #include "ocf-agent/transfer/frames.h"
 
-#include <fcntl.h>
 #include <poll.h>
 #include <unistd.h>
 
 #include <algorithm>
-#include <array>
 #include <atomic>
 #include <optional>
 #include <span>
@@ -29,26 +28,8 @@ using std::chrono::milliseconds;
 using Clock = std::chrono::steady_clock;
 
 constexpr std::size_t piece_size = 256U << 10U;
-/// The tools read and write megabytes at a time. More than this makes no copy quicker.
-constexpr int pipe_size = 1 << 20;
 constexpr int second_ms = 1000;
 constexpr milliseconds ready_limit{180000};
-
-struct CopyPipe {
-    Fd out;
-    Fd in;
-};
-
-Result<CopyPipe> open_pipe()
-{
-    std::array<int, 2> ends{};
-    if (::pipe2(ends.data(), O_CLOEXEC) != 0) {
-        return system_error("create a pipe");
-    }
-    CopyPipe pipe{Fd(ends[0]), Fd(ends[1])};
-    ::fcntl(pipe.in.get(), F_SETPIPE_SZ, pipe_size); // without it the copy is only slower
-    return pipe;
-}
 
 /// Runs the work in a thread, with one end of a pipe that it closes at its end.
 class Working {
@@ -249,7 +230,7 @@ Result<> send_copy_once(
     const Stopped& stopped,
     bool& work_failed)
 {
-    auto pipe = open_pipe();
+    auto pipe = copies::make_pipe();
     if (!pipe) {
         return std::move(pipe).error();
     }
@@ -301,7 +282,7 @@ Result<ReceivedCopy> receive_copy(
     const Stopped& stopped,
     const OnProgress& on_progress)
 {
-    auto pipe = open_pipe();
+    auto pipe = copies::make_pipe();
     if (!pipe) {
         return std::move(pipe).error();
     }

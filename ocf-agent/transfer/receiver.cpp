@@ -5,10 +5,13 @@
 #include "lib/base/cat.h"
 #include "lib/base/clock.h"
 #include "lib/base/log.h"
+#include "lib/copies/backup_tool.h"
 #include "lib/copies/copy.h"
 #include "lib/copies/data_places.h"
+#include "lib/copies/finish_copy.h"
 #include "lib/copies/mysql_clone.h"
-#include "lib/copies/scratch_server.h"
+#include "lib/copies/packed_clone.h"
+#include "lib/copies/table_inventory.h"
 #include "lib/model/copies/transfer_look.h"
 #include "lib/net/tcp_link.h"
 #include "lib/node/host_address.h"
@@ -37,6 +40,8 @@ constexpr milliseconds other_host_budget{180000};
 constexpr milliseconds server_answer_limit{10000};
 /// A copy ends with a wait for statements of clients.
 constexpr milliseconds stall_limit{300000};
+/// The other host makes a whole copy before it sends any of it, and says meanwhile that it lives.
+constexpr std::chrono::hours packing_limit{240};
 
 class Receiver {
 public:
@@ -127,6 +132,7 @@ private:
             return facts.error();
         }
         way_ = facts->way;
+        lists_tables_ = facts->lists_tables;
         progress_.expect(facts->source.bytes);
         if (auto fits = check_facts(*facts); !fits) {
             return fits;
@@ -168,7 +174,7 @@ private:
                 return copies::unpack_copy(
                     replacement_.server(), way_, file, replacement_.places().incoming, stopped);
             },
-            stall_limit,
+            way_ == model::CopyWay::packed_clone ? packing_limit : stall_limit,
             stopped_,
             [this](std::uint64_t copied, const std::string& waits_for) {
                 progress_.tell_copied(copied, waits_for);
@@ -180,8 +186,12 @@ private:
                 error.code == Errc::tool_failed ? Errc::internal : error.code, error.message};
         }
         progress_.has_all(received->bytes);
-        return received->failure.empty() ? Result<>()
-                                         : Result<>(Error{Errc::tool_failed, received->failure});
+        if (!received->failure.empty()) {
+            return Error{Errc::tool_failed, received->failure};
+        }
+        const auto tables = lists_tables_ ? receive_tables(stream) : model::TableFiles();
+        tables_ = tables.value_or({});
+        return tables ? Result<>() : Error{Errc::internal, tables.error().message};
     }
 
     /// The other host's server gives its data to one of this host's.
@@ -219,7 +229,7 @@ private:
 
     [[nodiscard]] Result<> check_facts(const CopyFacts& facts) const
     {
-        const auto version = installed_version(replacement_.server().binary);
+        const auto version = copies::installed_version(replacement_.server().binary);
         if (!version) {
             return version.error();
         }
@@ -261,6 +271,10 @@ private:
             !ready) {
             return ready;
         }
+        if (auto same = copies::compare_with_source(tables_, replacement_.places().incoming);
+            !same) {
+            return same;
+        }
         const auto position = copies::finish_copy(
             replacement_.server(),
             way_,
@@ -271,7 +285,9 @@ private:
             return position.error();
         }
         log::notice(cat("the data of ", order_.from, " is here up to ", position->to_text()));
-        return {};
+        return way_ == model::CopyWay::mysql_clone
+                   ? copies::check_clone_is_whole(replacement_.places().incoming)
+                   : Result<>();
     }
 
     const Order& order_;
@@ -280,6 +296,8 @@ private:
     Progress& progress_;
     Replacement& replacement_;
     model::CopyWay way_ = model::CopyWay::mariadb_backup;
+    bool lists_tables_ = false;
+    model::TableFiles tables_; ///< of the other host
 };
 
 bool is_complete(Step step)

@@ -6,10 +6,12 @@
 #include "lib/base/clock.h"
 #include "lib/base/log.h"
 #include "lib/copies/copy.h"
+#include "lib/copies/table_inventory.h"
 #include "lib/model/copies/copy_way.h"
 #include "lib/net/tcp_link.h"
 #include "lib/node/agent_state.h"
 #include "lib/node/note_store.h"
+#include "lib/node/observe.h"
 #include "lib/tls/stream.h"
 #include "ocf-agent/mysql/replication/own_log.h"
 #include "ocf-agent/transfer/facts.h"
@@ -29,6 +31,8 @@ namespace {
 constexpr std::chrono::milliseconds receiver_budget{180000};
 constexpr std::chrono::milliseconds server_answer_budget{10000};
 constexpr std::chrono::milliseconds own_writes_budget{60000};
+/// Less than the other host waits for this one.
+constexpr std::chrono::milliseconds catch_up_budget{120000};
 constexpr int own_writes_look_ms = 300;
 
 Result<tls::Stream>
@@ -74,8 +78,40 @@ Result<CopyFacts> choose_copy(const Order& order, const copies::LocalServer& ser
         return std::move(source).error();
     }
     const auto choice = copies::choose_way(server, *source, Deadline::after(server_answer_budget));
-    return choice ? Result<CopyFacts>(CopyFacts{choice->way, std::move(*source)})
-                  : Result<CopyFacts>(choice.error());
+    if (!choice) {
+        return choice.error();
+    }
+    const bool is_fetched = choice->way == model::CopyWay::mysql_clone;
+    const auto way = is_fetched && order.packed ? model::CopyWay::packed_clone : choice->way;
+    return CopyFacts{way, std::move(*source), way != model::CopyWay::mysql_clone};
+}
+
+/// A master may have been the writer, and no replica fetches what its own server has written: the
+/// copy has to have all of that.
+Result<>
+catch_up_for_master(const Order& order, const copies::LocalServer& server, const Stopped& stopped)
+{
+    const auto wanted =
+        order.database.is_master(order.to)
+            ? mysql::transactions_of_writer(order.database, Deadline::after(server_answer_budget))
+            : std::nullopt;
+    const auto deadline = Deadline::after(catch_up_budget);
+    while (wanted) {
+        const auto facts = read_local_facts(server);
+        if (facts && facts->executed.covers(wanted->of_writers())) {
+            break;
+        }
+        if (deadline.passed() || stopped()) {
+            return Error{
+                Errc::timeout,
+                cat("it lags behind the writer, and may lack what ",
+                    order.to,
+                    " has written itself; type the command again later, or name the writer with "
+                    "--from")};
+        }
+        ::poll(nullptr, 0, own_writes_look_ms);
+    }
+    return {};
 }
 
 /// A server that has no tool for a copy beside its work stands still meanwhile.
@@ -120,10 +156,8 @@ check_own_writes(const Order& order, const copies::LocalServer& server, const St
 Result<> give_data(const Order& order, const TransferCluster& cluster, const Stopped& stopped)
 {
     const auto server = local_server(order);
-    if (!server) {
-        return server.error();
-    }
-    auto stream = connect_to_receiver(order, cluster, stopped);
+    const auto caught_up = server ? catch_up_for_master(order, *server, stopped) : server.error();
+    auto stream = caught_up ? connect_to_receiver(order, cluster, stopped) : caught_up.error();
     if (!stream) {
         return std::move(stream).error();
     }
@@ -138,6 +172,7 @@ Result<> give_data(const Order& order, const TransferCluster& cluster, const Sto
     if (facts->way == model::CopyWay::mysql_clone) {
         return {}; // the other host fetches it from this one's server
     }
+    const auto before = copies::read_inventory(server->datadir);
     auto sent = send_copy(
         *stream,
         [&](int file, const Stopped& ended) {
@@ -154,6 +189,12 @@ Result<> give_data(const Order& order, const TransferCluster& cluster, const Sto
         },
         order.limit_rate,
         stopped);
+    if (sent) { // a host of an older version does not listen any more
+        const auto after = before ? copies::read_inventory(server->datadir) : before;
+        static_cast<void>(
+            after ? send_tables(*stream, before->lasting_until(*after))
+                  : send_text(*stream, FrameKind::failure, after.error().message));
+    }
     stream->close();
     return sent;
 }

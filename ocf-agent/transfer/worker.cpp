@@ -9,6 +9,7 @@
 #include "lib/base/process_lock.h"
 #include "ocf-agent/transfer/notes.h"
 #include "ocf-agent/transfer/receiver.h"
+#include "ocf-agent/transfer/restoring.h"
 #include "ocf-agent/transfer/sender.h"
 
 #include <poll.h>
@@ -67,7 +68,10 @@ void work(const Order& order)
         return;
     }
     try {
-        if (order.self != order.to) {
+        if (order.restore_step) {
+            take_part_in_restore(order, is_told_to_end);
+            mark_done(order.resource);
+        } else if (order.self != order.to) {
             send_data(order, is_told_to_end);
             mark_done(order.resource);
         } else if (read_notes(order.database.resource).transfer == order.transfer) {
@@ -116,7 +120,7 @@ Result<> start_worker(const Order& order)
         return begun;
     }
     const auto deadline = Deadline::after(begin_limit);
-    while (!find_worker(order.resource)) {
+    while (!is_active(order.resource)) {
         if (deadline.passed()) {
             return Error{Errc::timeout, "the transfer did not begin; the log says why"};
         }

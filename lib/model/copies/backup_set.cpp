@@ -81,8 +81,9 @@ Result<std::vector<Backup>> chain_of(const std::vector<Backup>& backups, std::st
 std::vector<Backup> backups_before(std::vector<Backup> backups, const RestoreEnd& end)
 {
     std::erase_if(backups, [&](const Backup& backup) {
-        return (end.time && backup.taken_at > *end.time) ||
-               (end.transactions && !backup.position.transactions.within(*end.transactions));
+        return (end.time && backup.taken_at >= *end.time) ||
+               (end.transactions &&
+                !end.transactions->covers(backup.position.transactions.of_writers()));
     });
     return backups;
 }
@@ -97,6 +98,7 @@ std::vector<std::string> backups_to_remove(const std::vector<Backup>& backups, s
     std::ranges::sort(names, std::greater<>());
     std::set<std::string> kept;
     for (std::size_t i = 0; i < std::min(keep, names.size()); ++i) {
+        keep += find_backup(backups, names[i])->is_apart ? 1U : 0U; // it stands in for no other
         const auto chain = chain_of(backups, names[i]);
         kept.insert(names[i]);
         for (const auto& backup : chain ? *chain : std::vector<Backup>()) {

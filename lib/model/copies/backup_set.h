@@ -8,6 +8,7 @@
 #include "lib/model/cluster/mmm_view.h"
 #include "lib/model/copies/copy_position.h"
 #include "lib/model/copies/copy_way.h"
+#include "lib/model/copies/stored_file.h"
 #include "lib/model/gtid/transactions.h"
 
 #include <cstddef>
@@ -26,13 +27,24 @@ struct Backup {
     std::string version; ///< of the server
     CopyWay way = CopyWay::mariadb_backup;
     CopyPosition position;
-    std::string base;        ///< the backup that an incremental one builds on; empty for a full one
-    std::string lsn;         ///< for one that builds on this; may be empty
-    std::string compression; ///< "gzip", "zstd", or empty
-    std::uint64_t bytes = 0; ///< of its file
+    std::string base; ///< the backup that an incremental one builds on; empty for a full one
+    std::string lsn;  ///< for one that builds on this; may be empty
+    StoredFile data;
+    /// The list of the server's tables; without a name in the backups of version 0.1.
+    StoredFile inventory;
     std::uint64_t data_bytes = 0; ///< of the server's data
-    std::int64_t taken_at = 0;    ///< seconds since the epoch
-    std::size_t tables = 0;
+    std::int64_t taken_at = 0;    ///< when the copy was complete, in seconds since the epoch
+    std::string data_mark;        ///< tells the host's data from data that has replaced it since
+    std::string cluster;          ///< the mark of its cluster; empty in the backups of version 0.1
+    /// What the server wrote by itself, if it was closed: the writer may not have that.
+    Transactions own;
+    bool is_apart = false; ///< its host was quarantined
+
+    /// What the writer had of its position, too.
+    [[nodiscard]] Transactions shared() const
+    {
+        return position.transactions.of_writers().ahead_of(own);
+    }
 
     [[nodiscard]] bool is_incremental() const { return !base.empty(); }
 };

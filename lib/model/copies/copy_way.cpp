@@ -14,9 +14,10 @@ namespace mmm::model {
 
 namespace {
 
-constexpr std::array<std::pair<CopyWay, std::string_view>, 4> names{{
+constexpr std::array<std::pair<CopyWay, std::string_view>, 5> names{{
     {CopyWay::mariadb_backup, "mariadb-backup"},
     {CopyWay::mysql_clone, "clone"},
+    {CopyWay::packed_clone, "packed-clone"},
     {CopyWay::xtrabackup, "xtrabackup"},
     {CopyWay::files, "files"},
 }};
@@ -24,6 +25,8 @@ constexpr std::array<std::pair<CopyWay, std::string_view>, 4> names{{
 using Release = std::tuple<int, int, int>;
 
 constexpr Release first_with_clone{8, 0, 17};
+constexpr Release first_that_takes_later_data{8, 0, 35};
+constexpr Release first_that_clones_other_releases{8, 0, 37};
 
 Release release_of(std::string_view version)
 {
@@ -85,6 +88,17 @@ Result<CopyChoice> choose_for_mariadb(const CopySource& source)
 
 CopyChoice choose_for_mysql(const CopySource& source)
 {
+    if (release_of(source.version) >= first_with_clone && !source.not_innodb.empty()) {
+        return {
+            .way = CopyWay::packed_clone,
+            .reasons = {cat(
+                "MySQL's CLONE leaves out tables that are not InnoDB's (",
+                tables_text(source.not_innodb),
+                "): so ",
+                source.host,
+                " first makes a whole copy on its own disk, and commits nothing meanwhile")},
+            .holds_commits = true};
+    }
     if (release_of(source.version) >= first_with_clone) {
         return {
             CopyWay::mysql_clone,
@@ -124,8 +138,27 @@ std::optional<CopyWay> parse_copy_way(std::string_view name)
 
 Result<CopyChoice> choose_copy_way(const CopySource& source)
 {
-    return is_mariadb(source.version) ? choose_for_mariadb(source)
-                                      : Result<CopyChoice>(choose_for_mysql(source));
+    if (is_mariadb(source.version)) {
+        return choose_for_mariadb(source);
+    }
+    auto choice = choose_for_mysql(source);
+    if (choice.way != CopyWay::xtrabackup && !source.elsewhere.empty()) {
+        return Error{
+            Errc::refused,
+            cat(source.host,
+                " has tables outside of its data directory (",
+                tables_text(source.elsewhere),
+                "), which MySQL's copy would not bring along; move each there first: ALTER TABLE "
+                "... TABLESPACE=innodb_file_per_table")};
+    }
+    return choice;
+}
+
+bool can_fetch_clone(std::string_view donor, std::string_view recipient)
+{
+    return release_of(donor) == release_of(recipient) ||
+           (series(donor) == series(recipient) &&
+            std::min(release_of(donor), release_of(recipient)) >= first_that_clones_other_releases);
 }
 
 std::string copy_obstacle(const CopySource& source, CopyWay way, std::string_view version)
@@ -135,7 +168,13 @@ std::string copy_obstacle(const CopySource& source, CopyWay way, std::string_vie
     }
     // A newer server upgrades the data when it starts on it, but CLONE wants its own series.
     const bool same = series(source.version) == series(version);
-    if (same || (way != CopyWay::mysql_clone && series(source.version) < series(version))) {
+    const bool is_too_new = !is_mariadb(version) && release_of(version) >= first_with_clone &&
+                            release_of(version) < first_that_takes_later_data &&
+                            release_of(version) < release_of(source.version);
+    const bool fits = way == CopyWay::mysql_clone
+                          ? can_fetch_clone(source.version, version)
+                          : !is_too_new && series(source.version) <= series(version);
+    if (fits) {
         return {};
     }
     return cat(
@@ -144,8 +183,9 @@ std::string copy_obstacle(const CopySource& source, CopyWay way, std::string_vie
         source.version,
         ", this host one of ",
         version,
-        way == CopyWay::mysql_clone ? "; CLONE works within one series only"
-                                    : "; data cannot go to an older server");
+        way != CopyWay::mysql_clone ? "; data cannot go to an older server"
+        : same ? "; before 8.0.37 CLONE works between servers of one release only"
+               : "; CLONE works within one series only");
 }
 
 } // namespace mmm::model

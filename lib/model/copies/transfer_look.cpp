@@ -36,7 +36,15 @@ std::string TransferLook::to_text() const
         ";present=",
         present,
         ";free=",
-        free);
+        free,
+        ";version=",
+        encode_field(version),
+        ";holds_commits=",
+        holds_commits ? 1 : 0,
+        ";lags=",
+        lags ? 1 : 0,
+        ";lossless=",
+        is_lossless ? 1 : 0);
 }
 
 Result<TransferLook> TransferLook::parse(std::string_view text)
@@ -53,7 +61,11 @@ Result<TransferLook> TransferLook::parse(std::string_view text)
         .holds_server = field(fields, "holds_server") == "1",
         .data = bytes_in(fields, "data"),
         .present = bytes_in(fields, "present"),
-        .free = bytes_in(fields, "free")};
+        .free = bytes_in(fields, "free"),
+        .version = decode_field(field(fields, "version")),
+        .holds_commits = field(fields, "holds_commits") == "1",
+        .lags = field(fields, "lags") == "1",
+        .is_lossless = field(fields, "lossless") == "1"};
 }
 
 std::string look_attribute(std::string_view host)

@@ -21,6 +21,10 @@ struct TransferLook {
     std::uint64_t data = 0;      ///< bytes in the data directory that a copy would have
     std::uint64_t present = 0;   ///< all bytes in the data directory
     std::uint64_t free = 0;      ///< bytes free in its file system
+    std::string version = {};    ///< of the installed server: "8.0.33"
+    bool holds_commits = false;  ///< the host's server commits nothing for a part of the copy
+    bool lags = false;           ///< it would take a while to apply what the writer has
+    bool is_lossless = false;    ///< the writer's commits wait for a replica without end
 
     /// One line for a node attribute.
     [[nodiscard]] std::string to_text() const;

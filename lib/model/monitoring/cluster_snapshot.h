@@ -5,6 +5,7 @@
 
 #include "lib/model/cluster/mmm_view.h"
 #include "lib/model/history/move_history.h"
+#include "lib/model/monitoring/backup_times.h"
 #include "lib/model/server/server_facts.h"
 
 #include <cstdint>
@@ -64,6 +65,7 @@ struct ClusterSnapshot {
     std::vector<SnapshotLink> links;
     std::vector<MoveEntry> moves; ///< oldest first
     MoveTotals totals;
+    BackupTimes backups; ///< of the node that looks
 };
 
 /// `history` is that of the node that looks.

@@ -438,6 +438,36 @@ const std::array move_metrics{
         [](const Snapshot& seen, Samples& out) { out.add({}, seen.totals.quarantined); }},
 };
 
+template<std::optional<std::int64_t> BackupTimes::*Time>
+void sample_backup_time(const Snapshot& seen, Samples& out)
+{
+    if (const auto& known = seen.backups.*Time) {
+        out.add({}, *known);
+    }
+}
+
+const std::array backup_metrics{
+    Metric{
+        "mmm_last_backup_timestamp_seconds",
+        "gauge",
+        "",
+        "When this node last completed a backup; 0 when it has only failed.",
+        sample_backup_time<&BackupTimes::backed_up_at>},
+    Metric{
+        "mmm_last_backup_verification_timestamp_seconds",
+        "gauge",
+        "",
+        "When this node last verified a backup; 0 when it has taken one and verified none.",
+        sample_backup_time<&BackupTimes::verified_at>},
+    Metric{
+        "mmm_restorable_until_timestamp_seconds",
+        "gauge",
+        "",
+        "The last time to which the database could be restored when this node last archived logs; "
+        "0 for none.",
+        sample_backup_time<&BackupTimes::restorable_until>},
+};
+
 template<typename Visit>
 void for_each_metric(const Visit& visit)
 {
@@ -451,6 +481,7 @@ void for_each_metric(const Visit& visit)
     each_of(role_metrics);
     each_of(server_metrics);
     each_of(move_metrics);
+    each_of(backup_metrics);
 }
 
 } // namespace

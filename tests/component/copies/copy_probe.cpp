@@ -2,20 +2,28 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 // One step of a copy, as mmm_clone and mmm_backup call it:
 //   copy_probe STEP BINARY CONFIG DATADIR SOCKET ACCOUNT [DIRECTORY [ARGUMENT]]
-// MMM_PASSWORD is the account's password. What a step gives is printed; a failure is a line on
-// standard error and exit status 1. A stream goes through standard output and input.
+// An ARGUMENT about backups is "name=value;...". MMM_SETTINGS names their settings; MMM_PASSWORD is
+// the account's password. What a step gives is printed; a failure is a line on standard error and
+// exit status 1. A stream goes through standard output and input.
 #include "lib/base/cat.h"
 #include "lib/base/text.h"
+#include "lib/base/text_fields.h"
+#include "lib/copies/archive_files.h"
+#include "lib/copies/archive_logs.h"
+#include "lib/copies/backup_folder.h"
 #include "lib/copies/copy.h"
 #include "lib/copies/data_places.h"
+#include "lib/copies/finish_copy.h"
 #include "lib/copies/mysql_clone.h"
-#include "lib/copies/replay.h"
+#include "lib/copies/restored_data.h"
 #include "lib/copies/scratch_server.h"
+#include "lib/copies/steps.h"
 #include "lib/copies/take_backup.h"
 
 #include <unistd.h>
 
 #include <algorithm>
+#include <csignal>
 #include <cstdlib>
 #include <functional>
 #include <iostream>
@@ -32,6 +40,11 @@ struct Call {
     LocalServer server;
     std::string directory;
     std::string argument;
+
+    [[nodiscard]] std::string option(std::string_view name) const
+    {
+        return field(fields_in(argument), name);
+    }
 };
 
 Result<model::CopyWay> way_of(const Call& call)
@@ -105,70 +118,113 @@ Result<> can_give(const Call& call)
     return check_clone_donor(call.server, Deadline::after(patience));
 }
 
-/// The argument has "incremental" and a compression, if wanted.
-Result<> back_up(const Call& call)
+template<typename Use>
+Result<> with_store(const Call& call, const Use& use)
 {
-    const auto words = split(call.argument, ",");
-    const bool incremental = std::ranges::find(words, "incremental") != words.end();
+    const char* file = std::getenv("MMM_SETTINGS");
+    const auto settings = file == nullptr ? BackupSettings{.directory = call.directory}
+                                          : read_backup_settings(file, call.directory, "");
+    return settings ? use(call, Store(*settings)) : settings.error();
+}
+
+/// Options: compression, incremental, cluster.
+Result<> back_up(const Call& call, const Store& store)
+{
     const BackupWish wish{
         .host = "slave1",
-        .compression = words.empty() || words.back() == "incremental" ? "" : words.back(),
-        .incremental = incremental};
-    const BackupFolder folder(call.directory);
-    const auto plan = plan_backup(call.server, folder, wish);
-    const auto backup = plan ? take_backup(call.server, folder, wish, *plan, {})
-                             : Result<model::Backup>(plan.error());
+        .compression = call.option("compression"),
+        .incremental = !call.option("incremental").empty(),
+        .cluster = call.option("cluster")};
+    const auto plan = plan_backup(call.server, store, wish);
+    const auto backup = plan ? take_backup(call.server, store, wish, *plan) : plan.error();
     return backup ? say(cat(backup->name, "\n", backup->base, "\n", backup->position.to_text()))
                   : Result<>(backup.error());
 }
 
-Result<std::vector<model::Backup>> chain_in(const BackupFolder& folder)
+/// Options: helper, patience, cluster; restored_at with restored_to and piece.
+Result<> archive(const Call& call, const Store& store)
 {
-    const auto backups = folder.list();
-    return backups ? model::chain_of(*backups, "")
-                   : Result<std::vector<model::Backup>>(backups.error());
+    ArchiveWish wish{
+        .host = "M1",
+        .is_writer = call.option("helper").empty(),
+        .claim =
+            [&](const std::string& mark) { return mark.empty() ? call.option("cluster") : mark; },
+        .patience = std::chrono::seconds(parse_number<int>(call.option("patience")).value_or(0))};
+    if (const auto at = parse_number<std::int64_t>(call.option("restored_at"))) {
+        wish.restored = {
+            *at,
+            model::Transactions::parse(call.option("restored_to")).value_or({}),
+            parse_number<std::uint64_t>(call.option("piece")).value_or(0)};
+    }
+    const auto run = archive_logs(call.server, store, wish);
+    return run ? say(
+                     cat("until=",
+                         run->head.until,
+                         "\nwithdrawn=",
+                         run->withdrawn,
+                         "\nhole=",
+                         run->hole))
+               : run.error();
 }
 
-Result<> verify(const Call& call)
+/// Removes all backups but the last, and the logs before that.
+Result<> expire(const Call& /*call*/, const Store& store)
 {
-    const BackupFolder folder(call.directory);
-    const auto chain = chain_in(folder);
-    const auto proof = chain ? prove_backup(call.server, folder, *chain, "", {})
-                             : Result<BackupProof>(chain.error());
+    const auto list = list_backups(store);
+    const auto archived = list ? read_archive(store) : list.error();
+    if (!archived) {
+        return archived.error();
+    }
+    const auto removed =
+        for_each_step(model::backups_to_remove(list->backups, 1), [&](const auto& name) {
+            return remove_backup(store, name);
+        });
+    return removed ? expire_pieces(
+                         store, model::first_needed_piece({list->backups.back()}, archived->index))
+                   : removed;
+}
+
+/// Options: backup, time (in seconds since the epoch), gtid, logs, allow_empty.
+Result<Restoration> restoration_of(const Call& call, const Store& store)
+{
+    RestoreOrder order{
+        .wish = {call.option("backup"), {parse_number<std::int64_t>(call.option("time"))}},
+        .logs = call.option("logs"),
+        .allows_empty_tables = !call.option("allow_empty").empty()};
+    if (!call.option("gtid").empty()) {
+        order.wish.end.transactions = model::Transactions::parse(call.option("gtid")).value_or({});
+    }
+    return Restoration::plan(call.server, store, order);
+}
+
+Result<> verify(const Call& call, const Store& store)
+{
+    auto restoration = restoration_of(call, store);
+    const auto proof =
+        restoration
+            ? prove_backup(call.server, *restoration, cat(call.server.datadir, "-proof"), {})
+            : restoration.error();
     return proof ? say(cat(proof->tables, "\n", join(proof->faults, "; ")))
                  : Result<>(proof.error());
 }
 
-/// Into the place for new data. The argument is a directory of logs, and a last transaction.
-Result<> restore(const Call& call)
+/// Into the place for new data. Says the position, and the last piece of the archive that was read.
+Result<> restore(const Call& call, const Store& store)
 {
-    const BackupFolder folder(call.directory);
-    const auto chain = chain_in(folder);
     const auto places = places_of(call.server);
-    if (!chain || !places) {
-        return chain ? places.error() : chain.error();
+    auto restoration = places ? restoration_of(call, store) : places.error();
+    if (!restoration) {
+        return restoration.error();
     }
-    auto unpacked = unpack_backup(call.server, folder, *chain, places->incoming, {});
-    if (!unpacked) {
-        return unpacked;
-    }
-    const auto words = split(call.argument, ",");
-    if (!words.empty()) {
-        const auto logs = logs_in(words[0]);
-        const auto replayed = logs ? replay_logs(
-                                         call.server,
-                                         places->incoming,
-                                         chain->back().position,
-                                         *logs,
-                                         {.gtid = words.size() > 1 ? words[1] : ""},
-                                         {})
-                                   : Result<model::CopyPosition>(logs.error());
-        if (!replayed) {
-            return replayed.error();
-        }
-    }
-    const auto position = finish_copy(call.server, chain->front().way, places->incoming, {}, {});
-    return position ? say(position->to_text()) : Result<>(position.error());
+    const auto gathered = run_steps(
+        {[&] { return remove_new_data(*places); },
+         [&] { return restoration->gather_logs(places->incoming); },
+         [&] { return call.option("discard").empty() ? Result<>() : empty_data(*places); }});
+    const auto data = gathered
+                          ? restoration->make_data(places->incoming, {}, [](const std::string&) {})
+                          : gathered.error();
+    return data ? say(cat(data->position.to_text(), "\n", data->last_piece))
+                : Result<>(data.error());
 }
 
 Result<> places(const Call& call)
@@ -193,9 +249,11 @@ const std::map<std::string_view, std::function<Result<>(const Call&)>> steps{
     {"finish", finish},
     {"try-out", try_out},
     {"clone", clone},
-    {"back-up", back_up},
-    {"verify", verify},
-    {"restore", restore},
+    {"back-up", [](const Call& call) { return with_store(call, back_up); }},
+    {"archive", [](const Call& call) { return with_store(call, archive); }},
+    {"expire", [](const Call& call) { return with_store(call, expire); }},
+    {"verify", [](const Call& call) { return with_store(call, verify); }},
+    {"restore", [](const Call& call) { return with_store(call, restore); }},
     {"can-give", can_give},
     {"places", places},
     {"exchange", [](const Call& call) { return with_places(call, exchange_data); }},
@@ -214,6 +272,7 @@ int main(int count, char** arguments)
         std::cerr << "unknown step\n";
         return 2;
     }
+    std::signal(SIGPIPE, SIG_IGN);
     Call call;
     call.server.binary = word(1);
     call.server.config = word(2);

@@ -1,0 +1,30 @@
+// SPDX-FileCopyrightText: mmm-ha contributors
+// SPDX-License-Identifier: GPL-2.0-or-later
+// SHA-256, by which a file is known again.
+#pragma once
+
+#include <memory>
+#include <string>
+#include <string_view>
+
+struct evp_md_ctx_st; // OpenSSL's own tag
+
+namespace mmm::tls {
+
+class Digest {
+public:
+    Digest();
+
+    void add(std::string_view bytes);
+
+    /// In hexadecimal, as sha256sum prints it; empty when OpenSSL has failed. Ends the digest.
+    std::string finish();
+
+private:
+    std::shared_ptr<evp_md_ctx_st> context_;
+    bool works_;
+};
+
+std::string digest_of(std::string_view bytes);
+
+} // namespace mmm::tls

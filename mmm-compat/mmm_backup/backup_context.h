@@ -1,0 +1,37 @@
+// SPDX-FileCopyrightText: mmm-ha contributors
+// SPDX-License-Identifier: GPL-2.0-or-later
+// Everything that a command of mmm_backup works with.
+#pragma once
+
+#include "lib/config/backup_times_file.h"
+#include "lib/copies/own_database.h"
+#include "lib/copies/store.h"
+#include "mmm-compat/mmm_backup/run_backup.h"
+
+#include <functional>
+
+namespace mmm::backup {
+
+struct BackupContext {
+    const BackupCommand& command;
+    const copies::ThisHost& host;
+    copies::Store store;
+
+    /// For monitoring. What cannot be noted is a warning of the outcome.
+    void note(Outcome& outcome, const std::function<void(model::BackupTimes&)>& change) const
+    {
+        if (const auto noted = config::change_backup_times(host.roles.database, change); !noted) {
+            outcome.messages.push_back("warning: " + noted.error().message);
+        }
+    }
+};
+
+inline Outcome failed(const Error& error)
+{
+    return {.messages = {error.message}, .exit_status = exit_failed};
+}
+
+/// mmm_backup --archive-logs
+Outcome run_archiving(const BackupContext& context);
+
+} // namespace mmm::backup

@@ -1,0 +1,156 @@
+// SPDX-FileCopyrightText: mmm-ha contributors
+// SPDX-License-Identifier: GPL-2.0-or-later
+#include "lib/base/cat.h"
+#include "lib/base/clock.h"
+#include "lib/base/file_lock.h"
+#include "lib/base/json_text.h"
+#include "lib/base/text.h"
+#include "lib/copies/archive_files.h"
+#include "lib/copies/archive_logs.h"
+#include "lib/copies/backup_folder.h"
+#include "lib/copies/cluster_marks.h"
+#include "lib/copies/local_time.h"
+#include "lib/model/copies/restore_plan.h"
+#include "mmm-compat/mmm_backup/backup_context.h"
+
+namespace mmm::backup {
+
+namespace {
+
+/// Between two looks at the backups and at the pieces since the last one.
+constexpr std::int64_t chain_check_seconds = 600;
+
+Result<std::string> claim_archive(const BackupContext& context, const std::string& mark)
+{
+    if (mark.empty()) {
+        return copies::own_mark(context.host);
+    }
+    if (contains(copies::marks_of_cluster(context.host), mark)) {
+        return mark;
+    }
+    return Error{
+        Errc::refused,
+        cat("the archived logs in ",
+            context.store.where(),
+            " are of another cluster; name another place. If this cluster is that one, set up "
+            "anew: ",
+            copies::adoption_command(context.host, mark))};
+}
+
+/// 0 when the archive leads on from no backup.
+Result<std::int64_t> last_restorable(const copies::Store& store, const model::ArchiveIndex& head)
+{
+    auto list = copies::list_backups(store);
+    if (!list) {
+        return std::move(list).error();
+    }
+    auto& backups = list->backups;
+    std::erase_if(
+        backups, [&](const auto& each) { return each.is_apart || each.taken_at >= head.until; });
+    if (backups.empty()) {
+        return 0;
+    }
+    const auto archive = copies::read_archive_behind(store, head, [&](const model::Piece& first) {
+        return first.until < backups.back().taken_at &&
+               backups.back().position.transactions.covers(first.before.of_writers());
+    });
+    const auto missing =
+        archive ? copies::find_missing_pieces(store, archive->index) : archive.error();
+    if (!missing) {
+        return missing.error();
+    }
+    const auto spans = model::restorable_spans(backups, archive->index, *missing);
+    return spans.empty() ? 0 : spans.back().to;
+}
+
+void note_restorable(const BackupContext& context, const copies::ArchiveRun& run, Outcome& outcome)
+{
+    const auto now = wall_clock();
+    const auto checked =
+        config::read_backup_times(context.host.roles.database).chain_checked_at.value_or(0);
+    const bool is_known = !run.has_turned && checked <= now && now < checked + chain_check_seconds;
+    const auto until = is_known ? run.head.until : last_restorable(context.store, run.head);
+    if (!until) {
+        outcome.messages.push_back(cat("warning: ", until.error().message));
+        return;
+    }
+    context.note(outcome, [&](model::BackupTimes& times) {
+        times.restorable_until = *until;
+        times.chain_checked_at = is_known ? checked : (*until == run.head.until ? now : 0);
+    });
+}
+
+Outcome outcome_of(const BackupContext& context, const copies::ArchiveRun& run)
+{
+    const auto position = run.had_part ? run.head.pieces.back().after.to_text() : "";
+    Outcome outcome;
+    if (context.command.json) {
+        outcome.text =
+            cat(R"({"archived":)",
+                run.had_part ? "true" : "false",
+                R"(,"position":)",
+                json_text(position),
+                R"(,"until":)",
+                run.head.until,
+                "}\n");
+    } else if (run.had_part) {
+        outcome.text =
+            cat("OK: the logs are archived up to ",
+                copies::local_time_text(run.head.until),
+                " (",
+                position,
+                ")\n");
+    } else {
+        outcome.text = cat("Nothing to do: ", context.host.name, " is not the writer\n");
+    }
+    if (!run.withdrawn.empty()) {
+        outcome.messages.push_back(
+            cat("note: the writer lacks archived transactions, which no restore has from now on: "
+                "up to ",
+                run.withdrawn));
+    }
+    if (!run.hole.empty()) {
+        outcome.text.clear();
+        outcome.messages.push_back(
+            cat(run.hole,
+                ". The archive goes on behind this hole, which no restore gets past: take a backup "
+                "now"));
+        outcome.exit_status = exit_failed;
+    }
+    return outcome;
+}
+
+} // namespace
+
+Outcome run_archiving(const BackupContext& context)
+{
+    const auto& host = context.host;
+    const auto* self = host.roles.find_host(host.name);
+    if (!self->promoted && (!self->running || self->state != model::HostState::online)) {
+        return outcome_of(context, {});
+    }
+    const auto lock = FileLock::take(
+        cat("/run/mmm-ha/mysql-", host.roles.database, ".archiving"),
+        Deadline::after(std::chrono::minutes(1)));
+    if (!lock) {
+        return failed(lock.error());
+    }
+    const auto run = copies::archive_logs(
+        host.server,
+        context.store,
+        {.host = host.name,
+         .is_writer = self->promoted,
+         .claim = [&](const std::string& mark) { return claim_archive(context, mark); },
+         .restored = copies::last_restore(host)});
+    auto outcome = run ? outcome_of(context, *run) : failed(run.error());
+    if (run && run->had_part && self->promoted) {
+        note_restorable(context, *run, outcome);
+    } else if (!run) {
+        context.note(outcome, [](model::BackupTimes& times) {
+            times.restorable_until = times.restorable_until.value_or(0);
+        });
+    }
+    return outcome;
+}
+
+} // namespace mmm::backup

@@ -1,0 +1,292 @@
+// SPDX-FileCopyrightText: mmm-ha contributors
+// SPDX-License-Identifier: GPL-2.0-or-later
+// The data of this host alone, which then follows the writer or waits for the other hosts.
+#include "lib/base/cat.h"
+#include "lib/base/clock.h"
+#include "lib/base/json_text.h"
+#include "lib/copies/cluster_marks.h"
+#include "lib/copies/copy.h"
+#include "lib/copies/file_moves.h"
+#include "lib/copies/replaced_data.h"
+#include "lib/copies/steps.h"
+#include "mmm-compat/mmm_restore/restore_context.h"
+
+#include <optional>
+
+namespace mmm::restore {
+
+namespace {
+
+using copies::DataPlaces;
+using copies::Restoration;
+using copies::RestoredData;
+using copies::run_steps;
+using copies::ThisHost;
+
+Result<> check_transfer(const ThisHost& host)
+{
+    return !host.gets_transfer ? Result<>()
+                               : Result<>(Error{
+                                     Errc::conflict,
+                                     cat("mmm_clone or mmm_restore --cluster is giving ",
+                                         host.name,
+                                         " other data already")});
+}
+
+/// Why this host's data must not be replaced now.
+Result<> check_host(const RestoreContext& context)
+{
+    const auto* writer = context.writer();
+    if (writer == nullptr) {
+        return {};
+    }
+    const auto& end = context.command.order.wish.end;
+    if (end.time || end.transactions) {
+        return Error{
+            Errc::refused,
+            cat("the writer ",
+                writer->name,
+                " lives, and no host goes back in time alone; look at the old data with "
+                "--dest-dir, "
+                "or bring all hosts back with --cluster")};
+    }
+    if (writer->name == context.host.name) {
+        return Error{
+            Errc::refused,
+            cat(writer->name,
+                " is the writer: its data is the latest there is; move the writer first "
+                "(mmm_control move_role), or restore all hosts with --cluster")};
+    }
+    return {};
+}
+
+/// A host that has more than the writer is quarantined.
+Result<> check_can_follow(
+    const RestoreContext& context, const model::Backup& backup, const model::Transactions& position)
+{
+    const auto theirs =
+        copies::transactions_of_writer(context.host, Deadline::after(cluster_limit));
+    const auto extra =
+        position.of_writers().ahead_of(backup.own).ahead_of(theirs.value_or(position));
+    return extra.empty()
+               ? Result<>()
+               : Error{
+                     Errc::refused,
+                     cat("the restored data would have transactions that the writer lacks (",
+                         extra.to_text(),
+                         "); give this host the writer's data: mmm_clone ",
+                         context.host.name)};
+}
+
+Result<> check_leftovers(const RestoreContext& context, const DataPlaces& places)
+{
+    const auto* self = context.host.roles.find_host(context.host.name);
+    auto clean = copies::check_no_old_data(places);
+    if (clean || self->running || !context.host.enabled) {
+        return clean;
+    }
+    return Error{
+        Errc::conflict,
+        cat(clean.error().message,
+            ". Before that let the server start with the new data: pcs resource clear ",
+            context.host.roles.database_clone,
+            " ",
+            context.host.name)};
+}
+
+/// The server is away for the exchange only, unless the old data has to go before.
+Result<RestoredData> replace_data(
+    const RestoreContext& context,
+    Restoration& restoration,
+    const DataPlaces& places,
+    bool& is_away)
+{
+    const auto& host = context.host;
+    const auto stop_server = [&] {
+        context.tell(cat("stopping the server of ", host.name));
+        // Hours may have passed.
+        const auto now =
+            copies::read_this_host(context.command.database, Deadline::after(cluster_limit));
+        return run_steps(
+            {[&] {
+                 return now ? check_host(
+                                  {context.command,
+                                   *now,
+                                   context.store,
+                                   context.tell,
+                                   context.stopped})
+                            : now.error();
+             },
+             [&] { return copies::keep_own_transactions(host.roles.database, host.server); },
+             [&] {
+                 is_away = true;
+                 return copies::take_server_away(host, Deadline::after(stop_limit));
+             }});
+    };
+    const auto discard = [&] {
+        context.tell(cat("reading ", restoration.backup().name, " before the old data goes"));
+        return run_steps(
+            {[&] { return restoration.read_backup(); },
+             stop_server,
+             [&] { return copies::empty_data(places); }});
+    };
+    auto done = run_steps(
+        {[&] { return copies::remove_new_data(places); },
+         [&] { return restoration.gather_logs(places.incoming); },
+         [&] { return context.command.discard ? discard() : Result<>(); }});
+    auto data = !done ? done.error()
+                      : restoration.make_data(
+                            places.incoming,
+                            copies::transactions_of_writer(host, Deadline::after(cluster_limit)),
+                            context.tell);
+    if (!data) {
+        return data;
+    }
+    done = run_steps(
+        {[&] {
+             return check_can_follow(context, restoration.backup(), data->position.transactions);
+         },
+         [&] { return is_away ? Result<>() : stop_server(); },
+         [&] { return copies::exchange_data(places); },
+         [&] { return copies::forget_replaced_data(host.roles.database); },
+         [&] {
+             return context.writer() != nullptr
+                        ? Result<>()
+                        : copies::note_restore(
+                              host, {wall_clock(), data->position.transactions, data->last_piece});
+         }});
+    return done ? data : std::move(done).error();
+}
+
+/// What this host has become; nothing until it takes part again.
+std::optional<std::string> word_of(const ThisHost& now)
+{
+    const auto* self = now.roles.find_host(now.name);
+    if (self == nullptr || !self->running) {
+        return std::nullopt;
+    }
+    if (self->promoted) {
+        return "is the writer";
+    }
+    return self->state == model::HostState::online ? std::optional<std::string>("replicates")
+                                                   : std::nullopt;
+}
+
+/// The old data goes when the host has joined the cluster with the new.
+std::string wait_until_joined(const RestoreContext& context, const DataPlaces& places)
+{
+    if (!context.host.enabled) {
+        return cat(
+            "starts with it when the database is up again (pcs resource enable ",
+            context.host.roles.database_clone,
+            "); its old data is in ",
+            places.outgoing,
+            " until you remove it (mmm_restore --remove-old)");
+    }
+    context.tell(cat("waiting until ", context.host.name, " takes part again"));
+    const auto deadline = Deadline::after(join_limit);
+    while (!deadline.passed() && !context.stopped()) {
+        const auto now = context.look_again();
+        if (const auto word = now ? word_of(*now) : std::nullopt) {
+            const auto removed = copies::remove_old_data(places);
+            return removed ? *word : cat(*word, "; ", removed.error().message);
+        }
+    }
+    return cat(
+        "does not take part yet (mmm_control why says why); its old data is still in ",
+        places.outgoing);
+}
+
+Outcome failed_on_host(const RestoreContext& context, const DataPlaces& places, const Error& error)
+{
+    static_cast<void>(copies::remove_new_data(places));
+    if (copies::exchange_state(places) == copies::Exchange::interrupted) {
+        return failed(
+            {error.code, cat(error.message, "; mmm_restore goes on with the exchange of data")});
+    }
+    const bool has_data = copies::is_there(cat(places.datadir, "/mysql"));
+    return failed(Error{
+        error.code,
+        has_data ? error.message
+                 : cat(error.message,
+                       "; this host has no data now: try again, or mmm_clone ",
+                       context.host.name)});
+}
+
+} // namespace
+
+Outcome finish_exchange(const RestoreContext& context)
+{
+    const auto& host = context.host;
+    const auto places = copies::places_of(host.server);
+    if (!places) {
+        return failed(places.error());
+    }
+    if (context.command.dry_run) {
+        return {
+            .text = "Plan: the exchange of data that was interrupted is finished. Nothing is "
+                    "changed.\n"};
+    }
+    context.tell("finishing the exchange of data that was interrupted");
+    auto finished = run_steps(
+        {[&] { return check_transfer(host); },
+         [&] { return copies::take_server_away(host, Deadline::after(stop_limit)); },
+         [&] { return copies::exchange_data(*places); },
+         [&] { return copies::forget_replaced_data(host.roles.database); },
+         [&] { return copies::let_server_back(host, Deadline::after(cluster_limit)); }});
+    if (!finished) {
+        return failed(finished.error());
+    }
+    const auto word = wait_until_joined(context, *places);
+    return {
+        .text = context.command.json
+                    ? cat(R"({"backup":"","host":)",
+                          json_text(host.name),
+                          R"(,"position":"","state":)",
+                          json_text(word),
+                          "}\n")
+                    : cat("OK: ",
+                          host.name,
+                          " has the data of the restore that was interrupted, and ",
+                          word,
+                          "\n")};
+}
+
+Outcome restore_host(const RestoreContext& context)
+{
+    const auto places = copies::places_of(context.host.server);
+    if (!places) {
+        return failed(places.error());
+    }
+    auto allowed = run_steps(
+        {[&] { return check_transfer(context.host); },
+         [&] { return check_host(context); },
+         [&] { return check_leftovers(context, *places); }});
+    auto restoration = allowed ? context.plan() : allowed.error();
+    if (!restoration) {
+        return failed(restoration.error());
+    }
+    const auto& backup = restoration->backup();
+    allowed = run_steps(
+        {[&] { return context.check_mark(backup, context.writer() != nullptr); },
+         [&] { return restoration->check_places(*places, context.command.discard); },
+         [&] { return check_can_follow(context, backup, backup.position.transactions); }});
+    if (!allowed) {
+        return failed(allowed.error());
+    }
+    if (context.command.dry_run) {
+        return planned(*restoration, cat("takes the place of ", places->datadir));
+    }
+    bool is_away = false;
+    const auto data = replace_data(context, *restoration, *places, is_away);
+    const auto back = is_away
+                          ? copies::let_server_back(context.host, Deadline::after(cluster_limit))
+                          : Result<>();
+    if (!data || !back) {
+        return data ? failed(back.error()) : failed_on_host(context, *places, data.error());
+    }
+    return restored(
+        context, context.host.name, backup.name, *data, wait_until_joined(context, *places));
+}
+
+} // namespace mmm::restore

@@ -1,0 +1,110 @@
+// SPDX-FileCopyrightText: mmm-ha contributors
+// SPDX-License-Identifier: GPL-2.0-or-later
+#include "mmm-compat/mmm_restore/restore_context.h"
+
+#include "lib/base/cat.h"
+#include "lib/base/json_text.h"
+#include "lib/copies/cluster_marks.h"
+#include "lib/copies/local_time.h"
+#include "lib/model/copies/cluster_restore_plan.h"
+
+#include <poll.h>
+
+#include <algorithm>
+
+namespace mmm::restore {
+
+Result<copies::Restoration> RestoreContext::plan() const
+{
+    auto made = copies::Restoration::plan(host.server, store, command.order);
+    for (const auto& warning : made ? made->warnings() : std::vector<std::string>()) {
+        tell(cat("warning: ", warning));
+    }
+    return made;
+}
+
+Result<> RestoreContext::check_mark(const model::Backup& backup, bool has_to_follow) const
+{
+    auto own = model::check_backup_mark(
+        backup.cluster,
+        copies::marks_of_cluster(host),
+        has_to_follow,
+        copies::adoption_command(host, backup.cluster));
+    return own ? own : std::move(own).error().during(store.where(backup.name));
+}
+
+Result<copies::ThisHost> RestoreContext::look_again() const
+{
+    constexpr int moment_ms = 500;
+    ::poll(nullptr, 0, moment_ms);
+    return copies::read_this_host(command.database, Deadline::after(cluster_limit));
+}
+
+const model::Host* RestoreContext::writer() const
+{
+    const auto found = std::ranges::find(host.roles.hosts, true, &model::Host::promoted);
+    return found == host.roles.hosts.end() ? nullptr : &*found;
+}
+
+Outcome failed(const Error& error)
+{
+    return {.messages = {error.message}, .exit_status = exit_failed};
+}
+
+Outcome planned(const copies::Restoration& restoration, const std::string& what)
+{
+    const auto& backup = restoration.backup();
+    const auto logs = restoration.logs_text();
+    return {
+        .text =
+            cat("Plan: the data of ",
+                backup.name,
+                " (",
+                backup.host,
+                ", up to ",
+                backup.position.to_text(),
+                ") ",
+                logs,
+                logs.empty() ? "" : " ",
+                what,
+                ". Nothing is changed.\n")};
+}
+
+Outcome restored(
+    const RestoreContext& context,
+    const std::string& who,
+    const std::string& backup,
+    const copies::RestoredData& data,
+    const std::string& word)
+{
+    if (context.command.json) {
+        return {
+            .text =
+                cat(R"({"backup":)",
+                    json_text(backup),
+                    R"(,"host":)",
+                    json_text(who),
+                    R"(,"position":)",
+                    json_text(data.position.to_text()),
+                    R"(,"transactions":)",
+                    data.transactions,
+                    R"(,"state":)",
+                    json_text(word),
+                    "}\n")};
+    }
+    return {
+        .text =
+            cat("OK: ",
+                who,
+                " has the data of ",
+                backup,
+                ", up to ",
+                data.position.to_text(),
+                data.last_time ? cat(" (written at ", copies::local_time_text(*data.last_time), ")")
+                               : "",
+                ", and ",
+                word,
+                "\n")};
+}
+
+} // namespace mmm::restore

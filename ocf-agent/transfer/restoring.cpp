@@ -1,0 +1,169 @@
+// SPDX-FileCopyrightText: mmm-ha contributors
+// SPDX-License-Identifier: GPL-2.0-or-later
+#include "ocf-agent/transfer/restoring.h"
+
+#include "lib/base/cat.h"
+#include "lib/base/clock.h"
+#include "lib/base/log.h"
+#include "lib/cluster/read_cluster_view.h"
+#include "lib/copies/data_places.h"
+#include "lib/copies/replaced_data.h"
+#include "lib/copies/restored_data.h"
+#include "lib/copies/steps.h"
+#include "lib/node/binlog_archive.h"
+#include "lib/node/log_files.h"
+#include "ocf-agent/transfer/host_data.h"
+#include "ocf-agent/transfer/notes.h"
+
+namespace mmm::transfer {
+
+namespace {
+
+using model::RestoreStep;
+
+/// Apart from those of mmm_clone, which may say that the host has no data.
+std::string restore_notes(const Order& order)
+{
+    return cat(order.database.resource, "-restore");
+}
+
+void tell_of_restore(const Order& order, model::TransferPhase phase, const std::string& message)
+{
+    const model::TransferState state{
+        .transfer = order.transfer, .phase = phase, .since = wall_clock(), .message = message};
+    log::failure(cluster::PacemakerTools().set_private_attribute(
+        model::restore_resource(*order.restore_step, order.database.resource),
+        state.to_text(),
+        Deadline::after(cluster_budget)));
+}
+
+/// Gives a model::RestoreNote as text.
+Result<std::string> make_restored_data(
+    const Order& order,
+    const copies::LocalServer& server,
+    const copies::DataPlaces& places,
+    const Stopped& stopped)
+{
+    const auto tell = [&](const std::string& line) {
+        tell_of_restore(order, model::TransferPhase::preparing, line);
+    };
+    tell("reading the logs");
+    const auto settings = copies::read_backup_settings(order.backup_settings, order.backups, "");
+    auto restoration =
+        !settings ? settings.error()
+        : order.restore
+            ? copies::Restoration::plan(server, copies::Store(*settings, stopped), *order.restore)
+            : order.restore.error();
+    if (!restoration) {
+        return std::move(restoration).error();
+    }
+    auto done = copies::run_steps(
+        {[&] { return copies::check_no_old_data(places); },
+         [&] { return restoration->check_places(places, false); },
+         [&] {
+             return write_notes(restore_notes(order), {order.transfer, Step::copying});
+         },
+         [&] { return copies::remove_new_data(places); },
+         [&] { return restoration->gather_logs(places.incoming); }});
+    const auto data = done ? restoration->make_data(places.incoming, {}, tell) : done.error();
+    done =
+        !data
+            ? data.error()
+            : copies::run_steps(
+                  {[&] { return mysql::write_back(places.incoming); },
+                   [&] {
+                       return write_notes(restore_notes(order), {order.transfer, Step::replacing});
+                   }});
+    if (!done) {
+        return std::move(done).error();
+    }
+    return model::RestoreNote{0, data->position.transactions, data->last_piece}.to_text();
+}
+
+Result<> exchange_restored_data(
+    const Order& order, const copies::LocalServer& server, const copies::DataPlaces& places)
+{
+    const auto& database = order.database.resource;
+    const auto notes = read_notes(restore_notes(order));
+    if (notes.transfer != order.transfer || notes.step == Step::copying) {
+        return Error{
+            Errc::conflict,
+            "it has no restored data; put it into standby, and clone it afterwards"};
+    }
+    if (notes.step == Step::ended) {
+        return {};
+    }
+    const auto there = TransferCluster(order).look_at_server(Deadline::after(cluster_budget));
+    if (!there || there->active) {
+        return there ? Error{Errc::conflict, "its server runs"} : there.error();
+    }
+    if (copies::exchange_state(places) == copies::Exchange::incoming) {
+        // The old data stays as a whole, whatever becomes of this.
+        log::failure(copies::keep_own_transactions(database, server));
+    }
+    // A host that is away, or a replica outside, may have the transactions that are given up here.
+    mysql::note_lost_own(database);
+    return copies::run_steps(
+        {[&] {
+             return copies::exchange_state(places) == copies::Exchange::done
+                        ? Result<>()
+                        : copies::exchange_data(places);
+         },
+         [&] { return copies::forget_replaced_data(database); },
+         [&] {
+             return write_notes(database, {order.transfer, Step::ended});
+         },
+         [&] {
+             return write_notes(restore_notes(order), {order.transfer, Step::ended});
+         }});
+}
+
+} // namespace
+
+void take_part_in_restore(const Order& order, const Stopped& stopped)
+{
+    const auto notes = read_notes(restore_notes(order));
+    const bool prepares = order.restore_step == RestoreStep::prepare;
+    if (prepares && notes.transfer == order.transfer && notes.step != Step::copying) {
+        return; // started again after a boot
+    }
+    const auto server = local_server(order);
+    const auto places = server ? copies::places_of(*server) : server.error();
+    Result<std::string> done = places ? Result<std::string>() : places.error();
+    if (done && prepares) {
+        done = make_restored_data(order, *server, *places, stopped);
+    } else if (done) {
+        const auto exchanged = exchange_restored_data(order, *server, *places);
+        done = exchanged ? done : exchanged.error();
+    }
+    tell_of_restore(
+        order,
+        done ? model::TransferPhase::done : model::TransferPhase::failed,
+        done ? *done : done.error().message);
+}
+
+void settle_restore(const Order& order)
+{
+    const auto notes = read_notes(restore_notes(order));
+    if (order.restore_step != RestoreStep::prepare || notes.transfer != order.transfer ||
+        notes.step == Step::ended) {
+        return;
+    }
+    const auto configuration = cluster::read_cluster_configuration(
+        cluster::PacemakerTools(), Deadline::after(cluster_budget));
+    if (!configuration ||
+        model::find_restore(*configuration, RestoreStep::exchange, order.database.resource) !=
+            nullptr) {
+        return;
+    }
+    const auto server = local_server(order);
+    const auto places = server ? copies::places_of(*server) : server.error();
+    log::failure(copies::run_steps(
+        {[&] {
+             return places ? write_notes(restore_notes(order), {order.transfer, Step::copying})
+                           : places.error();
+         },
+         [&] { return copies::remove_new_data(*places); }}));
+}
+
+} // namespace mmm::transfer
