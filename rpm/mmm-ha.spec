@@ -99,6 +99,7 @@ Summary:        MySQL and MariaDB master-master high availability - data of host
 Requires:       %{name}-resource-agents = %{version}
 Requires:       pacemaker-cli
 Recommends:     mariadb-backup
+Recommends:     zstd
 Conflicts:      mysql-mmm-tools
 
 %description tools
@@ -161,6 +162,15 @@ install -p -m 644 docs/*.md %{buildroot}%{_docdir}/%{name}/docs
 %postun snmp
 %systemd_postun_with_restart mmm-agentx.service
 
+%post tools
+%systemd_post mmm-archive-logs.timer mmm-archive-logs.service
+
+%preun tools
+%systemd_preun mmm-archive-logs.timer mmm-archive-logs.service
+
+%postun tools
+%systemd_postun_with_restart mmm-archive-logs.timer mmm-archive-logs.service
+
 %post metrics
 %systemd_post mmm-metrics.timer mmm-metrics.service mmm-metrics-listener.service
 %tmpfiles_create mmm-ha-metrics.conf
@@ -221,6 +231,8 @@ install -p -m 644 docs/*.md %{buildroot}%{_docdir}/%{name}/docs
 %{_mandir}/man8/mmm_backup.8*
 %{_mandir}/man8/mmm_clone.8*
 %{_mandir}/man8/mmm_restore.8*
+%{_unitdir}/mmm-archive-logs.service
+%{_unitdir}/mmm-archive-logs.timer
 
 %files snmp
 %license LICENSE

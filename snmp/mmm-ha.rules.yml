@@ -159,3 +159,31 @@ groups:
         annotations:
           summary: "The writer of {{ $labels.resource }} was lost and another one took over"
           description: "mmm_control history tells what it cost."
+
+      # Each node knows only what it has done itself, so one that is down is remembered for a day.
+      - alert: MmmBackupTooOld
+        expr: time() - max by (resource) (max_over_time(mmm_last_backup_timestamp_seconds[1d])) > 26 * 3600
+        for: 5m
+        labels:
+          severity: critical
+        annotations:
+          summary: "The database {{ $labels.resource }} has no backup of the last 26 hours"
+          description: "Type mmm_backup --if-spared on each host: one of them says why."
+
+      - alert: MmmBackupNotVerified
+        expr: time() - max by (resource) (max_over_time(mmm_last_backup_verification_timestamp_seconds[1d])) > 8 * 86400
+        for: 1h
+        labels:
+          severity: warning
+        annotations:
+          summary: "No backup of {{ $labels.resource }} has been verified for 8 days"
+          description: "Type mmm_backup --verify on a host."
+
+      - alert: MmmLogsNotArchived
+        expr: time() - max by (resource) (max_over_time(mmm_restorable_until_timestamp_seconds[1d])) > 300
+        for: 1m
+        labels:
+          severity: critical
+        annotations:
+          summary: "The last 5 minutes of {{ $labels.resource }} could not be restored"
+          description: "mmm_backup --archive-logs on the writer says why; mmm_backup --list, to when it could."

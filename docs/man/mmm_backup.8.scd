@@ -8,6 +8,7 @@ mmm_backup - copy the data of this host's server while it goes on
 
 *mmm_backup* [--dest-dir _DIRECTORY_] [--compress [gzip|zstd]] [--incremental] [--keep _N_] [--if-spared] [--writer] [--dry-run] [--json]++
 *mmm_backup* --verify [_BACKUP_] [--dest-dir _DIRECTORY_] [--work-dir _DIRECTORY_]++
+*mmm_backup* --archive-logs [--dest-dir _DIRECTORY_]++
 *mmm_backup* --list [--dest-dir _DIRECTORY_] [--json]
 
 # DESCRIPTION
@@ -24,8 +25,15 @@ Success is one line. *mmm_restore*(8) brings the data back.
 # OPTIONS
 
 *--dest-dir* _DIRECTORY_
-	The directory of the backups, which is made when missing. When not given: _backup_dir_ of this host in MMM's
-	mmm_tools.conf, else /var/backups/mmm-ha.
+	The directory of the backups, which is made when missing. When not given: what the settings say, else _backup_dir_
+	of this host in MMM's mmm_tools.conf, else /var/backups/mmm-ha.
+
+*--settings* _FILE_
+	Instead of /etc/mmm-ha/backup.cnf.
+
+*--archive-logs*
+	On the writer: adds the transactions since the last run, of whichever host, to the archive beside the backups. Other
+	hosts have nothing to do, unless they have what the writer's log lacks. *mmm-archive-logs.timer* runs it every 20 seconds.
 
 *--compress* [gzip|zstd]
 	Compresses, with zstd where it is installed.
@@ -35,7 +43,8 @@ Success is one line. *mmm_restore*(8) brings the data back.
 	for MySQL's CLONE, which is always full.
 
 *--keep* _N_
-	Afterwards removes all but the last _N_ backups, and what these build on.
+	Afterwards removes all but the last _N_ backups, and what these build on; and the archived logs that none of them
+	needs. Backups of other clusters stay.
 
 *--if-spared*
 	Does it only where this host is the one that can best be spared: a slave that is ONLINE, else the master that
@@ -45,14 +54,14 @@ Success is one line. *mmm_restore*(8) brings the data back.
 	Also when this host is the writer.
 
 *--verify* [_BACKUP_]
-	Restores the last backup, or this one, into a directory beside it, starts a server on it that nobody else reaches,
-	reads all rows of all tables, and compares with what was noted when the backup was taken.
+	Restores the last backup with the logs since, or this backup alone, into a directory beside it, starts a server on it
+	that nobody else reaches, reads all rows of all tables, and compares with what was noted when the backup was taken.
 
 *--work-dir* _DIRECTORY_
-	Where it is restored for that. The server's account has to get there.
+	Where it is restored for that. When not given: the directory of the backups, or /var/tmp if there is none.
 
 *--list*
-	Tells which backups there are.
+	Tells which backups there are, from when to when the database can be restored, and which files are gone.
 
 *--database* _RESOURCE_
 	Which database, where a cluster has several.
@@ -75,6 +84,16 @@ MMM's options *--host* (has to be this host), *--config* and *--copy-method* (ha
 :  the command line makes no sense
 |  *3*
 :  nothing was done: this host is the writer, or another one can be spared more easily
+
+# FILES
+
+/etc/mmm-ha/backup.cnf
+	An option file of mode 600 with the group *[backup]*. *directory* names the place of the backups; or *put*, *get*, *list*
+	and *remove* name commands for an object store. *encrypt* and *decrypt* name commands that all data goes through. See
+	backup.md among the documents.
+
+/var/lib/mmm-ha/mysql-_RESOURCE_.backups
+	The times that *mmm_metrics*(8) tells.
 
 # EXAMPLE
 

@@ -16,7 +16,12 @@ typed on any node of the cluster. At the end _HOST_ replicates from the writer, 
 
 The writer and the other hosts go on meanwhile. The data is that of a slave if one is well, else that of the other
 master, and the writer's only when there is nobody else. It is copied by the server's own tool (*mariadb-backup*(1),
-MySQL's CLONE), or by xtrabackup; the plan names the way, and says so when the server of the other host has to stand still.
+MySQL's CLONE), or by xtrabackup; the plan names the way, and says so when the server of the other host has to stand still,
+or when writes will wait. A master gets the data of a host only once that has caught up with the writer. The copy is compared
+with its source: it has to have the same tables, of every engine.
+
+MySQL's CLONE copies only InnoDB, and before 8.0.37 only between servers of one release. In these cases the other host first makes
+a whole copy on its own disk (_packed-clone_). With tables of other engines its server commits nothing meanwhile.
 
 The server of _HOST_ runs on until the new data is complete and checked, and its old data is removed when it replicates
 with the new. Where there is no room for both, *mmm_clone* asks whether the old data may go first.

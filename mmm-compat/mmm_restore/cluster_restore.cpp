@@ -354,7 +354,7 @@ private:
         const auto whole = wait_until_whole();
         auto outcome = restored(
             context_, "the cluster", backup_, data, cat(whole.value_or(""), absent_text()));
-        outcome.messages.emplace_back(
+        context_.tell(
             "note: each host keeps its old data until you type mmm_restore --remove-old there");
         return whole ? outcome : failed(whole.error());
     }

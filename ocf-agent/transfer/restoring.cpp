@@ -10,8 +10,8 @@
 #include "lib/copies/replaced_data.h"
 #include "lib/copies/restored_data.h"
 #include "lib/copies/steps.h"
-#include "lib/node/binlog_archive.h"
 #include "lib/node/log_files.h"
+#include "lib/node/note_store.h"
 #include "ocf-agent/transfer/host_data.h"
 #include "ocf-agent/transfer/notes.h"
 
@@ -101,8 +101,13 @@ Result<> exchange_restored_data(
         // The old data stays as a whole, whatever becomes of this.
         log::failure(copies::keep_own_transactions(database, server));
     }
-    // A host that is away, or a replica outside, may have the transactions that are given up here.
-    mysql::note_lost_own(database);
+    const auto begin_anew = [](model::HostNotes& own) {
+        own.term = {};
+        own.rolled_back = {};
+        own.unproven.reset();
+        // A host that is away, or a replica outside, may have the transactions that are given up.
+        own.has_lost_own = true;
+    };
     return copies::run_steps(
         {[&] {
              return copies::exchange_state(places) == copies::Exchange::done
@@ -110,6 +115,7 @@ Result<> exchange_restored_data(
                         : copies::exchange_data(places);
          },
          [&] { return copies::forget_replaced_data(database); },
+         [&] { return mysql::change_notes(database, begin_anew); },
          [&] {
              return write_notes(database, {order.transfer, Step::ended});
          },

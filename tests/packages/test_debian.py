@@ -54,7 +54,7 @@ class TheDebianPackages(Packages):
                          and not line.lstrip().startswith("#") and "daemon-reload" not in line]
                 others = [line for line in acted if re.search(r"mysql|mariadb|pacemaker|corosync|pcsd", line)]
                 self.assertEqual(others, [], f"{name} {script}")
-                if name not in ("mmm-ha-snmp", "mmm-ha-metrics"):
+                if name not in ("mmm-ha-snmp", "mmm-ha-metrics", "mmm-ha-tools"):
                     self.assertEqual(acted, [], f"{name} {script}")
 
 
@@ -126,14 +126,15 @@ class InACleanDebian(Packages):
             host.shell(WITH_SYSTEMD)
             self.assertEqual(self.told_systemd(host, lambda: host.install(self.older)), [])
             self.assertEqual(self.told_systemd(host, lambda: host.install(self.debs.values())),
-                             ["try-restart mmm-agentx.service",
+                             ["try-restart mmm-agentx.service", "try-restart mmm-archive-logs.service mmm-archive-logs.timer",
                               "try-restart mmm-metrics-listener.service mmm-metrics.service mmm-metrics.timer"])
 
     def test_a_removal_stops_what_watches_and_nothing_else(self):
         with root_over(self.installed) as host:
             host.shell(WITH_SYSTEMD)
             self.assertEqual(self.told_systemd(host, lambda: host.run("dpkg", "--remove", *self.debs)),
-                             ["stop mmm-agentx.service", "stop mmm-metrics.timer mmm-metrics-listener.service mmm-metrics.service"])
+                             ["stop mmm-agentx.service", "stop mmm-archive-logs.timer mmm-archive-logs.service",
+                              "stop mmm-metrics.timer mmm-metrics-listener.service mmm-metrics.service"])
 
     def test_a_removed_package_keeps_passwords_and_state(self):
         with root_over(self.installed) as host:

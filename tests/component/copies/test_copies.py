@@ -80,6 +80,9 @@ class Copies(unittest.TestCase):
     def incoming(self, server):
         return run_step(server, "places").split("\n")[0]
 
+    def restored(self, *arguments):
+        return run_step(self.replica, "restore", *arguments).split("\n")[0]
+
     def assert_same(self, server):
         wait_until(lambda: checksum(server) == checksum(self.writer), "both have the same rows")
 
@@ -154,9 +157,9 @@ class OfMariadb(Copies):
 
     def test_as_a_backup_is_proved_and_restored(self):
         folder = os.path.join(self.replica.folder, "backups")
-        _, _, position = run_step(self.writer, "back-up", folder, "gzip").split("\n")
+        _, _, position = run_step(self.writer, "back-up", folder, "compression=gzip").split("\n")
         self.assertEqual(run_step(self.writer, "verify", folder).split("\n")[1:], [])
-        self.assertEqual(run_step(self.replica, "restore", folder), position)
+        self.assertEqual(self.restored(folder), position)
         self.exchange(self.replica)
         self.follow(self.replica, self.writer)
         self.assert_same(self.replica)
@@ -165,9 +168,8 @@ class OfMariadb(Copies):
         folder = os.path.join(self.replica.folder, "backups")
         first = run_step(self.writer, "back-up", folder).split("\n")[0]
         self.writer.sql(INSERT)
-        wait_until(lambda: run_step(self.writer, "back-up", folder, "incremental").split("\n")[1] == first,
-                   "another second has begun")
-        self.assertEqual(run_step(self.replica, "restore", folder), self.writer.value("@@global.gtid_binlog_pos"))
+        self.assertEqual(run_step(self.writer, "back-up", folder, "incremental=1").split("\n")[1], first)
+        self.assertEqual(self.restored(folder), self.writer.value("@@global.gtid_binlog_pos"))
         self.exchange(self.replica)
         self.assertEqual(checksum(self.replica), checksum(self.writer))
 
@@ -177,9 +179,17 @@ class OfMariadb(Copies):
         self.writer.sql(INSERT)
         wanted, position = checksum(self.writer), self.writer.value("@@global.gtid_binlog_pos")
         self.writer.sql("DELETE FROM app.t")
-        self.assertEqual(run_step(self.replica, "restore", folder, f"{self.writer.datadir},{position}"), position)
+        self.assertEqual(self.restored(folder, f"logs={self.writer.datadir};gtid={position}"), position)
         self.exchange(self.replica)
         self.assertEqual(checksum(self.replica), wanted)
+
+
+class OfMariadb118(Copies):
+    """It ends when it has taken back half a commit."""
+
+    kind = "mariadb-11.8"
+    test_with_half_of_a_commit_goes_without_it = OfMariadb.test_with_half_of_a_commit_goes_without_it
+    insert_until_it_breaks = OfMariadb.insert_until_it_breaks
 
 
 class OfMysql(Copies):
@@ -197,7 +207,7 @@ class OfMysql(Copies):
         folder = os.path.join(self.replica.folder, "backups")
         _, _, position = run_step(self.writer, "back-up", folder).split("\n")
         self.assertEqual(run_step(self.writer, "verify", folder).split("\n")[1:], [])
-        self.assertEqual(run_step(self.replica, "restore", folder), position)
+        self.assertEqual(self.restored(folder), position)
         self.exchange(self.replica)
         self.follow(self.replica, self.writer)
         self.assert_same(self.replica)

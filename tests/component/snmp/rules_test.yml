@@ -255,3 +255,42 @@ tests:
               description: "mmm_control history tells what it cost."
       - eval_time: 25m
         alertname: MmmFailover
+  - name: backups and the archive grow old, by the node that has the latest
+    interval: 1h
+    input_series:
+      - series: 'mmm_last_backup_timestamp_seconds{resource="mysql",instance="m1"}'
+        values: "0x200"
+      - series: 'mmm_last_backup_timestamp_seconds{resource="mysql",instance="m2"}'
+        values: "7200x200"
+      - series: 'mmm_last_backup_verification_timestamp_seconds{resource="mysql",instance="m2"}'
+        values: "0x200"
+      - series: 'mmm_restorable_until_timestamp_seconds{resource="mysql",instance="m1"}'
+        values: "600x200"
+    alert_rule_test:
+      - eval_time: 27h
+        alertname: MmmBackupTooOld
+      - eval_time: 29h
+        alertname: MmmBackupTooOld
+        exp_alerts:
+          - exp_labels: {severity: critical, resource: mysql}
+            exp_annotations:
+              summary: "The database mysql has no backup of the last 26 hours"
+              description: "Type mmm_backup --if-spared on each host: one of them says why."
+      - eval_time: 191h
+        alertname: MmmBackupNotVerified
+      - eval_time: 194h
+        alertname: MmmBackupNotVerified
+        exp_alerts:
+          - exp_labels: {severity: warning, resource: mysql}
+            exp_annotations:
+              summary: "No backup of mysql has been verified for 8 days"
+              description: "Type mmm_backup --verify on a host."
+      - eval_time: 14m
+        alertname: MmmLogsNotArchived
+      - eval_time: 17m
+        alertname: MmmLogsNotArchived
+        exp_alerts:
+          - exp_labels: {severity: critical, resource: mysql}
+            exp_annotations:
+              summary: "The last 5 minutes of mysql could not be restored"
+              description: "mmm_backup --archive-logs on the writer says why; mmm_backup --list, to when it could."

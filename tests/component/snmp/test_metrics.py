@@ -69,6 +69,14 @@ class Printing(MetricsTest):
         self.assertEqual(self.sample(text, "mmm_writer_moves_total"), "2")
         self.assertEqual(self.sample(text, "mmm_last_move_interruption_seconds"), "2.345")
 
+    def test_tells_of_backups_only_what_the_node_knows(self):
+        self.assertNotIn("mmm_last_backup", self.run_it().stdout)
+        self.cluster.write("mysql-mysql.backups", "backed_up_at=1797562800\nverified_at=0\n")
+        text = self.run_it().stdout
+        self.assertEqual(self.sample(text, "mmm_last_backup_timestamp_seconds"), "1797562800")
+        self.assertEqual(self.sample(text, "mmm_last_backup_verification_timestamp_seconds"), "0")
+        self.assertNotIn("mmm_restorable_until", text)
+
     def test_of_a_dead_cluster_says_so_at_once(self):
         self.cluster.write("mysql-mysql.history", HISTORY)
         for scene in (self.cluster.dies, self.cluster.hangs):

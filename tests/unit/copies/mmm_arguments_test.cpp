@@ -67,12 +67,25 @@ TEST(MmmsRestore, SaysItsVersionWhenAskedForNothingElse)
     EXPECT_EQ(restore::parse_restore_command({"--version"}, "1.2")->text, "mmm_restore 1.2\n");
 }
 
-TEST(ARestoreCommand, WantsLogsToGoToAPointInTime)
+TEST(ARestoreCommand, NeedsNoLogsToGoToAPointInTime)
 {
-    EXPECT_FALSE(restore::parse_restore_command({"--to-time", "2026-12-18 05:00:00"}, "1"));
-    EXPECT_TRUE(
-        restore::parse_restore_command({"--to-time", "2026-12-18 05:00:00", "--logs", "/l"}, "1"));
-    EXPECT_FALSE(restore::parse_restore_command({"--mode", "data-only"}, "1"));
+    const auto command =
+        restore::parse_restore_command({"--cluster", "--to-time", "2026-12-18T04:30:00Z"}, "1");
+    ASSERT_TRUE(command);
+    EXPECT_EQ(command->order.wish.end.time, 1797568200);
+}
+
+TEST(ARestoreCommand, RefusesWhatMakesNoSense)
+{
+    for (const auto& arguments : std::vector<std::vector<std::string>>{
+             {"--mode", "data-only"},
+             {"--to-time", ""},
+             {"--to-gtid", ""},
+             {"--dest-dir", ""},
+             {"--cluster", "--discard"},
+             {"--serve", "/d", "--to-gtid", "0-1-1"}}) {
+        EXPECT_FALSE(restore::parse_restore_command(arguments, "1")) << arguments.front();
+    }
 }
 
 } // namespace

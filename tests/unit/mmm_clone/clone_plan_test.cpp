@@ -42,7 +42,7 @@ TEST(APlanForAHost, TakesTheDataOfASlaveFirstThenOfTheOtherMasterAndLastOfTheWri
 
 TEST(APlanForAHost, PrefersWhoDoesNotLagAndTakesNobodyWhoIsSetApart)
 {
-    EXPECT_EQ(source_for("M2", ACluster().says("slave1", "REPLICATION_DELAY")), "slave1");
+    EXPECT_EQ(source_for("slave1", ACluster().says("M2", "REPLICATION_DELAY")), "M2");
     EXPECT_EQ(source_for("slave1", ACluster().says("M2", "AWAITING_RECOVERY")), "M1");
     EXPECT_EQ(source_for("slave1", ACluster().says("M2", "REPLICATION_FAIL")), "M1");
 }
@@ -91,6 +91,49 @@ TEST(APlanForAHost, RatherTakesTheWritersDataThanHoldAServer)
     EXPECT_EQ(source_for("slave1", {}, looks), "M2") << "the writer is not held";
 }
 
+TEST(APlanForAHost, GivesAMasterRatherTheWritersDataThanThatOfAHostThatLags)
+{
+    EXPECT_EQ(source_for("M2", ACluster().says("slave1", "REPLICATION_DELAY")), "M1");
+    auto looks = looks_of_all();
+    looks["slave1"].lags = true;
+    EXPECT_EQ(source_for("M2", {}, looks), "M1");
+}
+
+TEST(APlanForAHost, SaysWhenWritesWaitForTheOnlyReplica)
+{
+    auto looks = looks_of_all();
+    for (auto& [host, look] : looks) {
+        look.holds_server = true;
+        look.is_lossless = true;
+    }
+    const auto said = [&](const ACluster& cluster) {
+        return to_text(*plan_clone(roles_of(cluster), looks, {.to = "slave1"}), {.to = "slave1"});
+    };
+    EXPECT_THAT(
+        said(ACluster().database_stopped("slave1")),
+        HasSubstr("Writes will wait while M2 is copied"));
+    EXPECT_THAT(said({}), testing::Not(HasSubstr("Writes will wait")));
+    looks["M2"].is_lossless = false;
+    EXPECT_THAT(
+        said(ACluster().database_stopped("slave1")), testing::Not(HasSubstr("Writes will wait")));
+}
+
+TEST(APlanForAHost, PacksACloneForAReleaseThatCannotFetchIt)
+{
+    const auto way = [](const std::string& from, const std::string& to) {
+        auto looks = looks_of_all();
+        looks["M2"].way = "clone";
+        looks["M2"].version = from;
+        looks["slave1"].version = to;
+        const auto plan = plan_clone(roles_of({}), looks, {.to = "slave1", .from = "M2"});
+        return plan ? plan->way : plan.error().message;
+    };
+    EXPECT_EQ(way("8.0.33", "8.0.33"), "clone");
+    EXPECT_EQ(way("8.0.40", "8.0.37"), "clone");
+    EXPECT_EQ(way("8.0.33", "8.0.40"), "packed-clone");
+    EXPECT_THAT(way("8.0.40", "8.0.33"), HasSubstr("data cannot go to an older server"));
+}
+
 TEST(APlanForAHost, KnowsWhetherThereIsRoomForBoth)
 {
     auto looks = looks_of_all();
@@ -129,7 +172,7 @@ TEST(APlanForAHost, CanBeReadByPrograms)
         to_json(*plan),
         R"({"event":"plan","to":"slave1","from":"M2","way":"mariadb-backup","from_writer":false,)"
         R"("holds_server":false,"bytes":10737418240,"old_bytes":11811160064,)"
-        R"("free_bytes":107374182400,"has_room":true,"seconds":103})");
+        R"("free_bytes":107374182400,"has_room":true,"seconds":103,"writes_wait":false})");
 }
 
 } // namespace

@@ -59,7 +59,7 @@ mmm_unit_test(model_control_test
     LIBRARIES mmm_model)
 mmm_unit_test(model_copies_test
     SOURCES copies/backup_set_test.cpp copies/copy_position_test.cpp copies/copy_way_test.cpp
-        copies/transfer_state_test.cpp
+        copies/restore_plan_test.cpp copies/transfer_state_test.cpp
     LIBRARIES mmm_model)
 mmm_unit_test(model_monitoring_test
     SOURCES monitoring/alert_event_test.cpp monitoring/metric_text_test.cpp
