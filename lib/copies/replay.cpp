@@ -24,6 +24,7 @@ constexpr std::chrono::milliseconds replay_interval{100};
 const std::vector<std::string> replay_arguments{
     "--server-id=4294967295", // a server leaves out what it takes for its own
     "--relay-log-recovery=0",
+    "--loose-slave-parallel-threads=0",
     "--loose-slave-parallel-workers=0",
     "--loose-replica-parallel-workers=0",
     "--loose-slave-skip-errors=OFF",
@@ -89,7 +90,7 @@ public:
             return rename_file(file, cat(folder, "/", names.back()));
         };
         const auto start = [&] {
-            const auto first = connection_.quoted(cat(seen_at, "/", names.front()));
+            const auto first = connection_.quoted(names.front());
             return run_statements(
                 connection_,
                 {cat(words_.change, ", RELAY_LOG_FILE=", first, ", RELAY_LOG_POS=4"),
