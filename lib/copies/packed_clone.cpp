@@ -17,6 +17,7 @@ namespace mmm::copies {
 namespace {
 
 constexpr std::chrono::seconds lock_answer_limit{120};
+constexpr std::chrono::minutes first_end_limit{10};
 
 /// CLONE LOCAL writes nothing into the server's own data directory, and where that is the root of a
 /// file system nothing else is on the same disk; AppArmor lets the server write nowhere else
@@ -75,10 +76,17 @@ Result<> clone_with_others(
          }});
 }
 
-/// A server has made them empty at its first start.
-Result<> fill_others(const std::string& others, const std::string& directory)
+/// The first server that starts on a clone makes those tables empty, so their files come after
+/// that.
+Result<> fill_others(
+    const LocalServer& server,
+    const std::string& others,
+    const std::string& directory,
+    const Stopped& stopped)
 {
-    const auto inventory = read_inventory(others);
+    auto first = ScratchServer::start(server, directory, stopped);
+    const auto ended = first ? first->end(Deadline::after(first_end_limit)) : first.error();
+    const auto inventory = ended ? read_inventory(others) : ended.error();
     if (!inventory) {
         return inventory.error();
     }
@@ -105,13 +113,12 @@ make_whole_clone(const LocalServer& server, const std::string& directory, const 
              return has_others ? clone_with_others(server, directory, others, stopped)
                                : clone_beside(server, directory, stopped);
          },
+         [&] { return has_others ? fill_others(server, others, directory, stopped) : Result<>(); },
          [&] {
              position = finish_copy(server, model::CopyWay::mysql_clone, directory, {}, stopped);
              return position ? Result<>() : position.error();
          },
-         [&] {
-             return has_others ? fill_others(others, directory) : check_clone_is_whole(directory);
-         }});
+         [&] { return has_others ? Result<>() : check_clone_is_whole(directory); }});
     const auto removed = remove_tree(others);
     done = done ? removed : done;
     return done ? position : std::move(done).error();

@@ -15,8 +15,9 @@ from support.durability import MovesOnAServer
 from support.every_statement import next_second
 from support.served_data import serving
 
-# What differs from run to run besides GTIDs and times.
-VARIABLE = ((r"\d{8}T\d{6}Z", "NAME"), (r"\d+\.\d [KM]iB", "SIZE"), (r"in \d+ s", "in N s"), (r"\d+ tables", "N tables"),
+# What differs from run to run besides GTIDs.
+VARIABLE = ((r"\d{4}-\d\d-\d\d \d\d:\d\d:\d\d", "TIME"),
+            (r"\d{8}T\d{6}Z", "NAME"), (r"\d+\.\d [KM]iB", "SIZE"), (r"in \d+ s", "in N s"), (r"\d+ tables", "N tables"),
             (r"(\d+-\d+-\d+,)+(?=\d+-\d+-\d+)", ""), (r"and M\d is the writer", "and M is the writer"))
 ORDERS = "SELECT COUNT(*), SUM(id) FROM app.orders"
 
@@ -61,8 +62,9 @@ class ThePageOnBackups(MovesOnAServer):
             printed = [self.terminals.enter_context(serving(command.host, *shlex.split(text)))]
         else:
             printed = self.run_on(command.host, "sh", "-c", f"exec 2>&1; {text}", within=400).splitlines()
-        self.assertTrue(not command.printed or is_as_shown(plain(command.printed), plain(printed)),
-                        f"{command.host}# {text}: {printed}")
+        with self.subTest(text):
+            self.assertTrue(not command.printed or is_as_shown(plain(command.printed), plain(printed)),
+                            f"{command.host}# {text}: {printed}")
 
     def wait_until_archived(self):
         second = next_second()
