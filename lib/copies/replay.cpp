@@ -3,16 +3,22 @@
 #include "lib/copies/replay.h"
 
 #include "lib/base/cat.h"
+#include "lib/base/guarded_path.h"
 #include "lib/base/text.h"
 #include "lib/copies/file_moves.h"
 #include "lib/copies/finish_copy.h"
 #include "lib/copies/host_files.h"
 #include "lib/copies/scratch_server.h"
 #include "lib/copies/steps.h"
+#include "lib/model/copies/logged_transaction.h"
 #include "lib/model/server/privileges.h"
+
+#include <fcntl.h>
+#include <unistd.h>
 
 #include <algorithm>
 #include <filesystem>
+#include <utility>
 
 namespace mmm::copies {
 
@@ -63,6 +69,30 @@ ReplayWords replay_words(const std::string& version)
          " REPLICATE_WILD_IGNORE_TABLE=(), REPLICATE_REWRITE_DB=()"}};
 }
 
+/// Takes the strict modes from the next statement of a relay log. Whether there was one.
+bool relax_statement(const std::string& path, std::uint64_t offset)
+{
+    constexpr std::size_t largest_statement = 1 << 24;
+    const auto file = open_guarded(path, O_RDWR);
+    const auto read = [&](std::size_t size) {
+        std::string bytes(std::min(size, largest_statement), '\0');
+        const auto got =
+            ::pread(file.get(), bytes.data(), bytes.size(), static_cast<off_t>(offset));
+        return std::cmp_equal(got, size) ? bytes : std::string();
+    };
+    // The events that begin a file and a transaction may be in front of the statement.
+    for (int events = 0; events < 4 && file.get() >= 0; ++events) {
+        const auto size =
+            model::head_of_event(read(model::event_head_size)).value_or(model::EventHead()).size;
+        if (const auto event = model::without_strict_mode(read(size))) {
+            return std::cmp_equal(
+                ::pwrite(file.get(), event->data(), size, static_cast<off_t>(offset)), size);
+        }
+        offset += size;
+    }
+    return false;
+}
+
 class Replay {
 public:
     Replay(ScratchServer& scratch, db::Connection connection, const LogSpool& spool)
@@ -80,6 +110,7 @@ public:
         if (auto reset = connection_.execute(cat("RESET ", words_.replica, " ALL")); !reset) {
             return reset;
         }
+        folder_ = folder;
         std::vector<std::string> names;
         std::string index;
         const auto place = [&](const std::string& file) {
@@ -152,6 +183,21 @@ private:
         return rows ? Result<>() : rows.error();
     }
 
+    /// In a strict mode MariaDB makes an error of its warning that it ignores the DATA DIRECTORY of
+    /// a new table. The writer has taken the statement, so that mode has nothing else to object to.
+    bool relax_directory(const db::Rows& status)
+    {
+        constexpr std::string_view option_ignored = "1618";
+        const auto file = std::filesystem::path(status.text(0, "Relay_Log_File")).filename();
+        const auto& offset = status.text(0, "Relay_Log_Pos");
+        const auto place = cat(file.string(), ":", offset);
+        return status.text(0, "Last_SQL_Errno") == option_ignored &&
+               std::exchange(relaxed_, place) != place &&
+               relax_statement(
+                   cat(folder_, "/", file.string()),
+                   parse_number<std::uint64_t>(offset).value_or(0));
+    }
+
     /// No copy has the rows of a MEMORY table, and none is there after a start: the applier goes on
     /// when it misses one. It has no such setting for single tables.
     Result<> look_at_applier(const db::Rows& status)
@@ -160,6 +206,9 @@ private:
         if (status.text(0, "Slave_SQL_Running") == "Yes" ||
             status.text(0, "Replica_SQL_Running") == "Yes") {
             return {};
+        }
+        if (relax_directory(status)) {
+            return connection_.execute(cat("START ", words_.replica, " SQL_THREAD"));
         }
         const auto& error = status.text(0, "Last_SQL_Error");
         const auto logged = cat(error, "; ", scratch_.errors());
@@ -202,7 +251,9 @@ private:
     db::Connection connection_;
     ReplayWords words_;
     const LogSpool& spool_;
+    std::string folder_;
     std::uint64_t last_size_ = 0;
+    std::string relaxed_; ///< the place of the last statement that was given a second try
     std::vector<std::string> memory_tables_;
 };
 

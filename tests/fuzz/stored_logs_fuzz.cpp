@@ -18,6 +18,8 @@ void read_events(std::string_view log)
         if (head->size > log.size() - at) {
             return;
         }
+        const auto relaxed = without_strict_mode(std::string(log.substr(at, head->size)));
+        require(!relaxed || (relaxed->size() == head->size && !without_strict_mode(*relaxed)));
         const auto found = grouper.add(*head, log.substr(at, head->size), at);
         if (found && *found) {
             require((*found)->begin < (*found)->end && (*found)->end <= log.size());

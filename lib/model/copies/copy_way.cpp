@@ -148,8 +148,9 @@ Result<CopyChoice> choose_copy_way(const CopySource& source)
             cat(source.host,
                 " has tables outside of its data directory (",
                 tables_text(source.elsewhere),
-                "), which MySQL's copy would not bring along; move each there first: ALTER TABLE "
-                "... TABLESPACE=innodb_file_per_table")};
+                "), which MySQL's copy would not bring along; first put the rows of each into a "
+                "new "
+                "table there: CREATE TABLE ... LIKE, INSERT ... SELECT, RENAME TABLE")};
     }
     return choice;
 }

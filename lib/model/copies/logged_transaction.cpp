@@ -33,6 +33,19 @@ constexpr unsigned compressed_query = 165;
 constexpr std::size_t uuid_bytes = 16;
 constexpr std::size_t checksum_bytes = 4;
 
+std::uint32_t checksum_of_event(std::string_view event)
+{
+    constexpr std::uint32_t crc32_polynomial = 0xedb88320;
+    std::uint32_t sum = ~0U;
+    for (const char byte : event.substr(0, event.size() - checksum_bytes)) {
+        sum ^= static_cast<unsigned char>(byte);
+        for (int bit = 0; bit < 8; ++bit) {
+            sum = (sum >> 1U) ^ ((sum & 1U) * crc32_polynomial);
+        }
+    }
+    return ~sum;
+}
+
 /// Reads an event field by field. Behind its end there are zeros, and has_failed() says so.
 class EventFields {
 public:
@@ -229,6 +242,31 @@ std::optional<EventHead> head_of_event(std::string_view bytes)
     head.size = static_cast<std::uint32_t>(fields.number(4));
     return bytes.size() >= event_head_size && head.size >= event_head_size ? std::optional(head)
                                                                            : std::nullopt;
+}
+
+std::optional<std::string> without_strict_mode(std::string event)
+{
+    // The variables of a statement begin with its flags and its sql_mode, each behind its code.
+    constexpr std::size_t flags_code_at = event_head_size + 13;
+    constexpr std::size_t mode_code_at = flags_code_at + 5;
+    constexpr std::size_t strict_byte_at = mode_code_at + 3;
+    constexpr char strict_bits = 0x60;
+    const auto type = head_of_event(event).value_or(EventHead()).type;
+    if ((type != event_type::query && type != event_type::compressed_query) ||
+        event.size() <= strict_byte_at + checksum_bytes || event[flags_code_at] != 0 ||
+        event[mode_code_at] != 1 || (event[strict_byte_at] & strict_bits) == 0) {
+        return std::nullopt;
+    }
+    const auto sum_at = event.size() - checksum_bytes;
+    const bool has_checksum =
+        EventFields(std::string_view(event).substr(sum_at)).number(checksum_bytes) ==
+        checksum_of_event(event);
+    event[strict_byte_at] = static_cast<char>(event[strict_byte_at] & ~strict_bits);
+    const auto sum = checksum_of_event(event);
+    for (std::size_t i = 0; has_checksum && i < checksum_bytes; ++i) {
+        event[sum_at + i] = static_cast<char>(sum >> (8 * i));
+    }
+    return event;
 }
 
 Result<Transactions> logged_before(std::string_view event)

@@ -10,6 +10,7 @@
 #include <cstddef>
 #include <cstdint>
 #include <optional>
+#include <string>
 #include <string_view>
 
 namespace mmm::model {
@@ -32,6 +33,10 @@ std::optional<EventHead> head_of_event(std::string_view bytes);
 /// What the server had logged before a file, by the whole second event of that file. Errors:
 /// unsupported for a log that is encrypted or has no GTIDs; malformed_input.
 Result<Transactions> logged_before(std::string_view event);
+
+/// The same whole event of a statement, without the strict modes in its sql_mode. Nothing for any
+/// other event, or one that has no such mode. A damaged event stays one with a wrong checksum.
+std::optional<std::string> without_strict_mode(std::string event);
 
 struct LoggedTransaction {
     Transactions gtid;

@@ -184,8 +184,11 @@ class ARestore(Archiving):
         """Its two files, with the lines that the release wrote."""
         rows, folder = self.insert(), os.path.join(self.store, "20261218T030000Z")
         os.mkdir(folder)
-        subprocess.run(f"mariadb-backup --defaults-file={option_file(self.writer)} --user=root --backup --stream=mbstream "
-                       f"--slave-info | gzip -c -1 >{folder}/data", shell=True, check=True, capture_output=True, cwd=folder)
+        done = subprocess.run(
+            ["bash", "-o", "pipefail", "-c", f"mariadb-backup --defaults-file={option_file(self.writer)} --user=root --backup "
+             f"--socket={self.writer.socket} --stream=mbstream --slave-info | gzip -c -1 >{folder}/data"],
+            check=False, capture_output=True, text=True, cwd=folder)
+        self.assertEqual(done.returncode, 0, done.stderr[-800:])
         log = self.writer.sql("SHOW MASTER STATUS")[0]
         write(os.path.join(folder, "about"), (
             f"base=\nbytes={os.path.getsize(folder + '/data')}\ncompression=gzip\ndata_bytes=50000000\nformat=1\nhost=slave1\n"
@@ -319,7 +322,7 @@ class OfMysql(Archiving):
         write(about, "".join(line for line in read(about).splitlines(True) if "sha256" not in line), "root")
         self.assertIn("has left tables empty that are not InnoDB's: app.old", self.refusal(self.replica, "restore", self.store))
         self.restore(self.store, allow_empty=1)
-        self.assertEqual(self.replica.value("@@max_connections"), 77)
+        self.assertRegex(read(os.path.join(self.replica.datadir, "mysqld-auto.cnf")), '"max_connections".{1,20}"77"')
 
     def test_refuses_a_table_that_clone_cannot_bring(self):
         elsewhere = self.new_folder()
@@ -330,7 +333,7 @@ class OfMysql(Archiving):
         self.addCleanup(self.writer.sql, "DROP TABLE app.far")
         self.writer.sql(f"CREATE TABLE app.far (i INT) DATA DIRECTORY='{elsewhere}'")
         self.assertIn("outside of its data directory (app.far)", self.refusal(self.writer, "back-up", self.store))
-        self.writer.sql("ALTER TABLE app.far TABLESPACE=innodb_file_per_table")
+        self.writer.sql("CREATE TABLE app.near LIKE app.far", "DROP TABLE app.far", "RENAME TABLE app.near TO app.far")
         self.assertEqual(run_step(self.writer, "choose"), "clone")
 
 

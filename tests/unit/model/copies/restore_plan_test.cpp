@@ -37,7 +37,7 @@ LoggedTransaction of_mysql(int number)
 Backup taken(std::int64_t time, const std::string& position)
 {
     Backup backup;
-    backup.name = std::to_string(time);
+    backup.name = std::to_string(1000 + time); // names are in the order of time
     backup.taken_at = time;
     backup.position.transactions = at(position);
     return backup;
@@ -86,7 +86,7 @@ planned(const std::vector<Backup>& backups, const ArchiveIndex& archive, Restore
     if (!plan) {
         return plan.error().message;
     }
-    auto text = plan->chain.back().name + ":";
+    auto text = std::to_string(plan->chain.back().taken_at) + ":";
     for (const auto& each : plan->pieces) {
         text += " " + std::to_string(each.piece.number);
     }
