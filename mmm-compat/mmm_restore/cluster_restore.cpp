@@ -362,15 +362,22 @@ private:
     [[nodiscard]] Result<std::string> wait_until_whole() const
     {
         const auto deadline = Deadline::after(join_limit);
+        const auto is_apart = [&](const model::Host& host) {
+            return contains(hosts_.present, host.name) && host.why() == model::HostReason::quarantine;
+        };
+        const auto is_settled = [&](const model::Host& host) {
+            return !contains(hosts_.present, host.name) ||
+                   host.state == model::HostState::admin_offline ||
+                   (host.running && (host.state == model::HostState::online || is_apart(host)));
+        };
         while (!deadline.passed() && !context_.stopped()) {
             const auto now = context_.look_again();
             const auto hosts = now ? now->roles.hosts : std::vector<model::Host>();
             const auto writer = std::ranges::find(hosts, true, &model::Host::promoted);
-            if (writer != hosts.end() && std::ranges::all_of(hosts, [&](const model::Host& host) {
-                    return !contains(hosts_.present, host.name) ||
-                           host.state == model::HostState::admin_offline ||
-                           (host.running && host.state == model::HostState::online);
-                })) {
+            if (writer != hosts.end() && std::ranges::all_of(hosts, is_settled)) {
+                if (std::ranges::any_of(hosts, is_apart)) {
+                    break;
+                }
                 return cat(writer->name, " is the writer");
             }
         }

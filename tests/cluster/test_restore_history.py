@@ -28,7 +28,9 @@ class MariaDB1011(MovesOnAServer):
     def setUp(self):
         super().setUp()
         self.store, self.moments = os.path.join(self.folder, "store"), []
-        self.random, self.work = random.Random(SEED), Workload(SEED, self.server)
+        self.random = random.Random(SEED)
+        # Each start of MySQL with a MEMORY table puts its host in quarantine (docs/mysql.md).
+        self.work = Workload(SEED, self.server, with_memory=self.server.startswith("mariadb"))
 
     def state(self, node):
         return state_of(lambda statements: rows_in(lab("sql", node, ";".join(statements))), self.server)
