@@ -175,7 +175,8 @@ Result<> Store::remove_folder(const std::string& folder, std::string_view last) 
     if (!names) {
         return std::move(names).error();
     }
-    std::stable_partition(names->begin(), names->end(), [&](const std::string& name) { return name != last; });
+    std::stable_partition(
+        names->begin(), names->end(), [&](const std::string& name) { return name != last; });
     const auto removed = for_each_step(
         *names, [&](const std::string& name) { return remove(cat(folder, "/", name)); });
     return removed && is_directory() ? remove(folder) : removed;

@@ -363,7 +363,8 @@ private:
     {
         const auto deadline = Deadline::after(join_limit);
         const auto is_apart = [&](const model::Host& host) {
-            return contains(hosts_.present, host.name) && host.why() == model::HostReason::quarantine;
+            return contains(hosts_.present, host.name) &&
+                   host.why() == model::HostReason::quarantine;
         };
         const auto is_settled = [&](const model::Host& host) {
             return !contains(hosts_.present, host.name) ||
