@@ -261,6 +261,8 @@ Result<model::ServerFacts> parse_mysql_facts(
     // On the way from one mode to the other some transactions have no id: places tell then.
     facts.uses_gtid = variables.text(0, "gtid_mode") == "ON";
     facts.semi_sync = parse_mysql_semi_sync(answers.semi_sync);
+    facts.semi_sync.has_other_receivers =
+        !receiving_channels(answers.replica_status, dialect).empty();
     if (!answers.binlog_status.empty()) {
         facts.binlog_place = {
             answers.binlog_status.text(0, "File"),
@@ -296,6 +298,18 @@ Result<model::ServerFacts> parse_mysql_facts(
     facts.purged = std::move(*purged);
     facts.fed_in = fed_by_channels(answers.replica_status, dialect, facts);
     return facts;
+}
+
+std::vector<std::string> receiving_channels(const Rows& replica_status, const MysqlDialect& dialect)
+{
+    std::vector<std::string> names;
+    for (std::size_t row = 0; row < replica_status.size(); ++row) {
+        const StatusRow channel(replica_status, row, dialect);
+        if (!channel.text("Channel_Name").empty() && channel.text("#_IO_Running") != "No") {
+            names.push_back(channel.text("Channel_Name"));
+        }
+    }
+    return names;
 }
 
 } // namespace mmm::db

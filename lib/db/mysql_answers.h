@@ -57,4 +57,8 @@ void add_filters(
 /// The text of one row of an answer to SHOW VARIABLES or SHOW STATUS; empty when there is none.
 std::string variable_value(const Rows& variables, std::string_view name);
 
+/// The named channels whose receivers run.
+std::vector<std::string>
+receiving_channels(const Rows& replica_status, const MysqlDialect& dialect);
+
 } // namespace mmm::db

@@ -81,11 +81,7 @@ public:
 
     Result<> apply_relay_log(const model::LogPlace& from) override;
 
-    Result<> start_replication(Receipt receipt) override
-    {
-        auto acknowledging = acknowledge_received(connection(), receipt == Receipt::acknowledged);
-        return acknowledging ? tell("START") : std::move(acknowledging);
-    }
+    Result<> start_replication(Receipt receipt) override;
 
     Result<> stop_replication() override
     {
@@ -191,6 +187,28 @@ Result<> MysqlServer::read_relay_log(model::ServerFacts& facts, Deadline deadlin
     link->first_unapplied = scan.first_unapplied();
     link->relay_log_read = true;
     return {};
+}
+
+/// See SemiSync::has_other_receivers.
+Result<> MysqlServer::start_replication(Receipt receipt)
+{
+    const auto status = connection().query(std::string(dialect_.show_replica_status));
+    if (!status) {
+        return status.error();
+    }
+    const auto others = receiving_channels(*status, dialect_);
+    const auto before = others.empty() ? Result(model::ServerFacts{}) : read_facts();
+    auto done =
+        acknowledge_received(connection(), receipt == Receipt::acknowledged && others.empty());
+    if (done && before && before->semi_sync.replica_enabled) {
+        for (const auto& name : others) { // they have agreed on semi-sync with their sources
+            const auto receiver =
+                cat(dialect_.replica, " IO_THREAD FOR CHANNEL ", connection().quoted(name));
+            done = done ? connection().execute(cat("STOP ", receiver)) : std::move(done);
+            done = done ? connection().execute(cat("START ", receiver)) : std::move(done);
+        }
+    }
+    return done ? tell("START") : std::move(done);
 }
 
 Result<model::ServerSettings> MysqlServer::read_variables()

@@ -90,7 +90,7 @@ std::string when_writes_wait(
     }
     const auto is_needed = [&](const std::string& name) {
         const auto acknowledges = [](const Host& host) {
-            return host.running && !host.promoted &&
+            return host.running && !host.promoted && host.bystander.empty() &&
                    (host.state == HostState::online || host.state == HostState::replication_delay);
         };
         return look.is_lossless && std::ranges::all_of(roles.hosts, [&](const Host& host) {
@@ -115,6 +115,9 @@ std::string obstacle(const Host& host, const Looks& looks, const model::Transfer
     }
     if (!host.running) {
         return "its server does not run";
+    }
+    if (!host.bystander.empty()) {
+        return cat("is a bystander: ", host.bystander);
     }
     if (look == looks.end()) {
         return "tells nothing of its data (is mmm-ha up to date there?)";

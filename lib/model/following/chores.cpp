@@ -42,6 +42,9 @@ Reconciliation reconcile_receiver(const ReplicaSituation& at)
             Chore::restart_receiver,
             "the replica does not acknowledge what it receives: starting its receiver again"};
     }
+    if (self.semi_sync.has_other_receivers && self.semi_sync.replica_enabled) {
+        return {Chore::restart_receiver};
+    }
     if (finds_no_place(self)) {
         return {
             Chore::make_room,

@@ -45,7 +45,7 @@ bool stops_at_copy_of_feed(const ServerFacts& self)
 bool receives_silently(const ServerFacts& self)
 {
     return self.link && self.link->receiver == Receiver::running && self.semi_sync.available &&
-           !self.semi_sync.replica_enabled;
+           !self.semi_sync.replica_enabled && !self.semi_sync.has_other_receivers;
 }
 
 bool finds_no_place(const ServerFacts& self)

@@ -120,6 +120,9 @@ struct SemiSync {
     unsigned replicas = 0;          ///< connected ones that acknowledge
     unsigned waiting = 0;           ///< sessions whose commit waits
     std::uint64_t acknowledged = 0; ///< commits so far that a replica has acknowledged
+    /// MySQL: a named channel receives. The plugin keeps one state for all channels, which break
+    /// each other unless none acknowledges.
+    bool has_other_receivers = false;
 
     bool operator==(const SemiSync&) const = default;
 };

@@ -160,11 +160,11 @@ void look_at_neighbours(
         return;
     }
     const auto told = last.at_ms == 0 ? told_before(call) : last.hosts;
-    const auto missed = missed_masters(call, settings, facts);
+    auto missed = missed_masters(call, settings, facts);
     if (missed != told) {
         if (const auto done = tell(call, missed); !done) {
             log::warning(done.error().message);
-            return;
+            missed = "(unknown)"; // a tool that fails may have written all the same
         }
     }
     update_agent_state(resource, [&](AgentState& state) { state.missed = {missed, uptime_ms()}; });

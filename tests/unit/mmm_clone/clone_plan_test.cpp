@@ -47,6 +47,13 @@ TEST(APlanForAHost, PrefersWhoDoesNotLagAndTakesNobodyWhoIsSetApart)
     EXPECT_EQ(source_for("slave1", ACluster().says("M2", "REPLICATION_FAIL")), "M1");
 }
 
+TEST(APlanForAHost, TakesNoDataOfABystander)
+{
+    ACluster cluster;
+    cluster.node("slave1").attributes["mmm-bystander-mysql"] = "it filters";
+    EXPECT_EQ(source_for("M2", cluster), "M1");
+}
+
 TEST(APlanForAHost, SaysWhenTheWriterGivesItsData)
 {
     const auto plan =

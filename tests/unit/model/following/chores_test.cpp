@@ -76,6 +76,17 @@ TEST_F(AFollower, FollowsAnewWhenItsOwnFeedHasComeBackRoundTheRing)
     EXPECT_EQ(chore(), Chore::follow);
 }
 
+TEST_F(AFollower, OfMysqlAcknowledgesOnlyWhileNoOtherChannelReceives)
+{
+    auto& semi_sync = at_.self.facts->semi_sync;
+    semi_sync.available = semi_sync.replica_enabled = semi_sync.has_other_receivers = true;
+    EXPECT_EQ(chore(), Chore::restart_receiver);
+    semi_sync.replica_enabled = false;
+    EXPECT_EQ(chore(), Chore::nothing);
+    semi_sync.has_other_receivers = false;
+    EXPECT_EQ(chore(), Chore::restart_receiver);
+}
+
 TEST(ABystander, IsASlaveThatCannotHandOnAllThatItGets)
 {
     EXPECT_EQ(why_bystander(Host("s1").follows("m1"), ""), "");
