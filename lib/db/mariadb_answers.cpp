@@ -199,6 +199,7 @@ parse_facts(const std::string& version, const Rows& variables, const Rows& statu
     for (std::size_t row = 0; row < status.size(); ++row) {
         if (!status.text(row, "Connection_name").empty()) {
             has_named_connection = true;
+            facts.semi_sync.has_other_receivers |= status.text(row, "Slave_IO_Running") != "No";
             continue;
         }
         auto link = parse_link(status, row, left_out);

@@ -98,7 +98,7 @@ Result<> set_receipts(Connection& connection, bool is_on)
 {
     constexpr std::string_view variable = "rpl_semi_sync_slave_enabled";
     const auto switched =
-        switch_in_a_pause(connection, &NamedConnection::receives, variable, is_on);
+        switch_in_a_pause(connection, &NamedConnection::receives, variable, false);
     if (!switched || *switched) {
         return switched ? Result<>() : switched.error();
     }

@@ -18,8 +18,8 @@ Result<> execute_without_replication(Connection& connection, const std::string& 
 /// gtid_strict_mode that link would stop at the second copy.
 Result<> pass_over_copies_of_feeds(Connection& connection);
 
-/// Sets whether receivers acknowledge. A receiver that runs during the change misreads the next
-/// event, and stops (seen on 10.11.19).
+/// Sets whether receivers acknowledge: never while a named connection receives, see
+/// SemiSync::has_other_receivers. A receiver that runs during the change misreads the next event.
 Result<> set_receipts(Connection& connection, bool is_on);
 
 } // namespace mmm::db

@@ -54,8 +54,9 @@ void look_at_variables(
              true});
     }
     if (self.facts->semi_sync.has_other_receivers && self.facts->read_only) {
-        doubts.push_back({"a named channel receives, and MySQL cannot acknowledge commits beside "
-                          "it; let the writer have that channel"});
+        doubts.push_back(
+            {"a named channel receives, and a server cannot acknowledge commits beside "
+             "it; let the writer have that channel"});
     }
     // A server whose commits wait does not tell the filters of its log.
     const auto log_fault = read && read->variables.contains("binlog_do_db")

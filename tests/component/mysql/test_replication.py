@@ -84,9 +84,9 @@ class WhatAMasterGotFromASlaveThatIsLost(Replication):
 
     def test_is_told_and_does_not_set_it_apart(self):
         self.assertRegex(self.get("FLUSH PRIVILEGES"),
-                         r"m2 has fetched what another host wrote .* changed nothing: FLUSH PRIVILEGES")
+                         r"m2 has replicated transactions from a read-only host; they changed no data: FLUSH PRIVILEGES")
         self.wait_for_source(self.m2, "m1")
-        self.assertNotIn("wrote", self.monitor(self.m2).log)
+        self.assertNotIn("read-only host", self.monitor(self.m2).log)
 
     def test_sets_it_apart_when_it_changed_data(self):
         self.get("CREATE USER only_here@localhost")

@@ -76,7 +76,7 @@ TEST_F(AFollower, FollowsAnewWhenItsOwnFeedHasComeBackRoundTheRing)
     EXPECT_EQ(chore(), Chore::follow);
 }
 
-TEST_F(AFollower, OfMysqlAcknowledgesOnlyWhileNoOtherChannelReceives)
+TEST_F(AFollower, AcknowledgesOnlyWhileNoOtherChannelReceives)
 {
     auto& semi_sync = at_.self.facts->semi_sync;
     semi_sync.available = semi_sync.replica_enabled = semi_sync.has_other_receivers = true;
