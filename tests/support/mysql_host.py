@@ -44,7 +44,6 @@ echo "${0##*/} $*" >>/run/cluster-calls
 case "$*" in
 *--name=mmm-admin-mysql*--query*) cat /run/admin-order 2>/dev/null ;;
 *--node=m1*--name=mmm-writer-mysql*--query*) cat /run/writer-record 2>/dev/null ;;
-*--node=m2*--name=mmm-writer-mysql*--query*) cat /run/writer-record-of-m2 2>/dev/null ;;
 *--name=mmm-unproven-mysql*--query*) cat /run/unproven 2>/dev/null ;;
 *--name=mmm-opened-mysql*--query*) grep -qx mmm-follower "/proc/$PPID/comm" && cat /run/opening 2>/dev/null ;;
 esac

@@ -18,8 +18,9 @@ bool shall_roll_back(const StartSituation& situation)
     if (situation.coming_writer == situation.self) {
         return false;
     }
-    const bool has_writer = situation.is_promoted_already && situation.term &&
-                            situation.term->writer == situation.coming_writer;
+    // The cluster also counts a host as promoted whose promotion has failed: the record tells.
+    const bool has_writer = situation.is_promoted_already && !situation.coming_writer.empty() &&
+                            (!situation.term || situation.term->writer == situation.coming_writer);
     return has_writer || later_term(situation) != nullptr;
 }
 

@@ -72,9 +72,6 @@ class ACrashedLog(MysqlTest):
         self.promote(self.host)
         self.host.sql("CREATE DATABASE more")
         self.host.signal(signal.SIGKILL)
-        self.record = self.host.root("/run/writer-record-of-m2")
-        with open(self.record, "w", encoding="utf-8") as file:
-            file.write("move=2;writer=m2;durability=available;former=m1;first=1")
 
     def copies(self):
         return self.host.run("ls", "/var/lib/mmm-ha/archive").stdout.split()
@@ -97,7 +94,6 @@ class ACrashedLog(MysqlTest):
         self.assertEqual(self.copies(), [])  # nothing was rolled back
 
     def test_is_not_rolled_back_for_a_host_that_is_yet_to_be_promoted(self):
-        os.unlink(self.record)
         self.do(self.host, "start", lists={"active": "m2", "promote": "m2", "start": "m1"})
         self.assertEqual(recovery_of(self.host), "MASTER")
 
