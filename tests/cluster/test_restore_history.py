@@ -29,8 +29,8 @@ class MariaDB1011(MovesOnAServer):
         super().setUp()
         self.store, self.moments = os.path.join(self.folder, "store"), []
         self.random = random.Random(SEED)
-        # Each start of MySQL with a MEMORY table puts its host in quarantine (docs/mysql.md).
-        self.work = Workload(SEED, self.server, with_memory=self.server.startswith("mariadb"))
+        # A host that has restarted cannot follow changes of a MEMORY table (docs/mysql.md).
+        self.work = Workload(SEED, self.server, with_memory=False)
 
     def state(self, node):
         return state_of(lambda statements: rows_in(lab("sql", node, ";".join(statements))), self.server)

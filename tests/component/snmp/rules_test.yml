@@ -259,26 +259,26 @@ tests:
     interval: 1h
     input_series:
       - series: 'mmm_last_backup_timestamp_seconds{resource="mysql",instance="m1"}'
-        values: "0x200"
+        values: "-200000+0x2"
       - series: 'mmm_last_backup_timestamp_seconds{resource="mysql",instance="m2"}'
-        values: "7200x200"
+        values: "-93000+0x2"
       - series: 'mmm_last_backup_verification_timestamp_seconds{resource="mysql",instance="m2"}'
-        values: "0x200"
+        values: "-690600+0x2"
       - series: 'mmm_restorable_until_timestamp_seconds{resource="mysql",instance="m1"}'
-        values: "600x200"
+        values: "600x2"
     alert_rule_test:
-      - eval_time: 27h
+      - eval_time: 14m
         alertname: MmmBackupTooOld
-      - eval_time: 29h
+      - eval_time: 17m
         alertname: MmmBackupTooOld
         exp_alerts:
           - exp_labels: {severity: critical, resource: mysql}
             exp_annotations:
               summary: "The database mysql has no backup of the last 26 hours"
               description: "Type mmm_backup --if-spared on each host: one of them says why."
-      - eval_time: 191h
+      - eval_time: 69m
         alertname: MmmBackupNotVerified
-      - eval_time: 194h
+      - eval_time: 72m
         alertname: MmmBackupNotVerified
         exp_alerts:
           - exp_labels: {severity: warning, resource: mysql}
