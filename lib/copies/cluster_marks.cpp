@@ -96,10 +96,9 @@ Result<> forget_writers(const ThisHost& host)
         return model::attribute_name(what, host.roles.database);
     };
     return for_each_step(host.roles.hosts, [&](const model::Host& each) {
-        const auto lasting =
-            for_each_step(std::array{"writer", "gone", "back"}, [&](const char* what) {
-                return tools.delete_permanent_attribute(name(what), each.name, for_a_tool());
-            });
+        auto lasting = for_each_step(std::array{"writer", "gone", "back"}, [&](const char* what) {
+            return tools.delete_permanent_attribute(name(what), each.name, for_a_tool());
+        });
         if (!lasting || !each.reachable) {
             return lasting;
         }

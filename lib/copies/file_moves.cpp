@@ -48,7 +48,8 @@ bool read_names(const Fd& directory, std::vector<std::string>& names)
     if (entries == nullptr) {
         return false;
     }
-    for (errno = 0; const auto* entry = ::readdir(entries.get()); errno = 0) {
+    const dirent* entry = nullptr;
+    for (errno = 0; (entry = ::readdir(entries.get())) != nullptr; errno = 0) {
         const std::string_view name = entry->d_name;
         if (name != "." && name != "..") {
             names.emplace_back(name);

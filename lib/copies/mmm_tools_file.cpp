@@ -18,7 +18,7 @@ constexpr int deepest_include = 8;
 
 std::string find_file(std::string_view name)
 {
-    const std::string file = name.ends_with(".conf") ? std::string(name) : cat(name, ".conf");
+    std::string file = name.ends_with(".conf") ? std::string(name) : cat(name, ".conf");
     if (file.starts_with('/')) {
         return file;
     }

@@ -98,6 +98,14 @@ class MariaDB1011(MovesOnAServer):
             self.assertEqual(self.state(node), state, node)
             self.run_on(node, "mmm_restore", "--remove-old")
 
+    def assert_finishes_a_killed_restore(self, time, state):
+        self.run_on("M2", "sh", "-c", """mkfifo /run/said; mmm_restore --cluster "$@" 2>/run/said &
+            grep -q 'exchanging the data' /run/said && kill -KILL $!""", "sh", "--src-dir", self.store, "--to-time", time, within=600)
+        self.assertRegex(self.run_on("slave1", "sh", "-c", "mmm_restore --cluster 2>&1", within=600),
+                         "(?s)finishing the restore that was interrupted.*OK: the cluster has the data of ")
+        self.wait_until_whole()
+        self.assertEqual([self.state(node) for node in NODES], [state] * len(NODES))
+
     def test_is_restored_to_any_moment(self):
         self.sql(self.writer(), ";".join(self.work.beginning()))
         self.archive()
@@ -114,6 +122,7 @@ class MariaDB1011(MovesOnAServer):
         self.assert_restores_beside(*self.moments[-1])
         self.assertIn("OK: slave1 has the data of ", self.run_on("M1", "mmm_clone", "slave1", within=400))
         self.assertEqual(self.state("slave1"), self.moments[-1][1])
+        self.assert_finishes_a_killed_restore(*self.moments[-2])  # a time that the first restore has left
 
 
 class MariaDB105(MariaDB1011):

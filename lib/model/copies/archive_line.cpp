@@ -19,10 +19,10 @@ std::vector<LineStep> steps_of_index(const ArchiveIndex& index)
         steps.push_back({.piece = &piece, .era_from = restored});
     }
     restored = std::numeric_limits<std::int64_t>::max();
-    for (auto step = steps.rbegin(); step != steps.rend(); ++step) {
-        step->era_to = restored;
-        restored = step->piece->link == PieceLink::restored ? step->piece->until : restored;
-    }
+    std::for_each(steps.rbegin(), steps.rend(), [&](LineStep& step) {
+        step.era_to = restored;
+        restored = step.piece->link == PieceLink::restored ? step.piece->until : restored;
+    });
     return steps;
 }
 
