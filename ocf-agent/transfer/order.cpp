@@ -15,7 +15,7 @@ Result<copies::RestoreOrder> restore_order_of(const ocf::Parameters& given)
         .wish = {.backup = given.text("backup")},
         .logs = given.text("logs"),
         .allows_empty_tables = given.boolean("allow_empty_tables")};
-    const std::string time = given.text("to_time");
+    const auto& time = given.text("to_time");
     const auto last = model::Transactions::parse(given.text("to_gtid"));
     order.wish.end.time = parse_number<std::int64_t>(time);
     if (!last || (!time.empty() && !order.wish.end.time)) {

@@ -25,12 +25,13 @@ def rows_in(text):
 
 @in_the_long_run
 class MariaDB1011(MovesOnAServer):
+    without_engines = ("MEMORY",)  # a host that has restarted cannot follow their changes (docs/mysql.md)
+
     def setUp(self):
         super().setUp()
         self.store, self.moments = os.path.join(self.folder, "store"), []
         self.random = random.Random(SEED)
-        # A host that has restarted cannot follow changes of a MEMORY table (docs/mysql.md).
-        self.work = Workload(SEED, self.server, with_memory=False)
+        self.work = Workload(SEED, self.server, self.without_engines)
 
     def state(self, node):
         return state_of(lambda statements: rows_in(lab("sql", node, ";".join(statements))), self.server)
@@ -127,6 +128,7 @@ class MariaDB1011(MovesOnAServer):
 
 class MariaDB105(MariaDB1011):
     server = "mariadb-10.5"
+    without_engines = ("MEMORY", "Aria")  # its parallel applier logs changes of Aria's tables out of order, and stops
 
 
 class MySQL80(MariaDB1011):

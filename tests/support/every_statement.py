@@ -39,11 +39,11 @@ def state_of(run, kind):
 
 
 class Workload:
-    def __init__(self, seed, kind, with_memory=True):
+    def __init__(self, seed, kind, without_engines=()):
         self._random, self._number = random.Random(seed), 0
         self._is_mariadb, self._kind = kind.startswith("mariadb"), kind
-        self._engines = ["InnoDB", "MyISAM", "CSV", *(["MEMORY"] if with_memory else []),
-                         "Aria" if self._is_mariadb else "ARCHIVE"]
+        self._engines = [engine for engine in ("InnoDB", "MyISAM", "CSV", "MEMORY", "Aria" if self._is_mariadb else "ARCHIVE")
+                         if engine not in without_engines]
         self._kinds = [getattr(self, name) for name in dir(self) if name.startswith("_do_")]
 
     def beginning(self):
