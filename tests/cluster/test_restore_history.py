@@ -25,13 +25,12 @@ def rows_in(text):
 
 @in_the_long_run
 class MariaDB1011(MovesOnAServer):
-    without_engines = ("MEMORY",)  # a host that has restarted cannot follow their changes (docs/mysql.md)
-
     def setUp(self):
         super().setUp()
         self.store, self.moments = os.path.join(self.folder, "store"), []
         self.random = random.Random(SEED)
-        self.work = Workload(SEED, self.server, self.without_engines)
+        # A host that has restarted cannot follow changes of a MEMORY table (docs/mysql.md).
+        self.work = Workload(SEED, self.server, without_engines=("MEMORY",))
 
     def state(self, node):
         return state_of(lambda statements: rows_in(lab("sql", node, ";".join(statements))), self.server)
@@ -55,6 +54,7 @@ class MariaDB1011(MovesOnAServer):
 
     def fail_over(self):
         writer, other = self.masters()
+        self.sql(writer, "FLUSH LOCAL TABLES")  # open tables of MyISAM and CSV do not outlast a kill
         lab("mysqld", writer, "kill")
         self.wait(f"writer={other}")
         self.make_whole(writer)
@@ -128,7 +128,6 @@ class MariaDB1011(MovesOnAServer):
 
 class MariaDB105(MariaDB1011):
     server = "mariadb-10.5"
-    without_engines = ("MEMORY", "Aria")  # its parallel applier logs changes of Aria's tables out of order, and stops
 
 
 class MySQL80(MariaDB1011):

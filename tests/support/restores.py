@@ -51,8 +51,6 @@ class TwoServers(unittest.TestCase):
     @classmethod
     def follow(cls, server, source):
         cls.tell(server, "source", "127.0.0.1", source.port, REPLICATION, PASSWORDS[REPLICATION], "", "")
-        if cls.kind.startswith("mariadb"):  # in parallel, 10.5 logs changes of Aria's tables out of order
-            server.sql("SET GLOBAL slave_parallel_threads = 0")
         cls.tell(server, "start")
         cls.wait_for_replica(server, source)
 
