@@ -110,6 +110,10 @@ tests:
         values: "1x20"
       - series: 'mmm_host_quarantined{resource="mysql",host="M2",instance="m1"}'
         values: "1x20"
+      - series: 'mmm_host_doubts{resource="mysql",host="M1",kind="gap",instance="m1"}'
+        values: "1x20"
+      - series: 'mmm_host_doubts{resource="mysql",host="M2",kind="risk",instance="m1"}'
+        values: "1x20"
       - series: 'mmm_role_address_hosts{resource="mysql",role="reader",address="192.168.0.72",instance="m1"}'
         values: "0x20"
       - series: 'mmm_replication_lag_seconds{resource="mysql",host="slave1",source="M1",instance="m1"}'
@@ -135,6 +139,13 @@ tests:
             exp_annotations:
               summary: "The host M2 holds transactions that the writer of mysql lacks"
               description: "Carry over by hand what is needed, then rebuild the host from a copy of the writer."
+      - eval_time: 3m
+        alertname: MmmPromiseInDoubt
+        exp_alerts:
+          - exp_labels: {severity: critical, resource: mysql, host: M1}
+            exp_annotations:
+              summary: "A failover of mysql would be refused, or may lose writes, by a finding of M1"
+              description: "mmm_control why tells the finding and what to do."
       - eval_time: 3m
         alertname: MmmRoleAddressDown
         exp_alerts:

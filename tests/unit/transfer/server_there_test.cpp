@@ -19,7 +19,10 @@ ClusterStatus with_server(InstanceRole role)
     status.nodes.push_back(
         {.name = "slave1",
          .attributes = {{"mmm-state-mysql", "ONLINE"}, {"mmm-state-since-mysql", "17"}}});
-    status.instances.push_back({.id = "mysql", .role = role, .nodes = {"slave1"}});
+    auto& instance = status.instances.emplace_back();
+    instance.id = "mysql";
+    instance.role = role;
+    instance.nodes = {"slave1"};
     return status;
 }
 
