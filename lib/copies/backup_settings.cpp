@@ -4,6 +4,7 @@
 
 #include "lib/base/cat.h"
 #include "lib/base/saved_text.h"
+#include "lib/base/text.h"
 #include "lib/copies/file_moves.h"
 
 #include <algorithm>

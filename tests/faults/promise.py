@@ -234,8 +234,8 @@ def the_writers_log_is_reset(scene):
     """Somebody types RESET MASTER on the writer: the cluster tells that its log continues no replica, and both are cloned."""
     scene.writes_for(10)
     scene.run.stop()
-    scene.replica_sql(scene.writer_, "STOP REPLICA; " + ("SET GLOBAL gtid_strict_mode=0, GLOBAL gtid_slave_pos='', "
-                      "GLOBAL gtid_strict_mode=1; " if scene.is_mariadb else "") + "RESET MASTER")
+    reset = "STOP REPLICA; RESET MASTER" + ("; STOP REPLICA; SET GLOBAL gtid_slave_pos=''" if scene.is_mariadb else "")
+    scene.replica_sql(scene.writer_, reset)
     scene.why_says(f"{scene.other} has transactions of the writer that the writer's binary log has forgotten", within=20)
     reply = scene.shell("slave1", f"mmm_control move_role writer {scene.other} 2>&1 || true")
     assert "ERROR" in reply and scene.writer() == scene.writer_, reply
@@ -402,6 +402,7 @@ def a_power_cut_right_after_a_move(scene):
         scene.writes_go_on()
     switch_on(scene, *reversed(victims))
     scene.writes_go_on(120)
+    scene.run_on("slave1", "pcs", "resource", "clear", "mysql-clone")  # mmm_control may have lost its power; its constraint expires
 
 
 @scenario(servers=(MARIADB,), longest=20)

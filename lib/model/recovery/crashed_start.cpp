@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "lib/model/recovery/crashed_start.h"
 
-#include "lib/base/text.h"
+#include "lib/base/cat.h"
 
 namespace mmm::model {
 

@@ -73,7 +73,7 @@ TEST_F(AWitness, ThatLeftWithNoMoreThanThereIsLeavesNoGap)
 TEST_F(AWitness, ThatFiltersIsNoSource)
 {
     lets_the_slave_filter();
-    EXPECT_THAT(decision(), refuses("only s1 has the transactions up to 0-1-101..105"));
+    EXPECT_THAT(decision(), refuses("only s1 has the transactions up to 0-1-105"));
     EXPECT_THAT(decision(), HasSubstr("replicate_ignore_table=app.audit"));
 }
 
