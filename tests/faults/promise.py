@@ -211,6 +211,8 @@ def a_second_channel(scene):
         scene.wait_back(scene.writer_)
         feed(4)
         assert "erp" in scene.sql("slave1", "SHOW ALL SLAVES STATUS" if scene.is_mariadb else "SHOW REPLICA STATUS")
+        scene.sql(scene.other, "STOP SLAVE 'erp'" if scene.is_mariadb else "STOP REPLICA FOR CHANNEL 'erp'")
+        scene.why_is_silent_on("a named channel receives")
 
 
 @scenario(moves=1, servers=(MYSQL,), longest=90, spoils=True)

@@ -225,6 +225,9 @@ std::vector<std::string> find_objections(const MoveSituation& situation)
         const auto decision = preview_promotion(situation);
         if (const auto* refusal = std::get_if<Refusal>(&decision)) {
             objections.push_back(cat(candidate.name, " would refuse: ", refusal->reason));
+        } else if (const auto& term = situation.rules.record; term && !term->broken_log.empty()) {
+            // durability=available would open all the same, which only a failover may.
+            objections.push_back(cat(candidate.name, " may lack data: ", term->broken_log));
         }
     }
     return objections;
