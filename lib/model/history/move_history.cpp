@@ -217,8 +217,8 @@ bool is_same_move(const MoveEntry& one, const MoveEntry& other)
 }
 
 /// By the numbers, since clocks differ. But a cluster that is set up anew counts from 1 again: a
-/// move that is a day younger than the other one is of such a cluster, and so is a first move unless
-/// the history begins with the second.
+/// move that is a day younger than the other one is of such a cluster, and so is a first move
+/// unless the history begins with the second.
 bool is_earlier_move(const HistoryEntry& entry, const HistoryEntry& than, bool is_oldest)
 {
     const auto* move = std::get_if<MoveEntry>(&entry);
@@ -227,8 +227,10 @@ bool is_earlier_move(const HistoryEntry& entry, const HistoryEntry& than, bool i
         return false;
     }
     constexpr std::int64_t day_ms = 86400000;
-    const bool is_counted_on = move->number < other->number && (move->kind != MoveKind::first || (is_oldest && other->number == 2)) &&
-                               move->to == other->from && move->time_ms < other->time_ms + day_ms;
+    const bool is_counted_on =
+        move->number < other->number &&
+        (move->kind != MoveKind::first || (is_oldest && other->number == 2)) &&
+        move->to == other->from && move->time_ms < other->time_ms + day_ms;
     return is_counted_on || move->time_ms < other->time_ms;
 }
 
@@ -313,7 +315,8 @@ std::string add_to_history(std::string_view text, const HistoryEntry& entry, std
         if (other && is_the_same(*other, entry)) {
             break;
         }
-        if (other && place == lines.end() && is_earlier_move(entry, *other, same == lines.begin())) {
+        if (other && place == lines.end() &&
+            is_earlier_move(entry, *other, same == lines.begin())) {
             place = same;
         }
     }
