@@ -52,6 +52,16 @@ Result<> sync(const fs::path& file)
     return {};
 }
 
+/// Sites also name the index after the whole value of log_bin: mysql-bin.log.index beside
+/// mysql-bin.000001.
+std::string index_of(const std::string& log_base)
+{
+    auto usual = cat(log_base, ".index");
+    auto longer = cat(log_base, ".log.index");
+    std::error_code ignored;
+    return !fs::exists(usual, ignored) && fs::exists(longer, ignored) ? longer : usual;
+}
+
 /// False when it was not there.
 Result<bool> remove_guarded(const fs::path& path)
 {
@@ -124,7 +134,7 @@ std::vector<fs::path> files_of(const std::string& log_base)
 {
     std::vector<fs::path> files;
     const auto directory = fs::path(log_base).parent_path();
-    for (const auto& line : split(read_guarded(cat(log_base, ".index")), "\n")) {
+    for (const auto& line : split(read_guarded(index_of(log_base)), "\n")) {
         files.push_back(directory / fs::path(line).filename());
     }
     return files;
@@ -248,7 +258,7 @@ Result<> remove_files_behind(const fs::path& file)
 {
     const auto base = fs::path(file).replace_extension().string();
     const auto files = files_of(base);
-    const auto index = cat(base, ".index");
+    const auto index = index_of(base);
     std::istringstream lines(read_guarded(index));
     std::uintmax_t end = 0;
     for (std::string line; std::getline(lines, line);) {
