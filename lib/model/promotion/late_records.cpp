@@ -95,7 +95,7 @@ std::optional<std::string> gap_of_later_writes(const PromotionView& view, const 
 {
     const auto& self = view.self;
     const auto own = self.facts->held().merged_with(view.rules.record->opened);
-    const auto later = lacking(reach, own);
+    const auto later = reach.of_writers().ahead_of(own);
     const bool a_master_answers = std::ranges::any_of(
         view.peers, [](const HostFacts& peer) { return peer.is_master && peer.facts; });
     if (!view.was_writer(self.name) || later.empty() ||

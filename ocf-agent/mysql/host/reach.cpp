@@ -101,15 +101,19 @@ missed_masters(const ocf::Call& call, const Settings& settings, const model::Ser
     return join(names, " ");
 }
 
+/// What the cluster was told, when a tool has failed. No list of hosts equals it.
+constexpr std::string_view not_known = "(unknown)";
+
 /// In a former life of the server, which the agent has forgotten.
 std::string told_before(const ocf::Call& call)
 {
-    const auto all =
-        cluster::PacemakerTools()
-            .read_attribute_of_all(attribute(call), call.deadline.within(complaint_budget))
-            .value_or({});
-    const auto own = all.find(call.environment.node);
-    return own == all.end() ? std::string() : own->second;
+    const auto all = cluster::PacemakerTools().read_attribute_of_all(
+        attribute(call), call.deadline.within(complaint_budget));
+    if (!all) {
+        return std::string(not_known);
+    }
+    const auto own = all->find(call.environment.node);
+    return own == all->end() ? std::string() : own->second;
 }
 
 Result<> tell(const ocf::Call& call, const std::string& missed)
@@ -164,7 +168,7 @@ void look_at_neighbours(
     if (missed != told) {
         if (const auto done = tell(call, missed); !done) {
             log::warning(done.error().message);
-            missed = "(unknown)"; // a tool that fails may have written all the same
+            missed = not_known; // a tool that fails may have written all the same
         }
     }
     update_agent_state(resource, [&](AgentState& state) { state.missed = {missed, uptime_ms()}; });
