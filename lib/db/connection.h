@@ -31,10 +31,10 @@ struct Endpoint {
     Tls tls = Tls::off;
     /// File of the certificate authorities that must have signed the server's certificate, which
     /// must name the address; with Tls::required only. Empty: any certificate will do.
-    std::string tls_ca = "";
+    std::string tls_ca = {};
     /// Files with which this client proves who it is, whenever there is TLS. Empty: none.
-    std::string tls_certificate = "";
-    std::string tls_key = "";
+    std::string tls_certificate = {};
+    std::string tls_key = {};
     /// How long one attempt waits for the server to greet, rounded up to seconds.
     std::chrono::milliseconds connect_limit{2000};
 
