@@ -7,6 +7,7 @@
 #include "lib/cluster/pacemaker_tools.h"
 #include "lib/copies/steps.h"
 #include "lib/model/host/attribute_names.h"
+#include "lib/node/term_store.h"
 
 #include <array>
 #include <set>
@@ -95,14 +96,20 @@ Result<> forget_writers(const ThisHost& host)
     const auto name = [&](std::string_view what) {
         return model::attribute_name(what, host.roles.database);
     };
+    mysql::Settings settings;
+    settings.resource = host.roles.database;
     return for_each_step(host.roles.hosts, [&](const model::Host& each) {
-        auto lasting = for_each_step(std::array{"writer", "gone", "back"}, [&](const char* what) {
+        if (auto terms = mysql::TermStore(settings).forget(each.name, each.reachable, for_a_tool());
+            !terms) {
+            return terms;
+        }
+        auto lasting = for_each_step(std::array{"gone", "back"}, [&](const char* what) {
             return tools.delete_permanent_attribute(name(what), each.name, for_a_tool());
         });
         if (!lasting || !each.reachable) {
             return lasting;
         }
-        return for_each_step(std::array{"opened", "closed", "move"}, [&](const char* what) {
+        return for_each_step(std::array{"closed", "move"}, [&](const char* what) {
             return tools.set_private_attribute(name(what), "", for_a_tool(), each.name);
         });
     });

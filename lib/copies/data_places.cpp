@@ -77,21 +77,20 @@ Result<> fill_place(const DataPlaces& places, const std::string& data)
          [&] { return remove_tree(data); }});
 }
 
-/// Goes on with either direction, by what is on the disk.
+/// Goes on by what is on the disk.
 Result<> finish_exchange(const DataPlaces& places)
 {
-    const bool back = is_there(returning(frame_of(places)));
-    const auto data = back ? returning(frame_of(places)) : entering(frame_of(places));
+    const auto data = entering(frame_of(places));
     auto done = run_steps(
         {[&] {
              if (is_there(places.outgoing)) {
                  return Result<>();
              }
-             auto logs = back ? bring_logs_back(places.logs) : set_logs_aside(places.logs);
+             auto logs = set_logs_aside(places.logs);
              return logs ? clear_place(places) : logs;
          },
          // First, since the data in its place is the end of an exchange.
-         [&] { return back ? Result<>() : place_log_states(places.logs, data); },
+         [&] { return place_log_states(places.logs, data); },
          [&] { return fill_place(places, data); }});
     remove_if_empty(frame_of(places));
     static_cast<void>(for_each_mount(places, sync_file));
@@ -260,7 +259,7 @@ Result<DataPlaces> places_of(const LocalServer& server)
 
 Exchange exchange_state(const DataPlaces& places)
 {
-    if (is_there(entering(frame_of(places))) || is_there(returning(frame_of(places)))) {
+    if (is_there(entering(frame_of(places)))) {
         return Exchange::interrupted;
     }
     if (is_there(places.incoming)) {
@@ -277,21 +276,6 @@ Result<> exchange_data(const DataPlaces& places)
         }
     }
     return finish_exchange(places);
-}
-
-Result<> exchange_back(const DataPlaces& places)
-{
-    if (!places.mounts.empty()) {
-        return Error{Errc::refused, "old data cannot be brought back around a mounted file system"};
-    }
-    return run_steps(
-        {[&] {
-             return exchange_state(places) == Exchange::interrupted
-                        ? Result<>()
-                        : rename_file(places.outgoing, returning(frame_of(places)));
-         },
-         [&] { return finish_exchange(places); },
-         [&] { return remove_old_data(places); }});
 }
 
 Result<> check_no_old_data(const DataPlaces& places)

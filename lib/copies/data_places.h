@@ -49,10 +49,6 @@ Exchange exchange_state(const DataPlaces& places);
 /// says, and then again is a way on.
 Result<> exchange_data(const DataPlaces& places);
 
-/// The old data and its logs again, after an exchange that is done; the new one is removed.
-/// Errors: refused when there are mounts.
-Result<> exchange_back(const DataPlaces& places);
-
 /// Errors: conflict when an earlier exchange has left its old data, with the command that removes
 /// it.
 Result<> check_no_old_data(const DataPlaces& places);

@@ -30,11 +30,6 @@ std::string aside(const std::string& log)
     return cat(directory_of(log), "/.mmm-old-", name_of(log));
 }
 
-std::string returning(const std::string& log)
-{
-    return cat(aside(log), ".returning");
-}
-
 /// "mysql-bin.000001", "mysql-bin.index", "mysql-bin.state"
 auto files_of(const std::string& log)
 {
@@ -62,26 +57,6 @@ Result<> move_aside(const std::string& log)
     return made ? move_entries(directory_of(log), aside(log), files_of(log)) : made;
 }
 
-Result<> bring_back(const std::string& log)
-{
-    if (is_there(aside(log))) {
-        const auto discarded = cat(aside(log), ".discarded");
-        auto cleared = run_steps(
-            {[&] { return make_directory(discarded); },
-             [&] { return move_entries(directory_of(log), discarded, files_of(log)); },
-             [&] { return remove_tree(discarded); },
-             [&] { return rename_file(aside(log), returning(log)); }});
-        if (!cleared) {
-            return cleared;
-        }
-    }
-    if (!is_there(returning(log))) {
-        return {};
-    }
-    auto moved = move_entries(returning(log), directory_of(log), files_of(log));
-    return moved ? remove_tree(returning(log)) : moved;
-}
-
 } // namespace
 
 Result<> set_logs_aside(const LogBases& logs)
@@ -95,11 +70,6 @@ Result<> place_log_states(const LogBases& logs, const std::string& data)
         const auto state = cat(data, "/", name_of(log), ".state");
         return is_there(state) ? move_state(state, cat(log, ".state")) : Result<>();
     });
-}
-
-Result<> bring_logs_back(const LogBases& logs)
-{
-    return for_each_step(logs, bring_back);
 }
 
 Result<> remove_old_logs(const LogBases& logs)

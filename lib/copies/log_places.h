@@ -21,9 +21,6 @@ Result<> set_logs_aside(const LogBases& logs);
 /// The state with which a new binary log begins comes with the data. Again does no harm.
 Result<> place_log_states(const LogBases& logs, const std::string& data);
 
-/// Removes the logs that are there now, and brings back the old ones. Again does no harm.
-Result<> bring_logs_back(const LogBases& logs);
-
 Result<> remove_old_logs(const LogBases& logs);
 
 } // namespace mmm::copies

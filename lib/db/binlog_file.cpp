@@ -9,6 +9,7 @@
 #include <algorithm>
 #include <array>
 #include <cstdint>
+#include <deque>
 
 namespace mmm::db {
 
@@ -23,6 +24,7 @@ constexpr std::size_t flags_at = 17;
 constexpr std::uint64_t in_use_flag = 0x1; ///< LOG_EVENT_BINLOG_IN_USE_F
 constexpr std::uint64_t query_event = 2;
 constexpr std::uint64_t xid_event = 16; ///< ends a transaction of InnoDB
+constexpr std::uint64_t ignorable_event = 28;
 constexpr std::uint64_t mysql_gtid_event = 33;
 constexpr std::uint64_t previous_gtids_event = 35;
 constexpr std::uint64_t xa_prepare_event = 38;
@@ -55,11 +57,12 @@ struct Event {
 };
 
 /// Nothing at the end, and where the file is torn or unreadable.
-std::optional<Event> event_at(std::string_view binlog, std::size_t at)
+std::optional<Event> event_at(const LogBytes& binlog, std::size_t at)
 {
     if (at + header_size > binlog.size()) {
         return std::nullopt;
     }
+    binlog.reads_at(at);
     const auto size = static_cast<std::size_t>(number_at(binlog, at + size_at, 4));
     if (size < header_size || size > binlog.size() - at) {
         return std::nullopt;
@@ -127,31 +130,62 @@ bool begins_transaction_of(
            uuid_of(binlog.substr(event.at + header_size + uuid_at, uuid_size)) == server.uuid;
 }
 
-/// A transaction of a file of MySQL.
 struct Logged {
     Event begin;
-    /// Of the events behind the first, as far as the file has them.
-    std::vector<std::uint64_t> types;
+    /// The events behind the first, as far as the file has them: how many, and two of their types.
+    std::size_t events = 0;
+    std::uint64_t first_type = 0;
+    std::uint64_t last_type = 0;
 };
 
-std::vector<Logged> mysql_transactions(std::string_view binlog)
+/// More than a server has sessions, each of which has one commit under way at most.
+constexpr std::size_t most_last_transactions = 50000;
+
+/// The last ones of a file, and where its first one begins.
+struct LastTransactions {
+    std::deque<Logged> last;
+    std::size_t first_at = 0;
+
+    [[nodiscard]] bool are_all() const { return last.empty() || last.front().begin.at == first_at; }
+};
+
+LastTransactions last_transactions(const LogBytes& binlog)
 {
-    std::vector<Logged> found;
+    LastTransactions found;
+    auto& last = found.last;
     for (auto event = event_at(binlog, magic.size()); event;
          event = event_at(binlog, event->at + event->size)) {
-        if (event->type == mysql_gtid_event || event->type == mysql_tagged_gtid_event) {
-            found.push_back({*event, {}});
-        } else if (!found.empty()) {
-            found.back().types.push_back(event->type);
+        if (event->type == mysql_gtid_event || event->type == mysql_tagged_gtid_event ||
+            event->type == mariadb_gtid_event) {
+            found.first_at = last.empty() ? event->at : found.first_at;
+            last.push_back({*event});
+            if (last.size() > most_last_transactions) {
+                last.pop_front();
+            }
+        } else if (!last.empty()) {
+            auto& transaction = last.back();
+            transaction.first_type =
+                transaction.events++ == 0 ? event->type : transaction.first_type;
+            transaction.last_type = event->type;
         }
     }
     return found;
 }
 
+/// Nothing for a transaction with a tag.
+std::optional<model::Transactions> as_set(const LogBytes& binlog, const Logged& transaction)
+{
+    binlog.reads_at(transaction.begin.at);
+    const auto gtid = gtid_of(binlog, transaction.begin);
+    auto set = gtid ? model::Transactions::parse(*gtid) : Result<model::Transactions>();
+    return set && !set->empty() ? std::optional(*std::move(set)) : std::nullopt;
+}
+
 /// BEGIN and COMMIT. With such a one a writer accepts what a closed server wrote by itself.
 bool is_empty(const Logged& transaction)
 {
-    return transaction.types == std::vector{query_event, query_event};
+    return transaction.events == 2 && transaction.first_type == query_event &&
+           transaction.last_type == query_event;
 }
 
 /// With the event's checksum behind, if the log has any. Empty when the event is too short.
@@ -171,10 +205,10 @@ std::string_view statement_of(std::string_view binlog, const Event& query)
 }
 
 /// FLUSH, ANALYZE and the like.
-bool is_maintenance(std::string_view binlog, const Logged& transaction)
+bool is_maintenance(const LogBytes& binlog, const Logged& transaction)
 {
     const auto query = event_at(binlog, transaction.begin.at + transaction.begin.size);
-    if (!query || transaction.types != std::vector{query_event}) {
+    if (!query || transaction.events != 1 || transaction.first_type != query_event) {
         return false;
     }
     const auto statement = statement_of(binlog, *query);
@@ -186,7 +220,7 @@ bool is_maintenance(std::string_view binlog, const Logged& transaction)
 bool is_rolled_back_without_its_log(const Logged& transaction, bool is_last)
 {
     constexpr std::array ends{query_event, xa_prepare_event, compressed_transaction_event};
-    const auto last_type = transaction.types.empty() ? 0 : transaction.types.back();
+    const auto last_type = transaction.last_type;
     return last_type == xid_event || is_empty(transaction) ||
            (is_last && std::ranges::find(ends, last_type) == ends.end());
 }
@@ -205,7 +239,7 @@ bool was_closed(std::string_view binlog)
            !is_in_use(binlog);
 }
 
-bool is_encrypted(std::string_view binlog)
+bool is_encrypted(const LogBytes& binlog)
 {
     if (!binlog.starts_with(magic) || binlog.size() < magic.size() + header_size) {
         return false;
@@ -216,14 +250,14 @@ bool is_encrypted(std::string_view binlog)
            number_at(binlog, second + type_at, 1) == start_encryption_event;
 }
 
-bool is_of_mysql(std::string_view binlog)
+bool is_of_mysql(const LogBytes& binlog)
 {
     const auto first = binlog.starts_with(magic) ? event_at(binlog, magic.size()) : std::nullopt;
     const auto second = first ? event_at(binlog, first->at + first->size) : std::nullopt;
     return second && second->type == previous_gtids_event;
 }
 
-std::vector<std::string> transactions_from(std::string_view binlog, std::size_t offset)
+std::vector<std::string> transactions_from(const LogBytes& binlog, std::size_t offset)
 {
     std::vector<std::string> transactions;
     if (!binlog.starts_with(magic)) {
@@ -244,7 +278,7 @@ std::vector<std::string> transactions_from(std::string_view binlog, std::size_t 
     return transactions;
 }
 
-std::string last_transaction(std::string_view binlog)
+std::string last_transaction(const LogBytes& binlog)
 {
     std::optional<Event> last;
     for (auto event = binlog.starts_with(magic) ? event_at(binlog, magic.size()) : std::nullopt;
@@ -258,7 +292,7 @@ std::string last_transaction(std::string_view binlog)
 }
 
 std::optional<std::size_t>
-end_to_roll_back(std::string_view binlog, const model::Transactions& theirs)
+end_to_roll_back(const LogBytes& binlog, const model::Transactions& theirs)
 {
     if (!is_of_mysql(binlog)) {
         return std::nullopt;
@@ -266,15 +300,14 @@ end_to_roll_back(std::string_view binlog, const model::Transactions& theirs)
     // So many appliers there can be, each with a commit behind one that waits for a replica: what
     // the writer has may stand behind what it lacks.
     constexpr int most_appliers = 1024;
-    const auto logged = mysql_transactions(binlog);
+    const auto found = last_transactions(binlog);
+    const auto& logged = found.last;
     const auto self = event_at(binlog, magic.size())->server_id;
     std::optional<std::size_t> end;
     int known = 0;
     for (auto one = logged.rbegin(); one != logged.rend() && known <= most_appliers; ++one) {
-        const auto gtid = gtid_of(binlog, one->begin);
-        const auto transaction =
-            gtid ? model::Transactions::parse(*gtid) : Result<model::Transactions>();
-        if (!transaction || transaction->empty()) {
+        const auto transaction = as_set(binlog, *one);
+        if (!transaction) {
             return std::nullopt;
         }
         const bool is_known = theirs.covers(*transaction);
@@ -287,11 +320,56 @@ end_to_roll_back(std::string_view binlog, const model::Transactions& theirs)
         known += is_known ? 1 : 0;
         end = is_known ? end : one->begin.at;
     }
-    return end;
+    return known > most_appliers || found.are_all() ? end : std::nullopt;
+}
+
+std::optional<LogGap> needless_part(const LogBytes& binlog, const model::Transactions& theirs)
+{
+    if (!binlog.starts_with(magic) || is_encrypted(binlog) || binlog.size() <= least_kept_end) {
+        return std::nullopt;
+    }
+    const auto found = last_transactions(binlog);
+    const auto latest = std::min<std::size_t>(binlog.size() - least_kept_end, UINT32_MAX);
+    std::optional<std::size_t> end;
+    for (const auto& transaction : found.last) {
+        if (end && transaction.begin.at > latest) {
+            break;
+        }
+        end = transaction.begin.at;
+        if (const auto set = as_set(binlog, transaction); !set || !theirs.covers(*set)) {
+            break;
+        }
+    }
+    const bool has_gap = end && *end > found.first_at && *end <= UINT32_MAX;
+    return has_gap ? std::optional(LogGap{found.first_at, *end}) : std::nullopt;
+}
+
+std::string filler_of(const LogGap& gap)
+{
+    std::string head(header_size, '\0');
+    head[type_at] = static_cast<char>(ignorable_event);
+    for (std::size_t i = 0; i < 4; ++i) {
+        head[size_at + i] = static_cast<char>((gap.end - gap.begin) >> (8 * i));
+    }
+    return head;
+}
+
+std::optional<LogGap> gap_in(const LogBytes& binlog)
+{
+    constexpr int most_events_of_a_head = 1024;
+    auto event = binlog.starts_with(magic) && !is_encrypted(binlog) ? event_at(binlog, magic.size())
+                                                                    : std::nullopt;
+    for (int seen = 0; event && seen < most_events_of_a_head; ++seen) {
+        if (event->type == ignorable_event && event->server_id == 0) {
+            return LogGap{event->at, event->at + event->size};
+        }
+        event = event_at(binlog, event->at + event->size);
+    }
+    return std::nullopt;
 }
 
 std::optional<std::vector<std::uint64_t>>
-transactions_of(std::string_view binlog, const model::ServerIdentity& server)
+transactions_of(const LogBytes& binlog, const model::ServerIdentity& server)
 {
     if (!binlog.starts_with(magic) || is_encrypted(binlog)) {
         return std::nullopt;

@@ -4,6 +4,7 @@
 #pragma once
 
 #include "lib/db/connection.h"
+#include "lib/db/held_commits.h"
 #include "lib/db/log_events.h"
 #include "lib/db/scheduled_events.h"
 #include "lib/db/server.h"
@@ -34,7 +35,36 @@ public:
         return db::read_log_readers(connection_);
     }
 
+    Result<std::vector<model::ClientSession>> read_client_sessions() override
+    {
+        return db::read_client_sessions(connection_);
+    }
+
+    Result<> end_sessions(const std::vector<model::ClientSession>& sessions) override
+    {
+        return db::end_sessions(connection_, sessions);
+    }
+
     Result<int> end_client_sessions() override { return db::end_client_sessions(connection_); }
+
+    Result<model::ShortTransactions> read_short_transactions() override
+    {
+        return db::read_short_transactions(connection_);
+    }
+
+    Result<> hold_commits(std::chrono::milliseconds time) override
+    {
+        return db::hold_commits(connection_, time);
+    }
+
+    Result<> refuse_new_writers() override { return db::refuse_new_writers(connection_); }
+
+    Result<> release_commits() override { return db::release_commits(connection_); }
+
+    Result<model::ApplierWork> read_applier_work() override
+    {
+        return db::read_applier_work(connection_);
+    }
 
     Result<> change_connection_limit(int by) override
     {

@@ -4,6 +4,7 @@
 
 #include "lib/base/cat.h"
 #include "lib/db/grants.h"
+#include "lib/db/mysql_dialect.h"
 
 #include <algorithm>
 #include <charconv>
@@ -92,6 +93,29 @@ Result<> read_log_filters(
     settings.variables["binlog_do_db"] = status->text(0, "Binlog_Do_DB");
     settings.variables["binlog_ignore_db"] = status->text(0, "Binlog_Ignore_DB");
     return {};
+}
+
+Result<std::vector<std::string>> read_tables_without_key(Connection& connection)
+{
+    const auto version = parse_mysql_version(connection.server_version());
+    const auto* catalogue = version && version->major >= 8 ? "INNODB_" : "INNODB_SYS_";
+    // InnoDB makes an index of this name for a table that has no key of its own.
+    const auto rows = connection.query(
+        cat("SELECT DISTINCT REPLACE(SUBSTRING_INDEX(SUBSTRING_INDEX(t.NAME, '#P#', 1), '#p#', 1),"
+            " '/', '.') AS name FROM information_schema.",
+            catalogue,
+            "INDEXES i JOIN information_schema.",
+            catalogue,
+            "TABLES t USING (TABLE_ID) WHERE i.NAME = 'GEN_CLUST_INDEX' AND t.NAME LIKE '%/%'"
+            " AND t.NAME NOT LIKE 'mysql/%' AND t.NAME NOT LIKE '%/#sql%' ORDER BY 1"));
+    if (!rows) {
+        return Error(rows.error()).during("looking for tables without a primary key");
+    }
+    std::vector<std::string> tables;
+    for (std::size_t row = 0; row < rows->size(); ++row) {
+        tables.push_back(decoded(rows->text(row, "name")));
+    }
+    return tables;
 }
 
 Result<model::ServerSettings> with_accounts_and_tables(

@@ -22,4 +22,7 @@ Result<> read_log_filters(
 Result<model::ServerSettings> with_accounts_and_tables(
     Result<model::ServerSettings> settings, Connection& connection, std::string_view catalogue);
 
+/// Those of InnoDB, as "schema.table".
+Result<std::vector<std::string>> read_tables_without_key(Connection& connection);
+
 } // namespace mmm::db

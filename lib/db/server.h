@@ -114,9 +114,28 @@ public:
     /// here and on all replicas. Errors: unsupported on MariaDB, which has no empty transactions.
     virtual Result<> accept_as_empty(const model::Transactions& transactions) = 0;
 
-    /// Ends the connections of all clients, administrators included, but replicas and ourselves;
-    /// returns how many.
+    /// Those of all clients, administrators included, but replicas and ourselves.
+    virtual Result<std::vector<model::ClientSession>> read_client_sessions() = 0;
+
+    /// One that has gone meanwhile is no error.
+    virtual Result<> end_sessions(const std::vector<model::ClientSession>& sessions) = 0;
+
+    /// Ends all of read_client_sessions(); returns how many.
     virtual Result<int> end_client_sessions() = 0;
+
+    virtual Result<model::ShortTransactions> read_short_transactions() = 0;
+
+    /// Each commit takes up to that much longer, until this connection calls release_commits() or
+    /// the server ends. Errors: unsupported on MySQL 5.6.
+    virtual Result<> hold_commits(std::chrono::milliseconds time) = 0;
+
+    /// Sessions that begin from now on cannot write. Only while commits are held.
+    virtual Result<> refuse_new_writers() = 0;
+
+    /// Gives the server the site's settings back.
+    virtual Result<> release_commits() = 0;
+
+    virtual Result<model::ApplierWork> read_applier_work() = 0;
 
     /// Lets so many more clients be connected at once (max_connections), or fewer; those who are in
     /// stay.

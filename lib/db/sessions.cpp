@@ -4,7 +4,13 @@
 
 #include "lib/base/cat.h"
 #include "lib/base/text.h"
+#include "lib/db/preflight_queries.h"
+#include "lib/model/writer/writer_plans.h"
 
+#include <algorithm>
+#include <functional>
+#include <map>
+#include <set>
 #include <utility>
 
 namespace mmm::db {
@@ -42,6 +48,48 @@ std::string in_one_line(std::string text)
     return text;
 }
 
+/// MariaDB ends all sessions of a user by one statement. These are taken out of `sessions`; those
+/// of a user whom the server refuses stay.
+void end_by_users(Connection& connection, std::vector<model::ClientSession>& sessions)
+{
+    if (connection.server_version().find("MariaDB") == std::string::npos) {
+        return;
+    }
+    std::map<std::string, std::size_t> counts;
+    for (const auto& session : sessions) {
+        // One that is still logging in has no account yet.
+        const bool has_account = session.user.find(' ') == std::string::npos;
+        counts[session.user] += has_account && !session.shares_user ? 1 : 0;
+    }
+    for (const auto& counted : counts) {
+        if (counted.second > model::few_sessions &&
+            connection.execute(cat("KILL CONNECTION USER ", connection.quoted(counted.first)))) {
+            std::erase_if(sessions, [&](const auto& one) { return one.user == counted.first; });
+        }
+    }
+}
+
+std::string longest_work_of_applier(const Rows& sessions)
+{
+    std::string doing;
+    std::int64_t longest = -1;
+    for (std::size_t row = 0; row < sessions.size(); ++row) {
+        const auto& state = sessions.text(row, "State");
+        const auto words = to_lower(state);
+        const bool rests = (words.starts_with("waiting for") && !words.ends_with(" lock")) ||
+                           words.find("has read all relay log") != std::string::npos ||
+                           words.starts_with("queueing") || words.starts_with("connecting") ||
+                           sessions.text(row, "Command") == "Daemon";
+        const auto time = parse_number<std::int64_t>(sessions.text(row, "Time")).value_or(0);
+        if (sessions.text(row, "User") == "system user" && !rests && time > longest) {
+            const auto& statement = sessions.text(row, "Info");
+            longest = time;
+            doing = in_one_line(statement.empty() ? state : cat(statement, " (", state, ")"));
+        }
+    }
+    return doing;
+}
+
 } // namespace
 
 bool is_client_session(const Rows& sessions, std::size_t row)
@@ -53,26 +101,85 @@ bool is_client_session(const Rows& sessions, std::size_t row)
            !command.starts_with("Slave");
 }
 
-Result<int> end_client_sessions(Connection& connection)
+std::vector<model::ClientSession> client_sessions_in(const Rows& sessions, std::uint64_t own)
+{
+    std::vector<model::ClientSession> clients;
+    std::set<std::string> own_users;
+    for (std::size_t row = 0; row < sessions.size(); ++row) {
+        const auto id = parse_number<std::uint64_t>(sessions.text(row, "Id")).value_or(0);
+        const auto& command = sessions.text(row, "Command");
+        if (id == own || command.starts_with("Binlog Dump")) {
+            own_users.insert(sessions.text(row, "User"));
+        } else if (is_client_session(sessions, row)) {
+            const std::chrono::seconds time(
+                parse_number<std::int64_t>(sessions.text(row, "Time")).value_or(0));
+            clients.push_back(
+                {.id = id,
+                 .user = sessions.text(row, "User"),
+                 .idle = command == "Sleep" ? std::optional(time) : std::nullopt,
+                 .commits = to_lower(trim(sessions.text(row, "Info"))).starts_with("commit")});
+        }
+    }
+    for (auto& client : clients) {
+        client.shares_user = own_users.contains(client.user);
+    }
+    return clients;
+}
+
+Result<std::vector<model::ClientSession>> read_client_sessions(Connection& connection)
 {
     auto sessions = list_processes(connection);
     if (!sessions) {
         return std::move(sessions).error().during("listing client sessions");
     }
-    const auto own = std::to_string(connection.id());
-    int ended = 0;
-    for (std::size_t row = 0; row < sessions->size(); ++row) {
-        const auto id = sessions->text(row, "Id");
-        if (!is_client_session(*sessions, row) || id == own) {
-            continue;
-        }
-        auto killed = connection.execute(cat("KILL CONNECTION ", id));
+    return client_sessions_in(*sessions, connection.id());
+}
+
+Result<> end_sessions(Connection& connection, const std::vector<model::ClientSession>& sessions)
+{
+    for (const auto& session : sessions) {
+        auto killed = connection.execute(cat("KILL CONNECTION ", session.id));
         if (!killed && connection.last_error_number() != no_such_thread) {
             return std::move(killed).error().during("ending a client session");
         }
-        ++ended;
     }
-    return ended;
+    return {};
+}
+
+Result<int> end_client_sessions(Connection& connection)
+{
+    auto sessions = read_client_sessions(connection);
+    if (!sessions) {
+        return std::move(sessions).error();
+    }
+    const auto count = static_cast<int>(sessions->size());
+    end_by_users(connection, *sessions);
+    const auto ended = end_sessions(connection, *sessions);
+    return ended ? Result(count) : ended.error();
+}
+
+Result<model::ApplierWork> read_applier_work(Connection& connection)
+{
+    const auto sessions = list_processes(connection);
+    if (!sessions) {
+        return Error(sessions.error()).during("looking what the applier does");
+    }
+    model::ApplierWork work;
+    work.doing = longest_work_of_applier(*sessions);
+    auto tables = read_tables_without_key(connection);
+    if (!tables) {
+        return std::move(tables).error();
+    }
+    const auto is_named = [&](const std::string& table) {
+        return work.doing.find(table.substr(table.find('.') + 1)) != std::string::npos;
+    };
+    if (std::ranges::any_of(*tables, is_named)) {
+        std::erase_if(*tables, std::not_fn(is_named));
+    }
+    constexpr std::size_t enough = 3;
+    tables->resize(std::min(tables->size(), enough));
+    work.tables_without_key = *std::move(tables);
+    return work;
 }
 
 Result<std::vector<std::string>> read_log_readers(Connection& connection)

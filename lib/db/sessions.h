@@ -8,6 +8,7 @@
 #include "lib/db/rows.h"
 #include "lib/model/server/server_activity.h"
 
+#include <cstdint>
 #include <vector>
 
 namespace mmm::db {
@@ -17,8 +18,16 @@ namespace mmm::db {
 /// that was killed already, and has not noticed yet, is nobody's any more.
 bool is_client_session(const Rows& sessions, std::size_t row);
 
-/// Server::end_client_sessions() by SHOW PROCESSLIST and KILL.
+/// The clients among the rows of SHOW PROCESSLIST, without the session `own`. Pure.
+std::vector<model::ClientSession> client_sessions_in(const Rows& sessions, std::uint64_t own);
+
+Result<std::vector<model::ClientSession>> read_client_sessions(Connection& connection);
+
+Result<> end_sessions(Connection& connection, const std::vector<model::ClientSession>& sessions);
+
 Result<int> end_client_sessions(Connection& connection);
+
+Result<model::ApplierWork> read_applier_work(Connection& connection);
 
 /// Server::applier_waits_for_client() by the states of SHOW PROCESSLIST.
 Result<bool> applier_waits_for_client(Connection& connection);

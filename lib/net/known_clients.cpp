@@ -19,17 +19,6 @@ constexpr std::string_view directory = "/run/mmm-ha";
 constexpr std::string_view file_prefix = "clients-";
 constexpr const char* list_name = "clients";
 
-/// A server that listens to both families sees IPv4 clients in IPv6 notation.
-IpAddress as_on_the_wire(const IpAddress& address)
-{
-    return is_ipv4_mapped(address) ? *ip_address_of(address.octets().last(4)) : address;
-}
-
-TcpEndpoint as_on_the_wire(const TcpEndpoint& endpoint)
-{
-    return {as_on_the_wire(endpoint.address), endpoint.port};
-}
-
 auto order_of(const Client& one)
 {
     return std::tuple(

@@ -48,7 +48,7 @@ std::uint16_t checksum_of(const Client& client, const std::vector<std::uint8_t>&
 
 /// A raw socket that sends from the address. It hears every TCP segment for that address, and has
 /// next to no room for them, but enough for what it sends.
-Result<Fd> open_socket(const IpAddress& from)
+Result<Fd> open_socket(const IpAddress& from, Holder holder)
 {
     const bool v4 = from.family == Family::ipv4;
     Fd socket(::socket(
@@ -56,11 +56,18 @@ Result<Fd> open_socket(const IpAddress& from)
     const int least = 0;
     const int room = kernel_size * static_cast<int>(most_clients);
     const int at = checksum_at;
+    const int is_foreign = holder == Holder::another_host ? 1 : 0;
     const auto address = socket_address(from);
     if (!socket.valid() ||
         ::setsockopt(socket.get(), SOL_SOCKET, SO_RCVBUF, &least, sizeof least) != 0 ||
         ::setsockopt(socket.get(), SOL_SOCKET, SO_SNDBUFFORCE, &room, sizeof room) != 0 ||
         (!v4 && ::setsockopt(socket.get(), IPPROTO_IPV6, IPV6_CHECKSUM, &at, sizeof at) != 0) ||
+        (is_foreign != 0 && ::setsockopt(
+                                socket.get(),
+                                v4 ? int{IPPROTO_IP} : int{IPPROTO_IPV6},
+                                v4 ? IP_TRANSPARENT : IPV6_TRANSPARENT,
+                                &is_foreign,
+                                sizeof is_foreign) != 0) ||
         ::bind(socket.get(), address.generic(), address.size) != 0) {
         return system_error(cat("send TCP segments from ", to_text(from)));
     }
@@ -83,7 +90,7 @@ std::vector<std::uint8_t> stray_acknowledgement(const Client& client)
     return segment;
 }
 
-Result<> reset_lost_connections(const std::vector<Client>& clients)
+Result<> reset_lost_connections(const std::vector<Client>& clients, Holder holder)
 {
     std::optional<IpAddress> from;
     Fd socket;
@@ -93,7 +100,7 @@ Result<> reset_lost_connections(const std::vector<Client>& clients)
             ::poll(nullptr, 0, pause_ms);
         }
         if (from != client.server.address) {
-            auto opened = open_socket(client.server.address);
+            auto opened = open_socket(client.server.address, holder);
             if (!opened) {
                 return std::move(opened).error();
             }

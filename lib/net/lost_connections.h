@@ -19,7 +19,11 @@ namespace mmm::net {
 /// fills it in.
 std::vector<std::uint8_t> stray_acknowledgement(const Client& client);
 
-/// Sends one to each client. This host must have the addresses that the clients had connected to.
-Result<> reset_lost_connections(const std::vector<Client>& clients);
+/// Who has the addresses that the clients had connected to. That host's kernel sends the reset.
+enum class Holder { this_host, another_host };
+
+/// Sends one to each client. Errors: this host is to be the holder, and is not.
+Result<>
+reset_lost_connections(const std::vector<Client>& clients, Holder holder = Holder::this_host);
 
 } // namespace mmm::net

@@ -56,7 +56,7 @@ std::array<inet_diag_bc_op, 4> only_port(std::uint16_t port)
         {.code = INET_DIAG_BC_S_GE, .yes = 2 * word, .no = 5 * word},
         {.code = 0, .yes = 0, .no = port},
         {.code = INET_DIAG_BC_S_LE, .yes = 2 * word, .no = 3 * word},
-        {.code = 0, .yes = 0, .no = port},
+        {.code = 0, .yes = 0, .no = port == 0 ? std::uint16_t{UINT16_MAX} : port},
     }};
 }
 
@@ -101,9 +101,15 @@ std::optional<TcpConnection> parse_tcp_connection(nlmsghdr* message)
     if (header.idiag_timer == retransmission_timer) {
         connection.retransmissions = header.idiag_retrans;
     }
-    std::uint32_t milliseconds = 0;
-    std::memcpy(&milliseconds, &info[offsetof(tcp_info, tcpi_last_ack_recv)], sizeof(milliseconds));
-    connection.since_answer = std::chrono::milliseconds(milliseconds);
+    const auto time_at = [&info](std::size_t offset) {
+        std::uint32_t milliseconds = 0;
+        std::memcpy(&milliseconds, &info[offset], sizeof(milliseconds));
+        return std::chrono::milliseconds(milliseconds);
+    };
+    connection.since_answer = time_at(offsetof(tcp_info, tcpi_last_ack_recv));
+    connection.is_busy = header.idiag_wqueue > 0 || header.idiag_rqueue > 0 ||
+                         time_at(offsetof(tcp_info, tcpi_last_data_recv)) <
+                             time_at(offsetof(tcp_info, tcpi_last_data_sent));
     connection.cookie = {header.id.idiag_cookie[0], header.id.idiag_cookie[1]};
     return connection;
 }
@@ -139,6 +145,14 @@ Message end_tcp_connection_request(const TcpConnection& connection)
     header.id.idiag_cookie[0] = connection.cookie[0];
     header.id.idiag_cookie[1] = connection.cookie[1];
     return make_request(SOCK_DESTROY, NLM_F_ACK, header);
+}
+
+TcpEndpoint as_on_the_wire(const TcpEndpoint& endpoint)
+{
+    const auto& address = endpoint.address;
+    return {
+        is_ipv4_mapped(address) ? *ip_address_of(address.octets().last(4)) : address,
+        endpoint.port};
 }
 
 std::vector<TcpConnection> left_behind(const std::vector<TcpConnection>& connections)

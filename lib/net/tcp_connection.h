@@ -32,6 +32,8 @@ struct TcpConnection {
     unsigned retransmissions = 0;
     /// Since the other side has acknowledged anything (tcpi_last_ack_recv).
     std::chrono::milliseconds since_answer{};
+    /// The other side has spoken last, or has not got all that was sent: a query runs.
+    bool is_busy = false;
     /// The kernel's name for this very socket.
     std::array<std::uint32_t, 2> cookie{};
 
@@ -42,11 +44,15 @@ struct TcpConnection {
 std::optional<TcpConnection> parse_tcp_connection(nlmsghdr* message);
 
 /// Asks for all connections to a local port that this side has not closed, of both families.
+/// Port 0 stands for every port.
 Message tcp_connections_request(std::uint16_t port);
 /// Asks for those that this side tries to make, and that nobody has answered.
 Message tcp_attempts_request(Family family);
 /// Asks for the end of one, as `ss --kill` does.
 Message end_tcp_connection_request(const TcpConnection& connection);
+
+/// A server that listens to both families sees IPv4 clients in IPv6 notation.
+TcpEndpoint as_on_the_wire(const TcpEndpoint& endpoint);
 
 /// Those that the other host no longer has: what was sent there was repeated in vain for more than
 /// a second, while the same host has since answered on another one of them.

@@ -36,6 +36,17 @@ Result<std::vector<TcpConnection>> TcpConnections::to_port(std::uint16_t port)
     return std::move(connections);
 }
 
+Result<std::vector<TcpConnection>> TcpConnections::at(const std::vector<IpAddress>& addresses)
+{
+    auto all = to_port(0);
+    if (all) {
+        std::erase_if(*all, [&](const TcpConnection& one) {
+            return std::ranges::count(addresses, as_on_the_wire(one.local).address) == 0;
+        });
+    }
+    return all;
+}
+
 Result<std::vector<TcpConnection>> TcpConnections::attempts_to(const TcpEndpoint& remote)
 {
     auto [attempts, failure] = socket_.dump<TcpConnection>(

@@ -18,6 +18,9 @@ public:
     /// Those to this local port that this side has not closed.
     Result<std::vector<TcpConnection>> to_port(std::uint16_t port);
 
+    /// Those that have one of these addresses at this end.
+    Result<std::vector<TcpConnection>> at(const std::vector<IpAddress>& addresses);
+
     /// Those that this host tries to make to the address and port, and that nobody has answered.
     Result<std::vector<TcpConnection>> attempts_to(const TcpEndpoint& remote);
 

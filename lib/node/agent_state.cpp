@@ -103,11 +103,13 @@ void parse_watches(const StateValues& values, AgentState& state)
         value_of(values, "survey.known_hosts"),
         number_of(values, "survey.unsettled") != 0,
         number_of(values, "survey.suspicious") != 0,
+        number_of(values, "survey.failed") != 0,
         value_of(values, "survey.doubts")};
     state.promise = {
         number_of(values, "promise.variables_at_ms"),
         value_of(values, "promise.variables"),
         value_of(values, "promise.log_fault"),
+        number_of(values, "promise.log_filters") != 0,
         number_of(values, "promise.host_at_ms"),
         value_of(values, "promise.host")};
     state.ring_tried_at_ms = number_of(values, "ring_tried_at_ms");
@@ -124,10 +126,12 @@ void print_watches(const AgentState& state, StateValues& values)
     values["survey.listed_at_ms"] = std::to_string(survey.listed_at_ms);
     values["survey.known_hosts"] = survey.known_hosts;
     values["survey.unsettled"] = survey.is_unsettled ? "1" : "0";
+    values["survey.failed"] = survey.has_failed ? "1" : "0";
     values["survey.suspicious"] = survey.is_suspicious ? "1" : "0";
     values["survey.doubts"] = survey.doubts;
     values["promise.variables_at_ms"] = std::to_string(state.promise.variables_at_ms);
     values["promise.variables"] = state.promise.variable_doubts;
+    values["promise.log_filters"] = state.promise.has_seen_log_filters ? "1" : "0";
     values["promise.log_fault"] = state.promise.log_fault;
     values["promise.host_at_ms"] = std::to_string(state.promise.host_at_ms);
     values["promise.host"] = state.promise.host_doubts;

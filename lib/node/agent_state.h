@@ -96,6 +96,7 @@ struct WriterWatch {
     /// The last survey found something that the next one has to confirm, or the record has a doubt.
     bool is_unsettled = false;
     bool is_suspicious = false;
+    bool has_failed = false; ///< the last survey
     std::string doubts = {}; ///< model::encode_doubts()
 
     bool operator==(const WriterWatch&) const = default;
@@ -106,6 +107,7 @@ struct PromiseWatch {
     std::int64_t variables_at_ms = 0;
     std::string variable_doubts; ///< model::encode_doubts()
     std::string log_fault;       ///< model::log_fault()
+    bool has_seen_log_filters = false;
     std::int64_t host_at_ms = 0;
     std::string host_doubts;
 

@@ -31,7 +31,7 @@ bool is_copied(const CrashedLog& log, const fs::path& file)
 
 /// Of the bytes of the copy those that the log has lost and the server had committed.
 std::string_view
-lost_part(const CrashedLog& log, std::string_view copy, const model::Transactions& committed)
+lost_part(const CrashedLog& log, const db::LogBytes& copy, const model::Transactions& committed)
 {
     const auto size = size_of(log.original);
     const auto end = db::end_to_roll_back(copy, committed).value_or(copy.size());
@@ -54,7 +54,7 @@ std::optional<std::string> crashed_log_file(const std::string& resource)
 bool is_log_of_mysql(const std::string& file)
 {
     bool is_mysql = false;
-    look_into(file, [&](std::string_view bytes) { is_mysql = db::is_of_mysql(bytes); });
+    look_into(file, [&](const db::LogBytes& bytes) { is_mysql = db::is_of_mysql(bytes); });
     return is_mysql;
 }
 
@@ -64,12 +64,13 @@ end_to_roll_back(const std::string& file, const std::optional<model::Transaction
     std::optional<std::uintmax_t> end;
     if (writers) {
         look_into(
-            file, [&](std::string_view bytes) { end = db::end_to_roll_back(bytes, *writers); });
+            file, [&](const db::LogBytes& bytes) { end = db::end_to_roll_back(bytes, *writers); });
     }
     return end;
 }
 
-Result<std::optional<CrashedLog>> keep_crashed_log(const std::string& resource)
+Result<std::optional<CrashedLog>>
+keep_crashed_log(const std::string& resource, const WritersTransactions& writers)
 {
     const auto crashed = crashed_log_file(resource);
     if (!crashed) {
@@ -84,7 +85,14 @@ Result<std::optional<CrashedLog>> keep_crashed_log(const std::string& resource)
         return std::move(directory).error();
     }
     const auto target = *directory / file.filename();
-    if (auto copied = copy_log(file, target); !copied) {
+    std::optional<db::LogGap> needless;
+    if (size_of(file).value_or(0) > db::least_kept_end) {
+        const auto theirs = writers().value_or(model::Transactions());
+        look_into(
+            file, [&](const db::LogBytes& bytes) { needless = db::needless_part(bytes, theirs); });
+    }
+    if (auto copied = copy_log(file, target, needless); !copied) {
+        remove_archive(*directory);
         return std::move(copied).error();
     }
     CrashedLog log{file.string(), target.string()};
@@ -107,10 +115,26 @@ bool is_as_crashed(const CrashedLog& log)
     return size && size == size_of(log.copy) && db::is_in_use(beginning_of(log.original));
 }
 
-void forget_crashed_log(const std::string& resource)
+void forget_crashed_log(const std::string& resource, const CrashedLog& log)
 {
-    log::failure(
-        change_notes(resource, [](model::HostNotes& notes) { notes.crashed_log.reset(); }));
+    const auto forgotten =
+        change_notes(resource, [](model::HostNotes& notes) { notes.crashed_log.reset(); });
+    std::optional<db::LogGap> gap;
+    look_into(log.copy, [&](const db::LogBytes& bytes) { gap = db::gap_in(bytes); });
+    // No offset in the copy matters any more.
+    log::failure(forgotten && gap ? close_gap(log.copy, *gap) : forgotten);
+}
+
+void expire_copies(const std::string& resource)
+{
+    constexpr int days = 30;
+    const auto notes = read_host_notes(resource);
+    if (!notes || notes->quarantine || notes->crashed_log) {
+        return;
+    }
+    for (const auto& removed : remove_archives_older_than(std::chrono::days(days))) {
+        log::notice(cat("removed ", removed, ", which is older than ", days, " days"));
+    }
 }
 
 Result<std::vector<std::string>> cut_off_since(const CrashedLog& log)
@@ -123,36 +147,51 @@ Result<std::vector<std::string>> cut_off_since(const CrashedLog& log)
     if (*size >= *before) {
         return std::vector<std::string>();
     }
-    const auto bytes = bytes_of(log.copy);
-    if (db::is_encrypted(bytes)) {
-        return Error{
+    Result<std::vector<std::string>> cut;
+    look_into(log.copy, [&](const db::LogBytes& bytes) {
+        const auto gap = db::gap_in(bytes);
+        if (!db::is_encrypted(bytes) && (!gap || gap->end <= *size)) {
+            cut = db::transactions_from(bytes, static_cast<std::size_t>(*size));
+            return;
+        }
+        cut = Error{
             Errc::unsupported,
-            cat("crash recovery rolled back transactions, and nobody can tell which: the binary "
-                "log is encrypted; its last ",
-                *before - *size,
+            cat("crash recovery rolled back transactions, and nobody can tell which: ",
+                gap ? "they begin before the part of the binary log that was copied"
+                    : "the binary log is encrypted",
+                "; its last ",
+                *before - (gap ? gap->end : *size),
                 " bytes are kept in ",
                 log.copy)};
-    }
-    return db::transactions_from(bytes, static_cast<std::size_t>(*size));
+    });
+    return cut;
 }
 
 Result<> cut_off(const CrashedLog& log, std::uintmax_t size)
 {
+    std::optional<db::LogGap> gap;
+    look_into(log.copy, [&](const db::LogBytes& bytes) { gap = db::gap_in(bytes); });
+    if (gap && size < gap->end) { // an earlier start made the copy, by another answer of the writer
+        return Error{
+            Errc::conflict,
+            cat("the copy ", log.copy, " lacks transactions that would be rolled back; remove it")};
+    }
     return change_end(log.original, size, {});
 }
 
 bool lacks_committed(const CrashedLog& log, const model::Transactions& committed)
 {
     bool lacks = false;
-    look_into(
-        log.copy, [&](std::string_view copy) { lacks = !lost_part(log, copy, committed).empty(); });
+    look_into(log.copy, [&](const db::LogBytes& copy) {
+        lacks = !lost_part(log, copy, committed).empty();
+    });
     return lacks;
 }
 
 Result<> put_back(const CrashedLog& log, const model::Transactions& committed)
 {
     Result<> done;
-    look_into(log.copy, [&](std::string_view copy) {
+    look_into(log.copy, [&](const db::LogBytes& copy) {
         const auto part = lost_part(log, copy, committed);
         if (!part.empty()) {
             done = change_end(log.original, size_of(log.original).value_or(0), part);
@@ -170,7 +209,7 @@ Result<> go_on_behind(const CrashedLog& log, std::uint32_t server_id)
     }
     for (auto one = files.rbegin(); one != files.rend() && *one != file; ++one) {
         bool is_empty = false;
-        look_into(*one, [&](std::string_view bytes) {
+        look_into(*one, [&](const db::LogBytes& bytes) {
             // The second list also has those with a tag, and there is none of an encrypted file.
             const auto own = db::transactions_of(bytes, {server_id, ""});
             is_empty = db::transactions_from(bytes, 0).empty() && own && own->empty();

@@ -10,6 +10,7 @@
 #include "lib/node/note_store.h"
 
 #include <cstdint>
+#include <functional>
 #include <optional>
 #include <string>
 #include <vector>
@@ -28,9 +29,14 @@ end_to_roll_back(const std::string& file, const std::optional<model::Transaction
 
 using model::CrashedLog;
 
+/// Asks what the next writer has; nothing when nobody can say.
+using WritersTransactions = std::function<std::optional<model::Transactions>()>;
+
 /// Copies crashed_log_file() below /var/lib/mmm-ha/archive, if there is one; once, however often a
-/// start is tried. Errors: no room, or what the system says.
-Result<std::optional<CrashedLog>> keep_crashed_log(const std::string& resource);
+/// start is tried. The copy of a large log lacks db::needless_part(). Errors: no room, or what the
+/// system says.
+Result<std::optional<CrashedLog>>
+keep_crashed_log(const std::string& resource, const WritersTransactions& writers);
 
 /// The copy of which nobody has been told yet what crash recovery cut off.
 std::optional<CrashedLog> untold_crashed_log(const std::string& resource);
@@ -40,7 +46,10 @@ std::optional<CrashedLog> untold_crashed_log(const std::string& resource);
 bool is_as_crashed(const CrashedLog& log);
 
 /// The history has been told what crash recovery cut off.
-void forget_crashed_log(const std::string& resource);
+void forget_crashed_log(const std::string& resource, const CrashedLog& log);
+
+/// Removes old copies, but none while the host is quarantined or its crash recovery is not told.
+void expire_copies(const std::string& resource);
 
 /// The GTIDs of the transactions that the log has lost since. Errors: unsupported when it has lost
 /// something and is encrypted, so that nobody can tell what that was.

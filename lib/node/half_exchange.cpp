@@ -40,11 +40,6 @@ std::string entering(const std::string& frame)
     return cat(frame, ".entering");
 }
 
-std::string returning(const std::string& frame)
-{
-    return cat(frame, ".returning");
-}
-
 std::string stem_beside(const std::string& datadir)
 {
     const fs::path path(datadir);
@@ -67,7 +62,7 @@ bool is_half_exchanged(const std::string& datadir)
     for (const auto& stem : {stem_beside(resolved), stem_inside(resolved)}) {
         const auto frame = frame_at(stem);
         std::error_code failed;
-        if (fs::exists(entering(frame), failed) || fs::exists(returning(frame), failed)) {
+        if (fs::exists(entering(frame), failed)) {
             return true;
         }
     }

@@ -16,9 +16,6 @@ std::string resolve_datadir(const std::string& datadir);
 /// directory around the new data.
 std::string entering(const std::string& frame);
 
-/// The same of old data that comes back.
-std::string returning(const std::string& frame);
-
 /// The beginning of the names of what an exchange makes: beside a data directory, or in one that is
 /// the root of a file system.
 std::string stem_beside(const std::string& datadir);

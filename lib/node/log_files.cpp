@@ -14,9 +14,12 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
+#include <algorithm>
+#include <cstdio>
 #include <sstream>
 #include <string_view>
 #include <system_error>
+#include <utility>
 
 namespace mmm::mysql {
 
@@ -73,19 +76,40 @@ Result<bool> remove_guarded(const fs::path& path)
                            : file_error("remove", path, {errno, std::generic_category()});
 }
 
-bool copy_guarded(const fs::path& from, const fs::path& to)
+/// From `begin` to `end` of the log, to where the copy stands.
+bool send_part(const Fd& log, std::size_t begin, std::size_t end, const Fd& copy)
 {
     constexpr std::size_t at_once = 1U << 30U;
+    for (auto at = static_cast<off_t>(begin); std::cmp_less(at, end);) {
+        const auto count = std::min(end - static_cast<std::size_t>(at), at_once);
+        if (::sendfile(copy.get(), log.get(), &at, count) <= 0) {
+            return false;
+        }
+    }
+    return true;
+}
+
+/// With `keeps_offsets` a hole stands in the place of the gap.
+bool copy_guarded(
+    const fs::path& from, const fs::path& to, const db::LogGap& gap, bool keeps_offsets)
+{
     const auto log = open_guarded(from, O_RDONLY);
-    if (!log.valid()) {
+    const auto size = log.valid() ? ::lseek(log.get(), 0, SEEK_END) : -1;
+    if (size < 0) {
         return false;
     }
     const Fd copy(::open(to.c_str(), O_WRONLY | O_CREAT | O_TRUNC | O_CLOEXEC, S_IRUSR | S_IWUSR));
-    ssize_t sent = copy.valid() ? 1 : -1;
-    while (sent > 0) {
-        sent = ::sendfile(copy.get(), log.get(), nullptr, at_once);
+    if (!copy.valid() || !send_part(log, 0, gap.begin, copy)) {
+        return false;
     }
-    return sent == 0;
+    if (keeps_offsets && gap.end > gap.begin) {
+        const auto filler = db::filler_of(gap);
+        if (::write(copy.get(), filler.data(), filler.size()) != std::ssize(filler) ||
+            ::lseek(copy.get(), static_cast<off_t>(gap.end), SEEK_SET) < 0) {
+            return false;
+        }
+    }
+    return send_part(log, gap.end, static_cast<std::size_t>(size), copy);
 }
 
 } // namespace
@@ -130,6 +154,13 @@ bool has_relay_files(const std::string& relay_base, const std::string& datadir)
     return static_cast<bool>(failed);
 }
 
+Fd open_relay_file(
+    const std::string& relay_base, const std::string& datadir, const std::string& file)
+{
+    const auto directory = (fs::path(datadir) / relay_base).parent_path();
+    return open_guarded(directory / fs::path(file).filename(), O_RDONLY);
+}
+
 std::vector<fs::path> files_of(const std::string& log_base)
 {
     std::vector<fs::path> files;
@@ -148,12 +179,7 @@ Result<> write_back(const std::string& directory)
                 : system_error(cat("write what is in \"", directory, "\" to the disk"));
 }
 
-std::string bytes_of(const fs::path& path)
-{
-    return read_guarded(path);
-}
-
-void look_into(const fs::path& path, const std::function<void(std::string_view)>& look)
+void look_into(const fs::path& path, const std::function<void(const db::LogBytes&)>& look)
 {
     const int file = open_guarded(path, O_RDONLY).release();
     const auto size = static_cast<std::size_t>(size_of(path).value_or(0));
@@ -163,11 +189,20 @@ void look_into(const fs::path& path, const std::function<void(std::string_view)>
         ::close(file);
     }
     if (memory == MAP_FAILED) {
-        look({});
+        look(std::string_view());
         return;
     }
     ::madvise(memory, size, MADV_SEQUENTIAL);
-    look({static_cast<const char*>(memory), size});
+    // The pages that were read count as the process's memory until it gives them back.
+    std::size_t given_back_at = 0;
+    const auto give_back = [&](std::size_t offset) {
+        constexpr std::size_t window = 1U << 20U;
+        if (std::max(offset, given_back_at) - std::min(offset, given_back_at) > window) {
+            ::madvise(memory, size, MADV_DONTNEED);
+            given_back_at = offset;
+        }
+    };
+    look({{static_cast<const char*>(memory), size}, give_back});
     ::munmap(memory, size);
 }
 
@@ -199,8 +234,11 @@ Result<fs::path> make_archive(const std::string& name)
     return directory;
 }
 
-Result<> copy_log(const fs::path& from, const fs::path& to)
+Result<>
+copy_log(const fs::path& from, const fs::path& to, const std::optional<db::LogGap>& left_out)
 {
+    constexpr std::uintmax_t most_reserve = 64U << 20U;
+    const auto gap = left_out.value_or(db::LogGap{});
     std::error_code failed;
     const auto size = fs::file_size(from, failed);
     const auto space = failed ? fs::space_info{} : fs::space(to.parent_path(), failed);
@@ -208,7 +246,8 @@ Result<> copy_log(const fs::path& from, const fs::path& to)
         return file_error("read", from, failed);
     }
     // The server needs room as well.
-    if (space.available < size * 2) {
+    const auto needed = size - (gap.end - gap.begin);
+    if (space.available < needed + std::min(needed, most_reserve)) {
         return Error{
             Errc::no_permission,
             cat("could not keep a copy of \"",
@@ -217,8 +256,21 @@ Result<> copy_log(const fs::path& from, const fs::path& to)
                 "failure")};
     }
     // The original may be cut off right behind this, and a power cut may follow.
-    return copy_guarded(from, to) ? sync(to)
-                                  : file_error("copy", from, {errno, std::generic_category()});
+    return copy_guarded(from, to, gap, true)
+               ? sync(to)
+               : file_error("copy", from, {errno, std::generic_category()});
+}
+
+Result<> close_gap(const fs::path& copy, const db::LogGap& gap)
+{
+    const fs::path closed = cat(copy.string(), ".new");
+    if (!copy_guarded(copy, closed, gap, false) || !sync(closed) ||
+        ::rename(closed.c_str(), copy.c_str()) != 0) {
+        auto error = file_error("rewrite", copy, {errno, std::generic_category()});
+        ::unlink(closed.c_str());
+        return error;
+    }
+    return {};
 }
 
 Result<> link_log(const fs::path& from, const fs::path& to)
@@ -277,6 +329,24 @@ Result<> remove_files_behind(const fs::path& file)
         }
     }
     return {};
+}
+
+std::vector<std::string> remove_archives_older_than(std::chrono::hours age)
+{
+    std::vector<std::string> old;
+    std::error_code failed;
+    for (fs::directory_iterator entry(archive_root, failed), end; !failed && entry != end;
+         entry.increment(failed)) {
+        const auto name = entry->path().filename().string();
+        std::error_code unseen;
+        const auto changed = entry->last_write_time(unseen);
+        if ((name.starts_with("crash-") || name.starts_with("tail-")) && !unseen &&
+            fs::file_time_type::clock::now() - changed > age) {
+            old.push_back(entry->path());
+        }
+    }
+    std::ranges::for_each(old, remove_archive);
+    return old;
 }
 
 void remove_archive(const fs::path& directory)

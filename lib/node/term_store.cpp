@@ -143,6 +143,16 @@ Result<> TermStore::tell_opening(const model::WriterRecord& term, Deadline deadl
         model::attribute_name("opened", resource_), term.to_text(), deadline);
 }
 
+Result<> TermStore::forget(const std::string& host, bool is_member, Deadline deadline) const
+{
+    auto removed = tools_.delete_permanent_attribute(
+        model::attribute_name("writer", resource_), host, deadline);
+    return removed && is_member
+               ? tools_.set_private_attribute(
+                     model::attribute_name("opened", resource_), "", deadline, host)
+               : removed;
+}
+
 Result<std::vector<model::WriterRecord>> TermStore::read_openings(Deadline deadline) const
 {
     const auto told =

@@ -48,6 +48,10 @@ public:
     /// Replicas wait for this word. A private attribute carries it, which disturbs no transition.
     [[nodiscard]] Result<> tell_opening(const model::WriterRecord& term, Deadline deadline) const;
 
+    /// Forgets every term of the host, when all hosts have got other data. A host that is away has
+    /// told nothing.
+    [[nodiscard]] Result<> forget(const std::string& host, bool is_member, Deadline deadline) const;
+
 private:
     [[nodiscard]] Result<std::vector<model::WriterRecord>> read_openings(Deadline deadline) const;
 

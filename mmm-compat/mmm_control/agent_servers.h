@@ -4,6 +4,7 @@
 // its account, and its own code.
 #pragma once
 
+#include "lib/node/catch_up_watch.h"
 #include "mmm-compat/mmm_control/control_servers.h"
 
 namespace mmm::control {
@@ -15,6 +16,10 @@ public:
         const model::MmmView& roles,
         const model::MovePlan& plan,
         Deadline deadline) override;
+
+private:
+    /// Each look goes on where the last one has ended.
+    mysql::CatchUpWatch catch_up_;
 };
 
 } // namespace mmm::control

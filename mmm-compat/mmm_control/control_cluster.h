@@ -87,6 +87,9 @@ public:
     /// Shows a line at once, while a command goes on.
     virtual void say(const std::string& line) = 0;
 
+    /// Shows the progress of a command whose reply scripts match: on stderr.
+    virtual void tell_progress(const std::string& line) = 0;
+
     /// Leaves a line in the system's log.
     virtual void log(const std::string& line) = 0;
 

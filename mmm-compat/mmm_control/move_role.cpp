@@ -22,6 +22,8 @@ using State = model::MoveProgress::State;
 /// While the cluster is at work it is seldom looked at: that costs the hosts that move.
 constexpr int rounds_to_look = 5;
 
+constexpr std::chrono::seconds between_progress_lines{3};
+
 /// How long the constraint would outlive us if we were killed.
 constexpr std::chrono::seconds safety_margin{60};
 
@@ -54,7 +56,14 @@ public:
         }
         std::string warning;
         if (auto refusal = ask_servers(warning)) {
-            return Reply{std::move(*refusal)};
+            return Reply{std::move(*refusal), exit_status(cluster_)};
+        }
+        if (has_waited_) { // the cluster may have changed meanwhile
+            decision = decide(role, host);
+            if (auto* changed = std::get_if<Reply>(&decision)) {
+                return std::move(*changed);
+            }
+            plan_ = std::get<MovePlan>(std::move(decision));
         }
         auto reply = execute();
         // On stderr: scripts match MMM's sentence.
@@ -131,24 +140,38 @@ private:
     }
 
     /// What the servers have against the move, or nothing; a warning when they cannot be asked.
+    /// Waits for a candidate that is behind: the writer is untouched meanwhile.
     std::optional<std::string> ask_servers(std::string& warning)
     {
         if (plan_.kind != MovePlan::Kind::writer || manner_ != MoveManner::asking) {
             return std::nullopt;
         }
-        const auto situation = servers_.observe_move(
-            look_.cluster, look_.roles, plan_, Deadline::after(limits_.servers));
-        if (!situation) {
-            warning = cat("the servers were not asked: ", situation.error().message);
-            return std::nullopt;
+        const auto deadline = Deadline::after(limits_.move);
+        for (auto silence = Deadline::after({});; has_waited_ = true) {
+            const auto situation = servers_.observe_move(
+                look_.cluster, look_.roles, plan_, Deadline::after(limits_.servers));
+            if (!situation) {
+                warning = cat("the servers were not asked: ", situation.error().message);
+                return std::nullopt;
+            }
+            followers_ = model::find_followers(*situation); // also of hosts with an older agent
+            warning = join(model::find_gaps(*situation), "; ");
+            if (const auto objections = model::find_objections(*situation); !objections.empty()) {
+                return model::objection_reply(
+                    plan_, objections, !model::objection_to_versions(*situation));
+            }
+            const auto behind = model::reason_to_wait(*situation);
+            if (!behind) {
+                return std::nullopt;
+            }
+            if (deadline.passed() || cluster_.interrupted() != 0) {
+                return model::objection_reply(plan_, {*behind});
+            }
+            if (silence.passed()) {
+                silence = Deadline::after(between_progress_lines);
+                cluster_.tell_progress(cat("waiting while writes go on: ", *behind));
+            }
         }
-        followers_ = model::find_followers(*situation); // also of hosts with an older agent
-        warning = join(model::find_gaps(*situation), "; ");
-        const auto objections = model::find_objections(*situation);
-        return objections.empty()
-                   ? std::nullopt
-                   : std::optional(model::objection_reply(
-                         plan_, objections, !model::objection_to_versions(*situation)));
     }
 
     /// For the history of moves. That it cannot be written is no reason not to move.
@@ -266,6 +289,10 @@ private:
                 return {State::failed, "interrupted"};
             }
             if (deadline.passed()) {
+                progress = judge(); // a look at the scores alone has no reason
+                if (progress.state != State::waiting) {
+                    return progress;
+                }
                 const auto seconds =
                     std::chrono::duration_cast<std::chrono::seconds>(limits_.move).count();
                 return {State::failed, cat("not done within ", seconds, " s: ", progress.reason)};
@@ -319,6 +346,7 @@ private:
     ClusterLook look_;
     MovePlan plan_;
     model::Followers followers_;
+    bool has_waited_ = false;
     bool has_moved_ = false;
     std::vector<model::FailedAction> known_;
 };

@@ -212,6 +212,11 @@ void PacemakerCluster::say(const std::string& line)
     std::fflush(stdout);
 }
 
+void PacemakerCluster::tell_progress(const std::string& line)
+{
+    std::fputs(cat("mmm_control: ", line, "\n").c_str(), stderr);
+}
+
 void PacemakerCluster::log(const std::string& line)
 {
     ::openlog("mmm_control", LOG_PID, LOG_DAEMON);

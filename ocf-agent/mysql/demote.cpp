@@ -85,7 +85,7 @@ void record_shutdown(const ocf::Call& call, const Settings& settings, bool has_s
     }
     model::Transactions last;
     bool tells = false;
-    look_into(files.back(), [&](std::string_view bytes) {
+    look_into(files.back(), [&](const db::LogBytes& bytes) {
         last = model::Transactions::parse(db::last_transaction(bytes)).value_or({});
         tells = !last.empty() || (db::is_of_mysql(bytes) && !own.record->opened.empty());
     });
@@ -137,8 +137,13 @@ ocf::Outcome demote(const ocf::Call& call)
             role.told_promotion = promotion_of(next);
         }
     }));
-    ocf::note_closed_server(call.environment.resource); // second: see let_address_come()
+    // After the role: see let_address_come(). A server that serves until the candidate has caught
+    // up counts as open until the step that closes it.
+    if (candidate(call).empty()) {
+        ocf::note_closed_server(resource);
+    }
     auto outcome = close_or_end(call, settings);
+    ocf::note_closed_server(resource);
     if (outcome.code == ocf::ExitCode::success) {
         log::failure(change_agent_state(resource, [&](AgentState& state) {
             state.role.is_closing = false;

@@ -21,6 +21,7 @@
 
 #include <algorithm>
 #include <chrono>
+#include <utility>
 #include <variant>
 
 namespace mmm::mysql {
@@ -106,14 +107,20 @@ Outcome become_writer(const ocf::Call& call, const Settings& settings, db::Serve
         term = begun ? std::optional(*begun) : std::nullopt;
         return begun ? Result<>() : begun.error();
     };
-    auto done = run_plan(plan, in_good_time(call), settings, server, record_term);
+    bool is_announced = false;
+    const auto announce_once = [&] {
+        if (term && !std::exchange(is_announced, true)) {
+            announce(call, settings, *term);
+        }
+    };
+    auto done = run_plan(plan, in_good_time(call), settings, server, {record_term, announce_once});
     if (done && !term) { // the server was open already, in this host's last term
         done = record_term(facts);
     }
     if (!done) {
         return put_off_or_fail(call, settings, server, plan, done.error());
     }
-    announce(call, settings, *term);
+    announce_once();
     return Outcome::success();
 }
 

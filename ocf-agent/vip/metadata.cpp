@@ -126,6 +126,17 @@ constexpr std::array parameters{
         .lowest = 1,
         .highest = 10000},
     Parameter{
+        .name = "drain_timeout",
+        .type = ParameterType::integer,
+        .default_value = "1000",
+        .shortdesc = "Time for running queries at a stop (ms)",
+        .longdesc = "A stop ends the TCP connections of the address on both sides. Before that it "
+                    "waits at most so many milliseconds for the answers that clients wait for. "
+                    "With writer_of it never waits.",
+        .reloadable = true,
+        .lowest = 0,
+        .highest = 600000},
+    Parameter{
         .name = "noprefixroute",
         .type = ParameterType::boolean,
         .default_value = "false",

@@ -9,10 +9,13 @@
 #include "ocf-agent/vip/actions.h"
 #include "ocf-agent/vip/host_network.h"
 #include "ocf-agent/vip/placement.h"
+#include "ocf-agent/vip/sessions.h"
 #include "ocf-agent/vip/waiting.h"
 
 #include <fcntl.h>
 #include <unistd.h>
+
+#include <algorithm>
 
 namespace mmm::vip {
 
@@ -28,6 +31,20 @@ std::vector<net::InterfaceAddress> all_copies(const Settings& settings, const Ne
         all.insert(all.end(), copies.begin(), copies.end());
     }
     return all;
+}
+
+/// Those that this host has now, and will have on no interface after the stop.
+std::vector<net::IpAddress> leaving_addresses(const Settings& settings, const NetworkView& view)
+{
+    std::vector<net::IpAddress> leaving;
+    for (const auto& wanted : settings.addresses) {
+        const auto all =
+            std::ranges::count(view.addresses, wanted.address, &net::InterfaceAddress::address);
+        if (all > 0 && all == std::ssize(copies_of(wanted.address, settings, view))) {
+            leaving.push_back(wanted.address);
+        }
+    }
+    return leaving;
 }
 
 /// Holding the lock keeps the network's other addresses safe, but an instance that hangs with it
@@ -105,9 +122,22 @@ ocf::Outcome stop(const ocf::Call& call)
     if (!netlink) {
         return ocf::Outcome::failure(netlink.error());
     }
+    const auto view = read_addresses_view(*netlink, read.settings);
+    const auto leaving =
+        view ? leaving_addresses(read.settings, *view) : std::vector<net::IpAddress>();
+    // Clients wait for the writer's address, and its server has closed.
+    if (!leaving.empty() && read.settings.writer_of.empty()) {
+        end_sessions_at(
+            leaving,
+            call.deadline.within(
+                std::min(read.settings.drain_time, call.deadline.remaining() / 2)));
+    }
     const auto removed = remove_all(*netlink, read.settings, call.deadline);
     if (!removed) {
         return ocf::Outcome::failure(removed.error());
+    }
+    if (!leaving.empty()) {
+        end_sessions_left_at(leaving);
     }
     if (read.settings.flush_routes) {
         flush_routes();

@@ -187,6 +187,7 @@ ReadSettings read_settings(const ocf::Parameters& parameters, const ocf::Environ
     settings.flush_routes = parameters.boolean("flush_routes");
     settings.detects_duplicates = !parameters.boolean("nodad");
     settings.detection_time = std::chrono::milliseconds(parameters.number("dad_timeout"));
+    settings.drain_time = std::chrono::milliseconds(parameters.number("drain_timeout"));
     settings.announcements = parameters.number("arp_count");
     settings.monitor_announcements = parameters.number("arp_count_refresh");
     settings.announcement_interval = std::chrono::milliseconds(parameters.number("arp_interval"));

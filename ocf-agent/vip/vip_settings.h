@@ -55,6 +55,9 @@ struct Settings {
     /// The database's resource whose writer has the address; empty for all other addresses.
     std::string writer_of;
 
+    /// For how long a stop waits for the queries that run.
+    std::chrono::milliseconds drain_time{0};
+
     bool detects_duplicates = true;
     std::chrono::milliseconds detection_time{0};
     std::int64_t announcements = 0; ///< 0 = for as long as the address is here

@@ -5,6 +5,7 @@
 #include "lib/base/text.h"
 #include "lib/db/binlog_file.h"
 #include "lib/db/grants.h"
+#include "lib/db/held_commits.h"
 #include "lib/db/mariadb_answers.h"
 #include "lib/db/mysql_answers.h"
 #include "lib/db/mysql_dialect.h"
@@ -114,6 +115,8 @@ void check_binary_log(std::string_view bytes)
     for (const auto& gtid : db::transactions_from(bytes, bytes.size() / 4)) {
         require(model::Transactions::parse(gtid).has_value());
     }
+    require(db::gap_in(bytes).value_or(db::LogGap{}).end <= bytes.size());
+    require(db::short_transactions_in(bytes).unfinished <= bytes.size());
     require(db::end_to_roll_back(bytes, {}).value_or(0) <= bytes.size());
     for (const auto offset :
          db::transactions_of(bytes, {1, ""}).value_or(std::vector<std::uint64_t>())) {

@@ -18,7 +18,7 @@ mmm_simulated(simulated_agent ocf-agent/mysql
     host/reach.cpp host/report.cpp host/report_check.cpp host/versions.cpp
     recovery/launch.cpp recovery/roll_back.cpp recovery/slow_start.cpp
     replication/admission.cpp replication/client_locks.cpp replication/closing.cpp replication/decisions.cpp
-    replication/early_turn.cpp replication/follow.cpp replication/lost_writer.cpp
+    replication/early_turn.cpp replication/follow.cpp replication/handover.cpp replication/lost_writer.cpp
     replication/next_writer.cpp replication/own_log.cpp replication/plan_runner.cpp replication/promotion.cpp
     replication/promotion_inputs.cpp replication/put_off.cpp replication/reconcile.cpp replication/ring_pause.cpp
     replication/salvage.cpp replication/stop_replication.cpp replication/unopened.cpp replication/writers_chores.cpp
@@ -26,7 +26,7 @@ mmm_simulated(simulated_agent ocf-agent/mysql
 set_target_properties(simulated_agent PROPERTIES UNITY_BUILD_BATCH_SIZE 6)
 
 mmm_simulated(simulated_node lib/node
-    agent_state.cpp agent_state_changes.cpp binlog_archive.cpp host_address.cpp host_memory.cpp log_reader.cpp note_store.cpp
+    agent_state.cpp agent_state_changes.cpp binlog_archive.cpp catch_up_watch.cpp host_address.cpp host_memory.cpp log_reader.cpp note_store.cpp
     observe.cpp parameter_table.cpp parameters.cpp settings.cpp term_store.cpp)
 target_compile_definitions(simulated_node PRIVATE MMM_DEFAULT_MYSQLD="/usr/sbin/mysqld")
 # The simulation has quicker ones of some functions, which call these (files.cpp, configuration.cpp).
@@ -44,7 +44,7 @@ set_source_files_properties(${PROJECT_SOURCE_DIR}/ocf-agent/runtime/run_agent.cp
 
 mmm_simulated(simulated_adapters lib
     base/ip_address.cpp cluster/pacemaker_tools.cpp
-    db/binlog_file.cpp db/grants.cpp db/link_options.cpp db/log_events.cpp db/mariadb_answers.cpp db/mariadb_domain.cpp
+    db/binlog_file.cpp db/grants.cpp db/held_commits.cpp db/link_options.cpp db/log_events.cpp db/mariadb_answers.cpp db/mariadb_domain.cpp
     db/mariadb_position.cpp db/named_connections.cpp db/mariadb_server.cpp db/mariadb_source.cpp db/mysql_answers.cpp db/mysql_dialect.cpp db/mysql_relay_log.cpp
     db/mysql_cut_transaction.cpp db/mysql_semi_sync.cpp db/mysql_server.cpp db/mysql_source.cpp db/mysql_wait.cpp db/preflight_queries.cpp
     db/relay_log_reader.cpp db/relay_log_scan.cpp db/scheduled_events.cpp db/server.cpp db/sessions.cpp)

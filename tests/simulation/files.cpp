@@ -355,7 +355,7 @@ std::string beginning_of(const fs::path& file)
 }
 
 /// Those of MariaDB itself are never cut, so that only copies are read.
-std::string bytes_of(const fs::path& file)
+static std::string bytes_of(const fs::path& file)
 {
     const auto& here = world().here();
     const auto& log = here.database.log;
@@ -371,7 +371,7 @@ std::string bytes_of(const fs::path& file)
                : std::string();
 }
 
-void look_into(const fs::path& file, const std::function<void(std::string_view)>& look)
+void look_into(const fs::path& file, const std::function<void(const db::LogBytes&)>& look)
 {
     look(bytes_of(file));
 }
@@ -388,7 +388,25 @@ void remove_archive(const fs::path& directory)
     });
 }
 
-Result<> copy_log(const fs::path& from, const fs::path& to)
+// No simulated log is large or old enough for these.
+Fd open_relay_file(
+    const std::string& /*relay_base*/, const std::string& /*datadir*/, const std::string& /*file*/)
+{
+    return {};
+}
+
+std::vector<std::string> remove_archives_older_than(std::chrono::hours /*age*/)
+{
+    return {};
+}
+
+Result<> close_gap(const fs::path& /*copy*/, const db::LogGap& /*gap*/)
+{
+    return {};
+}
+
+Result<>
+copy_log(const fs::path& from, const fs::path& to, const std::optional<db::LogGap>& /*left_out*/)
 {
     auto& here = world().here();
     const auto& log = here.database.log;

@@ -61,6 +61,11 @@ Rows end_session(Session& session, std::string_view sql)
 constexpr std::array common_statements{
     Statement{"SELECT @@global.log_bin_basename", binary_log},
     Statement{"SELECT EVENT_SCHEMA", do_nothing},
+    Statement{"SHOW ENGINE INNODB STATUS", do_nothing},
+    Statement{"SELECT DISTINCT REPLACE(", do_nothing},
+    Statement{"SET @mmm_time=", do_nothing},
+    Statement{"SET GLOBAL TRANSACTION READ ", do_nothing},
+    Statement{"SET GLOBAL binlog_", do_nothing},
     Statement{"SHOW PROCESSLIST", sessions},
     Statement{"SET GLOBAL read_only=OFF", open},
     Statement{"SET GLOBAL event_scheduler=", do_nothing},

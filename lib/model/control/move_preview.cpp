@@ -100,9 +100,11 @@ std::string clients(const MoveSituation& situation)
     return bullets(
         cat("clients' work on ",
             situation.writer,
-            ", waited for at most ",
+            ", ended if it takes longer (statements and locks ",
             situation.grace.count(),
-            " s and then ended:"),
+            " s, transactions ",
+            commit_holds.back().count(),
+            " ms):"),
         lines);
 }
 
@@ -173,6 +175,14 @@ Followers find_followers(const MoveSituation& situation)
     }
     std::ranges::sort(hosts, {}, &HostSeries::name);
     return sort_followers(hosts, situation.candidate.name);
+}
+
+std::optional<std::string> reason_to_wait(const MoveSituation& situation)
+{
+    const auto& seen = situation.catch_up;
+    return !seen || is_near_enough_to_move(*seen)
+               ? std::nullopt
+               : std::optional(describe(situation.candidate.name, *seen));
 }
 
 std::optional<std::string> objection_to_versions(const MoveSituation& situation)
@@ -263,12 +273,20 @@ std::string render_preview(const MovePlan& plan, const MoveSituation& situation)
     if (const auto lag = lag_of(situation.candidate)) {
         text += cat(plan.host, " is ", *lag, " s behind\n");
     }
+    const auto waits = reason_to_wait(situation);
+    if (situation.catch_up && !waits) {
+        text += cat(describe(plan.host, *situation.catch_up), "\n");
+    }
     text += clients(situation);
     text += bullets("not known:", find_gaps(situation));
     const auto versions = describe_followers(find_followers(situation));
     text += bullets("versions:", versions);
     if (!objections.empty()) {
         return text + bullets("against it, and move_role would refuse:", objections);
+    }
+    if (waits) {
+        return text +
+               bullets("move_role would wait while writes go on, and may give up:", {*waits});
     }
     return text + (versions.empty()
                        ? "nothing speaks against it\n"

@@ -7,6 +7,7 @@
 #include "lib/model/control/move_plan.h"
 #include "lib/model/promotion/decide.h"
 #include "lib/model/server/server_activity.h"
+#include "lib/model/writer/catch_up.h"
 #include "lib/model/writer/writer_plans.h"
 
 #include <chrono>
@@ -25,9 +26,11 @@ struct MoveSituation {
     /// Clients' work on the writer; none when the writer did not say.
     std::optional<std::vector<Blocker>> blockers;
     std::string blockers_error; ///< why not
+    /// How the candidate keeps up; nothing when one of the two servers did not say.
+    std::optional<CatchUp> catch_up;
     PromotionRules rules;
     std::int64_t max_backlog = 60; ///< seconds
-    /// How long a demotion waits for clients before it ends their connections.
+    /// How long a demotion waits for statements and locks before it ends their connections.
     std::chrono::seconds grace{3};
 };
 
@@ -37,6 +40,9 @@ Decision preview_promotion(const MoveSituation& situation);
 /// What speaks against the move, one line each; empty: nothing. What nobody could ask is not among
 /// them.
 std::vector<std::string> find_objections(const MoveSituation& situation);
+
+/// Why the writer stays untouched for now: the candidate is too far behind, and may catch up.
+std::optional<std::string> reason_to_wait(const MoveSituation& situation);
 
 /// The one of these objections that no wait ends: with durability=lossless no host is known to
 /// follow the candidate. None against the last move of a rolling upgrade, which leaves only the

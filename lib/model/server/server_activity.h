@@ -8,6 +8,7 @@
 
 #include <chrono>
 #include <cstdint>
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -17,7 +18,7 @@ namespace mmm::model {
 struct Blocker {
     enum class Kind {
         statement,   ///< a write or DDL that runs now: read_only waits for it
-        transaction, ///< open with changes: its commit will fail once the server is closed
+        transaction, ///< open with changes: only a short one gets time to commit
         table_lock   ///< LOCK TABLES or a global read lock
     };
     Kind kind = Kind::statement;
@@ -25,6 +26,36 @@ struct Blocker {
     std::string user;
     std::chrono::seconds age{0};
     std::string text; ///< the statement as far as the server shows it, in one line
+};
+
+struct ClientSession {
+    std::uint64_t id = 0;
+    std::string user;
+    /// Since the end of its last statement; nothing while a statement runs.
+    std::optional<std::chrono::seconds> idle;
+    bool commits = false;
+    /// The agent or a replica is logged in with the same name.
+    bool shares_user = false;
+};
+
+/// Clients' transactions that have changed something, and have begun within the last two seconds.
+struct ShortTransactions {
+    /// Those whose commit has not begun.
+    unsigned unfinished = 0;
+    /// One of them has several statements. A closing waits for a single statement anyway.
+    bool span_statements = false;
+
+    bool operator==(const ShortTransactions&) const = default;
+};
+
+/// What may hold an applier up.
+struct ApplierWork {
+    /// The statement or state of the applier that has been busy for longest; empty when all rest.
+    std::string doing;
+    /// Some of them, as "schema.table". A replica searches such a table for each changed row.
+    std::vector<std::string> tables_without_key;
+
+    bool operator==(const ApplierWork&) const = default;
 };
 
 /// Clients' commits wait, and no replica is connected that could acknowledge them.

@@ -75,6 +75,16 @@ struct StepText {
         return cat("let ", step.host, " catch up");
     }
 
+    std::string operator()(const EndIdleSessions&) const
+    {
+        return "end the idle sessions, if there are many";
+    }
+
+    std::string operator()(const LetTransactionsFinish&) const
+    {
+        return "let short transactions finish";
+    }
+
     std::string operator()(const StopEvents&) const { return "stop the scheduled events"; }
 
     std::string operator()(const CloseForWrites&) const { return "close for writes"; }

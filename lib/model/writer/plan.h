@@ -120,6 +120,16 @@ struct LetCatchUp {
     bool operator==(const LetCatchUp&) const = default;
 };
 
+/// Under writes as well: thousands of sessions take seconds to end.
+struct EndIdleSessions {
+    bool operator==(const EndIdleSessions&) const = default;
+};
+
+/// Short transactions get a moment to reach their commit, while no new ones begin.
+struct LetTransactionsFinish {
+    bool operator==(const LetTransactionsFinish&) const = default;
+};
+
 struct StopEvents {
     bool operator==(const StopEvents&) const = default;
 };
@@ -155,6 +165,8 @@ using Step = std::variant<
     LeaveOutNumbers,
     OpenForWrites,
     LetCatchUp,
+    EndIdleSessions,
+    LetTransactionsFinish,
     StopEvents,
     CloseForWrites,
     EndClientSessions,

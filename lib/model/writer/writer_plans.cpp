@@ -22,10 +22,14 @@ Plan plan_demotion(const ServerFacts& self, const std::string& candidate)
     Plan plan;
     const auto& semi_sync = self.semi_sync;
     const bool stuck = semi_sync.source_enabled && semi_sync.waiting > 0 && semi_sync.replicas == 0;
-    if (!candidate.empty() && !stuck) {
-        plan.steps.emplace_back(LetCatchUp{candidate});
+    const bool is_planned = !candidate.empty() && !stuck;
+    if (is_planned) {
+        plan.steps = {LetCatchUp{candidate}, EndIdleSessions{}};
     }
     plan.steps.emplace_back(StopEvents{});
+    if (is_planned) {
+        plan.steps.emplace_back(LetTransactionsFinish{});
+    }
     plan.steps.emplace_back(CloseForWrites{});
     plan.steps.emplace_back(EndClientSessions{});
     if (stuck) {
@@ -33,6 +37,18 @@ Plan plan_demotion(const ServerFacts& self, const std::string& candidate)
             cat(semi_sync.waiting, " commits wait for a replica, and none is connected"));
     }
     return plan;
+}
+
+std::vector<ClientSession> idle_sessions_to_end(std::vector<ClientSession> sessions)
+{
+    if (sessions.size() <= few_sessions) {
+        return {};
+    }
+    std::erase_if(sessions, [](const ClientSession& session) {
+        // Servers count in whole seconds, so that one second may be next to nothing.
+        return !session.idle || session.idle->count() < 2 || session.shares_user;
+    });
+    return sessions;
 }
 
 bool acknowledgement_is_as_wanted(

@@ -3,10 +3,13 @@
 // What the writer does: how it gives up its role, and how long its commits wait. Pure.
 #pragma once
 
+#include "lib/model/server/server_activity.h"
 #include "lib/model/writer/host_facts.h"
 #include "lib/model/writer/plan.h"
 
+#include <array>
 #include <chrono>
+#include <cstddef>
 #include <cstdint>
 #include <optional>
 #include <string>
@@ -20,6 +23,19 @@ Plan leave_open(const HostFacts& self, Durability durability);
 
 /// What the writer `self` does to give the role up to `candidate` (empty: to nobody yet).
 Plan plan_demotion(const ServerFacts& self, const std::string& candidate);
+
+/// So many sessions are ended within some milliseconds.
+constexpr std::size_t few_sessions = 64;
+
+/// Those that a planned move ends before the closing. A client may use an idle session in the very
+/// moment of its end, so a server with few sessions keeps them all until it is closed.
+std::vector<ClientSession> idle_sessions_to_end(std::vector<ClientSession> sessions);
+
+/// For how long commits are held, in turns, until all short transactions have reached theirs. A
+/// client whose commit is held begins nothing new. A server cannot end a hold early, so the first
+/// holds are short.
+inline constexpr std::array commit_holds{
+    std::chrono::milliseconds{30}, std::chrono::milliseconds{120}, std::chrono::milliseconds{500}};
 
 /// What to do with clients that are in the way of closing a writer.
 enum class InTheWay {

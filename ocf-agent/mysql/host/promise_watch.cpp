@@ -10,6 +10,7 @@
 #include "lib/base/text.h"
 #include "lib/model/server/preflight.h"
 #include "lib/node/agent_state.h"
+#include "lib/node/binlog_archive.h"
 #include "ocf-agent/mysql/host/report.h"
 #include "ocf-agent/mysql/server/budgets.h"
 
@@ -59,15 +60,20 @@ void look_at_variables(
              "it; let the writer have that channel"});
     }
     // A server whose commits wait does not tell the filters of its log.
-    const auto log_fault = read && read->variables.contains("binlog_do_db")
-                               ? model::log_fault(*read)
-                               : read_agent_state(resource).promise.log_fault;
+    const bool has_filters = read && read->variables.contains("binlog_do_db");
+    const auto last = read_agent_state(resource).promise;
+    const auto log_fault = has_filters ? model::log_fault(*read) : last.log_fault;
+    // They change only with a restart, which ends this memory as well.
+    if (read && !has_filters && !last.has_seen_log_filters) {
+        doubts.push_back({"not checked: the filters of the binary log, because commits wait"});
+    }
     if (!log_fault.empty() && self.is_master) {
         doubts.push_back({cat(log_fault, "; remove the filter from my.cnf")});
     }
     update_agent_state(resource, [&](AgentState& state) {
         state.promise.variables_at_ms = uptime_ms();
         state.promise.log_fault = log_fault;
+        state.promise.has_seen_log_filters |= has_filters;
         want_doubts(resource, state.promise.variable_doubts, doubts, state);
     });
 }
@@ -115,7 +121,10 @@ void look_at_promise(
     if (call.environment.promotable && is_time_for(last.host_at_ms, interval_ms)) {
         update_agent_state(
             resource, [](AgentState& state) { state.promise.host_at_ms = uptime_ms(); });
-        log::failure(run_in_background("mmm-judge", {}, [=] { look_at_host(call, settings); }));
+        log::failure(run_in_background("mmm-judge", {}, [=] {
+            look_at_host(call, settings);
+            expire_copies(settings.resource);
+        }));
     }
 }
 

@@ -83,7 +83,7 @@ Result<> tell_cut_off(
     if (!cut) {
         log::error(cut.error().message);
         if (cut.error().code == Errc::unsupported) {
-            keep_rolled_back(call, "unknown transactions (the binary log is encrypted)", 0, log);
+            keep_rolled_back(call, "unknown transactions (the binary log does not tell)", 0, log);
         }
         return note_lost_own(resource);
     }
@@ -136,13 +136,14 @@ Result<bool> make_ready_to_roll_back(
         return false;
     }
     const bool is_mysql = is_log_of_mysql(*file);
-    const auto end =
-        is_mysql ? end_to_roll_back(*file, last_writers_transactions(call, settings, situation))
-                 : std::optional<std::uintmax_t>();
+    const auto ask = [&] { return last_writers_transactions(call, settings, situation); };
+    // One answer for the cut and for the copy, which must have all that is cut off.
+    const auto theirs = is_mysql ? ask() : std::nullopt;
+    const auto end = end_to_roll_back(*file, theirs);
     if (is_mysql && !end) {
         return false;
     }
-    const auto kept = keep_crashed_log(resource);
+    const auto kept = keep_crashed_log(resource, [&] { return is_mysql ? theirs : ask(); });
     if (!kept && is_mysql) {
         log::warning(kept.error().message); // with all it has it starts as well, and is compared
         return false;
@@ -202,7 +203,7 @@ Result<> finish_recovery(const ocf::Call& call, const Settings& settings, db::Se
     auto done = put_back_committed(server, *crashed);
     done = done ? tell_cut_off(call, settings, server, *crashed) : std::move(done);
     if (done) {
-        forget_crashed_log(call.environment.resource);
+        forget_crashed_log(call.environment.resource, *crashed);
     }
     return done;
 }

@@ -93,7 +93,7 @@ private:
         std::vector<model::LogPlace> places;
         for (auto file = files.rbegin(); file != files.rend() && places.size() < count; ++file) {
             std::optional<std::vector<std::uint64_t>> begins;
-            look_into(*file, [&](std::string_view bytes) {
+            look_into(*file, [&](const db::LogBytes& bytes) {
                 begins = db::transactions_of(bytes, identity_);
             });
             if (!begins || deadline_.passed()) {

@@ -6,15 +6,16 @@
 #include "lib/base/log.h"
 #include "lib/model/writer/writer_plans.h"
 #include "lib/node/agent_state.h"
+#include "lib/node/log_files.h"
 #include "lib/node/log_reader.h"
 #include "lib/node/note_store.h"
 #include "lib/node/observe.h"
 #include "ocf-agent/mysql/replication/client_locks.h"
 #include "ocf-agent/mysql/replication/fault_point.h"
+#include "ocf-agent/mysql/replication/handover.h"
 #include "ocf-agent/mysql/replication/stop_replication.h"
 #include "ocf-agent/mysql/server/waiting_commits.h"
-
-#include <poll.h>
+#include "ocf-agent/runtime/open_server.h"
 
 #include <algorithm>
 #include <type_traits>
@@ -32,7 +33,6 @@ constexpr std::chrono::seconds patience_with_source{10};
 
 /// How long statements and locks of clients are waited for again after each round of ending them.
 constexpr std::chrono::milliseconds kill_reserve{5000};
-constexpr int kill_pause_ms = 2;
 
 /// Only what differs is changed. A server without events does not get a scheduler, which would only
 /// slow its shutdown down.
@@ -57,19 +57,15 @@ take_over_events(db::Server& server, const std::optional<std::vector<std::string
     return server.run_scheduled_events(true);
 }
 
-using BeforeOpening = std::function<Result<>(const model::ServerFacts&)>;
-
 class StepRunner {
 public:
     StepRunner(
-        const ocf::Call& call,
-        const Settings& settings,
-        db::Server& server,
-        const BeforeOpening& before_opening)
+        const ocf::Call& call, const Settings& settings, db::Server& server, const Opening& opening)
         : call_(call)
         , settings_(settings)
         , server_(server)
-        , before_opening_(before_opening)
+        , opening_(opening)
+        , handover_(call, settings, server)
     {
     }
 
@@ -124,7 +120,7 @@ public:
         return stop_replication_at_once(server_);
     }
 
-    Result<> operator()(const model::ReplicateFrom& step) const
+    Result<> operator()(const model::ReplicateFrom& step)
     {
         auto accounts = read_accounts(settings_);
         if (!accounts) {
@@ -134,6 +130,7 @@ public:
         if (!facts) {
             return facts.error();
         }
+        keep_relay_file_open(*facts);
         auto pointed = server_.set_source(
             {step.address,
              settings_.port,
@@ -158,10 +155,11 @@ public:
 
     /// Somebody may have typed START SLAVE since the plan stopped replication. That must not cost a
     /// writer its role which has just opened.
-    Result<> operator()(const model::ForgetSource&) const
+    Result<> operator()(const model::ForgetSource&)
     {
         if (const auto facts = server_.read_facts()) {
             static_cast<void>(remember_link_tls(settings_, *facts));
+            keep_relay_file_open(*facts);
         }
         auto forgotten = server_.forget_source();
         if (forgotten || forgotten.error().code != Errc::query_failed) {
@@ -184,6 +182,9 @@ public:
     /// The server is open by then: an event that cannot be started is no reason to close it again.
     Result<> operator()(const model::TakeOverEvents& step) const
     {
+        if (opening_.after) { // there may be thousands of events
+            opening_.after();
+        }
         auto done = settings_.events ? take_over_events(server_, step.enabled) : Result<>();
         if (!done) {
             log::error(
@@ -193,23 +194,21 @@ public:
         return {};
     }
 
-    /// A candidate that cannot is no reason to stay open here: the cluster has decided; promotion
-    /// itself makes sure that nothing is missing.
-    Result<> operator()(const model::LetCatchUp& step) const
+    Result<> operator()(const model::LetCatchUp& step)
     {
-        const auto until = call_.deadline.within(call_.environment.timeout / 4);
-        auto candidate = connect_host(settings_, step.host, until);
-        auto facts = server_.read_facts();
-        if (!candidate || !facts) {
-            log::warning(cat("could not let ", step.host, " catch up before closing"));
-            return {};
-        }
-        auto applied = facts->uses_gtid
-                           ? (*candidate)->wait_until_applied(facts->executed, until)
-                           : (*candidate)->wait_until_place_applied(facts->binlog_place, until);
-        if (!applied || !*applied) {
-            log::warning(cat(step.host, " is behind; clients wait for it now"));
-        }
+        handover_.let_catch_up(step.host);
+        return {};
+    }
+
+    Result<> operator()(const model::EndIdleSessions&)
+    {
+        handover_.end_idle_sessions();
+        return {};
+    }
+
+    Result<> operator()(const model::LetTransactionsFinish&)
+    {
+        handover_.let_transactions_finish();
         return {};
     }
 
@@ -223,8 +222,9 @@ public:
         return {};
     }
 
-    Result<> operator()(const model::CloseForWrites&) const
+    Result<> operator()(const model::CloseForWrites&)
     {
+        ocf::note_closed_server(call_.environment.resource);
         auto closed = server_.close_for_writes(settings_.kill_grace);
         while (!closed && closed.error().code == Errc::timeout &&
                !call_.deadline.minus(reserve()).passed()) {
@@ -233,29 +233,10 @@ public:
             }
             closed = server_.close_for_writes(settings_.kill_grace);
         }
-        return closed;
+        return closed ? handover_.release_commits() : closed;
     }
 
-    /// Until none is left: one may have been let in while the others were ended.
-    Result<> operator()(const model::EndClientSessions&) const
-    {
-        const auto until = call_.deadline.within(settings_.kill_grace);
-        for (;;) {
-            auto ended = server_.end_client_sessions();
-            if (!ended) {
-                return std::move(ended).error();
-            }
-            if (*ended == 0) {
-                return {};
-            }
-            log::info(cat(*ended, " client connections ended"));
-            if (until.passed()) {
-                log::warning("clients go on connecting to the closed server");
-                return {};
-            }
-            ::poll(nullptr, 0, kill_pause_ms);
-        }
-    }
+    Result<> operator()(const model::EndClientSessions&) { return handover_.end_sessions(); }
 
     Result<> operator()(const model::StopAcknowledgement&) const
     {
@@ -280,12 +261,26 @@ public:
         if (!facts) {
             return std::move(facts).error();
         }
-        auto ready = before_opening_ ? before_opening_(*facts) : Result<>();
+        auto ready = opening_.before ? opening_.before(*facts) : Result<>();
         has_opened_ = true;
         return ready ? server_.open_for_writes() : std::move(ready);
     }
 
 private:
+    /// A file system takes 0.2 s to give a gigabyte back. It does so when the last one closes the
+    /// file: at the end of the plan, instead of within the server's statement.
+    void keep_relay_file_open(const model::ServerFacts& facts)
+    {
+        constexpr std::uint64_t large = 16U << 20U;
+        if (!facts.link || facts.link->applier_place.position < large) {
+            return;
+        }
+        if (const auto logs = server_.read_binary_log()) {
+            dropped_files_.push_back(open_relay_file(
+                logs->relay_base, settings_.datadir, facts.link->applier_place.file));
+        }
+    }
+
     static Result<>
     applied_or_error(Result<bool> applied, const std::string& what, const std::string& from)
     {
@@ -390,7 +385,9 @@ private:
     const ocf::Call& call_;
     const Settings& settings_;
     db::Server& server_;
-    const BeforeOpening& before_opening_;
+    const Opening& opening_;
+    Handover handover_;
+    std::vector<Fd> dropped_files_;
     bool has_opened_ = false;
 };
 
@@ -414,7 +411,7 @@ Result<> run_plan(
     const ocf::Call& call,
     const Settings& settings,
     db::Server& server,
-    const BeforeOpening& before_opening)
+    const Opening& opening)
 {
     for (const auto& reason : plan.reasons) {
         log::info(reason);
@@ -424,7 +421,7 @@ Result<> run_plan(
             log::error(loss);
         }
     }
-    StepRunner runner(call, settings, server, before_opening);
+    StepRunner runner(call, settings, server, opening);
     const auto& environment = call.environment;
     std::size_t number = 0;
     for (const auto& step : plan.steps) {

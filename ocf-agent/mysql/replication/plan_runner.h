@@ -14,16 +14,22 @@
 
 namespace mmm::mysql {
 
+/// What a promotion does around the step that opens the server.
+struct Opening {
+    /// Gets the server's facts right before that step; the server stays closed when this fails.
+    std::function<Result<>(const model::ServerFacts&)> before = {};
+    /// The server is open, and no step is left that can fail.
+    std::function<void()> after = {};
+};
+
 /// Carries out a plan on the local server, logging each step. Stops at the first step that fails:
 /// every prefix of a plan is a safe state, also when the agent is killed there.
-/// `before_opening` gets the server's facts right before the step that opens the server; the server
-/// stays closed when that fails.
 Result<> run_plan(
     const model::Plan& plan,
     const ocf::Call& call,
     const Settings& settings,
     db::Server& server,
-    const std::function<Result<>(const model::ServerFacts&)>& before_opening = {});
+    const Opening& opening = {});
 
 /// Keeps the site's TLS settings of the link, for the time when the server has forgotten its
 /// source. Gives the settings for the next link: those of the parameters, or else the site's.

@@ -14,6 +14,7 @@
 #include "ocf-agent/mysql/host/report.h"
 #include "ocf-agent/mysql/server/budgets.h"
 
+#include <algorithm>
 #include <chrono>
 
 namespace mmm::mysql {
@@ -109,7 +110,8 @@ Result<std::optional<std::vector<model::Doubt>>> judge_and_record(
 {
     const auto findings = model::judge_survey(survey);
     const bool has_found = !findings.strangers.empty() || !findings.cut_off.empty();
-    watch.is_suspicious = has_found && !watch.is_suspicious && watch.doubts.empty();
+    watch.is_suspicious =
+        has_found && !watch.is_suspicious && (watch.doubts.empty() || watch.has_failed);
     const auto waits = durability_in_force(settings, survey.self.facts->semi_sync);
     const auto log_fault = read_agent_state(settings.resource).promise.log_fault;
     const auto confirmed = watch.is_suspicious ? model::WriterFindings{} : findings;
@@ -126,6 +128,21 @@ Result<std::optional<std::vector<model::Doubt>>> judge_and_record(
     auto doubts = doubts_of_writer(confirmed, term);
     watch.is_unsettled = !doubts.empty() || term.durability != settings.durability;
     return watch.is_suspicious ? std::nullopt : std::optional(std::move(doubts));
+}
+
+/// What was found before stays. A single failure is not told: the cluster's tools fail for a moment
+/// whenever its coordinator changes.
+std::optional<std::vector<model::Doubt>>
+doubts_after_failure(const WriterWatch& watch, const Error& error)
+{
+    const model::Doubt unchecked{"not checked: who acknowledges its commits; see its log"};
+    auto doubts = model::parse_doubts(watch.doubts);
+    const bool is_new = watch.has_failed && std::ranges::count(doubts, unchecked) == 0;
+    log::write(
+        is_new ? log::Level::warning : log::Level::info,
+        cat("could not look at the replicas: ", error.message));
+    doubts.push_back(unchecked);
+    return is_new ? std::optional(std::move(doubts)) : std::nullopt;
 }
 
 } // namespace
@@ -166,11 +183,9 @@ void survey_replicas(
             }
             const auto judged =
                 survey ? judge_and_record(call, settings, *survey, watch) : survey.error();
-            if (!judged) {
-                log::info(cat("could not look at the replicas: ", judged.error().message));
-            }
             watch.surveyed = judged ? now : "";
-            doubts = judged.value_or(std::nullopt);
+            doubts = judged ? *judged : doubts_after_failure(watch, judged.error());
+            watch.has_failed = !judged;
         }
     }
     update_agent_state(resource, [&](AgentState& state) {

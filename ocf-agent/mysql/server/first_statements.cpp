@@ -6,6 +6,7 @@
 #include "lib/base/deadline.h"
 #include "lib/base/errno_text.h"
 #include "lib/base/fd.h"
+#include "lib/base/guarded_path.h"
 #include "lib/base/log.h"
 #include "lib/base/subprocess.h"
 #include "lib/base/text.h"
@@ -19,8 +20,6 @@
 #include <array>
 #include <cerrno>
 #include <chrono>
-#include <fstream>
-#include <iterator>
 
 namespace mmm::mysql {
 
@@ -106,12 +105,12 @@ std::vector<std::string> first_statements_arguments(const Settings& settings)
 {
     auto text = cat(closing_statement, first_statements);
     if (const auto own = own_init_file(settings); !own.empty()) {
-        std::ifstream file(own, std::ios::binary);
-        if (!file) {
+        // Root reads here, and the server's account can read the result.
+        if (!open_guarded(own, O_RDONLY).valid()) {
             return {
                 std::string(without_persisted)}; // the server itself tells that it cannot read it
         }
-        text.append(std::istreambuf_iterator<char>(file), std::istreambuf_iterator<char>());
+        text += read_guarded(own);
         if (trim(text).ends_with(';')) { // the site's statements may open the server, too
             text += cat("\n", closing_statement);
         }

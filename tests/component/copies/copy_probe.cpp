@@ -257,7 +257,6 @@ const std::map<std::string_view, std::function<Result<>(const Call&)>> steps{
     {"can-give", can_give},
     {"places", places},
     {"exchange", [](const Call& call) { return with_places(call, exchange_data); }},
-    {"back", [](const Call& call) { return with_places(call, exchange_back); }},
     {"remove-old", [](const Call& call) { return with_places(call, remove_old_data); }},
 };
 

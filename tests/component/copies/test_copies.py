@@ -137,10 +137,7 @@ class OfMariadb(Copies):
         self.exchange(self.replica)
         self.assertTrue(os.path.isdir(os.path.join(outgoing, "old")))
         self.assertFalse(self.replica.sql("SHOW DATABASES LIKE 'old'"))
-        self.replica.kill()
-        run_step(self.replica, "back")
-        self.replica.start()
-        self.assertTrue(self.replica.sql("SHOW DATABASES LIKE 'old'"))
+        run_step(self.replica, "remove-old")
         self.assertFalse(os.path.exists(outgoing))
 
     def test_between_old_and_new_data_is_finished(self):

@@ -3,6 +3,7 @@
 """Clients of a host when another one takes over its address: those that wait for an answer, and those that connect."""
 import os
 import socket
+import threading
 import unittest
 
 from support.netns import LIMIT, connect
@@ -90,6 +91,52 @@ class AClientOfALostHost(VipTest):
             self.assertEqual(again.recv(1), b"x")
         served.sendall(b"y")
         self.assertEqual(again.recv(1), b"y")
+
+
+class AClientOfAnAddressThatLeaves(VipTest):
+    def session(self, address, family, **parameters):
+        """Both ends of a connection to an address that the agent has started. The server listens to both families."""
+        self.do("start", ip=address, **QUIET, **parameters)
+        with inside(self.host), socket.create_server(("", PORT), family=socket.AF_INET6, dualstack_ipv6=True) as listener:
+            with inside(self.peer):
+                client = socket.socket(family)
+            client.settimeout(patient(LIMIT))
+            client.connect((address, PORT))
+            served, _ = listener.accept()
+        served.settimeout(patient(LIMIT))
+        self.addCleanup(client.close)
+        self.addCleanup(served.close)
+        return client, served
+
+    def test_loses_its_connection_and_so_does_the_server(self):
+        for address, family in ((V4, socket.AF_INET), (V6, socket.AF_INET6)):
+            with self.subTest(address=address):
+                client, served = self.session(address, family)
+                self.do("stop", ip=address)
+                self.assertRaises(ConnectionResetError, client.recv, 1)
+                self.assertRaises(ConnectionAbortedError, served.recv, 1)
+
+    def test_gets_the_answer_that_it_waits_for(self):
+        client, served = self.session(V4, socket.AF_INET)
+        client.sendall(b"?")
+        answer = threading.Timer(0.3, lambda: served.sendall(served.recv(1)))  # the time that the query takes
+        answer.start()
+        self.do("stop", ip=V4, drain_timeout="10000")
+        answer.join()
+        self.assertEqual(client.recv(1), b"?")
+        self.assertRaises(ConnectionResetError, client.recv, 1)
+
+    def test_of_the_writer_leaves_no_session_behind(self):
+        _, served = self.session(V4, socket.AF_INET, writer_of="another")
+        self.do("stop", ip=V4, writer_of="another")
+        self.assertRaises(ConnectionAbortedError, served.recv, 1)
+
+    def test_keeps_its_connection_to_an_address_that_stays_on_loopback(self):
+        client, served = self.session(V4, socket.AF_INET)
+        self.host.ip("addr", "add", f"{V4}/32", "dev", "lo")
+        self.do("stop", ip=V4)
+        served.sendall(b"x")
+        self.assertEqual(client.recv(1), b"x")
 
 
 class AClientThatConnects(VipTest):

@@ -45,7 +45,7 @@ TEST_F(HalfAnExchange, IsSeenBesideTheDataDirectory)
 
 TEST_F(HalfAnExchange, IsSeenInADataDirectoryThatIsAFileSystem)
 {
-    fs::create_directories(path("mysql/.mmm-new.returning"));
+    fs::create_directories(path("mysql/.mmm-new.entering"));
     EXPECT_TRUE(is_half_exchanged(path("mysql")));
 }
 

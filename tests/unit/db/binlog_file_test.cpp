@@ -93,6 +93,29 @@ TEST(ABinaryLog, TellsWhereAnotherServerWroteWhoseUuidIsKnown)
     EXPECT_TRUE(transactions_of(log, {0, "33333333-3333-3333-3333-333333333333"})->empty());
 }
 
+TEST(ALargeBinaryLog, IsCopiedFromWhatTheWriterLacksOrFromItsLastMegabytes)
+{
+    auto log = magic + event(15, 1, "format", 1);
+    const auto first = log.size();
+    for (std::uint64_t number = 1; number <= 10; ++number) {
+        log += gtid(0, 1, number) + event(23, 1, std::string(1U << 20U, 'x'));
+    }
+    const auto part = [&](const char* theirs) {
+        return needless_part(log, *Transactions::parse(theirs));
+    };
+    EXPECT_EQ(part("0-1-10"), (LogGap{first, log.find(gtid(0, 1, 7))}));
+    EXPECT_EQ(part("0-1-2"), (LogGap{first, log.find(gtid(0, 1, 3))}));
+    EXPECT_FALSE(part(""));
+    EXPECT_FALSE(gap_in(log));
+
+    const auto gap = *part("0-1-10");
+    auto filler = filler_of(gap);
+    filler.resize(gap.end - gap.begin);
+    log.replace(gap.begin, filler.size(), filler);
+    EXPECT_EQ(gap_in(log), gap);
+    EXPECT_EQ(join(transactions_from(log, 0), ","), "0-1-7,0-1-8,0-1-9,0-1-10");
+}
+
 TEST(ABinaryLog, SaysThatItIsEncrypted)
 {
     const auto encrypted = magic + event(15, 1, "format", 1) + event(164, 1, "scheme") + "\x8f\x11";

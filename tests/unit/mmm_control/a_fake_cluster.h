@@ -131,6 +131,8 @@ public:
 
     void say(const std::string& line) override { said.push_back(line); }
 
+    void tell_progress(const std::string& line) override { said.push_back(line); }
+
     void log(const std::string& line) override { logged.push_back(line); }
 
     std::string resolve(const std::string& name) override { return name + ".example"; }

@@ -407,6 +407,25 @@ TEST(MoveRole, ByForceDoesNotAskTheServers)
     EXPECT_EQ(servers.asked, 0);
 }
 
+TEST(MoveRole, LeavesTheWriterUntouchedWhenTheCandidateStaysBehind)
+{
+    AFakeCluster cluster;
+    SomeFakeServers servers;
+    auto& behind = servers.situation.now.catch_up.emplace();
+    behind.backlog = 5000;
+    behind.applied_per_second = 200;
+
+    const auto reply = run(cluster, servers, "move_role writer M2", patience(milliseconds(200)));
+
+    EXPECT_THAT(
+        reply.output,
+        ::testing::HasSubstr("clients would wait for about 25 s. Nothing was changed."));
+    EXPECT_THAT(
+        cluster.said,
+        ElementsAre(::testing::StartsWith("waiting while writes go on: M2 lacks 5000")));
+    EXPECT_THAT(cluster.calls, IsEmpty());
+}
+
 TEST(MoveRole, WarnsInOneLineWhenTheServersCannotBeAsked)
 {
     AFakeCluster cluster;

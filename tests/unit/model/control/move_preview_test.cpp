@@ -79,7 +79,8 @@ TEST(APreview, ShowsYoungWorkWithoutObjecting)
 
     EXPECT_THAT(
         text,
-        HasSubstr("clients' work on M1, waited for at most 3 s and then ended:\n  session 42 of "
+        HasSubstr("clients' work on M1, ended if it takes longer (statements and locks 3 s, "
+                  "transactions 500 ms):\n  session 42 of "
                   "app has had a transaction with changes open for 1 s: UPDATE t SET a=1\n"));
     EXPECT_THAT(text, HasSubstr("nothing speaks against it"));
 }

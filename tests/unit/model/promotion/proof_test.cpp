@@ -666,7 +666,9 @@ TEST(ADemotion, LetsTheCandidateCatchUpFirst)
     EXPECT_EQ(
         to_text(Decision{plan_demotion(ServerFacts{}, "m2")}),
         "let m2 catch up\n"
+        "end the idle sessions, if there are many\n"
         "stop the scheduled events\n"
+        "let short transactions finish\n"
         "close for writes\n"
         "end the clients' sessions\n");
 }

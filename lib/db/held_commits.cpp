@@ -1,0 +1,123 @@
+// SPDX-FileCopyrightText: mmm-ha contributors
+// SPDX-License-Identifier: GPL-2.0-or-later
+#include "lib/db/held_commits.h"
+
+#include "lib/base/cat.h"
+#include "lib/base/text.h"
+#include "lib/db/mysql_dialect.h"
+
+#include <algorithm>
+#include <optional>
+
+namespace mmm::db {
+
+namespace {
+
+/// The variables of one family: a group of commits waits for `time` microseconds, or until it has
+/// `count` members.
+struct GroupDelay {
+    std::string_view time;
+    std::string_view count;
+    std::string_view never_full;
+};
+
+std::optional<GroupDelay> group_delay_of(const Connection& connection)
+{
+    const auto version = parse_mysql_version(connection.server_version());
+    if (!version) {
+        return GroupDelay{"binlog_commit_wait_usec", "binlog_commit_wait_count", "1000000"};
+    }
+    if (*version < MysqlVersion{5, 7, 5}) {
+        return std::nullopt;
+    }
+    return GroupDelay{
+        "binlog_group_commit_sync_delay", "binlog_group_commit_sync_no_delay_count", "0"};
+}
+
+/// `entry` is the text of one transaction: "1234, ACTIVE (PREPARED) 0 sec\n..., undo log entries
+/// 1".
+void count_transaction(std::string_view entry, model::ShortTransactions& seen)
+{
+    const auto has = [](std::string_view text, std::string_view words) {
+        return text.find(words) != std::string_view::npos;
+    };
+    const auto head = entry.substr(0, entry.find('\n'));
+    const bool is_short = has(head, " 0 sec") || has(head, " 1 sec");
+    if (!has(head, ", ACTIVE ") || !is_short || !has(entry, ", undo log entries ")) {
+        return;
+    }
+    if (has(head, "(PREPARED)")) {
+        seen.span_statements |= has(to_lower(entry), "\ncommit");
+    } else {
+        ++seen.unfinished;
+        seen.span_statements |= !has(entry, "\nmysql tables in use");
+    }
+}
+
+} // namespace
+
+model::ShortTransactions short_transactions_in(std::string_view status)
+{
+    constexpr std::string_view mark = "\n---TRANSACTION ";
+    model::ShortTransactions seen;
+    for (auto at = status.find(mark); at != std::string_view::npos;) {
+        const auto begin = at + mark.size();
+        at = status.find(mark, begin);
+        count_transaction(status.substr(begin, std::min(at, status.size()) - begin), seen);
+    }
+    return seen;
+}
+
+/// Not by INNODB_TRX: that table stays as it is while somebody reads it ten times a second.
+Result<model::ShortTransactions> read_short_transactions(Connection& connection)
+{
+    const auto status = connection.query("SHOW ENGINE INNODB STATUS");
+    if (!status) {
+        return Error(status.error()).during("looking for open transactions");
+    }
+    return short_transactions_in(status->text(0, "Status"));
+}
+
+Result<> hold_commits(Connection& connection, std::chrono::milliseconds time)
+{
+    const auto delay = group_delay_of(connection);
+    if (!delay) {
+        return Error{Errc::unsupported, "this version of the server cannot hold commits"};
+    }
+    // The session remembers the site's values at the first call.
+    auto done = connection.execute(
+        cat("SET @mmm_time=CAST(IFNULL(@mmm_time, @@global.",
+            delay->time,
+            ") AS UNSIGNED), @mmm_count=CAST(IFNULL(@mmm_count, @@global.",
+            delay->count,
+            ") AS UNSIGNED), GLOBAL ",
+            delay->time,
+            "=",
+            std::chrono::microseconds(time).count(),
+            ", GLOBAL ",
+            delay->count,
+            "=",
+            delay->never_full));
+    return done ? std::move(done) : std::move(done).error().during("holding commits");
+}
+
+Result<> refuse_new_writers(Connection& connection)
+{
+    return connection.execute("SET GLOBAL TRANSACTION READ ONLY");
+}
+
+Result<> release_commits(Connection& connection)
+{
+    const auto delay = group_delay_of(connection);
+    if (!delay) {
+        return {};
+    }
+    auto done = connection.execute("SET GLOBAL TRANSACTION READ WRITE");
+    done =
+        done ? connection.execute(cat(
+                   "SET GLOBAL ", delay->time, "=@mmm_time, GLOBAL ", delay->count, "=@mmm_count"))
+             : std::move(done);
+    return done ? std::move(done) : std::move(done).error().during("releasing commits");
+}
+
+} // namespace mmm::db

@@ -1,0 +1,33 @@
+// SPDX-FileCopyrightText: mmm-ha contributors
+// SPDX-License-Identifier: GPL-2.0-or-later
+// Watches a candidate catch up with the writer. Changes nothing.
+#pragma once
+
+#include "lib/base/deadline.h"
+#include "lib/base/result.h"
+#include "lib/db/server.h"
+#include "lib/model/writer/catch_up.h"
+
+#include <cstdint>
+#include <optional>
+
+namespace mmm::mysql {
+
+class CatchUpWatch {
+public:
+    /// Returns when the round has ended, after a second, or at the deadline. The next look goes on
+    /// with that round, or begins another. Errors: a server does not answer; refused when the
+    /// candidate does not replicate.
+    Result<model::CatchUp> look(db::Server& writer, db::Server& candidate, Deadline deadline);
+
+private:
+    struct Round {
+        model::ServerFacts goal; ///< the writer's, at the beginning
+        std::int64_t begun_at_ms = 0;
+    };
+
+    std::optional<Round> round_;
+    std::optional<std::chrono::milliseconds> last_round_;
+};
+
+} // namespace mmm::mysql

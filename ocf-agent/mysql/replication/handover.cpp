@@ -1,0 +1,212 @@
+// SPDX-FileCopyrightText: mmm-ha contributors
+// SPDX-License-Identifier: GPL-2.0-or-later
+#include "ocf-agent/mysql/replication/handover.h"
+
+#include "lib/base/background.h"
+#include "lib/base/cat.h"
+#include "lib/base/log.h"
+#include "lib/db/mysql_dialect.h"
+#include "lib/model/writer/writer_plans.h"
+#include "lib/node/catch_up_watch.h"
+#include "lib/node/observe.h"
+
+#include <poll.h>
+
+#include <algorithm>
+#include <array>
+#include <utility>
+
+namespace mmm::mysql {
+
+namespace {
+
+using std::chrono::milliseconds;
+
+constexpr int between_looks_ms = 2;
+constexpr milliseconds telling_interval{5000};
+
+/// By so much each commit is delayed, in turns, while the candidate gains too little.
+constexpr std::array slowdowns{milliseconds{20}, milliseconds{80}};
+
+/// A commit that the closing has waited for has yet to tell its client.
+constexpr milliseconds time_to_answer{100};
+
+/// The clients have their next writer by then.
+constexpr int after_the_move_ms = 1000;
+constexpr milliseconds time_to_end_later{60000};
+
+/// Administrators can write into other closed servers, so their sessions must end before the
+/// closed server tells what it has.
+bool is_closed_to_everybody(db::Server& server)
+{
+    const auto facts = server.read_facts();
+    const auto version = facts ? db::parse_mysql_version(facts->version) : std::nullopt;
+    return version && db::mysql_dialect(*version).has_super_read_only;
+}
+
+} // namespace
+
+Handover::Handover(const ocf::Call& call, const Settings& settings, db::Server& server)
+    : call_(call)
+    , settings_(settings)
+    , server_(server)
+{
+}
+
+void Handover::let_catch_up(const std::string& host)
+{
+    const auto until = call_.deadline.within(call_.environment.timeout * 2 / 3);
+    const auto candidate = connect_host(settings_, host, until.within(settings_.login_timeout()));
+    CatchUpWatch watch;
+    const auto* slowdown = slowdowns.begin();
+    for (auto silence = Deadline::after(telling_interval);;) {
+        auto seen = candidate ? watch.look(server_, **candidate, until) : candidate.error();
+        if (!seen) {
+            log::warning(
+                cat("could not let ", host, " catch up before closing: ", seen.error().message));
+            return;
+        }
+        const auto next = model::judge_catch_up(*seen, slowdown == slowdowns.end());
+        if (next == model::Demotion::close) {
+            return;
+        }
+        if (until.passed() || silence.passed()) {
+            silence = Deadline::after(telling_interval);
+            seen->work = (*candidate)->read_applier_work().value_or({});
+            log::warning(
+                cat(model::describe(host, *seen),
+                    until.passed() ? "; clients wait for it now" : "; writes go on meanwhile"));
+        }
+        if (until.passed()) {
+            return;
+        }
+        if (next == model::Demotion::slow_down) {
+            log::notice(
+                cat(host, " gains too little: each commit waits ", slowdown->count(), " ms"));
+            slowdown = hold_commits(*slowdown) ? std::next(slowdown) : slowdowns.end();
+        }
+    }
+}
+
+void Handover::end_idle_sessions()
+{
+    // In parts, each by a new list: a session must not have been taken up long before its end.
+    constexpr std::size_t at_once = 500;
+    const auto until = call_.deadline.within(call_.environment.timeout / 8);
+    std::size_t count = 0;
+    for (bool has_more = true; has_more && !until.passed();) {
+        auto sessions = server_.read_client_sessions();
+        auto idle = model::idle_sessions_to_end(sessions.value_or({}));
+        has_more = idle.size() > at_once;
+        idle.resize(std::min(idle.size(), at_once));
+        const auto ended = sessions ? server_.end_sessions(idle) : sessions.error();
+        log::failure(ended);
+        has_more = has_more && ended;
+        count += idle.size();
+    }
+    if (count > 0) {
+        log::info(cat(count, " idle client connections ended"));
+    }
+}
+
+void Handover::let_transactions_finish()
+{
+    const auto first = server_.read_short_transactions();
+    if (!first) {
+        log::warning(first.error().message);
+    }
+    if (!first || !first->span_statements) {
+        return;
+    }
+    milliseconds earlier{0};
+    for (const auto hold : model::commit_holds) {
+        if (!hold_commits(hold)) {
+            return;
+        }
+        if (earlier.count() == 0) {
+            log::failure(server_.refuse_new_writers());
+        }
+        // Commits of the earlier hold may go on at any moment, and their clients begin anew.
+        ::poll(nullptr, 0, static_cast<int>(earlier.count()));
+        const bool is_last = hold == model::commit_holds.back();
+        // The closing must be there before the held commits go on.
+        const auto until = Deadline::after(is_last ? hold - earlier / 2 : hold * 3 / 4 - earlier);
+        while (!until.passed()) {
+            if (have_transactions_finished()) {
+                log::info(cat("all short transactions commit, held for ", hold.count(), " ms"));
+                return;
+            }
+            ::poll(nullptr, 0, between_looks_ms);
+        }
+        earlier = hold;
+    }
+    log::warning("some transactions have not reached their commit in time, and will fail");
+}
+
+/// By two looks: a client whose commit was through before the hold may be between two transactions.
+bool Handover::have_transactions_finished()
+{
+    const auto have_finished = [this] {
+        const auto seen = server_.read_short_transactions();
+        return !seen || seen->unfinished == 0;
+    };
+    return have_finished() && ::poll(nullptr, 0, between_looks_ms) >= 0 && have_finished();
+}
+
+bool Handover::hold_commits(milliseconds time)
+{
+    const auto held = server_.hold_commits(time);
+    if (!held) {
+        log::info(held.error().message);
+    }
+    holds_commits_ = holds_commits_ || held;
+    return held.has_value();
+}
+
+Result<> Handover::release_commits()
+{
+    return std::exchange(holds_commits_, false) ? server_.release_commits() : Result<>();
+}
+
+/// Until none is left: one may have been let in while the others were ended.
+Result<> Handover::end_sessions()
+{
+    const auto until = call_.deadline.within(settings_.kill_grace);
+    for (const auto patience = until.within(time_to_answer);;
+         ::poll(nullptr, 0, between_looks_ms)) {
+        auto sessions = server_.read_client_sessions();
+        if (!sessions || sessions->empty()) {
+            return sessions ? Result<>() : sessions.error();
+        }
+        if (!patience.passed() && std::ranges::any_of(*sessions, &model::ClientSession::commits)) {
+            continue;
+        }
+        if (sessions->size() > model::few_sessions && is_closed_to_everybody(server_)) {
+            end_later(*std::move(sessions));
+            return {};
+        }
+        const auto ended = server_.end_client_sessions();
+        if (!ended) {
+            return ended.error();
+        }
+        log::info(cat(*ended, " client connections ended"));
+        if (until.passed()) {
+            log::warning("clients go on connecting to the closed server");
+            return {};
+        }
+    }
+}
+
+void Handover::end_later(std::vector<model::ClientSession> sessions) const
+{
+    log::info(cat(sessions.size(), " client connections are ended after the move"));
+    log::failure(run_in_background(
+        "mmm-sessions", {}, [settings = settings_, sessions = std::move(sessions)] {
+            // Connected first: a server that is restarted meanwhile numbers its sessions anew.
+            const auto server = connect_local(settings, Deadline::after(time_to_end_later));
+            ::poll(nullptr, 0, after_the_move_ms);
+            log::failure(server ? (*server)->end_sessions(sessions) : server.error());
+        }));
+}
+
+} // namespace mmm::mysql
