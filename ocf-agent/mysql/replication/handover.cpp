@@ -168,33 +168,31 @@ Result<> Handover::release_commits()
     return std::exchange(holds_commits_, false) ? server_.release_commits() : Result<>();
 }
 
-/// Until none is left: one may have been let in while the others were ended.
+/// Twice: one that was let in a moment before the closing may not be on the first list. Not until
+/// none is left, as clients connect again at once.
 Result<> Handover::end_sessions()
 {
-    const auto until = call_.deadline.within(settings_.kill_grace);
-    for (const auto patience = until.within(time_to_answer);;
-         ::poll(nullptr, 0, between_looks_ms)) {
-        auto sessions = server_.read_client_sessions();
-        if (!sessions || sessions->empty()) {
-            return sessions ? Result<>() : sessions.error();
-        }
-        if (!patience.passed() && std::ranges::any_of(*sessions, &model::ClientSession::commits)) {
-            continue;
-        }
-        if (sessions->size() > model::few_sessions && is_closed_to_everybody(server_)) {
-            end_later(*std::move(sessions));
-            return {};
-        }
-        const auto ended = server_.end_client_sessions();
-        if (!ended) {
-            return ended.error();
-        }
-        log::info(cat(*ended, " client connections ended"));
-        if (until.passed()) {
-            log::warning("clients go on connecting to the closed server");
-            return {};
-        }
+    const auto patience = call_.deadline.within(time_to_answer);
+    auto sessions = server_.read_client_sessions();
+    while (sessions && std::ranges::any_of(*sessions, &model::ClientSession::commits) &&
+           !patience.passed()) {
+        ::poll(nullptr, 0, between_looks_ms);
+        sessions = server_.read_client_sessions();
     }
+    if (!sessions || sessions->empty()) {
+        return sessions ? Result<>() : sessions.error();
+    }
+    if (sessions->size() > model::few_sessions && is_closed_to_everybody(server_)) {
+        end_later(*std::move(sessions));
+        return {};
+    }
+    const auto first = server_.end_client_sessions();
+    const auto second = first ? server_.end_client_sessions() : first;
+    if (!second) {
+        return second.error();
+    }
+    log::info(cat(*first + *second, " client connections ended"));
+    return {};
 }
 
 void Handover::end_later(std::vector<model::ClientSession> sessions) const

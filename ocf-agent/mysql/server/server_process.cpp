@@ -20,6 +20,7 @@
 
 #include <fcntl.h>
 #include <pwd.h>
+#include <sys/resource.h>
 #include <sys/socket.h>
 #include <sys/stat.h>
 #include <sys/un.h>
@@ -42,6 +43,17 @@ namespace {
 /// What a server needs to go after SIGKILL, but for one with very much memory.
 constexpr std::chrono::milliseconds kill_time{1000};
 constexpr std::chrono::milliseconds banner_limit{3000};
+
+/// Pacemaker's unit leaves its processes 1024. A server raises that by itself only if it can have
+/// all that it wants; otherwise it stops accepting connections at about a thousand.
+void allow_all_open_files()
+{
+    rlimit files{};
+    if (::getrlimit(RLIMIT_NOFILE, &files) == 0) {
+        files.rlim_cur = files.rlim_max;
+        ::setrlimit(RLIMIT_NOFILE, &files);
+    }
+}
 
 std::string real_path(const std::string& path)
 {
@@ -291,6 +303,7 @@ Result<pid_t> launch_server(const Settings& settings, Recovery recovery)
         log::warning(
             cat("the server starts, but its output is not kept: ", output.error().message));
     }
+    allow_all_open_files();
     // Pacemaker kills an agent's process group at a time-out, and the server must live on.
     return start_detached(
         server_arguments(settings, recovery), server_environment(), output ? output->get() : -1);

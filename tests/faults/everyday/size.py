@@ -44,10 +44,10 @@ def open_transactions_at_a_move(scene):
     assert holds(scene, scene.writer_) == before
 
 
-def delete_slowly(scene):
+def delete_slowly(scene, writer, other):
     """The writer needs a moment, and the other master 20 s."""
-    scene.sql(scene.writer_, "DROP TABLE IF EXISTS app.nokey; CREATE TABLE app.nokey (a INT); INSERT INTO app.nokey VALUES (1);"
-              f"SET binlog_format=STATEMENT; DELETE FROM app.nokey WHERE a > SLEEP(IF(@@hostname = '{scene.other}', 20, 0))")
+    scene.sql(writer, "DROP TABLE IF EXISTS app.nokey; CREATE TABLE app.nokey (a INT); INSERT INTO app.nokey VALUES (1);"
+              f"SET binlog_format=STATEMENT; DELETE FROM app.nokey WHERE a > SLEEP(IF(@@hostname = '{other}', 20, 0))")
 
 
 @scenario(moves=2, lab=LARGE, servers=BOTH, longest=5)
@@ -56,7 +56,7 @@ def moves_behind_a_slow_statement(scene):
     and `pcs node standby`, close the writer once, when the candidate is through."""
     writer, other = scene.writer_, scene.other
     closings = scene.lab("logs", writer).count(CLOSED)
-    delete_slowly(scene)
+    delete_slowly(scene, writer, other)
     plan = scene.control("plan", "move_role", "writer", other)
     assert re.search(r"would wait.*\n.*DELETE FROM app.nokey.*without a primary key: app.nokey", plan), plan
     told = scene.run_on(other, "sh", "-c", f"MMM_MOVE_TIMEOUT=3 mmm_control move_role writer {other} 2>&1")
@@ -67,9 +67,8 @@ def moves_behind_a_slow_statement(scene):
     assert scene.lab("logs", writer).count(CLOSED) == closings + 1
     scene.wait("settled")
 
-    scene.writer_, scene.other = other, writer
     closings = scene.lab("logs", other).count(CLOSED)
-    delete_slowly(scene)
+    delete_slowly(scene, other, writer)
     scene.run_on(other, "pcs", "node", "standby", other)
     scene.wait(f"writer={writer}", 120)
     assert scene.lab("logs", other).count(CLOSED) == closings + 1
