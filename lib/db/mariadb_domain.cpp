@@ -47,12 +47,19 @@ Result<> set_domain(Connection& connection, std::uint32_t domain)
                : Result<>(std::move(set).error().during("setting the GTID domain"));
 }
 
-/// Twice: one that was let in a moment before may not be on the first list yet.
+/// Twice: one that was let in a moment before may not be on the first list yet. A replica may be
+/// connecting just now, with the account of this server's own link. Its library would connect again
+/// in the middle of the handshake, and the replica would get no events.
 Result<> end_sessions_of_before(Connection& connection)
 {
+    const auto link = connection.query("SHOW SLAVE STATUS");
+    if (!link) {
+        return link.error();
+    }
     for (int round = 0; round < 2; ++round) {
-        if (auto ended = end_client_sessions(connection); !ended) {
-            return std::move(ended).error();
+        if (auto ended = end_sessions_of_applications(connection, link->text(0, "Master_User"));
+            !ended) {
+            return ended;
         }
     }
     return {};

@@ -7,6 +7,8 @@
 #include "lib/db/preflight_queries.h"
 #include "lib/model/writer/writer_plans.h"
 
+#include <poll.h>
+
 #include <algorithm>
 #include <functional>
 #include <map>
@@ -48,6 +50,11 @@ std::string in_one_line(std::string text)
     return text;
 }
 
+bool logs_in(const model::ClientSession& session)
+{
+    return session.user == "unauthenticated user";
+}
+
 /// MariaDB ends all sessions of a user by one statement. These are taken out of `sessions`; those
 /// of a user whom the server refuses stay.
 void end_by_users(Connection& connection, std::vector<model::ClientSession>& sessions)
@@ -57,9 +64,7 @@ void end_by_users(Connection& connection, std::vector<model::ClientSession>& ses
     }
     std::map<std::string, std::size_t> counts;
     for (const auto& session : sessions) {
-        // One that is still logging in has no account yet.
-        const bool has_account = session.user.find(' ') == std::string::npos;
-        counts[session.user] += has_account && !session.shares_user ? 1 : 0;
+        counts[session.user] += !logs_in(session) && !session.shares_user ? 1U : 0U;
     }
     for (const auto& counted : counts) {
         if (counted.second > model::few_sessions &&
@@ -156,6 +161,26 @@ Result<int> end_client_sessions(Connection& connection)
     end_by_users(connection, *sessions);
     const auto ended = end_sessions(connection, *sessions);
     return ended ? Result(count) : ended.error();
+}
+
+Result<> end_sessions_of_applications(Connection& connection, const std::string& replication_user)
+{
+    // Nobody knows yet whose a session is that logs in. That takes a millisecond, as a rule.
+    constexpr int most_looks = 8;
+    auto sessions = read_client_sessions(connection);
+    for (int looks = 1; sessions && looks < most_looks && std::ranges::any_of(*sessions, logs_in);
+         ++looks) {
+        ::poll(nullptr, 0, 1);
+        sessions = read_client_sessions(connection);
+    }
+    if (!sessions) {
+        return sessions.error();
+    }
+    std::erase_if(*sessions, [&](const model::ClientSession& session) {
+        return session.shares_user || session.user == replication_user;
+    });
+    end_by_users(connection, *sessions);
+    return end_sessions(connection, *sessions);
 }
 
 Result<model::ApplierWork> read_applier_work(Connection& connection)

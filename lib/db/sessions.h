@@ -9,6 +9,7 @@
 #include "lib/model/server/server_activity.h"
 
 #include <cstdint>
+#include <string>
 #include <vector>
 
 namespace mmm::db {
@@ -26,6 +27,9 @@ Result<std::vector<model::ClientSession>> read_client_sessions(Connection& conne
 Result<> end_sessions(Connection& connection, const std::vector<model::ClientSession>& sessions);
 
 Result<int> end_client_sessions(Connection& connection);
+
+/// Spares the sessions of this connection's account and of the replicas' account.
+Result<> end_sessions_of_applications(Connection& connection, const std::string& replication_user);
 
 Result<model::ApplierWork> read_applier_work(Connection& connection);
 
