@@ -6,8 +6,8 @@
 #include "lib/base/text.h"
 #include "lib/model/host/attribute_names.h"
 #include "lib/model/server/privileges.h"
-#include "lib/node/note_store.h"
 #include "lib/node/observe.h"
+#include "lib/node/term_store.h"
 #include "ocf-agent/mysql/actions.h"
 #include "ocf-agent/mysql/host/power_notes.h"
 #include "ocf-agent/mysql/host/report.h"
@@ -15,6 +15,7 @@
 #include "ocf-agent/mysql/memory/recorder.h"
 #include "ocf-agent/mysql/replication/next_writer.h"
 #include "ocf-agent/mysql/replication/ring_pause.h"
+#include "ocf-agent/mysql/server/budgets.h"
 #include "ocf-agent/mysql/server/server_process.h"
 
 #include <algorithm>
@@ -112,8 +113,10 @@ void keep_new_role(const ocf::Call& call)
     if (read_agent_state(environment.resource).role.writer != environment.node) {
         return;
     }
-    const auto own = read_host_notes(environment.resource).value_or({}).term.record;
-    if (own && wall_clock_ms() - own->opened_at_ms < is_new_for_ms) {
+    // Not by the notes, which a host with a full disk has not written.
+    const auto own = TermStore(settings_of(call.parameters))
+                         .read_record(environment.node, call.deadline.within(hearsay_budget));
+    if (!own || (*own && wall_clock_ms() - (*own)->opened_at_ms < is_new_for_ms)) {
         log::failure(claim_writers_score(call));
     }
 }
