@@ -50,12 +50,13 @@ def delete_slowly(scene, writer, other):
               f"SET binlog_format=STATEMENT; DELETE FROM app.nokey WHERE a > SLEEP(IF(@@hostname = '{other}', 20, 0))")
 
 
-@scenario(moves=2, lab=LARGE, servers=BOTH, longest=5)
+@scenario(moves=2, lab=LARGE, servers=BOTH, longest=30)
 def moves_behind_a_slow_statement(scene):
     """The other master is at a slow DELETE. `plan` names it; a move that cannot wait leaves the writer untouched; one that can,
     and `pcs node standby`, close the writer once, when the candidate is through."""
     writer, other = scene.writer_, scene.other
     closings = scene.lab("logs", writer).count(CLOSED)
+    began = time.time()
     delete_slowly(scene, writer, other)
     plan = scene.control("plan", "move_role", "writer", other)
     assert re.search(r"would wait.*\n.*DELETE FROM app.nokey.*without a primary key: app.nokey", plan), plan
@@ -65,12 +66,15 @@ def moves_behind_a_slow_statement(scene):
     assert scene.lab("logs", writer).count(CLOSED) == closings
     scene.move_to(other)
     assert scene.lab("logs", writer).count(CLOSED) == closings + 1
+    assert scene.run.interruption(began) < 5000
     scene.wait("settled")
 
     closings = scene.lab("logs", other).count(CLOSED)
     delete_slowly(scene, other, writer)
+    began = time.time()
     scene.run_on(other, "pcs", "node", "standby", other)
     scene.wait(f"writer={writer}", 120)
+    assert scene.run.interruption(began, began + 15) < 2000  # later the server's shutdown takes its time
     assert scene.lab("logs", other).count(CLOSED) == closings + 1
     scene.run_on(other, "pcs", "node", "unstandby", other)
     scene.wait_back(other)
