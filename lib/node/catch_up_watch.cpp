@@ -27,6 +27,20 @@ backlog_of(const model::ServerFacts& candidate, const model::ServerFacts& writer
     return end.position - std::min(candidate.link->executed_place.position, end.position);
 }
 
+Result<bool> wait_for_goal(
+    db::Server& candidate,
+    const model::ServerFacts& had,
+    const model::ServerFacts& goal,
+    Deadline until)
+{
+    if (!goal.uses_gtid) {
+        return candidate.wait_until_place_applied(goal.binlog_place, until);
+    }
+    // MariaDB would wait for what the candidate has written itself, as the writer before.
+    const auto lacking = goal.executed.of_writers().ahead_of(had.executed);
+    return lacking.empty() ? Result(true) : candidate.wait_until_applied(lacking, until);
+}
+
 } // namespace
 
 Result<model::CatchUp>
@@ -41,9 +55,7 @@ CatchUpWatch::look(db::Server& writer, db::Server& candidate, Deadline deadline)
     round_ = round_ ? std::move(round_) : Round{*first, now_ms};
     const auto& goal = round_->goal;
     const auto until = deadline.within(length_of_a_look);
-    const auto applied = goal.uses_gtid
-                             ? candidate.wait_until_applied(goal.executed.of_writers(), until)
-                             : candidate.wait_until_place_applied(goal.binlog_place, until);
+    const auto applied = wait_for_goal(candidate, *before, goal, until);
     const auto ended_at_ms = uptime_ms();
     const auto after = applied ? candidate.read_facts() : applied.error();
     const auto last = after ? writer.read_facts() : after;

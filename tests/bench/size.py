@@ -38,7 +38,7 @@ class Site(LabCluster):
             self.password = json.load(file)["app"]
 
     def writer(self):
-        return re.search(r"promoted (M\d)", self.lab("status"))[1]
+        return "M1" if self.sql("M1", "SELECT @@read_only") == "0" else "M2"
 
     def many(self, statements):
         with open(os.path.join(self.folder, "many.sql"), "w", encoding="utf-8") as file:
@@ -83,6 +83,8 @@ class Site(LabCluster):
             self.wait_for("writes", probe.acknowledged)
             with meanwhile():
                 time.sleep(SETTLING_SECONDS)
+                if self.writer() != writer:
+                    raise LabError(f"the writer has left {writer} by itself: {self.run_on(other, 'mmm_control', 'history')}")
                 since = time.time()
                 event(self, writer, other)
                 self.wait(f"writer={other}")

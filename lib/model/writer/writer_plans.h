@@ -35,7 +35,7 @@ std::vector<ClientSession> idle_sessions_to_end(std::vector<ClientSession> sessi
 /// client whose commit is held begins nothing new. A server cannot end a hold early, so the first
 /// holds are short.
 inline constexpr std::array commit_holds{
-    std::chrono::milliseconds{30}, std::chrono::milliseconds{120}, std::chrono::milliseconds{500}};
+    std::chrono::milliseconds{40}, std::chrono::milliseconds{200}, std::chrono::milliseconds{500}};
 
 /// What to do with clients that are in the way of closing a writer.
 enum class InTheWay {

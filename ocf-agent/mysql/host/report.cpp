@@ -10,6 +10,7 @@
 #include "lib/cluster/pacemaker_tools.h"
 #include "lib/model/host/attribute_names.h"
 #include "ocf-agent/mysql/server/budgets.h"
+#include "ocf-agent/mysql/server/insist.h"
 
 #include <algorithm>
 #include <chrono>
@@ -262,7 +263,9 @@ Result<> claim_writers_score(const ocf::Call& call)
     const auto score = wanted.find(std::string(score_key));
     const bool has_withdrawn =
         score != wanted.end() && parse_number<int>(score->second) == model::score::never;
-    return has_withdrawn ? Result<>() : write_score_at_once(call, model::score::writer);
+    return has_withdrawn ? Result<>() : insist(call.deadline, [&] {
+        return write_score_at_once(call, model::score::writer);
+    });
 }
 
 } // namespace mmm::mysql

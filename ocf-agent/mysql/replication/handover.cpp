@@ -28,6 +28,9 @@ constexpr milliseconds telling_interval{5000};
 /// By so much each commit is delayed, in turns, while the candidate gains too little.
 constexpr std::array slowdowns{milliseconds{20}, milliseconds{80}};
 
+/// Until the disk and a replica have a commit, on a busy server.
+constexpr milliseconds commit_under_way{20};
+
 /// A commit that the closing has waited for has yet to tell its client.
 constexpr milliseconds time_to_answer{100};
 
@@ -111,22 +114,18 @@ void Handover::end_idle_sessions()
 
 void Handover::let_transactions_finish()
 {
-    const auto first = server_.read_short_transactions();
-    if (!first) {
-        log::warning(first.error().message);
-    }
-    if (!first || !first->span_statements) {
+    if (!has_short_transactions()) {
         return;
     }
-    milliseconds earlier{0};
+    auto earlier = commit_under_way;
     for (const auto hold : model::commit_holds) {
         if (!hold_commits(hold)) {
             return;
         }
-        if (earlier.count() == 0) {
+        if (hold == model::commit_holds.front()) {
             log::failure(server_.refuse_new_writers());
         }
-        // Commits of the earlier hold may go on at any moment, and their clients begin anew.
+        // Commits from before this hold may go on at any moment, and their clients begin anew.
         ::poll(nullptr, 0, static_cast<int>(earlier.count()));
         const bool is_last = hold == model::commit_holds.back();
         // The closing must be there before the held commits go on.
@@ -141,6 +140,22 @@ void Handover::let_transactions_finish()
         earlier = hold;
     }
     log::warning("some transactions have not reached their commit in time, and will fail");
+}
+
+/// By several looks: a few clients may all be between two transactions.
+bool Handover::has_short_transactions()
+{
+    constexpr int looks = 5;
+    for (int look = 0; look < looks; ++look, ::poll(nullptr, 0, between_looks_ms)) {
+        const auto seen = server_.read_short_transactions();
+        if (!seen) {
+            log::warning(seen.error().message);
+        }
+        if (!seen || seen->span_statements) {
+            return seen.has_value();
+        }
+    }
+    return false;
 }
 
 /// By two looks: a client whose commit was through before the hold may be between two transactions.

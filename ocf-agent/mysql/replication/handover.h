@@ -34,6 +34,7 @@ public:
 
 private:
     bool hold_commits(std::chrono::milliseconds time);
+    bool has_short_transactions();
     bool have_transactions_finished();
     void end_later(std::vector<model::ClientSession> sessions) const;
 

@@ -10,6 +10,7 @@
 #include "lib/node/observe.h"
 #include "lib/node/term_store.h"
 #include "ocf-agent/mysql/memory/cluster_memory.h"
+#include "ocf-agent/mysql/server/insist.h"
 
 #include <poll.h>
 
@@ -54,7 +55,9 @@ Result<std::optional<std::string>> lost_writer(const ocf::Call& call, const Sett
 Result<bool> is_fencing(const ocf::Call& call)
 {
     for (const auto* option : {"stonith-enabled", "fencing-enabled"}) {
-        auto enabled = cluster::PacemakerTools().read_cluster_option(option, call.deadline);
+        auto enabled = insist(call.deadline, [&] {
+            return cluster::PacemakerTools().read_cluster_option(option, call.deadline);
+        });
         if (!enabled) {
             return std::move(enabled).error();
         }
@@ -120,7 +123,7 @@ outlast_lost_writer(const ocf::Call& call, const Settings& settings)
     if (auto fencing = is_fencing(call); !fencing || *fencing) {
         return fencing ? Result(std::optional<std::string>()) : std::move(fencing).error();
     }
-    auto lost = lost_writer(call, settings);
+    auto lost = insist(call.deadline, [&] { return lost_writer(call, settings); });
     return lost && *lost ? wait_for(call, settings, **lost) : lost;
 }
 

@@ -224,7 +224,6 @@ public:
 
     Result<> operator()(const model::CloseForWrites&)
     {
-        ocf::note_closed_server(call_.environment.resource);
         auto closed = server_.close_for_writes(settings_.kill_grace);
         while (!closed && closed.error().code == Errc::timeout &&
                !call_.deadline.minus(reserve()).passed()) {
@@ -233,6 +232,8 @@ public:
             }
             closed = server_.close_for_writes(settings_.kill_grace);
         }
+        // Only now: a load balancer that hears of it ends the sessions whose commits are held.
+        ocf::note_closed_server(call_.environment.resource);
         return closed ? handover_.release_commits() : closed;
     }
 

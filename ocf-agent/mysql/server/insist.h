@@ -1,0 +1,30 @@
+// SPDX-FileCopyrightText: mmm-ha contributors
+// SPDX-License-Identifier: GPL-2.0-or-later
+// Asking Pacemaker again, where an action cannot do without the answer: its daemons are away for a
+// moment whenever one of them is started anew.
+#pragma once
+
+#include "lib/base/deadline.h"
+#include "lib/base/result.h"
+
+#include <poll.h>
+
+#include <chrono>
+
+namespace mmm::mysql {
+
+/// Calls `ask`, which gives a Result, until Pacemaker is reached, for a second at most.
+template<typename Ask>
+auto insist(Deadline deadline, const Ask& ask)
+{
+    constexpr int pause_ms = 50;
+    const auto until = deadline.within(std::chrono::seconds(1));
+    auto answer = ask();
+    while (!answer && answer.error().code == Errc::unreachable && !until.passed()) {
+        ::poll(nullptr, 0, pause_ms);
+        answer = ask();
+    }
+    return answer;
+}
+
+} // namespace mmm::mysql
