@@ -27,6 +27,7 @@ using std::chrono::milliseconds;
 /// The cluster does nothing else meanwhile; the old writer may be back and open by then.
 constexpr milliseconds patience_with_applier{10000};
 constexpr milliseconds patience_with_locks{300};
+constexpr milliseconds until_next_report{500};
 constexpr int score_interval_ms = 50;
 
 Result<bool> applied_by(db::Server& server, const model::HostProgress& work, Deadline deadline)
@@ -47,12 +48,16 @@ Result<bool> wait_for_applier(
 }
 
 /// Until then it would take the promotion for one that succeeded.
-bool cluster_knows_score(const ocf::Call& call, int score)
+bool cluster_knows_score(const ocf::Call& call, const Settings& settings, int score)
 {
     const cluster::PacemakerTools tools;
     const auto& environment = call.environment;
     const auto deadline = call.deadline.within(score_budget);
-    while (!deadline.passed()) {
+    for (auto patience = Deadline::after(until_next_report); !deadline.passed();) {
+        if (patience.passed()) { // a report that the cluster has not taken is written again
+            judge_at_once(call, settings);
+            patience = Deadline::after(until_next_report);
+        }
         const auto known = tools.read_transient_attribute(
             cat("master-", environment.resource), environment.node, deadline);
         if (known && parse_number<int>(*known) == score) {
@@ -95,7 +100,7 @@ ocf::Outcome put_off_promotion(
         return ocf::Outcome::failure(
             std::move(judged).error().during("could not put the promotion off"));
     }
-    if (!cluster_knows_score(call, model::score::never)) {
+    if (!cluster_knows_score(call, settings, model::score::never)) {
         return ocf::Outcome::failure(
             ocf::ExitCode::generic,
             cat("could not put the promotion off: the cluster does not learn that ",
