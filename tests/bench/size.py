@@ -88,8 +88,9 @@ class Site(LabCluster):
                 since = time.time()
                 event(self, writer, other)
                 self.wait(f"writer={other}")
-                until = time.time() + 0.5
-                self.wait_for("writes", lambda: probe.acknowledged()[-1] > until)
+                opened = time.time()
+                self.wait_for("writes", lambda: probe.acknowledged()[-1] > opened + 0.5)
+                until = probe.acknowledged()[-1]
         finally:
             probe.stop()
         self.wait_until_whole()
