@@ -121,7 +121,7 @@ class Why(ClusterTest):
             self.control("promote", other)))
         self.assertTrue(refused)
         told = self.control("promote", "--accept-loss", other)
-        self.assertRegex(told, f"(?s)^# '{other}' refused: .*\nOK: Host '{other}' has been promoted")
+        self.assertRegex(told, f"(?sm)^# '{other}' refused: .*\nOK: Host '{other}' has been promoted")
         self.wait(f"writer={other}")
         self.wait_for("the override in the history", lambda: "override: accepted by root on" in self.control("history"))
         lab("power", "slave1", "off")
