@@ -36,5 +36,8 @@ target_link_libraries(mmm_net PUBLIC mmm_icmp PRIVATE PkgConfig::NL)
 mmm_library(mmm_tls tls/digest.cpp tls/identity.cpp tls/openssl_error.cpp tls/stream.cpp)
 target_link_libraries(mmm_tls PUBLIC mmm_base PRIVATE PkgConfig::OPENSSL)
 
+mmm_library(mmm_http http/http_server.cpp)
+target_link_libraries(mmm_http PUBLIC mmm_base PRIVATE PkgConfig::MICROHTTPD)
+
 add_subdirectory(node)
 add_subdirectory(copies)

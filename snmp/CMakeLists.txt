@@ -3,8 +3,8 @@
 mmm_library(mmm_snapshots snapshot_reader.cpp)
 target_link_libraries(mmm_snapshots PUBLIC mmm_model mmm_cluster_view mmm_config mmm_db Threads::Threads)
 
-mmm_library(mmm_metrics_parts metrics_command_line.cpp metrics_listener.cpp)
-target_link_libraries(mmm_metrics_parts PUBLIC mmm_snapshots)
+mmm_library(mmm_metrics_parts metrics_command_line.cpp)
+target_link_libraries(mmm_metrics_parts PUBLIC mmm_snapshots mmm_http)
 add_executable(mmm_metrics mmm_metrics.cpp)
 target_link_libraries(mmm_metrics PRIVATE mmm_metrics_parts)
 target_compile_definitions(mmm_metrics PRIVATE MMM_VERSION="${PROJECT_VERSION}")

@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "snmp/agentx_command_line.h"
 
-#include "snmp/option_words.h"
+#include "lib/base/option_words.h"
 
 namespace mmm::monitoring {
 

@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "snmp/metrics_command_line.h"
 
-#include "snmp/option_words.h"
+#include "lib/base/option_words.h"
 
 #include <string_view>
 
@@ -12,32 +12,16 @@ namespace {
 
 using Kind = MetricsCommand::Kind;
 
-constexpr unsigned highest_port = 65535;
-
-/// Nobody is asked who they are there, so that only this host may listen.
-bool is_loopback(std::string_view address)
-{
-    return address == "::1" || (address.starts_with("127.") &&
-                                address.find_first_not_of("0123456789.") == std::string_view::npos);
-}
-
+/// Nobody is asked who they are there, so only this host may connect.
 Result<> set_listen(MetricsCommand& command, std::string_view value)
 {
-    const auto colon = value.rfind(':');
-    auto address = value.substr(0, colon);
-    if (address.starts_with('[') && address.ends_with(']')) {
-        address = address.substr(1, address.size() - 2);
-    }
-    const auto port = colon == std::string_view::npos
-                          ? std::nullopt
-                          : parse_number<unsigned>(value.substr(colon + 1));
-    if (!port || *port == 0 || *port > highest_port || !is_loopback(address)) {
+    const auto endpoint = http::parse_endpoint(value);
+    if (!endpoint || !endpoint->address || !net::is_loopback(*endpoint->address)) {
         return wrong_usage(
             cat("--listen=\"", value, "\" is no address of the loopback interface with a port"));
     }
     command.kind = Kind::listen;
-    command.address = address;
-    command.port = *port;
+    command.endpoint = *endpoint;
     return {};
 }
 

@@ -4,6 +4,7 @@
 #pragma once
 
 #include "lib/base/result.h"
+#include "lib/http/http_server.h"
 
 #include <chrono>
 #include <string>
@@ -17,8 +18,7 @@ struct MetricsCommand {
     Kind kind = Kind::print;
     std::string resource;
     std::string file;
-    std::string address; ///< numeric, of the loopback interface
-    unsigned port = 0;
+    http::Endpoint endpoint; ///< on the loopback interface
     std::chrono::seconds max_age{5};
 };
 

@@ -3,9 +3,9 @@
 // mmm_metrics: what Prometheus asks of a cluster.
 #include "lib/base/cat.h"
 #include "lib/base/log.h"
+#include "lib/http/http_server.h"
 #include "lib/model/monitoring/metric_text.h"
 #include "snmp/metrics_command_line.h"
-#include "snmp/metrics_listener.h"
 #include "snmp/public_file.h"
 #include "snmp/snapshot_reader.h"
 
@@ -22,6 +22,8 @@ constexpr const char* usage =
     "Prints the metrics of the cluster, writes them into FILE at once, or serves them at\n"
     "http://ADDRESS:PORT/metrics, where ADDRESS is of the loopback interface; see "
     "mmm_metrics(8).\n";
+
+constexpr const char* metrics_type = "text/plain; version=0.0.4; charset=utf-8";
 
 int told(const mmm::Result<>& done)
 {
@@ -50,7 +52,11 @@ int run(const MetricsCommand& command)
     case Kind::write_file:
         return told(mmm::monitoring::replace_public_file(command.file, page()));
     case Kind::listen:
-        return told(mmm::monitoring::serve_metrics(command.address, command.port, page));
+        return told(mmm::http::serve(command.endpoint, [&page](const mmm::http::Request& request) {
+            return request.path == "/metrics"
+                       ? mmm::http::Response{200, metrics_type, page()}
+                       : mmm::http::Response{404, "text/plain", "the metrics are at /metrics\n"};
+        }));
     case Kind::table:
         return print(mmm::model::metric_table());
     case Kind::version:

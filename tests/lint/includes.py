@@ -6,7 +6,7 @@ Nothing else keeps a decision free of the world it decides about, or a C library
 """
 import re
 
-ADAPTERS = {"config", "db", "cluster", "net", "tls"}
+ADAPTERS = {"config", "db", "cluster", "net", "tls", "http"}
 # What of lib/base neither waits, reads, writes nor logs.
 PURE_BASE = {"lib/base/" + name for name in (
     "cat.h", "encoded_field.h", "ip_address.h", "json_text.h", "percent_text.h", "result.h", "text.h", "text_fields.h", "xml_text.h")}
@@ -52,6 +52,7 @@ LIBRARIES = {
     r"netlink/": r"lib/net/(.*\.cpp|netlink_parts\.h)",
     r"net-snmp/": r"snmp/.*\.cpp",
     r"openssl/": r"lib/tls/.*\.cpp",
+    r"microhttpd\.h": r"lib/http/.*\.cpp",
     r"CLI/": r"mmm-compat/mmm_config/.*\.cpp|lib/copies/command_options\.h",
 }
 AGENT_EYES = {"ocf-agent/mysql/" + name for name in ("actions.h", "host_setup.h", "server/check_settings.h")} | {

@@ -19,9 +19,11 @@ TEST(TheMetricsCommandLine, TakesAddressesOfTheLoopbackInterface)
     const auto command = parse_metrics_command({"--listen=127.0.0.1:9867"});
     ASSERT_TRUE(command);
     EXPECT_EQ(command->kind, Kind::listen);
-    EXPECT_EQ(command->address, "127.0.0.1");
-    EXPECT_EQ(command->port, 9867U);
-    EXPECT_EQ(parse_metrics_command({"--listen", "[::1]:80"})->address, "::1");
+    EXPECT_EQ(command->endpoint.address, net::parse_ip_address("127.0.0.1"));
+    EXPECT_EQ(command->endpoint.port, 9867U);
+    EXPECT_EQ(
+        parse_metrics_command({"--listen", "[::1]:80"})->endpoint.address,
+        net::parse_ip_address("::1"));
 }
 
 TEST(TheMetricsCommandLine, RefusesAddressesThatOthersReach)

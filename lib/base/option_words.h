@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
-// Command-line options of these programs: "--name=value", "--name value" and flags. Pure.
+// Command-line options of the small services: "--name=value", "--name value" and flags. Pure.
 #pragma once
 
 #include "lib/base/cat.h"
@@ -14,7 +14,7 @@
 #include <utility>
 #include <vector>
 
-namespace mmm::monitoring {
+namespace mmm {
 
 using Options = std::vector<std::pair<std::string, std::string>>;
 
@@ -65,4 +65,4 @@ parse_seconds(std::string_view name, std::string_view value, int least)
     return std::chrono::seconds(*number);
 }
 
-} // namespace mmm::monitoring
+} // namespace mmm
