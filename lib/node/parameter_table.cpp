@@ -29,6 +29,14 @@ constexpr std::array parameters{
         .reloadable = true,
     },
     ocf::Parameter{
+        .name = "voters",
+        .shortdesc = "Nodes that only vote",
+        .longdesc = "Names of the cluster's nodes that have no database, separated by blanks. A "
+                    "promotion does not ask what they have acknowledged, and the agent starts no "
+                    "server there. Keep the resource off them by a location constraint.",
+        .reloadable = true,
+    },
+    ocf::Parameter{
         .name = "credentials",
         .default_value = "/etc/mmm-ha/credentials.cnf",
         .shortdesc = "File with the passwords of the accounts",

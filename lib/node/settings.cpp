@@ -75,6 +75,7 @@ Settings settings_of(const ocf::Parameters& parameters)
     settings.additional_parameters = parameters.words("additional_parameters");
     settings.masters = parse_masters(parameters.text("masters"));
     settings.bystanders = split(parameters.text("bystanders"), host_separators);
+    settings.voters = split(parameters.text("voters"), host_separators);
     settings.tls = {
         .ca = parameters.text("tls_ca"),
         .certificate = parameters.text("tls_cert"),

@@ -35,6 +35,8 @@ struct Settings {
     std::vector<std::string> masters;
     /// Slaves that acknowledge nothing, and are no source or donor for others.
     std::vector<std::string> bystanders;
+    /// Nodes of the cluster that have no database.
+    std::vector<std::string> voters;
     /// Addresses by host, where the host's name does not resolve to the right one.
     std::map<std::string, std::string, std::less<>> host_map;
     unsigned port = 3306;

@@ -13,6 +13,7 @@
 #include "lib/model/host/attribute_names.h"
 #include "lib/model/host/host_reason.h"
 #include "lib/model/host/host_report.h"
+#include "lib/model/host/voters.h"
 #include "lib/node/agent_state.h"
 #include "lib/node/log_files.h"
 #include "lib/node/note_store.h"
@@ -253,7 +254,11 @@ Result<PromotionInputs> gather_promotion_inputs(
     }
     inputs.self.quarantined = read_agent_state(resource).role.quarantine.has_value();
     inputs.rules.durability = settings.durability;
-    inputs.rules.hosts = call.environment.lists.all;
+    inputs.rules.hosts = model::hosts_without_voters(
+        call.environment.lists.all,
+        settings.voters,
+        settings.masters,
+        call.environment.lists.active);
     inputs.rules.has_lost_own = notes->must_leave_gap(inputs.self.facts->executed);
     if (!terms || !bystanders || !unproven) {
         inputs.unread_memory = (!terms      ? terms.error()

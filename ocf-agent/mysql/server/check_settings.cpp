@@ -259,6 +259,19 @@ Result<> check_bystanders(const ocf::Call& call, const Settings& settings)
     return {};
 }
 
+/// A server there would acknowledge commits, and no promotion would ask it for them.
+Result<> check_voters(const ocf::Call& call, const Settings& settings)
+{
+    if (!contains(settings.voters, call.environment.node)) {
+        return {};
+    }
+    return ocf::bad_on_this_host(
+        "voters",
+        join(settings.voters, " "),
+        "this node only votes",
+        "keep the resource off it by a location constraint, or take it out of voters");
+}
+
 Result<> check_tls(const Settings& settings)
 {
     const auto& tls = settings.tls;
@@ -308,6 +321,7 @@ Result<> check_settings(const ocf::Call& call, const Settings& settings)
           check_masters_differ(call, settings),
           check_names(call, settings),
           check_bystanders(call, settings),
+          check_voters(call, settings),
           check_tls(settings),
           check_binary(settings),
           check_config(settings),

@@ -1,0 +1,27 @@
+// SPDX-FileCopyrightText: mmm-ha contributors
+// SPDX-License-Identifier: GPL-2.0-or-later
+// Which nodes of a cluster can have acknowledged a commit. Pure.
+#pragma once
+
+#include "lib/base/text.h"
+
+#include <string>
+#include <vector>
+
+namespace mmm::model {
+
+/// A node that is named as a voter counts all the same when it is a master, or when the cluster
+/// runs a server there.
+inline std::vector<std::string> hosts_without_voters(
+    std::vector<std::string> nodes,
+    const std::vector<std::string>& voters,
+    const std::vector<std::string>& masters,
+    const std::vector<std::string>& active)
+{
+    std::erase_if(nodes, [&](const std::string& node) {
+        return contains(voters, node) && !contains(masters, node) && !contains(active, node);
+    });
+    return nodes;
+}
+
+} // namespace mmm::model
