@@ -43,7 +43,11 @@ attributes. Where that does not run, the agents start Pacemaker's tools.
 It tells the daemons of the other hosts, over corosync, which clients are connected to the server. Whoever takes over an
 address of a lost host resets their connections (*ocf_mmm_vip*(7)).
 
-Without it the cluster works as well, only slower: the next monitor finds what it would have told.
+Twice a second it writes the report from which *mmm_health*(8) answers load balancers. When no monitor has looked at the
+server for twelve seconds, as in maintenance, it looks itself.
+
+Without it the cluster works as well, only slower: the next monitor finds what it would have told. Health checks fail
+after three seconds.
 
 It ends when its lock file is removed or replaced, and when the process that executes Pacemaker's agents on this node
 has ended; beside an open writer only when that is closed. It can be killed at any time.
@@ -61,6 +65,12 @@ _/run/mmm-ha/mysql-RESOURCE.acted_
 
 _/run/mmm-ha/mysql-RESOURCE.closed_
 	Why the writer was closed, for the monitor that finds it so.
+
+_/run/mmm-ha/mysql-RESOURCE.look_
+	Whether the server was read-only at the last look, and its lag.
+
+_/run/mmm-ha/health/RESOURCE_
+	The report for load balancers; everybody may read it.
 
 _/run/mmm-ha/broker.socket_
 	Where *mmm_broker* listens, for root only.

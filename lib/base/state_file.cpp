@@ -92,9 +92,8 @@ bool overwrite(const std::string& path, std::string text)
            ::pwrite(fd.get(), text.data(), text.size(), 0) == static_cast<ssize_t>(text.size());
 }
 
-} // namespace
-
-Result<> write_state_file(const std::string& path, const StateValues& values, Lasting lasting)
+Result<> replace_state_file(
+    const std::string& path, const StateValues& values, Lasting lasting, bool for_all)
 {
     std::string text;
     for (const auto& [name, value] : values) {
@@ -104,7 +103,7 @@ Result<> write_state_file(const std::string& path, const StateValues& values, La
     std::filesystem::create_directories(std::filesystem::path(path).parent_path(), ignored);
     const std::string temporary = cat(path, ".", ::getpid());
     const Fd fd(::open(temporary.c_str(), O_WRONLY | O_CREAT | O_TRUNC | O_CLOEXEC, 0600));
-    if (!fd.valid()) {
+    if (!fd.valid() || (for_all && ::fchmod(fd.get(), 0644) != 0)) {
         return system_error(cat("create \"", temporary, "\""));
     }
     const auto written = ::write(fd.get(), text.data(), text.size());
@@ -121,6 +120,18 @@ Result<> write_state_file(const std::string& path, const StateValues& values, La
                                                                                : Result<>(failure);
     }
     return lasting == Lasting::durable ? sync_directory_of(path) : Result<>();
+}
+
+} // namespace
+
+Result<> write_state_file(const std::string& path, const StateValues& values, Lasting lasting)
+{
+    return replace_state_file(path, values, lasting, false);
+}
+
+Result<> write_public_state_file(const std::string& path, const StateValues& values)
+{
+    return replace_state_file(path, values, Lasting::until_reboot, true);
 }
 
 } // namespace mmm

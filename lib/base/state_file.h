@@ -63,4 +63,7 @@ enum class Lasting { until_reboot, durable };
 Result<> write_state_file(
     const std::string& path, const StateValues& values, Lasting lasting = Lasting::until_reboot);
 
+/// The same for a file below /run that everybody may read.
+Result<> write_public_state_file(const std::string& path, const StateValues& values);
+
 } // namespace mmm

@@ -5,7 +5,7 @@ mmm_library(mmm_model
     server/account_statements.cpp server/local_changes.cpp server/log_place.cpp server/preflight.cpp server/preflight_data.cpp
     server/error_log.cpp server/filters.cpp server/privileges.cpp server/version_rule.cpp
     history/move_history.cpp history/move_history_text.cpp
-    host/admin_order.cpp host/doubts.cpp host/host_checks.cpp host/host_progress.cpp host/host_reason.cpp host/host_report.cpp host/host_state.cpp
+    host/admin_order.cpp host/doubts.cpp host/health.cpp host/host_checks.cpp host/host_progress.cpp host/host_reason.cpp host/host_report.cpp host/host_state.cpp
     host/host_verdict.cpp host/operator_request.cpp host/unreached_server.cpp host/version_standing.cpp
     log/event_groups.cpp log/log_relocation.cpp log/own_writes.cpp log/placed_events.cpp
     term/terms.cpp term/writer_record.cpp notes/host_notes.cpp notes/power_loss.cpp recovery/crashed_start.cpp

@@ -5,13 +5,11 @@
 #include "lib/base/cat.h"
 #include "lib/base/errno_text.h"
 #include "lib/base/log.h"
+#include "ocf-agent/mond/file_notices.h"
 
 #include <poll.h>
 #include <sys/inotify.h>
-#include <unistd.h>
 
-#include <array>
-#include <cstring>
 #include <string_view>
 
 namespace mmm::mond {
@@ -24,22 +22,6 @@ constexpr std::string_view file_name = "cib.xml";
 /// pcs and crmsh make several changes of one command.
 constexpr int pause_ms = 50;
 constexpr int blind_interval_ms = 10000;
-
-/// The names in what was read from an inotify file, one of which is wanted.
-bool names_file(const char* begin, std::size_t size)
-{
-    bool found = false;
-    for (std::size_t at = 0; at + sizeof(inotify_event) <= size;) {
-        inotify_event event{};
-        std::memcpy(&event, begin + at, sizeof(event));
-        at += sizeof(event);
-        // Padded with zeros; cut short by none when it overflowed, where nothing is known.
-        const std::string_view name(begin + at, ::strnlen(begin + at, event.len));
-        found = found || name == file_name || (event.mask & IN_Q_OVERFLOW) != 0;
-        at += event.len;
-    }
-    return found;
-}
 
 } // namespace
 
@@ -63,22 +45,9 @@ void ConfigurationWatch::wait()
     pollfd watched{notices_.get(), POLLIN, 0};
     do {
         ::poll(&watched, 1, -1);
-    } while (!take_notices());
+    } while (!take_notices_of(notices_, file_name));
     ::poll(nullptr, 0, pause_ms);
-    static_cast<void>(take_notices()); // of changes that belonged together
-}
-
-bool ConfigurationWatch::take_notices() const
-{
-    alignas(inotify_event) std::array<char, 4096> buffer{};
-    bool found = false;
-    for (;;) {
-        const auto got = ::read(notices_.get(), buffer.data(), buffer.size());
-        if (got <= 0) {
-            return found;
-        }
-        found = names_file(buffer.data(), static_cast<std::size_t>(got)) || found;
-    }
+    static_cast<void>(take_notices_of(notices_, file_name)); // of changes that belonged together
 }
 
 } // namespace mmm::mond

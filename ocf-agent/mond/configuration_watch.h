@@ -17,9 +17,6 @@ public:
     void wait();
 
 private:
-    /// True when one of the notices that wait is about the file.
-    [[nodiscard]] bool take_notices() const;
-
     Fd notices_;
 };
 

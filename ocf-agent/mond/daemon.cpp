@@ -103,6 +103,7 @@ Daemon::Daemon(ocf::Call call, ProcessLock lock)
           settings_,
           policy_,
           {[this] { return life_.server().has_value(); }, [this] { server_.kill(); }})
+    , health_(loop_, call_, settings_, life_, lease_)
     , clients_(loop_, call_, settings_)
     , broker_(loop_, "mmm_broker", [](int) { become_broker(); })
     , monitor_helper_(
@@ -123,6 +124,7 @@ int Daemon::run()
     ping_.start();
     keep_ping_word();
     server_.look();
+    health_.start();
     monitor_helper_.start();
     const bool in_order = loop_.run();
     const auto deadline = Deadline::after(farewell_budget);
@@ -136,6 +138,7 @@ void Daemon::server_found(pid_t server)
     log::info(cat("watches the server (pid ", server, ")"));
     mysql::forget_hung_server(call_.environment.resource);
     life_.found(server);
+    health_.notice_server();
     is_supervised_ = mysql::has_supervisor(server);
     report_.drop();
     server_ping_.start();
@@ -151,6 +154,7 @@ void Daemon::server_ended()
     if (const auto failure = life_.ended()) {
         report(*failure);
     }
+    health_.notice_server();
 }
 
 /// Told at each login.
@@ -177,6 +181,7 @@ void Daemon::server_answered()
         report_.drop();
         judge();
     }
+    health_.notice_server();
 }
 
 void Daemon::server_was_silent(mysql::Hang hang, const std::string& reason)
@@ -184,6 +189,7 @@ void Daemon::server_was_silent(mysql::Hang hang, const std::string& reason)
     if (const auto failure = life_.was_silent(hang, reason)) {
         report(*failure);
     }
+    health_.notice_server();
 }
 
 bool Daemon::is_writer() const

@@ -12,6 +12,7 @@
 #include "ocf-agent/mond/disk_watch.h"
 #include "ocf-agent/mond/event_loop.h"
 #include "ocf-agent/mond/failure_report.h"
+#include "ocf-agent/mond/health_reporter.h"
 #include "ocf-agent/mond/judging.h"
 #include "ocf-agent/mond/lease_keeper.h"
 #include "ocf-agent/mond/ping_watch.h"
@@ -64,6 +65,7 @@ private:
     Judging judging_;
     ClusterPolicy policy_;
     LeaseKeeper lease_;
+    HealthReporter health_;
     ClientShare clients_;
     ChildKeeper broker_;
     ChildKeeper monitor_helper_;

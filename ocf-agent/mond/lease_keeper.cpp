@@ -96,9 +96,21 @@ LeaseKeeper::LeaseKeeper(
 
 void LeaseKeeper::start()
 {
-    if (settings_.lease.count() > 0) {
+    is_started_ = settings_.lease.count() > 0;
+    if (is_started_) {
         look();
     }
+}
+
+std::optional<milliseconds> LeaseKeeper::time_left()
+{
+    if (!is_started_ || policy_.in_force() || policy_.unmanaged()) {
+        return std::nullopt;
+    }
+    if (!lease_) {
+        look(); // a promotion since the last look
+    }
+    return lease_ && !closing_.running() ? lease_->judge(uptime_ms()).left : milliseconds{0};
 }
 
 bool LeaseKeeper::is_needed() const

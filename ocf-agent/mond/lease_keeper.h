@@ -13,6 +13,7 @@
 #include "ocf-agent/mond/quorum_watch.h"
 #include "ocf-agent/runtime/agent.h"
 
+#include <chrono>
 #include <functional>
 #include <optional>
 #include <string>
@@ -39,6 +40,10 @@ public:
     /// close the server.
     [[nodiscard]] bool is_needed() const;
 
+    /// For how long the server may stay open if nothing more is heard; zero without a lease.
+    /// Nothing where no lease is kept: with lease=0, without a cluster, and in maintenance.
+    std::optional<std::chrono::milliseconds> time_left();
+
 private:
     void look();
     [[nodiscard]] bool guards() const;
@@ -60,6 +65,7 @@ private:
     Timer next_;
     Timer patience_;
     std::optional<model::WriterLease> lease_;
+    bool is_started_ = false;
 };
 
 } // namespace mmm::mond

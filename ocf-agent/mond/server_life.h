@@ -40,6 +40,12 @@ public:
 
     [[nodiscard]] std::optional<pid_t> server() const { return server_; }
 
+    /// The server runs, has answered, and has not fallen silent since.
+    [[nodiscard]] bool answers() const { return server_ && has_answered_ && !reported_; }
+
+    /// The server runs, and has neither answered nor been given up.
+    [[nodiscard]] bool is_unheard() const { return server_ && !has_answered_; }
+
 private:
     std::optional<pid_t> server_;
     bool has_answered_ = false;

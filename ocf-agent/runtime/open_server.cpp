@@ -49,6 +49,11 @@ bool is_server_open(const std::string& resource)
     return exists(path_of(resource, open_mark));
 }
 
+std::string open_mark_path(const std::string& resource)
+{
+    return path_of(resource, open_mark);
+}
+
 bool is_server_known(const std::string& resource)
 {
     return exists(path_of(resource, agents_memory));

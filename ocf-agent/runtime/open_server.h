@@ -16,6 +16,9 @@ void note_closed_server(const std::string& resource);
 
 bool is_server_open(const std::string& resource);
 
+/// The file that is there while the server is open, for those who watch its folder.
+std::string open_mark_path(const std::string& resource);
+
 /// The database's agent has been at work on this host under that name.
 bool is_server_known(const std::string& resource);
 

@@ -84,6 +84,9 @@ class SelfProtectionTest(ClusterTest):
             return self.sql(node, "SELECT @@global.read_only")
         return None
 
+    def says_primary(self, node):
+        return self.run_on(node, "sh", "-c", "mmm_health primary >/dev/null; echo $?").strip() == "0"
+
     def is_closed(self, node):
         """Read-only, or gone."""
         return self.read_only(node) == "1" or not self.processes(node, "mysqld")
@@ -136,6 +139,8 @@ class ALostWriter(SelfProtectionTest):
             lose(writer)
             gone = time.time()
             self.wait_for(f"{other} opens", lambda: self.read_only(other) == "0", 60)
+            self.assertFalse(self.says_primary(writer))
+            self.wait_for(f"{other} tells load balancers", lambda: self.says_primary(other))
             # A host without a cluster keeps its addresses, and nobody takes them from it.
             get_back(writer)
             self.wait_for_writes(run, time.time())
@@ -161,10 +166,12 @@ class ALostWriter(SelfProtectionTest):
             frozen = time.time()
             self.signal(writer, "STOP", *MANAGER)
             self.wait_for("the writer is closed", lambda: self.is_closed(writer), LEASE + 4)
+            self.assertFalse(self.says_primary(writer))
             self.signal(writer, "CONT", *MANAGER)
             self.assertIn("Pacemaker has shown no sign of life", self.lease_ends(writer)[-1])
             self.wait_for_writes(run, time.time(), 60)
             self.wait_until_whole()
+        self.assertTrue(self.says_primary(self.writer()))
         self.assert_closed_within(samples, writer, frozen, LEASE + 1)
         self.assert_nothing_lost(run)
 

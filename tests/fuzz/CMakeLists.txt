@@ -23,7 +23,7 @@ endfunction()
 
 mmm_fuzz_target(addresses LIBRARIES ocf_vip_actions mmm_model)
 mmm_fuzz_target(cluster_xml LIBRARIES mmm_cluster_view CORPUS ${PROJECT_SOURCE_DIR}/tests/data/pacemaker-2.1.5)
-mmm_fuzz_target(command_line LIBRARIES mmm_control_commands)
+mmm_fuzz_target(command_line LIBRARIES mmm_control_commands mmm_health_parts)
 mmm_fuzz_target(fence_options LIBRARIES fence_mmm_actions)
 mmm_fuzz_target(gtid LIBRARIES mmm_model)
 mmm_fuzz_target(host_texts LIBRARIES ocf_mysql_actions)

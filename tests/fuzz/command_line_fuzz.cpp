@@ -4,6 +4,7 @@
 // parser ends, finds no command without a word for each argument.
 #include "lib/base/text.h"
 #include "mmm-compat/mmm_control/command_line.h"
+#include "ocf-agent/health/health_command_line.h"
 #include "tests/fuzz/fuzz_input.h"
 
 #include <string>
@@ -39,6 +40,11 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
             require(!argument.empty());
             require(argument.find_first_of(mmm::blanks) == std::string::npos);
         }
+    }
+    // The paths and arguments of HTTP requests go the same way as these words.
+    if (const auto health = mmm::health::parse_health_command(words)) {
+        require(health->question.most_lag_seconds.value_or(0) >= 0);
+        require(health->resource.find('/') == std::string::npos);
     }
     return 0;
 }

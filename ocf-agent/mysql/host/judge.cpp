@@ -7,6 +7,7 @@
 #include "lib/base/clock.h"
 #include "lib/base/log.h"
 #include "lib/cluster/pacemaker_tools.h"
+#include "lib/node/look_file.h"
 #include "lib/node/observe.h"
 #include "ocf-agent/mysql/host/neighbours.h"
 #include "ocf-agent/mysql/host/progress.h"
@@ -179,6 +180,7 @@ void judge_server(
     const model::ServerFacts& facts,
     const KnownInputs& inputs)
 {
+    note_look(call.environment.resource, facts);
     const auto answers = gather(call, settings, inputs, &facts);
     if (answers.order.kind == model::AdminOrder::Kind::offline) {
         keep_still(call, server, facts);

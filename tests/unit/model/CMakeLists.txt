@@ -17,7 +17,7 @@ mmm_unit_test(model_host_test
         host/host_reason_test.cpp host/host_report_test.cpp host/host_state_property_test.cpp
         host/operator_request_test.cpp host/unreached_server_test.cpp
     ALONE host/host_state_test.cpp host/host_transitions_test.cpp host/host_verdict_test.cpp
-        host/version_standing_test.cpp
+        host/version_standing_test.cpp host/health_test.cpp
     LIBRARIES mmm_model)
 mmm_unit_test(model_log_test
     SOURCES log/captured_log_test.cpp log/event_groups_test.cpp log/log_relocation_test.cpp
