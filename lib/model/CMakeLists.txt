@@ -13,7 +13,7 @@ mmm_library(mmm_model
     following/follow_by_gtid.cpp following/following.cpp following/place_links.cpp following/place_plans.cpp following/chores.cpp
     promotion/catch_up_by_gtid.cpp promotion/catch_up_by_place.cpp promotion/decide.cpp promotion/late_records.cpp
     promotion/obstacles.cpp promotion/proof.cpp promotion/verdict.cpp promotion/witnesses.cpp
-    cluster/cluster_fencing.cpp cluster/host_list.cpp cluster/mmm_view.cpp cluster/setting_advice.cpp
+    cluster/cluster_fencing.cpp cluster/host_list.cpp cluster/mmm_view.cpp cluster/setting_advice.cpp cluster/watchdog.cpp
     configuration/cluster_commands.cpp configuration/cluster_description.cpp configuration/cluster_difference.cpp
     configuration/cluster_elements.cpp configuration/configuration_in_effect.cpp
     mmm_files/mmm_accounts.cpp mmm_files/mmm_cluster_plan.cpp

@@ -3,18 +3,13 @@
 #include "lib/model/cluster/cluster_fencing.h"
 
 #include "lib/base/text.h"
+#include "lib/model/cluster/watchdog.h"
 
 #include <algorithm>
 
 namespace mmm::model {
 
 namespace {
-
-bool has_watchdog(const NameValues& properties)
-{
-    const auto timeout = value_of(properties, "stonith-watchdog-timeout");
-    return value_of(properties, "have-watchdog") == "true" && !timeout.empty() && timeout != "0";
-}
 
 bool is_device(const ResourceDefinition& definition)
 {
@@ -43,6 +38,18 @@ bool runs(const ClusterStatus& status, const std::string& device)
     });
 }
 
+std::vector<std::string> member_names(const ClusterStatus& status)
+{
+    std::vector<std::string> names;
+    for (const auto& node : status.nodes) {
+        if (node.member) {
+            names.push_back(node.name);
+        }
+    }
+    std::ranges::sort(names);
+    return names;
+}
+
 bool was_not_fenced(const ClusterStatus& status, const std::string& host)
 {
     const auto last = std::ranges::find(status.fencing, host, &FencingEvent::node);
@@ -51,10 +58,10 @@ bool was_not_fenced(const ClusterStatus& status, const std::string& host)
 
 } // namespace
 
-ClusterFencing view_fencing(const ClusterView& view, const MmmView& roles)
+ClusterFencing view_fencing(const ClusterView& view)
 {
     const auto& configuration = view.configuration;
-    const bool by_watchdog = has_watchdog(configuration.properties);
+    const bool by_watchdog = fences_by_watchdog(configuration.properties);
     ClusterFencing fencing{
         .enabled = view.status.stonith_enabled,
         .configured = by_watchdog || std::ranges::any_of(configuration.resources, is_device)};
@@ -64,16 +71,17 @@ ClusterFencing view_fencing(const ClusterView& view, const MmmView& roles)
             fencing.stopped.push_back(device.id);
         }
     }
-    for (const auto& host : roles.hosts) {
+    // A lost node that only votes holds the cluster up as well, until it is fenced.
+    for (const auto& node : member_names(view.status)) {
         const bool is_covered =
             by_watchdog || std::ranges::any_of(configuration.resources, [&](const auto& device) {
-                return is_device(device) && covers(device, host.name);
+                return is_device(device) && covers(device, node);
             });
         if (fencing.configured && !is_covered) {
-            fencing.uncovered.push_back(host.name);
+            fencing.uncovered.push_back(node);
         }
-        if (was_not_fenced(view.status, host.name)) {
-            fencing.failed.push_back(host.name);
+        if (was_not_fenced(view.status, node)) {
+            fencing.failed.push_back(node);
         }
     }
     return fencing;
@@ -88,7 +96,7 @@ bool starts_databases(const ClusterView& view, const MmmView& roles)
         database != all.end() && to_lower(value_of(database->meta, "target-role")) == "stopped";
     const bool may_act =
         view.status.quorate || value_of(properties, "no-quorum-policy") == "ignore";
-    const auto fencing = view_fencing(view, roles);
+    const auto fencing = view_fencing(view);
     return may_act && !is_stopped && roles.mode != MonitorMode::passive &&
            (fencing.configured || !fencing.enabled) &&
            !parse_boolean(value_of(properties, "stop-all-resources")).value_or(false);

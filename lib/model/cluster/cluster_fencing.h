@@ -24,7 +24,7 @@ struct ClusterFencing {
     }
 };
 
-ClusterFencing view_fencing(const ClusterView& view, const MmmView& roles);
+ClusterFencing view_fencing(const ClusterView& view);
 
 /// The cluster as a whole starts databases: it has quorum and can fence, and nobody has told it to
 /// leave them.

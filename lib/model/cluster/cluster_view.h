@@ -136,6 +136,7 @@ struct Colocation {
     std::string with;
     bool with_promoted = false;
     bool together = false; ///< a positive score
+    bool advisory = false; ///< less than INFINITY: the resource may run elsewhere
 };
 
 /// An order constraint between two resources.

@@ -95,17 +95,57 @@ read_addresses(const ClusterView& view, const ResourceDefinition& definition)
     return addresses;
 }
 
+bool ties_to_promoted(
+    const Colocation& colocation,
+    const ResourceDefinition& resource,
+    const ResourceDefinition& database)
+{
+    const bool of_resource = colocation.resource == resource.id ||
+                             (!resource.group.empty() && colocation.resource == resource.group);
+    return of_resource && database.is_named(colocation.with) && colocation.with_promoted &&
+           colocation.together;
+}
+
 bool follows_promoted(
     const ClusterConfiguration& configuration,
     const ResourceDefinition& role,
     const ResourceDefinition& database)
 {
     return std::ranges::any_of(configuration.colocations, [&](const Colocation& colocation) {
-        const bool of_role = colocation.resource == role.id ||
-                             (!role.group.empty() && colocation.resource == role.group);
-        return of_role && database.is_named(colocation.with) && colocation.with_promoted &&
-               colocation.together;
+        return ties_to_promoted(colocation, role, database);
     });
+}
+
+/// A resource of another agent that must run where the writer is. A move would wait in vain for one
+/// that may run elsewhere, or that an operator has disabled.
+bool is_writers_own(
+    const ClusterConfiguration& configuration,
+    const ResourceDefinition& resource,
+    const ResourceDefinition& database)
+{
+    return resource.agent != address_agent && resource.clone.empty() &&
+           to_lower(value_of(resource.meta, "target-role")) != "stopped" &&
+           std::ranges::any_of(configuration.colocations, [&](const Colocation& colocation) {
+               return ties_to_promoted(colocation, resource, database) && !colocation.advisory;
+           });
+}
+
+std::vector<RoleAddress>
+read_writers_resources(const ClusterView& view, const ResourceDefinition& database)
+{
+    std::vector<RoleAddress> found;
+    for (const auto& resource : view.configuration.resources) {
+        if (!is_writers_own(view.configuration, resource, database)) {
+            continue;
+        }
+        auto& hosts = found.emplace_back(RoleAddress{resource.id, {}, true}).hosts;
+        for (const auto& instance : view.status.instances) {
+            if (instance.id == resource.id && holds_addresses(instance) && !instance.failed) {
+                hosts.insert(hosts.end(), instance.nodes.begin(), instance.nodes.end());
+            }
+        }
+    }
+    return found;
 }
 
 /// Whether a constraint ties a role to that database: to its instances, or to what its hosts
@@ -165,7 +205,8 @@ find_never_on(const ClusterConfiguration& configuration, const ResourceDefinitio
     return hosts;
 }
 
-std::vector<ClusterRole> read_roles(const ClusterView& view, const ResourceDefinition& database)
+std::vector<ClusterRole>
+read_address_roles(const ClusterView& view, const ResourceDefinition& database)
 {
     std::vector<ClusterRole> roles;
     for (const auto& definition : view.configuration.resources) {
@@ -185,10 +226,49 @@ std::vector<ClusterRole> read_roles(const ClusterView& view, const ResourceDefin
                 exclusive ? find_preferred_host(view.configuration, definition.id) : std::string{},
             .set_host = exclusive ? value_of(definition.meta, set_host_option) : std::string{},
             .addresses = read_addresses(view, definition)});
-        for (auto& address : roles.back().addresses) {
+    }
+    std::ranges::sort(roles, {}, &ClusterRole::name);
+    return roles;
+}
+
+/// The writer exists without ocf:mmm:vip, too, unless another role has its name.
+void complete_writer(
+    const ClusterView& view,
+    const ResourceDefinition& database,
+    const std::vector<Host>& hosts,
+    std::vector<ClusterRole>& roles)
+{
+    auto writer = std::ranges::find_if(roles, &ClusterRole::follows_promoted);
+    const bool has_address = writer != roles.end();
+    if (!has_address) {
+        if (std::ranges::count(roles, usual_writer_role, &ClusterRole::name) != 0) {
+            return;
+        }
+        ClusterRole role;
+        role.name = usual_writer_role;
+        role.follows_promoted = true;
+        role.preferred_host = find_preferred_host(view.configuration, role.name);
+        writer = roles.insert(roles.end(), std::move(role));
+    }
+    for (auto& resource : read_writers_resources(view, database)) {
+        writer->addresses.push_back(std::move(resource));
+    }
+    for (const auto& host : hosts) {
+        if (!has_address && writer->addresses.empty() && host.promoted) {
+            writer->promoted_on.push_back(host.name);
+        }
+    }
+}
+
+std::vector<ClusterRole> read_roles(
+    const ClusterView& view, const ResourceDefinition& database, const std::vector<Host>& hosts)
+{
+    auto roles = read_address_roles(view, database);
+    complete_writer(view, database, hosts, roles);
+    for (auto& role : roles) {
+        for (auto& address : role.addresses) {
             std::erase_if(address.hosts, [&](const std::string& host) {
-                return roles.back().follows_promoted &&
-                       waits_for_promotion(view.status, database.id, host);
+                return role.follows_promoted && waits_for_promotion(view.status, database.id, host);
             });
         }
     }
@@ -216,8 +296,7 @@ Unmanaged find_unmanaged(const ClusterView& view, const MmmView& roles)
 {
     Unmanaged found;
     for (const auto& instance : view.status.instances) {
-        const bool ours = instance.id == roles.database || roles.find_role(instance.id) != nullptr;
-        if (!ours || is_maintained(view.status, instance)) {
+        if (!roles.has_resource(instance.id) || is_maintained(view.status, instance)) {
             continue;
         }
         if (instance.managed) {
@@ -330,10 +409,20 @@ std::string preference_id(std::string_view role)
     return cat("mmm-prefer-", role);
 }
 
+bool ClusterRole::has_resource(std::string_view id) const
+{
+    return (!resource.empty() && id == name) ||
+           std::ranges::any_of(addresses, [id](const RoleAddress& address) {
+               return address.is_resource && address.address == id;
+           });
+}
+
 bool ClusterRole::is_on(std::string_view host) const
 {
-    return std::ranges::any_of(
-        addresses, [host](const RoleAddress& address) { return contains(address.hosts, host); });
+    return contains(promoted_on, host) ||
+           std::ranges::any_of(addresses, [host](const RoleAddress& address) {
+               return contains(address.hosts, host);
+           });
 }
 
 std::string ClusterRole::holder() const
@@ -343,7 +432,7 @@ std::string ClusterRole::holder() const
             return address.hosts.front();
         }
     }
-    return {};
+    return promoted_on.empty() ? std::string() : promoted_on.front();
 }
 
 const Host* MmmView::find_host(std::string_view name) const
@@ -358,6 +447,13 @@ const ClusterRole* MmmView::find_role(std::string_view name) const
     return found == roles.end() ? nullptr : &*found;
 }
 
+bool MmmView::has_resource(std::string_view id) const
+{
+    return id == database || std::ranges::any_of(roles, [id](const ClusterRole& role) {
+               return role.has_resource(id);
+           });
+}
+
 Result<MmmView> view_roles(const ClusterView& view, std::string_view name)
 {
     const auto database = choose_database(view.configuration, name);
@@ -368,7 +464,7 @@ Result<MmmView> view_roles(const ClusterView& view, std::string_view name)
     roles.database = (*database)->id;
     roles.database_clone = (*database)->clone.empty() ? roles.database : (*database)->clone;
     roles.hosts = list_hosts(view, **database);
-    roles.roles = read_roles(view, **database);
+    roles.roles = read_roles(view, **database, roles.hosts);
     judge_mode(view, roles);
     roles.warnings = list_warnings(view, roles);
     return roles;
@@ -383,12 +479,15 @@ std::vector<std::string> roles_on(const MmmView& view, std::string_view host)
                 held.emplace_back(role.name, address.address);
             }
         }
+        if (contains(role.promoted_on, host)) {
+            held.emplace_back(role.name, "");
+        }
     }
     std::ranges::sort(held);
     std::vector<std::string> texts;
     texts.reserve(held.size());
     for (const auto& [role, address] : held) {
-        texts.push_back(cat(role, "(", address, ")"));
+        texts.push_back(address.empty() ? role : cat(role, "(", address, ")"));
     }
     return texts;
 }

@@ -15,14 +15,19 @@
 namespace mmm::model {
 
 struct RoleAddress {
+    /// Or the id of a resource of another agent that goes where the writer is.
     std::string address;
     std::vector<std::string> hosts; ///< none while nobody holds it; more than one is a fault
+    bool is_resource = false;
 };
 
-/// A resource of type ocf:mmm:vip.
+/// The name of the writer's role where no resource of type ocf:mmm:vip gives it one.
+constexpr std::string_view usual_writer_role = "writer";
+
+/// A resource of type ocf:mmm:vip, or the writer without such a resource.
 struct ClusterRole {
     std::string name; ///< id of the primitive
-    /// What to move or ban: the primitive, or the clone around it.
+    /// What to move or ban: the primitive, or the clone around it. Empty without such a resource.
     std::string resource;
     bool exclusive = true;             ///< a primitive; balanced is a clone
     bool follows_promoted = false;     ///< the writer: colocated with the promoted database
@@ -31,10 +36,15 @@ struct ClusterRole {
     /// Where set_ip has put it: it goes there when the cluster acts again. Empty for nowhere.
     std::string set_host;
     std::vector<RoleAddress> addresses;
+    /// Of a writer without any address: where the database is promoted.
+    std::vector<std::string> promoted_on = {};
+
+    /// The role's own resource, or one that goes where the writer is.
+    [[nodiscard]] bool has_resource(std::string_view id) const;
 
     [[nodiscard]] bool is_on(std::string_view host) const;
 
-    /// The first host that holds an address of the role, or empty.
+    /// The first host that has the role, or empty.
     [[nodiscard]] std::string holder() const;
 };
 
@@ -72,6 +82,9 @@ struct MmmView {
 
     [[nodiscard]] const Host* find_host(std::string_view name) const;
     [[nodiscard]] const ClusterRole* find_role(std::string_view name) const;
+
+    /// The database, or a resource of a role.
+    [[nodiscard]] bool has_resource(std::string_view id) const;
 };
 
 /// The picture of the database resource. `name` chooses among several by the id of the primitive
@@ -79,8 +92,8 @@ struct MmmView {
 /// Errors: bad_on_this_host when there is none, or none of that name, or the choice is not clear.
 Result<MmmView> view_roles(const ClusterView& view, std::string_view name);
 
-/// "reader(192.168.0.72)", ...: what the host holds, by role name and then by address as text. In
-/// PASSIVE an address stands where set_ip has put it.
+/// "reader(192.168.0.72)", ...: what the host holds, by role name and then by address as text;
+/// "writer" for a writer without an address. In PASSIVE an address stands where set_ip has put it.
 std::vector<std::string> roles_on(const MmmView& view, std::string_view host);
 
 } // namespace mmm::model

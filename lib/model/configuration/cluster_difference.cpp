@@ -3,6 +3,7 @@
 #include "lib/model/configuration/cluster_difference.h"
 
 #include "lib/base/cat.h"
+#include "lib/model/cluster/watchdog.h"
 
 #include <algorithm>
 #include <set>
@@ -59,7 +60,7 @@ public:
     ClusterDifference run() &&
     {
         for (const auto& [name, value] : wanted_.properties) {
-            compare_property(name, value);
+            compare_property(name_in_cluster(name), value);
         }
         for (const auto& plan : wanted_.resources) {
             compare_resource(plan);
@@ -71,6 +72,15 @@ public:
 
 private:
     void line(std::string text) { difference_.lines.push_back(std::move(text)); }
+
+    /// Where the newer name of a property is set, the older one counts for nothing.
+    [[nodiscard]] std::string name_in_cluster(const std::string& name) const
+    {
+        const bool has_newer =
+            name == watchdog_wait_property &&
+            find_pair(current_.properties, newer_watchdog_wait_property) != nullptr;
+        return has_newer ? std::string(newer_watchdog_wait_property) : name;
+    }
 
     void compare_property(const std::string& name, const std::string& value)
     {

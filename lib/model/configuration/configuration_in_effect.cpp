@@ -44,6 +44,12 @@ bool is_positive(std::string_view score)
     return score == "INFINITY" || score == "+INFINITY" || parse_number<int>(score).value_or(0) > 0;
 }
 
+bool is_always(std::string_view score)
+{
+    return score == "INFINITY" || score == "+INFINITY" ||
+           parse_number<int>(score).value_or(0) >= 1000000;
+}
+
 bool is_never(std::string_view score)
 {
     return score == "-INFINITY" || parse_number<int>(score).value_or(0) <= -1000000;
@@ -103,7 +109,8 @@ ClusterConfiguration in_effect(const ClusterDescription& description)
                 {.resource = colocation->resource,
                  .with = colocation->with,
                  .with_promoted = colocation->with_role == "Promoted",
-                 .together = is_positive(colocation->score)});
+                 .together = is_positive(colocation->score),
+                 .advisory = !is_always(colocation->score)});
         } else if (const auto* order = std::get_if<OrderingSpec>(&constraint)) {
             result.orderings.push_back(
                 {order->id,

@@ -4,6 +4,7 @@
 #include "lib/base/text.h"
 #include "lib/model/cluster/cluster_fencing.h"
 #include "lib/model/cluster/setting_advice.h"
+#include "lib/model/cluster/watchdog.h"
 #include "lib/model/control/situation.h"
 
 #include <algorithm>
@@ -68,7 +69,7 @@ void look_at_lost_nodes(Situation& at)
 
 void look_at_fencing(Situation& at)
 {
-    const auto fencing = view_fencing(at.view, at.roles);
+    const auto fencing = view_fencing(at.view);
     if (!fencing.enabled) {
         at.add(
             cluster,
@@ -91,7 +92,15 @@ void look_at_fencing(Situation& at)
                 ": if it is lost, nothing is taken over from it"),
             cat("pcs stonith create power-", host, " ... pcmk_host_list=", host));
     }
-    if (!fencing.configured) {
+    const auto& properties = at.view.configuration.properties;
+    if (!fencing.configured && has_sbd(properties)) {
+        at.add(
+            cluster,
+            cat("sbd runs, but the cluster does not wait for its watchdog (",
+                watchdog_wait_name(properties),
+                " is not set), and Pacemaker starts nothing"),
+            "mmm_config apply, with \"watchdog\" in the description");
+    } else if (!fencing.configured) {
         at.add(
             cluster,
             "no fencing device is configured: a host that is lost is never replaced, and "
@@ -112,8 +121,7 @@ void look_at_unmanaged(Situation& at)
     std::vector<std::string> named;
     for (const auto& instance : at.view.status.instances) {
         const auto& name = instance.collection.empty() ? instance.id : instance.collection;
-        const bool ours =
-            instance.id == at.roles.database || at.roles.find_role(instance.id) != nullptr;
+        const bool ours = at.roles.has_resource(instance.id);
         const bool by_node =
             std::ranges::any_of(at.view.status.nodes, [&](const ClusterNode& node) {
                 return node.maintenance && std::ranges::count(instance.nodes, node.name) > 0;

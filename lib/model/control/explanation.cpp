@@ -3,6 +3,7 @@
 #include "lib/model/control/explanation.h"
 
 #include "lib/base/cat.h"
+#include "lib/base/text.h"
 #include "lib/model/cluster/cluster_fencing.h"
 #include "lib/model/control/prospects.h"
 #include "lib/model/control/situation.h"
@@ -27,6 +28,26 @@ std::vector<const Host*> promoted(const Situation& at)
         }
     }
     return hosts;
+}
+
+/// What runs with the writer by other agents, and is not on its host.
+void explain_writers_resources(Situation& at, const ClusterRole& role, const Host& host)
+{
+    for (const auto& each : role.addresses) {
+        if (!each.is_resource || each.hosts == std::vector{host.name}) {
+            continue;
+        }
+        at.add(
+            writer,
+            cat(host.name,
+                " is promoted, and its resource ",
+                each.address,
+                each.hosts.empty() ? " runs on no host" : cat(" runs on ", join(each.hosts, ", ")),
+                at.why_failed(each.address, {})),
+            cat("wait while it starts; if it has failed, mend the cause, then pcs resource "
+                "cleanup ",
+                each.address));
+    }
 }
 
 void explain_writer(Situation& at, const Host& host)
@@ -57,9 +78,12 @@ void explain_writer(Situation& at, const Host& host)
         if (!role.follows_promoted) {
             continue;
         }
-        if (role.is_on(host.name)) {
+        const auto missing = std::ranges::find_if(role.addresses, [&](const RoleAddress& each) {
+            return !each.is_resource && !contains(each.hosts, host.name);
+        });
+        if (missing == role.addresses.end() && role.is_on(host.name)) {
             at.add(writer, cat(host.name, " is the writer and has the role ", role.name, lost));
-        } else {
+        } else if (missing != role.addresses.end()) {
             at.add(
                 writer,
                 cat(host.name,
@@ -67,10 +91,12 @@ void explain_writer(Situation& at, const Host& host)
                     lost,
                     ", and the address of the role ",
                     role.name,
-                    role.holder().empty() ? " is on no host" : cat(" is on ", role.holder()),
+                    missing->hosts.empty() ? " is on no host"
+                                           : cat(" is on ", missing->hosts.front()),
                     at.why_failed(role.name, {})),
                 cat("mend the cause, then pcs resource cleanup ", role.name));
         }
+        explain_writers_resources(at, role, host);
         return;
     }
     at.add(writer, cat(host.name, " is promoted", lost, "; no role follows the promoted database"));
@@ -305,13 +331,16 @@ std::string next_writer(const ClusterView& view, const MmmView& roles)
 std::vector<std::string> urgent_findings(const ClusterView& view, const MmmView& roles)
 {
     constexpr std::string_view ask = "; \"mmm_control why\" tells more";
-    const auto fencing = view_fencing(view, roles);
+    const auto fencing = view_fencing(view);
     if (fencing.enabled && !fencing.configured) {
         return {"no fencing device is configured, and nothing starts without one: pcs stonith "
                 "create ..."};
     }
     std::vector<std::string> missing;
     for (const auto& role : roles.roles) {
+        if (role.resource.empty() && role.addresses.empty() && role.promoted_on.empty()) {
+            missing.push_back(cat("the role ", role.name));
+        }
         const bool is_set = roles.mode == MonitorMode::passive && !role.set_host.empty();
         for (const auto& address : role.addresses) {
             if (address.hosts.empty() && !is_set) {

@@ -45,7 +45,7 @@ std::vector<const ResourceDefinition*> our_resources(const ClusterView& view, co
     for (const auto& definition : view.configuration.resources) {
         if (definition.id == roles.database) {
             ours.insert(ours.begin(), &definition);
-        } else if (roles.find_role(definition.id) != nullptr) {
+        } else if (roles.has_resource(definition.id)) {
             ours.push_back(&definition);
         }
     }
@@ -167,7 +167,7 @@ ModeDecision plan_manual(const ClusterView& view, const MmmView& roles)
 const RoleAddress* find_address(const ClusterRole& role, std::string_view address)
 {
     const auto found = std::ranges::find(role.addresses, address, &RoleAddress::address);
-    return found == role.addresses.end() ? nullptr : &*found;
+    return found == role.addresses.end() || found->is_resource ? nullptr : &*found;
 }
 
 /// MMM's tests of the host, or nothing when all are passed.

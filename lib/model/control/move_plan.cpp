@@ -54,7 +54,7 @@ refuse_like_mmm(const MmmView& roles, const ClusterRole& role, const Host& host,
             role.preferred_host,
             "'. Can't move it!");
     }
-    if (role.addresses.empty()) {
+    if (role.addresses.empty() && !role.resource.empty()) {
         return cat("Error: Role ", role.name, " has no IP.");
     }
     return std::nullopt;
@@ -210,7 +210,7 @@ const FailedAction* new_failure(
     for (const auto& failure : status.failures) {
         const bool old = std::ranges::any_of(
             known, [&failure](const FailedAction& other) { return same(failure, other); });
-        const bool concerns = failure.resource == plan.role ||
+        const bool concerns = roles.find_role(plan.role)->has_resource(failure.resource) ||
                               (plan.kind == RoleKind::writer && failure.resource == roles.database);
         if (!old && concerns && (failure.node == plan.host) == on_host) {
             return &failure;
@@ -230,9 +230,10 @@ std::string missing_address(const MovePlan& plan, const ClusterRole& role)
 {
     for (const auto& address : role.addresses) {
         if (address.hosts != std::vector{plan.host}) {
-            return address.hosts.empty()
-                       ? cat("address ", address.address, " is nowhere")
-                       : cat("address ", address.address, " is on ", join(address.hosts, ", "));
+            return cat(
+                address.is_resource ? "resource " : "address ",
+                address.address,
+                address.hosts.empty() ? " is nowhere" : cat(" is on ", join(address.hosts, ", ")));
         }
     }
     return {};

@@ -136,7 +136,8 @@ void explain_readers(Situation& at)
             }
         }
     }
-    if (all_served && at.host.empty() && !at.roles.roles.empty()) {
+    const bool has_readers = !std::ranges::all_of(at.roles.roles, &ClusterRole::exclusive);
+    if (all_served && at.host.empty() && has_readers) {
         at.add(readers, "every host has a reader address");
     }
 }

@@ -76,7 +76,7 @@ ClusterSnapshot make_snapshot(
     snapshot.mode = roles.mode;
     snapshot.cause = roles.cause;
     snapshot.next_writer = next_writer(view, roles);
-    snapshot.fencing_works = view_fencing(view, roles).works();
+    snapshot.fencing_works = view_fencing(view).works();
     snapshot.roles = roles.roles;
     for (const auto& host : roles.hosts) {
         add_host(snapshot, roles, servers, host);

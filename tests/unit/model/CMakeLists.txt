@@ -55,7 +55,7 @@ mmm_unit_test(model_control_test
     SOURCES control/admin_plan_test.cpp control/explanation_test.cpp control/forced_move_test.cpp
         control/forced_promotion_test.cpp control/mode_plan_test.cpp control/move_preview_test.cpp
         control/reader_findings_test.cpp control/transfer_findings_test.cpp
-    ALONE control/left_behind_test.cpp control/move_plan_test.cpp
+    ALONE control/left_behind_test.cpp control/move_plan_test.cpp control/writer_without_address_test.cpp
     LIBRARIES mmm_model)
 mmm_unit_test(model_copies_test
     SOURCES copies/backup_set_test.cpp copies/copy_position_test.cpp copies/copy_way_test.cpp

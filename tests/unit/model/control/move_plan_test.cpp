@@ -335,9 +335,10 @@ TEST(AMoveUnderWay, FailsWhenTheHostIsLost)
 TEST(AMoveUnderWay, FailsWhenTheRoleIsDeleted)
 {
     ACluster cluster;
-    cluster.view.configuration.resources.pop_back();
+    std::erase_if(
+        cluster.view.configuration.resources, [](const auto& each) { return each.id == "reader"; });
 
-    EXPECT_EQ(progress(writer_to_m2, cluster).state, State::failed);
+    EXPECT_EQ(progress(readers_off_m1, cluster).state, State::failed);
 }
 
 TEST(AMoveUnderWay, OfABalancedRoleEndsWhenTheHostHoldsNoneOfIt)
