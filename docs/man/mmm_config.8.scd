@@ -6,11 +6,12 @@ mmm_config - make a cluster of hosts, or out of MySQL-MMM's configuration files
 
 # SYNOPSIS
 
-*mmm_config* new --masters _NAME=ADDRESS_,... [--slaves _NAME=ADDRESS_,...] --writer _ADDRESS_ [--readers _ADDRESS_,...] [--durability lossless|available] [--output _FILE_] [--yes|--dry-run]++
-*mmm_config* new [--config-dir _DIRECTORY_] [--cluster _NAME_] [--durability lossless|available] [--output _FILE_] [--yes|--dry-run]++
+*mmm_config* new --masters _NAME=ADDRESS_,... [--slaves _NAME=ADDRESS_,...] [--writer _ADDRESS_] [--readers _ADDRESS_,...] [_OPTION_]...++
+*mmm_config* new [--config-dir _DIRECTORY_] [--cluster _NAME_] [_OPTION_]...++
 *mmm_config* host|cluster [--yes|--dry-run] [--config-dir _DIRECTORY_] [--cluster _NAME_]++
 *mmm_config* check [_FILE_|_DIRECTORY_]...++
 *mmm_config* pcs|crmsh|cib [--config-dir _DIRECTORY_] [--cluster _NAME_]++
+*mmm_config* haproxy [--bind _ADDRESS_] [--writer-port _PORT_] [--reader-port _PORT_] [--health-port _PORT_] [--config-dir _DIRECTORY_] [--cluster _NAME_]++
 *mmm_config* diff [--config-dir _DIRECTORY_] [--cluster _NAME_]++
 *mmm_config* apply [--yes|--dry-run] [--fencing-later] [--config-dir _DIRECTORY_] [--cluster _NAME_]++
 *mmm_config* credentials --output _FILE_ [--config-dir _DIRECTORY_] [--cluster _NAME_]++
@@ -52,7 +53,16 @@ that everybody may read or write are refused.
 		The hosts, by the names that their systems have, with their own addresses.
 
 	*--writer* _ADDRESS_, *--readers* _ADDRESS_,...
-		The addresses that clients use.
+		The addresses that clients use. Leave them out behind a load balancer.
+
+	*--quorum-device*, *--voter* _NAME=ADDRESS_
+		A third vote for an even number of hosts: a machine with *corosync-qnetd*(8), or a node without a database.
+
+	*--watchdog* _DEVICE_
+		Fencing by sbd without a disk, in place of fencing devices. It needs three votes.
+
+	*--watchdog-timeout* _SECONDS_
+		After which the watchdog resets a host, 5 to 600. When not given: 5, with a quorum device 15. The cluster waits twice as long.
 
 	*--durability* lossless|available
 		As the parameter of *ocf_mmm_mysql*(7). When not given: lossless with three hosts or more, available with two.
@@ -68,8 +78,11 @@ that everybody may read or write are refused.
 	agent's preflight does, and names each fault. The server's data stays as it is. With other passwords in the description it changes
 	those of the accounts.
 
+	On the machine of the third vote it only lets pcs in, and starts corosync-qnetd on a quorum device.
+
 *cluster*
-	Joins the hosts to a cluster with *pcs*(8), starts it, and prints an example of a fencing device for each host that has none.
+	Joins the hosts to a cluster with *pcs*(8), adds the quorum device and enables sbd if the description has them, starts
+	the cluster, and prints an example of a fencing device for each node that has none. It does only what is missing.
 
 *check*
 	Tells all that is wrong with the files, in MMM's words where MMM refused, and then what MMM took though no
@@ -81,6 +94,15 @@ that everybody may read or write are refused.
 	Prints the cluster of the files: as commands of *pcs*, as lines of *crm configure*, or as the configuration
 	section of the CIB. The first two are for a cluster without these resources. Passwords are in none of them.
 
+*haproxy*
+	Prints a whole haproxy.cfg: one port that leads to the writer, and one for reads. It asks *mmm_health*(8) on each host.
+
+	*--bind* _ADDRESS_
+		Where HAProxy listens. When not given: all addresses.
+
+	*--writer-port*, *--reader-port*, *--health-port* _PORT_
+		3306 and 3307 of HAProxy, and 8008 of the hosts, when not given.
+
 *diff*
 	Tells what would change in the running cluster: a line for each change, with "+" for what would be new, "-" for
 	what would go, and "~" for a new value. Lines of "stays:" name what is left alone though the files do not have
@@ -89,7 +111,7 @@ that everybody may read or write are refused.
 *apply*
 	Shows the same, asks, and makes all the changes in one transaction. Again, it says that there is nothing to do.
 	It refuses without quorum, when a host of the files is no node of the cluster, when there is no
-	fencing device, and when servers that are to become a cluster's hold different data. Servers that run already are stopped by the cluster, and started as the agent does it.
+	fencing device, when a watchdog's sbd does not run or its time-outs do not fit, and when servers that are to become a cluster's hold different data. Servers that run already are stopped by the cluster, and started as the agent does it.
 
 	*--yes*
 		Does not ask. Without a terminal nothing is applied but with this.
@@ -199,4 +221,4 @@ Hosts of MySQL-MMM:
 
 # SEE ALSO
 
-*mmm_control*(8), *ocf_mmm_mysql*(7), *ocf_mmm_vip*(7), *pcs*(8), *crm*(8)
+*mmm_control*(8), *mmm_health*(8), *ocf_mmm_mysql*(7), *ocf_mmm_vip*(7), *pcs*(8), *crm*(8)

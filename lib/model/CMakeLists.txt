@@ -18,7 +18,7 @@ mmm_library(mmm_model
     configuration/cluster_elements.cpp configuration/configuration_in_effect.cpp
     mmm_files/mmm_accounts.cpp mmm_files/mmm_cluster_plan.cpp
     mmm_files/mmm_cluster_warnings.cpp mmm_files/mmm_config.cpp mmm_files/mmm_directives.cpp
-    mmm_files/mmm_faults.cpp mmm_files/mmm_merge.cpp mmm_files/mmm_refusals.cpp
+    mmm_files/mmm_faults.cpp mmm_files/mmm_merge.cpp mmm_files/mmm_refusals.cpp mmm_files/haproxy_text.cpp mmm_files/votes_and_fencing.cpp
     control/admin_plan.cpp control/cluster_findings.cpp control/explanation.cpp control/forced_promotion.cpp
     control/mode_plan.cpp control/move_plan.cpp control/move_preview.cpp control/prospects.cpp
     control/reader_findings.cpp control/transfer_findings.cpp control/version_findings.cpp

@@ -5,7 +5,9 @@
 #include "lib/base/cat.h"
 #include "lib/cluster/cib_description.h"
 #include "lib/model/mmm_files/mmm_cluster_plan.h"
+#include "lib/model/mmm_files/votes_and_fencing.h"
 #include "mmm-compat/mmm_config/fencing_devices.h"
+#include "mmm-compat/mmm_config/time_out_look.h"
 
 #include <algorithm>
 
@@ -57,13 +59,13 @@ obstacles(const Wanted& wanted, const Comparison& comparison, const model::Clust
     if (!status.quorate) {
         found.emplace_back("could not apply the files: this part of the cluster has no quorum");
     }
-    for (const auto& host : wanted.config.hosts) {
+    for (const auto& host : model::nodes_of(wanted.config)) {
         const bool is_node = std::ranges::any_of(
-            status.nodes, [&](const auto& node) { return node.name == host.name(); });
+            status.nodes, [&](const auto& node) { return node.name == host.name; });
         if (!is_node) {
             found.push_back(
                 cat("could not apply the files: host \"",
-                    host.name(),
+                    host.name,
                     "\" is no node of the cluster; hosts and nodes have the same names"));
         }
     }
@@ -121,7 +123,7 @@ differing_data(const Wanted& wanted, const model::ClusterStatus& status, Preflig
 {
     std::vector<std::string> hosts;
     for (const auto& node : status.nodes) {
-        if (node.online && !node.standby) {
+        if (node.online && !node.standby && wanted.config.host(node.name) != nullptr) {
             hosts.push_back(node.name);
         }
     }
@@ -197,6 +199,7 @@ Outcome show_difference(const Wanted& wanted, ConfigCluster& cluster)
 Outcome apply(
     const Wanted& wanted,
     const Apply& command,
+    ThisHost& host,
     ConfigCluster& cluster,
     Preflight& preflight,
     const Confirm& confirm)
@@ -206,15 +209,22 @@ Outcome apply(
         return failed(comparison.error());
     }
     auto text = text_of(comparison->difference);
-    if (comparison->difference.empty() && comparison->difference.obstacles.empty()) {
-        return {.text = cat(text, nothing_to_do)};
+    auto warnings = lease_warnings(comparison->current, host);
+    const auto against_watchdog = watchdog_obstacles(wanted.config, comparison->current, host);
+    if (comparison->difference.empty() && comparison->difference.obstacles.empty() &&
+        against_watchdog.empty()) {
+        return {.text = cat(text, nothing_to_do), .messages = std::move(warnings)};
     }
     const auto status = cluster.read_status();
     if (!status) {
         return failed(status.error());
     }
     auto reasons = obstacles(wanted, *comparison, *status);
-    if (!has_fencing(comparison->current) && !command.fencing_later) {
+    for (const auto& line : against_watchdog) {
+        reasons.push_back(cat("could not apply the files: ", line));
+    }
+    if (!has_fencing(comparison->current) && !model::watchdog_of(wanted.config) &&
+        !command.fencing_later) {
         reasons.emplace_back(
             "could not apply the files: the cluster has no fencing device, and takes nothing over "
             "without one; make one for each host, or say --fencing-later");
@@ -230,12 +240,13 @@ Outcome apply(
         return refused(std::move(text), std::move(reasons));
     }
     if (command.dry_run) {
-        return {.text = std::move(text)};
+        return {.text = std::move(text), .messages = std::move(warnings)};
     }
     if (!command.yes && !confirm(text)) {
         return refused("", {"nothing was changed"});
     }
     auto outcome = change(wanted, *comparison, cluster);
+    add_new(outcome.messages, warnings);
     if (command.yes) {
         outcome.text.insert(0, text);
     }

@@ -7,6 +7,7 @@
 #include "mmm-compat/mmm_config/config_cluster.h"
 #include "mmm-compat/mmm_config/mmm_files.h"
 #include "mmm-compat/mmm_config/preflight_look.h"
+#include "mmm-compat/mmm_config/this_host.h"
 
 #include <functional>
 #include <string>
@@ -49,6 +50,7 @@ Outcome show_difference(const Wanted& wanted, ConfigCluster& cluster);
 Outcome apply(
     const Wanted& wanted,
     const Apply& command,
+    ThisHost& host,
     ConfigCluster& cluster,
     Preflight& preflight,
     const Confirm& confirm);

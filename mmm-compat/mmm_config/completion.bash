@@ -9,19 +9,21 @@ _mmm_config()
     COMPREPLY=()
     case $before in
         --config-dir) mapfile -t COMPREPLY < <(compgen -d -- "$word"); return ;;
-        --output) mapfile -t COMPREPLY < <(compgen -f -- "$word"); return ;;
+        --output | --watchdog) mapfile -t COMPREPLY < <(compgen -f -- "$word"); return ;;
         --server) mapfile -t COMPREPLY < <(compgen -W "$series" -- "$word"); return ;;
         --durability) mapfile -t COMPREPLY < <(compgen -W "lossless available" -- "$word"); return ;;
         --masters | --slaves | --writer | --readers | --cluster | --from | --agent-user | --replication-user | --monitor-user) return ;;
+        --quorum-device | --voter | --watchdog-timeout | --bind | --writer-port | --reader-port | --health-port) return ;;
     esac
     if ((COMP_CWORD == 1)); then
-        options="new host cluster check pcs crmsh cib diff apply credentials grants directives help --version"
+        options="new host cluster check pcs crmsh cib haproxy diff apply credentials grants directives help --version"
     else
         case $command in
             check) mapfile -t COMPREPLY < <(compgen -f -- "$word"); return ;;
-            new) options="--masters --slaves --writer --readers --durability --output --yes --dry-run --config-dir --cluster" ;;
+            new) options="--masters --slaves --writer --readers --quorum-device --voter --watchdog --watchdog-timeout --durability --output --yes --dry-run --config-dir --cluster" ;;
             host | cluster) options="--config-dir --cluster --yes --dry-run" ;;
             pcs | crmsh | cib | diff) options="--config-dir --cluster" ;;
+            haproxy) options="--config-dir --cluster --bind --writer-port --reader-port --health-port" ;;
             apply) options="--config-dir --cluster --yes --dry-run --fencing-later" ;;
             credentials) options="--config-dir --cluster --output" ;;
             grants) options="--server --agent-user --replication-user --monitor-user --from --existing --table" ;;

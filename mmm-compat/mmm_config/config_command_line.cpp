@@ -9,6 +9,7 @@
 
 #include <algorithm>
 #include <optional>
+#include <tuple>
 
 namespace mmm::config_tool {
 
@@ -17,6 +18,19 @@ namespace {
 Error wrong(std::string message)
 {
     return Error{Errc::bad_parameter, std::move(message)};
+}
+
+/// An empty variable of a script must not pass for an option that was left out, and a line break
+/// would add a directive to the description.
+CLI::Validator one_word()
+{
+    const auto check = [](const std::string& value) {
+        return split(value).size() == 1 &&
+                       trim(value).find_first_of("#\n") == std::string_view::npos
+                   ? std::string()
+                   : std::string("it takes one word");
+    };
+    return {check, ""};
 }
 
 /// The program's commands, and the values that their options got.
@@ -33,6 +47,7 @@ public:
         add_hosts();
         add_check();
         add_printers();
+        add_haproxy();
         add_appliers();
         add_credentials();
         add_grants();
@@ -95,10 +110,12 @@ private:
         new_->add_option("--slaves", slaves_, "the slaves, in the same way")
             ->delimiter(',')
             ->needs(masters);
-        auto* writer =
-            new_->add_option("--writer", created_.cluster.writer, "the address for writes")
-                ->needs(masters);
-        masters->needs(writer);
+        new_->add_option(
+                "--writer",
+                created_.cluster.writer,
+                "the address for writes; none behind a load balancer")
+            ->check(one_word())
+            ->needs(masters);
         new_->add_option("--readers", created_.cluster.readers, "the addresses for reads")
             ->delimiter(',')
             ->needs(masters);
@@ -114,9 +131,43 @@ private:
             "--durability",
             durability_,
             "lossless or available; otherwise lossless with three hosts or more");
+        add_votes_and_fencing();
         new_->add_option("--output", created_.output, "the file; /etc/mmm-ha/cluster.conf");
         new_->add_flag("--yes", yes_, "do not ask before another one is replaced");
         new_->add_flag("--dry-run", dry_run_, "only tell what would be done");
+    }
+
+    void add_votes_and_fencing()
+    {
+        auto* device = new_->add_option(
+            "--quorum-device",
+            quorum_device_,
+            "a third vote by corosync-qnetd, like arbiter=192.168.0.60");
+        new_->add_option("--voter", voter_, "or by a node without a database, in the same way")
+            ->excludes(device);
+        auto* watchdog = new_->add_option(
+            "--watchdog",
+            created_.cluster.watchdog,
+            "fence by sbd with this device, usually /dev/watchdog");
+        watchdog->check(one_word());
+        new_->add_option(
+                "--watchdog-timeout",
+                created_.cluster.watchdog_timeout,
+                "seconds until it resets a host; 5, with a quorum device 15")
+            ->needs(watchdog);
+    }
+
+    void add_haproxy()
+    {
+        haproxy_ = app_.add_subcommand(
+            "haproxy", "print the configuration of an HAProxy in front of the hosts");
+        add_files(haproxy_);
+        haproxy_->add_option("--bind", bind_, "the address where it listens; otherwise all");
+        const CLI::Range port(1, 65535);
+        haproxy_->add_option("--writer-port", ports_.writer, "for writes; 3306")->check(port);
+        haproxy_->add_option("--reader-port", ports_.reader, "for reads; 3307")->check(port);
+        haproxy_->add_option("--health-port", ports_.health, "of mmm_health on the hosts; 8008")
+            ->check(port);
     }
 
     void add_hosts()
@@ -216,6 +267,9 @@ private:
         if (grants_->parsed()) {
             return chosen_grants();
         }
+        if (haproxy_->parsed()) {
+            return chosen_haproxy();
+        }
         if (check_->parsed()) {
             return Command(Check{paths_});
         }
@@ -253,12 +307,43 @@ private:
                 hosts->push_back(std::move(*host));
             }
         }
+        for (const auto& [option, word, vote] :
+             {std::tuple{"--quorum-device", &quorum_device_, &command.cluster.quorum_device},
+              std::tuple{"--voter", &voter_, &command.cluster.voter}}) {
+            if (new_->count(option) == 0) {
+                continue;
+            }
+            auto host = parse_named_host(*word);
+            if (!host) {
+                return host.error();
+            }
+            *vote = std::move(*host);
+        }
         if (!durability_.empty()) {
             command.cluster.durability = model::parse_durability(to_lower(durability_));
             if (!command.cluster.durability) {
                 return wrong(
                     cat("durability \"", durability_, "\" is not known; lossless or available"));
             }
+        }
+        return Command(std::move(command));
+    }
+
+    [[nodiscard]] Result<Command> chosen_haproxy() const
+    {
+        PrintHaproxy command{files_, ports_};
+        if (haproxy_->count("--bind") > 0) {
+            command.ports.address = net::parse_ip_address(trim(bind_, " []"));
+            if (!command.ports.address) {
+                return wrong(
+                    cat("--bind \"", bind_, "\" is no IP address; give it without a port"));
+            }
+        }
+        if (ports_.writer == ports_.reader) {
+            return wrong(
+                cat("writes and reads both have the port ",
+                    ports_.writer,
+                    "; give --writer-port and --reader-port two ports"));
         }
         return Command(std::move(command));
     }
@@ -297,6 +382,7 @@ private:
     CLI::App* pcs_ = nullptr;
     CLI::App* crmsh_ = nullptr;
     CLI::App* cib_ = nullptr;
+    CLI::App* haproxy_ = nullptr;
     CLI::App* diff_ = nullptr;
     CLI::App* apply_ = nullptr;
     CLI::App* credentials_ = nullptr;
@@ -306,6 +392,10 @@ private:
     CreateDescription created_;
     std::vector<std::string> masters_;
     std::vector<std::string> slaves_;
+    std::string quorum_device_;
+    std::string voter_;
+    std::string bind_;
+    model::HaproxyPorts ports_;
     std::string durability_;
     MmmFiles files_;
     std::vector<std::string> paths_;

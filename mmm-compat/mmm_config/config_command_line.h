@@ -4,6 +4,7 @@
 #pragma once
 
 #include "lib/base/result.h"
+#include "lib/model/mmm_files/haproxy_text.h"
 #include "lib/model/server/account_statements.h"
 #include "mmm-compat/mmm_config/new_description.h"
 
@@ -48,6 +49,12 @@ enum class Format : std::uint8_t { pcs, crmsh, cib };
 struct PrintCluster {
     Format format = Format::pcs;
     MmmFiles files;
+};
+
+/// The configuration of an HAProxy in front of the hosts.
+struct PrintHaproxy {
+    MmmFiles files;
+    model::HaproxyPorts ports;
 };
 
 /// What would change in the running cluster.
@@ -101,6 +108,7 @@ using Command = std::variant<
     PrintDirectiveTable,
     Check,
     PrintCluster,
+    PrintHaproxy,
     ShowDifference,
     Apply,
     WriteCredentials>;

@@ -6,6 +6,7 @@
 #include "lib/base/random_word.h"
 #include "lib/config/mmm_config_file.h"
 #include "lib/model/mmm_files/mmm_accounts.h"
+#include "lib/model/mmm_files/votes_and_fencing.h"
 
 namespace mmm::config_tool {
 
@@ -58,6 +59,30 @@ next_step(const model::MmmConfig& config, const std::string& path, const std::st
             text += cat("  scp -p ", path, " ", host.text("ip"), ":", path, "\n");
         }
     }
+    if (const auto vote = model::third_vote_of(config); vote && vote->name != own_name) {
+        text += cat("  scp -p ", path, " ", vote->address, ":", path, "\n");
+    }
+    return text;
+}
+
+/// What follows from the options that were left out, and from those of the watchdog.
+std::string consequences(const model::MmmConfig& config)
+{
+    std::string text;
+    const auto* writer = config.role(config.top.text("active_master_role"));
+    if (writer != nullptr && !writer->given("ips")) {
+        text +=
+            "no address for writes: clients need a load balancer (\"mmm_config haproxy\"), or a "
+            "resource that goes with the writer\n";
+    }
+    if (const auto watchdog = model::watchdog_of(config)) {
+        text +=
+            cat("watchdog: a host that loses its cluster is reset after ",
+                watchdog->timeout.count(),
+                " s, and the others go on after ",
+                watchdog->wait().count(),
+                " s\n");
+    }
     return text;
 }
 
@@ -74,7 +99,8 @@ std::string decisions(const model::MmmConfig& config)
         "auto_set_online ",
         seconds,
         seconds == "0" ? ": a host that comes back waits for \"mmm_control set_online HOST\"\n"
-                       : ": so many seconds after a failure a host serves again by itself\n");
+                       : ": so many seconds after a failure a host serves again by itself\n",
+        consequences(config));
 }
 
 /// MMM's files know neither of the two.
@@ -97,6 +123,7 @@ description_of_mmm(const LoadedFiles& files, const NewPasswords& passwords, cons
         "holds\n"
         "# passwords: only root may read it.\n",
         own,
+        votes_and_fencing_text(wish),
         files.text);
 }
 
@@ -123,7 +150,12 @@ WantedText wanted_text(
                                                     : command.files.directory,
                     "; describe a new cluster with --masters, --slaves, --writer and --readers")}};
     }
-    return {description_of_mmm(files, passwords, command.cluster), std::move(files.errors)};
+    auto text = description_of_mmm(files, passwords, command.cluster);
+    add_new(
+        files.errors,
+        model::vote_and_fencing_faults(
+            model::mmm_config_of(parsed(text, command.output).assignments)));
+    return {std::move(text), std::move(files.errors)};
 }
 
 } // namespace

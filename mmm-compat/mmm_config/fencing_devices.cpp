@@ -4,36 +4,47 @@
 
 #include "lib/base/cat.h"
 #include "lib/base/text.h"
+#include "lib/model/cluster/watchdog.h"
+#include "lib/model/mmm_files/votes_and_fencing.h"
 
 #include <algorithm>
 
 namespace mmm::config_tool {
 
+model::NameValues properties_of(const model::ClusterDescription& description)
+{
+    return {description.properties.begin(), description.properties.end()};
+}
+
 bool has_fencing(const model::ClusterDescription& current)
 {
-    return std::ranges::any_of(current.resources, [](const auto& resource) {
-        return resource.agent.starts_with("stonith:");
-    });
+    return model::fences_by_watchdog(properties_of(current)) ||
+           std::ranges::any_of(current.resources, [](const auto& resource) {
+               return resource.agent.starts_with("stonith:");
+           });
 }
 
 std::vector<std::string>
 missing_devices(const model::MmmConfig& config, const model::ClusterDescription& current)
 {
     std::vector<std::string> missing;
-    for (const auto& host : config.hosts) {
+    if (model::fences_by_watchdog(properties_of(current))) {
+        return missing;
+    }
+    for (const auto& node : model::nodes_of(config)) {
         const bool has_device = std::ranges::any_of(current.resources, [&](const auto& resource) {
             const auto* hosts = model::find_pair(resource.parameters, "pcmk_host_list");
             const auto names = hosts == nullptr ? std::vector<std::string>() : split(*hosts, " ,");
             // A device without a list is asked for its hosts by the cluster.
             return resource.agent.starts_with("stonith:") &&
-                   (hosts == nullptr || std::ranges::find(names, host.name()) != names.end());
+                   (hosts == nullptr || std::ranges::find(names, node.name) != names.end());
         });
         if (!has_device) {
             missing.push_back(
                 cat("pcs stonith create power-",
-                    host.name(),
+                    node.name,
                     " fence_ipmilan ip=ADDRESS username=USER password=PASSWORD pcmk_host_list=",
-                    host.name()));
+                    node.name));
         }
     }
     return missing;

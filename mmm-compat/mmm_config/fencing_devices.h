@@ -3,17 +3,26 @@
 // Which hosts a cluster can switch off. Pure.
 #pragma once
 
+#include "lib/model/cluster/cluster_view.h"
 #include "lib/model/configuration/cluster_description.h"
 #include "lib/model/mmm_files/mmm_config.h"
 
 #include <string>
+#include <string_view>
 #include <vector>
 
 namespace mmm::config_tool {
 
+constexpr std::string_view restart_for_sbd =
+    "sbd starts with the cluster, which stops the databases meanwhile: pcs cluster stop --all && "
+    "pcs cluster start --all --wait";
+
+model::NameValues properties_of(const model::ClusterDescription& description);
+
+/// By a device, or by a watchdog.
 bool has_fencing(const model::ClusterDescription& current);
 
-/// A command that makes a device for each host that none names, to be completed.
+/// A command that makes a device for each node that none names, to be completed.
 std::vector<std::string>
 missing_devices(const model::MmmConfig& config, const model::ClusterDescription& current);
 

@@ -3,8 +3,12 @@
 #include "mmm-compat/mmm_config/make_cluster.h"
 
 #include "lib/base/cat.h"
+#include "lib/base/text.h"
 #include "lib/cluster/cib_description.h"
+#include "lib/model/cluster/watchdog.h"
+#include "lib/model/mmm_files/votes_and_fencing.h"
 #include "mmm-compat/mmm_config/fencing_devices.h"
+#include "mmm-compat/mmm_config/machine_look.h"
 
 #include <algorithm>
 
@@ -17,9 +21,9 @@ constexpr const char* cluster_name = "mmm";
 std::vector<std::string> nodes_with_addresses(const model::MmmConfig& config)
 {
     std::vector<std::string> words;
-    for (const auto& host : config.hosts) {
-        words.push_back(host.name());
-        words.push_back(cat("addr=", host.text("ip")));
+    for (const auto& node : model::nodes_of(config)) {
+        words.push_back(node.name);
+        words.push_back(cat("addr=", node.address));
     }
     return words;
 }
@@ -40,8 +44,8 @@ std::vector<std::string> names_of(const std::vector<model::ClusterNode>& nodes)
 std::vector<std::string> names_of(const model::MmmConfig& config)
 {
     std::vector<std::string> names;
-    for (const auto& host : config.hosts) {
-        names.push_back(host.name());
+    for (const auto& node : model::nodes_of(config)) {
+        names.push_back(node.name);
     }
     std::ranges::sort(names);
     return names;
@@ -65,29 +69,105 @@ std::string what_next(const model::MmmConfig& config, ConfigCluster& cluster)
     const auto cib = cluster.read_cib();
     const auto current =
         cib ? cluster::describe_cib(*cib) : Result<model::ClusterDescription>(cib.error());
-    return next_step(missing_devices(config, current ? *current : model::ClusterDescription{}));
+    const auto known = current.value_or({});
+    if (!model::watchdog_of(config)) {
+        return next_step(missing_devices(config, known));
+    }
+    return model::has_sbd(properties_of(known))
+               ? next_step({})
+               : cat("next: ", restart_for_sbd, "\nthen: mmm_config apply\n");
+}
+
+ClusterCommand authentication(const model::MmmConfig& config, std::vector<std::string> machines)
+{
+    machines.insert(machines.begin(), {"pcs", "host", "auth", "-u", "hacluster"});
+    return {std::move(machines), cat(config.top.text("cluster_password"), "\n")};
+}
+
+/// By its address, which is all that Corosync shall need to know of it.
+void add_quorum_device(
+    const model::MmmConfig& config,
+    const ClusterSetup& setup,
+    std::vector<ClusterCommand>& commands)
+{
+    const auto vote = model::third_vote_of(config);
+    if (!vote || vote->kind != model::ThirdVote::Kind::quorum_device || setup.has_quorum_device) {
+        return;
+    }
+    commands.push_back(authentication(config, {vote->address}));
+    commands.push_back(
+        {{"pcs",
+          "quorum",
+          "device",
+          "add",
+          cat("timeout=", model::quorum_device_timeout.count()),
+          cat("sync_timeout=", model::quorum_device_sync_timeout.count()),
+          "model",
+          "net",
+          cat("host=", vote->address),
+          "algorithm=ffsplit"}});
+}
+
+/// After the quorum device: without one pcs would give an even number of nodes a tie breaker.
+void add_watchdog(
+    const model::MmmConfig& config,
+    const ClusterSetup& setup,
+    std::vector<ClusterCommand>& commands)
+{
+    if (const auto watchdog = model::watchdog_of(config); watchdog && !setup.has_sbd) {
+        commands.push_back(
+            {{"pcs",
+              "stonith",
+              "sbd",
+              "enable",
+              cat("watchdog=", watchdog->device),
+              cat("SBD_WATCHDOG_TIMEOUT=", watchdog->timeout.count())}});
+    }
+}
+
+/// A line of corosync.conf, whatever blanks stand in it.
+bool has_line(std::string_view corosync, std::string_view name, std::string_view value)
+{
+    return std::ranges::any_of(split(corosync, "\n"), [&](const std::string& line) {
+        const auto words = split(line);
+        return words.size() == 2 && words[0] == name && words[1] == value;
+    });
+}
+
+ClusterSetup look_at_setup(const model::MmmConfig& config, ThisHost& host, bool runs)
+{
+    const auto corosync = host.read(corosync_path).value_or("");
+    return {
+        .is_joined = std::ranges::all_of(
+            model::nodes_of(config),
+            [&](const auto& node) { return has_line(corosync, "ring0_addr:", node.address); }),
+        .runs = runs,
+        .has_quorum_device = has_line(corosync, "model:", "net"),
+        .has_sbd = model::watchdog_of(config) &&
+                   host.run({"systemctl", "is-enabled", "--quiet", "sbd"}).has_value()};
 }
 
 } // namespace
 
 std::vector<ClusterCommand>
-cluster_commands(const model::MmmConfig& config, std::string_view corosync)
+cluster_commands(const model::MmmConfig& config, const ClusterSetup& setup)
 {
+    std::vector<ClusterCommand> commands;
     const auto nodes = nodes_with_addresses(config);
-    ClusterCommand auth{{"pcs", "host", "auth", "-u", "hacluster"}, ""};
-    auth.argv.insert(auth.argv.end(), nodes.begin(), nodes.end());
-    auth.input = cat(config.top.text("cluster_password"), "\n");
-    ClusterCommand setup{{"pcs", "cluster", "setup", cluster_name}};
-    setup.argv.insert(setup.argv.end(), nodes.begin(), nodes.end());
-    const bool are_joined = std::ranges::all_of(config.hosts, [&](const model::MmmValues& host) {
-        return corosync.find(cat("ring0_addr: ", host.text("ip"), "\n")) != std::string_view::npos;
-    });
-    std::vector<ClusterCommand> commands{std::move(auth)};
-    if (!are_joined) {
-        commands.push_back(std::move(setup));
+    if (!setup.runs) {
+        commands.push_back(authentication(config, nodes));
     }
-    commands.push_back({{"pcs", "cluster", "start", "--all", "--wait=120"}});
-    commands.push_back({{"pcs", "cluster", "enable", "--all"}});
+    if (!setup.runs && !setup.is_joined) {
+        auto& argv = commands.emplace_back().argv;
+        argv = {"pcs", "cluster", "setup", cluster_name};
+        argv.insert(argv.end(), nodes.begin(), nodes.end());
+    }
+    add_quorum_device(config, setup, commands);
+    add_watchdog(config, setup, commands);
+    if (!setup.runs) {
+        commands.push_back({{"pcs", "cluster", "start", "--all", "--wait=120"}});
+        commands.push_back({{"pcs", "cluster", "enable", "--all"}});
+    }
     return commands;
 }
 
@@ -98,7 +178,9 @@ Outcome make_cluster(
     ConfigCluster& cluster,
     const Confirm& confirm)
 {
-    if (const auto status = cluster.read_status(); status && !status->nodes.empty()) {
+    const auto status = cluster.read_status();
+    const bool runs = status && !status->nodes.empty();
+    if (runs) {
         const auto there = names_of(status->nodes);
         if (there != names_of(wanted.config)) {
             return {
@@ -108,6 +190,9 @@ Outcome make_cluster(
                     "; if it is not needed, \"pcs cluster destroy --all\" ends it")},
                 .exit_status = exit_failed};
         }
+    }
+    const auto commands = cluster_commands(wanted.config, look_at_setup(wanted.config, host, runs));
+    if (commands.empty()) {
         return {.text = cat("the cluster is there; ", what_next(wanted.config, cluster))};
     }
     if (!wanted.config.top.given("cluster_password")) {
@@ -119,8 +204,6 @@ Outcome make_cluster(
                  "(\"pcs host auth\", \"pcs cluster setup\")"},
             .exit_status = exit_failed};
     }
-    const auto commands =
-        cluster_commands(wanted.config, host.read("/etc/corosync/corosync.conf").value_or(""));
     std::string text;
     for (const auto& command : commands) {
         text += cat(shown(command), "\n");

@@ -6,7 +6,6 @@
 #include "mmm-compat/mmm_config/prepare_host.h"
 
 #include <string>
-#include <string_view>
 #include <vector>
 
 namespace mmm::config_tool {
@@ -17,12 +16,20 @@ struct ClusterCommand {
     std::string input = {};
 };
 
-/// What makes the cluster, in its order. `corosync` is the text of Corosync's configuration on this
-/// host: the hosts are not joined again when a start of the cluster has failed.
-std::vector<ClusterCommand>
-cluster_commands(const model::MmmConfig& config, std::string_view corosync);
+/// What has been done already. So a command that failed half way can be typed again, and a cluster
+/// that runs can get a quorum device or a watchdog.
+struct ClusterSetup {
+    bool is_joined = false; ///< Corosync's configuration on this host has all nodes
+    bool runs = false;
+    bool has_quorum_device = false;
+    bool has_sbd = false;
+};
 
-/// Does nothing when these hosts are a cluster already.
+/// What is left to do, in its order.
+std::vector<ClusterCommand>
+cluster_commands(const model::MmmConfig& config, const ClusterSetup& setup);
+
+/// Does only what is missing.
 Outcome make_cluster(
     const Wanted& wanted,
     const HostWish& wish,

@@ -53,8 +53,7 @@ std::string role_section(
         role,
         ">\n    hosts   ",
         hosts,
-        "\n    ips     ",
-        join(addresses, ", "),
+        addresses.empty() ? "" : cat("\n    ips     ", join(addresses, ", ")),
         "\n    mode    ",
         mode,
         "\n</role>\n");
@@ -84,6 +83,37 @@ model::Durability suitable_durability(const NewCluster& cluster)
                                                            : model::Durability::available);
 }
 
+std::string votes_and_fencing_text(const NewCluster& cluster)
+{
+    std::string text;
+    if (const auto& device = cluster.quorum_device) {
+        text +=
+            cat("\n# The third vote: a machine with corosync-qnetd.\nquorum_device           ",
+                device->name,
+                "=",
+                device->address,
+                "\n");
+    }
+    if (const auto& voter = cluster.voter) {
+        text +=
+            cat("\n# The third vote: a node without a database.\nvoter                   ",
+                voter->name,
+                "=",
+                voter->address,
+                "\n");
+    }
+    if (!cluster.watchdog.empty()) {
+        text += cat(
+            "\n# Fencing: sbd resets a host that has lost its cluster.\nwatchdog                ",
+            cluster.watchdog,
+            "\n");
+    }
+    if (cluster.watchdog_timeout) {
+        text += cat("watchdog_timeout        ", *cluster.watchdog_timeout, "\n");
+    }
+    return text;
+}
+
 std::string description_text(const NewCluster& cluster, const NewPasswords& passwords)
 {
     auto all = cluster.masters;
@@ -105,8 +135,9 @@ durability              )",
 # Of the user hacluster, by which pcs gets to the hosts.
 cluster_password        )",
             passwords.cluster,
+            "\n",
+            votes_and_fencing_text(cluster),
             R"(
-
 <monitor>
     # So many seconds after a failure a host serves again by itself. 0: "mmm_control set_online HOST" decides.
     auto_set_online     1
@@ -127,7 +158,9 @@ cluster_password        )",
     for (const auto& host : cluster.slaves) {
         text += host_section(host, "slave", "");
     }
-    text += role_section("writer", names_of(cluster.masters), {cluster.writer}, "exclusive");
+    const auto writer =
+        cluster.writer.empty() ? std::vector<std::string>() : std::vector{cluster.writer};
+    text += role_section("writer", names_of(cluster.masters), writer, "exclusive");
     if (!cluster.readers.empty()) {
         text += role_section("reader", names_of(all), cluster.readers, "balanced");
     }

@@ -23,10 +23,14 @@ struct NamedHost {
 struct NewCluster {
     std::vector<NamedHost> masters;
     std::vector<NamedHost> slaves;
-    std::string writer;               ///< the address for writes
+    std::string writer;               ///< the address for writes; empty for none
     std::vector<std::string> readers; ///< the addresses for reads
     /// None: what suits the number of hosts.
     std::optional<model::Durability> durability;
+    std::optional<NamedHost> quorum_device = {};
+    std::optional<NamedHost> voter = {};
+    std::string watchdog = {}; ///< its device; empty for fencing by devices
+    std::optional<int> watchdog_timeout = {};
 };
 
 /// "M1=192.168.0.65". Errors: bad_parameter, with the form that is right.
@@ -42,6 +46,9 @@ struct NewPasswords {
     std::string replication;
     std::string cluster;
 };
+
+/// The directives of the third vote and of the watchdog; empty without them.
+std::string votes_and_fencing_text(const NewCluster& cluster);
 
 std::string description_text(const NewCluster& cluster, const NewPasswords& passwords);
 

@@ -4,8 +4,10 @@
 
 #include "lib/base/cat.h"
 #include "lib/base/text.h"
+#include "lib/model/mmm_files/votes_and_fencing.h"
 #include "lib/model/server/local_changes.h"
 #include "mmm-compat/mmm_config/host_plan.h"
+#include "mmm-compat/mmm_config/machine_look.h"
 
 #include <algorithm>
 #include <iterator>
@@ -15,7 +17,6 @@ namespace mmm::config_tool {
 
 namespace {
 
-constexpr const char* corosync_path = "/etc/corosync/corosync.conf";
 constexpr std::string_view all_accounts =
     "SELECT CONCAT('''', User, '''@''', Host, '''') FROM mysql.user";
 
@@ -54,6 +55,7 @@ public:
         for (const auto step :
              {&Look::find_name,
               &Look::check_address,
+              &Look::check_programs,
               &Look::find_cluster,
               &Look::find_server,
               &Look::start_server,
@@ -74,14 +76,15 @@ private:
     Result<> find_name()
     {
         const auto own = config_.top.given("this") ? config_.top.text("this") : host_.name();
-        const auto first_label = own.substr(0, own.find('.'));
         std::vector<std::string> names;
         for (const auto& host : config_.hosts) {
             names.push_back(host.name());
-            const auto name = to_lower(host.name());
-            if (name == to_lower(own) || name == to_lower(first_label)) {
+            if (is_called(own, host.name())) {
                 situation_.name = host.name();
             }
+        }
+        if (const auto vote = model::third_vote_of(config_)) {
+            names.push_back(vote->name);
         }
         if (situation_.name.empty()) {
             return bad_host(
@@ -94,34 +97,12 @@ private:
         return {};
     }
 
-    /// The others would ask another host, or nobody, in the place of this one.
     Result<> check_address()
     {
-        const auto wanted = config_.host(situation_.name)->text("ip");
-        const auto shown = host_.run({"ip", "-oneline", "address", "show"});
-        if (!shown) {
-            return shown.error();
-        }
-        std::vector<std::string> own;
-        for (const auto& line : split(*shown, "\n")) {
-            const auto words = split(line); // "2: eth0 inet 192.168.0.65/24 brd ..."
-            constexpr std::size_t place = 3;
-            if (words.size() > place && words[1] != "lo") {
-                own.push_back(words[place].substr(0, words[place].find('/')));
-            }
-        }
-        if (std::ranges::find(own, wanted) != own.end()) {
-            return {};
-        }
-        return bad_host(
-            cat("the description gives ",
-                situation_.name,
-                " the address ",
-                wanted,
-                ", which this host has not (it has ",
-                join(own, ", "),
-                "); correct its \"ip\" in the file of every host"));
+        return check_own_address(host_, situation_.name, config_.host(situation_.name)->text("ip"));
     }
+
+    Result<> check_programs() { return check_cluster_programs(config_, host_); }
 
     [[nodiscard]] bool has_unit(const std::string& name)
     {
@@ -148,9 +129,9 @@ private:
 
     Result<> find_cluster()
     {
-        const auto text = host_.read(corosync_path).value_or("");
-        situation_.has_sample_cluster = text.find("cluster_name: debian") != std::string::npos;
-        situation_.has_cluster = !text.empty() && !situation_.has_sample_cluster;
+        const auto present = present_cluster(host_);
+        situation_.has_sample_cluster = present == PresentCluster::sample;
+        situation_.has_cluster = present == PresentCluster::real;
         return {};
     }
 
@@ -410,6 +391,9 @@ std::string next_step(const model::MmmConfig& config, const HostSituation& host)
         if (other.name() != name) {
             others.push_back(other.name());
         }
+    }
+    if (const auto vote = model::third_vote_of(config)) {
+        others.push_back(vote->name);
     }
     return cat(
         name,

@@ -6,6 +6,7 @@
 #include "mmm-compat/mmm_config/create_description.h"
 #include "mmm-compat/mmm_config/credentials_file.h"
 #include "mmm-compat/mmm_config/make_cluster.h"
+#include "mmm-compat/mmm_config/prepare_third_vote.h"
 #include "mmm-compat/mmm_config/privilege_table.h"
 
 namespace mmm::config_tool {
@@ -56,13 +57,13 @@ struct Runner {
     Outcome operator()(const PrepareHost& command) const
     {
         const auto wanted = plan_of(load_cluster_files(command.files, around.names));
-        return wanted.errors.empty() ? prepare_host(
-                                           wanted,
-                                           {command.yes, command.dry_run},
-                                           around.host,
-                                           around.preflight,
-                                           confirm)
-                                     : not_usable(wanted);
+        if (!wanted.errors.empty()) {
+            return not_usable(wanted);
+        }
+        const HostWish wish{command.yes, command.dry_run};
+        return is_third_vote(wanted.config, around.host)
+                   ? prepare_third_vote(wanted.config, wish, around.host, confirm)
+                   : prepare_host(wanted, wish, around.host, around.preflight, confirm);
     }
 
     Outcome operator()(const MakeCluster& command) const
@@ -128,6 +129,14 @@ struct Runner {
             .messages = messages_of({}, wanted.warnings)};
     }
 
+    Outcome operator()(const PrintHaproxy& command) const
+    {
+        const auto wanted = plan_of(load_cluster_files(command.files, around.names));
+        return wanted.errors.empty()
+                   ? Outcome{.text = model::haproxy_text(wanted.config, command.ports)}
+                   : not_usable(wanted);
+    }
+
     Outcome operator()(const ShowDifference& command) const
     {
         const auto wanted = plan_of(load_cluster_files(command.files, around.names));
@@ -138,7 +147,7 @@ struct Runner {
     {
         const auto wanted = plan_of(load_cluster_files(command.files, around.names));
         return wanted.errors.empty()
-                   ? apply(wanted, command, around.cluster, around.preflight, confirm)
+                   ? apply(wanted, command, around.host, around.cluster, around.preflight, confirm)
                    : not_usable(wanted);
     }
 

@@ -5,9 +5,12 @@
 #include "lib/base/cat.h"
 #include "lib/base/ip_address.h"
 #include "lib/base/text.h"
+#include "lib/model/cluster/mmm_view.h"
 #include "lib/model/cluster/setting_advice.h"
+#include "lib/model/cluster/watchdog.h"
 #include "lib/model/host/attribute_names.h"
 #include "lib/model/mmm_files/mmm_cluster_warnings.h"
+#include "lib/model/mmm_files/votes_and_fencing.h"
 
 #include <algorithm>
 #include <array>
@@ -97,16 +100,30 @@ public:
             {"stonith-enabled", "true"},
             {"load-threshold", std::string(documented_load_threshold)},
             {"transition-delay", std::string(documented_transition_delay)}};
+        if (const auto watchdog = watchdog_of(config_)) {
+            plan_.description.properties.emplace_back(
+                watchdog_wait_property, std::to_string(watchdog->wait().count()));
+        }
         add_database();
         // The writer first, the other roles in the order of the files.
-        add_role(*writer_);
+        if (writer_->given("ips")) {
+            add_role(*writer_);
+            add_order();
+        } else if (writer_->name() != usual_writer_role) {
+            fault(
+                cat("role \"",
+                    writer_->name(),
+                    "\" has no address; the writer can do without one under the name \"",
+                    usual_writer_role,
+                    "\""));
+        }
         for (const auto& role : config_.roles) {
             if (&role != writer_) {
                 add_role(role);
             }
         }
-        add_order();
         add_places();
+        keep_off_voter();
         auto warnings = mmm_warnings(config_);
         plan_.warnings.insert(plan_.warnings.end(), warnings.begin(), warnings.end());
         return std::move(plan_);
@@ -390,6 +407,21 @@ private:
                 .score = "200",
                 .node = role.text("prefer")});
         }
+    }
+
+    /// The writer's address goes with the database, and the other roles need a host's state.
+    void keep_off_voter()
+    {
+        const auto vote = third_vote_of(config_);
+        if (!vote || vote->kind != ThirdVote::Kind::voter) {
+            return;
+        }
+        plan_.description.resources.front().parameters.emplace_back("voters", vote->name);
+        plan_.description.constraints.emplace_back(LocationSpec{
+            .id = cat("mmm-hosts-", database_id, "-", vote->name),
+            .resource = clone_id(),
+            .score = "-INFINITY",
+            .node = vote->name});
     }
 
     const MmmConfig& config_;

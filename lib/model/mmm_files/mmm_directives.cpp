@@ -104,6 +104,31 @@ constexpr std::array table{
         .here = "the password of the user hacluster, by which pcs gets to the hosts",
         .taken_over = true,
         .is_ours = true},
+    MmmDirective{
+        .section = Section::top,
+        .name = "quorum_device",
+        .here = "NAME=ADDRESS of a machine with corosync-qnetd",
+        .taken_over = true,
+        .is_ours = true},
+    MmmDirective{
+        .section = Section::top,
+        .name = "voter",
+        .here = "NAME=ADDRESS of a node without a database",
+        .taken_over = true,
+        .is_ours = true},
+    MmmDirective{
+        .section = Section::top,
+        .name = "watchdog",
+        .here = "the device by which sbd resets a host",
+        .taken_over = true,
+        .is_ours = true},
+    MmmDirective{
+        .section = Section::top,
+        .name = "watchdog_timeout",
+        .type = number,
+        .here = "SBD_WATCHDOG_TIMEOUT",
+        .taken_over = true,
+        .is_ours = true},
 
     MmmDirective{
         .section = Section::monitor,

@@ -5,6 +5,7 @@
 #include "lib/base/ip_address.h"
 #include "lib/base/text.h"
 #include "lib/model/mmm_files/mmm_config.h"
+#include "lib/model/mmm_files/votes_and_fencing.h"
 
 #include <algorithm>
 #include <limits>
@@ -238,7 +239,11 @@ std::vector<std::string> mmm_faults(const MmmConfig& config)
     faults.check_addresses();
     faults.check_peers();
     faults.check_roles();
-    return std::move(faults).take();
+    auto lines = std::move(faults).take();
+    for (auto& line : vote_and_fencing_faults(config)) {
+        lines.push_back(std::move(line));
+    }
+    return lines;
 }
 
 } // namespace mmm::model

@@ -92,4 +92,18 @@ milliseconds time_to_outlast(milliseconds lease)
     return lease.count() == 0 ? milliseconds{0} : lease + margin;
 }
 
+std::string lease_against_token(milliseconds lease, milliseconds token)
+{
+    if (lease.count() == 0 || lease > 2 * token) {
+        return {};
+    }
+    return cat(
+        "the writer's lease (",
+        lease.count() / 1000,
+        " s) is not longer than twice Corosync's token (",
+        token.count(),
+        " ms), so the loss of another host may close the writer: pcs resource update mysql lease=",
+        (2 * token + margin).count() / 1000);
+}
+
 } // namespace mmm::model

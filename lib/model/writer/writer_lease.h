@@ -68,4 +68,8 @@ private:
 /// without fencing it: both sides need a while to notice, not the same.
 std::chrono::milliseconds time_to_outlast(std::chrono::milliseconds lease);
 
+/// Why a healthy writer may be closed while Corosync waits for another host, with the next step;
+/// empty when the lease is long enough, or none is kept.
+std::string lease_against_token(std::chrono::milliseconds lease, std::chrono::milliseconds token);
+
 } // namespace mmm::model

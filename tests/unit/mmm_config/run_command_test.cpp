@@ -70,6 +70,7 @@ protected:
     {
         AConfigDirectory::SetUp();
         copy("seed-a");
+        host.answers = {{"totem.token", std::string("runtime.config.totem.token (u32) = 3650\n")}};
         cluster.status.quorate = true;
         for (const auto* name : {"M1", "M2", "slave1"}) {
             model::ClusterNode node;

@@ -1,0 +1,34 @@
+// SPDX-FileCopyrightText: mmm-ha contributors
+// SPDX-License-Identifier: GPL-2.0-or-later
+// What mmm_config asks of every machine of a description, with a database or without one.
+#pragma once
+
+#include "lib/base/result.h"
+#include "lib/model/mmm_files/mmm_config.h"
+#include "mmm-compat/mmm_config/this_host.h"
+
+#include <string>
+#include <string_view>
+
+namespace mmm::config_tool {
+
+constexpr const char* corosync_path = "/etc/corosync/corosync.conf";
+
+/// Whether a system that calls itself `own` is the one of that name, with or without its domain.
+bool is_called(std::string_view own, std::string_view name);
+
+/// The others would ask another machine, or nobody, in the place of this one.
+Result<> check_own_address(ThisHost& host, const std::string& name, const std::string& address);
+
+/// A node has the programs for the description's quorum device and watchdog. None of them is run.
+Result<> check_cluster_programs(const model::MmmConfig& config, ThisHost& host);
+
+enum class PresentCluster {
+    none,
+    sample, ///< the distribution's example, of this machine alone
+    real
+};
+
+PresentCluster present_cluster(ThisHost& host);
+
+} // namespace mmm::config_tool

@@ -1,0 +1,125 @@
+// SPDX-FileCopyrightText: mmm-ha contributors
+// SPDX-License-Identifier: GPL-2.0-or-later
+#include "mmm-compat/mmm_config/prepare_third_vote.h"
+
+#include "lib/base/cat.h"
+#include "lib/model/mmm_files/votes_and_fencing.h"
+#include "mmm-compat/mmm_config/host_plan.h"
+#include "mmm-compat/mmm_config/machine_look.h"
+
+#include <string>
+#include <vector>
+
+namespace mmm::config_tool {
+
+namespace {
+
+struct VoteStep {
+    std::string what;
+    std::vector<std::string> argv;
+    std::string input = {};
+};
+
+bool is_device(const model::ThirdVote& vote)
+{
+    return vote.kind == model::ThirdVote::Kind::quorum_device;
+}
+
+Result<> check_machine(const model::MmmConfig& config, const model::ThirdVote& vote, ThisHost& host)
+{
+    if (auto own = check_own_address(host, vote.name, vote.address); !own) {
+        return own;
+    }
+    if (!is_device(vote)) {
+        return check_cluster_programs(config, host);
+    }
+    if (!host.exists("/usr/bin/corosync-qnetd")) {
+        return Error{
+            Errc::missing_software, "this machine is the quorum device; install corosync-qnetd"};
+    }
+    // Its hacluster has the password of that cluster.
+    if (present_cluster(host) == PresentCluster::real) {
+        return Error{
+            Errc::bad_on_this_host,
+            "this machine is a node of a cluster; a quorum device needs a machine that is none"};
+    }
+    return {};
+}
+
+/// Debian's package makes the certificates and starts the service; other packages do neither.
+void add_device_steps(ThisHost& host, std::vector<VoteStep>& steps)
+{
+    if (!host.exists("/etc/corosync/qnetd/nssdb/cert9.db")) {
+        steps.push_back(
+            {"make the certificates of corosync-qnetd",
+             {"pcs", "qdevice", "setup", "model", "net"}});
+    }
+    if (!host.run({"systemctl", "is-enabled", "--quiet", "corosync-qnetd"}) ||
+        !host.run({"systemctl", "is-active", "--quiet", "corosync-qnetd"})) {
+        steps.push_back(
+            {"start corosync-qnetd, now and at each boot",
+             {"systemctl", "enable", "--now", "corosync-qnetd"}});
+    }
+}
+
+std::vector<VoteStep>
+vote_steps(const model::MmmConfig& config, const model::ThirdVote& vote, ThisHost& host)
+{
+    std::vector<VoteStep> steps;
+    const auto present = present_cluster(host);
+    if (present == PresentCluster::sample && !is_device(vote)) {
+        steps.push_back({describe(LeaveSampleCluster{}), {"pcs", "cluster", "destroy"}});
+    }
+    if (is_device(vote)) {
+        add_device_steps(host, steps);
+    }
+    if (config.top.given("cluster_password") && present != PresentCluster::real) {
+        steps.push_back(
+            {describe(SetClusterPassword{}),
+             {"chpasswd"},
+             cat("hacluster:", config.top.text("cluster_password"), "\n")});
+    }
+    return steps;
+}
+
+} // namespace
+
+bool is_third_vote(const model::MmmConfig& config, ThisHost& host)
+{
+    const auto vote = model::third_vote_of(config);
+    return vote && is_called(host.name(), vote->name);
+}
+
+Outcome prepare_third_vote(
+    const model::MmmConfig& config, const HostWish& wish, ThisHost& host, const Confirm& confirm)
+{
+    const auto vote = model::third_vote_of(config).value_or(model::ThirdVote{});
+    if (const auto usable = check_machine(config, vote, host); !usable) {
+        return failed(usable.error());
+    }
+    const auto steps = vote_steps(config, vote, host);
+    auto text =
+        cat(vote.name, is_device(vote) ? ", the quorum device:\n" : ", which only votes:\n");
+    for (const auto& step : steps) {
+        text += cat("  ", step.what, "\n");
+    }
+    text += steps.empty() ? "  nothing to do\n" : "";
+    if (wish.dry_run) {
+        return {.text = text};
+    }
+    if (!steps.empty() && !wish.yes && !confirm(text)) {
+        return {.messages = {"nothing was changed"}, .exit_status = exit_failed};
+    }
+    for (const auto& step : steps) {
+        if (const auto done = host.run(step.argv, step.input); !done) {
+            return failed(Error(done.error()).during(cat("could not ", step.what)));
+        }
+    }
+    return {
+        .text = cat(
+            wish.yes ? text : "",
+            vote.name,
+            " is ready; once the hosts are as well, type on one of them: mmm_config cluster\n")};
+}
+
+} // namespace mmm::config_tool

@@ -1,0 +1,20 @@
+// SPDX-FileCopyrightText: mmm-ha contributors
+// SPDX-License-Identifier: GPL-2.0-or-later
+// Makes the machine ready that has a vote and no database.
+#pragma once
+
+#include "lib/model/mmm_files/mmm_config.h"
+#include "mmm-compat/mmm_config/apply.h"
+#include "mmm-compat/mmm_config/prepare_host.h"
+#include "mmm-compat/mmm_config/this_host.h"
+
+namespace mmm::config_tool {
+
+/// This machine is the description's quorum device or voter.
+bool is_third_vote(const model::MmmConfig& config, ThisHost& host);
+
+/// Lets pcs in, and starts corosync-qnetd on a quorum device.
+Outcome prepare_third_vote(
+    const model::MmmConfig& config, const HostWish& wish, ThisHost& host, const Confirm& confirm);
+
+} // namespace mmm::config_tool

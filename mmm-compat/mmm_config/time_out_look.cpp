@@ -1,0 +1,105 @@
+// SPDX-FileCopyrightText: mmm-ha contributors
+// SPDX-License-Identifier: GPL-2.0-or-later
+#include "mmm-compat/mmm_config/time_out_look.h"
+
+#include "lib/base/cat.h"
+#include "lib/base/text.h"
+#include "lib/model/cluster/watchdog.h"
+#include "lib/model/mmm_files/mmm_cluster_plan.h"
+#include "lib/model/mmm_files/votes_and_fencing.h"
+#include "lib/model/writer/writer_lease.h"
+#include "mmm-compat/mmm_config/fencing_devices.h"
+
+#include <chrono>
+#include <cstdint>
+#include <optional>
+#include <string_view>
+
+namespace mmm::config_tool {
+
+namespace {
+
+using KnownTime = std::optional<std::chrono::milliseconds>;
+
+/// The value of the last line that begins with these words.
+std::optional<std::string> value_behind(std::string_view text, std::string_view beginning)
+{
+    std::optional<std::string> value;
+    for (const auto& line : split(text, "\n")) {
+        if (const auto words = trim(line); words.starts_with(beginning)) {
+            value = trim(words.substr(beginning.size()), " \t\"'");
+        }
+    }
+    return value;
+}
+
+/// The milliseconds in a line of corosync-cmapctl: "quorum.device.sync_timeout (u32) = 10000".
+KnownTime last_time_in(std::string_view line)
+{
+    const auto words = split(line);
+    const auto time = words.empty() ? std::nullopt : parse_number<std::int32_t>(words.back());
+    return time ? KnownTime(*time) : std::nullopt;
+}
+
+KnownTime read_sbd_timeout(ThisHost& host)
+{
+    auto text = host.read("/etc/default/sbd");
+    text = text ? text : host.read("/etc/sysconfig/sbd");
+    if (!text) {
+        return std::nullopt;
+    }
+    const auto seconds =
+        parse_number<std::int32_t>(value_behind(*text, "SBD_WATCHDOG_TIMEOUT=").value_or("5"));
+    return seconds ? KnownTime(std::chrono::seconds(*seconds)) : std::nullopt;
+}
+
+KnownTime read_device_sync(ThisHost& host)
+{
+    const auto keys = host.run({"corosync-cmapctl", "quorum."});
+    if (!keys) {
+        return std::nullopt;
+    }
+    if (!value_behind(*keys, "quorum.device.model ")) {
+        return std::chrono::milliseconds{0};
+    }
+    return last_time_in(value_behind(*keys, "quorum.device.sync_timeout ").value_or("30000"));
+}
+
+} // namespace
+
+std::vector<std::string> watchdog_obstacles(
+    const model::MmmConfig& config, const model::ClusterDescription& current, ThisHost& host)
+{
+    const auto wish = model::watchdog_of(config);
+    if (!wish) {
+        return {};
+    }
+    // Pacemaker shuts down on a node that shall wait for a watchdog and has no sbd.
+    if (!model::has_sbd(properties_of(current))) {
+        return {
+            cat("the description has a watchdog, and sbd does not run; \"mmm_config cluster\" "
+                "enables it, and ",
+                restart_for_sbd)};
+    }
+    return model::watchdog_faults({wish->wait(), read_sbd_timeout(host), read_device_sync(host)});
+}
+
+std::vector<std::string> lease_warnings(const model::ClusterDescription& current, ThisHost& host)
+{
+    auto lease = model::LeaseRules().lease;
+    for (const auto& resource : current.resources) {
+        const auto* given = model::find_pair(resource.parameters, "lease");
+        if (resource.id == model::database_id && given != nullptr) {
+            lease = std::chrono::seconds(parse_number<std::int32_t>(*given).value_or(0));
+        }
+    }
+    const auto token = last_time_in(
+        host.run({"corosync-cmapctl", "-g", "runtime.config.totem.token"}).value_or(""));
+    const auto warning =
+        token
+            ? model::lease_against_token(lease, *token)
+            : "Corosync did not tell its token; the writer's lease must be longer than twice that";
+    return warning.empty() ? std::vector<std::string>() : std::vector{cat("warning: ", warning)};
+}
+
+} // namespace mmm::config_tool

@@ -1,0 +1,23 @@
+// SPDX-FileCopyrightText: mmm-ha contributors
+// SPDX-License-Identifier: GPL-2.0-or-later
+// Whether the time-outs of a cluster fit those that sbd and Corosync have on this host.
+#pragma once
+
+#include "lib/model/configuration/cluster_description.h"
+#include "lib/model/mmm_files/mmm_config.h"
+#include "mmm-compat/mmm_config/this_host.h"
+
+#include <string>
+#include <vector>
+
+namespace mmm::config_tool {
+
+/// What stands against the description's watchdog, a line each; nothing for a description without
+/// one. Reads sbd's configuration, and runs neither sbd nor anything that opens a watchdog.
+std::vector<std::string> watchdog_obstacles(
+    const model::MmmConfig& config, const model::ClusterDescription& current, ThisHost& host);
+
+/// A line when the writer's lease is too short for Corosync's token, or when the token is unknown.
+std::vector<std::string> lease_warnings(const model::ClusterDescription& current, ThisHost& host);
+
+} // namespace mmm::config_tool
