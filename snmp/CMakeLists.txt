@@ -22,12 +22,13 @@ target_compile_definitions(mmm_agentx PRIVATE MMM_VERSION="${PROJECT_VERSION}")
 install(TARGETS mmm_agentx DESTINATION ${CMAKE_INSTALL_SBINDIR})
 add_dependencies(programs mmm_agentx)
 
-mmm_library(mmm_alert_parts alert_run.cpp alert_settings.cpp trap_sender.cpp)
+mmm_library(mmm_alert_parts alert_hook.cpp alert_run.cpp alert_settings.cpp trap_sender.cpp)
 target_link_libraries(mmm_alert_parts PUBLIC mmm_cluster_view mmm_config PRIVATE PkgConfig::NETSNMP)
 add_executable(mmm_alert mmm_alert.cpp)
 target_link_libraries(mmm_alert PRIVATE mmm_alert_parts)
 target_compile_definitions(mmm_alert PRIVATE MMM_VERSION="${PROJECT_VERSION}")
 install(TARGETS mmm_alert DESTINATION ${MMM_LIBEXEC_DIR})
+install(PROGRAMS hooks/mail hooks/webhook DESTINATION ${CMAKE_INSTALL_DATADIR}/mmm-ha/hooks)
 add_dependencies(programs mmm_alert)
 
 install(FILES mmm-agentx.service mmm-metrics.service mmm-metrics.timer mmm-metrics-listener.service

@@ -1,10 +1,12 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
-// mmm_alert: an alert agent of Pacemaker that sends the notifications of MMM-HA-MIB.
+// mmm_alert: an alert agent of Pacemaker that sends the notifications of MMM-HA-MIB, or runs a
+// hook.
 #include "lib/base/cat.h"
 #include "lib/base/log.h"
 #include "lib/base/text.h"
 #include "lib/config/option_file.h"
+#include "snmp/alert_hook.h"
 #include "snmp/alert_run.h"
 #include "snmp/alert_settings.h"
 #include "snmp/trap_sender.h"
@@ -12,8 +14,10 @@
 #include <sys/utsname.h>
 
 #include <algorithm>
+#include <chrono>
 #include <cstdio>
 #include <cstdlib>
+#include <functional>
 #include <string_view>
 
 namespace {
@@ -23,8 +27,11 @@ using mmm::cat;
 constexpr const char* usage =
     "usage: mmm_alert, by Pacemaker (/usr/share/mmm-ha/mmm_alert.xml)\n"
     "       mmm_alert --engine-id\n"
-    "Sends SNMP notifications to the recipient, a group of /etc/mmm-ha/alert.cnf; see "
+    "Tells the recipient, a group of /etc/mmm-ha/alert.cnf, by SNMP or by a program; see "
     "mmm_alert(8).\n";
+
+/// Pacemaker kills an alert agent after 30 s, and a hook would live on.
+constexpr std::chrono::seconds time_for_all{28};
 
 std::string environment(const char* name, const char* otherwise = "")
 {
@@ -57,8 +64,30 @@ int fail(const mmm::Error& error)
     return EXIT_FAILURE;
 }
 
+using Teller = std::function<mmm::Result<>(const mmm::model::Notification&)>;
+
+mmm::Result<Teller> teller_of(
+    const mmm::config::OptionGroups& groups,
+    const mmm::monitoring::AlertPlaces& places,
+    mmm::Deadline deadline)
+{
+    if (mmm::monitoring::is_hook(groups, places.recipient)) {
+        const auto hook = mmm::monitoring::read_hook(groups, places.recipient);
+        if (!hook) {
+            return hook.error();
+        }
+        return Teller([=](const auto& one) { return run_hook(*hook, one, deadline); });
+    }
+    const auto target = mmm::monitoring::read_target(groups, places.recipient);
+    if (!target) {
+        return target.error();
+    }
+    return Teller([=](const auto& one) { return send_notification(*target, one, places.node); });
+}
+
 int run()
 {
+    const auto deadline = mmm::Deadline::after(time_for_all);
     const auto call = read_call();
     if (mmm::model::subject_of(call).topic == mmm::model::AlertTopic::nothing) {
         return EXIT_SUCCESS;
@@ -74,13 +103,13 @@ int run()
     if (!groups) {
         return fail(groups.error());
     }
-    const auto target = mmm::monitoring::read_target(*groups, places.recipient);
-    if (!target) {
-        return fail(target.error());
+    const auto teller = teller_of(*groups, places, deadline);
+    if (!teller) {
+        return fail(teller.error());
     }
     int status = EXIT_SUCCESS;
     for (const auto& one : mmm::monitoring::find_notifications(call, places)) {
-        if (auto sent = send_notification(*target, one, places.node); !sent) {
+        if (auto sent = (*teller)(one); !sent) {
             status = fail(sent.error());
         }
     }

@@ -2,7 +2,7 @@ mmm_alert(8) "mmm-ha"
 
 # NAME
 
-mmm_alert - tells of what happens in the cluster by SNMP notifications
+mmm_alert - tells of what happens in the cluster by SNMP notifications and hooks
 
 # SYNOPSIS
 
@@ -29,6 +29,10 @@ sends the notifications of MMM-HA-MIB, as traps or informs of SNMP version 2c or
 
 Pacemaker does not wait for it. For most calls there is nothing to tell, and it ends at once; otherwise it takes 10 s at most,
 to wait for what another program is about to write down, and for the answer to an inform.
+
+A recipient may be a hook instead: a program that is run for each notification, with one line of JSON to read and the same
+values in the variables *MMM_EVENT*, *MMM_TEXT*, *MMM_HOST* and others, which docs/monitoring.md lists. All hooks of one call have
+28 s together. _/usr/share/mmm-ha/hooks_ has examples for mail and for a webhook.
 
 # SETTING IT UP
 
@@ -73,6 +77,20 @@ _/etc/mmm-ha/alert.cnf_
 	*engine_id*
 		Of traps of version 3, in hexadecimal. Default: made of the node's name.
 
+	The group of a hook has these options instead:
+
+	*program*
+		Its absolute path.
+
+	*target*
+		Any text; the program gets it as *MMM_TARGET*.
+
+	*events*
+		Some of writer_moved, move_refused, state_changed, quarantined, check_failed and check_recovered. Default: all.
+
+	*timeout*
+		Seconds after which the program is killed with its children, 1 to 20. Default: 10.
+
 _/run/mmm-ha-alert_
 	What was told of each host, as Pacemaker tells everything again whenever one host writes. Without it, checks that
 	recover are not told, and the rest perhaps several times.
@@ -91,7 +109,7 @@ _/run/mmm-ha-alert_
 
 # EXIT STATUS
 
-0, 1 when a notification could not be sent, 2 when not Pacemaker called. Pacemaker ignores it; the log has the reason.
+0, 1 when a notification could not be sent or a hook failed, 2 when not Pacemaker called. Pacemaker ignores it; the log has the reason.
 
 # SEE ALSO
 
