@@ -28,6 +28,7 @@ BuildRequires:  cli11-devel >= 2.1
 BuildRequires:  cmake >= 3.20
 BuildRequires:  corosynclib-devel
 BuildRequires:  gcc-c++ >= 11
+BuildRequires:  libmicrohttpd-devel >= 0.9.71
 BuildRequires:  libnl3-devel
 BuildRequires:  libqb-devel
 BuildRequires:  libxml2-devel
@@ -45,6 +46,7 @@ BuildRequires:  gtest-devel >= 1.12
 %endif
 
 Requires:       %{name}-fence-agent = %{version}
+Requires:       %{name}-health = %{version}
 Requires:       %{name}-metrics = %{version}
 Requires:       %{name}-mmm-compat = %{version}
 Requires:       %{name}-resource-agents = %{version}
@@ -115,8 +117,8 @@ Recommends:     net-snmp
 
 %description snmp
 mmm_agentx, a subagent that gives the state of a cluster to snmpd, its MIB, and
-mmm_alert, which Pacemaker calls to send notifications. Nothing of it runs
-before the administrator starts it.
+mmm_alert, which Pacemaker calls to send notifications or to run hooks. Nothing
+of it runs before the administrator starts it.
 
 %package metrics
 Summary:        MySQL and MariaDB master-master high availability - metrics
@@ -127,6 +129,15 @@ Requires:       pacemaker-cli
 mmm_metrics gives the state of a cluster to Prometheus. With rules for alerts
 and a dashboard for Grafana. It does not run before the administrator starts
 it.
+
+%package health
+Summary:        MySQL and MariaDB master-master high availability - health checks
+Requires:       %{name}-resource-agents = %{version}
+
+%description health
+mmm_health tells load balancers over HTTP, and scripts by its exit status,
+whether a host takes writes or reads. It does not listen before the
+administrator starts it.
 
 %prep
 %autosetup -n %{name}-%{version}
@@ -180,6 +191,12 @@ install -p -m 644 docs/*.md %{buildroot}%{_docdir}/%{name}/docs
 
 %postun metrics
 %systemd_postun_with_restart mmm-metrics.timer mmm-metrics.service mmm-metrics-listener.service
+
+%post health
+%systemd_post mmm-health.service
+
+%preun health
+%systemd_preun mmm-health.service
 
 %files
 %license LICENSE
@@ -242,6 +259,7 @@ install -p -m 644 docs/*.md %{buildroot}%{_docdir}/%{name}/docs
 %{_mandir}/man8/mmm_alert.8*
 %{_datadir}/snmp/mibs/MMM-HA-MIB.txt
 %dir %{_datadir}/mmm-ha
+%{_datadir}/mmm-ha/hooks
 %{_datadir}/mmm-ha/mmm_alert.xml
 %{_unitdir}/mmm-agentx.service
 %{_tmpfilesdir}/mmm-ha-alert.conf
@@ -257,6 +275,13 @@ install -p -m 644 docs/*.md %{buildroot}%{_docdir}/%{name}/docs
 %{_unitdir}/mmm-metrics.timer
 %{_unitdir}/mmm-metrics-listener.service
 %{_tmpfilesdir}/mmm-ha-metrics.conf
+
+%files health
+%license LICENSE
+%{_sbindir}/mmm_health
+%{_datadir}/bash-completion/completions/mmm_health
+%{_mandir}/man8/mmm_health.8*
+%{_unitdir}/mmm-health.service
 
 %changelog
 * Sat Nov 21 2026 mmm-ha contributors <mmm-ha@users.noreply.github.com> - 0.1.0-1

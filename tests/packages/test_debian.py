@@ -54,7 +54,7 @@ class TheDebianPackages(Packages):
                          and not line.lstrip().startswith("#") and "daemon-reload" not in line]
                 others = [line for line in acted if re.search(r"mysql|mariadb|pacemaker|corosync|pcsd", line)]
                 self.assertEqual(others, [], f"{name} {script}")
-                if name not in ("mmm-ha-snmp", "mmm-ha-metrics", "mmm-ha-tools"):
+                if name not in ("mmm-ha-snmp", "mmm-ha-metrics", "mmm-ha-tools", "mmm-ha-health"):
                     self.assertEqual(acted, [], f"{name} {script}")
 
 
@@ -95,7 +95,7 @@ class InACleanDebian(Packages):
 
     def test_the_programs_run_with_what_the_packages_depend_on(self):
         with root_over(self.installed) as host:
-            for program in ("mmm_control", "mmm_config", "fence_mmm", "mmm_agentx", "mmm_metrics"):
+            for program in ("mmm_control", "mmm_config", "fence_mmm", "mmm_agentx", "mmm_metrics", "mmm_health"):
                 self.assertEqual(host.run(program, "--version"), f"{program} {packages.version()}\n")
             for agent in ("mysql", "vip"):
                 self.assertIn(f'<resource-agent name="{agent}" version="{packages.version()}">',
@@ -134,7 +134,7 @@ class InACleanDebian(Packages):
             host.shell(WITH_SYSTEMD)
             self.assertEqual(self.told_systemd(host, lambda: host.run("dpkg", "--remove", *self.debs)),
                              ["stop mmm-agentx.service", "stop mmm-archive-logs.timer mmm-archive-logs.service",
-                              "stop mmm-metrics.timer mmm-metrics-listener.service mmm-metrics.service"])
+                              "stop mmm-health.service", "stop mmm-metrics.timer mmm-metrics-listener.service mmm-metrics.service"])
 
     def test_a_removed_package_keeps_passwords_and_state(self):
         with root_over(self.installed) as host:

@@ -24,6 +24,11 @@ METRICS = "/run/mmm-ha-metrics/mmm_ha.prom"
 SEEN = 'mmm_cluster_reachable{resource="mysql"} 1\n'
 ASK = "exec 3<>/dev/tcp/127.0.0.1/9867; printf 'GET /metrics HTTP/1.0\\r\\n\\r\\n' >&3; cat <&3"
 OURS = ("mmm-agentx.service", "mmm-metrics-listener.service")
+HEALTH = "mmm-health.service"
+ASK_HEALTH = "exec 3<>/dev/tcp/127.0.0.1/8008; printf 'GET /health HTTP/1.0\\r\\n\\r\\n' >&3; cat <&3"
+# What mmm_mond would leave, with its modes.
+REPORT = ("install -d -m 711 /run/mmm-ha /run/mmm-ha/health; "
+          "printf 'valid_until_ms=99999999999999\\nserver=answers\\nwriting=not_promoted\\n' >/run/mmm-ha/health/mysql")
 OTHERS = ("corosync.service", "pacemaker.service", "snmpd.service")
 
 
@@ -61,15 +66,19 @@ class TheServices(unittest.TestCase):
 
     def test_see_the_cluster_without_privileges(self):
         self.wait_until_they_tell()
-        for process in self.processes(OURS):
+        self.machine.shell(f"{REPORT}; systemctl start {HEALTH}")
+        self.machine.wait_for("health over HTTP", lambda: " 200 OK" in self.machine.run_in("bash", "-c", ASK_HEALTH))
+        for process in self.processes((*OURS, HEALTH)):
             status = dict(line.split(":", 1) for line in self.machine.run("cat", f"/proc/{process}/status").splitlines())
             self.assertNotIn("0", status["Uid"].split())
             self.assertEqual(status["CapEff"].strip() + status["CapBnd"].strip(), "0" * 32)
             self.assertEqual(status["Seccomp"].strip(), "2")
 
     def test_are_restarted_by_an_upgrade_and_stopped_by_a_removal(self):
-        ours, others = self.processes(OURS), self.processes(OTHERS)
+        self.machine.run("systemctl", "start", HEALTH)
+        ours, others, health = self.processes(OURS), self.processes(OTHERS), self.processes([HEALTH])
         self.machine.install(self.debs.values())
+        self.assertEqual(self.processes([HEALTH]), health)
         self.assertFalse(set(ours) & set(self.processes(OURS)))
         self.assertEqual(self.processes(OTHERS), others)
         self.wait_until_they_tell()
