@@ -63,6 +63,12 @@ def scenario(moves=0, servers=(MARIADB,), lab=LOSSLESS, longest=60.0, two_by_han
     return enter
 
 
+def enter_again(act, prefix, module, **rules):
+    """Enters a function for the area of another module, with the prefix before its name. The rules are those of scenario()."""
+    scenario(**rules)(act)
+    _entered[-1] = dataclasses.replace(_entered[-1], name=f"{prefix}-{_entered[-1].name}", area=area_of(module))
+
+
 def entered():
     """All that were entered so far."""
     return tuple(_entered)

@@ -60,7 +60,7 @@ def _config(lab, name):
     bound = [*BOUND, layout.data_mount(lab, name)]
     return {
         "hostname": name,
-        "cluster": name != CLIENT.name,
+        "cluster": name in [host.name for host in lab.topology.members],
         "pid_file": lab.node_path(name, "pid"),
         "power_dir": lab.path("power"),
         "hold_mark": lab.node_path(name, "held"),
@@ -80,7 +80,7 @@ def etc_path(lab, name, *parts):
 
 def hosts_file(topology):
     lines = ["127.0.0.1 localhost", "::1 localhost"]
-    for host in (*topology.nodes, CLIENT):
+    for host in (*topology.machines, CLIENT):
         lines += [f"{host.ip} {host.name}", f"{host.ip6} {host.name}"]
     return "\n".join(lines) + "\n"
 

@@ -52,6 +52,7 @@ def _add_up(commands):
     up.add_argument("--param", action="append", default=[], metavar="NAME=VALUE")
     up.add_argument("--my-cnf", action="append", default=[], metavar="NAME=VALUE")
     up.add_argument("--layout", type=_names, nargs="?", default=(), const=topology.LAYOUTS, metavar=",".join(topology.LAYOUTS))
+    up.add_argument("--third-vote", choices=topology.THIRD_VOTES, default="")
     up.add_argument("--config", metavar="DIR")
     up.add_argument("--no-configure", action="store_true")
 
@@ -63,6 +64,7 @@ def _add_workload(commands):
     write.add_argument("--workers", type=int, default=4, metavar="N", choices=range(1, 65))
     write.add_argument("--timeout", type=_positive, default=250, metavar="MS",
                        help="how long one statement may take before its connection is given up")
+    write.add_argument("--to", metavar="ADDRESS", help="another one than the writer address, such as a load balancer's")
     write.add_argument("--log", required=True, metavar="FILE")
     verify = commands.add_parser("verify", help="acknowledged writes against every server")
     verify.add_argument("--log", required=True, metavar="FILE")
@@ -128,6 +130,9 @@ def _up(lab, options):
         nodes, masters = files.names, files.masters
     wanted = topology.build(nodes or DEFAULT_NODES, masters, options.server or servers.default(options.system),
                             options.durability, options.param, options.my_cnf, options.system).with_layout(options.layout)
+    if files and options.third_vote:
+        raise UsageError("MMM's files have no third vote")
+    wanted = wanted.with_third_vote(options.third_vote)
     if files:
         wanted = files.applied_to(wanted)
     setup.up(lab, wanted, not options.no_configure, files)
@@ -191,7 +196,7 @@ def _wait(lab, options):
 
 def _write(lab, options):
     print(workload.write(lab, options.log, options.rate, options.seconds, options.workers,
-                         options.timeout / 1000))
+                         options.timeout / 1000, options.to))
 
 
 def _verify(lab, options):
@@ -203,7 +208,7 @@ def _verify(lab, options):
 
 
 def _logs(lab, options):
-    names = [_node(lab, options).name] if options.node else lab.topology.names
+    names = [_node(lab, options).name] if options.node else [host.name for host in lab.topology.machines]
     for line in status.log_lines(lab, names):
         print(line)
 

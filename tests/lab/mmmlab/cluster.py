@@ -9,6 +9,7 @@ import xml.etree.ElementTree as ElementTree
 from . import boot
 from .base import LabError, run, write_file
 from .node import Node
+from .topology import ARBITER
 
 STATE_ATTRIBUTE = "mmm-state-mysql"
 ORDER_ATTRIBUTE = "mmm-admin-mysql"
@@ -17,10 +18,28 @@ FIRST_CRM_CONFIG = """<crm_config><cluster_property_set id="cib-bootstrap-option
 </cluster_property_set></crm_config>"""
 
 
+def _votes(topology):
+    """The device has the times that `mmm_config cluster` gives it, and no certificates."""
+    if topology.third_vote == "device":
+        return f"""\
+    device {{
+        model: net
+        votes: 1
+        timeout: 3000
+        sync_timeout: 10000
+        net {{
+            host: {topology.find(ARBITER).ip}
+            algorithm: ffsplit
+            tls: off
+        }}
+    }}
+"""
+    return "    two_node: 1\n" if len(topology.members) == 2 else ""
+
+
 def corosync_conf(topology):
     nodes = "".join(f"    node {{\n        ring0_addr: {h.ip}\n        name: {h.name}\n"
-                    f"        nodeid: {h.number}\n    }}\n" for h in topology.nodes)
-    two = "    two_node: 1\n" if len(topology.nodes) == 2 else ""
+                    f"        nodeid: {h.number}\n    }}\n" for h in topology.members)
     return f"""\
 totem {{
     version: 2
@@ -35,7 +54,7 @@ nodelist {{
 {nodes}}}
 quorum {{
     provider: corosync_votequorum
-{two}}}
+{_votes(topology)}}}
 system {{
     sched_rr: no
     move_to_root_cgroup: no
@@ -53,12 +72,14 @@ logging {{
 def write_corosync(lab):
     """The same two files on every node; for nodes that are off."""
     key = secrets.token_bytes(256)
-    for host in lab.topology.nodes:
+    for host in lab.topology.members:
         directory = boot.etc_path(lab, host.name, "corosync")
         write_file(os.path.join(directory, "corosync.conf"), corosync_conf(lab.topology))
         with open(os.path.join(directory, "authkey"), "wb") as file:
             os.fchmod(file.fileno(), 0o400)
             file.write(key)
+        if lab.topology.third_vote == "device":
+            write_file(boot.etc_path(lab, host.name, "lab-units", "corosync-qdevice"), "")
 
 
 def write_first_cib(lab):
@@ -67,7 +88,7 @@ def write_first_cib(lab):
     run on Pacemaker's defaults."""
     empty = run(["cibadmin", "--empty"]).stdout
     first = empty.replace("<crm_config/>", FIRST_CRM_CONFIG)
-    for host in lab.topology.nodes:
+    for host in lab.topology.members:
         path = os.path.join(lab.node_path(host.name, "own"), "var/lib/pacemaker/cib/cib.xml")
         write_file(path, first, 0o600)
         shutil.chown(path, "hacluster", "haclient")

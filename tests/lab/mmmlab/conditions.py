@@ -57,7 +57,7 @@ def _quorate(world):
         return "no node answers crm_mon"
     if not (world.view.quorate and world.view.dc):
         return "no partition with quorum and a DC"
-    absent = [n for n, s in world.power.items() if s == "on" and not world.view.online(n)]
+    absent = [h.name for h in world.topology.members if world.power[h.name] == "on" and not world.view.online(h.name)]
     return f"not online: {' '.join(absent)}" if absent else None
 
 

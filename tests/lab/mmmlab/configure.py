@@ -11,7 +11,7 @@ APPLY_SECONDS = 180
 def device(topology):
     """The lab's power switch as a fencing device."""
     return ["pcs", "stonith", "create", "power", "fence_lab", f"socket={POWER_SOCKET}",
-            f"pcmk_host_list={' '.join(topology.names)}"]
+            f"pcmk_host_list={' '.join(host.name for host in topology.members)}"]
 
 
 def commands(topology):

@@ -74,6 +74,12 @@ def _install_mysql(node, kind):
     node.run(["install", "-d", "-o", "mysql", "-g", "mysql", "-m", "700", "/var/lib/mysql-files"])
 
 
+def remove_programs(node):
+    """Of the database: its server and its clients."""
+    for path in _programs(node.root("")):
+        _remove(node.root(path))
+
+
 def install(node, kind):
     """In place of the server that the node has. Its data and the option files of others stay."""
     (_install_mariadb if kind.unit == "mariadb" else _install_mysql)(node, kind)

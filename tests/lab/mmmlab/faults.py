@@ -186,8 +186,8 @@ def heal(lab, name):
         faults["loss"].pop(name, None)
         if name in faults["delay"]:
             _remove_relay(lab, name, faults)
-        others = [n for n in (*lab.topology.names, CLIENT.name)
-                  if n != name and n not in faults["cut"]]
+        others = [host.name for host in (*lab.topology.machines, CLIENT)
+                  if host.name != name and host.name not in faults["cut"]]
     if not _is_on(lab, name):
         return
     for other in others:

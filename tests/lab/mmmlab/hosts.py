@@ -10,6 +10,7 @@ from .base import LabError, first_line, write_file
 from .dialect import DATADIR, option_file, overridden
 from .lab import REPOSITORY
 from .node import NODE_ENV, Node
+from .topology import ARBITER
 
 DESCRIPTION = "/etc/mmm-ha/cluster.conf"
 CREDENTIALS = "/etc/mmm-ha/credentials.cnf"
@@ -20,9 +21,10 @@ def new_arguments(topology):
     """The options of `mmm_config new`. Without --durability a lab has the agent's default. Pure."""
     def named(names):
         return ",".join(f"{name}={topology.find(name).ip}" for name in names)
+    vote = {"device": "--quorum-device", "voter": "--voter"}.get(topology.third_vote)
     return ["--masters", named(topology.masters), *(["--slaves", named(topology.slaves)] if topology.slaves else []),
             "--writer", topology.writer_ip, "--readers", ",".join(topology.reader_ips),
-            "--durability", topology.durability or "available"]
+            *([vote, named([ARBITER])] if vote else []), "--durability", topology.durability or "available"]
 
 
 def site_files(kind, topology):
@@ -61,7 +63,7 @@ def _install(node):
 
 
 def _describe(lab):
-    first, *others = (Node(lab, name) for name in lab.topology.names)
+    first, *others = (Node(lab, host.name) for host in lab.topology.machines)
     first.run([_mmm_config(first), "new", *new_arguments(lab.topology)])
     for node in others:
         write_file(node.root(DESCRIPTION), _read(first.root(DESCRIPTION)), 0o600)
@@ -75,6 +77,12 @@ def make_ready(node, expects_faults):
     if done.returncode and not (expects_faults and done.stdout):
         faults = "\n".join(line for line in done.stderr.splitlines() if not line.startswith("mmm_config: warning: "))
         raise LabError(f"{node.name}: mmm_config host: exit {done.returncode}: {first_line(faults)}")
+
+
+def _make_arbiter_ready(node):
+    """It has no database's packages."""
+    distribution.remove_programs(node)
+    node.run([_mmm_config(node), "host", "--yes"], timeout=HOST_SECONDS)
 
 
 def stop_server(node):
@@ -91,6 +99,8 @@ def set_up(lab):
     _on_all(lab, _install)
     if not lab.topology.by_mmm_config:
         _describe(lab)
+    if lab.topology.third_vote:
+        _make_arbiter_ready(Node(lab, ARBITER))
     _on_all(lab, lambda node: make_ready(node, bool(lab.topology.my_cnf)))
     passwords.learn(lab, _read(Node(lab, lab.topology.names[0]).root(CREDENTIALS)))
 

@@ -23,6 +23,7 @@ import uuid
 OPEN_FILES = 1024
 ENV = {"PATH": "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin", "LANG": "C.UTF-8",
        "PCMK_logfacility": "none", "PCMK_logpriority": "info"}
+UNITS = "/etc/lab-units"  # see tests/lab/systemctl
 # What systemd's tmpfiles would have made: (path, mode, owner, group)
 RUN_DIRS = [
     ("/run/lock", 0o1777, "root", "root"), ("/run/user", 0o755, "root", "root"),
@@ -114,6 +115,12 @@ def start(argv, log):
                                 cwd="/", start_new_session=True)
 
 
+def start_units():
+    """What was enabled in this node. The links of systemd would name those of the machine as well."""
+    for unit in sorted(os.listdir(UNITS)) if os.path.isdir(UNITS) else ():
+        start(["systemctl", "start", unit], "/var/log/units/boot").wait()
+
+
 def start_cluster():
     """corosync, and pacemakerd as soon as corosync answers, like the boot of a real host."""
     resource.setrlimit(resource.RLIMIT_NOFILE, (OPEN_FILES, resource.getrlimit(resource.RLIMIT_NOFILE)[1]))
@@ -123,6 +130,7 @@ def start_cluster():
         asked = subprocess.run(["corosync-cmapctl", "-g", "totem.cluster_name"], check=False,
                                capture_output=True, stdin=subprocess.DEVNULL)
         if asked.returncode == 0:
+            start_units()
             start(["pacemakerd", "-f"], "/var/log/pacemaker/pacemakerd.out")
             return
         time.sleep(0.05)
@@ -154,6 +162,8 @@ def main():
     sign_on(config["pid_file"], host_pid)
     if config["cluster"]:
         start_cluster()
+    else:
+        start_units()
     print("ready", flush=True)
     null = os.open("/dev/null", os.O_RDWR)
     for fd in (0, 1, 2):

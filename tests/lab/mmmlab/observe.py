@@ -87,10 +87,10 @@ def _look_at_node(lab, name, state):
 
 def world(lab):
     states = power.states(lab)
-    on = [name for name, state in states.items() if state == "on"]
+    on = [host.name for host in lab.topology.members if states[host.name] == "on"]
     with concurrent.futures.ThreadPoolExecutor(len(states) + 1) as pool:
         view = pool.submit(cluster.view, lab, on)
-        looks = {n: pool.submit(_look_at_node, lab, n, s) for n, s in states.items()}
+        looks = {n: pool.submit(_look_at_node, lab, n, states[n]) for n in lab.topology.names}
         seen = {name: look.result() for name, look in looks.items()}
         return World(lab.topology, states, view.result(),
                      {n: s for n, (s, _) in seen.items()}, {n: a for n, (_, a) in seen.items()})

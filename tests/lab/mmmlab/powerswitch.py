@@ -178,7 +178,7 @@ class Switch:
     """All machines, and the requests they understand."""
 
     def __init__(self, lab):
-        names = [*lab.topology.names, CLIENT.name]
+        names = [host.name for host in (*lab.topology.machines, CLIENT)]
         self.machines = {name: Machine(lab, name) for name in names}
 
     def answer(self, request):

@@ -57,8 +57,8 @@ def _refuse_leftovers(lab):
 
 def _create_hosts(lab):
     boot.create_layer(lab)
-    for name in (*lab.topology.names, CLIENT.name):
-        boot.create_host(lab, name)
+    for host in (*lab.topology.machines, CLIENT):
+        boot.create_host(lab, host.name)
     cluster.write_corosync(lab)
     cluster.write_first_cib(lab)
 
@@ -66,7 +66,7 @@ def _create_hosts(lab):
 def _power_on_everything(lab):
     """All at once: a first election among nodes that start together is the fast one."""
     with concurrent.futures.ThreadPoolExecutor() as pool:
-        names = [*lab.topology.names, CLIENT.name]
+        names = [host.name for host in (*lab.topology.machines, CLIENT)]
         list(pool.map(lambda name: power.ask(lab, "plug", name), names))
 
 
@@ -77,7 +77,7 @@ def _wait_for_cluster(lab):
             return "no node answers crm_mon"
         if not seen.quorate:
             return "no quorum"
-        absent = [name for name in lab.topology.names if not seen.online(name)]
+        absent = [host.name for host in lab.topology.members if not seen.online(host.name)]
         return f"not online: {' '.join(absent)}" if absent else None
     wait_until(probe, FORM_SECONDS, "forming the cluster", 0.2)
 

@@ -7,6 +7,7 @@ import os
 
 from . import disk, faults, observe
 from .node import Node
+from .topology import ARBITER
 
 HEADINGS = ["host", "address", "power", "cluster", "state", "server", "read_only", "roles",
             "source", "io/sql", "lag", "position"]
@@ -14,6 +15,9 @@ LOGS = [("pacemaker", "var/log/pacemaker/pacemaker.log"),
         ("pacemakerd", "var/log/pacemaker/pacemakerd.out"),
         ("corosync", "var/log/cluster/corosync.log"),
         ("corosync", "var/log/cluster/corosync.out"),
+        ("corosync", "var/log/corosync/corosync.log"),
+        ("quorum", "var/log/units/corosync-q*"),
+        ("haproxy", "var/log/units/haproxy"),
         ("mysqld", "var/log/units/m*"),
         ("mysqld", "var/log/mmm-ha/*.log"),
         ("mysqld", "var/log/mysql/error.log")]
@@ -67,6 +71,8 @@ def status(lab):
     lines = [f"lab {lab.name}: {lab.topology.server}{upgraded}, masters {' '.join(lab.topology.masters)}, "
              f"{lab.dir}", _cluster_line(world), ""]
     lines += table([HEADINGS, *(_row(world, host) for host in world.topology.nodes)])
+    if lab.topology.third_vote:
+        lines.append(f"{ARBITER}: {lab.topology.third_vote}, power {world.power[ARBITER]}")
     lines += [f"network: {fault}" for fault in faults.describe(lab)]
     lines += disk.describe(lab)
     for name, server in world.servers.items():

@@ -13,9 +13,12 @@ WRITER_OCTET = 70
 FIRST_READER_OCTET = 71
 FIRST_NODE_OCTET = 65
 CLIENT_OCTET = 50
+ARBITER_OCTET = 60
+MOST_NODES = 16
 RESERVED = ("client", "switch")
 NODE_NAME = re.compile(r"(?=.{1,63}$)[A-Za-z][A-Za-z0-9-]*(\.[A-Za-z0-9][A-Za-z0-9-]*)*")
 DURABILITIES = ("lossless", "available")
+THIRD_VOTES = ("device", "voter")
 LAYOUTS = ("logs", "indexes", "mount", "link")  # see layout.py
 HOST = "host"  # the system of the machine itself
 
@@ -44,6 +47,7 @@ class Host:
 
 
 CLIENT = Host("client", 0, CLIENT_OCTET)
+ARBITER = "arbiter"
 
 
 @dataclasses.dataclass(frozen=True)
@@ -58,6 +62,18 @@ class Topology:
     accounts: tuple = ("mmm_agent", "mmm_replication")  # of the agent, of replication
     by_mmm_config: bool = False  # MMM's files describe the cluster
     layout: tuple = ()
+    third_vote: str = ""  # what the arbiter is, a machine without a database; "" without one
+
+    @property
+    def machines(self):
+        """All that have a power switch: the nodes, and the arbiter."""
+        arbiter = Host(ARBITER, MOST_NODES + 1, ARBITER_OCTET, self.nodes[0].system)
+        return (*self.nodes, arbiter) if self.third_vote else self.nodes
+
+    @property
+    def members(self):
+        """Those that run Corosync and Pacemaker."""
+        return self.machines if self.third_vote == "voter" else self.nodes
 
     @property
     def writer_ip(self):
@@ -77,7 +93,7 @@ class Topology:
 
     def find(self, word):
         """The node meant by word: its name in any case, else m1.. or s1.. by position."""
-        for host in self.nodes:
+        for host in self.machines:
             if host.name.lower() == word.lower():
                 return host
         match = re.fullmatch(r"([ms])([1-9][0-9]*)", word.lower())
@@ -101,6 +117,12 @@ class Topology:
             if word not in LAYOUTS:
                 raise UsageError(f"--layout has no '{word}' (it has: {' '.join(LAYOUTS)})")
         return dataclasses.replace(self, layout=tuple(words))
+
+    def with_third_vote(self, word):
+        """The topology with an arbiter."""
+        if word and (len(self.nodes) % 2 or ARBITER in map(str.lower, self.names)):
+            raise UsageError(f"--third-vote wants an even number of nodes, none of them called '{ARBITER}' (--nodes M1,M2)")
+        return dataclasses.replace(self, third_vote=word)
 
 
 def _octets(count):
@@ -128,8 +150,8 @@ def _check_assignments(option, texts, name):
 def build(names, masters=None, server="mariadb-10.11", durability="", params=(), my_cnf=(), system=HOST):
     """Make a Topology from what the user wrote, or say what is wrong with it."""
     _check_names(names)
-    if not 1 <= len(names) <= 16:
-        raise UsageError("a lab has 1 to 16 nodes")
+    if not 1 <= len(names) <= MOST_NODES:
+        raise UsageError(f"a lab has 1 to {MOST_NODES} nodes")
     nodes = tuple(Host(n, i + 1, o, system) for i, (n, o) in enumerate(zip(names, _octets(len(names)))))
     draft = Topology(nodes, (), server)
     chosen = tuple(draft.find(m).name for m in (masters or names[:2]))

@@ -167,9 +167,9 @@ def _enter_client(lab):
             raise LabError(f"entering the client host: {os.strerror(ctypes.get_errno())}")
 
 
-def write(lab, path, rate, seconds, workers, timeout):
+def write(lab, path, rate, seconds, workers, timeout, address=None):
     """Write until the time is over or SIGTERM/SIGINT comes; returns the summary line."""
-    account = {"host": lab.topology.writer_ip, "user": "app", "database": "app",
+    account = {"host": address or lab.topology.writer_ip, "user": "app", "database": "app",
                "password": passwords.of(lab)["app"]}
     run = random.randrange(1, 2**31)
     log = Log(path, run, rate)
