@@ -29,7 +29,7 @@ at 127.0.0.1:9867. Both are off until you enable them.
 
 *--listen* _ADDRESS:PORT_
 	Serves http://ADDRESS:PORT/metrics until it is ended. The address must be of the loopback interface: nobody is asked who
-	they are.
+	they are. The limits on connections and requests are those of *mmm_health*(8).
 
 *--max-age* _SECONDS_
 	How old a page may be, 0 to 3600. Default: 5.

@@ -84,9 +84,9 @@ class ClusterTest(LabCluster, unittest.TestCase):
     # Writes through the writer address
 
     @contextlib.contextmanager
-    def writes(self, rate=RATE, patience_ms=250):
+    def writes(self, rate=RATE, patience_ms=250, to=None):
         """Writes while the block runs, from when the first one is acknowledged. A client waits so long for an answer."""
-        run = Writes(self.folder, rate, patience_ms=patience_ms)
+        run = Writes(self.folder, rate, patience_ms=patience_ms, to=to)
         try:
             self.wait_for("a first acknowledged write", run.acknowledged)
             yield run

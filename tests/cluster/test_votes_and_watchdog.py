@@ -1,0 +1,99 @@
+# SPDX-FileCopyrightText: mmm-ha contributors
+# SPDX-License-Identifier: GPL-2.0-or-later
+"""docs/fencing.md, typed on fresh hosts: two hosts with a third vote, and fencing by watchdog. The fault catalogue has their
+cuts and power losses (tests/faults/third_vote.py)."""
+import os
+import time
+import unittest
+
+from mmmlab import cluster, topology
+from support.cluster import REPOSITORY, WRITER_IP
+from support.first_steps import DESCRIPTION
+from support.restores import in_the_long_run
+from support.typed_page import TypedPage
+
+PAGE, SECTION = "fencing.md", "Two hosts and a third vote"
+RATE = 50
+WATCHDOG = "/etc/lab-watchdog"  # a plain file
+
+
+class TwoHosts(TypedPage):
+    nodes = ("M1", "M2")
+
+
+class WithAQuorumDevice(TwoHosts):
+    lab_arguments = ("--nodes", "M1,M2", "--third-vote", "device", "--no-configure")
+
+    def device_of(self, text):
+        """The lines of a corosync.conf that say how the device votes."""
+        names = ("model:", "votes:", "timeout:", "sync_timeout:", "host:", "algorithm:")
+        return sorted(line.strip() for line in text.splitlines() if line.strip().startswith(names))
+
+    @in_the_long_run
+    def test_fail_over(self):
+        for node in self.nodes:
+            self.run_on(node, "systemctl", "disable", "--now", "corosync-qdevice")
+        # As where the package makes no certificates; Debian's are those of the catalogue's lab.
+        self.run_on("arbiter", "systemctl", "disable", "--now", "corosync-qnetd")
+        self.make_all_fresh("arbiter")
+        self.type_section(PAGE, SECTION)
+        of_the_lab = cluster.corosync_conf(topology.build(self.nodes).with_third_vote("device"))
+        self.assertEqual(self.device_of(self.run_on("M2", "cat", "/etc/corosync/corosync.conf")), self.device_of(of_the_lab))
+        self.assertIn("the cluster is there", self.run_on("M1", "mmm_config", "cluster"))
+        self.wait_until_whole()
+        writer, other = self.masters()
+        with self.writes(RATE) as run:
+            self.run_on("M1", "pcs", "quorum", "device", "remove")
+            self.run_on("M1", "mmm_config", "cluster", "--yes")  # as for a cluster that runs and has never had one
+            self.wait_for("three votes", lambda: "Total votes:      3" in self.run_on(other, "corosync-quorumtool", "-s"))
+            self.assertEqual(self.writer(), writer)
+            self.lab("power", writer, "off")
+            self.wait(f"writer={other}", 90)
+            self.wait_for_writes(run, time.time())
+        self.assert_nothing_lost(run, [other])
+
+
+class WithAVoterAndAWatchdog(TwoHosts):
+    """sbd and the watchdog are stand-ins (tests/lab/sbd_stand_in); pcs and Pacemaker are real."""
+
+    lab_arguments = ("--nodes", "M1,M2", "--third-vote", "voter", "--no-configure")
+    members = ("M1", "M2", "arbiter")
+
+    def install_stand_in(self, node):
+        with open(os.path.join(REPOSITORY, "tests", "lab", "sbd_stand_in"), encoding="utf-8") as file:
+            self.shell(node, 'mkdir -p /usr/lib/lab; printf %s "$1" >/usr/lib/lab/sbd; chmod 755 /usr/lib/lab/sbd; '
+                             'ln -sf /usr/lib/lab/sbd /usr/sbin/sbd; touch "$2"; systemctl disable sbd', file.read(), WATCHDOG)
+
+    def make_the_fencing_device(self):
+        """There is none. Instead: apply does not trust a watchdog that is slower than the cluster's wait."""
+        self.shell("M1", "sed -i.kept 's/^SBD_WATCHDOG_TIMEOUT=.*/SBD_WATCHDOG_TIMEOUT=30/' /etc/default/sbd")
+        status, told = self.told("M1", "mmm_config", "apply", "--yes")
+        self.assertEqual(status, 1, told)
+        self.assertIn("for reset after 10 s, and sbd resets it only after 30 s", told)
+        self.shell("M1", "mv /etc/default/sbd.kept /etc/default/sbd")
+
+    @in_the_long_run
+    def test_fail_over(self):
+        self.make_all_fresh("arbiter")
+        for node in self.members:
+            self.install_stand_in(node)
+        options = f"--durability lossless --watchdog {WATCHDOG} --voter"
+        self.type_section(PAGE, SECTION, lambda text: text.replace(f"{WRITER_IP} --quorum-device", f"{WRITER_IP} {options}"))
+        self.assertIn(f"watchdog                {WATCHDOG}", self.run_on("M2", "cat", DESCRIPTION))
+        self.wait_until_whole()
+        self.assertIn('mmm_cluster_fencing_works{resource="mysql"} 1\n', self.run_on("M1", "mmm_metrics"))
+        self.assertNotIn("fencing", self.run_on("M1", "mmm_control", "why"))
+        writer, other = self.masters()
+        with self.writes(RATE, patience_ms=120000) as run:
+            self.lab("net", writer, "cut")
+            # With lossless a voter that counted as a host would be a gap in the proof.
+            self.wait(f"writer={other}", 90)
+            self.assertRegex(self.lab("status"), rf"(?m)^{writer} +\S+ +off ")
+            self.lab("net", writer, "heal")
+            self.lab("power", writer, "on")  # commits wait for this replica
+            self.wait_for_writes(run, time.time(), 90)
+        self.assert_nothing_lost(run, self.nodes)
+
+
+if __name__ == "__main__":
+    unittest.main()
