@@ -177,6 +177,12 @@ def transactions_a_second(site):
     return rate
 
 
+def sync_relay_logs(site, events):
+    """As mmm_config sets it for the profile."""
+    for node in site.nodes:
+        site.sql(node, f"SET GLOBAL sync_relay_log = {events}")
+
+
 def cost(site):
     """In turns. Plain replication: the agents are not asked to act, and no commit waits for a replica."""
     writer, rates = site.writer(), {"plain replication": [], "available": [], "lossless": []}
@@ -185,19 +191,24 @@ def cost(site):
         site.run_on(writer, "pcs", "property", "set", "maintenance-mode=true")
         site.run_on(writer, "crm_resource", "--wait")
         site.sql(writer, f"SET GLOBAL {semi_sync}=OFF")
+        sync_relay_logs(site, 10000)
         rates["plain replication"].append(transactions_a_second(site))
         site.run_on(writer, "pcs", "property", "set", "maintenance-mode=false")
         for durability, timeout in (("available", "1000"), ("lossless", "4294967295")):
             site.run_on(writer, "pcs", "resource", "update", "mysql", f"durability={durability}")
             site.wait_for(durability, lambda t=timeout: site.sql(
                 writer, f"SELECT @@{semi_sync}, @@{semi_sync.replace('enabled', 'timeout')}").split() == ["1", t])
+            sync_relay_logs(site, 1 if durability == "lossless" else 10000)
             rates[durability].append(transactions_a_second(site))
     plain = statistics.mean(rates["plain replication"])
     return [[name, f"{statistics.mean(each):.0f}", f"{statistics.mean(each) / plain:.2f}x"] for name, each in rates.items()]
 
 
+HEAD = ["planned move, ms", "ratio", "transactions cut in moves", "kill -9, ms", "ratio", "agent, MB"]
+
+
 def measure(server, times, only):
-    """Two tables, each a head and rows. `only` names dimensions, "cost" or "hosts"; empty for all."""
+    """Two tables, each a head and rows. `only` names dimensions or "cost"; empty for all."""
     def is_wanted(name):
         return not only or name in only
     rows, controls = [], {}
@@ -210,12 +221,18 @@ def measure(server, times, only):
                 with dimension(site, size) as meanwhile:
                     name = f"{size or ''} {dimension.__name__.replace('_', ' ')}".strip()
                     rows.append(row(site, name, meanwhile, times if repeats else 1, controls))
-        for hosts in (7, 16) if is_wanted("hosts") else ():
+    return (["three hosts, with", *HEAD], rows), (["sysbench with 8 threads", "transactions a second", "ratio"], costs)
+
+
+def measure_hosts(server, times):
+    rows, controls = [], {}
+    with tempfile.TemporaryDirectory() as folder:
+        for hosts in (3, 7, 16):
             try:
                 site = Site(folder, server, ("M1", "M2", *(f"s{n:02}" for n in range(1, hosts - 1))))
-                rows.append(row(site, f"{hosts} hosts", contextlib.nullcontext, times, controls))
+                cells = row(site, str(hosts), contextlib.nullcontext, times, controls)
+                rows.append([cells[column] for column in (0, 1, 2, 4, 5)])
             except LabError as failure:
                 print(failure, file=sys.stderr)
-                rows.append([f"{hosts} hosts: more than this machine carries", *[""] * 6])
-    return ((["three hosts, with", "planned move, ms", "ratio", "transactions cut in moves", "kill -9, ms", "ratio", "agent, MB"], rows),
-            (["sysbench with 8 threads", "transactions a second", "ratio"], costs))
+                rows.append([f"{hosts}: more than this machine carries", *[""] * 4])
+    return ["hosts", *HEAD[:2], *HEAD[3:5]], rows

@@ -547,18 +547,4 @@ std::string engines_fault(const std::vector<std::string>& tables)
         "; ALTER TABLE ... ENGINE=InnoDB");
 }
 
-std::optional<std::string> lease_fault(std::chrono::seconds lease, std::chrono::milliseconds token)
-{
-    if (lease.count() == 0 || lease > 2 * token) {
-        return std::nullopt;
-    }
-    return cat(
-        "lease is ",
-        lease.count(),
-        " s and Corosync's token time-out ",
-        token.count(),
-        " ms: the loss of any host may close a healthy writer; set lease to more than twice the "
-        "token time-out");
-}
-
 } // namespace mmm::model

@@ -79,7 +79,4 @@ std::string log_fault(const ServerSettings& settings);
 /// What to say of tables ("schema.table") whose engine has no transactions.
 std::string engines_fault(const std::vector<std::string>& tables);
 
-/// A fault when `lease` ends before Corosync, with this time-out, has got over the loss of a host.
-std::optional<std::string> lease_fault(std::chrono::seconds lease, std::chrono::milliseconds token);
-
 } // namespace mmm::model

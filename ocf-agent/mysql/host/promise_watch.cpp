@@ -9,6 +9,7 @@
 #include "lib/base/subprocess.h"
 #include "lib/base/text.h"
 #include "lib/model/server/preflight.h"
+#include "lib/model/writer/writer_lease.h"
 #include "lib/node/agent_state.h"
 #include "lib/node/binlog_archive.h"
 #include "ocf-agent/mysql/host/report.h"
@@ -171,7 +172,8 @@ Result<std::optional<std::string>> find_lease_fault(const Settings& settings, De
     if (said->exit_status != 0 || !token) {
         return Error{Errc::unreachable, "Corosync does not tell its token time-out"};
     }
-    return model::lease_fault(settings.lease, std::chrono::milliseconds(*token));
+    auto fault = model::lease_against_token(settings.lease, std::chrono::milliseconds(*token));
+    return fault.empty() ? std::nullopt : std::optional(std::move(fault));
 }
 
 } // namespace mmm::mysql

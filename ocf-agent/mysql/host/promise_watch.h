@@ -27,8 +27,8 @@ void look_at_promise(
 /// table. Errors: the directory cannot be read.
 Result<std::vector<std::string>> find_tables_without_transactions(const std::string& datadir);
 
-/// model::lease_fault() with the token time-out that Corosync runs with. Errors: Corosync does not
-/// tell.
+/// model::lease_against_token() with the token time-out that Corosync runs with. Errors: Corosync
+/// does not tell.
 Result<std::optional<std::string>> find_lease_fault(const Settings& settings, Deadline deadline);
 
 } // namespace mmm::mysql
