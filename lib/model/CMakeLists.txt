@@ -9,7 +9,7 @@ mmm_library(mmm_model
     host/host_verdict.cpp host/operator_request.cpp host/unreached_server.cpp host/version_standing.cpp
     log/event_groups.cpp log/log_relocation.cpp log/own_writes.cpp log/placed_events.cpp
     term/terms.cpp term/writer_record.cpp notes/host_notes.cpp notes/power_loss.cpp recovery/crashed_start.cpp
-    writer/catch_up.cpp writer/host_facts.cpp writer/plan.cpp writer/survey.cpp writer/writer_lease.cpp writer/writer_plans.cpp
+    writer/backlog.cpp writer/host_facts.cpp writer/plan.cpp writer/survey.cpp writer/writer_lease.cpp writer/writer_plans.cpp
     following/follow_by_gtid.cpp following/following.cpp following/place_links.cpp following/place_plans.cpp following/chores.cpp
     promotion/catch_up_by_gtid.cpp promotion/catch_up_by_place.cpp promotion/decide.cpp promotion/late_records.cpp
     promotion/obstacles.cpp promotion/proof.cpp promotion/verdict.cpp promotion/witnesses.cpp

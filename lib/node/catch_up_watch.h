@@ -6,7 +6,7 @@
 #include "lib/base/deadline.h"
 #include "lib/base/result.h"
 #include "lib/db/server.h"
-#include "lib/model/writer/catch_up.h"
+#include "lib/model/writer/backlog.h"
 
 #include <cstdint>
 #include <optional>

@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 mmm_agent(vip
     SOURCES
-        address_list.cpp host_network.cpp judge.cpp metadata.cpp monitor.cpp network_view.cpp
-        placement.cpp plan_start.cpp sessions.cpp start.cpp stop.cpp validate_all.cpp vip_settings.cpp
+        address_list.cpp host_network.cpp judge.cpp leaving_clients.cpp metadata.cpp monitor.cpp network_view.cpp
+        placement.cpp plan_start.cpp start.cpp stop.cpp validate_all.cpp vip_settings.cpp
         waiting.cpp
     LIBRARIES mmm_net)

@@ -8,8 +8,8 @@
 #include "lib/net/parting.h"
 #include "ocf-agent/vip/actions.h"
 #include "ocf-agent/vip/host_network.h"
+#include "ocf-agent/vip/leaving_clients.h"
 #include "ocf-agent/vip/placement.h"
-#include "ocf-agent/vip/sessions.h"
 #include "ocf-agent/vip/waiting.h"
 
 #include <fcntl.h>

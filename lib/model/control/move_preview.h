@@ -7,7 +7,7 @@
 #include "lib/model/control/move_plan.h"
 #include "lib/model/promotion/decide.h"
 #include "lib/model/server/server_activity.h"
-#include "lib/model/writer/catch_up.h"
+#include "lib/model/writer/backlog.h"
 #include "lib/model/writer/writer_plans.h"
 
 #include <chrono>

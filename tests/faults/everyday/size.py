@@ -83,10 +83,11 @@ def moves_behind_a_slow_statement(scene):
 @scenario(moves=1, lab=LARGE, servers=BOTH, longest=30)
 def a_crash_with_a_large_log(scene):
     """The writer dies with a log of 100 MB and commits that nobody has, and its archive has room for 30 MB. The host comes back by
-    itself, the agent stays below 32 MB, and mysqlbinlog finds the commits in the copy."""
+    itself, the agent stays below 32 MB, and mysqlbinlog finds the commits in the copy. An old copy expires."""
     writer, archive = scene.writer_, "/var/lib/mmm-ha/archive"
     fill_log(scene, writer, 100)
     scene.shell(writer, f"mkdir -p {archive} && mount -t tmpfs -o size=30M none {archive}")
+    scene.shell(writer, f"mkdir {archive}/tail-old && touch -d '31 days ago' {archive}/tail-old")
     scene.cut_replication(writer, scene.other, "slave1")
     scene.wait_for("commits that wait", lambda: time.time() - scene.run.acknowledged()[-1] > 0.5)
     with agents_peak(scene, writer) as peak:
@@ -97,6 +98,7 @@ def a_crash_with_a_large_log(scene):
     scene.note(f"the agent took {peak['MB']} MB")
     assert not scene.kept_apart and 0 < peak["MB"] < 32, peak
     assert "Write_rows" in scene.shell(writer, f"mysqlbinlog --no-defaults {archive}/crash-*/* >/run/read && grep Write_rows /run/read")
+    scene.wait_for("the old copy to expire", lambda: "tail-old" not in scene.run_on(writer, "ls", archive))
     scene.shell(writer, f"rm /run/read; umount {archive}")
 
 

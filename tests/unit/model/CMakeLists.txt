@@ -30,7 +30,7 @@ mmm_unit_test(model_notes_test
     SOURCES notes/host_notes_test.cpp notes/power_loss_test.cpp
     LIBRARIES mmm_model)
 mmm_unit_test(model_writer_test
-    SOURCES writer/catch_up_test.cpp writer/survey_test.cpp writer/writer_lease_test.cpp writer/writer_plans_test.cpp
+    SOURCES writer/backlog_test.cpp writer/survey_test.cpp writer/writer_lease_test.cpp writer/writer_plans_test.cpp
     LIBRARIES mmm_model)
 mmm_unit_test(model_following_test
     SOURCES following/chores_test.cpp following/following_test.cpp

@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
-#include "lib/model/writer/catch_up.h"
+#include "lib/model/writer/backlog.h"
 #include "lib/model/writer/writer_plans.h"
 
 #include <gtest/gtest.h>

@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
-#include "ocf-agent/vip/sessions.h"
+#include "ocf-agent/vip/leaving_clients.h"
 
 #include "lib/base/background.h"
 #include "lib/base/cat.h"
