@@ -20,10 +20,11 @@ namespace {
 
 constexpr std::chrono::minutes patience{5};
 
-/// The end says what went wrong, the beginning what was tried.
+/// The end says what went wrong, the beginning what was tried. pcs adds a line that says
+/// nothing more.
 std::string last_line(std::string_view text)
 {
-    const auto trimmed = trim(text);
+    const auto trimmed = trim(text.substr(0, text.rfind("\nError: Errors have occurred")));
     return std::string(trimmed.substr(trimmed.rfind('\n') + 1));
 }
 
