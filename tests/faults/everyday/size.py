@@ -44,6 +44,12 @@ def open_transactions_at_a_move(scene):
     assert holds(scene, scene.writer_) == before
 
 
+@scenario(moves=1, lab=LARGE, servers=("mariadb-10.5", "mariadb-11.8", "mysql-5.7", "mysql-8.4"), longest=10)
+def open_transactions_on_other_series(scene):
+    """Transactions of 0.3 s commit at a move on older and newer servers, too."""
+    open_transactions_at_a_move(scene)
+
+
 def delete_slowly(scene, writer, other):
     """The writer needs a moment, and the other master 20 s."""
     scene.sql(writer, "DROP TABLE IF EXISTS app.nokey; CREATE TABLE app.nokey (a INT); INSERT INTO app.nokey VALUES (1);"
