@@ -61,6 +61,7 @@ def fill_log(cluster, writer, megabytes):
     syncs = {node: cluster.sql(node, "SELECT @@sync_relay_log; SET GLOBAL sync_relay_log = 10000") for node in cluster.nodes}
     cluster.run_on(writer, "sh", "-c", f"yes 'UPDATE app.large SET n = n + 1;' 2>/dev/null | head -{megabytes} | mysql", within=600)
     for node in cluster.nodes:
-        cluster.wait_for(f"{node} to have all", lambda n=node: cluster.sql(n, "SELECT MIN(n) FROM app.large") == str(megabytes), 600)
+        cluster.wait_for(f"{node} to have all", lambda n=node: cluster.sql(n, "SHOW TABLES FROM app LIKE 'large'") and
+                         cluster.sql(n, "SELECT MIN(n) FROM app.large") == str(megabytes), 600)
         cluster.sql(node, f"SET GLOBAL sync_relay_log = {syncs[node]}")
         cluster.run_on(node, "sync")
