@@ -70,9 +70,7 @@ void read_blockers(
     }
 }
 
-/// Nothing when a server does not answer, or the candidate does not replicate. The other looks tell
-/// of both.
-std::optional<model::CatchUp> watch_catch_up(
+Result<model::CatchUp> watch_catch_up(
     mysql::CatchUpWatch& watch,
     const mysql::Settings& settings,
     const model::MoveSituation& situation,
@@ -81,13 +79,13 @@ std::optional<model::CatchUp> watch_catch_up(
     const auto writer = mysql::connect_host(settings, situation.writer, deadline);
     const auto candidate = mysql::connect_host(settings, situation.candidate.name, deadline);
     if (!writer || !candidate) {
-        return std::nullopt;
+        return writer ? candidate.error() : writer.error();
     }
     auto seen = watch.look(**writer, **candidate, deadline);
     if (seen && !model::is_near_enough_to_move(*seen)) {
         seen->work = (*candidate)->read_applier_work().value_or({});
     }
-    return seen ? std::optional(*std::move(seen)) : std::nullopt;
+    return seen;
 }
 
 } // namespace
@@ -131,8 +129,10 @@ Result<model::MoveSituation> AgentServers::observe_move(
         read_blockers(settings, situation, deadline);
         if (situation.candidate.facts && situation.others.back().facts) {
             // A time of its own: a list of thousands of sessions may have used up the other.
-            situation.catch_up = watch_catch_up(
+            auto watched = watch_catch_up(
                 catch_up_, settings, situation, Deadline::after(settings.login_timeout()));
+            situation.catch_up_error = watched ? "" : watched.error().message;
+            situation.catch_up = watched ? std::optional(*std::move(watched)) : std::nullopt;
         }
     }
     return situation;

@@ -259,6 +259,13 @@ std::vector<std::string> find_gaps(const MoveSituation& situation)
                 " could not be looked at: ",
                 situation.blockers_error));
     }
+    if (!situation.catch_up_error.empty()) {
+        gaps.push_back(
+            cat("how long ",
+                situation.candidate.name,
+                " needs to catch up could not be measured: ",
+                situation.catch_up_error));
+    }
     return gaps;
 }
 

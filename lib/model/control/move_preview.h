@@ -28,6 +28,7 @@ struct MoveSituation {
     std::string blockers_error; ///< why not
     /// How the candidate keeps up; nothing when one of the two servers did not say.
     std::optional<CatchUp> catch_up;
+    std::string catch_up_error; ///< why not, when both had answered the other questions
     PromotionRules rules;
     std::int64_t max_backlog = 60; ///< seconds
     /// How long a demotion waits for statements and locks before it ends their connections.

@@ -426,6 +426,19 @@ TEST(MoveRole, LeavesTheWriterUntouchedWhenTheCandidateStaysBehind)
     EXPECT_THAT(cluster.calls, IsEmpty());
 }
 
+TEST(MoveRole, SaysWhenTheCandidatesPaceIsUnknown)
+{
+    AFakeCluster cluster;
+    SomeFakeServers servers;
+    servers.situation.now.catch_up_error = "it does not replicate";
+    cluster.on_add = [&] { cluster.now.writer_on("M2").scored("M2", 2000); };
+
+    const auto reply = run(cluster, servers, "move_role writer M2", patience(milliseconds(60000)));
+
+    EXPECT_EQ(
+        reply.error, "how long M2 needs to catch up could not be measured: it does not replicate");
+}
+
 TEST(MoveRole, WarnsInOneLineWhenTheServersCannotBeAsked)
 {
     AFakeCluster cluster;
