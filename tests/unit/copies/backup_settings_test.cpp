@@ -95,7 +95,8 @@ TEST_F(ALinkOfAnotherAccount, LeadsToNothingOfRoots)
     const auto link = root_ + "/theirs/log.000001";
     EXPECT_FALSE(mysql::change_end(link, 0, "changed"));
     EXPECT_FALSE(mysql::copy_log(link, root_ + "/copy"));
-    EXPECT_EQ(mysql::bytes_of(link), "");
+    EXPECT_EQ(mysql::beginning_of(link), "");
+    mysql::look_into(link, [](const db::LogBytes& bytes) { EXPECT_EQ(bytes.size(), 0U); });
     EXPECT_FALSE(write_file(root_ + "/theirs/folder/secret", "changed"));
     EXPECT_FALSE(remove_tree(root_ + "/theirs/folder/secret"));
     EXPECT_FALSE(rename_file(root_ + "/theirs/folder/secret", root_ + "/theirs/taken"));
