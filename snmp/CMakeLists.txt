@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 # What tells monitoring systems of a cluster.
-mmm_library(mmm_snapshots snapshot_reader.cpp)
+mmm_library(mmm_snapshots snapshot_reader.cpp writer_forecast.cpp)
 target_link_libraries(mmm_snapshots PUBLIC mmm_model mmm_cluster_view mmm_config mmm_db Threads::Threads)
 
 mmm_library(mmm_metrics_parts metrics_command_line.cpp)

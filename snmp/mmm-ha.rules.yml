@@ -56,6 +56,18 @@ groups:
           summary: "Nobody could take over if the writer of {{ $labels.resource }} were lost"
           description: "mmm_control why says what is in the way on each host."
 
+      # Unknown is not yes, but one node that knows is enough.
+      - alert: MmmWouldNotSurviveWriterLoss
+        expr: >-
+          max by (resource) (mmm_cluster_survives_writer_loss) == 0
+          and on (resource) max by (resource) (mmm_cluster_has_writer) == 1
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: "The cluster of {{ $labels.resource }} is not known to survive the loss of its writer"
+          description: "mmm_control plan lose says why, and what to do. If that finds nothing, mmm_metrics lacks its account."
+
       - alert: MmmFencingDoesNotWork
         expr: max by (resource) (mmm_cluster_fencing_works) == 0
         for: 2m

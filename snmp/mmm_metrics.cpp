@@ -43,6 +43,7 @@ int run(const MetricsCommand& command)
 {
     auto sources = mmm::monitoring::SnapshotSources::of_environment();
     sources.resource = command.resource;
+    sources.with_forecast = true;
     mmm::monitoring::SnapshotCache cache(
         mmm::monitoring::SnapshotReader(std::move(sources)), command.max_age);
     const auto page = [&cache] { return mmm::model::render_metrics(cache.get(), MMM_VERSION); };

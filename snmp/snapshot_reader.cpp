@@ -115,8 +115,30 @@ model::ClusterSnapshot SnapshotReader::read()
         return blind(roles.error());
     }
     tell_once("cluster", "");
-    return with_backups(model::make_snapshot(
-        *view, *roles, ask_servers(*view, *roles), read_history(roles->database), now));
+    const auto servers = ask_servers(*view, *roles);
+    auto snapshot =
+        model::make_snapshot(*view, *roles, servers, read_history(roles->database), now);
+    if (sources_.with_forecast) {
+        snapshot.writer_loss = foresee(*view, *roles, servers);
+    }
+    return with_backups(std::move(snapshot));
+}
+
+model::Outcome SnapshotReader::foresee(
+    const model::ClusterView& view, const model::MmmView& roles, const model::ServersSeen& servers)
+{
+    if (model::present_writer(roles).empty()) {
+        return model::Outcome::stops;
+    }
+    // A site may do without the monitoring account, and shall not pay for an answer that needs it.
+    if (servers.empty()) {
+        return model::next_writer(view, roles).empty() ? model::Outcome::stops
+                                                       : model::Outcome::unknown;
+    }
+    const auto forecast = forecast_.make(sources_.tools, view, roles, servers);
+    const bool is_unknown = forecast.outcome == model::Outcome::unknown;
+    tell_once("forecast", is_unknown ? to_text(forecast.objections.front()) : "");
+    return forecast.outcome;
 }
 
 model::ServersSeen

@@ -5,6 +5,7 @@
 
 #include "lib/db/connection.h"
 #include "lib/model/monitoring/cluster_snapshot.h"
+#include "snmp/writer_forecast.h"
 
 #include <chrono>
 #include <map>
@@ -13,13 +14,15 @@
 
 namespace mmm::monitoring {
 
-/// Where a snapshot comes from; all but the resource is replaced by tests only.
+/// Where a snapshot comes from; only tests replace the paths.
 struct SnapshotSources {
     std::string resource; ///< database, or its clone; empty for the only one
     std::string tools = "/usr/sbin";
     std::string history_directory = "/var/lib/mmm-ha";
     /// The account that asks the servers: one group [NAME] with a password.
     std::string monitor_file = "/etc/mmm-ha/monitor.cnf";
+    /// Also the forecast for the loss of the writer, which may take 2 s more.
+    bool with_forecast = false;
 
     /// With MMM_PACEMAKER_TOOLS, MMM_HISTORY_DIRECTORY and MMM_MONITOR_FILE of the environment.
     static SnapshotSources of_environment();
@@ -35,11 +38,16 @@ public:
 
 private:
     model::ServersSeen ask_servers(const model::ClusterView& view, const model::MmmView& roles);
+    model::Outcome foresee(
+        const model::ClusterView& view,
+        const model::MmmView& roles,
+        const model::ServersSeen& servers);
     std::vector<model::HistoryEntry> read_history(const std::string& resource);
     std::optional<db::Account> read_account();
     void tell_once(const std::string& about, const std::string& what);
 
     SnapshotSources sources_;
+    WriterForecast forecast_;
     std::map<std::string, std::string> told_;
 };
 

@@ -92,6 +92,20 @@ clone. The name of the cluster itself is accepted as well.
 *plan move_role* _role_ _host_
 	What *move_role* would do, step by step, and what speaks against it. Changes nothing.
 
+*plan lose* [*--json*] [_host_ [_host_]]
+	What would happen if these hosts died now; without a name, each in turn. Tells whether there
+	would be quorum, whom Pacemaker's scheduler would promote, whether the agent's proof would hold,
+	what could be lost, about how long writes would be away, and what to do. Changes nothing. With
+	*--strict* it ends with 1 unless writes are known to go on without a loss.
+
+*drill* [*--kill*|*--fence*] [*--account* _file_] [*--yes*] [*--json*]
+	Moves the writer to the next master and back, while a probe writes through the writer's address.
+	Prints the date, the time without writes and the writes lost. Asks first, unless *--yes* is given,
+	and refuses when the forecast of *plan lose* for the writer is not good.
+
+	*--kill*, typed on the writer's host, kills its server in place of the first move. *--fence*, typed
+	on another host, has the writer's host rebooted by the cluster's fencing.
+
 *history* [*--last* _n_] [*--json*]
 	The writer moves that this node has recorded, newest last: when, from where to where, at whose
 	request, how long nobody could write, what may be missing. Needs no cluster.
@@ -152,6 +166,11 @@ _/var/lib/mmm-ha/mysql-RESOURCE.history_
 _/etc/mmm-ha/credentials.cnf_
 	Passwords with which *move_role* and *plan* ask the servers, as the agent does; see the parameter
 	credentials of *ocf_mmm_mysql*(7).
+
+_/etc/mmm-ha/drill.cnf_
+	The account of the drill's probe, mode 600: [client] with user, password and database, perhaps
+	host, port, ssl-ca, ssl-cert and ssl-key. It needs CREATE, DROP, INSERT, SELECT and UPDATE on the
+	table mmm_drill of that database.
 
 # EXAMPLES
 

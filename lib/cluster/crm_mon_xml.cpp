@@ -242,6 +242,13 @@ void read_sections(const XmlElement& root, model::ClusterStatus& status)
 
 } // namespace
 
+std::vector<model::ResourceInstance> read_instances(const XmlElement& resources)
+{
+    model::ClusterStatus status;
+    read_resources(resources, {}, status);
+    return std::move(status.instances);
+}
+
 Result<model::ClusterStatus> parse_crm_mon(std::string_view xml)
 {
     const auto document = XmlDocument::parse(xml);

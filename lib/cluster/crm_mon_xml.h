@@ -11,8 +11,13 @@
 
 namespace mmm::cluster {
 
+class XmlElement;
+
 /// Reads what "crm_mon --output-as=xml --inactive" printed. What a version leaves out keeps its
 /// default. Errors: malformed_input when it is not XML or not crm_mon's.
 Result<model::ClusterStatus> parse_crm_mon(std::string_view xml);
+
+/// The instances in an element <resources>, which crm_simulate writes in the same way.
+std::vector<model::ResourceInstance> read_instances(const XmlElement& resources);
 
 } // namespace mmm::cluster

@@ -26,5 +26,7 @@ mmm_library(mmm_model
     copies/backup_set.cpp copies/copy_position.cpp copies/copy_way.cpp copies/transfer_look.cpp
     copies/transfer_state.cpp copies/archive_index.cpp copies/archive_line.cpp copies/cluster_restore_plan.cpp
     copies/data_files.cpp copies/log_sorter.cpp copies/logged_transaction.cpp copies/replay_course.cpp copies/restore_plan.cpp
-    monitoring/alert_event.cpp monitoring/cluster_snapshot.cpp monitoring/hook_event.cpp monitoring/metric_text.cpp monitoring/mib_values.cpp)
+    monitoring/alert_event.cpp monitoring/cluster_snapshot.cpp monitoring/hook_event.cpp monitoring/metric_text.cpp monitoring/mib_values.cpp
+    control/remembered_rules.cpp forecast/commit_forecast.cpp forecast/drill_plan.cpp forecast/loss_forecast.cpp
+    forecast/promotion_forecast.cpp forecast/takeover_time.cpp forecast/votes.cpp)
 target_link_libraries(mmm_model PUBLIC mmm_base)

@@ -1,11 +1,12 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 mmm_library(mmm_control_commands
     accept_loss.cpp admin.cpp command_line.cpp commands.cpp history.cpp json_replies.cpp modes.cpp move_role.cpp
-    pacemaker_cluster.cpp preview.cpp replies.cpp watch.cpp why.cpp)
+    pacemaker_cluster.cpp preview.cpp replies.cpp watch.cpp why.cpp
+    drill.cpp plan_lose.cpp rehearsal_replies.cpp rehearsal_words.cpp)
 target_link_libraries(mmm_control_commands PUBLIC mmm_cluster_view mmm_config)
 
 # It asks the servers with the code, and the settings, of the agent.
-add_executable(mmm_control main.cpp agent_servers.cpp)
+add_executable(mmm_control main.cpp agent_servers.cpp live_rehearsal.cpp table_probe.cpp)
 target_link_libraries(mmm_control PRIVATE mmm_control_commands mmm_node)
 target_compile_definitions(mmm_control PRIVATE MMM_VERSION="${PROJECT_VERSION}")
 install(TARGETS mmm_control DESTINATION ${CMAKE_INSTALL_SBINDIR})

@@ -3,8 +3,7 @@
 #include "mmm-compat/mmm_control/agent_servers.h"
 
 #include "lib/base/cat.h"
-#include "lib/model/host/attribute_names.h"
-#include "lib/model/term/terms.h"
+#include "lib/model/control/remembered_rules.h"
 #include "lib/node/configured_settings.h"
 #include "lib/node/observe.h"
 
@@ -21,40 +20,6 @@ find_database(const model::ClusterView& cluster, const model::MmmView& roles)
     const auto& all = cluster.configuration.resources;
     const auto found = std::ranges::find(all, roles.database, &model::ResourceDefinition::id);
     return found == all.end() ? nullptr : &*found;
-}
-
-model::PromotionRules rules_of(
-    const model::ClusterView& cluster, const model::MmmView& roles, const mysql::Settings& settings)
-{
-    model::PromotionRules rules;
-    rules.durability = settings.durability;
-    for (const auto& host : roles.hosts) {
-        rules.hosts.push_back(host.name);
-    }
-    model::Terms terms;
-    for (const auto& node : cluster.status.nodes) {
-        auto record = model::WriterRecord::parse(
-            model::value_of(node.attributes, model::attribute_name("writer", roles.database)));
-        if (record) {
-            terms.recorded.push_back(*std::move(record));
-        }
-    }
-    rules.record = terms.last();
-    rules.events = rules.record ? rules.record->events : std::nullopt;
-    return rules;
-}
-
-/// Hosts that wait for a decision about their extra transactions must not keep the others from
-/// having a writer.
-void mark_quarantined(const model::MmmView& roles, std::vector<model::HostFacts>& hosts)
-{
-    for (auto& host : hosts) {
-        const auto* known = roles.find_host(host.name);
-        host.quarantined = known != nullptr && known->state == model::HostState::awaiting_recovery;
-        if (known != nullptr && !known->bystander.empty()) {
-            host.bystander = known->bystander;
-        }
-    }
 }
 
 void read_blockers(
@@ -105,7 +70,7 @@ Result<model::MoveSituation> AgentServers::observe_move(
         return std::move(accounts).error();
     }
     model::MoveSituation situation;
-    situation.rules = rules_of(cluster, roles, settings);
+    situation.rules = model::remembered_rules(cluster, roles, settings.durability, plan.host).rules;
     situation.max_backlog = settings.rules.max_backlog;
     situation.grace = settings.kill_grace;
     std::vector<std::string> replicas{plan.host};
@@ -119,7 +84,7 @@ Result<model::MoveSituation> AgentServers::observe_move(
     // The writer last: a replica that keeps up could otherwise look as if it were ahead.
     // A silent one must leave time for it.
     auto seen = mysql::observe_hosts(settings, replicas, deadline.within(deadline.remaining() / 2));
-    mark_quarantined(roles, seen);
+    model::add_reports(roles, seen);
     situation.candidate = std::move(seen.front());
     situation.others.assign(
         std::make_move_iterator(seen.begin() + 1), std::make_move_iterator(seen.end()));

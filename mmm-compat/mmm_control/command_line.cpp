@@ -4,6 +4,7 @@
 
 #include "lib/base/cat.h"
 #include "lib/base/text.h"
+#include "mmm-compat/mmm_control/rehearsal_words.h"
 
 #include <algorithm>
 #include <array>
@@ -58,9 +59,13 @@ struct OwnSyntax {
 };
 
 /// What MMM had not, for the second part of the help.
-constexpr std::array<OwnSyntax, 9> own_commands{{
+constexpr std::array<OwnSyntax, 13> own_commands{{
     {"why", "why [<host>]", "tell why the cluster does what it does, and the next step"},
     {"plan", "plan move_role <role> <host>", "tell what a move would do, and what is against it"},
+    {"plan", "plan lose [<host> [<host>]]", "tell what would happen if hosts died now"},
+    {"plan", "plan lose --json [<host>...]", "tell that for programs"},
+    {"drill", "drill [--kill|--fence] [--yes]", "fail over and back, and measure it"},
+    {"drill", "drill --account <file> [--json]", "the same with this account, or for programs"},
     {"history", "history [--last <n>] [--json]", "list the moves of the writer"},
     {"promote", "promote <host>", "tell why <host> does not become the writer"},
     {"promote",
@@ -161,6 +166,12 @@ std::optional<Command> find_own_command(std::string_view name, std::vector<std::
     if (name == "plan" && words.size() == 3 && words.front() == "move_role") {
         words.erase(words.begin());
         return Command{Verb::plan_move_role, std::move(words)};
+    }
+    if (name == "plan" && !words.empty() && words.front() == "lose") {
+        return parse_plan_lose({words.begin() + 1, words.end()});
+    }
+    if (name == "drill") {
+        return parse_drill(words);
     }
     if (name == "promote" && words.size() == 2 && words.front() == accept_loss_option) {
         words.erase(words.begin());

@@ -31,6 +31,10 @@ enum class Verb {
     history,
     why,
     plan_move_role,
+    plan_lose,
+    drill,
+    drill_kill,
+    drill_fence,
     promote,
     promote_accepting_loss
 };
@@ -41,6 +45,7 @@ struct Command {
     std::optional<std::size_t> last = std::nullopt;           ///< history --last N
     bool json = false;                                        ///< history, show and checks --json
     std::optional<std::chrono::seconds> watch = std::nullopt; ///< show --watch [SECONDS]
+    bool yes = false;                                         ///< --yes: nobody is asked
 };
 
 struct CommandLine {

@@ -7,10 +7,12 @@
 #include "lib/model/control/transfer_findings.h"
 #include "mmm-compat/mmm_control/accept_loss.h"
 #include "mmm-compat/mmm_control/admin.h"
+#include "mmm-compat/mmm_control/drill.h"
 #include "mmm-compat/mmm_control/history.h"
 #include "mmm-compat/mmm_control/json_replies.h"
 #include "mmm-compat/mmm_control/modes.h"
 #include "mmm-compat/mmm_control/move_role.h"
+#include "mmm-compat/mmm_control/plan_lose.h"
 #include "mmm-compat/mmm_control/preview.h"
 #include "mmm-compat/mmm_control/watch.h"
 #include "mmm-compat/mmm_control/why.h"
@@ -91,7 +93,7 @@ int strict_status(const Reply& reply)
     if (reply.output.starts_with("Invalid command")) {
         return invalid;
     }
-    return is_refusal(reply.output) ? refused : 0;
+    return is_refusal(reply.output) || reply.is_bad_news ? refused : 0;
 }
 
 Reply blind_reply(const Error& error)
@@ -193,6 +195,12 @@ Reply run_command(const CommandLine& line, const CommandContext& context, const 
         return why(line, cluster, limits);
     case Verb::plan_move_role:
         return plan_move_role(line, context, limits);
+    case Verb::plan_lose:
+        return plan_lose(line, context, limits);
+    case Verb::drill:
+    case Verb::drill_kill:
+    case Verb::drill_fence:
+        return drill(line, context, limits);
     case Verb::promote:
     case Verb::promote_accepting_loss:
         return promote(line, cluster, limits);

@@ -25,12 +25,15 @@ struct Limits {
     std::chrono::milliseconds first_look{1000};
 };
 
+class Rehearsal;
+
 /// What a command may look at and change.
 struct CommandContext {
     ControlCluster& cluster;
     ControlServers& servers;
     std::string history_directory = "/var/lib/mmm-ha";
-    bool terminal = false; ///< an operator looks on, so that a picture may be drawn anew
+    bool terminal = false;          ///< an operator looks on, so that a picture may be drawn anew
+    Rehearsal* rehearsal = nullptr; ///< "plan lose" and "drill" need one
 };
 
 Reply run_command(const CommandLine& line, const CommandContext& context, const Limits& limits);
@@ -45,7 +48,8 @@ struct ClusterLook {
 Result<ClusterLook>
 look_at_cluster(ControlCluster& cluster, const std::string& name, const Limits& limits);
 
-/// The exit status of --strict: 1 for a refusal, 2 for an invalid command, else that of the reply.
+/// The exit status of --strict: 1 for a refusal or bad news, 2 for an invalid command, else that of
+/// the reply.
 int strict_status(const Reply& reply);
 
 /// The reply when nothing can be seen: MMM's sentence when the cluster does not answer, which ends

@@ -44,9 +44,11 @@ _mmm_control_next() {
     move_role:2) case $1 in --force | --now) _mmm_control_hosts ;; esac ;;
     set_ip:0) _mmm_control_addresses ;;
     set_ip:1) _mmm_control_hosts ;;
-    plan:0) echo move_role ;;
-    plan:1) _mmm_control_roles ;;
+    plan:0) echo move_role lose ;;
+    plan:1) if [ "$1" = lose ]; then echo --json; _mmm_control_hosts; else _mmm_control_roles; fi ;;
     plan:2) _mmm_control_hosts ;;
+    plan:3) [ "$2" != --json ] || _mmm_control_hosts ;;
+    drill:*) case ${*: -1} in --account) compgen -f -- "$current" ;; *) echo "--kill --fence --account --yes --json" ;; esac ;;
     promote:0) echo --accept-loss; _mmm_control_hosts ;;
     promote:1) [ "$1" != --accept-loss ] || _mmm_control_hosts ;;
     history:*) case ${*: -1} in --last) ;; *) echo "--last --json" ;; esac ;;
@@ -65,7 +67,7 @@ _mmm_control() {
     local choices
     if [ ${#words[@]} -eq 0 ]; then
         choices="help ping show checks set_online set_offline mode set_active set_manual set_passive move_role set_ip
-            why plan history promote --strict --version --help"
+            why plan drill history promote --strict --version --help"
     else
         choices=$(_mmm_control_next "${words[@]}")
     fi

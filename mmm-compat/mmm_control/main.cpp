@@ -5,6 +5,7 @@
 #include "lib/base/text.h"
 #include "mmm-compat/mmm_control/agent_servers.h"
 #include "mmm-compat/mmm_control/commands.h"
+#include "mmm-compat/mmm_control/live_rehearsal.h"
 #include "mmm-compat/mmm_control/pacemaker_cluster.h"
 
 #include <unistd.h>
@@ -44,7 +45,8 @@ bool changes_something(mmm::control::Verb verb)
     using enum mmm::control::Verb;
     return verb == move_role || verb == move_role_by_force || verb == move_role_now ||
            verb == set_online || verb == set_offline || verb == set_active || verb == set_manual ||
-           verb == set_passive || verb == set_ip || verb == promote_accepting_loss;
+           verb == set_passive || verb == set_ip || verb == promote_accepting_loss ||
+           verb == drill || verb == drill_kill || verb == drill_fence;
 }
 
 void print(FILE* to, const std::string& text)
@@ -73,6 +75,7 @@ int main(int argc, char** argv)
     mmm::control::PacemakerCluster cluster{
         mmm::cluster::PacemakerTools(environment("MMM_PACEMAKER_TOOLS", "/usr/sbin"))};
     mmm::control::AgentServers servers;
+    mmm::control::LiveRehearsal rehearsal(environment("MMM_PACEMAKER_TOOLS", "/usr/sbin"));
     if (line.command && (changes_something(line.command->verb) || line.command->watch)) {
         mmm::control::PacemakerCluster::catch_signals();
     }
@@ -80,7 +83,8 @@ int main(int argc, char** argv)
         .cluster = cluster,
         .servers = servers,
         .history_directory = environment("MMM_HISTORY_DIRECTORY", "/var/lib/mmm-ha"),
-        .terminal = ::isatty(STDOUT_FILENO) == 1};
+        .terminal = ::isatty(STDOUT_FILENO) == 1,
+        .rehearsal = &rehearsal};
     const auto reply = mmm::control::run_command(line, context, read_limits());
     if (!reply.silent) {
         print(stdout, reply.output);

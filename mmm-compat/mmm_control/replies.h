@@ -15,8 +15,9 @@ namespace mmm::control {
 struct Reply {
     std::string output; ///< for stdout, without the line break that main adds to every reply
     int exit_status = 0;
-    std::string error = {}; ///< for stderr, one line; empty for none
-    bool silent = false;    ///< all has been said; not even a line break is missing
+    std::string error = {};   ///< for stderr, one line; empty for none
+    bool silent = false;      ///< all has been said; not even a line break is missing
+    bool is_bad_news = false; ///< no refusal, and yet a failure for --strict
 };
 
 constexpr std::string_view unreachable_reply = "ERROR: Can't connect to monitor daemon!";

@@ -9,6 +9,7 @@ import unittest
 
 from support.cluster import NODES, REPOSITORY, ClusterTest, lab
 from support.documents import Command, is_as_shown, sections
+from support.restores import in_the_long_run
 from support.waiting import patient
 
 PAGE = os.path.join(REPOSITORY, "docs", "runbooks.md")
@@ -63,6 +64,16 @@ class Runbooks(ClusterTest):
 
 
 class TheRunbooks(Runbooks):
+    @in_the_long_run
+    def test_a_drill(self):
+        self.follow("A drill")
+        self.assertIn("failover", self.run_on("M1", "mmm_control", "history", "--last", "2"))
+
+    def lab_an_account_for_the_probe(self):
+        self.sql("M1", "CREATE USER mmm_drill IDENTIFIED BY 'probe'; "
+                       "GRANT CREATE, DROP, INSERT, SELECT, UPDATE ON app.mmm_drill TO mmm_drill")
+        self.run_on("M1", "sh", "-c", "umask 77; printf '[client]\\nuser=mmm_drill\\npassword=probe\\ndatabase=app\\n' >/etc/mmm-ha/drill.cnf")
+
     def test_planned_maintenance_of_a_host(self):
         with self.writes() as run:
             self.follow("Planned maintenance of a host")

@@ -3,7 +3,9 @@
 // Pacemaker's XML, whatever its bytes: reading ends, the hosts of whatever it holds can be listed
 // and explained, and a CIB that is written back without a change still says the same.
 #include "lib/cluster/cib_description.h"
+#include "lib/cluster/corosync_tools.h"
 #include "lib/cluster/crm_mon_xml.h"
+#include "lib/cluster/scheduler.h"
 #include "lib/cluster/tool_time.h"
 #include "lib/model/cluster/host_list.h"
 #include "lib/model/configuration/cluster_difference.h"
@@ -58,6 +60,8 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
     }
     list_all(view);
     write_back(xml);
+    static_cast<void>(cluster::parse_schedule(xml));
+    static_cast<void>(cluster::parse_votes(xml, xml));
     cluster::parse_tool_time(xml);
     return 0;
 }

@@ -29,8 +29,9 @@ ROOMS = {
         "configuration": {"cluster"},
         "mmm_files": {"cluster", "configuration", "host"},
         "copies": {"cluster", "gtid", "server"},
-        "control": {"cluster", "copies", "host", "promotion", "server", "writer"},
-        "monitoring": {"cluster", "control", "history", "host", "server"},
+        "control": {"cluster", "copies", "host", "promotion", "server", "term", "writer"},
+        "forecast": {"cluster", "control", "following", "host", "promotion", "writer"},
+        "monitoring": {"cluster", "control", "forecast", "history", "host", "server"},
     },
     # The actions themselves stand before the rooms, and know all of them.
     "ocf-agent/mysql/": {

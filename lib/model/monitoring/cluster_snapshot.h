@@ -4,6 +4,7 @@
 #pragma once
 
 #include "lib/model/cluster/mmm_view.h"
+#include "lib/model/forecast/outcome.h"
 #include "lib/model/history/move_history.h"
 #include "lib/model/monitoring/backup_times.h"
 #include "lib/model/server/server_facts.h"
@@ -59,6 +60,7 @@ struct ClusterSnapshot {
     std::string writer;      ///< host with the promoted database; empty when there is none
     std::string next_writer; ///< who would take over if the writer were lost; empty for nobody
     bool fencing_works = false;
+    Outcome writer_loss = Outcome::unknown; ///< the forecast for the loss of the writer
     std::vector<SnapshotHost> hosts;
     std::vector<ClusterRole> roles;
     std::vector<SnapshotCheck> checks;

@@ -161,6 +161,31 @@ const std::array cluster_metrics{
             }
         }},
     Metric{
+        "mmm_cluster_survives_writer_loss",
+        "gauge",
+        "",
+        "1 when the cluster is known to survive the loss of its writer's host with all "
+        "acknowledged writes.",
+        [](const Snapshot& seen, Samples& out) {
+            if (seen.reachable) {
+                out.add({}, seen.writer_loss == Outcome::survives ? 1 : 0);
+            }
+        }},
+    Metric{
+        "mmm_cluster_writer_loss_forecast",
+        "gauge",
+        "outcome",
+        "1 for the outcome of that forecast, 0 for the others: survives, loses, unknown, stops.",
+        [](const Snapshot& seen, Samples& out) {
+            for (const auto outcome : all_outcomes) {
+                if (seen.reachable) {
+                    out.add(
+                        {{"outcome", std::string(to_text(outcome))}},
+                        outcome == seen.writer_loss ? 1 : 0);
+                }
+            }
+        }},
+    Metric{
         "mmm_cluster_fencing_works",
         "gauge",
         "",

@@ -197,7 +197,9 @@ class Usage(MmmControlTest):
                 ("move_role --force w", ["writer"]),
                 ("move_role writer M", ["M1", "M2"]),
                 ("set_ip 192.168.0.70 M", ["M1", "M2"]),
-                ("plan ", ["move_role"]),
+                ("plan ", ["move_role", "lose"]),
+                ("plan lose M1 s", ["slave1"]),
+                ("drill --yes --k", ["--kill"]),
                 ("history --last ", []),
                 ("foo ", [])):
             words = " ".join(f"'{word}'" for word in [PROGRAM, *line.split(" ")])

@@ -65,6 +65,25 @@ tests:
             exp_annotations:
               summary: "The database mysql has no writer"
               description: "mmm_control why says who could be it, and what is in the way."
+  - name: a forecast that is not good is told after five minutes, unless one node knows better
+    interval: 1m
+    input_series:
+      - series: 'mmm_cluster_has_writer{resource="mysql",instance="m1"}'
+        values: "1x20"
+      - series: 'mmm_cluster_survives_writer_loss{resource="mysql",instance="m1"}'
+        values: "0x20"
+      - series: 'mmm_cluster_survives_writer_loss{resource="mysql",instance="m2"}'
+        values: "1x9 0x10"
+    alert_rule_test:
+      - eval_time: 14m
+        alertname: MmmWouldNotSurviveWriterLoss
+      - eval_time: 16m
+        alertname: MmmWouldNotSurviveWriterLoss
+        exp_alerts:
+          - exp_labels: {severity: warning, resource: mysql}
+            exp_annotations:
+              summary: "The cluster of mysql is not known to survive the loss of its writer"
+              description: "mmm_control plan lose says why, and what to do. If that finds nothing, mmm_metrics lacks its account."
   - name: quorum is lost when no part of the cluster has it
     interval: 15s
     input_series:

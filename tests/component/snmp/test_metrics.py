@@ -69,6 +69,11 @@ class Printing(MetricsTest):
         self.assertEqual(self.sample(text, "mmm_writer_moves_total"), "2")
         self.assertEqual(self.sample(text, "mmm_last_move_interruption_seconds"), "2.345")
 
+    def test_a_forecast_that_could_not_be_made_is_no_yes(self):
+        text = self.run_it().stdout
+        self.assertEqual(self.sample(text, "mmm_cluster_survives_writer_loss"), "0")
+        self.assertEqual(self.sample(text, 'mmm_cluster_writer_loss_forecast{resource="mysql",outcome="unknown"}'), "1")
+
     def test_tells_of_backups_only_what_the_node_knows(self):
         self.assertNotIn("mmm_last_backup", self.run_it().stdout)
         self.cluster.write("mysql-mysql.backups", "backed_up_at=1797562800\nverified_at=0\n")

@@ -57,6 +57,9 @@ mmm_unit_test(model_control_test
         control/reader_findings_test.cpp control/transfer_findings_test.cpp
     ALONE control/left_behind_test.cpp control/move_plan_test.cpp control/writer_without_address_test.cpp
     LIBRARIES mmm_model)
+mmm_unit_test(model_forecast_test
+    SOURCES forecast/loss_forecast_test.cpp
+    LIBRARIES mmm_model)
 mmm_unit_test(model_copies_test
     SOURCES copies/backup_set_test.cpp copies/copy_position_test.cpp copies/copy_way_test.cpp
         copies/restore_plan_test.cpp copies/transfer_state_test.cpp

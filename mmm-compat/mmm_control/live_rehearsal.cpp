@@ -1,0 +1,197 @@
+// SPDX-FileCopyrightText: mmm-ha contributors
+// SPDX-License-Identifier: GPL-2.0-or-later
+#include "mmm-compat/mmm_control/live_rehearsal.h"
+
+#include "lib/base/cat.h"
+#include "lib/base/errno_text.h"
+#include "lib/base/in_parallel.h"
+#include "lib/base/process_handle.h"
+#include "lib/base/subprocess.h"
+#include "lib/base/text.h"
+#include "lib/cluster/cib_tools.h"
+#include "lib/cluster/corosync_tools.h"
+#include "lib/cluster/scheduler.h"
+#include "lib/node/catch_up_watch.h"
+#include "lib/node/configured_settings.h"
+#include "lib/node/observe.h"
+#include "mmm-compat/mmm_control/table_probe.h"
+
+#include <sys/socket.h>
+#include <unistd.h>
+
+#include <algorithm>
+#include <array>
+#include <csignal>
+#include <cstdio>
+
+namespace mmm::control {
+
+namespace {
+
+/// view_roles() has found the database in this very configuration.
+mysql::Settings settings_in(const model::LossSituation& now)
+{
+    const auto& all = now.cluster.configuration.resources;
+    return mysql::configured_settings(
+        *std::ranges::find(all, now.roles.database, &model::ResourceDefinition::id));
+}
+
+void measure_catch_up(const mysql::Settings& settings, model::LossSituation& now)
+{
+    const auto writer = model::present_writer(now.roles);
+    std::vector<std::pair<std::string, std::optional<model::CatchUp>>> masters;
+    for (const auto& host : now.servers) {
+        if (host.is_master && host.facts && host.name != writer) {
+            masters.emplace_back(host.name, std::nullopt);
+        }
+    }
+    const auto deadline = Deadline::after(settings.check_timeout);
+    for_each_in_parallel(masters, [&](auto& master) {
+        const auto from = mysql::connect_host(settings, writer, deadline);
+        const auto to = mysql::connect_host(settings, master.first, deadline);
+        if (auto seen = from && to ? mysql::CatchUpWatch().look(**from, **to, deadline) : Error{}) {
+            master.second = *std::move(seen);
+        }
+    });
+    for (auto& [name, seen] : masters) {
+        if (seen) {
+            now.times.catch_up[name] = *std::move(seen);
+        }
+    }
+}
+
+void ask_servers(const mysql::Settings& settings, model::LossSituation& now, Deadline deadline)
+{
+    std::vector<std::string> writers;
+    std::vector<std::string> replicas;
+    for (const auto& host : now.roles.hosts) {
+        if (host.running && host.reachable) {
+            (host.promoted ? writers : replicas).push_back(host.name);
+        }
+    }
+    now.servers =
+        mysql::observe_hosts(settings, writers, deadline.within(deadline.remaining() / 2));
+    const auto writer = now.servers.empty() ? std::nullopt : now.servers.front().facts;
+    for (auto& host : mysql::observe_hosts(settings, replicas, deadline)) {
+        // On a busy host the last commits need a moment to reach a healthy replica.
+        const auto patience = deadline.within(std::chrono::milliseconds(500));
+        while (writer && host.facts && host.facts->link && host.facts->link->running() &&
+               !model::has_received(*host.facts, *writer) && !patience.passed()) {
+            constexpr int between_looks_ms = 50;
+            ::poll(nullptr, 0, between_looks_ms);
+            host = mysql::observe_hosts(settings, {host.name}, deadline).front();
+        }
+        now.servers.push_back(std::move(host));
+    }
+    if (writer) {
+        measure_catch_up(settings, now);
+    }
+}
+
+Result<std::string> output_of(const std::vector<std::string>& argv, Deadline deadline)
+{
+    auto output = run_program(argv, deadline);
+    if (!output) {
+        return std::move(output).error();
+    }
+    if (output->exit_status != 0) {
+        const auto lines = split(output->standard_error, "\n");
+        return Error{
+            Errc::tool_failed,
+            cat(argv.front(),
+                " ended with ",
+                output->exit_status,
+                lines.empty() ? "" : cat(": ", lines.front()))};
+    }
+    return std::string(trim(output->standard_output));
+}
+
+} // namespace
+
+model::LossSituation LiveRehearsal::observe(
+    const model::ClusterView& cluster, const model::MmmView& roles, Deadline deadline)
+{
+    model::LossSituation now;
+    now.cluster = cluster;
+    now.roles = roles;
+    cib_ = cluster::CibTools(tools_).read(deadline);
+    now.votes = cib_ ? cluster::read_votes(tools_, *cib_, deadline) : cib_.error();
+    const auto settings = settings_in(now);
+    now.times.notice = cluster::read_notice_time(tools_, deadline);
+    now.times.lease = settings.lease;
+    now.times.acknowledgement_timeout = settings.acknowledgement_timeout;
+    if (const auto accounts = mysql::read_accounts(settings); !accounts) {
+        now.not_asked = accounts.error().message;
+        now.way_to_ask = "type it as root, on a host with a database";
+    } else {
+        ask_servers(settings, now, deadline);
+    }
+    return now;
+}
+
+Result<model::Schedule>
+LiveRehearsal::schedule(const model::LossQuestion& question, Deadline deadline)
+{
+    return cib_ ? cluster::schedule_loss(tools_, *cib_, question, deadline) : cib_.error();
+}
+
+Result<std::string> LiveRehearsal::node_name(Deadline deadline)
+{
+    return output_of({cat(tools_, "/crm_node"), "--name"}, deadline);
+}
+
+Result<std::unique_ptr<WriteProbe>> LiveRehearsal::prepare_probe(
+    const std::string& account_file, const model::LossSituation& now, const model::DrillPlan& plan)
+{
+    const auto writer = std::ranges::find(now.servers, plan.writer, &model::HostFacts::name);
+    if (writer == now.servers.end() || !writer->facts) {
+        return Error{Errc::unreachable, cat("the server of ", plan.writer, " does not answer")};
+    }
+    return prepare_table_probe(account_file, plan.address, settings_in(now).port, *writer);
+}
+
+bool LiveRehearsal::confirm(const std::string& question)
+{
+    const bool has_terminal = ::isatty(STDIN_FILENO) == 1;
+    std::fputs(cat(question, has_terminal ? "\nGo on? [y/n] " : "\n").c_str(), stderr);
+    std::array<char, 16> answer{};
+    return has_terminal && std::fgets(answer.data(), answer.size(), stdin) != nullptr &&
+           parse_boolean(trim(std::string_view(answer.data()))).value_or(false);
+}
+
+// The kernel tells which process is behind the socket; a pid file may be stale.
+Result<> LiveRehearsal::kill_server(const model::LossSituation& now, Deadline deadline)
+{
+    const auto settings = settings_in(now);
+    const auto accounts = mysql::read_accounts(settings);
+    db::Endpoint local;
+    local.socket = settings.socket;
+    auto connection =
+        accounts ? db::Connection::open(local, accounts->agent, deadline) : accounts.error();
+    if (!connection) {
+        return connection.error();
+    }
+    ucred peer{};
+    socklen_t length = sizeof(peer);
+    if (::getsockopt(connection->socket(), SOL_SOCKET, SO_PEERCRED, &peer, &length) != 0) {
+        return system_error("find the server's process");
+    }
+    const auto process = process_handle(peer.pid);
+    const auto open = connection->query("SELECT @@global.read_only = 0 AS is_open");
+    if (!open || open->text(0, "is_open") != "1") {
+        return Error{Errc::conflict, "the server of this host is not the writer any more"};
+    }
+    send_signal(process, SIGKILL);
+    if (!process.valid() || !ends_by(process, deadline)) {
+        return Error{Errc::timeout, cat("the server (pid ", peer.pid, ") has not ended")};
+    }
+    return {};
+}
+
+Result<> LiveRehearsal::fence(const std::string& host, Deadline deadline)
+{
+    const auto done = output_of({cat(tools_, "/stonith_admin"), cat("--reboot=", host)}, deadline);
+    return done ? Result<>() : done.error();
+}
+
+} // namespace mmm::control

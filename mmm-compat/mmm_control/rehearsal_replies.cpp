@@ -1,0 +1,322 @@
+// SPDX-FileCopyrightText: mmm-ha contributors
+// SPDX-License-Identifier: GPL-2.0-or-later
+#include "mmm-compat/mmm_control/rehearsal_replies.h"
+
+#include "lib/base/cat.h"
+#include "lib/base/json_text.h"
+#include "mmm-compat/mmm_control/replies.h"
+
+#include <algorithm>
+
+namespace mmm::control {
+
+namespace {
+
+using model::LossForecast;
+using model::Outcome;
+using model::ProofForecast;
+
+template<typename Range, typename Render>
+std::string json_array_of(const Range& range, Render render)
+{
+    std::vector<std::string> values;
+    values.reserve(range.size());
+    for (const auto& each : range) {
+        values.push_back(render(each));
+    }
+    return cat("[", join(values, ", "), "]");
+}
+
+std::string json_lines(const std::vector<std::string>& lines)
+{
+    return json_array_of(lines, json_text);
+}
+
+std::string json_or_null(const std::string& name)
+{
+    return name.empty() ? "null" : json_text(name);
+}
+
+std::string headline_of(const LossForecast& forecast)
+{
+    const auto where = cat(
+        forecast.writer,
+        forecast.writer == forecast.writer_before ? " would stay the writer" : " would take over");
+    switch (forecast.outcome) {
+    case Outcome::survives:
+        return where;
+    case Outcome::loses:
+        return cat(where, ", and WRITES COULD BE LOST");
+    case Outcome::stops:
+        return "WRITES WOULD STOP";
+    case Outcome::unknown:
+        break;
+    }
+    return "it is NOT KNOWN whether writes would go on";
+}
+
+std::string schedule_in_words(const LossForecast& forecast)
+{
+    if (!forecast.is_scheduled) {
+        return "not known";
+    }
+    const auto fences =
+        forecast.fenced.empty() ? "" : cat("fences ", join(forecast.fenced, " and "), ", ");
+    if (forecast.writer.empty()) {
+        return cat(fences, "leaves no writer");
+    }
+    return forecast.writer == forecast.writer_before
+               ? cat(fences, "leaves the writer on ", forecast.writer)
+               : cat(fences, "promotes ", forecast.writer);
+}
+
+struct ProofWords {
+    std::string_view for_programs;
+    std::string_view for_people;
+};
+
+ProofWords words_of(ProofForecast proof)
+{
+    switch (proof) {
+    case ProofForecast::not_needed:
+        return {"not_needed", "none is needed"};
+    case ProofForecast::holds:
+        return {"holds", "would hold"};
+    case ProofForecast::has_gaps:
+        return {"has_gaps", "would have a gap, which durability=available accepts"};
+    case ProofForecast::refused:
+        return {"refused", "the agent would refuse"};
+    case ProofForecast::unknown:
+        break;
+    }
+    return {"unknown", "not known"};
+}
+
+std::string risk_in_words(const LossForecast& forecast)
+{
+    if (!forecast.at_risk) {
+        return "not known";
+    }
+    if (!forecast.at_risk->empty()) {
+        return join(*forecast.at_risk, "; ");
+    }
+    return forecast.proof == ProofForecast::has_gaps
+               ? "nothing, as long as commits wait for a replica as they do now"
+               : "nothing";
+}
+
+std::string time_in_words(const LossForecast& forecast)
+{
+    if (!forecast.away) {
+        return forecast.outcome == Outcome::stops ? "until a host is back, or an operator acts"
+                                                  : "not known";
+    }
+    const auto& away = *forecast.away;
+    const auto more = join(away.unmeasured, ", and ");
+    if (away.parts.empty()) {
+        return more.empty() ? "no time" : more;
+    }
+    return cat(
+        "about ",
+        std::max(std::chrono::round<std::chrono::seconds>(away.about).count(), std::int64_t{1}),
+        " s (",
+        join(away.parts, ", "),
+        ")",
+        more.empty() ? "" : cat(", and ", more));
+}
+
+std::string forecast_in_words(const LossForecast& forecast)
+{
+    auto text =
+        cat("If ", join(forecast.lost, " and "), " died now, ", headline_of(forecast), ".\n");
+    const auto add = [&text](std::string_view label, const std::string& line) {
+        text += cat("  ", label, ": ", line, "\n");
+    };
+    const auto& votes = forecast.votes;
+    add("votes", votes ? cat(votes->left, " left, ", votes->needed, " needed") : "not known");
+    add("scheduler", schedule_in_words(forecast));
+    if (forecast.proof != ProofForecast::not_needed) {
+        const auto reasons = join(forecast.proof_reasons, "; ");
+        add("proof",
+            cat(words_of(forecast.proof).for_people, reasons.empty() ? "" : ": ", reasons));
+    }
+    add("could be lost", risk_in_words(forecast));
+    add("without writes", time_in_words(forecast));
+    for (const auto& finding : forecast.objections) {
+        add("because", model::to_text(finding));
+    }
+    for (const auto& finding : forecast.warnings) {
+        add("warning", model::to_text(finding));
+    }
+    return text;
+}
+
+std::string finding_as_json(const model::Finding& finding)
+{
+    return cat(
+        R"({"subject": )",
+        json_text(finding.subject),
+        R"(, "cause": )",
+        json_text(finding.cause),
+        R"(, "next": )",
+        json_or_null(finding.next),
+        "}");
+}
+
+std::string forecast_as_json(const LossForecast& forecast)
+{
+    const auto& votes = forecast.votes;
+    const auto& away = forecast.away;
+    return cat(
+        R"({"lost": )",
+        json_lines(forecast.lost),
+        R"(, "outcome": )",
+        json_text(to_text(forecast.outcome)),
+        R"(, "writer_before": )",
+        json_or_null(forecast.writer_before),
+        R"(, "writer": )",
+        json_or_null(forecast.writer),
+        R"(, "quorum": )",
+        !votes ? "null" : (votes->is_quorum() ? "true" : "false"),
+        R"(, "fenced": )",
+        forecast.is_scheduled ? json_lines(forecast.fenced) : "null",
+        R"(, "proof": )",
+        json_text(words_of(forecast.proof).for_programs),
+        R"(, "proof_reasons": )",
+        json_lines(forecast.proof_reasons),
+        R"(, "could_be_lost": )",
+        forecast.at_risk ? json_lines(*forecast.at_risk) : "null",
+        R"(, "without_writes_ms": )",
+        away ? cat(away->about.count()) : "null",
+        R"(, "not_measured": )",
+        away ? json_lines(away->unmeasured) : "[]",
+        R"(, "objections": )",
+        json_array_of(forecast.objections, finding_as_json),
+        R"(, "warnings": )",
+        json_array_of(forecast.warnings, finding_as_json),
+        "}");
+}
+
+std::string writes_in_words(const std::optional<std::uint64_t>& lost)
+{
+    return lost ? cat(*lost, " writes lost") : "not known whether writes were lost";
+}
+
+std::string step_in_words(const model::DrillStep& step, const model::DrillPlan& plan)
+{
+    const auto what =
+        step.what == "return"
+            ? cat("return of ", plan.writer)
+            : cat(step.what, ", ", step.from, " -> ", step.to.empty() ? "nobody" : step.to);
+    return cat(
+        what,
+        ": ",
+        step.without_writes ? cat(step.without_writes->count(), " ms without writes")
+                            : "writes did not come back",
+        ", ",
+        writes_in_words(step.lost));
+}
+
+std::string step_as_json(const model::DrillStep& step)
+{
+    return cat(
+        R"({"step": )",
+        json_text(step.what),
+        R"(, "from": )",
+        json_or_null(step.from),
+        R"(, "to": )",
+        json_or_null(step.to),
+        R"(, "without_writes_ms": )",
+        step.without_writes ? cat(step.without_writes->count()) : "null",
+        R"(, "lost": )",
+        step.lost ? cat(*step.lost) : "null",
+        "}");
+}
+
+} // namespace
+
+std::string forecasts_reply(const std::vector<LossForecast>& forecasts)
+{
+    std::vector<std::string> texts;
+    texts.reserve(forecasts.size());
+    for (const auto& forecast : forecasts) {
+        texts.push_back(forecast_in_words(forecast));
+    }
+    return join(texts, "\n");
+}
+
+std::string forecasts_json(const std::vector<LossForecast>& forecasts)
+{
+    return cat(R"({"forecasts": )", json_array_of(forecasts, forecast_as_json), "}");
+}
+
+std::string
+drill_question(const model::DrillPlan& plan, const LossForecast& forecast, const std::string& probe)
+{
+    const auto blow =
+        plan.kind == model::DrillKind::move
+            ? cat("moves the writer from ", plan.writer, " to ", plan.successor)
+            : cat(plan.kind == model::DrillKind::kill ? "KILLS THE SERVER of the writer "
+                                                      : "FENCES (reboots) the writer's host ",
+                  plan.writer,
+                  ", lets ",
+                  plan.successor,
+                  " take over, waits for ",
+                  plan.writer);
+    return cat(
+        forecast_in_words(forecast),
+        "The drill ",
+        blow,
+        ", and moves it back. Clients lose their connections twice. A probe writes into ",
+        probe,
+        ".");
+}
+
+std::string drill_reply(const model::DrillResult& result)
+{
+    auto text =
+        cat(result.has_passed() ? "OK: " : "ERROR: ",
+            "The drill of ",
+            local_time_and_zone(result.begun_at),
+            result.has_passed() ? " has passed" : " has not passed",
+            ": ",
+            result.acknowledged,
+            " writes acknowledged through ",
+            result.way,
+            ", ",
+            writes_in_words(result.lost()),
+            ".\n");
+    for (const auto& step : result.steps) {
+        text += cat("  ", step_in_words(step, result.plan), "\n");
+    }
+    for (const auto& problem : result.problems) {
+        text += cat("  ", problem, "\n");
+    }
+    return text + (result.writer.empty() ? "  no writer is seen\n"
+                                         : cat("  the writer is ", result.writer, "\n"));
+}
+
+std::string drill_json(const model::DrillResult& result)
+{
+    const auto lost = result.lost();
+    return cat(
+        R"({"passed": )",
+        result.has_passed() ? "true" : "false",
+        R"(, "time": )",
+        result.begun_at,
+        R"(, "way": )",
+        json_text(result.way),
+        R"(, "acknowledged": )",
+        result.acknowledged,
+        R"(, "lost": )",
+        lost ? cat(*lost) : "null",
+        R"(, "steps": )",
+        json_array_of(result.steps, step_as_json),
+        R"(, "writer": )",
+        json_or_null(result.writer),
+        R"(, "problems": )",
+        json_lines(result.problems),
+        "}");
+}
+
+} // namespace mmm::control

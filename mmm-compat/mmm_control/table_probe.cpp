@@ -1,0 +1,312 @@
+// SPDX-FileCopyrightText: mmm-ha contributors
+// SPDX-License-Identifier: GPL-2.0-or-later
+#include "mmm-compat/mmm_control/table_probe.h"
+
+#include "lib/base/cat.h"
+#include "lib/base/clock.h"
+#include "lib/base/text.h"
+#include "lib/config/option_file.h"
+#include "lib/db/connection.h"
+#include "lib/db/grants.h"
+
+#include <pthread.h>
+
+#include <atomic>
+#include <csignal>
+#include <mutex>
+#include <thread>
+#include <utility>
+
+namespace mmm::control {
+
+namespace {
+
+using std::chrono::milliseconds;
+
+constexpr std::string_view probe_table = "mmm_drill";
+/// By this comment a table is known to be a drill's, which may be dropped.
+constexpr std::string_view probe_mark = "made by mmm_control drill";
+
+constexpr int probe_clients = 3;
+constexpr milliseconds between_probe_writes{60};
+/// The least that the client library can wait.
+constexpr milliseconds short_patience{1000};
+constexpr milliseconds long_patience{10000};
+
+struct ProbeLogin {
+    db::Endpoint endpoint;
+    db::Account account;
+    std::string database;
+
+    [[nodiscard]] Result<db::Connection> open(milliseconds patience) const
+    {
+        return db::Connection::open(endpoint, account, Deadline::after(patience));
+    }
+};
+
+std::string quoted_name(std::string_view name)
+{
+    std::string text = "`";
+    for (const char c : name) {
+        text.append(c == '`' ? 2 : 1, c);
+    }
+    return text + "`";
+}
+
+class TableProbe : public WriteProbe {
+public:
+    explicit TableProbe(ProbeLogin login)
+        : login_(std::move(login))
+        , table_(cat(quoted_name(login_.database), ".", probe_table))
+    {
+    }
+
+    TableProbe(const TableProbe&) = delete;
+    TableProbe(TableProbe&&) = delete;
+    TableProbe& operator=(const TableProbe&) = delete;
+    TableProbe& operator=(TableProbe&&) = delete;
+
+    ~TableProbe() override { stop(); }
+
+    [[nodiscard]] std::string way() const override { return login_.endpoint.to_text(); }
+
+    [[nodiscard]] std::string table() const override
+    {
+        return cat(login_.database, ".", probe_table);
+    }
+
+    Result<> start() override
+    {
+        auto connection = login_.open(long_patience);
+        if (auto cleared = connection ? check_leftover(*connection) : connection.error();
+            !cleared) {
+            return cleared;
+        }
+        // Also an account that may not drop the table is found out before there is one.
+        for (const auto& statement :
+             {cat("DROP TABLE IF EXISTS ", table_),
+              cat("CREATE TABLE ",
+                  table_,
+                  " (n BIGINT UNSIGNED PRIMARY KEY) ENGINE=InnoDB COMMENT=",
+                  connection->quoted(probe_mark))}) {
+            if (auto done = connection->execute(statement); !done) {
+                return done;
+            }
+        }
+        // A terminal that has gone must not keep the drill from removing the table.
+        static_cast<void>(std::signal(SIGPIPE, SIG_IGN));
+        for (int client = 0; client < probe_clients; ++client) {
+            clients_.emplace_back([this, client] { write_on(client); });
+        }
+        return {};
+    }
+
+    std::vector<model::ProbeWrite> acknowledged() override
+    {
+        const std::scoped_lock lock(mutex_);
+        return acknowledged_;
+    }
+
+    Result<std::vector<std::uint64_t>> read_rows() override
+    {
+        // FOR UPDATE: a proxy sends that to the writer, and not to a replica that may be behind.
+        auto connection = login_.open(long_patience);
+        const auto rows = connection
+                              ? connection->query(cat("SELECT n FROM ", table_, " FOR UPDATE"))
+                              : connection.error();
+        if (!rows) {
+            return rows.error();
+        }
+        std::vector<std::uint64_t> numbers;
+        for (std::size_t row = 0; row < rows->size(); ++row) {
+            numbers.push_back(parse_number<std::uint64_t>(rows->text(row, "n")).value_or(0));
+        }
+        return numbers;
+    }
+
+    Result<> remove() override
+    {
+        stop();
+        auto connection = login_.open(long_patience);
+        return connection ? connection->execute(cat("DROP TABLE IF EXISTS ", table_))
+                          : connection.error();
+    }
+
+private:
+    Result<> check_leftover(db::Connection& connection) const
+    {
+        const auto found = connection.query(
+            cat("SELECT TABLE_COMMENT AS mark FROM information_schema.TABLES WHERE TABLE_SCHEMA = ",
+                connection.quoted(login_.database),
+                " AND TABLE_NAME = ",
+                connection.quoted(probe_table)));
+        if (!found || found->empty()) {
+            return found ? Result<>() : found.error();
+        }
+        if (found->text(0, "mark") != probe_mark) {
+            return Error{
+                Errc::conflict,
+                cat("there is a table ",
+                    table(),
+                    " that no drill has made. Next: name another database")};
+        }
+        const auto count = [&] {
+            return connection.query(cat("SELECT COUNT(*) AS n FROM ", table_));
+        };
+        const auto before = count();
+        std::this_thread::sleep_for(short_patience);
+        const auto after = before ? count() : before;
+        if (after && after->text(0, "n") != before->text(0, "n")) {
+            return Error{Errc::conflict, "another drill is under way. Next: wait for its end"};
+        }
+        return after ? Result<>() : after.error();
+    }
+
+    /// A number is never tried twice: what became of a write without an answer is unknown.
+    void write_on(int client)
+    {
+        sigset_t all{};
+        ::sigfillset(&all);
+        ::pthread_sigmask(SIG_BLOCK, &all, nullptr);
+        std::this_thread::sleep_for(between_probe_writes * client / probe_clients);
+        Result<db::Connection> connection = Error{};
+        // Each commit that is given up keeps its session, so a probe that stayed impatient would
+        // fill a server whose commits wait.
+        constexpr int most_given_up = 3;
+        int given_up = 0;
+        bool has_waited = false;
+        while (!is_stopping_) {
+            const auto in_vain = Deadline::after(short_patience / 2);
+            if (!connection) {
+                connection = login_.open(given_up < most_given_up ? short_patience : long_patience);
+            }
+            if (connection) {
+                const auto number = ++last_number_;
+                if (connection->execute(cat("INSERT INTO ", table_, " VALUES (", number, ")"))) {
+                    note(number);
+                    given_up = 0;
+                    has_waited = false;
+                } else {
+                    connection = Error{};
+                    given_up += in_vain.passed() ? 1 : 0;
+                }
+            }
+            // Clients that time out together would all try again in the same moment of each second.
+            if (!connection && in_vain.passed() && !std::exchange(has_waited, true)) {
+                std::this_thread::sleep_for(short_patience * client / probe_clients);
+            }
+            std::this_thread::sleep_for(between_probe_writes);
+        }
+    }
+
+    void note(std::uint64_t number)
+    {
+        const std::scoped_lock lock(mutex_);
+        acknowledged_.push_back({number, uptime_ms()});
+    }
+
+    void stop()
+    {
+        is_stopping_ = true;
+        for (auto& client : std::exchange(clients_, {})) {
+            client.join();
+        }
+    }
+
+    ProbeLogin login_;
+    std::string table_;
+    std::atomic<bool> is_stopping_ = false;
+    std::atomic<std::uint64_t> last_number_ = 0;
+    std::mutex mutex_;
+    std::vector<model::ProbeWrite> acknowledged_;
+    std::vector<std::thread> clients_;
+};
+
+Result<ProbeLogin>
+read_probe_login(const std::string& file, const std::string& address, unsigned port)
+{
+    const auto wanted =
+        cat(". Next: write [client] with user=, password= and database= of an account like your "
+            "application's into \"",
+            file,
+            "\", with mode 600");
+    auto groups = config::read_secret_option_file(file);
+    if (!groups) {
+        return Error{groups.error().code, cat(groups.error().message, wanted)};
+    }
+    auto& options = (*groups)["client"];
+    const auto option = [&options](std::string name) {
+        auto value = model::value_of(options, name);
+        std::ranges::replace(name, '-', '_');
+        return value.empty() ? model::value_of(options, name) : value;
+    };
+    ProbeLogin login{{}, {option("user"), option("password")}, option("database")};
+    if (login.account.user.empty() || login.database.empty()) {
+        return Error{Errc::bad_on_this_host, cat("the probe has no user or no database", wanted)};
+    }
+    auto& endpoint = login.endpoint;
+    endpoint.address = option("host").empty() ? address : option("host");
+    endpoint.port =
+        option("port").empty() ? port : parse_number<std::uint16_t>(option("port")).value_or(0);
+    if (endpoint.address.empty() || endpoint.port == 0) {
+        return Error{
+            Errc::bad_on_this_host,
+            cat("the clients' way is not known. Next: write its host= and port= into \"",
+                file,
+                "\"")};
+    }
+    endpoint.tls_ca = option("ssl-ca");
+    endpoint.tls_certificate = option("ssl-cert");
+    endpoint.tls_key = option("ssl-key");
+    endpoint.tls = endpoint.tls_ca.empty() ? db::Tls::preferred : db::Tls::required;
+    return login;
+}
+
+Result<> check_probe_login(const ProbeLogin& login, const model::HostFacts& writer)
+{
+    auto connection = login.open(long_patience);
+    const auto privileges = connection ? db::read_privileges(*connection) : connection.error();
+    const auto server =
+        privileges ? connection->query(
+                         "SELECT @@global.server_id AS id, @@global.read_only = 0 AS is_open")
+                   : privileges.error();
+    if (!server) {
+        return server.error();
+    }
+    if (const auto mighty = model::privilege_beyond_read_only(*privileges); !mighty.empty()) {
+        return Error{
+            Errc::refused,
+            cat("with ",
+                mighty,
+                " the account ",
+                login.account.user,
+                " could write to a closed server. Next: take one like your application's")};
+    }
+    if (server->text(0, "id") != cat(writer.facts->identity.server_id) ||
+        server->text(0, "is_open") != "1") {
+        return Error{
+            Errc::refused,
+            cat(login.endpoint.to_text(),
+                " does not lead to the writer ",
+                writer.name,
+                ". Next: correct host= and port=")};
+    }
+    return {};
+}
+
+} // namespace
+
+Result<std::unique_ptr<WriteProbe>> prepare_table_probe(
+    const std::string& account_file,
+    const std::string& address,
+    unsigned port,
+    const model::HostFacts& writer)
+{
+    auto login = read_probe_login(account_file, address, port);
+    if (auto usable = login ? check_probe_login(*login, writer) : login.error(); !usable) {
+        return std::move(usable).error();
+    }
+    return std::unique_ptr<WriteProbe>(std::make_unique<TableProbe>(*std::move(login)));
+}
+
+} // namespace mmm::control

@@ -1,0 +1,325 @@
+# SPDX-FileCopyrightText: mmm-ha contributors
+# SPDX-License-Identifier: GPL-2.0-or-later
+"""What `mmm_control plan lose` and the metric say of a state, against what happens when the hosts then lose their power.
+The usual run has a good and a bad state; MMM_EVERYTHING=1 all of them, on both servers."""
+import concurrent.futures
+import contextlib
+import json
+import os
+import re
+import secrets
+import time
+
+from faults.outsider import outsider, password
+from faults.promise import becomes_a_bystander, change_link
+from faults.scene import Scene
+from support.cluster import WRITER_IP, ClusterTest, LabError
+from support.restores import in_the_long_run
+from support.waiting import patient
+
+RATE = 30
+# Hosts are lost again and again here, which is no flapping.
+STEADY = ("--param", "flap_count=0")
+AS_THE_UNIT = ("setpriv", "--reuid=nobody", "--regid=haclient", "--clear-groups", "--bounding-set=-all", "--no-new-privs")
+# As long as a takeover needs, from when the cluster has missed the host.
+STILL_SECONDS = 3
+
+
+class Forecasts(ClusterTest):
+    """A test brings a state about, notes with `self.undo` how it ends, and calls `holds`."""
+
+    server = "mariadb-10.11"
+
+    def setUp(self):
+        is_new = type(self).broken
+        super().setUp()
+        self.scene = Scene(os.environ["LAB"], self.server, self.folder, 0, self.nodes)
+        self.wait_until_whole()
+        self.first, self.other = self.scene.writer_, self.scene.other = self.masters()
+        if is_new:
+            self.let_the_metrics_in()
+        self.undoing = []
+        self.wait_for("a good forecast to begin with", lambda: self.forecast(self.first)["outcome"] == "survives", 60)
+        stack = contextlib.ExitStack()
+        self.addCleanup(stack.close)
+        self.run_of_writes = self.scene.run = stack.enter_context(self.writes(RATE))
+
+    def let_the_metrics_in(self):
+        secret = secrets.token_hex(12)
+        right = "SLAVE MONITOR" if self.scene.is_mariadb else "REPLICATION CLIENT"
+        self.sql(self.first, f"CREATE USER mmm_monitor IDENTIFIED BY '{secret}'; GRANT {right} ON *.* TO mmm_monitor")
+        for node in self.nodes:
+            self.scene.shell(node, f"printf '[mmm_monitor]\\npassword={secret}\\n' | "
+                                   "install -m 640 -g haclient /dev/stdin /etc/mmm-ha/monitor.cnf")
+
+    def forecast(self, *lost):
+        [found] = json.loads(self.run_on(self.first, "mmm_control", "plan", "lose", "--json", *lost))["forecasts"]
+        return found
+
+    def metric(self):
+        text = self.run_on(self.first, *AS_THE_UNIT, "mmm_metrics")
+        outcome = re.search(r'mmm_cluster_writer_loss_forecast\{.*outcome="(\w+)"} 1', text)[1]
+        self.assertIn(f'mmm_cluster_survives_writer_loss{{resource="mysql"}} {int(outcome == "survives")}\n', text)
+        return outcome
+
+    def undo(self, step):
+        self.undoing.append(step)
+
+    def types(self, command, undo=None):
+        """The undoing is typed on a host that is left."""
+        self.run_on(self.first, *command.split())
+        if undo:
+            self.undo(lambda: self.run_on(self.member(), "env", "MMM_MOVE_TIMEOUT=1", *undo.split()))
+
+    def holds(self, outcome, *lost, says=""):
+        """The forecast is this outcome with these words, and so is what happens. Afterwards the cluster is whole again."""
+        forecast = None
+
+        def as_expected():
+            nonlocal forecast
+            forecast = self.forecast(*lost)
+            return forecast["outcome"] == outcome and says in json.dumps(forecast)
+        try:
+            self.wait_for(f"the forecast {outcome} with {says!r}", as_expected)
+        except LabError as error:
+            raise LabError(f"{error}: {forecast}") from error
+        if lost == (self.first,):
+            self.wait_for(f"the metric {outcome}", lambda: self.metric() == outcome, 10)
+        self.say(self.run_on(self.first, "mmm_control", "plan", "lose", *lost))
+        told_before = self.times_told(forecast)
+        began = time.time()
+        with concurrent.futures.ThreadPoolExecutor() as pool:
+            list(pool.map(lambda node: self.scene.power(node, "off"), lost))
+        for node in lost:
+            self.wait(f"node={node}:offline")
+        if outcome == "stops":
+            self.writes_stop(forecast, told_before)
+        else:
+            self.writes_come_back(forecast, began)
+        self.mend(lost, forecast)
+
+    def times_told(self, forecast):
+        """How often the agent has logged the beginning of the refusal that is foreseen."""
+        refused = forecast["proof"] == "refused"
+        return self.lab("logs", forecast["writer"]).count(forecast["proof_reasons"][0][:50]) if refused else 0
+
+    def writes_stop(self, forecast, told_before):
+        if forecast["proof"] == "refused":
+            self.wait_for("the foreseen refusal in the log", lambda: self.times_told(forecast) > told_before, 60)
+        if not forecast["quorum"]:
+            self.wait("no-writer")
+        since = time.time()
+        self.scene.stays(patient(STILL_SECONDS), "no write", lambda: self.run_of_writes.acknowledged()[-1] < since)
+        self.say("really: writes stopped")
+
+    def writes_come_back(self, forecast, began):
+        writer = forecast["writer"]
+        self.wait(f"writer={writer}", 90)
+        self.scene.writes_go_on()
+        away, foreseen = self.run_of_writes.interruption(began), forecast["without_writes_ms"]
+        self.run_of_writes.stop()
+        try:
+            told = self.lab("verify", "--log", self.run_of_writes.log, "--nodes", writer)
+        except LabError as error:
+            told = str(error)
+        missing = int(re.findall(r"acknowledged \d+, lost (\d+), duplicated 0", told)[-1])
+        self.say(f"really: {writer} writes after {away:.0f} ms (foreseen: {foreseen}), {missing} lost")
+        self.assertEqual(missing > 0, forecast["outcome"] == "loses")
+        self.assertGreater(away, foreseen / 3)
+        self.assertLess(away, patient(foreseen + (15000 if len(forecast["not_measured"]) > len(forecast["fenced"]) else 4000)))
+
+    def mend(self, lost, forecast):
+        self.run_of_writes.stop()
+        for step in reversed(self.undoing):
+            step()
+        for node in lost:
+            if forecast["quorum"]:  # else the fencing that is on its way ends what has just booted
+                self.wait(f"node={node}:fenced")
+            self.scene.power(node, "on")
+        for node in self.nodes:
+            self.scene.wait_back(node, 180)
+        self.scene.rebuild_kept_apart()
+
+    def slave_in_standby(self):
+        self.types("pcs node standby slave1", undo="pcs node unstandby slave1")
+        self.wait("mysqld=slave1:down")
+
+    def cut_replication_of(self, node, *others):
+        self.cut_replication(node, *others)
+        self.undo(lambda: self.heal_replication(node))
+
+
+class Lossless(Forecasts):
+    lab_arguments = ("--durability", "lossless", *STEADY)
+
+    def test_the_writer_of_a_healthy_cluster(self):
+        everyone = self.run_on("slave1", "mmm_control", "--strict", "plan", "lose")
+        self.assertEqual(re.findall(r"^If (\S+) died now, (.*)\.$", everyone, re.MULTILINE), [
+            (self.first, f"{self.other} would take over"), (self.other, f"{self.first} would stay the writer"),
+            ("slave1", f"{self.first} would stay the writer")])
+        self.holds("survives", self.first, says='"proof": "holds"')
+
+    def test_the_writer_in_manual_mode(self):
+        self.types("mmm_control set_manual", undo="mmm_control set_active")
+        with self.assertRaisesRegex(LabError, "exit 1"):
+            self.run_on("slave1", "mmm_control", "--strict", "plan", "lose", self.first)
+        self.holds("stops", self.first, says="mmm_control set_active")
+
+    @in_the_long_run
+    def test_the_other_master(self):
+        self.holds("survives", self.other)
+
+    @in_the_long_run
+    def test_the_slave(self):
+        self.holds("survives", "slave1")
+
+    @in_the_long_run
+    def test_the_writer_and_the_slave(self):
+        self.holds("stops", self.first, "slave1", says="no quorum")
+
+    @in_the_long_run
+    def test_both_replicas(self):
+        self.holds("stops", self.other, "slave1", says="no quorum")
+
+    @in_the_long_run
+    def test_the_writer_while_the_slave_is_off(self):
+        self.scene.power("slave1", "off")
+        self.wait("node=slave1:fenced")
+        self.undo(lambda: self.scene.power("slave1", "on"))
+        self.holds("stops", self.first, says="no quorum")
+
+    @in_the_long_run
+    def test_the_writer_in_passive_mode(self):
+        self.types("mmm_control set_passive", undo="mmm_control set_active")
+        self.holds("stops", self.first, says="PASSIVE")
+
+    @in_the_long_run
+    def test_the_writer_while_the_other_master_is_set_offline(self):
+        self.types(f"mmm_control set_offline {self.other}", undo=f"mmm_control set_online {self.other}")
+        self.holds("stops", self.first, says=f"mmm_control set_online {self.other}")
+
+    @in_the_long_run
+    def test_the_writer_while_its_address_is_banned_from_the_other_master(self):
+        self.types(f"pcs resource ban writer {self.other}", undo=f"pcs resource clear writer {self.other}")
+        self.holds("stops", self.first, says="pcs constraint")
+
+    @in_the_long_run
+    def test_the_writer_while_the_fencing_device_is_disabled(self):
+        self.types("pcs stonith disable power", undo="pcs stonith enable power")
+        self.holds("stops", self.first, says="no enabled device")
+
+    @in_the_long_run
+    def test_the_writer_while_fencing_is_off(self):
+        self.types("pcs property set stonith-enabled=false", undo="pcs property set stonith-enabled=true")
+        self.holds("survives", self.first, says="fencing is off")
+
+    @in_the_long_run
+    def test_the_writer_while_the_slave_is_in_standby(self):
+        self.slave_in_standby()
+        self.holds("stops", self.first, says="would wait for a replica")
+
+    @in_the_long_run
+    def test_the_other_master_while_the_slave_is_delayed(self):
+        change_link(self.scene, "slave1", "MASTER_DELAY=3600")
+        self.undo(lambda: change_link(self.scene, "slave1", "MASTER_DELAY=0"))
+        becomes_a_bystander(self.scene, "delayed by 3600 s")
+        self.holds("stops", self.other, says="slave1 is a bystander")
+
+    @in_the_long_run
+    def test_the_other_master_while_the_slave_is_stopped_by_hand(self):
+        self.scene.replica_sql("slave1", "STOP REPLICA")
+        self.holds("survives", self.other, says="started its receiver")
+
+    @in_the_long_run
+    def test_the_writer_while_the_other_master_receives_nothing(self):
+        self.cut_replication_of(self.first, self.other)
+        self.scene.writes_for(2)
+        self.holds("survives", self.first)
+
+    @in_the_long_run
+    def test_the_writer_while_the_other_master_applies_nothing(self):
+        self.scene.replica_sql(self.other, "STOP REPLICA SQL_THREAD")
+        self.scene.writes_for(2)
+        self.holds("survives", self.first, says="to apply what it lacks")
+
+    @in_the_long_run
+    def test_the_writer_while_the_other_master_filters(self):
+        set_filter = "SET GLOBAL replicate_ignore_table='app.audit'" if self.scene.is_mariadb else \
+            "CHANGE REPLICATION FILTER REPLICATE_IGNORE_TABLE=(app.audit)"
+        self.sql(self.other, f"STOP SLAVE; {set_filter}; START SLAVE")  # the restart after the refusal ends it
+        self.undo(lambda: self.wait_for("a server without the filter", lambda: self.lacks_filter(self.other), 90))
+        self.holds("stops", self.first, says="may lack acknowledged rows")
+
+    def lacks_filter(self, node):
+        with contextlib.suppress(LabError):
+            return "app.audit" not in self.sql(node, "SHOW SLAVE STATUS\\G")
+        return False
+
+    @in_the_long_run
+    def test_the_writer_while_a_stranger_acknowledges(self):
+        with outsider(self.scene) as stranger:
+            log, position = self.sql(self.first, "SHOW MASTER STATUS").split()[:2]
+            stranger.sql(f"CHANGE MASTER TO MASTER_HOST='{WRITER_IP}', MASTER_USER='mmm_replication', MASTER_LOG_FILE='{log}', "
+                         f"MASTER_PASSWORD='{password(self.scene, 'mmm_replication')}', MASTER_LOG_POS={position}, "
+                         f"{'MASTER_USE_GTID=no' if self.scene.is_mariadb else 'MASTER_SSL=1'}; START REPLICA IO_THREAD")
+            self.undo(lambda: stranger.sql("STOP REPLICA"))
+            self.holds("stops", self.first, says="a replica outside the cluster")
+
+
+@in_the_long_run
+class Available(Forecasts):
+    lab_arguments = STEADY
+
+    def test_the_writer_of_a_healthy_cluster(self):
+        self.holds("survives", self.first, says='"proof": "has_gaps"')
+
+    def test_the_writer_while_the_slave_is_in_standby(self):
+        self.slave_in_standby()
+        self.holds("survives", self.first, says="would go on without a replica")
+
+    def test_the_other_master_while_the_slave_is_in_standby(self):
+        self.slave_in_standby()
+        self.holds("survives", self.other, says="would go on without a replica")
+
+    def test_the_writer_while_it_goes_on_alone(self):
+        self.cut_replication_of(self.first, self.other, "slave1")
+        self.scene.writes_for(3)
+        self.holds("loses", self.first, says="transactions now")
+
+
+@in_the_long_run
+class WithAQuorumDevice(Forecasts):
+    nodes = ("M1", "M2")
+    lab_arguments = ("--nodes", "M1,M2", "--third-vote", "device", *STEADY)
+
+    def test_the_writer(self):
+        self.holds("survives", self.first, says="the quorum device decides")
+
+    def test_the_other_master_while_the_device_is_off(self):
+        self.scene.power("arbiter", "off")
+        self.undo(lambda: self.scene.power("arbiter", "on"))
+        self.holds("stops", self.other, says="no quorum")
+
+
+@in_the_long_run
+class OfFiveHosts(Forecasts):
+    nodes = ("M1", "M2", "slave1", "slave2", "slave3")
+    lab_arguments = ("--durability", "lossless", "--nodes", ",".join(nodes), *STEADY)
+
+    def test_the_writer_and_a_slave(self):
+        self.holds("stops", self.first, "slave2", says="slave2 does not answer and may hold")
+
+    def test_two_slaves(self):
+        self.holds("survives", "slave1", "slave2")
+
+
+@in_the_long_run
+class LosslessOnMysql(Lossless):
+    server = "mysql-8.0"
+    lab_arguments = (*Lossless.lab_arguments, "--server", server)
+
+
+@in_the_long_run
+class AvailableOnMysql(Available):
+    server = "mysql-8.0"
+    lab_arguments = (*Available.lab_arguments, "--server", server)
