@@ -44,6 +44,9 @@ int run(const MetricsCommand& command)
     auto sources = mmm::monitoring::SnapshotSources::of_environment();
     sources.resource = command.resource;
     sources.with_forecast = true;
+    if (command.kind == Kind::write_file) {
+        sources.schedule_file = command.file + ".schedule";
+    }
     mmm::monitoring::SnapshotCache cache(
         mmm::monitoring::SnapshotReader(std::move(sources)), command.max_age);
     const auto page = [&cache] { return mmm::model::render_metrics(cache.get(), MMM_VERSION); };

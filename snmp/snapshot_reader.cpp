@@ -88,6 +88,7 @@ SnapshotSources SnapshotSources::of_environment()
 
 SnapshotReader::SnapshotReader(SnapshotSources sources)
     : sources_(std::move(sources))
+    , forecast_(sources_.tools, sources_.schedule_file)
 {
 }
 
@@ -135,7 +136,7 @@ model::Outcome SnapshotReader::foresee(
         return model::next_writer(view, roles).empty() ? model::Outcome::stops
                                                        : model::Outcome::unknown;
     }
-    const auto forecast = forecast_.make(sources_.tools, view, roles, servers);
+    const auto forecast = forecast_.make(view, roles, servers);
     const bool is_unknown = forecast.outcome == model::Outcome::unknown;
     tell_once("forecast", is_unknown ? to_text(forecast.objections.front()) : "");
     return forecast.outcome;

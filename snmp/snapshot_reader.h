@@ -23,6 +23,7 @@ struct SnapshotSources {
     std::string monitor_file = "/etc/mmm-ha/monitor.cnf";
     /// Also the forecast for the loss of the writer, which may take 2 s more.
     bool with_forecast = false;
+    std::string schedule_file; ///< keeps the scheduler's answer between runs; empty for none
 
     /// With MMM_PACEMAKER_TOOLS, MMM_HISTORY_DIRECTORY and MMM_MONITOR_FILE of the environment.
     static SnapshotSources of_environment();

@@ -3,9 +3,12 @@
 #include "snmp/writer_forecast.h"
 
 #include "lib/base/cat.h"
+#include "lib/base/clock.h"
+#include "lib/base/whole_file.h"
 #include "lib/cluster/cib_tools.h"
 #include "lib/cluster/corosync_tools.h"
 #include "lib/cluster/scheduler.h"
+#include "snmp/public_file.h"
 
 #include <utility>
 
@@ -14,8 +17,8 @@ namespace mmm::monitoring {
 namespace {
 
 constexpr std::chrono::milliseconds forecast_budget{2000};
-/// Rules with dates, and failures that expire, change the answer without a change of the CIB.
-constexpr std::chrono::seconds schedule_lasts{60};
+/// Rules with dates change the answer without a change of the CIB.
+constexpr std::chrono::seconds schedule_lasts{300};
 
 std::vector<model::HostFacts>
 facts_of_hosts(const model::MmmView& roles, const model::ServersSeen& servers)
@@ -39,41 +42,48 @@ facts_of_hosts(const model::MmmView& roles, const model::ServersSeen& servers)
 } // namespace
 
 model::LossForecast WriterForecast::make(
-    const std::string& tools,
-    const model::ClusterView& view,
-    const model::MmmView& roles,
-    const model::ServersSeen& servers)
+    const model::ClusterView& view, const model::MmmView& roles, const model::ServersSeen& servers)
 {
     const auto deadline = Deadline::after(forecast_budget);
-    const auto cib = cluster::CibTools(tools).read(deadline);
+    const auto cib = cluster::CibTools(tools_).read(deadline);
     model::LossSituation now;
     now.cluster = view;
     now.roles = roles;
-    now.votes = cib ? cluster::read_votes(tools, *cib, deadline) : cib.error();
+    now.votes = cib ? cluster::read_votes(tools_, *cib, deadline) : cib.error();
     now.servers = facts_of_hosts(roles, servers);
     const std::vector lost{model::present_writer(roles)};
     return model::forecast_loss(
         now,
         lost,
-        cib ? schedule(tools, *cib, model::question_of_loss(now, lost), deadline) : cib.error(),
+        cib ? schedule(*cib, model::question_of_loss(now, lost), deadline) : cib.error(),
         [](std::int64_t seconds) { return cat("@", seconds); });
 }
 
 Result<model::Schedule> WriterForecast::schedule(
-    const std::string& tools,
-    const std::string& cib,
-    const model::LossQuestion& question,
-    Deadline deadline)
+    const std::string& cib, const model::LossQuestion& question, Deadline deadline)
 {
-    const auto now = std::chrono::steady_clock::now();
-    if (last_ && last_->cib == cib && last_->question == question && now < last_->until) {
-        return last_->schedule;
+    // The first tag of a CIB has its version, which each change raises.
+    const auto asked =
+        cat(cib.substr(0, cib.find('>')),
+            " ",
+            join(question.failing, ","),
+            question.quorate ? " quorate " : " inquorate ",
+            wall_clock() / schedule_lasts.count(),
+            "\n");
+    if (memo_.empty() && !memo_file_.empty()) {
+        memo_ = read_whole_file(memo_file_);
     }
-    auto answer = cluster::schedule_loss(tools, cib, question, deadline);
-    if (answer) {
-        last_ = Answer{cib, question, now + schedule_lasts, *answer};
+    if (!memo_.starts_with(asked)) {
+        const auto xml = cluster::simulate_loss(tools_, cib, question, deadline);
+        if (!xml) {
+            return xml.error();
+        }
+        memo_ = asked + *xml;
+        if (!memo_file_.empty()) { // without the file the next run only takes longer
+            static_cast<void>(replace_public_file(memo_file_, memo_));
+        }
     }
-    return answer;
+    return cluster::parse_schedule(std::string_view(memo_).substr(asked.size()));
 }
 
 } // namespace mmm::monitoring

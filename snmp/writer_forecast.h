@@ -8,37 +8,35 @@
 #include "lib/model/forecast/loss_forecast.h"
 #include "lib/model/monitoring/cluster_snapshot.h"
 
-#include <chrono>
-#include <optional>
 #include <string>
+#include <utility>
 
 namespace mmm::monitoring {
 
 class WriterForecast {
 public:
-    /// `tools` is the directory of Pacemaker's and Corosync's programs. Asks no server again.
+    /// `tools` is the directory of Pacemaker's and Corosync's programs. The scheduler is by far the
+    /// dearest part, so its last answer is kept while the CIB stays the same; also in `memo_file`
+    /// for the next process, unless that is empty.
+    WriterForecast(std::string tools, std::string memo_file)
+        : tools_(std::move(tools))
+        , memo_file_(std::move(memo_file))
+    {
+    }
+
+    /// Asks no server again.
     model::LossForecast make(
-        const std::string& tools,
         const model::ClusterView& view,
         const model::MmmView& roles,
         const model::ServersSeen& servers);
 
 private:
-    /// The scheduler is the dearest part, and gives the same answer to the same question.
-    struct Answer {
-        std::string cib;
-        model::LossQuestion question;
-        std::chrono::steady_clock::time_point until;
-        model::Schedule schedule;
-    };
+    Result<model::Schedule>
+    schedule(const std::string& cib, const model::LossQuestion& question, Deadline deadline);
 
-    Result<model::Schedule> schedule(
-        const std::string& tools,
-        const std::string& cib,
-        const model::LossQuestion& question,
-        Deadline deadline);
-
-    std::optional<Answer> last_;
+    std::string tools_;
+    std::string memo_file_;
+    std::string memo_; ///< a line that tells the question, and the answer
 };
 
 } // namespace mmm::monitoring

@@ -25,7 +25,8 @@ at 127.0.0.1:9867. Both are off until you enable them.
 	The database resource, or its clone. Needed when the cluster has several.
 
 *--output* _FILE_
-	Writes the metrics into the file, readable by all.
+	Writes the metrics into the file, readable by all. _FILE_.schedule keeps the last answer of Pacemaker's scheduler for the
+	next run.
 
 *--listen* _ADDRESS:PORT_
 	Serves http://ADDRESS:PORT/metrics until it is ended. The address must be of the loopback interface: nobody is asked who

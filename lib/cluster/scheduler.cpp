@@ -10,7 +10,7 @@
 
 namespace mmm::cluster {
 
-Result<model::Schedule> schedule_loss(
+Result<std::string> simulate_loss(
     const std::string& tools,
     std::string_view cib,
     const model::LossQuestion& question,
@@ -42,20 +42,19 @@ Result<model::Schedule> schedule_loss(
                 output->exit_status,
                 lines.empty() ? "" : cat(": ", trim(lines.front())))};
     }
-    auto schedule = parse_schedule(output->standard_output);
-    return schedule ? std::move(schedule) : std::move(schedule).error().during(purpose);
+    return std::move(output->standard_output);
 }
 
 Result<model::Schedule> parse_schedule(std::string_view xml)
 {
     const auto document = XmlDocument::parse(xml);
     if (!document) {
-        return document.error();
+        return Error(document.error()).during("could not read what crm_simulate said");
     }
     const auto revised = document->root().child("revised_cluster_status");
     const auto resources = revised ? revised->child("resources") : std::nullopt;
     if (!resources) {
-        return Error{Errc::malformed_input, "not the result of a simulation"};
+        return Error{Errc::malformed_input, "crm_simulate has told no result"};
     }
     model::Schedule schedule{.fenced = {}, .instances = read_instances(*resources)};
     if (const auto transition = document->root().child("transition")) {

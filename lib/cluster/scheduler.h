@@ -12,9 +12,9 @@
 
 namespace mmm::cluster {
 
-/// What the cluster of `cib` would do. `tools` is the directory of Pacemaker's programs.
-/// Errors: missing_software, timeout, tool_failed, malformed_input.
-Result<model::Schedule> schedule_loss(
+/// What the cluster of `cib` would do, as XML for parse_schedule(). `tools` is the directory of
+/// Pacemaker's programs. Errors: missing_software, timeout, tool_failed.
+Result<std::string> simulate_loss(
     const std::string& tools,
     std::string_view cib,
     const model::LossQuestion& question,

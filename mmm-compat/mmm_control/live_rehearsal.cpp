@@ -132,7 +132,8 @@ model::LossSituation LiveRehearsal::observe(
 Result<model::Schedule>
 LiveRehearsal::schedule(const model::LossQuestion& question, Deadline deadline)
 {
-    return cib_ ? cluster::schedule_loss(tools_, *cib_, question, deadline) : cib_.error();
+    const auto xml = cib_ ? cluster::simulate_loss(tools_, *cib_, question, deadline) : cib_;
+    return xml ? cluster::parse_schedule(*xml) : xml.error();
 }
 
 Result<std::string> LiveRehearsal::node_name(Deadline deadline)

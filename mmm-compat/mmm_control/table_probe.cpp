@@ -29,6 +29,8 @@ constexpr std::string_view probe_mark = "made by mmm_control drill";
 
 constexpr int probe_clients = 3;
 constexpr milliseconds between_probe_writes{60};
+constexpr int spare_clients = 12;
+constexpr milliseconds between_spares{100};
 /// The least that the client library can wait.
 constexpr milliseconds short_patience{1000};
 constexpr milliseconds long_patience{10000};
@@ -96,7 +98,10 @@ public:
         // A terminal that has gone must not keep the drill from removing the table.
         static_cast<void>(std::signal(SIGPIPE, SIG_IGN));
         for (int client = 0; client < probe_clients; ++client) {
-            clients_.emplace_back([this, client] { write_on(client); });
+            in_background(&TableProbe::write_on, client);
+        }
+        for (int spare = 0; spare < spare_clients; ++spare) {
+            in_background(&TableProbe::stand_in, spare);
         }
         return {};
     }
@@ -162,47 +167,71 @@ private:
         return after ? Result<>() : after.error();
     }
 
+    enum class Attempt { acknowledged, failed, given_up };
+
     /// A number is never tried twice: what became of a write without an answer is unknown.
+    Attempt write_once(Result<db::Connection>& connection, milliseconds patience)
+    {
+        if (!connection) {
+            connection = login_.open(patience);
+        }
+        if (!connection) {
+            return Attempt::failed;
+        }
+        const auto number = ++last_number_;
+        const auto in_vain = Deadline::after(short_patience / 2);
+        if (!connection->execute(cat("INSERT INTO ", table_, " VALUES (", number, ")"))) {
+            connection = Error{};
+            return in_vain.passed() ? Attempt::given_up : Attempt::failed;
+        }
+        const std::scoped_lock lock(mutex_);
+        last_acknowledged_ms_ = uptime_ms();
+        acknowledged_.push_back({number, last_acknowledged_ms_});
+        return Attempt::acknowledged;
+    }
+
+    /// A commit that is given up keeps its session, so a client that stayed impatient would fill a
+    /// server whose commits wait.
     void write_on(int client)
     {
-        sigset_t all{};
-        ::sigfillset(&all);
-        ::pthread_sigmask(SIG_BLOCK, &all, nullptr);
         std::this_thread::sleep_for(between_probe_writes * client / probe_clients);
         Result<db::Connection> connection = Error{};
-        // Each commit that is given up keeps its session, so a probe that stayed impatient would
-        // fill a server whose commits wait.
         constexpr int most_given_up = 3;
-        int given_up = 0;
-        bool has_waited = false;
-        while (!is_stopping_) {
-            const auto in_vain = Deadline::after(short_patience / 2);
-            if (!connection) {
-                connection = login_.open(given_up < most_given_up ? short_patience : long_patience);
-            }
-            if (connection) {
-                const auto number = ++last_number_;
-                if (connection->execute(cat("INSERT INTO ", table_, " VALUES (", number, ")"))) {
-                    note(number);
-                    given_up = 0;
-                    has_waited = false;
-                } else {
-                    connection = Error{};
-                    given_up += in_vain.passed() ? 1 : 0;
-                }
-            }
-            // Clients that time out together would all try again in the same moment of each second.
-            if (!connection && in_vain.passed() && !std::exchange(has_waited, true)) {
-                std::this_thread::sleep_for(short_patience * client / probe_clients);
-            }
-            std::this_thread::sleep_for(between_probe_writes);
+        for (int given_up = 0; !is_stopping_; std::this_thread::sleep_for(between_probe_writes)) {
+            const auto attempt =
+                write_once(connection, given_up < most_given_up ? short_patience : long_patience);
+            given_up = attempt == Attempt::acknowledged ? 0 : given_up;
+            given_up += attempt == Attempt::given_up ? 1 : 0;
         }
     }
 
-    void note(std::uint64_t number)
+    /// The clients may all hang for a second on connections that lead nowhere any more. Meanwhile
+    /// the spares try in turn, so that the end of the pause is seen in time.
+    void stand_in(int spare)
     {
-        const std::scoped_lock lock(mutex_);
-        acknowledged_.push_back({number, uptime_ms()});
+        std::int64_t given_up_in = -1;
+        for (; !is_stopping_; std::this_thread::sleep_for(between_spares * 2 / 3)) {
+            const std::int64_t pause_began = last_acknowledged_ms_;
+            const auto turn = (uptime_ms() - pause_began) / between_spares.count();
+            if (pause_began != 0 && pause_began != given_up_in && turn > 0 &&
+                turn % spare_clients == spare) {
+                Result<db::Connection> connection = Error{};
+                if (write_once(connection, short_patience) == Attempt::given_up) {
+                    given_up_in = pause_began;
+                }
+            }
+        }
+    }
+
+    /// Signals are for the command's own thread.
+    void in_background(void (TableProbe::*work)(int), int number)
+    {
+        clients_.emplace_back([this, work, number] {
+            sigset_t all{};
+            ::sigfillset(&all);
+            ::pthread_sigmask(SIG_BLOCK, &all, nullptr);
+            (this->*work)(number);
+        });
     }
 
     void stop()
@@ -217,6 +246,7 @@ private:
     std::string table_;
     std::atomic<bool> is_stopping_ = false;
     std::atomic<std::uint64_t> last_number_ = 0;
+    std::atomic<std::int64_t> last_acknowledged_ms_ = 0;
     std::mutex mutex_;
     std::vector<model::ProbeWrite> acknowledged_;
     std::vector<std::thread> clients_;

@@ -55,7 +55,7 @@ class Drills(ClusterTest):
         self.wait_for("no failed action", lambda: "Failed Resource" not in self.run_on("slave1", "crm_mon", "-1"))
 
     def passes(self, option, node, steps):
-        """The drill's figure is that of a client outside, give or take a time-out of either."""
+        """The drill's figure is about that of a client outside."""
         with self.writes(RATE) as run:
             began = time.time()
             result = json.loads(self.drill("--yes", "--json", *option, node=node))
@@ -64,7 +64,7 @@ class Drills(ClusterTest):
         self.assertEqual((result["passed"], result["lost"], result["problems"]), (True, 0, []))
         self.assertEqual([(step["step"], step["from"], step["to"]) for step in result["steps"]], steps)
         self.assertAlmostEqual(result["time"], began, delta=patient(30))
-        self.assertAlmostEqual(max(step["without_writes_ms"] for step in result["steps"]), outside, delta=patient(1500))
+        self.assertAlmostEqual(max(step["without_writes_ms"] for step in result["steps"]), outside, delta=patient(400))
         self.assert_nothing_is_left(self.first)
         self.assert_nothing_lost(run)
 

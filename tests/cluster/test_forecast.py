@@ -166,6 +166,16 @@ class Lossless(Forecasts):
         self.holds("stops", self.first, says="mmm_control set_active")
 
     @in_the_long_run
+    def test_a_forecast_that_is_killed_leaves_nothing(self):
+        def traces():
+            return self.scene.shell("slave1", "cibadmin --query --scope configuration; find /var/lib/pacemaker /tmp -maxdepth 2 -name 'shadow*'")
+        before = traces()
+        self.scene.shell("slave1", "mmm_control plan lose & until scheduler=$(pgrep -P $! -x crm_simulate); do kill -0 $! || exit 1; done; "
+                                   "kill -KILL $! $scheduler || true")
+        self.assertEqual(traces(), before)
+        self.assertEqual(self.forecast(self.first)["outcome"], "survives")
+
+    @in_the_long_run
     def test_the_other_master(self):
         self.holds("survives", self.other)
 
@@ -228,7 +238,8 @@ class Lossless(Forecasts):
     @in_the_long_run
     def test_the_other_master_while_the_slave_is_stopped_by_hand(self):
         self.scene.replica_sql("slave1", "STOP REPLICA")
-        self.holds("survives", self.other, says="started its receiver")
+        self.undo(lambda: self.scene.replica_sql("slave1", "START REPLICA"))
+        self.holds("stops", self.other, says="slave1 is stopped")
 
     @in_the_long_run
     def test_the_writer_while_the_other_master_receives_nothing(self):
@@ -299,6 +310,24 @@ class WithAQuorumDevice(Forecasts):
         self.scene.power("arbiter", "off")
         self.undo(lambda: self.scene.power("arbiter", "on"))
         self.holds("stops", self.other, says="no quorum")
+
+
+@in_the_long_run
+class WithAVoter(Forecasts):
+    nodes = ("M1", "M2")
+    lab_arguments = ("--nodes", "M1,M2", "--third-vote", "voter", *STEADY)
+
+    def test_the_voter(self):
+        self.holds("survives", "arbiter")
+
+
+@in_the_long_run
+class WithoutGtid(Forecasts):
+    server = "mysql-8.0"
+    lab_arguments = ("--durability", "lossless", "--server", server, "--my-cnf", "gtid_mode=OFF", "--my-cnf", "relay_log_recovery=1", *STEADY)
+
+    def test_the_writer(self):
+        self.holds("survives", self.first, says='"proof": "holds"')
 
 
 @in_the_long_run

@@ -132,6 +132,21 @@ class WritingAFile(MetricsTest):
             self.assertIn("mmm_cluster_reachable", file.read())
         self.assertEqual([name for name in os.listdir(self.cluster.folder) if name.endswith(".new")], [])
 
+    def test_asks_the_scheduler_again_only_when_the_cib_has_changed(self):
+        def simulations():
+            self.run_it("--output", self.cluster.path("mmm_ha.prom"))
+            with open(self.cluster.path("calls"), encoding="utf-8") as file:
+                return file.read().split().count("crm_simulate")
+        self.cluster.write("monitor.cnf", "[mmm_monitor]\npassword=S3cret\n", 0o640)
+        self.cluster.change("status", "192.168.0.", "127.0.0.")
+        self.cluster.install("crm_simulate", "echo '<pacemaker-result/>'")
+        self.cluster.install("cibadmin", 'if [ "$*" = --query ]; then cat "$here/cib"; else cat "$here/configuration"; fi')
+        self.cluster.write("cib", '<cib num_updates="1"/>')
+        before = [simulations() for _ in range(4)][-1]
+        self.assertIn(before, (1, 2))  # an answer may have expired meanwhile
+        self.cluster.write("cib", '<cib num_updates="2"/>')
+        self.assertEqual(simulations(), before + 1)
+
     def test_says_when_it_cannot(self):
         done = self.run_it("--output=" + self.cluster.path("missing/mmm_ha.prom"))
         self.assertEqual(done.returncode, 1)
