@@ -24,7 +24,8 @@ std::vector<std::string> nodes_to_lose(const ClusterLook& look)
     }
     std::ranges::sort(names);
     const auto writer = model::present_writer(look.roles);
-    std::ranges::stable_partition(names, [&](const std::string& name) { return name == writer; });
+    std::stable_partition(
+        names.begin(), names.end(), [&](const std::string& name) { return name == writer; });
     return names;
 }
 

@@ -39,6 +39,7 @@ class Forecasts(ClusterTest):
         if is_new:
             self.let_the_metrics_in()
         self.undoing = []
+        self.asker = self.first
         self.wait_for("a good forecast to begin with", lambda: self.forecast(self.first)["outcome"] == "survives", 60)
         stack = contextlib.ExitStack()
         self.addCleanup(stack.close)
@@ -53,11 +54,11 @@ class Forecasts(ClusterTest):
                                    "install -m 640 -g haclient /dev/stdin /etc/mmm-ha/monitor.cnf")
 
     def forecast(self, *lost):
-        [found] = json.loads(self.run_on(self.first, "mmm_control", "plan", "lose", "--json", *lost))["forecasts"]
+        [found] = json.loads(self.run_on(self.asker, "mmm_control", "plan", "lose", "--json", *lost))["forecasts"]
         return found
 
     def metric(self):
-        text = self.run_on(self.first, *AS_THE_UNIT, "mmm_metrics")
+        text = self.run_on(self.asker, *AS_THE_UNIT, "mmm_metrics")
         outcome = re.search(r'mmm_cluster_writer_loss_forecast\{.*outcome="(\w+)"} 1', text)[1]
         self.assertIn(f'mmm_cluster_survives_writer_loss{{resource="mysql"}} {int(outcome == "survives")}\n', text)
         return outcome
@@ -85,7 +86,7 @@ class Forecasts(ClusterTest):
             raise LabError(f"{error}: {forecast}") from error
         if lost == (self.first,):
             self.wait_for(f"the metric {outcome}", lambda: self.metric() == outcome, 10)
-        self.say(self.run_on(self.first, "mmm_control", "plan", "lose", *lost))
+        self.say(self.run_on(self.asker, "mmm_control", "plan", "lose", *lost))
         told_before = self.times_told(forecast)
         began = time.time()
         with concurrent.futures.ThreadPoolExecutor() as pool:
@@ -143,10 +144,6 @@ class Forecasts(ClusterTest):
     def slave_in_standby(self):
         self.types("pcs node standby slave1", undo="pcs node unstandby slave1")
         self.wait("mysqld=slave1:down")
-
-    def cut_replication_of(self, node, *others):
-        self.cut_replication(node, *others)
-        self.undo(lambda: self.heal_replication(node))
 
 
 class Lossless(Forecasts):
@@ -243,8 +240,10 @@ class Lossless(Forecasts):
 
     @in_the_long_run
     def test_the_writer_while_the_other_master_receives_nothing(self):
-        self.cut_replication_of(self.first, self.other)
+        self.cut_replication(self.first, self.other)  # ends with the writer's power
         self.scene.writes_for(2)
+        self.assertEqual(self.forecast(self.first)["outcome"], "unknown")  # the writer's host cannot ask the other master
+        self.asker = "slave1"
         self.holds("survives", self.first)
 
     @in_the_long_run
@@ -293,7 +292,13 @@ class Available(Forecasts):
         self.holds("survives", self.other, says="would go on without a replica")
 
     def test_the_writer_while_it_goes_on_alone(self):
-        self.cut_replication_of(self.first, self.other, "slave1")
+        def is_alone():
+            """An agent starts its replica again as long as a commit waits for one."""
+            waits = self.sql(self.first, "SHOW STATUS LIKE 'Rpl_semi_sync_master_status'").endswith("ON")
+            for node in (self.other, "slave1"):
+                self.scene.replica_sql(node, "STOP REPLICA IO_THREAD")
+            return not waits
+        self.wait_for("a writer whose commits wait for nobody", is_alone)
         self.scene.writes_for(3)
         self.holds("loses", self.first, says="transactions now")
 
