@@ -56,7 +56,7 @@ class Drills(ClusterTest):
 
     def passes(self, option, node, steps):
         """The drill's figure is about that of a client outside."""
-        with self.writes(RATE) as run:
+        with self.writes(RATE, patience_ms=1000) as run:
             began = time.time()
             result = json.loads(self.drill("--yes", "--json", *option, node=node))
             outside = run.interruption(began)
@@ -64,7 +64,9 @@ class Drills(ClusterTest):
         self.assertEqual((result["passed"], result["lost"], result["problems"]), (True, 0, []))
         self.assertEqual([(step["step"], step["from"], step["to"]) for step in result["steps"]], steps)
         self.assertAlmostEqual(result["time"], began, delta=patient(30))
-        self.assertAlmostEqual(max(step["without_writes_ms"] for step in result["steps"]), outside, delta=patient(400))
+        longest = max(step["without_writes_ms"] for step in result["steps"])
+        self.assertLess(longest, outside + patient(500))
+        self.assertGreater(longest, outside - patient(1500))  # that client may wait for a time-out
         self.assert_nothing_is_left(self.first)
         self.assert_nothing_lost(run)
 
@@ -88,6 +90,8 @@ class Drills(ClusterTest):
         self.assertIn(f"The drill moves the writer from {self.first} to {self.other}, and moves it back.", done.stderr)
         return done.stdout
 
+
+class Planned(Drills):
     def test_moves_there_and_back(self):
         self.passes([], self.first, [("move", self.first, self.other), ("move", self.other, self.first)])
 
@@ -115,7 +119,9 @@ class Drills(ClusterTest):
         self.assertEqual(self.run_on("slave1", "mmm_control", "history"), moves)
         self.assert_nothing_is_left(self.first)
 
-    @in_the_long_run
+
+@in_the_long_run
+class Rough(Drills):
     def test_asks_at_a_terminal(self):
         told = self.answered("y")
         self.say(told)
@@ -126,13 +132,11 @@ class Drills(ClusterTest):
     def steps_of_a_failover(self, blow):
         return [(blow, self.first, self.other), ("return", self.other, self.other), ("move", self.other, self.first)]
 
-    @in_the_long_run
     def test_kills_the_server(self):
         server = self.run_on(self.first, "cat", "/run/mysqld/mysqld.pid")
         self.passes(["--kill"], self.first, self.steps_of_a_failover("kill"))
         self.assertNotEqual(self.run_on(self.first, "cat", "/run/mysqld/mysqld.pid"), server)
 
-    @in_the_long_run
     def test_fences_the_host(self):
         self.run_on(self.first, "touch", "/run/before-the-drill")
         self.passes(["--fence"], self.other, self.steps_of_a_failover("fence"))
@@ -150,19 +154,15 @@ class Drills(ClusterTest):
         self.assert_nothing_is_left(re.search(r"the writer is (\S+)", told)[1])
         self.assert_nothing_lost(run)
 
-    @in_the_long_run
     def test_is_interrupted_in_a_move(self):
         self.is_interrupted("slave1", until="moving the writer")
 
-    @in_the_long_run
     def test_is_interrupted_after_the_kill(self):
         self.is_interrupted(self.first, "--kill", until="killing")
 
-    @in_the_long_run
     def test_is_interrupted_while_it_fences(self):
         self.is_interrupted("slave1", "--fence", until="fencing")
 
-    @in_the_long_run
     def test_is_killed_and_typed_again(self):
         _, send = self.begun("slave1", until="moving the writer")
         self.wait(f"writer={self.other}")
@@ -175,5 +175,5 @@ class Drills(ClusterTest):
 
 
 @in_the_long_run
-class DrillsOnMysql(Drills):
+class OnMysql(Planned, Rough):
     lab_arguments = (*Drills.lab_arguments, "--server", "mysql-8.0")

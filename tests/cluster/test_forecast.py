@@ -162,7 +162,11 @@ class Lossless(Forecasts):
             self.run_on("slave1", "mmm_control", "--strict", "plan", "lose", self.first)
         self.holds("stops", self.first, says="mmm_control set_active")
 
-    @in_the_long_run
+
+@in_the_long_run
+class MoreOfLossless(Forecasts):
+    lab_arguments = Lossless.lab_arguments
+
     def test_a_forecast_that_is_killed_leaves_nothing(self):
         def traces():
             return self.scene.shell("slave1", "cibadmin --query --scope configuration; find /var/lib/pacemaker /tmp -maxdepth 2 -name 'shadow*'")
@@ -172,73 +176,59 @@ class Lossless(Forecasts):
         self.assertEqual(traces(), before)
         self.assertEqual(self.forecast(self.first)["outcome"], "survives")
 
-    @in_the_long_run
     def test_the_other_master(self):
         self.holds("survives", self.other)
 
-    @in_the_long_run
     def test_the_slave(self):
         self.holds("survives", "slave1")
 
-    @in_the_long_run
     def test_the_writer_and_the_slave(self):
         self.holds("stops", self.first, "slave1", says="no quorum")
 
-    @in_the_long_run
     def test_both_replicas(self):
         self.holds("stops", self.other, "slave1", says="no quorum")
 
-    @in_the_long_run
     def test_the_writer_while_the_slave_is_off(self):
         self.scene.power("slave1", "off")
         self.wait("node=slave1:fenced")
         self.undo(lambda: self.scene.power("slave1", "on"))
         self.holds("stops", self.first, says="no quorum")
 
-    @in_the_long_run
     def test_the_writer_in_passive_mode(self):
         self.types("mmm_control set_passive", undo="mmm_control set_active")
         self.holds("stops", self.first, says="PASSIVE")
 
-    @in_the_long_run
     def test_the_writer_while_the_other_master_is_set_offline(self):
         self.types(f"mmm_control set_offline {self.other}", undo=f"mmm_control set_online {self.other}")
         self.holds("stops", self.first, says=f"mmm_control set_online {self.other}")
 
-    @in_the_long_run
     def test_the_writer_while_its_address_is_banned_from_the_other_master(self):
         self.types(f"pcs resource ban writer {self.other}", undo=f"pcs resource clear writer {self.other}")
         self.holds("stops", self.first, says="pcs constraint")
 
-    @in_the_long_run
     def test_the_writer_while_the_fencing_device_is_disabled(self):
         self.types("pcs stonith disable power", undo="pcs stonith enable power")
         self.holds("stops", self.first, says="no enabled device")
 
-    @in_the_long_run
     def test_the_writer_while_fencing_is_off(self):
         self.types("pcs property set stonith-enabled=false", undo="pcs property set stonith-enabled=true")
         self.holds("survives", self.first, says="fencing is off")
 
-    @in_the_long_run
     def test_the_writer_while_the_slave_is_in_standby(self):
         self.slave_in_standby()
         self.holds("stops", self.first, says="would wait for a replica")
 
-    @in_the_long_run
     def test_the_other_master_while_the_slave_is_delayed(self):
         change_link(self.scene, "slave1", "MASTER_DELAY=3600")
         self.undo(lambda: change_link(self.scene, "slave1", "MASTER_DELAY=0"))
         becomes_a_bystander(self.scene, "delayed by 3600 s")
         self.holds("stops", self.other, says="slave1 is a bystander")
 
-    @in_the_long_run
     def test_the_other_master_while_the_slave_is_stopped_by_hand(self):
         self.scene.replica_sql("slave1", "STOP REPLICA")
         self.undo(lambda: self.scene.replica_sql("slave1", "START REPLICA"))
         self.holds("stops", self.other, says="slave1 is stopped")
 
-    @in_the_long_run
     def test_the_writer_while_the_other_master_receives_nothing(self):
         self.cut_replication(self.first, self.other)  # ends with the writer's power
         self.scene.writes_for(2)
@@ -246,13 +236,11 @@ class Lossless(Forecasts):
         self.asker = "slave1"
         self.holds("survives", self.first)
 
-    @in_the_long_run
     def test_the_writer_while_the_other_master_applies_nothing(self):
         self.scene.replica_sql(self.other, "STOP REPLICA SQL_THREAD")
         self.scene.writes_for(2)
         self.holds("survives", self.first, says="to apply what it lacks")
 
-    @in_the_long_run
     def test_the_writer_while_the_other_master_filters(self):
         set_filter = "SET GLOBAL replicate_ignore_table='app.audit'" if self.scene.is_mariadb else \
             "CHANGE REPLICATION FILTER REPLICATE_IGNORE_TABLE=(app.audit)"
@@ -265,7 +253,6 @@ class Lossless(Forecasts):
             return "app.audit" not in self.sql(node, "SHOW SLAVE STATUS\\G")
         return False
 
-    @in_the_long_run
     def test_the_writer_while_a_stranger_acknowledges(self):
         with outsider(self.scene) as stranger:
             log, position = self.sql(self.first, "SHOW MASTER STATUS").split()[:2]
@@ -348,7 +335,7 @@ class OfFiveHosts(Forecasts):
 
 
 @in_the_long_run
-class LosslessOnMysql(Lossless):
+class LosslessOnMysql(Lossless, MoreOfLossless):
     server = "mysql-8.0"
     lab_arguments = (*Lossless.lab_arguments, "--server", server)
 
