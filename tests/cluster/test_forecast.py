@@ -11,7 +11,7 @@ import secrets
 import time
 
 from faults.outsider import outsider, password
-from faults.promise import becomes_a_bystander, change_link
+from faults.promise import acknowledging_replicas, becomes_a_bystander, change_link
 from faults.scene import Scene
 from support.cluster import WRITER_IP, ClusterTest, LabError
 from support.restores import in_the_long_run
@@ -281,7 +281,7 @@ class Available(Forecasts):
     def test_the_writer_while_it_goes_on_alone(self):
         def is_alone():
             """An agent starts its replica again as long as a commit waits for one."""
-            waits = self.sql(self.first, "SHOW STATUS LIKE 'Rpl_semi_sync_master_status'").endswith("ON")
+            waits = acknowledging_replicas(self.scene) > 0
             for node in (self.other, "slave1"):
                 self.scene.replica_sql(node, "STOP REPLICA IO_THREAD")
             return not waits
