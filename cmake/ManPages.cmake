@@ -31,7 +31,7 @@ foreach(agent ${agents})
     endif()
 endforeach()
 
-foreach(program mmm_clone mmm_backup mmm_restore mmm_control mmm_config mmm_mond mmm_health mmm_agentx mmm_alert mmm_metrics)
+foreach(program mmm_clone mmm_backup mmm_restore mmm_site mmm_control mmm_config mmm_mond mmm_health mmm_agentx mmm_alert mmm_metrics)
     if(MMM_SCDOC)
         set(page ${PROJECT_SOURCE_DIR}/docs/man/${program}.8.scd)
         # By the first line man knows that there are tables.

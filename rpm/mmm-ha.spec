@@ -242,12 +242,15 @@ install -p -m 644 docs/*.md %{buildroot}%{_docdir}/%{name}/docs
 %{_sbindir}/mmm_backup
 %{_sbindir}/mmm_clone
 %{_sbindir}/mmm_restore
+%{_sbindir}/mmm_site
 %{_datadir}/bash-completion/completions/mmm_backup
 %{_datadir}/bash-completion/completions/mmm_clone
 %{_datadir}/bash-completion/completions/mmm_restore
+%{_datadir}/bash-completion/completions/mmm_site
 %{_mandir}/man8/mmm_backup.8*
 %{_mandir}/man8/mmm_clone.8*
 %{_mandir}/man8/mmm_restore.8*
+%{_mandir}/man8/mmm_site.8*
 %{_unitdir}/mmm-archive-logs.service
 %{_unitdir}/mmm-archive-logs.timer
 

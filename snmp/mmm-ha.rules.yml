@@ -37,7 +37,7 @@ groups:
           description: "Nothing is promoted or moved, and the writer closes itself. Bring nodes back."
 
       - alert: MmmNoWriter
-        expr: max by (resource) (mmm_cluster_has_writer) == 0
+        expr: max by (resource) (mmm_cluster_has_writer) == 0 unless on (resource) mmm_cluster_standby
         for: 30s
         labels:
           severity: critical

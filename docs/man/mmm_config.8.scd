@@ -58,6 +58,12 @@ that everybody may read or write are refused.
 	*--quorum-device*, *--voter* _NAME=ADDRESS_
 		A third vote for an even number of hosts: a machine with *corosync-qnetd*(8), or a node without a database.
 
+	*--source* _HOST_[:_PORT_]
+		The cluster is a standby of this server (*mmm_site*(8)), and its servers get ids from 101 on.
+
+	*--without-gtid*
+		That server is MySQL with gtid_mode=OFF, and so are the cluster's.
+
 	*--watchdog* _DEVICE_
 		Fencing by sbd without a disk, in place of fencing devices. It needs three votes.
 

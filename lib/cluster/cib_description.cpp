@@ -181,6 +181,13 @@ void read_constraints(const XmlElement& constraints, ClusterDescription& into)
                 .with = element.text("with-rsc"),
                 .with_role = role_of(element.text("with-rsc-role")),
                 .score = element.text("score", "INFINITY")});
+        } else if (element.name() == "rsc_ticket" && element.attribute("rsc")) {
+            into.constraints.emplace_back(model::TicketSpec{
+                .id = element.text("id"),
+                .ticket = element.text("ticket"),
+                .resource = element.text("rsc"),
+                .role = element.text("rsc-role"),
+                .loss_policy = element.text("loss-policy", "stop")});
         } else if (element.name() == "rsc_order" && element.attribute("first")) {
             const auto first_action = element.text("first-action", "start");
             into.constraints.emplace_back(model::OrderingSpec{

@@ -230,6 +230,11 @@ void read_sections(const XmlElement& root, model::ClusterStatus& status)
     if (const auto history = root.child("node_history")) {
         read_history(*history, status);
     }
+    if (const auto tickets = root.child("tickets")) {
+        for (const auto& ticket : tickets->children("ticket")) {
+            status.tickets[ticket.text("id")] = ticket.text("status") == "granted";
+        }
+    }
     if (const auto bans = root.child("bans")) {
         for (const auto& ban : bans->children("ban")) {
             status.bans.push_back(read_ban(ban));

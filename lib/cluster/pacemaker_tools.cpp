@@ -376,6 +376,29 @@ PacemakerTools::read_cluster_option(std::string_view name, Deadline deadline) co
         deadline);
 }
 
+Result<bool> PacemakerTools::has_ticket(std::string_view ticket, Deadline deadline) const
+{
+    const auto granted = query(
+        Call{
+            .tool = "crm_ticket",
+            .options = {cat("--ticket=", ticket), "--get-attr=granted", "--default=false"},
+            .purpose = cat("read the ticket ", ticket)},
+        deadline);
+    return granted ? Result(parse_boolean(*granted).value_or(false)) : granted.error();
+}
+
+Result<>
+PacemakerTools::set_ticket(std::string_view ticket, bool is_granted, Deadline deadline) const
+{
+    const auto done = run(
+        Call{
+            .tool = "crm_ticket",
+            .options = {cat("--ticket=", ticket), is_granted ? "--grant" : "--revoke", "--force"},
+            .purpose = cat(is_granted ? "grant" : "revoke", " the ticket ", ticket)},
+        deadline);
+    return done ? Result<>() : done.error();
+}
+
 Result<> PacemakerTools::delete_permanent_attribute(
     std::string_view name, std::string_view node, Deadline deadline) const
 {

@@ -123,6 +123,13 @@ public:
     [[nodiscard]] std::optional<std::map<std::string, int, std::less<>>>
     read_promotion_scores(std::string_view resource, Deadline deadline) const;
 
+    /// Whether the cluster has the ticket. It forgets its tickets when all of its nodes stop.
+    [[nodiscard]] Result<bool> has_ticket(std::string_view ticket, Deadline deadline) const;
+
+    /// Grants or revokes it.
+    [[nodiscard]] Result<>
+    set_ticket(std::string_view ticket, bool is_granted, Deadline deadline) const;
+
     /// An option of the whole cluster ("maintenance-mode"); empty when it is not set.
     [[nodiscard]] Result<std::string>
     read_cluster_option(std::string_view name, Deadline deadline) const;

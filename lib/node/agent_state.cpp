@@ -116,6 +116,7 @@ void parse_watches(const StateValues& values, AgentState& state)
     state.writer_sought_at_ms = number_of(values, "writer_sought_at_ms");
     state.quarantine_compared_at_ms = number_of(values, "quarantine_compared_at_ms");
     state.login_renewed_at_ms = number_of(values, "login_renewed_at_ms");
+    state.site_doubts = value_of(values, "site_doubts");
 }
 
 void print_watches(const AgentState& state, StateValues& values)
@@ -139,6 +140,7 @@ void print_watches(const AgentState& state, StateValues& values)
     values["writer_sought_at_ms"] = std::to_string(state.writer_sought_at_ms);
     values["quarantine_compared_at_ms"] = std::to_string(state.quarantine_compared_at_ms);
     values["login_renewed_at_ms"] = std::to_string(state.login_renewed_at_ms);
+    values["site_doubts"] = state.site_doubts;
 }
 
 /// Sentences, one after the other.
@@ -211,6 +213,8 @@ AgentState parse_agent_state(const std::string& resource, const StateValues& val
     state.untold_move = parse_untold_move(values);
     state.compared_configuration = value_of(values, "compared_configuration");
     state.role.closed_since_ms = number_of(values, "closed_since_ms");
+    state.role.followed_server = value_of(values, "followed_server");
+    state.role.has_handed_over = value_of(values, "handed_over") == "1";
     state.role.is_closing = number_of(values, "closing") != 0;
     state.role.bystander = value_of(values, "bystander");
     state.role.has_told_bound = number_of(values, "told_bound") != 0;
@@ -262,6 +266,8 @@ StateValues print_agent_state(const AgentState& state)
     }
     values["compared_configuration"] = state.compared_configuration;
     values["closed_since_ms"] = std::to_string(state.role.closed_since_ms);
+    values["followed_server"] = state.role.followed_server;
+    values["handed_over"] = state.role.has_handed_over ? "1" : "0";
     values["closing"] = std::to_string(state.role.is_closing ? 1 : 0);
     values["bystander"] = state.role.bystander;
     values["told_bound"] = state.role.has_told_bound ? "1" : "0";
@@ -313,6 +319,11 @@ Result<FileLock> lock_telling(const std::string& resource, Deadline deadline)
 Result<FileLock> lock_record(const std::string& resource, Deadline deadline)
 {
     return FileLock::take(run_file(resource, ".record-lock"), deadline);
+}
+
+Result<FileLock> lock_site(const std::string& resource, Deadline deadline)
+{
+    return FileLock::take(run_file(resource, ".site-lock"), deadline);
 }
 
 Result<FileLock> lock_publication(const std::string& resource, Deadline deadline)

@@ -144,6 +144,8 @@ struct AgentState {
     std::string compared_configuration;
     WriterWatch writer_watch;
     PromiseWatch promise;
+    /// What the last look at the other site has found: model::encode_doubts().
+    std::string site_doubts;
     /// When a chore that costs another host something was last tried, in milliseconds of uptime.
     std::int64_t ring_tried_at_ms = 0;
     std::int64_t writer_sought_at_ms = 0;
@@ -196,6 +198,9 @@ Result<FileLock> lock_telling(const std::string& resource, Deadline deadline);
 
 /// Held by the process that finishes the telling of a move.
 Result<FileLock> lock_record(const std::string& resource, Deadline deadline);
+
+/// Held by the process that looks at the other site.
+Result<FileLock> lock_site(const std::string& resource, Deadline deadline);
 
 /// Held by whoever writes to the cluster what this host says of itself.
 Result<FileLock> lock_publication(const std::string& resource, Deadline deadline);

@@ -4,6 +4,7 @@
 
 #include "lib/cluster/pacemaker_tools.h"
 #include "lib/model/host/host_report.h"
+#include "lib/model/server/outside_source.h"
 #include "lib/net/name_service.h"
 #include "lib/node/settings.h"
 
@@ -36,6 +37,9 @@ bool is_loopback(std::string_view address)
 
 Result<std::string> host_address(const Settings& settings, const std::string& host)
 {
+    if (model::is_outside(host)) {
+        return model::parse_outside_source(host).value_or({}).host;
+    }
     if (const auto mapped = settings.host_map.find(host); mapped != settings.host_map.end()) {
         return mapped->second;
     }

@@ -80,15 +80,23 @@ Result<std::unique_ptr<db::Server>> connect_over_network(
     if (!accounts) {
         return std::move(accounts).error();
     }
-    auto address = host_address(settings, host);
-    if (!address) {
-        return std::move(address).error();
-    }
-    return connect_when_there_is_room(
-        endpoint_at(settings, *address), accounts->agent, deadline, patience);
+    const auto endpoint = endpoint_of(settings, host);
+    return endpoint ? connect_when_there_is_room(*endpoint, accounts->agent, deadline, patience)
+                    : endpoint.error();
 }
 
 } // namespace
+
+Result<db::Endpoint> endpoint_of(const Settings& settings, const std::string& host)
+{
+    const auto address = host_address(settings, host);
+    if (!address) {
+        return address.error();
+    }
+    auto endpoint = endpoint_at(settings, *address);
+    endpoint.port = port_of(settings, host);
+    return endpoint;
+}
 
 Result<std::unique_ptr<db::Server>>
 connect_host(const Settings& settings, const std::string& host, Deadline deadline)
@@ -212,7 +220,11 @@ transactions_of_writer(const Settings& settings, Deadline deadline)
             return std::move(host.facts->executed);
         }
     }
-    return std::nullopt;
+    if (settings.source.empty()) {
+        return std::nullopt;
+    }
+    const auto source = observe_hosts(settings, {settings.source}, deadline).front().facts;
+    return source && !source->read_only ? std::optional(source->executed) : std::nullopt;
 }
 
 std::vector<model::PreflightHost> observe_for_preflight(

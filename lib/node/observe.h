@@ -32,6 +32,9 @@ constexpr std::chrono::milliseconds patience_with_clients{3000};
 Result<std::unique_ptr<db::Server>>
 connect_local(const Settings& settings, Deadline deadline, std::chrono::milliseconds patience = {});
 
+/// Where the server of a host, or a source outside, listens.
+Result<db::Endpoint> endpoint_of(const Settings& settings, const std::string& host);
+
 /// The server of another host over the network; tries again until the deadline while it is full.
 Result<std::unique_ptr<db::Server>>
 connect_host(const Settings& settings, const std::string& host, Deadline deadline);
@@ -57,7 +60,7 @@ std::vector<model::HostFacts> observe_hosts(
     Deadline answer_by,
     Deadline read_by);
 
-/// What the writer has; nothing when none of the masters says that it is open.
+/// What the writer has, or else the source outside; nothing when none of them says that it is open.
 std::optional<model::Transactions>
 transactions_of_writer(const Settings& settings, Deadline deadline);
 

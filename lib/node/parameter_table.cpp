@@ -37,6 +37,14 @@ constexpr std::array parameters{
         .reloadable = true,
     },
     ocf::Parameter{
+        .name = "source",
+        .shortdesc = "Server outside the cluster to follow as a standby",
+        .longdesc = "HOST or HOST:PORT: the writer's address of another site, or a single server. "
+                    "All hosts follow it while the cluster does not have the ticket mmm-RESOURCE, "
+                    "which a constraint must demand for the promoted role. See mmm_site(8).",
+        .reloadable = true,
+    },
+    ocf::Parameter{
         .name = "credentials",
         .default_value = "/etc/mmm-ha/credentials.cnf",
         .shortdesc = "File with the passwords of the accounts",

@@ -5,6 +5,7 @@
 #include "lib/base/cat.h"
 #include "lib/base/text.h"
 #include "lib/config/option_file.h"
+#include "lib/model/server/outside_source.h"
 
 #include <algorithm>
 
@@ -83,6 +84,9 @@ Settings settings_of(const ocf::Parameters& parameters)
         .verifies = !parameters.text("tls_ca").empty()};
     settings.host_map = parse_host_map(parameters.text("host_map"));
     settings.port = static_cast<unsigned>(parameters.number("replication_port"));
+    if (const auto source = model::parse_outside_source(parameters.text("source"), settings.port)) {
+        settings.source = source->name();
+    }
     settings.credentials = parameters.text("credentials");
     settings.agent_user = parameters.text("agent_user");
     settings.replication_user = parameters.text("replication_user");
@@ -112,6 +116,12 @@ db::Endpoint endpoint_at(const Settings& settings, const std::string& address)
         .tls_ca = settings.tls.ca,
         .tls_certificate = settings.tls.certificate,
         .tls_key = settings.tls.key};
+}
+
+unsigned port_of(const Settings& settings, const std::string& host)
+{
+    return model::is_outside(host) ? model::parse_outside_source(host).value_or({}).port
+                                   : settings.port;
 }
 
 Result<Accounts> read_accounts(const Settings& settings)

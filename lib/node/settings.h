@@ -37,6 +37,8 @@ struct Settings {
     std::vector<std::string> bystanders;
     /// Nodes of the cluster that have no database.
     std::vector<std::string> voters;
+    /// The name of the server outside that the cluster follows while it has no ticket; or empty.
+    std::string source;
     /// Addresses by host, where the host's name does not resolve to the right one.
     std::map<std::string, std::string, std::less<>> host_map;
     unsigned port = 3306;
@@ -90,6 +92,9 @@ Settings settings_of(const ocf::Parameters& parameters);
 
 /// Where the server of the host with that address listens, and the TLS that the parameters want.
 db::Endpoint endpoint_at(const Settings& settings, const std::string& address);
+
+/// The port of a host's server, or of a source outside.
+unsigned port_of(const Settings& settings, const std::string& host);
 
 /// The accounts of the agent and of replication with their passwords from the file `credentials`.
 struct Accounts {

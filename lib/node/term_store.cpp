@@ -31,6 +31,7 @@ Result<std::optional<model::WriterRecord>> record_in(const Result<std::string>& 
 TermStore::TermStore(const Settings& settings)
     : resource_(settings.resource)
     , masters_(settings.masters)
+    , has_source_(!settings.source.empty())
 {
 }
 
@@ -43,7 +44,9 @@ TermStore::read(Deadline deadline, const std::vector<std::string>& others) const
     });
     std::vector<Result<std::optional<model::WriterRecord>>> records(hosts.size());
     Result<std::vector<model::WriterRecord>> openings;
-    std::vector<std::function<void()>> tasks{[&] { openings = read_openings(deadline); }};
+    Result<std::vector<model::WriterRecord>> sources;
+    std::vector<std::function<void()>> tasks{
+        [&] { openings = read_openings(deadline); }, [&] { sources = read_sources(deadline); }};
     for (std::size_t i = 0; i < hosts.size(); ++i) {
         tasks.emplace_back([&, i] { records[i] = read_record(hosts[i], deadline); });
     }
@@ -57,9 +60,10 @@ TermStore::read(Deadline deadline, const std::vector<std::string>& others) const
             terms.recorded.push_back(**std::move(record));
         }
     }
-    if (!openings) {
-        return std::move(openings).error();
+    if (!openings || !sources) {
+        return openings ? sources.error() : openings.error();
     }
+    terms.recorded.insert(terms.recorded.end(), sources->begin(), sources->end());
     terms.told = *std::move(openings);
     // Of a late record the history may be all that is left. One that cannot be read tells nothing.
     if (const auto last = terms.are_written_first(masters_) ? std::nullopt : terms.last()) {
@@ -115,6 +119,13 @@ Result<> TermStore::record(const model::WriterRecord& term, Deadline deadline) c
     }
 }
 
+Result<> TermStore::record_source(
+    const model::WriterRecord& term, const std::string& master, Deadline deadline) const
+{
+    return tools_.set_permanent_attribute(
+        model::attribute_name("standby", resource_), term.to_text(), master, deadline);
+}
+
 Result<> TermStore::amend(
     const std::string& host,
     const std::function<void(model::WriterRecord&)>& change,
@@ -147,10 +158,30 @@ Result<> TermStore::forget(const std::string& host, bool is_member, Deadline dea
 {
     auto removed = tools_.delete_permanent_attribute(
         model::attribute_name("writer", resource_), host, deadline);
+    if (removed && has_source_) {
+        removed = tools_.delete_permanent_attribute(
+            model::attribute_name("standby", resource_), host, deadline);
+    }
     return removed && is_member
                ? tools_.set_private_attribute(
                      model::attribute_name("opened", resource_), "", deadline, host)
                : removed;
+}
+
+Result<std::vector<model::WriterRecord>> TermStore::read_sources(Deadline deadline) const
+{
+    std::vector<model::WriterRecord> terms;
+    for (const auto& master : has_source_ ? masters_ : std::vector<std::string>()) {
+        auto term = record_in(tools_.read_permanent_attribute(
+            model::attribute_name("standby", resource_), master, deadline));
+        if (!term) {
+            return std::move(term).error();
+        }
+        if (*term) {
+            terms.push_back(**std::move(term));
+        }
+    }
+    return terms;
 }
 
 Result<std::vector<model::WriterRecord>> TermStore::read_openings(Deadline deadline) const

@@ -35,6 +35,10 @@ public:
     /// Puts the record into the configuration, which aborts the cluster's transition.
     [[nodiscard]] Result<> record(const model::WriterRecord& term, Deadline deadline) const;
 
+    /// Puts the term of a source outside into the configuration, at the node of this master.
+    [[nodiscard]] Result<> record_source(
+        const model::WriterRecord& term, const std::string& master, Deadline deadline) const;
+
     /// Changes the record of the host's last term. Writes nothing when the record stays the same.
     [[nodiscard]] Result<> amend(
         const std::string& host,
@@ -55,9 +59,12 @@ public:
 private:
     [[nodiscard]] Result<std::vector<model::WriterRecord>> read_openings(Deadline deadline) const;
 
+    [[nodiscard]] Result<std::vector<model::WriterRecord>> read_sources(Deadline deadline) const;
+
     cluster::PacemakerTools tools_;
     std::string resource_;
     std::vector<std::string> masters_;
+    bool has_source_;
 };
 
 } // namespace mmm::mysql

@@ -93,7 +93,8 @@ std::string when_writes_wait(
             return host.running && !host.promoted && host.bystander.empty() &&
                    (host.state == HostState::online || host.state == HostState::replication_delay);
         };
-        return look.is_lossless && std::ranges::all_of(roles.hosts, [&](const Host& host) {
+        return look.is_lossless && roles.standby_of().empty() &&
+               std::ranges::all_of(roles.hosts, [&](const Host& host) {
                    return acknowledges(host) == (host.name == name);
                });
     };
@@ -238,7 +239,7 @@ check_target(const model::ClusterView& cluster, const model::MmmView& roles, con
                 " is the writer, whose data is the one that counts; move the role first: "
                 "mmm_control move_role writer HOST"));
     }
-    if (std::ranges::none_of(roles.hosts, &Host::promoted)) {
+    if (std::ranges::none_of(roles.hosts, &Host::promoted) && roles.standby_of().empty()) {
         return refusal("there is no writer whom the host could follow: mmm_control why");
     }
     return {};

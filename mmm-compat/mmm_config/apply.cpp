@@ -6,6 +6,7 @@
 #include "lib/cluster/cib_description.h"
 #include "lib/model/mmm_files/mmm_cluster_plan.h"
 #include "lib/model/mmm_files/votes_and_fencing.h"
+#include "lib/model/server/outside_source.h"
 #include "mmm-compat/mmm_config/fencing_devices.h"
 #include "mmm-compat/mmm_config/time_out_look.h"
 
@@ -137,6 +138,36 @@ differing_data(const Wanted& wanted, const model::ClusterStatus& status, Preflig
     return reasons;
 }
 
+bool is_promoted(const model::ClusterStatus& status)
+{
+    return std::ranges::any_of(status.instances, [](const model::ResourceInstance& instance) {
+        return instance.agent == "ocf:mmm:mysql" && instance.role == model::InstanceRole::promoted;
+    });
+}
+
+/// The new constraint of a cluster that writes would close it.
+Result<> grant_new_tickets(const model::ClusterDifference& difference, ThisHost& host)
+{
+    for (const auto& constraint : difference.constraints) {
+        if (const auto* spec = std::get_if<model::TicketSpec>(&constraint)) {
+            const auto granted =
+                host.run({"crm_ticket", "--ticket", spec->ticket, "--grant", "--force"});
+            if (!granted) {
+                return granted.error();
+            }
+        }
+    }
+    return {};
+}
+
+/// Without its source the cluster would open beside it.
+bool ends_standby(const Wanted& wanted, const model::ClusterStatus& status)
+{
+    const auto ticket = status.tickets.find(model::site_ticket(model::database_id));
+    return !wanted.config.top.given("source") && ticket != status.tickets.end() &&
+           !ticket->second && !is_promoted(status);
+}
+
 Outcome change(const Wanted& wanted, const Comparison& comparison, ConfigCluster& cluster)
 {
     const auto done = has_no_database(comparison)
@@ -232,6 +263,10 @@ Outcome apply(
             reasons.push_back(cat("for instance: ", example));
         }
     }
+    if (ends_standby(wanted, *status)) {
+        reasons.emplace_back("could not apply the files: they name no source, and the cluster is a "
+                             "standby; first mmm_site promote");
+    }
     if (has_no_database(*comparison)) {
         const auto data = differing_data(wanted, *status, preflight);
         reasons.insert(reasons.end(), data.begin(), data.end());
@@ -244,6 +279,11 @@ Outcome apply(
     }
     if (!command.yes && !confirm(text)) {
         return refused("", {"nothing was changed"});
+    }
+    if (auto granted =
+            is_promoted(*status) ? grant_new_tickets(comparison->difference, host) : Result<>();
+        !granted) {
+        return failed(granted.error());
     }
     auto outcome = change(wanted, *comparison, cluster);
     add_new(outcome.messages, warnings);

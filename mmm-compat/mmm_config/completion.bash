@@ -13,14 +13,14 @@ _mmm_config()
         --server) mapfile -t COMPREPLY < <(compgen -W "$series" -- "$word"); return ;;
         --durability) mapfile -t COMPREPLY < <(compgen -W "lossless available" -- "$word"); return ;;
         --masters | --slaves | --writer | --readers | --cluster | --from | --agent-user | --replication-user | --monitor-user) return ;;
-        --quorum-device | --voter | --watchdog-timeout | --bind | --writer-port | --reader-port | --health-port) return ;;
+        --quorum-device | --voter | --source | --watchdog-timeout | --bind | --writer-port | --reader-port | --health-port) return ;;
     esac
     if ((COMP_CWORD == 1)); then
         options="new host cluster check pcs crmsh cib haproxy diff apply credentials grants directives help --version"
     else
         case $command in
             check) mapfile -t COMPREPLY < <(compgen -f -- "$word"); return ;;
-            new) options="--masters --slaves --writer --readers --quorum-device --voter --watchdog --watchdog-timeout --durability --output --yes --dry-run --config-dir --cluster" ;;
+            new) options="--masters --slaves --writer --readers --quorum-device --voter --source --without-gtid --watchdog --watchdog-timeout --durability --output --yes --dry-run --config-dir --cluster" ;;
             host | cluster) options="--config-dir --cluster --yes --dry-run" ;;
             pcs | crmsh | cib | diff) options="--config-dir --cluster" ;;
             haproxy) options="--config-dir --cluster --bind --writer-port --reader-port --health-port" ;;

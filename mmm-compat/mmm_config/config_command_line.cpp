@@ -131,6 +131,16 @@ private:
             "--durability",
             durability_,
             "lossless or available; otherwise lossless with three hosts or more");
+        auto* source = new_->add_option(
+            "--source",
+            created_.cluster.source,
+            "HOST[:PORT] of a server that the cluster follows as a standby");
+        source->check(one_word())->needs(masters);
+        new_->add_flag(
+                "--without-gtid",
+                created_.cluster.is_without_gtid,
+                "that server is MySQL with gtid_mode=OFF")
+            ->needs(source);
         add_votes_and_fencing();
         new_->add_option("--output", created_.output, "the file; /etc/mmm-ha/cluster.conf");
         new_->add_flag("--yes", yes_, "do not ask before another one is replaced");

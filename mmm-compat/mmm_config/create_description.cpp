@@ -75,6 +75,12 @@ std::string consequences(const model::MmmConfig& config)
             "no address for writes: clients need a load balancer (\"mmm_config haproxy\"), or a "
             "resource that goes with the writer\n";
     }
+    if (config.top.given("source")) {
+        text +=
+            cat("standby of ",
+                config.top.text("source"),
+                ": all servers stay closed until \"mmm_site promote\"\n");
+    }
     if (const auto watchdog = model::watchdog_of(config)) {
         text +=
             cat("watchdog: a host that loses its cluster is reset after ",

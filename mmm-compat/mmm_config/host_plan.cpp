@@ -135,12 +135,15 @@ PlaceInCluster place_of(const model::MmmConfig& config, const HostSituation& sit
 {
     PlaceInCluster place;
     place.masters = 0;
+    place.uses_gtid = config.top.text("gtid_mode") != "off";
+    const auto first_id =
+        parse_number<std::uint64_t>(config.top.text("first_server_id")).value_or(1);
     for (std::size_t i = 0; i < config.hosts.size(); ++i) {
         const auto& host = config.hosts[i];
         const bool is_master = host.text("mode") == "master";
         place.masters += is_master ? 1 : 0;
         if (host.name() == situation.name) {
-            place.server_id = server_id_of(situation, i + 1);
+            place.server_id = server_id_of(situation, first_id + i);
             place.master = is_master ? std::optional(place.masters) : std::nullopt;
         }
     }

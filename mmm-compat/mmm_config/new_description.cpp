@@ -114,6 +114,19 @@ std::string votes_and_fencing_text(const NewCluster& cluster)
     return text;
 }
 
+std::string source_text(const NewCluster& cluster)
+{
+    if (cluster.source.empty()) {
+        return {};
+    }
+    return cat(
+        "\n# All hosts follow this server while the cluster is a standby (mmm_site).\n"
+        "source                  ",
+        cluster.source,
+        "\n# The source and its replicas have other ids.\nfirst_server_id         101\n",
+        cluster.is_without_gtid ? "# As the source.\ngtid_mode               off\n" : "");
+}
+
 std::string description_text(const NewCluster& cluster, const NewPasswords& passwords)
 {
     auto all = cluster.masters;
@@ -137,6 +150,7 @@ cluster_password        )",
             passwords.cluster,
             "\n",
             votes_and_fencing_text(cluster),
+            source_text(cluster),
             R"(
 <monitor>
     # So many seconds after a failure a host serves again by itself. 0: "mmm_control set_online HOST" decides.

@@ -31,6 +31,8 @@ struct NewCluster {
     std::optional<NamedHost> voter = {};
     std::string watchdog = {}; ///< its device; empty for fencing by devices
     std::optional<int> watchdog_timeout = {};
+    std::string source = {}; ///< that the cluster follows as a standby; empty for none
+    bool is_without_gtid = false;
 };
 
 /// "M1=192.168.0.65". Errors: bad_parameter, with the form that is right.
@@ -49,6 +51,9 @@ struct NewPasswords {
 
 /// The directives of the third vote and of the watchdog; empty without them.
 std::string votes_and_fencing_text(const NewCluster& cluster);
+
+/// The directives of a standby cluster; empty without a source.
+std::string source_text(const NewCluster& cluster);
 
 std::string description_text(const NewCluster& cluster, const NewPasswords& passwords);
 

@@ -43,13 +43,14 @@ std::string as_option(std::string_view base, std::string_view datadir)
     return name.find_first_of("# \t") == std::string::npos ? name : cat("\"", name, "\"");
 }
 
-std::string mysql_settings(const ServerSeries& series, const LogNames& logs)
+std::string mysql_settings(const ServerSeries& series, const LogNames& logs, bool uses_gtid)
 {
     // 8.4 has the new names only; 8.0 has them since 8.0.26, and still knows the old ones.
     const bool has_new_names = is_mysql_from(series, 8, 4);
     return cat(
-        "gtid_mode = ON\n"
-        "enforce_gtid_consistency = ON\n",
+        uses_gtid ? "gtid_mode = ON\n"
+                    "enforce_gtid_consistency = ON\n"
+                  : "gtid_mode = OFF\nrelay_log_recovery = 1\n",
         has_new_names ? "log_replica_updates\n"
                         "replica_net_timeout = 4\n"
                         "skip_replica_start\n"
@@ -113,7 +114,7 @@ settings_text(const ServerSeries& series, const PlaceInCluster& place, const Log
         "sync_binlog = 1\n"
         "innodb_flush_log_at_trx_commit = 1\n",
         series.family == ServerFamily::mariadb ? mariadb_settings(series, place)
-                                               : mysql_settings(series, logs),
+                                               : mysql_settings(series, logs, place.uses_gtid),
         "# The cluster alone opens a server for writes.\n"
         "read_only = 1\n",
         place.durability == model::Durability::lossless

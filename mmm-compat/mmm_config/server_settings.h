@@ -19,6 +19,7 @@ struct PlaceInCluster {
     std::optional<std::size_t> master;
     std::size_t masters = 2;
     model::Durability durability = model::Durability::available;
+    bool uses_gtid = true; ///< MariaDB always does
 };
 
 /// The files of a server's logs without their numbers, as its options name them.

@@ -3,8 +3,10 @@
 #include "mmm-compat/mmm_control/commands.h"
 
 #include "lib/base/cat.h"
+#include "lib/base/text.h"
 #include "lib/model/control/explanation.h"
 #include "lib/model/control/transfer_findings.h"
+#include "lib/model/host/attribute_names.h"
 #include "mmm-compat/mmm_control/accept_loss.h"
 #include "mmm-compat/mmm_control/admin.h"
 #include "mmm-compat/mmm_control/history.h"
@@ -146,7 +148,14 @@ look_at_cluster(ControlCluster& cluster, const std::string& name, const Limits& 
     for (const auto& transfer : model::explain_transfers(look.cluster.status)) {
         look.roles.warnings.push_back(cat(transfer.subject, " ", transfer.cause));
     }
+    const auto lags = look.roles.standby_of().empty()
+                          ? model::NameValues()
+                          : cluster.read_private_attribute(
+                                model::attribute_name("lag", look.roles.database), deadline);
     for (auto& host : look.roles.hosts) {
+        if (!host.source.empty()) {
+            host.source_lag = parse_number<std::int64_t>(model::value_of(lags, host.name));
+        }
         if (host.address.empty()) {
             host.address = cluster.resolve(host.name);
         }

@@ -45,6 +45,13 @@ public:
     virtual std::optional<std::map<std::string, int, std::less<>>>
     read_scores(const std::string& database, Deadline deadline) = 0;
 
+    /// The values of a private node attribute by host; none when they cannot be read.
+    virtual model::NameValues
+    read_private_attribute(const std::string& /*name*/, Deadline /*deadline*/)
+    {
+        return {};
+    }
+
     /// Adds the constraint of the plan, which ends by itself after `lifetime`.
     virtual Result<> add_constraint(
         const model::MovePlan& plan, std::chrono::seconds lifetime, Deadline deadline) = 0;

@@ -98,12 +98,21 @@ std::string show_json(const model::MmmView& view)
     for (const auto& role : view.roles) {
         roles.push_back(role_object(role));
     }
-    return object(
-        {{"mode", json_text(mode_reply(view))},
-         {"cause", text_or_null(view.cause)},
-         {"warnings", texts(view.warnings)},
-         {"hosts", list(hosts)},
-         {"roles", list(roles)}});
+    Members members{
+        {"mode", json_text(mode_reply(view))},
+        {"cause", text_or_null(view.cause)},
+        {"warnings", texts(view.warnings)},
+        {"hosts", list(hosts)},
+        {"roles", list(roles)}};
+    if (const auto source = view.standby_of(); !source.empty()) {
+        Members lags;
+        for (const auto& host : view.hosts) {
+            lags.emplace_back(host.name, host.source_lag ? cat(*host.source_lag) : "null");
+        }
+        members.emplace_back(
+            "standby", object({{"source", json_text(source)}, {"lag_seconds", object(lags)}}));
+    }
+    return object(members);
 }
 
 std::string checks_json(const model::MmmView& view, std::string_view host, std::string_view check)

@@ -146,6 +146,12 @@ Result<> PacemakerCluster::remove_constraint(const model::MovePlan& plan, Deadli
     return tools_.clear_resource(location_of(plan), deadline);
 }
 
+model::NameValues
+PacemakerCluster::read_private_attribute(const std::string& name, Deadline deadline)
+{
+    return tools_.read_attribute_of_all(name, deadline).value_or({});
+}
+
 Result<> PacemakerCluster::set_private_attribute(
     const std::string& name, const std::string& value, const std::string& host, Deadline deadline)
 {

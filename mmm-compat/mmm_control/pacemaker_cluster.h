@@ -24,6 +24,7 @@ public:
     Result<> add_constraint(
         const model::MovePlan& plan, std::chrono::seconds lifetime, Deadline deadline) override;
     Result<> remove_constraint(const model::MovePlan& plan, Deadline deadline) override;
+    model::NameValues read_private_attribute(const std::string& name, Deadline deadline) override;
     Result<> set_private_attribute(
         const std::string& name,
         const std::string& value,

@@ -3,6 +3,8 @@
 #include "mmm-compat/mmm_control/replies.h"
 
 #include "lib/base/cat.h"
+#include "lib/base/text.h"
+#include "lib/model/control/explanation.h"
 #include "mmm-compat/mmm_control/command_line.h"
 
 #include <algorithm>
@@ -117,6 +119,13 @@ std::string show_reply(const model::MmmView& view)
     std::string text;
     if (view.mode == model::MonitorMode::passive) {
         text += cat("# --- Monitor is in PASSIVE MODE ---\n# Cause: ", view.cause, "\n");
+    }
+    if (const auto source = view.standby_of(); !source.empty()) {
+        std::vector<std::string> lags;
+        for (const auto& host : view.hosts) {
+            lags.push_back(cat(host.name, " ", model::lag_behind_source(host)));
+        }
+        text += cat("# Standby of ", source, ": ", join(lags, ", "), "\n");
     }
     for (const auto& warning : view.warnings) {
         text += cat("# Warning: ", warning, "\n");

@@ -11,7 +11,7 @@ mmm_agent(mysql
         recovery/launch.cpp recovery/roll_back.cpp recovery/slow_start.cpp
         replication/admission.cpp replication/client_locks.cpp replication/closing.cpp replication/decisions.cpp
         replication/early_turn.cpp replication/fault_point.cpp replication/follow.cpp replication/handover.cpp replication/lost_writer.cpp
-        replication/next_writer.cpp replication/own_log.cpp replication/plan_runner.cpp replication/promotion.cpp
+        replication/next_writer.cpp replication/other_site.cpp replication/own_log.cpp replication/plan_runner.cpp replication/promotion.cpp
         replication/promotion_inputs.cpp replication/put_off.cpp replication/reconcile.cpp replication/ring_pause.cpp
         replication/salvage.cpp replication/stop_replication.cpp replication/unopened.cpp replication/writers_chores.cpp
         replication/writers_survey.cpp

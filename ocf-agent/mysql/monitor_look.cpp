@@ -16,6 +16,7 @@
 #include "ocf-agent/mysql/host/report_check.h"
 #include "ocf-agent/mysql/memory/lease_notes.h"
 #include "ocf-agent/mysql/memory/recorder.h"
+#include "ocf-agent/mysql/replication/other_site.h"
 #include "ocf-agent/mysql/replication/reconcile.h"
 #include "ocf-agent/mysql/replication/salvage.h"
 #include "ocf-agent/mysql/replication/writers_chores.h"
@@ -89,6 +90,9 @@ Outcome judge_closed_writer(const ocf::Call& call, const Settings& settings)
     if (const auto ended = lease_end(resource); !ended.empty()) {
         return Outcome::failure(
             ExitCode::failed_promoted, cat("mmm_mond closed the writer: ", ended));
+    }
+    if (read_agent_state(resource).role.has_handed_over) {
+        return Outcome::of(ExitCode::promoted);
     }
     const auto now = uptime_ms();
     auto since = now;
@@ -167,6 +171,9 @@ Outcome look_inside(const ocf::Call& call, const Settings& settings, db::Server&
         }
     }
     if (!call.environment.is_probe()) {
+        if (auto minded = mind_other_site(call, settings, server, *self.facts); !minded) {
+            return Outcome::failure(ExitCode::failed_promoted, minded.error().message);
+        }
         tend_host(call, settings, server, self);
     } else if (!self.facts->read_only && call.environment.promotable) {
         check_report_of_writer(call);

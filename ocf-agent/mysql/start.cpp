@@ -48,7 +48,7 @@ Result<> begin_new_life(const std::string& resource, const std::string& writer)
         begun.order = state.order;
         begun.host.checks.fresh = true;
         begun.host.checks.failing_since.clear();
-        for (const std::string_view what : {"progress", "doubts", "bystander"}) {
+        for (const std::string_view what : {"progress", "doubts", "bystander", "source"}) {
             if (const auto told = state.published.find(model::attribute_name(what, resource));
                 told != state.published.end()) {
                 begun.published.insert(*told);
@@ -108,14 +108,18 @@ void follow_known_writer(
     const std::optional<model::WriterRecord>& term)
 {
     const auto& resource = call.environment.resource;
-    const auto writer = call.environment.coming_promoted();
+    const auto writer = term && model::is_outside(term->writer)
+                            ? std::optional(term->writer)
+                            : call.environment.coming_promoted();
     // The cluster counts a host as promoted whose promotion has failed or was put off.
     if (!call.environment.lists.promote.empty() || !writer || *writer == call.environment.node ||
         (term && term->writer != *writer)) {
         return;
     }
     log::failure(change_role(resource, [&](model::Role& role) { role.hears_of(*writer); }));
-    catch_up_history(resource, *writer);
+    if (!model::is_outside(*writer)) {
+        catch_up_history(resource, *writer);
+    }
     if (const auto follows = reconcile_with_news(call, settings, server); !follows) {
         log::warning(follows.error().message);
     }

@@ -19,7 +19,7 @@ mmm_simulated(simulated_agent ocf-agent/mysql
     recovery/launch.cpp recovery/roll_back.cpp recovery/slow_start.cpp
     replication/admission.cpp replication/client_locks.cpp replication/closing.cpp replication/decisions.cpp
     replication/early_turn.cpp replication/follow.cpp replication/handover.cpp replication/lost_writer.cpp
-    replication/next_writer.cpp replication/own_log.cpp replication/plan_runner.cpp replication/promotion.cpp
+    replication/next_writer.cpp replication/other_site.cpp replication/own_log.cpp replication/plan_runner.cpp replication/promotion.cpp
     replication/promotion_inputs.cpp replication/put_off.cpp replication/reconcile.cpp replication/ring_pause.cpp
     replication/salvage.cpp replication/stop_replication.cpp replication/unopened.cpp replication/writers_chores.cpp
     replication/writers_survey.cpp)
@@ -27,7 +27,7 @@ set_target_properties(simulated_agent PROPERTIES UNITY_BUILD_BATCH_SIZE 6)
 
 mmm_simulated(simulated_node lib/node
     agent_state.cpp agent_state_changes.cpp binlog_archive.cpp catch_up_watch.cpp host_address.cpp host_memory.cpp log_reader.cpp note_store.cpp
-    observe.cpp parameter_table.cpp parameters.cpp settings.cpp term_store.cpp look_file.cpp)
+    observe.cpp parameter_table.cpp parameters.cpp settings.cpp site_store.cpp term_store.cpp look_file.cpp)
 target_compile_definitions(simulated_node PRIVATE MMM_DEFAULT_MYSQLD="/usr/sbin/mysqld")
 # The simulation has quicker ones of some functions, which call these (files.cpp, configuration.cpp).
 set_source_files_properties(${PROJECT_SOURCE_DIR}/lib/node/agent_state.cpp PROPERTIES
@@ -47,7 +47,7 @@ mmm_simulated(simulated_adapters lib
     db/binlog_file.cpp db/grants.cpp db/held_commits.cpp db/link_options.cpp db/log_events.cpp db/mariadb_answers.cpp db/mariadb_domain.cpp
     db/mariadb_position.cpp db/named_connections.cpp db/mariadb_server.cpp db/mariadb_source.cpp db/mysql_answers.cpp db/mysql_dialect.cpp db/mysql_relay_log.cpp
     db/mysql_cut_transaction.cpp db/mysql_semi_sync.cpp db/mysql_server.cpp db/mysql_source.cpp db/mysql_wait.cpp db/preflight_queries.cpp
-    db/relay_log_reader.cpp db/relay_log_scan.cpp db/scheduled_events.cpp db/server.cpp db/sessions.cpp)
+    db/relay_log_reader.cpp db/relay_log_scan.cpp db/scheduled_events.cpp db/server.cpp db/sessions.cpp db/site_statements.cpp)
 
 add_executable(simulation EXCLUDE_FROM_ALL
     attributes.cpp binary_log.cpp clients.cpp connection.cpp configuration.cpp course.cpp coverage.cpp database.cpp faults.cpp files.cpp

@@ -37,7 +37,9 @@ class TypedPage(FirstSteps):
 
     def type_section(self, page, heading, change=str):
         with open(os.path.join(REPOSITORY, "docs", page), encoding="utf-8") as file:
-            steps = documents.sections(change(file.read()))[heading]
+            self.type_steps(documents.sections(change(file.read()))[heading])
+
+    def type_steps(self, steps):
         for step in steps:
             if isinstance(step, documents.Deed):
                 getattr(self, step.name.lower().replace(" ", "_"))()

@@ -113,6 +113,8 @@ struct ClusterStatus {
     std::vector<StopRecord> stops;
     std::vector<Ban> bans;
     std::vector<FencingEvent> fencing; ///< newest first
+    /// By name, each ticket that a constraint or the status has: whether it is granted.
+    std::map<std::string, bool, std::less<>> tickets = {};
 };
 
 /// A primitive as it is configured.

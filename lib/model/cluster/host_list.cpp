@@ -76,6 +76,7 @@ private:
         if (host.running) {
             host.series = series_of_version(
                 value_of(node.attributes, attribute_name("version", database_.id)));
+            host.source = value_of(node.attributes, attribute_name("source", database_.id));
             host.doubts =
                 parse_doubts(value_of(node.attributes, attribute_name("doubts", database_.id)));
             host.bystander =

@@ -49,6 +49,10 @@ struct Host {
     std::vector<Doubt> doubts;
     /// Why it does not acknowledge, and is no source or donor; empty for a host that is both.
     std::string bystander;
+    /// The source outside that it follows as a host of a standby cluster; empty otherwise.
+    std::string source = {};
+    /// Seconds behind that source; only mmm_control asks for it.
+    std::optional<std::int64_t> source_lag = std::nullopt;
     Checks reported;
     /// When the host was lost, or its database failed or stopped, if the cluster remembers it.
     std::optional<std::int64_t> down_since;

@@ -435,6 +435,14 @@ std::string ClusterRole::holder() const
     return promoted_on.empty() ? std::string() : promoted_on.front();
 }
 
+std::string MmmView::standby_of() const
+{
+    const auto follows =
+        std::ranges::find_if(hosts, [](const Host& host) { return !host.source.empty(); });
+    return follows == hosts.end() || std::ranges::any_of(hosts, &Host::promoted) ? std::string()
+                                                                                 : follows->source;
+}
+
 const Host* MmmView::find_host(std::string_view name) const
 {
     const auto found = std::ranges::find(hosts, name, &Host::name);

@@ -80,6 +80,8 @@ struct MmmView {
     std::vector<Host> hosts;           ///< in byte order of names
     std::vector<ClusterRole> roles;    ///< in byte order of names
 
+    /// The source that the cluster follows in place of a writer; empty unless it is a standby.
+    [[nodiscard]] std::string standby_of() const;
     [[nodiscard]] const Host* find_host(std::string_view name) const;
     [[nodiscard]] const ClusterRole* find_role(std::string_view name) const;
 

@@ -111,6 +111,22 @@ struct Pcs {
             "\n");
     }
 
+    std::string operator()(const TicketSpec& plan) const
+    {
+        return cat(
+            "pcs constraint ticket add ",
+            plan.ticket,
+            " ",
+            plan.role,
+            " ",
+            plan.resource,
+            " loss-policy=",
+            plan.loss_policy,
+            " id=",
+            plan.id,
+            "\n");
+    }
+
     std::string operator()(const OrderingSpec& plan) const
     {
         return cat(
@@ -205,6 +221,22 @@ struct Crmsh {
             " ",
             plan.with,
             plan.with_role.empty() ? "" : cat(":", plan.with_role),
+            "\n");
+    }
+
+    std::string operator()(const TicketSpec& plan) const
+    {
+        return cat(
+            "rsc_ticket ",
+            plan.id,
+            " ",
+            plan.ticket,
+            ": ",
+            plan.resource,
+            ":",
+            plan.role,
+            " loss-policy=",
+            plan.loss_policy,
             "\n");
     }
 

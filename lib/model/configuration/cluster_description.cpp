@@ -44,6 +44,19 @@ struct Describe {
             plan.optional ? " (optional)" : "");
     }
 
+    std::string operator()(const TicketSpec& plan) const
+    {
+        return cat(
+            plan.role,
+            " ",
+            plan.resource,
+            " only with the ticket ",
+            plan.ticket,
+            " (else ",
+            plan.loss_policy,
+            ")");
+    }
+
     std::string operator()(const LocationSpec& plan) const
     {
         const auto what =
@@ -98,6 +111,8 @@ const std::string& constrained_resource(const ConstraintSpec& constraint)
         const std::string& operator()(const ColocationSpec& plan) const { return plan.resource; }
 
         const std::string& operator()(const OrderingSpec& plan) const { return plan.then; }
+
+        const std::string& operator()(const TicketSpec& plan) const { return plan.resource; }
 
         const std::string& operator()(const LocationSpec& plan) const { return plan.resource; }
     };

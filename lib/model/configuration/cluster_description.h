@@ -91,7 +91,16 @@ struct LocationSpec {
     bool opaque = false;
 };
 
-using ConstraintSpec = std::variant<ColocationSpec, OrderingSpec, LocationSpec>;
+/// The resource has that role only while the cluster has the ticket.
+struct TicketSpec {
+    std::string id;
+    std::string ticket;
+    std::string resource;
+    std::string role = "Promoted";
+    std::string loss_policy = "demote";
+};
+
+using ConstraintSpec = std::variant<ColocationSpec, OrderingSpec, LocationSpec, TicketSpec>;
 
 struct ClusterDescription {
     OrderedPairs properties;

@@ -4,6 +4,7 @@
 
 #include "lib/base/cat.h"
 #include "lib/model/cluster/watchdog.h"
+#include "lib/model/server/outside_source.h"
 
 #include <algorithm>
 #include <set>
@@ -229,6 +230,9 @@ private:
         }
         if (const auto* order = std::get_if<OrderingSpec>(&constraint)) {
             return order->first == database.outer_id();
+        }
+        if (const auto* ticket = std::get_if<TicketSpec>(&constraint)) {
+            return ticket->ticket == site_ticket(database.id);
         }
         const auto& location = std::get<LocationSpec>(constraint);
         const auto is_ours = [](std::string_view id) {

@@ -94,6 +94,18 @@ struct Element {
             "/>\n");
     }
 
+    std::string operator()(const TicketSpec& plan) const
+    {
+        return cat(
+            "<rsc_ticket",
+            attribute("id", plan.id),
+            attribute("ticket", plan.ticket),
+            attribute("rsc", plan.resource),
+            attribute("rsc-role", plan.role),
+            attribute("loss-policy", plan.loss_policy),
+            "/>\n");
+    }
+
     std::string operator()(const OrderingSpec& plan) const
     {
         return cat(

@@ -313,9 +313,11 @@ explain(const ClusterView& view, const MmmView& roles, std::string_view host, Lo
     Situation at{.view = view, .roles = roles, .host = host, .local_time = local_time};
     explain_cluster(at);
     explain_mixed_versions(at);
-    look_at_writer(at);
-    look_at_preferences(at);
-    look_at_hosts(at);
+    if (!explain_site(at)) {
+        look_at_writer(at);
+        look_at_preferences(at);
+        look_at_hosts(at);
+    }
     explain_promise(at);
     explain_readers(at);
     return std::move(at.findings);
@@ -324,7 +326,7 @@ explain(const ClusterView& view, const MmmView& roles, std::string_view host, Lo
 std::string next_writer(const ClusterView& view, const MmmView& roles)
 {
     const Situation at{.view = view, .roles = roles, .host = {}, .local_time = untold_time};
-    const auto* next = cluster_acts(at) ? successor(at) : nullptr;
+    const auto* next = cluster_acts(at) && roles.standby_of().empty() ? successor(at) : nullptr;
     return next == nullptr ? std::string() : next->name;
 }
 
@@ -338,6 +340,9 @@ std::vector<std::string> urgent_findings(const ClusterView& view, const MmmView&
     }
     std::vector<std::string> missing;
     for (const auto& role : roles.roles) {
+        if (role.follows_promoted && !roles.standby_of().empty()) {
+            continue;
+        }
         if (role.resource.empty() && role.addresses.empty() && role.promoted_on.empty()) {
             missing.push_back(cat("the role ", role.name));
         }

@@ -44,6 +44,9 @@ std::string next_writer(const ClusterView& view, const MmmView& roles);
 /// that are nowhere.
 std::vector<std::string> urgent_findings(const ClusterView& view, const MmmView& roles);
 
+/// "2 s behind", of a host of a standby cluster.
+std::string lag_behind_source(const Host& host);
+
 /// What a promotion score means, in words.
 std::string_view meaning_of_score(int score);
 

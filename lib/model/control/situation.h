@@ -45,6 +45,10 @@ struct Situation {
 /// Quorum, fencing, maintenance: what keeps the cluster as a whole from acting.
 void explain_cluster(Situation& at);
 
+/// A cluster with a source outside that has no writer: why, and how its hosts follow. False when
+/// that is not why the writer is missing.
+bool explain_site(Situation& at);
+
 /// That the servers have different series, if they have.
 void explain_mixed_versions(Situation& at);
 

@@ -4,6 +4,7 @@
 
 #include "lib/base/cat.h"
 #include "lib/model/following/follow_by_gtid.h"
+#include "lib/model/following/follow_source.h"
 #include "lib/model/following/following.h"
 
 namespace mmm::model {
@@ -13,15 +14,33 @@ namespace {
 /// The writer may have got since what the host was quarantined for: over the ring, say.
 Reconciliation reconcile_quarantine(const ReplicaSituation& at)
 {
+    if (is_outside(at.role.writer) && is_unfilled(*at.self.facts)) {
+        return {};
+    }
     if (!at.writer) {
         return {at.may_compare_quarantine ? Chore::ask_writer : Chore::nothing};
     }
     const auto& writer = at.writer->facts;
     const auto& self = *at.self.facts;
-    const bool lasts = !writer || writer->read_only ||
+    const bool lasts = !at.writer->can_be_followed() ||
                        !self.held().without(self.fed_in).within(writer->executed) ||
                        lacks_own_writes(at.self, *at.writer, at.own_term);
     return {lasts ? Chore::nothing : Chore::follow};
+}
+
+/// Replication points at a source outside. After a failover there the receiver reconnects by
+/// itself, to a server that may lack what this host has got.
+Reconciliation reconcile_with_source(const ReplicaSituation& at)
+{
+    const auto& self = *at.self.facts;
+    if (self.link->receiver == Receiver::running &&
+        server_name(self.link->source) != at.role.followed_server) {
+        return {Chore::follow};
+    }
+    if (self.semi_sync.replica_enabled && self.link->running()) {
+        return {Chore::restart_receiver};
+    }
+    return {is_refused(self) && at.may_renew_login ? Chore::renew_login : Chore::nothing};
 }
 
 /// Replication points at the writer. Clients' commits may wait for this very replica.
@@ -29,6 +48,9 @@ Reconciliation reconcile_receiver(const ReplicaSituation& at)
 {
     const auto& self = *at.self.facts;
     const auto& role = at.role;
+    if (is_outside(role.writer)) {
+        return reconcile_with_source(at);
+    }
     if (!role.bystander.empty()) {
         const bool owes_bound = !role.has_told_bound && !at.is_unproven;
         // With both threads off, MariaDB would drop the relay log.
@@ -90,7 +112,7 @@ Reconciliation plan_reconcile(const ReplicaSituation& situation)
     case Following::stopped_by_hand:
         break;
     }
-    if (!role.bystander.empty()) {
+    if (!role.bystander.empty() || is_outside(role.writer)) {
         return {}; // no commit waits for this host
     }
     if (!situation.writer) {

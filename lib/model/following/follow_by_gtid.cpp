@@ -196,7 +196,7 @@ std::optional<std::string> lacks_own_writes(
     const bool has_new_uuid = own && facts.family == ServerFamily::mysql &&
                               own->identity.server_id == facts.identity.server_id &&
                               own->identity.uuid != facts.identity.uuid;
-    if (!has_new_uuid || !facts.read_only || !writer.facts || writer.facts->read_only) {
+    if (!has_new_uuid || !facts.read_only || !writer.can_be_followed()) {
         return std::nullopt;
     }
     const auto lost = writer.facts->executed.written_by(own->identity).beyond(facts.held());
@@ -218,7 +218,7 @@ std::optional<std::string> why_nobody_follows(const HostFacts& writer)
     if (!writer.facts) {
         return cat("could not reach the server of the writer ", writer.name, ": ", writer.error);
     }
-    if (writer.facts->read_only) {
+    if (!writer.can_be_followed()) {
         return cat(writer.name, " is not open for writes, so that nobody can follow it");
     }
     return std::nullopt;

@@ -35,7 +35,7 @@ Plan behind_known(Plan plan, const Transactions& known);
 std::optional<std::string> lacks_own_writes(
     const HostFacts& self, const HostFacts& writer, const std::optional<WriterRecord>& own);
 
-/// Nothing while `writer` answers and is open.
+/// Nothing while `writer` can be followed.
 std::optional<std::string> why_nobody_follows(const HostFacts& writer);
 
 /// Whether the transactions in a relay log that the writer lacks are known to be unacknowledged.

@@ -84,7 +84,7 @@ private:
             return cat(
                 "could not reach the server of the writer ", writer_.name, ": ", writer_.error);
         }
-        if (writer_.facts->read_only) {
+        if (!writer_.can_be_followed()) {
             return cat(writer_.name, " is not open for writes, so that nobody can follow it");
         }
         if (!self_.facts->read_only) {

@@ -9,14 +9,17 @@
 //     progress                             what it has to apply before it can be promoted
 //     unproven                             it lost its power, and may lack what it had
 //     doubts                               what it has found against the promise (doubts.h)
+//     source                               the source outside that it follows as a standby
 //     bystander                            why it does not acknowledge, and is no source
 // Permanent, of the node, in the cluster's configuration:
 //     admin                                what an operator ordered for the host (admin_order.h)
 //     writer                               the record of the move that made the host the writer
+//     standby                              the record of the term of a source outside
 //     gone back                            what a host had when it left, and since when it is back
 // Private, known to the cluster's attribute daemon alone:
 //     closed opened move loss              what hosts tell each other of a move
 //     unreached                            the masters whose servers a host does not reach
+//     lag                                  how many seconds a host is behind a source outside
 //     starting                             the version of a master's server, until it has a score
 //     request accept-loss                  who asked for a promotion, and what they accept to lose
 #pragma once

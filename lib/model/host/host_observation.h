@@ -38,6 +38,8 @@ struct HostObservation {
     std::string unreached;
     /// This host is the writer, as far as it knew when it last got in.
     bool was_writer = false;
+    /// The writer has closed for another site, which still fetches from the writer's address.
+    bool has_handed_over = false;
     /// The server is being stopped in good order: no failure of the host.
     bool orderly_stop = false;
     bool is_master = false;

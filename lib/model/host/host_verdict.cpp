@@ -140,6 +140,10 @@ reason_of(const HostMemory& memory, const HostObservation& seen, const StateRule
         if (has_stuck_commits(memory.checks, seen)) {
             return reason_text(HostReason::stuck_commits);
         }
+        if (seen.has_handed_over) {
+            return "is closed, so that the other site can take over; if that site shall not: "
+                   "mmm_site reopen";
+        }
         if (seen.progress) {
             return cat("is not promoted before it is through: it ", describe(*seen.progress));
         }
@@ -171,7 +175,7 @@ score_of(const HostMemory& memory, const HostObservation& seen, const StateRules
     if (memory.state == HostState::admin_offline) {
         return score::never;
     }
-    if (seen.is_writer()) {
+    if (seen.is_writer() || seen.has_handed_over) {
         return memory.state == HostState::hard_offline ? score::cut_off_writer : score::writer;
     }
     if (!seen.awaited_master.empty()) {

@@ -11,6 +11,7 @@
 #include "lib/model/host/attribute_names.h"
 #include "lib/model/mmm_files/mmm_cluster_warnings.h"
 #include "lib/model/mmm_files/votes_and_fencing.h"
+#include "lib/model/server/outside_source.h"
 
 #include <algorithm>
 #include <array>
@@ -124,6 +125,7 @@ public:
         }
         add_places();
         keep_off_voter();
+        add_source();
         auto warnings = mmm_warnings(config_);
         plan_.warnings.insert(plan_.warnings.end(), warnings.begin(), warnings.end());
         return std::move(plan_);
@@ -409,6 +411,18 @@ private:
         }
     }
 
+    void add_source()
+    {
+        if (config_.top.given("source")) {
+            plan_.description.resources.front().parameters.emplace_back(
+                "source", config_.top.text("source"));
+            plan_.description.constraints.emplace_back(TicketSpec{
+                .id = cat("mmm-site-", database_id),
+                .ticket = site_ticket(database_id),
+                .resource = clone_id()});
+        }
+    }
+
     /// The writer's address goes with the database, and the other roles need a host's state.
     void keep_off_voter()
     {
@@ -484,6 +498,7 @@ std::vector<std::string_view> parameters_from_mmm()
 std::vector<std::string_view> parameters_from(const MmmConfig& config)
 {
     auto names = parameters_from_mmm();
+    names.emplace_back("source");
     if (config.top.given("durability")) {
         names.emplace_back("durability");
     }

@@ -6,6 +6,7 @@
 #include "lib/base/text.h"
 #include "lib/model/mmm_files/mmm_config.h"
 #include "lib/model/mmm_files/votes_and_fencing.h"
+#include "lib/model/server/outside_source.h"
 
 #include <algorithm>
 #include <limits>
@@ -66,6 +67,17 @@ public:
             for (const auto& address : role.list("ips")) {
                 use(address, role, "ips");
             }
+        }
+    }
+
+    void check_source()
+    {
+        const auto text = config_.top.text("source");
+        const auto source = parse_outside_source(text);
+        if (config_.top.given("source") && !source) {
+            wrong_value(config_.top, "source", text, cat("is no server; ", source.error().message));
+        } else if (source) {
+            use(source->host, config_.top, "source");
         }
     }
 
@@ -237,6 +249,7 @@ std::vector<std::string> mmm_faults(const MmmConfig& config)
     faults.check_list(config.roles);
     faults.check_list(config.checks);
     faults.check_addresses();
+    faults.check_source();
     faults.check_peers();
     faults.check_roles();
     auto lines = std::move(faults).take();

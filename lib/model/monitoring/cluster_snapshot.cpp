@@ -76,6 +76,7 @@ ClusterSnapshot make_snapshot(
     snapshot.mode = roles.mode;
     snapshot.cause = roles.cause;
     snapshot.next_writer = next_writer(view, roles);
+    snapshot.standby_of = roles.standby_of();
     snapshot.fencing_works = view_fencing(view).works();
     snapshot.roles = roles.roles;
     for (const auto& host : roles.hosts) {

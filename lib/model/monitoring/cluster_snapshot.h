@@ -55,9 +55,10 @@ struct ClusterSnapshot {
     std::string coordinator;
     bool quorate = false;
     MonitorMode mode = MonitorMode::active;
-    std::string cause;       ///< of PASSIVE
-    std::string writer;      ///< host with the promoted database; empty when there is none
-    std::string next_writer; ///< who would take over if the writer were lost; empty for nobody
+    std::string cause;           ///< of PASSIVE
+    std::string writer;          ///< host with the promoted database; empty when there is none
+    std::string next_writer;     ///< who would take over if the writer were lost; empty for nobody
+    std::string standby_of = {}; ///< the source that the cluster follows in place of a writer
     bool fencing_works = false;
     std::vector<SnapshotHost> hosts;
     std::vector<ClusterRole> roles;

@@ -161,6 +161,16 @@ const std::array cluster_metrics{
             }
         }},
     Metric{
+        "mmm_cluster_standby",
+        "gauge",
+        "source",
+        "1 while the cluster follows this source outside, and so needs no writer.",
+        [](const Snapshot& seen, Samples& out) {
+            if (!seen.standby_of.empty()) {
+                out.add({{"source", seen.standby_of}}, 1);
+            }
+        }},
+    Metric{
         "mmm_cluster_fencing_works",
         "gauge",
         "",
@@ -299,6 +309,9 @@ const std::array role_metrics{
         "How many hosts have the address: 0 is an outage of it, 2 a fault.",
         [](const Snapshot& seen, Samples& out) {
             for (const auto& role : seen.roles) {
+                if (role.follows_promoted && !seen.standby_of.empty() && role.holder().empty()) {
+                    continue;
+                }
                 for (const auto& each : role.addresses) {
                     out.add(
                         {{"role", role.name}, {"address", each.address}}, std::ssize(each.hosts));

@@ -4,6 +4,8 @@
 // that knowledge. Pure.
 #pragma once
 
+#include "lib/model/server/outside_source.h"
+
 #include <algorithm>
 #include <cstdint>
 #include <optional>
@@ -24,6 +26,8 @@ struct Role {
     std::string followed;
     /// That writer's address. A link to another address is somebody else's work.
     std::string followed_address;
+    /// The server that answered at that address when its data was compared with this host's.
+    std::string followed_server;
     /// Why replication is held, when this host has transactions the writer lacks.
     std::optional<std::string> quarantine;
     /// Why replication could not be pointed at the writer; empty when it could.
@@ -39,6 +43,8 @@ struct Role {
     std::int64_t closed_since_ms = 0;
     /// A demotion has begun, and the server may still be open: the writer's lease goes on.
     bool is_closing = false;
+    /// The writer has closed for another site, and keeps its address until that site is open.
+    bool has_handed_over = false;
 
     /// The server of `self`, which is this host, may be open by the cluster's will.
     [[nodiscard]] bool has_lease(const std::string& self) const
@@ -46,13 +52,18 @@ struct Role {
         return writer == self || is_closing;
     }
 
-    [[nodiscard]] bool acknowledges() const { return bystander.empty() && !has_told_bound; }
+    /// A source outside would count the acknowledgement, and never ask this host what it has.
+    [[nodiscard]] bool acknowledges() const
+    {
+        return bystander.empty() && !has_told_bound && !is_outside(writer);
+    }
 
     /// This host's server is about to open.
     void opens(const std::string& self)
     {
         is_seen_open(self);
         quarantine.reset();
+        has_handed_over = false;
         // The host that this host followed before may be the next writer, to be followed anew.
         followed.clear();
         followed_address.clear();
@@ -70,6 +81,7 @@ struct Role {
         if (writer == self) {
             writer.clear();
             is_closing = true;
+            has_handed_over = false;
         }
     }
 

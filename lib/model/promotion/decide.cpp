@@ -24,7 +24,8 @@ bool may_learn_more(const PromotionInputs& inputs, const ClusterTransition& tran
         const bool ends = contains(transition.stop, peer.name) ||
                           (contains(transition.demote, peer.name) && !peer.facts);
         const bool runs = !ends || contains(transition.start, peer.name);
-        return runs && (!peer.facts || peer.unread || !peer.facts->read_only);
+        return runs && !is_outside(peer.name) &&
+               (!peer.facts || peer.unread || !peer.facts->read_only);
     };
     const auto is_about_to_apply = [&](const HostFacts& peer) {
         return peer.facts && plan_salvage(peer) &&

@@ -79,6 +79,12 @@ struct PromotionView {
 
     [[nodiscard]] bool is_lossless() const { return rules.durability == Durability::lossless; }
 
+    /// The cluster is a standby, and the promotion takes over from its source.
+    [[nodiscard]] bool is_cut_over() const
+    {
+        return rules.record && is_outside(rules.record->writer);
+    }
+
     [[nodiscard]] bool was_writer(const std::string& host) const
     {
         return rules.record && rules.record->writer == host;

@@ -95,7 +95,9 @@ private:
         for (const auto& host : view_.rules.hosts) {
             const auto* answer = view_.answer_of(host);
             if (host != term_.writer) {
-                hear(witness_of(host, view_));
+                if (!view_.is_cut_over()) { // no host has acknowledged to a source outside
+                    hear(witness_of(host, view_));
+                }
             } else if (answer == nullptr || (answer->unread && answer != &view_.self)) {
                 miss_writer();
             }

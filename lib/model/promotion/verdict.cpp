@@ -17,7 +17,8 @@ void Verdict::refuse(const std::string& reason, bool may_pass)
 
 void Verdict::add(const Gap& gap)
 {
-    if (!view_.is_lossless()) {
+    // Nothing fails over between sites by itself.
+    if (!view_.is_lossless() && !view_.is_cut_over()) {
         plan.possible_loss.push_back(gap.what);
         return;
     }
@@ -25,8 +26,9 @@ void Verdict::add(const Gap& gap)
         cat(gap.what,
             "; ",
             gap.remedy,
-            ", or give up what only it has: mmm_control promote --accept-loss ",
-            view_.self.name),
+            ", or give up what only it has: ",
+            view_.is_cut_over() ? "mmm_site promote --accept-loss"
+                                : cat("mmm_control promote --accept-loss ", view_.self.name)),
         gap.may_pass);
 }
 

@@ -3,14 +3,18 @@
 #include "lib/model/recovery/crashed_start.h"
 
 #include "lib/base/cat.h"
+#include "lib/model/server/outside_source.h"
 
 namespace mmm::model {
 
 const WriterRecord* later_term(const StartSituation& situation)
 {
     const auto& term = situation.term;
-    return term && term->writer != situation.self && situation.own_move <= term->move ? &*term
-                                                                                      : nullptr;
+    // A host takes back only what a writer of its own cluster gives it again.
+    return term && !is_outside(term->writer) && term->writer != situation.self &&
+                   situation.own_move <= term->move
+               ? &*term
+               : nullptr;
 }
 
 bool shall_roll_back(const StartSituation& situation)

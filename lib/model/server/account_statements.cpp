@@ -3,6 +3,7 @@
 #include "lib/model/server/account_statements.h"
 
 #include "lib/base/cat.h"
+#include "lib/model/server/local_changes.h"
 
 #include <algorithm>
 #include <map>
@@ -177,6 +178,62 @@ Result<std::string> account_statements(const ServerSeries& series, const Account
             ? ""
             : monitor_statements(series, {at_network(names, names.monitor)}, names.monitor),
         "SET sql_log_bin = 1;\n");
+}
+
+std::string sql_string(std::string_view text)
+{
+    std::string quoted = "'";
+    for (const char letter : text) {
+        quoted.append(letter == '\'' || letter == '\\' ? 2 : 1, letter);
+    }
+    return quoted + "'";
+}
+
+std::string put_account_statements(
+    const ServerSeries& series, const NamedAccount& account, const std::string& address)
+{
+    const auto name = cat(sql_string(account.user), "@", sql_string(address));
+    const auto password = cat(" IDENTIFIED BY ", sql_string(account.password), ";\n");
+    if (series.family == ServerFamily::mysql && series.major >= 8) {
+        return cat("CREATE USER IF NOT EXISTS ", name, password, "ALTER USER ", name, password);
+    }
+    return cat("GRANT USAGE ON *.* TO ", name, password);
+}
+
+std::string site_table_statements(const std::string& agent)
+{
+    return cat(
+        "CREATE DATABASE IF NOT EXISTS mmm;\n"
+        "CREATE TABLE IF NOT EXISTS mmm.site_terms (number BIGINT UNSIGNED PRIMARY KEY,"
+        " is_handover BOOLEAN NOT NULL) ENGINE=InnoDB;\n"
+        "SET SESSION group_concat_max_len = 1000000;\n"
+        "SELECT CONCAT('GRANT SELECT, INSERT, DELETE ON mmm.site_terms TO ',"
+        " GROUP_CONCAT(QUOTE(User), '@', QUOTE(Host))) INTO @statement FROM mysql.user WHERE User "
+        "= ",
+        sql_string(agent),
+        ";\nPREPARE granting FROM @statement;\nEXECUTE granting;\n");
+}
+
+std::string source_statements(
+    const ServerSeries& series,
+    const NamedAccount& agent,
+    const NamedAccount& replication,
+    const std::vector<std::string>& addresses)
+{
+    auto privileges = agent_privileges(series);
+    for (const std::string_view name : {"SELECT", "SHOW VIEW", "TRIGGER", "LOCK TABLES"}) {
+        privileges.push_back({name, "*.*", "the dump that fills a standby cluster"});
+    }
+    std::string text = "SET SESSION sql_mode = '';\n";
+    for (const auto& address : addresses) {
+        const auto at = cat("@", sql_string(address));
+        text += cat(
+            put_account_statements(series, agent, address),
+            grant_statements(privileges, {sql_string(agent.user) + at}),
+            put_account_statements(series, replication, address),
+            grant_statements(replication_privileges(series), {sql_string(replication.user) + at}));
+    }
+    return on_this_server_only(series, text + site_table_statements(agent.user));
 }
 
 } // namespace mmm::model

@@ -8,6 +8,7 @@
 
 #include <string>
 #include <string_view>
+#include <vector>
 
 namespace mmm::model {
 
@@ -32,5 +33,29 @@ Result<std::string> account_statements(const ServerSeries& series, const Account
 /// Only the GRANT statements of the agent's and the replicas' accounts, for names that
 /// account_statements() takes.
 std::string privilege_statements(const ServerSeries& series, const AccountNames& names);
+
+/// An account with its password.
+struct NamedAccount {
+    std::string user;
+    std::string password;
+};
+
+/// Makes the account, or gives it that password.
+std::string put_account_statements(
+    const ServerSeries& series, const NamedAccount& account, const std::string& address);
+
+/// Makes the table of site terms, and lets every account of that name use it.
+std::string site_table_statements(const std::string& agent);
+
+/// What a source outside of that series needs, so that the hosts at `addresses` can copy its data,
+/// follow it and take over from it. Changes the one server where it is typed.
+std::string source_statements(
+    const ServerSeries& series,
+    const NamedAccount& agent,
+    const NamedAccount& replication,
+    const std::vector<std::string>& addresses);
+
+/// The text as a string of SQL, in any sql_mode but NO_BACKSLASH_ESCAPES.
+std::string sql_string(std::string_view text);
 
 } // namespace mmm::model

@@ -102,7 +102,8 @@ std::string WriterRecord::to_text() const
         sentences_field("override", accepted_loss),
         sentences_field("strangers", {strangers}),
         sentences_field("broken_log", {broken_log}),
-        unreplicated.empty() ? "" : cat(";unreplicated=", unreplicated.to_text()));
+        unreplicated.empty() ? "" : cat(";unreplicated=", unreplicated.to_text()),
+        site == 0 ? "" : cat(";site=", site));
 }
 
 Result<WriterRecord> WriterRecord::parse(std::string_view text)
@@ -150,6 +151,7 @@ Result<WriterRecord> WriterRecord::parse(std::string_view text)
         return unreadable("unreplicated", fields);
     }
     record.unreplicated = std::move(*unreplicated);
+    record.site = parse_number<std::uint64_t>(field(fields, "site")).value_or(0);
     record.absent = split(field(fields, "absent"), ",");
     record.identity = {
         parse_number<std::uint32_t>(field(fields, "server_id")).value_or(0), field(fields, "uuid")};

@@ -20,6 +20,7 @@ namespace mmm::model {
 struct WriterRecord {
     /// 1 for the first writer the cluster had, one more with each move.
     std::uint64_t move = 0;
+    /// A host, or the source that the cluster follows as a standby (outside_source.h).
     std::string writer;
     /// By which its transactions are known; zero when a version wrote the record that did not tell.
     ServerIdentity identity;
@@ -51,6 +52,8 @@ struct WriterRecord {
     std::string broken_log;
     /// Clients may have been told of these transactions though no replica has them.
     Transactions unreplicated;
+    /// The site term (site_terms.h); 0 in a cluster that has never taken over from a source.
+    std::uint64_t site = 0;
 
     /// The writer opened with every transaction that had been acknowledged before.
     [[nodiscard]] bool is_proved() const

@@ -3,6 +3,7 @@
 // A host as a decision sees it, and what follows from the facts of hosts alone. Pure.
 #pragma once
 
+#include "lib/model/server/outside_source.h"
 #include "lib/model/server/server_facts.h"
 
 #include <optional>
@@ -29,6 +30,13 @@ struct HostFacts {
     /// Why the host is no source for others, by its own report or the operator's word; empty when
     /// neither says so.
     std::string bystander = {};
+
+    /// Its server answers, and has all that a replica may have. A closed host may lag; a source
+    /// outside is followed whether it is open or not.
+    [[nodiscard]] bool can_be_followed() const
+    {
+        return facts && (!facts->read_only || is_outside(name));
+    }
 
     /// Only of a host whose facts are known.
     [[nodiscard]] bool replicates_from(const HostFacts& source) const

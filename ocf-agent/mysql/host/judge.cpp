@@ -90,6 +90,7 @@ observe_host(const ocf::Call& call, const Settings& settings, const AgentState& 
         settings.rank(node), static_cast<int>(settings.masters.size()), state.versions);
     seen.awaited_master = state.versions.awaited;
     seen.was_writer = state.role.writer == node;
+    seen.has_handed_over = seen.was_writer && state.role.has_handed_over;
     seen.writer_known = !state.role.writer.empty() && state.role.writer != node;
     seen.quarantine = state.role.quarantine;
     seen.why_not_following = state.role.why_not_following;

@@ -170,6 +170,10 @@ void want(const ocf::Call& call, const model::HostJudgement& judgement, AgentSta
     state.wanted[names.since] = std::to_string(judgement.memory.since);
     state.wanted[names.reason] = reason;
     state.wanted[names.checks] = model::encode_checks(judgement.memory.checks.results);
+    want_if_any(
+        model::attribute_name("source", call.environment.resource),
+        model::is_outside(state.role.writer) ? state.role.writer : "",
+        state);
     if (call.environment.promotable) {
         state.wanted[std::string(score_key)] =
             judgement.score ? std::to_string(*judgement.score) : std::string();
@@ -236,7 +240,10 @@ void want_doubts(
         }
     }
     std::vector<std::string> lists{
-        state.writer_watch.doubts, state.promise.variable_doubts, state.promise.host_doubts};
+        state.writer_watch.doubts,
+        state.promise.variable_doubts,
+        state.promise.host_doubts,
+        state.site_doubts};
     std::erase(lists, std::string());
     want_if_any(model::attribute_name("doubts", resource), join(lists, ";"), state);
 }

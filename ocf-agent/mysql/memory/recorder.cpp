@@ -64,6 +64,10 @@ model::MoveEntry whole_entry_of(
     auto entry = entry_of(record, move);
     entry.who = who_asked(memory, record.writer, deadline);
     auto since = move.noticed_at_ms;
+    if (model::is_outside(record.former)) {
+        entry.kind = move.accepted_loss.empty() ? model::MoveKind::planned : entry.kind;
+        return entry;
+    }
     const auto closing = memory.read_closing(record.former, deadline).value_or(std::nullopt);
     if (closing) {
         entry.closed_at = closing->had.to_text();

@@ -110,12 +110,12 @@ Result<bool> renew_login(
     const ocf::Call& call, const Settings& settings, db::Server& server, const std::string& writer)
 {
     const auto accounts = read_accounts(settings);
-    const auto address = host_address(settings, writer);
-    if (!accounts || !address) {
-        return accounts ? address.error() : accounts.error();
+    const auto endpoint = endpoint_of(settings, writer);
+    if (!accounts || !endpoint) {
+        return accounts ? endpoint.error() : accounts.error();
     }
-    const auto let_in = db::connect_server(
-        endpoint_at(settings, *address), accounts->replication, call.deadline.within(entry_budget));
+    const auto let_in =
+        db::connect_server(*endpoint, accounts->replication, call.deadline.within(entry_budget));
     if (!let_in) {
         return false;
     }

@@ -6,6 +6,7 @@
 #include "lib/base/clock.h"
 #include "lib/base/log.h"
 #include "lib/model/following/follow_by_gtid.h"
+#include "lib/model/following/follow_source.h"
 #include "lib/node/agent_state.h"
 #include "lib/node/binlog_archive.h"
 #include "lib/node/log_files.h"
@@ -173,6 +174,7 @@ Result<> follow_by_plan(
         role.why_not_following.clear();
         role.followed = done ? hosts.writer.name : "";
         role.followed_address = done ? hosts.writer.address : "";
+        role.followed_server = model::server_name(hosts.writer.facts->identity);
     }));
     if (!done) {
         return done;
@@ -194,6 +196,38 @@ void leave_alone(const ocf::Call& call, const model::Refusal& refusal)
     }));
 }
 
+/// A link that has lost its place is forgotten, so that no restart can take the link up again.
+Result<> check_source(
+    const ocf::Call& call,
+    db::Server& server,
+    model::HostFacts self,
+    const model::HostFacts& source)
+{
+    const auto role = read_agent_state(call.environment.resource).role;
+    if (role.followed == source.name && model::has_lost_its_place(self, role.followed_server)) {
+        log::error(
+            cat("another server answers at ",
+                source.name,
+                ", where places in the log of the one "
+                "before mean nothing: the data of ",
+                self.name,
+                " may be wrong"));
+        stand_still(call, server);
+        if (auto forgotten = server.forget_source(); !forgotten) {
+            return forgotten;
+        }
+        self.facts->link.reset();
+    }
+    const auto refusal = model::refuse_source(self, source);
+    if (!refusal) {
+        return {};
+    }
+    leave_alone(call, *refusal);
+    stand_still(call, server);
+    return refusal->quarantine ? quarantine(call, refusal->reason)
+                               : Error{Errc::refused, refusal->reason};
+}
+
 } // namespace
 
 Result<> follow_writer(
@@ -209,6 +243,11 @@ Result<> follow_writer(
         }
     }
     auto writers = observe_hosts(settings, {writer}, call.deadline.within(peer_budget));
+    if (auto checked = model::is_outside(writer) ? check_source(call, server, self, writers.front())
+                                                 : Result<>();
+        !checked) {
+        return checked;
+    }
     const auto ended = end_needless_salvage(call, server, *self.facts, writers.front());
     if (!ended) {
         return ended.error();

@@ -42,7 +42,7 @@ Result<std::optional<std::string>> lost_writer(const ocf::Call& call, const Sett
     if (!record) {
         return std::move(record).error();
     }
-    if (!*record || in_hand(call, (*record)->writer)) {
+    if (!*record || model::is_outside((*record)->writer) || in_hand(call, (*record)->writer)) {
         return std::optional<std::string>();
     }
     const auto departure = memory.read_departure((*record)->writer, call.deadline);

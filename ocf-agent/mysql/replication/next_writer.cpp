@@ -93,6 +93,11 @@ void stop_receiving(
         return;
     }
     forget_followed(call.environment.resource); // nobody may tell of the new writer
+    log::failure(change_role(call.environment.resource, [](model::Role& role) {
+        if (model::is_outside(role.writer)) { // the next writer needs acknowledgements
+            role.writer.clear();
+        }
+    }));
     if (stop_receiver_at_once(**server) &&
         !contains(call.environment.lists.demote, call.environment.node)) {
         turn_early(call, settings, **server, *facts, next_writer);

@@ -321,7 +321,7 @@ Result<std::vector<model::OwnWrite>> settle_own_writes(
     model::HostFacts& writer)
 {
     using Writes = std::vector<model::OwnWrite>;
-    if (!self.facts->uses_gtid || !writer.facts || writer.facts->read_only) {
+    if (!self.facts->uses_gtid || !writer.can_be_followed()) {
         return Writes();
     }
     const auto& resource = call.environment.resource;
@@ -369,7 +369,7 @@ void settle_fetched_writes(
     const model::HostFacts& self,
     model::HostFacts& writer)
 {
-    if (!self.facts->uses_gtid || !writer.facts || writer.facts->read_only) {
+    if (!self.facts->uses_gtid || !writer.can_be_followed()) {
         return;
     }
     const auto& resource = call.environment.resource;

@@ -133,7 +133,7 @@ public:
         keep_relay_file_open(*facts);
         auto pointed = server_.set_source(
             {step.address,
-             settings_.port,
+             port_of(settings_, step.host),
              accounts->replication,
              step.after_own_writes,
              step.place,

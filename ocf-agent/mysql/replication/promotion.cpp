@@ -12,6 +12,7 @@
 #include "lib/node/term_store.h"
 #include "ocf-agent/mysql/replication/decisions.h"
 #include "ocf-agent/mysql/replication/lost_writer.h"
+#include "ocf-agent/mysql/replication/other_site.h"
 #include "ocf-agent/mysql/replication/own_log.h"
 #include "ocf-agent/mysql/replication/promotion_inputs.h"
 #include "ocf-agent/mysql/server/budgets.h"
@@ -158,10 +159,13 @@ Result<model::WriterRecord> begin_term(
 {
     const auto& resource = call.environment.resource;
     const auto log = server.read_binary_log();
-    if (!log) {
-        return log.error();
+    const auto site =
+        log ? site_number_to_open(call, settings, promotion.inputs.rules.record) : log.error();
+    if (!site) {
+        return site.error();
     }
     auto record = record_of(call, settings, promotion, facts);
+    record.site = *site;
     if (auto recorded = TermStore(settings).record(record, call.deadline.within(2 * tool_budget));
         !recorded) {
         return std::move(recorded).error().during("recording the move");

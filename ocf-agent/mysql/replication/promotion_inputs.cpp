@@ -208,6 +208,34 @@ void add_last_term(
     rules.has_all_it_wrote = notes.has_all_written_in(last.move, mark_of_data(settings.datadir));
 }
 
+/// The source of a standby cluster is its last writer, and is asked like a host.
+void add_source(const ocf::Call& call, const Settings& settings, PromotionInputs& inputs)
+{
+    auto& rules = inputs.rules;
+    const auto name = rules.record ? rules.record->writer : settings.source;
+    if (!model::is_outside(name)) {
+        return;
+    }
+    const auto deadline = call.deadline.within(peer_budget);
+    const auto& source =
+        inputs.peers.emplace_back(observe_hosts(settings, {name}, deadline).front());
+    rules.hosts.push_back(name);
+    rules.late.reset();
+    if (!source.facts || !source.facts->read_only) {
+        return;
+    }
+    rules.closed = source.facts->executed;
+    const auto server = connect_host(settings, name, deadline);
+    if (const auto events = server ? (*server)->read_scheduled_events() : server.error()) {
+        rules.events.emplace();
+        for (const auto& event : *events) {
+            if (event.enabled) {
+                rules.events->push_back(event.full_name());
+            }
+        }
+    }
+}
+
 Result<>
 ask_for_closing(const ocf::Call& call, const ClusterMemory& memory, model::PromotionRules& rules)
 {
@@ -276,6 +304,7 @@ Result<PromotionInputs> gather_promotion_inputs(
     inputs.rules.unproven = model::parse_unproven(*unproven);
     add_last_term(call, settings, *terms, *notes, inputs);
     note_closing(call, inputs);
+    add_source(call, settings, inputs);
     return inputs;
 }
 
@@ -292,13 +321,16 @@ void gather_more(const ocf::Call& call, PromotionInputs& inputs)
 
     std::vector<Question> questions;
     for (auto& peer : inputs.peers) {
-        questions.push_back({[&] { return ask_for_state(call, tools, peer); }});
+        if (!model::is_outside(peer.name)) {
+            questions.push_back({[&] { return ask_for_state(call, tools, peer); }});
+        }
     }
     std::vector<std::optional<model::Transactions>> bounds(rules.hosts.size());
     for (std::size_t i = 0; i < bounds.size(); ++i) {
         const auto* answer = answer_of(inputs, rules.hosts[i]);
         const bool may_have_bound = answer == nullptr || !answer->facts->semi_sync.replica_enabled;
-        if (rules.hosts[i] != inputs.self.name && may_have_bound) {
+        if (rules.hosts[i] != inputs.self.name && may_have_bound &&
+            !model::is_outside(rules.hosts[i])) {
             questions.push_back({[&, i] {
                 // A host that answers has been back, whatever the record says of its absence.
                 const auto bound = answer_of(inputs, rules.hosts[i]) == nullptr
@@ -309,7 +341,7 @@ void gather_more(const ocf::Call& call, PromotionInputs& inputs)
             }});
         }
     }
-    if (rules.record && !rules.closed) {
+    if (rules.record && !rules.closed && !model::is_outside(rules.record->writer)) {
         questions.push_back({[&] { return ask_for_closing(call, memory, rules); }});
     }
     bool was_in_vain = false;

@@ -19,6 +19,7 @@
 #include "ocf-agent/mysql/memory/recorder.h"
 #include "ocf-agent/mysql/replication/admission.h"
 #include "ocf-agent/mysql/replication/follow.h"
+#include "ocf-agent/mysql/replication/other_site.h"
 #include "ocf-agent/mysql/replication/own_log.h"
 #include "ocf-agent/mysql/replication/plan_runner.h"
 #include "ocf-agent/mysql/replication/stop_replication.h"
@@ -68,6 +69,20 @@ bool has_to_look_for_writer(const model::HostFacts& self, const AgentState& stat
     return !is_known && !linked && is_chore_due(state.writer_sought_at_ms);
 }
 
+/// A promotion that has just begun is about to end the term of the source.
+bool hear_of_source(const std::string& resource, const std::string& source)
+{
+    const auto& state = read_agent_state(resource);
+    if (was_told_just_now(state)) {
+        return false;
+    }
+    if (state.role.writer != source) {
+        log::notice(cat("the cluster is a standby of ", source));
+        log::failure(change_role(resource, [&](model::Role& role) { role.hears_of(source); }));
+    }
+    return true;
+}
+
 /// False when the question has to be asked again with the next monitor.
 bool find_writer(const ocf::Call& call, const Settings& settings)
 {
@@ -77,6 +92,9 @@ bool find_writer(const ocf::Call& call, const Settings& settings)
         return term.has_value();
     }
     const auto& writer = (*term)->writer;
+    if (model::is_outside(writer)) {
+        return hear_of_source(resource, writer);
+    }
     if (writer != read_agent_state(resource).role.writer) {
         const auto seen = observe_hosts(settings, {writer}, call.deadline.within(writer_budget));
         const auto& facts = seen.front().facts;
@@ -282,6 +300,7 @@ void reconcile(
     look_for_dropped_relay_log(call, settings, *self.facts);
     static_cast<void>(remember_link_tls(settings, *self.facts));
     look_for_writer(call, settings, self);
+    tell_lag(call, *self.facts);
     if (const auto done = do_next_chore(call, settings, server, self, false); !done) {
         log::warning(done.error().message);
     }

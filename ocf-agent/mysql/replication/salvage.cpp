@@ -61,7 +61,8 @@ bool replicated_from_last_writer(
         const auto address = host_address(settings, writer);
         return facts.link && address && facts.link->source_host == *address;
     };
-    return (*record)->durability == model::Durability::available
+    return (*record)->durability == model::Durability::available &&
+                   !model::is_outside((*record)->writer)
                ? std::ranges::any_of(settings.masters, is_source)
                : is_source((*record)->writer);
 }
@@ -253,7 +254,7 @@ Result<bool> end_needless_salvage(
 {
     const auto& resource = call.environment.resource;
     const auto work = read_agent_state(resource).progress;
-    const bool is_open = writer.facts && !writer.facts->read_only;
+    const bool is_open = writer.can_be_followed();
     if (!is_salvaging(self) || !is_open || (work && !writer.facts->executed.covers(work->goal))) {
         return false;
     }

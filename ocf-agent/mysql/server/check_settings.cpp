@@ -6,6 +6,7 @@
 #include "lib/base/errno_text.h"
 #include "lib/base/log.h"
 #include "lib/base/text.h"
+#include "lib/model/server/outside_source.h"
 #include "lib/node/half_exchange.h"
 
 #include <arpa/inet.h>
@@ -102,6 +103,14 @@ Result<> check_datadir(const Settings& settings)
             "initialise it with mariadb-install-db, or clone a host into it");
     }
     return {};
+}
+
+Result<> check_source(const std::string& text)
+{
+    const auto source = model::parse_outside_source(text);
+    return text.empty() || source
+               ? Result<>()
+               : ocf::bad_parameter("source", text, "not a server", source.error().message);
 }
 
 Result<> check_config(const Settings& settings)
@@ -322,6 +331,7 @@ Result<> check_settings(const ocf::Call& call, const Settings& settings)
           check_names(call, settings),
           check_bystanders(call, settings),
           check_voters(call, settings),
+          check_source(call.parameters.text("source")),
           check_tls(settings),
           check_binary(settings),
           check_config(settings),

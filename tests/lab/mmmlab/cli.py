@@ -6,8 +6,8 @@ import os
 import subprocess
 import sys
 
-from . import (conditions, database, disk, faults, mmm_files, mysqld, power, rebuild, servers, setup, status, systems,
-               topology, verify, workload)
+from . import (conditions, database, disk, faults, mmm_files, mysqld, network, power, rebuild, servers, setup, status,
+               systems, topology, verify, workload)
 from .base import LabError, UsageError
 from .lab import Lab
 from .node import Node
@@ -54,6 +54,7 @@ def _add_up(commands):
     up.add_argument("--layout", type=_names, nargs="?", default=(), const=topology.LAYOUTS, metavar=",".join(topology.LAYOUTS))
     up.add_argument("--third-vote", choices=topology.THIRD_VOTES, default="")
     up.add_argument("--config", metavar="DIR")
+    up.add_argument("--beside", metavar="LAB")
     up.add_argument("--no-configure", action="store_true")
 
 
@@ -107,6 +108,8 @@ def parser():
     net.add_argument("node")
     net.add_argument("action", choices=["cut", "heal", "cut-from", "loss", "delay"])
     net.add_argument("value", nargs="?")
+    link = commands.add_parser("link", help="the cable to the lab beside this one")
+    link.add_argument("action", choices=["cut", "heal"])
     wait = commands.add_parser("wait", help="wait for a condition")
     wait.add_argument("condition")
     wait.add_argument("--within", type=_seconds, default=60)
@@ -133,6 +136,10 @@ def _up(lab, options):
     if files and options.third_vote:
         raise UsageError("MMM's files have no third vote")
     wanted = wanted.with_third_vote(options.third_vote)
+    if options.beside:
+        if files or Lab(options.beside, lab.base).topology.beside:
+            raise UsageError("--beside wants a lab with the usual addresses, and cannot have --config")
+        wanted = wanted.next_to(options.beside)
     if files:
         wanted = files.applied_to(wanted)
     setup.up(lab, wanted, not options.no_configure, files)
@@ -190,6 +197,10 @@ def _net(lab, options):
     faults.act(lab, _node(lab, options).name, options.action, options.value)
 
 
+def _link(lab, options):
+    network.set_link(lab, options.action == "heal")
+
+
 def _wait(lab, options):
     conditions.wait(lab, options.condition, options.within)
 
@@ -219,7 +230,7 @@ def _down(lab, _options):
 
 COMMANDS = {"up": _up, "exec": _exec, "client": _exec, "sql": _sql, "status": _status,
             "mysqld": _mysqld, "rebuild": _rebuild, "power": _power, "system": _system, "upgrade": _upgrade,
-            "disk": _disk, "net": _net, "wait": _wait, "write": _write, "verify": _verify, "logs": _logs, "down": _down}
+            "disk": _disk, "net": _net, "link": _link, "wait": _wait, "write": _write, "verify": _verify, "logs": _logs, "down": _down}
 
 
 def parse(argv):

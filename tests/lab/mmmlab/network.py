@@ -8,8 +8,10 @@ import re
 
 from . import procs
 from .base import LabError, run
-from .lab import NETNS_DIR
+from .lab import NETNS_DIR, Lab
 from .topology import CLIENT
+
+LINK = "link"
 
 
 def device(letter, name):
@@ -42,7 +44,7 @@ def in_switch(lab, argv):
 
 
 def host_named(lab, name):
-    return CLIENT if name == CLIENT.name else lab.topology.find(name)
+    return lab.topology.client if name == CLIENT.name else lab.topology.find(name)
 
 
 def create_switch(lab):
@@ -54,6 +56,20 @@ def create_switch(lab):
     ip(lab, "switch", "link", "add", lab.bridge, "type", "bridge",
        "forward_delay", "0", "stp_state", "0", "mcast_snooping", "0")
     ip(lab, "switch", "link", "set", lab.bridge, "up")
+
+
+def join_switches(lab):
+    """One cable between the switch of a lab and that of the lab beside it."""
+    other = Lab(lab.topology.beside, lab.base)
+    ip(lab, "switch", "link", "add", LINK, "type", "veth", "peer", "name", LINK, "netns", other.netns("switch"))
+    for side in (lab, other):
+        ip(side, "switch", "link", "set", LINK, "master", side.bridge, "up")
+
+
+def set_link(lab, is_whole):
+    if not exists(lab, LINK):
+        raise LabError(f"no lab is beside '{lab.name}' (lab up --beside)")
+    ip(lab, "switch", "link", "set", LINK, "up" if is_whole else "down")
 
 
 def exists(lab, name):

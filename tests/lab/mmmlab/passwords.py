@@ -7,6 +7,7 @@ import re
 import secrets
 
 from .base import write_file
+from .lab import Lab
 
 FILE = "passwords.json"
 
@@ -16,8 +17,9 @@ def _keep(lab, known):
 
 
 def create(lab):
-    """Those that the lab chooses; the product chooses the others."""
-    _keep(lab, {name: secrets.token_hex(8) for name in ("root", "app")})
+    """Those that the lab chooses; the product chooses the others. An application has one password for both sites."""
+    beside = of(Lab(lab.topology.beside, lab.base)) if lab.topology.beside else {}
+    _keep(lab, {name: beside.get(name) or secrets.token_hex(8) for name in ("root", "app")})
 
 
 def of(lab):

@@ -110,6 +110,8 @@ def up(lab, wanted, configured, files=None):
             files.keep(lab)
         passwords.create(lab)
         network.create_switch(lab)
+        if wanted.beside:
+            network.join_switches(lab)
         _create_hosts(lab)
         power.start_switch(lab)
         _power_on_everything(lab)

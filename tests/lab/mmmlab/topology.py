@@ -14,6 +14,7 @@ FIRST_READER_OCTET = 71
 FIRST_NODE_OCTET = 65
 CLIENT_OCTET = 50
 ARBITER_OCTET = 60
+SECOND_SITE = 100  # so much higher are the last octets of a lab beside another one
 MOST_NODES = 16
 RESERVED = ("client", "switch")
 NODE_NAME = re.compile(r"(?=.{1,63}$)[A-Za-z][A-Za-z0-9-]*(\.[A-Za-z0-9][A-Za-z0-9-]*)*")
@@ -63,11 +64,20 @@ class Topology:
     by_mmm_config: bool = False  # MMM's files describe the cluster
     layout: tuple = ()
     third_vote: str = ""  # what the arbiter is, a machine without a database; "" without one
+    beside: str = ""  # the lab whose network this one shares; "" for none
+
+    @property
+    def shift(self):
+        return SECOND_SITE if self.beside else 0
+
+    @property
+    def client(self):
+        return dataclasses.replace(CLIENT, octet=CLIENT_OCTET + self.shift)
 
     @property
     def machines(self):
         """All that have a power switch: the nodes, and the arbiter."""
-        arbiter = Host(ARBITER, MOST_NODES + 1, ARBITER_OCTET, self.nodes[0].system)
+        arbiter = Host(ARBITER, MOST_NODES + 1, ARBITER_OCTET + self.shift, self.nodes[0].system)
         return (*self.nodes, arbiter) if self.third_vote else self.nodes
 
     @property
@@ -77,11 +87,11 @@ class Topology:
 
     @property
     def writer_ip(self):
-        return f"{NETWORK}.{WRITER_OCTET}"
+        return f"{NETWORK}.{WRITER_OCTET + self.shift}"
 
     @property
     def reader_ips(self):
-        return [f"{NETWORK}.{FIRST_READER_OCTET + i}" for i in range(len(self.nodes))]
+        return [f"{NETWORK}.{FIRST_READER_OCTET + self.shift + i}" for i in range(len(self.nodes))]
 
     @property
     def names(self):
@@ -117,6 +127,11 @@ class Topology:
             if word not in LAYOUTS:
                 raise UsageError(f"--layout has no '{word}' (it has: {' '.join(LAYOUTS)})")
         return dataclasses.replace(self, layout=tuple(words))
+
+    def next_to(self, other):
+        """The topology of a second site on the network of the lab `other`."""
+        return dataclasses.replace(self, beside=other, nodes=tuple(
+            dataclasses.replace(host, octet=host.octet + SECOND_SITE) for host in self.nodes))
 
     def with_third_vote(self, word):
         """The topology with an arbiter."""

@@ -25,6 +25,7 @@ mmm_unit_test(model_log_test
     LIBRARIES mmm_model)
 mmm_unit_test(model_term_test
     SOURCES term/terms_test.cpp term/writer_record_test.cpp
+    ALONE term/site_terms_test.cpp
     LIBRARIES mmm_model)
 mmm_unit_test(model_notes_test
     SOURCES notes/host_notes_test.cpp notes/power_loss_test.cpp
@@ -56,6 +57,9 @@ mmm_unit_test(model_control_test
         control/forced_promotion_test.cpp control/mode_plan_test.cpp control/move_preview_test.cpp
         control/reader_findings_test.cpp control/transfer_findings_test.cpp
     ALONE control/left_behind_test.cpp control/move_plan_test.cpp control/writer_without_address_test.cpp
+    LIBRARIES mmm_model)
+mmm_unit_test(model_cut_over_test
+    SOURCES control/cut_over_test.cpp
     LIBRARIES mmm_model)
 mmm_unit_test(model_copies_test
     SOURCES copies/backup_set_test.cpp copies/copy_position_test.cpp copies/copy_way_test.cpp

@@ -1,0 +1,231 @@
+// SPDX-FileCopyrightText: mmm-ha contributors
+// SPDX-License-Identifier: GPL-2.0-or-later
+#include "mmm-compat/mmm_site/dump_transfer.h"
+
+#include "lib/base/cat.h"
+#include "lib/base/errno_text.h"
+#include "lib/base/log.h"
+#include "lib/base/subprocess.h"
+#include "lib/base/text.h"
+#include "lib/copies/piped_program.h"
+#include "lib/copies/program_signals.h"
+#include "lib/copies/replaced_data.h"
+#include "lib/copies/secret_options.h"
+#include "lib/copies/steps.h"
+#include "lib/model/copies/transfer_state.h"
+#include "lib/model/following/follow_source.h"
+#include "lib/model/server/account_statements.h"
+#include "lib/model/server/local_changes.h"
+#include "lib/node/agent_state.h"
+#include "lib/node/note_store.h"
+#include "lib/node/observe.h"
+#include "lib/node/site_store.h"
+#include "mmm-compat/mmm_site/dump_filter.h"
+#include "mmm-compat/mmm_site/fill_statements.h"
+
+#include <cerrno>
+#include <unistd.h>
+
+namespace mmm::site {
+
+namespace {
+
+constexpr std::chrono::hours statements_limit{1};
+constexpr std::chrono::seconds progress_interval{10};
+constexpr std::chrono::minutes lock_limit{1};
+
+/// MariaDB 11 has its programs under their new names only.
+std::vector<std::string> program(std::string_view of_mariadb, std::string_view of_mysql)
+{
+    const bool is_mariadb = ::access(cat("/usr/bin/", of_mariadb).c_str(), X_OK) == 0;
+    return {"/usr/bin/env", std::string(is_mariadb ? of_mariadb : of_mysql)};
+}
+
+/// As root logs in from a shell.
+std::vector<std::string> roots_client(const ThisSite& site)
+{
+    auto argv = program("mariadb", "mysql");
+    argv.insert(argv.end(), {cat("--socket=", site.settings.socket), "--batch", "--raw", "--skip-column-names", "--binary-mode",
+                             "--default-character-set=utf8mb4", "--max-allowed-packet=1G"});
+    return argv;
+}
+
+Result<std::string> as_root(const ThisSite& site, const std::string& statements)
+{
+    const auto done = run_program(roots_client(site), Deadline::after(statements_limit), statements);
+    if (!done || done->exit_status == 0) {
+        return done ? Result(done->standard_output) : done.error();
+    }
+    return Error{Errc::tool_failed, cat("as root on the server of ", site.host.name, ": ", copies::last_lines(done->standard_error))};
+}
+
+Result<> change_locally(const ThisSite& site, const DumpOrder& order, const std::string& statements)
+{
+    const auto done = as_root(site, model::on_this_server_only(order.series, statements));
+    return done ? Result<>() : done.error();
+}
+
+std::vector<std::string> dump_command(const ThisSite& site, const DumpOrder& order)
+{
+    const auto& settings = site.settings;
+    const auto source = model::parse_outside_source(settings.source).value_or({});
+    auto argv = program("mariadb-dump", "mysqldump");
+    argv.insert(argv.end(), {cat("--defaults-file=", copies::child_options), "--protocol=tcp", cat("--host=", source.host), cat("--port=", source.port)});
+    if (!settings.tls.ca.empty()) {
+        argv.push_back(cat("--ssl-ca=", settings.tls.ca));
+        argv.emplace_back(order.series.family == model::ServerFamily::mariadb ? "--ssl-verify-server-cert" : "--ssl-mode=VERIFY_IDENTITY");
+    }
+    if (!settings.tls.certificate.empty()) {
+        argv.insert(argv.end(), {cat("--ssl-cert=", settings.tls.certificate), cat("--ssl-key=", settings.tls.key)});
+    }
+    for (const auto& words : {dump_options(order.series, order.locks_tables), {"--databases", "--"}, order.schemas}) {
+        argv.insert(argv.end(), words.begin(), words.end());
+    }
+    return argv;
+}
+
+Result<> send(int file, std::string_view bytes)
+{
+    while (!bytes.empty() && !copies::was_told_to_end()) {
+        const auto written = ::write(file, bytes.data(), bytes.size());
+        if (written < 0 && errno != EINTR) {
+            return Error{Errc::tool_failed, cat("could not hand the dump on: ", errno_text(errno))};
+        }
+        bytes.remove_prefix(written < 0 ? 0 : static_cast<std::size_t>(written));
+    }
+    return bytes.empty() ? Result<>() : copies::was_stopped();
+}
+
+Result<> pipe_dump(const ThisSite& site, const DumpOrder& order, DumpFilter& filter)
+{
+    const auto login = copies::secret_file(copies::secret_options({}, "client", site.accounts.agent));
+    if (!login) {
+        return login.error();
+    }
+    std::uint64_t copied = 0;
+    auto next_line = Deadline::after(progress_interval);
+    const auto load = [&](int client) {
+        const auto hand_on = [&](std::string_view piece) {
+            copied += piece.size();
+            if (next_line.passed()) {
+                say(cat("# ", model::size_text(copied), " so far"));
+                next_line = Deadline::after(progress_interval);
+            }
+            return send(client, filter.pass(piece));
+        };
+        return copies::run_steps(
+            {[&] { return send(client, "SET sql_log_bin = 0;\n/*!50708 SET GLOBAL super_read_only = 0 */;\n"); },
+             [&] {
+                 return copies::read_through(
+                     {.argv = dump_command(site, order), .options = login->get()}, copies::was_told_to_end,
+                     [&](int dump) { return copies::read_to_end(dump, copies::was_told_to_end, hand_on); });
+             },
+             [&] { return send(client, filter.finish()); }});
+    };
+    auto done = copies::write_through({.argv = roots_client(site)}, copies::was_told_to_end, load);
+    const auto closed = as_root(site, "/*!50708 SET GLOBAL super_read_only = 1 */;\n");
+    return done && !closed ? closed.error() : std::move(done);
+}
+
+Result<> empty_this_host(const ThisSite& site, const DumpOrder& order)
+{
+    const auto& settings = site.settings;
+    const auto lock = mysql::lock_replication(settings.resource, Deadline::after(lock_limit));
+    auto server = lock ? mysql::connect_local(settings, Deadline::after(lock_limit)) : lock.error();
+    const auto facts = server ? (*server)->read_facts() : server.error();
+    const auto schemas = facts ? local_schemas(site, false) : facts.error();
+    if (!schemas) {
+        return schemas.error();
+    }
+    const auto quarantine = [&] { return mysql::set_quarantine(settings.resource, model::unfilled_reason(site.host.name, settings.source)); };
+    return copies::run_steps(
+        {[&] { return facts->read_only ? Result<>() : refusal("the server is open for writes"); },
+         [&] { return model::is_unfilled(*facts) ? Result<>() : copies::keep_own_transactions(settings.resource, site.host.server); },
+         [&] { return quarantine(); },
+         [&] { return (*server)->stop_replication(); },
+         [&] { return facts->link ? (*server)->forget_source() : Result<>(); },
+         [&] { return change_locally(site, order, emptying_statements(order.series, *schemas)); },
+         [&] {
+             return mysql::change_notes(settings.resource, [](model::HostNotes& notes) { notes.data_replaced(); });
+         },
+         [&] { return quarantine(); }});
+}
+
+/// With the account by which the source follows this cluster after a cut-over.
+Result<> copy_accounts(const ThisSite& site, const DumpOrder& order)
+{
+    const auto& [agent, replication] = site.accounts;
+    auto source = mysql::log_in(site.settings, site.settings.source, soon());
+    const auto now = source ? db::read_accounts_to_copy(*source, {agent.user, replication.user}) : source.error();
+    if (!now || *now != order.accounts) {
+        return now ? refusal("the source's accounts were changed during the dump") : now.error();
+    }
+    const auto address = model::parse_outside_source(site.settings.source).value_or({}).host;
+    return change_locally(site, order, cat(
+        copying_statements(order.accounts),
+        model::put_account_statements(order.series, {replication.user, replication.password}, address),
+        "GRANT REPLICATION SLAVE ON *.* TO ", model::sql_string(replication.user), "@", model::sql_string(address), ";\n",
+        model::site_table_statements(agent.user)));
+}
+
+Result<std::string> gtids_of_dump(const ThisSite& site, const DumpOrder& order, const DumpFilter& filter)
+{
+    if (order.series.family == model::ServerFamily::mysql) {
+        return filter.gtids() ? Result(*filter.gtids()) : refusal("the dump names no GTIDs");
+    }
+    auto source = mysql::log_in(site.settings, site.settings.source, Deadline::after(lock_limit));
+    return source ? db::read_gtids_at(*source, filter.place()) : source.error();
+}
+
+/// By GTID the agent sets replication up. By file and position the link itself is the position.
+Result<> tell_position(const ThisSite& site, const DumpOrder& order, const DumpFilter& filter)
+{
+    const auto& settings = site.settings;
+    if (!filter.place().known()) {
+        return refusal("the dump names no place in the source's binary log");
+    }
+    const auto lock = mysql::lock_replication(settings.resource, Deadline::after(lock_limit));
+    if (!lock) {
+        return lock.error();
+    }
+    Result<> told;
+    if (order.uses_gtid) {
+        const auto gtids = gtids_of_dump(site, order, filter);
+        told = gtids ? change_locally(site, order, position_statements(order.series, *gtids)) : gtids.error();
+    } else {
+        const auto source = model::parse_outside_source(settings.source).value_or({});
+        auto server = mysql::connect_local(settings, soon());
+        told = server ? (*server)->set_source({.address = source.host, .port = source.port, .account = site.accounts.replication,
+                                               .place = filter.place(), .tls = settings.tls})
+                      : server.error();
+    }
+    mysql::forget_followed(settings.resource);
+    return told ? mysql::set_quarantine(settings.resource, std::nullopt) : std::move(told);
+}
+
+} // namespace
+
+Result<std::vector<std::string>> local_schemas(const ThisSite& site, bool filled_only)
+{
+    const auto lines = as_root(site, cat(
+        "SELECT DISTINCT ", filled_only ? "TABLE_SCHEMA AS name FROM information_schema.TABLES" : "SCHEMA_NAME AS name FROM information_schema.SCHEMATA",
+        " HAVING name NOT IN ('mysql', 'sys', 'information_schema', 'performance_schema') AND name NOT LIKE '#mysql50#%'"));
+    return lines ? Result(split(*lines, "\n")) : lines.error();
+}
+
+Result<> load_dump(const ThisSite& site, const DumpOrder& order)
+{
+    DumpFilter filter;
+    const auto source = observe(site, site.settings.source).facts;
+    return copies::run_steps(
+        {[&] { return empty_this_host(site, order); },
+         [&] { return pipe_dump(site, order, filter); },
+         [&] {
+             const auto now = observe(site, site.settings.source).facts;
+             return source && now && source->identity == now->identity ? Result<>() : refusal("another server, or none, answers as the source since the dump began");
+         },
+         [&] { return copy_accounts(site, order); },
+         [&] { return tell_position(site, order, filter); }});
+}
+
+} // namespace mmm::site

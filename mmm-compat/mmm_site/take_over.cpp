@@ -1,0 +1,227 @@
+// SPDX-FileCopyrightText: mmm-ha contributors
+// SPDX-License-Identifier: GPL-2.0-or-later
+#include "lib/base/cat.h"
+#include "lib/base/clock.h"
+#include "lib/base/log.h"
+#include "lib/base/text.h"
+#include "lib/cluster/pacemaker_tools.h"
+#include "lib/copies/steps.h"
+#include "lib/db/site_statements.h"
+#include "lib/model/host/attribute_names.h"
+#include "lib/model/host/operator_request.h"
+#include "lib/node/host_address.h"
+#include "lib/node/observe.h"
+#include "lib/node/site_store.h"
+#include "mmm-compat/mmm_site/site_commands.h"
+#include "mmm-compat/mmm_site/site_steps.h"
+
+#include <algorithm>
+#include <cstdlib>
+
+namespace mmm::site {
+
+namespace {
+
+using Closing = model::CutOverPlan::Closing;
+
+constexpr std::chrono::seconds turning_limit{30};
+constexpr int most_closings = 5;
+
+/// Sessions end after the closing, too: an administrator's session writes in spite of read_only.
+Result<> close_by_statement(const ThisSite& site)
+{
+    const auto& source = site.settings.source;
+    auto server = mysql::connect_host(site.settings, source, Deadline::after(turning_limit));
+    auto connection = server ? mysql::log_in(site.settings, source, soon()) : server.error();
+    if (!connection) {
+        return connection.error();
+    }
+    auto closed = db::close_foreign_server(*connection);
+    for (int tries = 1; !closed && tries < most_closings; ++tries) {
+        static_cast<void>((*server)->end_client_sessions());
+        connection = mysql::log_in(site.settings, source, soon());
+        closed = connection ? db::close_foreign_server(*connection) : connection.error();
+    }
+    if (!closed) {
+        return std::move(closed).error().during(cat("could not close ", source));
+    }
+    static_cast<void>((*server)->run_scheduled_events(false)); // fails where they are disabled
+    const auto ended = (*server)->end_client_sessions();
+    return ended ? Result<>() : ended.error();
+}
+
+/// For the history, and for the promotion of whichever master the cluster chooses. An empty text
+/// takes the word back.
+Result<> tell_masters(const ThisSite& site, const model::CutOverPlan& plan, std::string_view what, const std::string& text)
+{
+    return copies::for_each_step(plan.masters, [&](const std::string& master) {
+        return cluster::PacemakerTools().set_private_attribute(
+            model::attribute_name(what, site.settings.resource), text, soon(), master);
+    });
+}
+
+Result<std::string> open_in_place_of_source(const ThisSite& site, const model::CutOverPlan& plan)
+{
+    const char* user = std::getenv("SUDO_USER");
+    const model::Requester who{user == nullptr ? "root" : user, site.host.name};
+    const auto request = model::MoveRequest{cat(who.user, " by mmm_site on ", who.node), wall_clock_ms()};
+    const bool is_forced = plan.closing == Closing::unknown;
+    auto told = tell_masters(site, plan, "request", to_text(request));
+    if (told && is_forced) {
+        told = tell_masters(site, plan, "accept-loss", to_text(model::accept_loss(who, wall_clock())));
+    }
+    auto writer = told ? open_cluster(site) : told.error();
+    if (is_forced) { // a later promotion must not find the word
+        log::failure(tell_masters(site, plan, "accept-loss", ""));
+    }
+    return writer;
+}
+
+/// By file and position a host that still fetched from the source would get this cluster's writes
+/// from there, and lose its place.
+Result<> point_source_at(const ThisSite& site, const model::WriterRecord& term, bool uses_gtid)
+{
+    const auto& settings = site.settings;
+    const auto own = mysql::host_address(settings, term.writer);
+    const auto turned = own ? wait_until(Deadline::after(turning_limit), [&] {
+        return Result(std::ranges::none_of(observe_running(site), [&](const model::HostFacts& host) {
+            return host.facts && host.facts->link && host.facts->link->receiver != model::Receiver::stopped &&
+                   host.facts->link->source_host == mysql::host_address(settings, settings.source).value_or({});
+        }));
+    }) : own.error();
+    if (!turned || !*turned) {
+        return turned ? refusal("a host of this cluster still follows it; type the command again") : turned.error();
+    }
+    auto server = mysql::connect_host(settings, settings.source, soon());
+    if (!server) {
+        return server.error();
+    }
+    const db::Source source{
+        .address = uses_gtid && !site.writer_address().empty() ? site.writer_address() : *own,
+        .port = settings.port,
+        .account = site.accounts.replication,
+        .place = uses_gtid ? std::nullopt : std::optional(term.opened_place)};
+    return copies::run_steps(
+        {[&] { return (*server)->stop_replication(); },
+         [&] { return (*server)->set_source(source); },
+         [&] { return (*server)->start_replication(db::Receipt::silent); }});
+}
+
+bool follows_this_site(const ThisSite& site, const model::ServerFacts& source)
+{
+    const auto& hosts = site.host.roles.hosts;
+    return source.link && source.link->running() &&
+           (source.link->source_host == site.writer_address() ||
+            std::ranges::count(hosts, source.link->source_host, &model::Host::address) != 0);
+}
+
+/// The cluster is open. Gives what has become of the source, as a sentence.
+Result<std::string> turn_source(const ThisSite& site)
+{
+    const auto& name = site.settings.source;
+    const auto last = last_term(site);
+    const auto seen = last ? observe_cut_over(site) : last.error();
+    if (!seen) {
+        return seen.error();
+    }
+    const auto& source = seen->source.facts;
+    if (!source || seen->is_of_cluster) {
+        return cat("the cluster at ", name, " follows this one as soon as it reaches it, if its version can");
+    }
+    if (follows_this_site(site, *source)) {
+        return cat(name, " follows this cluster");
+    }
+    if (!*last || (*last)->former != name) {
+        return cat(name, " does not follow this cluster, whose writer has moved since the cut-over");
+    }
+    const auto& term = **last;
+    if (!source->read_only || (source->uses_gtid ? !term.opened.covers(source->executed.of_writers())
+                                                 : term.former_place != source->binlog_place)) {
+        return refusal(cat(name, " is open again, or has logged more since it was closed; look at the end of its binary log"));
+    }
+    const auto writer = observe(site, term.writer).facts;
+    if (const auto why = writer ? model::why_no_way_back(*source, *writer) : "the writer does not answer"; !why.empty()) {
+        return cat(name, " stays closed, and there is no way back: ", why);
+    }
+    const auto pointed = point_source_at(site, term, source->uses_gtid);
+    const auto follows = pointed ? wait_until(Deadline::after(turning_limit), [&] {
+        const auto now = observe(site, name).facts;
+        return Result(now && follows_this_site(site, *now));
+    }) : pointed.error();
+    if (!follows || !*follows) {
+        return refusal(cat(name, " does not follow this cluster: ", follows ? "see SHOW SLAVE STATUS there" : follows.error().message));
+    }
+    return cat(name, " follows this cluster");
+}
+
+Result<> finish(const ThisSite& site, const std::string& writer)
+{
+    const auto source = turn_source(site);
+    if (!source) {
+        return refusal(cat(writer, " is the writer, but ", source.error().message));
+    }
+    say(cat("OK: ", writer, " is the writer; ", *source));
+    return {};
+}
+
+Result<> close_source(const ThisSite& site, const model::CutOverPlan& plan)
+{
+    const auto& source = site.settings.source;
+    if (plan.closing != Closing::by_statement && plan.closing != Closing::by_its_cluster) {
+        return {};
+    }
+    const auto near = copies::for_each_step(
+        plan.masters, [&](const std::string& master) { return catch_up(site, source, master); });
+    if (!near) {
+        return refusal(cat(near.error().message, "; nothing was changed"));
+    }
+    return plan.closing == Closing::by_statement ? close_by_statement(site) : ask_to_close(site, source);
+}
+
+} // namespace
+
+Result<> promote(const ThisSite& site, const SiteWish& wish)
+{
+    if (const auto writer = open_master(site); !writer.empty()) {
+        say(cat("# ", writer, " is open already"));
+        return wish.dry_run ? Result<>() : finish(site, writer);
+    }
+    const auto last = last_term(site);
+    if (last && !(*last && model::is_outside((*last)->writer))) {
+        return refusal("this cluster is no standby: it has written last; if the other site has not been promoted since: mmm_site reopen");
+    }
+    auto seen = last ? observe_cut_over(site) : last.error();
+    if (!seen) {
+        return std::move(seen).error();
+    }
+    seen->may_close_source = wish.close_source;
+    seen->accepts_loss = wish.accept_loss;
+    const auto plan = model::plan_cut_over(*seen);
+    if (!plan) {
+        return plan.error();
+    }
+    for (const auto& step : plan->steps) {
+        say(cat("# ", step));
+    }
+    if (wish.dry_run) {
+        return {};
+    }
+    if (auto closed = close_source(site, *plan); !closed) {
+        return closed;
+    }
+    const auto writer = open_in_place_of_source(site, *plan);
+    if (plan->closing == Closing::unknown) {
+        if (writer) {
+            say(cat("OK: ", *writer, " is the writer; mmm_control history tells from where on writes may be missing"));
+        }
+        return writer ? Result<>() : writer.error();
+    }
+    if (!writer) {
+        return refusal(cat(
+            writer.error().message, "; the source stays closed (to give up: ",
+            seen->is_of_cluster ? "mmm_site reopen" : "SET GLOBAL read_only=OFF", " there, unless this cluster has the ticket)"));
+    }
+    return finish(site, *writer);
+}
+
+} // namespace mmm::site

@@ -1,0 +1,131 @@
+// SPDX-FileCopyrightText: mmm-ha contributors
+// SPDX-License-Identifier: GPL-2.0-or-later
+#include "mmm-compat/mmm_site/this_site.h"
+
+#include "lib/base/cat.h"
+#include "lib/copies/program_signals.h"
+#include "lib/node/configured_settings.h"
+#include "lib/node/observe.h"
+#include "lib/node/term_store.h"
+
+#include <algorithm>
+#include <cstdio>
+#include <poll.h>
+
+namespace mmm::site {
+
+std::string ThisSite::promoted() const
+{
+    const auto found = std::ranges::find_if(host.roles.hosts, &model::Host::promoted);
+    return found == host.roles.hosts.end() ? std::string() : found->name;
+}
+
+std::string ThisSite::writer_address() const
+{
+    for (const auto& role : host.roles.roles) {
+        if (role.follows_promoted && !role.addresses.empty() && !role.addresses.front().is_resource) {
+            return role.addresses.front().address;
+        }
+    }
+    return {};
+}
+
+Result<ThisSite> read_this_site(const std::string& database)
+{
+    auto host = copies::read_this_host(database, soon());
+    if (!host) {
+        return std::move(host).error();
+    }
+    auto settings = mysql::configured_settings(*std::ranges::find(
+        host->view.configuration.resources, host->roles.database, &model::ResourceDefinition::id));
+    auto ticket = model::site_ticket(settings.resource);
+    if (settings.source.empty() || !host->view.status.tickets.contains(ticket)) {
+        return refusal(cat(
+            "the cluster has no source, or no constraint with the ticket ", ticket,
+            "; write \"source HOST\" into cluster.conf, then mmm_config apply"));
+    }
+    if (!host->view.status.quorate) {
+        return refusal("this part of the cluster has no quorum");
+    }
+    auto accounts = mysql::read_accounts(settings);
+    if (!accounts) {
+        return std::move(accounts).error();
+    }
+    return ThisSite{*std::move(host), std::move(settings), *std::move(accounts), std::move(ticket)};
+}
+
+Deadline soon()
+{
+    constexpr std::chrono::seconds question_limit{10};
+    return Deadline::after(question_limit);
+}
+
+model::HostFacts observe(const ThisSite& site, const std::string& name)
+{
+    return mysql::observe_hosts(site.settings, {name}, soon()).front();
+}
+
+std::vector<model::HostFacts> observe_running(const ThisSite& site)
+{
+    std::vector<std::string> names;
+    for (const auto& host : site.host.roles.hosts) {
+        if (host.running) {
+            names.push_back(host.name);
+        }
+    }
+    auto seen = mysql::observe_hosts(site.settings, names, soon());
+    for (auto& host : seen) {
+        const auto* known = site.host.roles.find_host(host.name);
+        host.quarantined = known->why() == model::HostReason::quarantine;
+        host.bystander = known->bystander;
+    }
+    return seen;
+}
+
+Result<std::optional<model::WriterRecord>> last_term(const ThisSite& site)
+{
+    return mysql::TermStore(site.settings).read_last(soon());
+}
+
+std::string open_master(const ThisSite& site)
+{
+    std::vector<std::string> masters;
+    for (const auto& host : site.host.roles.hosts) {
+        if (host.reachable && host.mode == model::HostMode::master) {
+            masters.push_back(host.name);
+        }
+    }
+    for (const auto& host : mysql::observe_hosts(site.settings, masters, soon())) {
+        if (host.facts && !host.facts->read_only) {
+            return host.name;
+        }
+    }
+    return {};
+}
+
+Result<bool> wait_until(Deadline deadline, const std::function<Result<bool>()>& is_so, std::chrono::milliseconds pause)
+{
+    for (;;) {
+        auto answer = is_so();
+        if (!answer || *answer || deadline.passed()) {
+            return answer;
+        }
+        if (copies::was_told_to_end()) {
+            return refusal("interrupted");
+        }
+        ::poll(nullptr, 0, static_cast<int>(pause.count()));
+    }
+}
+
+void say(const std::string& line)
+{
+    std::puts(line.c_str());
+    std::fflush(stdout);
+}
+
+Error refusal(std::string reason)
+{
+    return Error{Errc::refused, std::move(reason)};
+}
+
+} // namespace mmm::site
