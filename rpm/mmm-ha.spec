@@ -107,7 +107,8 @@ Conflicts:      mysql-mmm-tools
 %description tools
 mmm_clone gives a host of the cluster the data of another one while the
 cluster goes on. mmm_backup copies the data of a host that can be spared, and
-mmm_restore brings it back, if wanted up to a point in time.
+mmm_restore brings it back, if wanted up to a point in time. mmm_site fills a
+standby cluster, and cuts over to it.
 
 %package snmp
 Summary:        MySQL and MariaDB master-master high availability - SNMP

@@ -28,9 +28,10 @@ struct CopiedAccount {
     bool operator==(const CopiedAccount&) const = default;
 };
 
-/// Roles first. Without the server's own accounts, anonymous ones, root on the server's own host, and
-/// the users `left_out`.
-Result<std::vector<CopiedAccount>> read_accounts_to_copy(Connection& connection, const std::vector<std::string>& left_out);
+/// Roles first. Without the server's own accounts, anonymous ones, root on the server's own host,
+/// and the users `left_out`.
+Result<std::vector<CopiedAccount>>
+read_accounts_to_copy(Connection& connection, const std::vector<std::string>& left_out);
 
 /// MariaDB's GTID position at a place of its binary log.
 Result<std::string> read_gtids_at(Connection& connection, const model::LogPlace& place);

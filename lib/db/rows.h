@@ -37,7 +37,10 @@ public:
     [[nodiscard]] const std::string& text(std::size_t row, std::string_view column) const;
 
     /// text() of the first column, for answers that name their column after the question.
-    [[nodiscard]] const std::string& first_text(std::size_t row) const { return text(row, columns_.at(0)); }
+    [[nodiscard]] const std::string& first_text(std::size_t row) const
+    {
+        return text(row, columns_.at(0));
+    }
 
 private:
     [[nodiscard]] const std::optional<std::string>&

@@ -111,6 +111,9 @@ settings_text(const ServerSeries& series, const PlaceInCluster& place, const Log
         "log_bin = ",
         logs.binary,
         "\nbinlog_format = ROW\n"
+        "# After a failover the new writer reads its last file for each replica, and commits "
+        "wait.\n"
+        "max_binlog_size = 100M\n"
         "sync_binlog = 1\n"
         "innodb_flush_log_at_trx_commit = 1\n",
         series.family == ServerFamily::mariadb ? mariadb_settings(series, place)

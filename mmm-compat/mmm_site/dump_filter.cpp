@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "mmm-compat/mmm_site/dump_filter.h"
 
+#include "lib/base/cat.h"
 #include "lib/base/text.h"
 
 #include <algorithm>
@@ -23,8 +24,10 @@ bool may_begin_with(std::string_view line, std::string_view mark)
 std::string last_quoted(std::string_view text)
 {
     const auto end = text.rfind('\'');
-    const auto begin = end == std::string_view::npos || end == 0 ? std::string_view::npos : text.rfind('\'', end - 1);
-    return begin == std::string_view::npos ? std::string() : std::string(text.substr(begin + 1, end - begin - 1));
+    const auto begin = end == std::string_view::npos || end == 0 ? std::string_view::npos
+                                                                 : text.rfind('\'', end - 1);
+    return begin == std::string_view::npos ? std::string()
+                                           : std::string(text.substr(begin + 1, end - begin - 1));
 }
 
 } // namespace

@@ -22,6 +22,7 @@ public:
 
     /// Where the source's binary log stood at the dump's snapshot.
     [[nodiscard]] const model::LogPlace& place() const { return place_; }
+
     /// The same as MySQL's GTIDs; nothing when the dump names none.
     [[nodiscard]] const std::optional<std::string>& gtids() const { return gtids_; }
 

@@ -23,8 +23,9 @@
 #include "mmm-compat/mmm_site/dump_filter.h"
 #include "mmm-compat/mmm_site/fill_statements.h"
 
-#include <cerrno>
 #include <unistd.h>
+
+#include <cerrno>
 
 namespace mmm::site {
 
@@ -45,18 +46,31 @@ std::vector<std::string> program(std::string_view of_mariadb, std::string_view o
 std::vector<std::string> roots_client(const ThisSite& site)
 {
     auto argv = program("mariadb", "mysql");
-    argv.insert(argv.end(), {cat("--socket=", site.settings.socket), "--batch", "--raw", "--skip-column-names", "--binary-mode",
-                             "--default-character-set=utf8mb4", "--max-allowed-packet=1G"});
+    argv.insert(
+        argv.end(),
+        {cat("--socket=", site.settings.socket),
+         "--batch",
+         "--raw",
+         "--skip-column-names",
+         "--binary-mode",
+         "--default-character-set=utf8mb4",
+         "--max-allowed-packet=1G"});
     return argv;
 }
 
 Result<std::string> as_root(const ThisSite& site, const std::string& statements)
 {
-    const auto done = run_program(roots_client(site), Deadline::after(statements_limit), statements);
+    const auto done =
+        run_program(roots_client(site), Deadline::after(statements_limit), statements);
     if (!done || done->exit_status == 0) {
         return done ? Result(done->standard_output) : done.error();
     }
-    return Error{Errc::tool_failed, cat("as root on the server of ", site.host.name, ": ", copies::last_lines(done->standard_error))};
+    return Error{
+        Errc::tool_failed,
+        cat("as root on the server of ",
+            site.host.name,
+            ": ",
+            copies::last_lines(done->standard_error))};
 }
 
 Result<> change_locally(const ThisSite& site, const DumpOrder& order, const std::string& statements)
@@ -70,15 +84,25 @@ std::vector<std::string> dump_command(const ThisSite& site, const DumpOrder& ord
     const auto& settings = site.settings;
     const auto source = model::parse_outside_source(settings.source).value_or({});
     auto argv = program("mariadb-dump", "mysqldump");
-    argv.insert(argv.end(), {cat("--defaults-file=", copies::child_options), "--protocol=tcp", cat("--host=", source.host), cat("--port=", source.port)});
+    argv.insert(
+        argv.end(),
+        {cat("--defaults-file=", copies::child_options),
+         "--protocol=tcp",
+         cat("--host=", source.host),
+         cat("--port=", source.port)});
     if (!settings.tls.ca.empty()) {
         argv.push_back(cat("--ssl-ca=", settings.tls.ca));
-        argv.emplace_back(order.series.family == model::ServerFamily::mariadb ? "--ssl-verify-server-cert" : "--ssl-mode=VERIFY_IDENTITY");
+        argv.emplace_back(
+            order.series.family == model::ServerFamily::mariadb ? "--ssl-verify-server-cert"
+                                                                : "--ssl-mode=VERIFY_IDENTITY");
     }
     if (!settings.tls.certificate.empty()) {
-        argv.insert(argv.end(), {cat("--ssl-cert=", settings.tls.certificate), cat("--ssl-key=", settings.tls.key)});
+        argv.insert(
+            argv.end(),
+            {cat("--ssl-cert=", settings.tls.certificate), cat("--ssl-key=", settings.tls.key)});
     }
-    for (const auto& words : {dump_options(order.series, order.locks_tables), {"--databases", "--"}, order.schemas}) {
+    for (const auto& words :
+         {dump_options(order.series, order.locks_tables), {"--databases", "--"}, order.schemas}) {
         argv.insert(argv.end(), words.begin(), words.end());
     }
     return argv;
@@ -98,7 +122,8 @@ Result<> send(int file, std::string_view bytes)
 
 Result<> pipe_dump(const ThisSite& site, const DumpOrder& order, DumpFilter& filter)
 {
-    const auto login = copies::secret_file(copies::secret_options({}, "client", site.accounts.agent));
+    const auto login =
+        copies::secret_file(copies::secret_options({}, "client", site.accounts.agent));
     if (!login) {
         return login.error();
     }
@@ -114,11 +139,17 @@ Result<> pipe_dump(const ThisSite& site, const DumpOrder& order, DumpFilter& fil
             return send(client, filter.pass(piece));
         };
         return copies::run_steps(
-            {[&] { return send(client, "SET sql_log_bin = 0;\n/*!50708 SET GLOBAL super_read_only = 0 */;\n"); },
+            {[&] {
+                 return send(
+                     client, "SET sql_log_bin = 0;\n/*!50708 SET GLOBAL super_read_only = 0 */;\n");
+             },
              [&] {
                  return copies::read_through(
-                     {.argv = dump_command(site, order), .options = login->get()}, copies::was_told_to_end,
-                     [&](int dump) { return copies::read_to_end(dump, copies::was_told_to_end, hand_on); });
+                     {.argv = dump_command(site, order), .options = login->get()},
+                     copies::was_told_to_end,
+                     [&](int dump) {
+                         return copies::read_to_end(dump, copies::was_told_to_end, hand_on);
+                     });
              },
              [&] { return send(client, filter.finish()); }});
     };
@@ -137,16 +168,24 @@ Result<> empty_this_host(const ThisSite& site, const DumpOrder& order)
     if (!schemas) {
         return schemas.error();
     }
-    const auto quarantine = [&] { return mysql::set_quarantine(settings.resource, model::unfilled_reason(site.host.name, settings.source)); };
+    const auto quarantine = [&] {
+        return mysql::set_quarantine(
+            settings.resource, model::unfilled_reason(site.host.name, settings.source));
+    };
     return copies::run_steps(
         {[&] { return facts->read_only ? Result<>() : refusal("the server is open for writes"); },
-         [&] { return model::is_unfilled(*facts) ? Result<>() : copies::keep_own_transactions(settings.resource, site.host.server); },
+         [&] {
+             return model::is_unfilled(*facts)
+                        ? Result<>()
+                        : copies::keep_own_transactions(settings.resource, site.host.server);
+         },
          [&] { return quarantine(); },
          [&] { return (*server)->stop_replication(); },
          [&] { return facts->link ? (*server)->forget_source() : Result<>(); },
          [&] { return change_locally(site, order, emptying_statements(order.series, *schemas)); },
          [&] {
-             return mysql::change_notes(settings.resource, [](model::HostNotes& notes) { notes.data_replaced(); });
+             return mysql::change_notes(
+                 settings.resource, [](model::HostNotes& notes) { notes.data_replaced(); });
          },
          [&] { return quarantine(); }});
 }
@@ -156,19 +195,28 @@ Result<> copy_accounts(const ThisSite& site, const DumpOrder& order)
 {
     const auto& [agent, replication] = site.accounts;
     auto source = mysql::log_in(site.settings, site.settings.source, soon());
-    const auto now = source ? db::read_accounts_to_copy(*source, {agent.user, replication.user}) : source.error();
+    const auto now = source ? db::read_accounts_to_copy(*source, {agent.user, replication.user})
+                            : source.error();
     if (!now || *now != order.accounts) {
         return now ? refusal("the source's accounts were changed during the dump") : now.error();
     }
     const auto address = model::parse_outside_source(site.settings.source).value_or({}).host;
-    return change_locally(site, order, cat(
-        copying_statements(order.accounts),
-        model::put_account_statements(order.series, {replication.user, replication.password}, address),
-        "GRANT REPLICATION SLAVE ON *.* TO ", model::sql_string(replication.user), "@", model::sql_string(address), ";\n",
-        model::site_table_statements(agent.user)));
+    return change_locally(
+        site,
+        order,
+        cat(copying_statements(order.accounts),
+            model::put_account_statements(
+                order.series, {replication.user, replication.password}, address),
+            "GRANT REPLICATION SLAVE ON *.* TO ",
+            model::sql_string(replication.user),
+            "@",
+            model::sql_string(address),
+            ";\n",
+            model::site_table_statements(agent.user)));
 }
 
-Result<std::string> gtids_of_dump(const ThisSite& site, const DumpOrder& order, const DumpFilter& filter)
+Result<std::string>
+gtids_of_dump(const ThisSite& site, const DumpOrder& order, const DumpFilter& filter)
 {
     if (order.series.family == model::ServerFamily::mysql) {
         return filter.gtids() ? Result(*filter.gtids()) : refusal("the dump names no GTIDs");
@@ -191,12 +239,17 @@ Result<> tell_position(const ThisSite& site, const DumpOrder& order, const DumpF
     Result<> told;
     if (order.uses_gtid) {
         const auto gtids = gtids_of_dump(site, order, filter);
-        told = gtids ? change_locally(site, order, position_statements(order.series, *gtids)) : gtids.error();
+        told = gtids ? change_locally(site, order, position_statements(order.series, *gtids))
+                     : gtids.error();
     } else {
         const auto source = model::parse_outside_source(settings.source).value_or({});
         auto server = mysql::connect_local(settings, soon());
-        told = server ? (*server)->set_source({.address = source.host, .port = source.port, .account = site.accounts.replication,
-                                               .place = filter.place(), .tls = settings.tls})
+        told = server ? (*server)->set_source(
+                            {.address = source.host,
+                             .port = source.port,
+                             .account = site.accounts.replication,
+                             .place = filter.place(),
+                             .tls = settings.tls})
                       : server.error();
     }
     mysql::forget_followed(settings.resource);
@@ -207,9 +260,13 @@ Result<> tell_position(const ThisSite& site, const DumpOrder& order, const DumpF
 
 Result<std::vector<std::string>> local_schemas(const ThisSite& site, bool filled_only)
 {
-    const auto lines = as_root(site, cat(
-        "SELECT DISTINCT ", filled_only ? "TABLE_SCHEMA AS name FROM information_schema.TABLES" : "SCHEMA_NAME AS name FROM information_schema.SCHEMATA",
-        " HAVING name NOT IN ('mysql', 'sys', 'information_schema', 'performance_schema') AND name NOT LIKE '#mysql50#%'"));
+    const auto lines = as_root(
+        site,
+        cat("SELECT DISTINCT ",
+            filled_only ? "TABLE_SCHEMA AS name FROM information_schema.TABLES"
+                        : "SCHEMA_NAME AS name FROM information_schema.SCHEMATA",
+            " HAVING name NOT IN ('mysql', 'sys', 'information_schema', 'performance_schema') AND "
+            "name NOT LIKE '#mysql50#%'"));
     return lines ? Result(split(*lines, "\n")) : lines.error();
 }
 
@@ -222,7 +279,10 @@ Result<> load_dump(const ThisSite& site, const DumpOrder& order)
          [&] { return pipe_dump(site, order, filter); },
          [&] {
              const auto now = observe(site, site.settings.source).facts;
-             return source && now && source->identity == now->identity ? Result<>() : refusal("another server, or none, answers as the source since the dump began");
+             return source && now && source->identity == now->identity
+                        ? Result<>()
+                        : refusal("another server, or none, answers as the source since the dump "
+                                  "began");
          },
          [&] { return copy_accounts(site, order); },
          [&] { return tell_position(site, order, filter); }});

@@ -11,8 +11,9 @@
 #include "mmm-compat/mmm_site/site_commands.h"
 #include "mmm-compat/mmm_site/site_steps.h"
 
-#include <algorithm>
 #include <unistd.h>
+
+#include <algorithm>
 
 namespace mmm::site {
 
@@ -23,10 +24,12 @@ constexpr std::chrono::milliseconds between_looks{500};
 
 bool follows(const model::HostFacts& host, const model::HostFacts& source)
 {
-    return host.facts && !host.quarantined && host.replicates_from(source) && host.facts->link->running();
+    return host.facts && !host.quarantined && host.replicates_from(source) &&
+           host.facts->link->running();
 }
 
-/// A replica leaves out what comes with its own id, and the source's replicas may become its writer.
+/// A replica leaves out what comes with its own id, and the source's replicas may become its
+/// writer.
 Result<> check_server_ids(const model::CutOverSituation& seen, db::Connection& source)
 {
     auto ids = db::read_replica_ids(source);
@@ -46,51 +49,87 @@ Result<> check_server_ids(const model::CutOverSituation& seen, db::Connection& s
         const auto id = host.facts->identity.server_id;
         // A host that has followed the source may be on its list itself.
         if (model::is_unfilled(*host.facts) && std::ranges::count(*ids, id) != 0) {
-            return refusal(cat(host.name, " has the server_id ", id, ", as a replica or the other master of the source has; give each server of both sites its own"));
+            return refusal(
+                cat(host.name,
+                    " has the server_id ",
+                    id,
+                    ", as a replica or the other master of the source has; give each server of "
+                    "both sites its own"));
         }
     }
     return {};
 }
 
-Result<DumpOrder> order_dump(const ThisSite& site, const SiteWish& wish, const model::ServerFacts& self, db::Connection& source)
+Result<DumpOrder> order_dump(
+    const ThisSite& site,
+    const SiteWish& wish,
+    const model::ServerFacts& self,
+    db::Connection& source)
 {
     auto present = local_schemas(site, true);
     const auto loose = present ? db::read_tables_without_snapshot(source) : present;
     auto schemas = loose ? db::read_schemas(source) : loose;
-    auto accounts = schemas ? db::read_accounts_to_copy(source, {site.accounts.agent.user, site.accounts.replication.user}) : schemas.error();
+    auto accounts = schemas
+                        ? db::read_accounts_to_copy(
+                              source, {site.accounts.agent.user, site.accounts.replication.user})
+                        : schemas.error();
     if (!accounts) {
         return std::move(accounts).error();
     }
     std::erase(*present, "mmm");
     if (!present->empty() && !wish.discard) {
-        return refusal(cat(site.host.name, " has data (", join(*present, ", "), "); to give it up: mmm_site fill --discard"));
+        return refusal(
+            cat(site.host.name,
+                " has data (",
+                join(*present, ", "),
+                "); to give it up: mmm_site fill --discard"));
     }
     if (!loose->empty() && !wish.lock_tables) {
-        return refusal(cat("no snapshot holds the source's tables ", join(*loose, ", "),
-                           " still; make them InnoDB's, or let all writes wait during the dump: mmm_site fill --lock-tables"));
+        return refusal(
+            cat("no snapshot holds the source's tables ",
+                join(*loose, ", "),
+                " still; make them InnoDB's, or let all writes wait during the dump: mmm_site fill "
+                "--lock-tables"));
     }
-    return DumpOrder{model::series_of_version(self.version).value_or(model::ServerSeries{}), self.uses_gtid, wish.lock_tables, *std::move(schemas), *std::move(accounts)};
+    return DumpOrder{
+        model::series_of_version(self.version).value_or(model::ServerSeries{}),
+        self.uses_gtid,
+        wish.lock_tables,
+        *std::move(schemas),
+        *std::move(accounts)};
 }
 
 /// mmm_clone copies only from a host that the cluster calls ONLINE.
 Result<> wait_until_online(const ThisSite& site)
 {
     std::string reason;
-    const auto is_online = wait_until(Deadline::after(joining_limit), [&]() -> Result<bool> {
-        const auto now = copies::read_this_host(site.settings.resource, soon());
-        const auto* host = now ? now->roles.find_host(site.host.name) : nullptr;
-        reason = host == nullptr ? "" : host->reason;
-        const auto facts = observe(site, site.host.name).facts;
-        return host != nullptr && facts && facts->link && facts->link->running() &&
-               (host->state == model::HostState::online || host->state == model::HostState::replication_delay);
-    }, between_looks);
+    const auto is_online = wait_until(
+        Deadline::after(joining_limit),
+        [&]() -> Result<bool> {
+            const auto now = copies::read_this_host(site.settings.resource, soon());
+            const auto* host = now ? now->roles.find_host(site.host.name) : nullptr;
+            reason = host == nullptr ? "" : host->reason;
+            const auto facts = observe(site, site.host.name).facts;
+            return host != nullptr && facts && facts->link && facts->link->running() &&
+                   (host->state == model::HostState::online ||
+                    host->state == model::HostState::replication_delay);
+        },
+        between_looks);
     if (!is_online || *is_online) {
         return is_online ? Result<>() : is_online.error();
     }
-    return refusal(cat(site.host.name, " has the data, and is not ONLINE: ", reason, "; then type the command again, without --discard"));
+    return refusal(
+        cat(site.host.name,
+            " has the data, and is not ONLINE: ",
+            reason,
+            "; then type the command again, without --discard"));
 }
 
-Result<> fill_this_host(const ThisSite& site, const SiteWish& wish, const model::CutOverSituation& seen, const model::HostFacts& self)
+Result<> fill_this_host(
+    const ThisSite& site,
+    const SiteWish& wish,
+    const model::CutOverSituation& seen,
+    const model::HostFacts& self)
 {
     const auto& name = site.settings.source;
     auto source = mysql::log_in(site.settings, name, Deadline::after(joining_limit));
@@ -99,13 +138,25 @@ Result<> fill_this_host(const ThisSite& site, const SiteWish& wish, const model:
     if (!order) {
         return order.error();
     }
-    say(cat("# ", self.name, ": a dump of ", name, " (schemas: ", order->schemas.size(), ", accounts: ", order->accounts.size(), ")"));
+    say(
+        cat("# ",
+            self.name,
+            ": a dump of ",
+            name,
+            " (schemas: ",
+            order->schemas.size(),
+            ", accounts: ",
+            order->accounts.size(),
+            ")"));
     if (wish.dry_run) {
         return {};
     }
     // A host whose position is empty passes for one without data.
     const auto& theirs = *seen.source.facts;
-    const auto marked = theirs.uses_gtid && theirs.executed.of_writers().empty() && !theirs.read_only ? db::write_site_term(*source, {}) : Result<>();
+    const auto marked =
+        theirs.uses_gtid && theirs.executed.of_writers().empty() && !theirs.read_only
+            ? db::write_site_term(*source, {})
+            : Result<>();
     const auto loaded = marked ? load_dump(site, *order) : marked;
     if (!loaded) {
         return refusal(cat(loaded.error().message, "; mend that, then: mmm_site fill --discard"));
@@ -128,13 +179,19 @@ Result<> fill(const ThisSite& site, const SiteWish& wish)
     }
     const auto self = std::ranges::find(seen->hosts, site.host.name, &model::HostFacts::name);
     if (!seen->source.facts) {
-        return refusal(cat("could not look at the source ", name, ": ", seen->source.error,
-                           seen->source.denied ? "; type the statements of \"mmm_site grants\" there" : ""));
+        return refusal(
+            cat("could not look at the source ",
+                name,
+                ": ",
+                seen->source.error,
+                seen->source.denied ? "; type the statements of \"mmm_site grants\" there" : ""));
     }
     if (self == seen->hosts.end() || !self->facts) {
         return refusal(cat("the server of ", site.host.name, " does not run: mmm_control why"));
     }
-    if (auto filled = follows(*self, seen->source) ? Result<>() : fill_this_host(site, wish, *seen, *self); !filled) {
+    if (auto filled =
+            follows(*self, seen->source) ? Result<>() : fill_this_host(site, wish, *seen, *self);
+        !filled) {
         return filled;
     }
     std::vector<std::string> left;
@@ -143,19 +200,30 @@ Result<> fill(const ThisSite& site, const SiteWish& wish)
         if (host == self || (host != seen->hosts.end() && follows(*host, seen->source))) {
             continue;
         }
-        if (host == seen->hosts.end() || !host->facts || (!wish.discard && !model::is_unfilled(*host->facts))) {
+        if (host == seen->hosts.end() || !host->facts ||
+            (!wish.discard && !model::is_unfilled(*host->facts))) {
             left.push_back(known.name);
             continue;
         }
         say(cat("# ", known.name, ": mmm_clone"));
         auto cloned = wish.dry_run ? Result<>()
-                                   : copies::run_to_end({.argv = {"/usr/bin/env", "mmm_clone", "--database", site.settings.resource, known.name}, .output = STDOUT_FILENO}, copies::was_told_to_end);
+                                   : copies::run_to_end(
+                                         {.argv =
+                                              {"/usr/bin/env",
+                                               "mmm_clone",
+                                               "--database",
+                                               site.settings.resource,
+                                               known.name},
+                                          .output = STDOUT_FILENO},
+                                         copies::was_told_to_end);
         if (!cloned) {
             return refusal(cat(cloned.error().message, "; mend that, then: mmm_site fill"));
         }
     }
     if (!left.empty()) {
-        return refusal(cat(join(left, ", "), ": away, or with data that does not follow the source; for each: mmm_clone HOST"));
+        return refusal(
+            cat(join(left, ", "),
+                ": away, or with data that does not follow the source; for each: mmm_clone HOST"));
     }
     if (!wish.dry_run) {
         say(cat("OK: all hosts follow ", name));

@@ -12,7 +12,8 @@
 namespace mmm::site {
 
 /// Drops these schemas, and makes the server forget which transactions it has.
-std::string emptying_statements(const model::ServerSeries& series, const std::vector<std::string>& schemas);
+std::string
+emptying_statements(const model::ServerSeries& series, const std::vector<std::string>& schemas);
 
 /// Makes the accounts as the source has them, in place of those of the same names.
 std::string copying_statements(const std::vector<db::CopiedAccount>& accounts);

@@ -23,9 +23,13 @@ constexpr std::chrono::minutes last_writes_limit{2};
 Result<> become_standby(const ThisSite& site, const std::string& writer)
 {
     const auto last = last_term(site);
-    const auto revoked = last ? cluster::PacemakerTools().set_ticket(site.ticket, false, soon()) : last.error();
-    return revoked ? mysql::TermStore(site.settings).record_source(
-                         model::term_of_source(site.settings.source, *last, wall_clock_ms()), writer, soon())
+    const auto revoked =
+        last ? cluster::PacemakerTools().set_ticket(site.ticket, false, soon()) : last.error();
+    return revoked ? mysql::TermStore(site.settings)
+                         .record_source(
+                             model::term_of_source(site.settings.source, *last, wall_clock_ms()),
+                             writer,
+                             soon())
                    : revoked;
 }
 
@@ -50,15 +54,25 @@ Result<> check_way_back(const model::CutOverSituation& seen, const std::string& 
         return refusal("this cluster has no writer, and so nothing to hand back");
     }
     if (!source.facts || seen.is_of_cluster) {
-        return refusal(cat("the source ", source.name, " is another cluster, or does not answer; in a cluster type there: mmm_site promote --close-source"));
+        return refusal(
+            cat("the source ",
+                source.name,
+                " is another cluster, or does not answer; in a cluster type there: mmm_site "
+                "promote --close-source"));
     }
     const auto& link = source.facts->link;
     if (!source.facts->read_only || !link || !link->running()) {
         return refusal(cat("the source ", source.name, " is open, or does not replicate"));
     }
-    const auto followed = std::ranges::find(seen.hosts, link->source_host, &model::HostFacts::address);
+    const auto followed =
+        std::ranges::find(seen.hosts, link->source_host, &model::HostFacts::address);
     if (!source.facts->uses_gtid && (followed == seen.hosts.end() || followed->name != writer)) {
-        return refusal(cat("the source ", source.name, " follows ", link->source_host, " by file and position; first move the writer there"));
+        return refusal(
+            cat("the source ",
+                source.name,
+                " follows ",
+                link->source_host,
+                " by file and position; first move the writer there"));
     }
     return {};
 }
@@ -82,14 +96,25 @@ Result<> hand_back(const ThisSite& site, const SiteWish& wish)
          [&] { return open_master(site).empty() ? Result<>() : ask_to_close(site, writer); },
          [&] { return apply_all_of(site, writer, source, Deadline::after(last_writes_limit)); }});
     if (!done) {
-        return refusal(cat(done.error().message, "; if this cluster is closed: type the command again, or mmm_site reopen"));
+        return refusal(
+            cat(done.error().message,
+                "; if this cluster is closed: type the command again, or mmm_site reopen"));
     }
     done = become_standby(site, writer);
     done = done ? open_source(site) : std::move(done);
     if (!done) {
-        return refusal(cat(done.error().message, "; ", source, " has all writes: type there STOP SLAVE; RESET SLAVE ALL; SET GLOBAL read_only=OFF"));
+        return refusal(cat(
+            done.error().message,
+            "; ",
+            source,
+            " has all writes: type there STOP SLAVE; RESET SLAVE ALL; SET GLOBAL read_only=OFF"));
     }
-    say(cat("OK: ", source, " is open; ", seen->source.facts->uses_gtid ? "this cluster follows it" : "for this cluster to follow it: mmm_site fill --discard"));
+    say(cat(
+        "OK: ",
+        source,
+        " is open; ",
+        seen->source.facts->uses_gtid ? "this cluster follows it"
+                                      : "for this cluster to follow it: mmm_site fill --discard"));
     return {};
 }
 
@@ -109,20 +134,31 @@ Result<> reopen(const ThisSite& site, const SiteWish& wish)
     }
     const auto source = observe(site, name);
     if (source.denied || (source.facts && !source.facts->read_only)) {
-        return refusal(cat("the source ", name, source.denied ? " lives, and does not let this cluster look" : " is open for writes"));
+        return refusal(cat(
+            "the source ",
+            name,
+            source.denied ? " lives, and does not let this cluster look" : " is open for writes"));
     }
     std::uint64_t highest = 0;
     for (const auto& host : observe_running(site)) {
-        highest = std::max(highest, mysql::site_term_at(site.settings, host.name, soon()).value_or({}).number);
+        highest = std::max(
+            highest, mysql::site_term_at(site.settings, host.name, soon()).value_or({}).number);
     }
     say(source.facts ? cat("# ", name, " is closed")
-                     : cat("# ", name, " does not answer, as when its site is a standby; that it is not open is your word"));
+                     : cat("# ",
+                           name,
+                           " does not answer, as when its site is a standby; that it is not open "
+                           "is your word"));
     if (wish.dry_run) {
         return {};
     }
     // Beyond the term that the other site would begin after the handover.
     const auto raised = highest > (*last)->site
-                            ? mysql::TermStore(site.settings).amend((*last)->writer, [&](model::WriterRecord& term) { term.site = highest + 2; }, soon())
+                            ? mysql::TermStore(site.settings)
+                                  .amend(
+                                      (*last)->writer,
+                                      [&](model::WriterRecord& term) { term.site = highest + 2; },
+                                      soon())
                             : Result<>();
     const auto writer = raised ? open_cluster(site) : raised.error();
     if (writer) {

@@ -24,7 +24,9 @@ Result<> print_grants(const ThisSite& site, const std::string& kind)
     const auto* self = site.host.roles.find_host(site.host.name);
     const auto series = kind.empty() ? self->series : model::parse_series(kind);
     if (!series) {
-        return Error{Errc::bad_parameter, cat("name the source's kind with --server: ", model::supported_series())};
+        return Error{
+            Errc::bad_parameter,
+            cat("name the source's kind with --server: ", model::supported_series())};
     }
     std::vector<std::string> addresses;
     for (const auto& host : site.host.roles.hosts) {
@@ -35,7 +37,14 @@ Result<> print_grants(const ThisSite& site, const std::string& kind)
         addresses.push_back(*std::move(address));
     }
     const auto& [agent, replication] = site.accounts;
-    std::fputs(model::source_statements(*series, {agent.user, agent.password}, {replication.user, replication.password}, addresses).c_str(), stdout);
+    std::fputs(
+        model::source_statements(
+            *series,
+            {agent.user, agent.password},
+            {replication.user, replication.password},
+            addresses)
+            .c_str(),
+        stdout);
     return {};
 }
 
@@ -53,29 +62,46 @@ int main(int argc, char** argv)
     std::string database;
     std::string kind;
     std::function<Result<>(const ThisSite&, const SiteWish&)> chosen;
-    CLI::App app{"A cluster that follows a source outside, and the cut-over between the two.", "mmm_site"};
+    CLI::App app{
+        "A cluster that follows a source outside, and the cut-over between the two.", "mmm_site"};
     app.set_version_flag("--version", cat("mmm_site ", MMM_VERSION));
     app.require_subcommand(1);
-    const auto add = [&](const std::string& name, const std::string& help, const decltype(chosen)& work) {
-        auto* command = app.add_subcommand(name, help)->callback([&chosen, work] { chosen = work; });
-        command->add_option("--database", database, "the database's resource, if there are several");
-        return command;
-    };
-    add("grants", "print the statements that each server of the source needs", [&](const ThisSite& site, const SiteWish&) { return print_grants(site, kind); })
-        ->add_option("--server", kind, "the source's kind, like mysql-5.6; otherwise this cluster's");
+    const auto add =
+        [&](const std::string& name, const std::string& help, const decltype(chosen)& work) {
+            auto* command =
+                app.add_subcommand(name, help)->callback([&chosen, work] { chosen = work; });
+            command->add_option(
+                "--database", database, "the database's resource, if there are several");
+            return command;
+        };
+    add("grants",
+        "print the statements that each server of the source needs",
+        [&](const ThisSite& site, const SiteWish&) { return print_grants(site, kind); })
+        ->add_option(
+            "--server", kind, "the source's kind, like mysql-5.6; otherwise this cluster's");
     auto* filling = add("fill", "give all hosts the source's data", fill);
-    filling->add_flag("--discard", wish.discard, "the data that hosts have which do not follow may go");
-    filling->add_flag("--lock-tables", wish.lock_tables, "writes on the source wait during the dump");
+    filling->add_flag(
+        "--discard", wish.discard, "the data that hosts have which do not follow may go");
+    filling->add_flag(
+        "--lock-tables", wish.lock_tables, "writes on the source wait during the dump");
     auto* promoting = add("promote", "take over from the source", promote);
-    auto* closing = promoting->add_flag("--close-source", wish.close_source, "close the source if it is open");
-    promoting->add_flag("--accept-loss", wish.accept_loss, "the source is lost: give up what only it has")->excludes(closing);
-    for (auto* command : {filling, promoting, add("hand-back", "let a source that is no cluster of mmm-ha write again", hand_back),
-                          add("reopen", "open the cluster again that has written last", reopen)}) {
+    auto* closing =
+        promoting->add_flag("--close-source", wish.close_source, "close the source if it is open");
+    promoting
+        ->add_flag(
+            "--accept-loss", wish.accept_loss, "the source is lost: give up what only it has")
+        ->excludes(closing);
+    for (auto* command :
+         {filling,
+          promoting,
+          add("hand-back", "let a source that is no cluster of mmm-ha write again", hand_back),
+          add("reopen", "open the cluster again that has written last", reopen)}) {
         command->add_flag("--dry-run", wish.dry_run, "only say what would be done");
     }
     const auto text = copies::parse_options(app, {argv + (argc > 0 ? 1 : 0), argv + argc});
     if (!text || !text->empty()) {
-        return text ? (std::fputs(text->c_str(), stdout) < 0 ? EXIT_FAILURE : EXIT_SUCCESS) : fail(text.error());
+        return text ? (std::fputs(text->c_str(), stdout) < 0 ? EXIT_FAILURE : EXIT_SUCCESS)
+                    : fail(text.error());
     }
     copies::catch_signals();
     const auto site = read_this_site(database);

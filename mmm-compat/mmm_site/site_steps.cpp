@@ -33,7 +33,8 @@ std::optional<model::FailedAction> new_refusal(const ThisSite& site)
     const auto& before = site.host.view.status.failures;
     const auto now = cluster::read_cluster_status(cluster::PacemakerTools(), soon());
     for (const auto& failure : now ? now->failures : std::vector<model::FailedAction>()) {
-        if (failure.task == "promote" && std::ranges::count(before, failure.mark, &model::FailedAction::mark) == 0) {
+        if (failure.task == "promote" &&
+            std::ranges::count(before, failure.mark, &model::FailedAction::mark) == 0) {
             return failure;
         }
     }
@@ -53,22 +54,28 @@ Result<model::CutOverSituation> observe_cut_over(const ThisSite& site)
     }
     auto connection = mysql::log_in(settings, settings.source, soon());
     const auto term = connection ? db::read_site_term(*connection) : connection.error();
-    const auto is_of_cluster = term ? db::has_local_agent(*connection, settings.agent_user) : term.error();
+    const auto is_of_cluster =
+        term ? db::has_local_agent(*connection, settings.agent_user) : term.error();
     if (!is_of_cluster) {
-        return refusal(cat(
-            "could not look at the source ", settings.source, ": ", is_of_cluster.error().message,
-            "; type the statements of \"mmm_site grants\" there"));
+        return refusal(
+            cat("could not look at the source ",
+                settings.source,
+                ": ",
+                is_of_cluster.error().message,
+                "; type the statements of \"mmm_site grants\" there"));
     }
     seen.is_of_cluster = *is_of_cluster;
     seen.has_handover = term->is_handover;
     const auto& link = seen.source.facts->link;
     if (link && link->receiver != model::Receiver::stopped && !seen.is_of_cluster) {
-        seen.upstream = observe(site, model::OutsideSource{link->source_host, link->source_port}.name());
+        seen.upstream =
+            observe(site, model::OutsideSource{link->source_host, link->source_port}.name());
     }
     return seen;
 }
 
-Result<> apply_all_of(const ThisSite& site, const std::string& origin, const std::string& replica, Deadline deadline)
+Result<> apply_all_of(
+    const ThisSite& site, const std::string& origin, const std::string& replica, Deadline deadline)
 {
     const auto goal = observe(site, origin);
     if (!goal.facts) {
@@ -77,7 +84,9 @@ Result<> apply_all_of(const ThisSite& site, const std::string& origin, const std
     const auto has_all = wait_until(deadline, [&]() -> Result<bool> {
         const auto now = observe(site, replica);
         if (!now.facts || !now.facts->link || !now.facts->link->applier_running) {
-            return Error{Errc::timeout, cat(replica, " does not replicate", now.error.empty() ? "" : ": ", now.error)};
+            return Error{
+                Errc::timeout,
+                cat(replica, " does not replicate", now.error.empty() ? "" : ": ", now.error)};
         }
         return goal.facts->uses_gtid ? now.facts->executed.covers(goal.facts->executed.of_writers())
                                      : now.facts->link->executed_place >= goal.facts->binlog_place;
@@ -98,7 +107,8 @@ Result<> catch_up(const ThisSite& site, const std::string& origin, const std::st
             return applied;
         }
         if (deadline.passed()) {
-            return Error{Errc::timeout, cat(replica, " does not get near ", origin, " while writes go on")};
+            return Error{
+                Errc::timeout, cat(replica, " does not get near ", origin, " while writes go on")};
         }
         say(cat("# ", replica, " is catching up"));
     }
@@ -115,20 +125,28 @@ Result<> ask_to_close(const ThisSite& site, const std::string& writer)
     // Beyond a term that the writer has begun, and not yet written into its data.
     const model::SiteTerm handover{last->number + 2, true};
     const auto asked = db::write_site_term(*connection, handover);
-    const auto closed = asked ? wait_until(Deadline::after(closing_limit), [&] {
-        const auto now = observe(site, writer).facts;
-        return Result(now && now->read_only);
-    }) : asked.error();
+    const auto closed = asked ? wait_until(
+                                    Deadline::after(closing_limit),
+                                    [&] {
+                                        const auto now = observe(site, writer).facts;
+                                        return Result(now && now->read_only);
+                                    })
+                              : asked.error();
     if (closed && *closed) {
         return {};
     }
     // The agent's account can write to a closed server of MariaDB, and must not.
     const auto now = observe(site, writer).facts;
     connection = now && !now->read_only ? log_in() : refusal("it is closed, or does not answer");
-    const auto taken_back = connection ? db::remove_site_term(*connection, handover.number) : connection.error();
+    const auto taken_back =
+        connection ? db::remove_site_term(*connection, handover.number) : connection.error();
     return refusal(cat(
-        closed ? cat("the cluster of ", writer, " has not closed it; that cluster needs this one as its source") : closed.error().message,
-        taken_back ? "; writes go on there" : "; it may be closed now: type the command again, or there: mmm_site reopen"));
+        closed ? cat("the cluster of ",
+                     writer,
+                     " has not closed it; that cluster needs this one as its source")
+               : closed.error().message,
+        taken_back ? "; writes go on there"
+                   : "; it may be closed now: type the command again, or there: mmm_site reopen"));
 }
 
 Result<std::string> open_cluster(const ThisSite& site)
@@ -155,9 +173,9 @@ Result<std::string> open_cluster(const ThisSite& site)
         log::failure(tools.set_ticket(site.ticket, false, soon()));
         return refusal(cat(refused->node, " ", refused->reason));
     }
-    return refusal(cat(
-        ended ? "no host is promoted yet" : ended.error().message,
-        "; the cluster has the ticket, and opens when it can: mmm_control why"));
+    return refusal(
+        cat(ended ? "no host is promoted yet" : ended.error().message,
+            "; the cluster has the ticket, and opens when it can: mmm_control why"));
 }
 
 } // namespace mmm::site

@@ -13,15 +13,16 @@ namespace mmm::site {
 /// The source, what manages it, and the hosts of this cluster.
 Result<model::CutOverSituation> observe_cut_over(const ThisSite& site);
 
-/// Waits until `replica` has applied all that `origin` has at this moment. Both are names of hosts or
-/// of the source. Errors: timeout, also when the replica's applier stands still.
-Result<> apply_all_of(const ThisSite& site, const std::string& origin, const std::string& replica, Deadline deadline);
+/// Waits until `replica` has applied all that `origin` has at this moment. Both are names of hosts
+/// or of the source. Errors: timeout, also when the replica's applier stands still.
+Result<> apply_all_of(
+    const ThisSite& site, const std::string& origin, const std::string& replica, Deadline deadline);
 
 /// Under writes, until a round of apply_all_of() takes only a moment. Errors: timeout.
 Result<> catch_up(const ThisSite& site, const std::string& origin, const std::string& replica);
 
-/// Writes the wish for a handover into the data of a cluster's writer, and waits until its agent has
-/// closed it. Takes the wish back when the agent does not.
+/// Writes the wish for a handover into the data of a cluster's writer, and waits until its agent
+/// has closed it. Takes the wish back when the agent does not.
 Result<> ask_to_close(const ThisSite& site, const std::string& writer);
 
 /// Grants the ticket, and waits for a writer, whose name it gives. A promotion that the agent

@@ -52,7 +52,11 @@ Result<> close_by_statement(const ThisSite& site)
 
 /// For the history, and for the promotion of whichever master the cluster chooses. An empty text
 /// takes the word back.
-Result<> tell_masters(const ThisSite& site, const model::CutOverPlan& plan, std::string_view what, const std::string& text)
+Result<> tell_masters(
+    const ThisSite& site,
+    const model::CutOverPlan& plan,
+    std::string_view what,
+    const std::string& text)
 {
     return copies::for_each_step(plan.masters, [&](const std::string& master) {
         return cluster::PacemakerTools().set_private_attribute(
@@ -64,11 +68,13 @@ Result<std::string> open_in_place_of_source(const ThisSite& site, const model::C
 {
     const char* user = std::getenv("SUDO_USER");
     const model::Requester who{user == nullptr ? "root" : user, site.host.name};
-    const auto request = model::MoveRequest{cat(who.user, " by mmm_site on ", who.node), wall_clock_ms()};
+    const auto request =
+        model::MoveRequest{cat(who.user, " by mmm_site on ", who.node), wall_clock_ms()};
     const bool is_forced = plan.closing == Closing::unknown;
     auto told = tell_masters(site, plan, "request", to_text(request));
     if (told && is_forced) {
-        told = tell_masters(site, plan, "accept-loss", to_text(model::accept_loss(who, wall_clock())));
+        told =
+            tell_masters(site, plan, "accept-loss", to_text(model::accept_loss(who, wall_clock())));
     }
     auto writer = told ? open_cluster(site) : told.error();
     if (is_forced) { // a later promotion must not find the word
@@ -83,14 +89,23 @@ Result<> point_source_at(const ThisSite& site, const model::WriterRecord& term, 
 {
     const auto& settings = site.settings;
     const auto own = mysql::host_address(settings, term.writer);
-    const auto turned = own ? wait_until(Deadline::after(turning_limit), [&] {
-        return Result(std::ranges::none_of(observe_running(site), [&](const model::HostFacts& host) {
-            return host.facts && host.facts->link && host.facts->link->receiver != model::Receiver::stopped &&
-                   host.facts->link->source_host == mysql::host_address(settings, settings.source).value_or({});
-        }));
-    }) : own.error();
+    const auto turned =
+        own ? wait_until(
+                  Deadline::after(turning_limit),
+                  [&] {
+                      return Result(std::ranges::none_of(
+                          observe_running(site), [&](const model::HostFacts& host) {
+                              return host.facts && host.facts->link &&
+                                     host.facts->link->receiver != model::Receiver::stopped &&
+                                     host.facts->link->source_host ==
+                                         mysql::host_address(settings, settings.source)
+                                             .value_or({});
+                          }));
+                  })
+            : own.error();
     if (!turned || !*turned) {
-        return turned ? refusal("a host of this cluster still follows it; type the command again") : turned.error();
+        return turned ? refusal("a host of this cluster still follows it; type the command again")
+                      : turned.error();
     }
     auto server = mysql::connect_host(settings, settings.source, soon());
     if (!server) {
@@ -126,30 +141,46 @@ Result<std::string> turn_source(const ThisSite& site)
     }
     const auto& source = seen->source.facts;
     if (!source || seen->is_of_cluster) {
-        return cat("the cluster at ", name, " follows this one as soon as it reaches it, if its version can");
+        return cat(
+            "the cluster at ",
+            name,
+            " follows this one as soon as it reaches it, if its version can");
     }
     if (follows_this_site(site, *source)) {
         return cat(name, " follows this cluster");
     }
     if (!*last || (*last)->former != name) {
-        return cat(name, " does not follow this cluster, whose writer has moved since the cut-over");
+        return cat(
+            name, " does not follow this cluster, whose writer has moved since the cut-over");
     }
     const auto& term = **last;
-    if (!source->read_only || (source->uses_gtid ? !term.opened.covers(source->executed.of_writers())
-                                                 : term.former_place != source->binlog_place)) {
-        return refusal(cat(name, " is open again, or has logged more since it was closed; look at the end of its binary log"));
+    if (!source->read_only ||
+        (source->uses_gtid ? !term.opened.covers(source->executed.of_writers())
+                           : term.former_place != source->binlog_place)) {
+        return refusal(
+            cat(name,
+                " is open again, or has logged more since it was closed; look at the end of its "
+                "binary log"));
     }
     const auto writer = observe(site, term.writer).facts;
-    if (const auto why = writer ? model::why_no_way_back(*source, *writer) : "the writer does not answer"; !why.empty()) {
+    if (const auto why =
+            writer ? model::why_no_way_back(*source, *writer) : "the writer does not answer";
+        !why.empty()) {
         return cat(name, " stays closed, and there is no way back: ", why);
     }
     const auto pointed = point_source_at(site, term, source->uses_gtid);
-    const auto follows = pointed ? wait_until(Deadline::after(turning_limit), [&] {
-        const auto now = observe(site, name).facts;
-        return Result(now && follows_this_site(site, *now));
-    }) : pointed.error();
+    const auto follows = pointed ? wait_until(
+                                       Deadline::after(turning_limit),
+                                       [&] {
+                                           const auto now = observe(site, name).facts;
+                                           return Result(now && follows_this_site(site, *now));
+                                       })
+                                 : pointed.error();
     if (!follows || !*follows) {
-        return refusal(cat(name, " does not follow this cluster: ", follows ? "see SHOW SLAVE STATUS there" : follows.error().message));
+        return refusal(
+            cat(name,
+                " does not follow this cluster: ",
+                follows ? "see SHOW SLAVE STATUS there" : follows.error().message));
     }
     return cat(name, " follows this cluster");
 }
@@ -175,7 +206,8 @@ Result<> close_source(const ThisSite& site, const model::CutOverPlan& plan)
     if (!near) {
         return refusal(cat(near.error().message, "; nothing was changed"));
     }
-    return plan.closing == Closing::by_statement ? close_by_statement(site) : ask_to_close(site, source);
+    return plan.closing == Closing::by_statement ? close_by_statement(site)
+                                                 : ask_to_close(site, source);
 }
 
 } // namespace
@@ -188,7 +220,8 @@ Result<> promote(const ThisSite& site, const SiteWish& wish)
     }
     const auto last = last_term(site);
     if (last && !(*last && model::is_outside((*last)->writer))) {
-        return refusal("this cluster is no standby: it has written last; if the other site has not been promoted since: mmm_site reopen");
+        return refusal("this cluster is no standby: it has written last; if the other site has not "
+                       "been promoted since: mmm_site reopen");
     }
     auto seen = last ? observe_cut_over(site) : last.error();
     if (!seen) {
@@ -212,14 +245,19 @@ Result<> promote(const ThisSite& site, const SiteWish& wish)
     const auto writer = open_in_place_of_source(site, *plan);
     if (plan->closing == Closing::unknown) {
         if (writer) {
-            say(cat("OK: ", *writer, " is the writer; mmm_control history tells from where on writes may be missing"));
+            say(cat(
+                "OK: ",
+                *writer,
+                " is the writer; mmm_control history tells from where on writes may be missing"));
         }
         return writer ? Result<>() : writer.error();
     }
     if (!writer) {
-        return refusal(cat(
-            writer.error().message, "; the source stays closed (to give up: ",
-            seen->is_of_cluster ? "mmm_site reopen" : "SET GLOBAL read_only=OFF", " there, unless this cluster has the ticket)"));
+        return refusal(
+            cat(writer.error().message,
+                "; the source stays closed (to give up: ",
+                seen->is_of_cluster ? "mmm_site reopen" : "SET GLOBAL read_only=OFF",
+                " there, unless this cluster has the ticket)"));
     }
     return finish(site, *writer);
 }

@@ -8,9 +8,10 @@
 #include "lib/node/observe.h"
 #include "lib/node/term_store.h"
 
+#include <poll.h>
+
 #include <algorithm>
 #include <cstdio>
-#include <poll.h>
 
 namespace mmm::site {
 
@@ -23,7 +24,8 @@ std::string ThisSite::promoted() const
 std::string ThisSite::writer_address() const
 {
     for (const auto& role : host.roles.roles) {
-        if (role.follows_promoted && !role.addresses.empty() && !role.addresses.front().is_resource) {
+        if (role.follows_promoted && !role.addresses.empty() &&
+            !role.addresses.front().is_resource) {
             return role.addresses.front().address;
         }
     }
@@ -40,9 +42,10 @@ Result<ThisSite> read_this_site(const std::string& database)
         host->view.configuration.resources, host->roles.database, &model::ResourceDefinition::id));
     auto ticket = model::site_ticket(settings.resource);
     if (settings.source.empty() || !host->view.status.tickets.contains(ticket)) {
-        return refusal(cat(
-            "the cluster has no source, or no constraint with the ticket ", ticket,
-            "; write \"source HOST\" into cluster.conf, then mmm_config apply"));
+        return refusal(
+            cat("the cluster has no source, or no constraint with the ticket ",
+                ticket,
+                "; write \"source HOST\" into cluster.conf, then mmm_config apply"));
     }
     if (!host->view.status.quorate) {
         return refusal("this part of the cluster has no quorum");
@@ -103,7 +106,8 @@ std::string open_master(const ThisSite& site)
     return {};
 }
 
-Result<bool> wait_until(Deadline deadline, const std::function<Result<bool>()>& is_so, std::chrono::milliseconds pause)
+Result<bool> wait_until(
+    Deadline deadline, const std::function<Result<bool>()>& is_so, std::chrono::milliseconds pause)
 {
     for (;;) {
         auto answer = is_so();

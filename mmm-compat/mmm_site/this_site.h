@@ -47,8 +47,12 @@ Result<std::optional<model::WriterRecord>> last_term(const ThisSite& site);
 /// The master that answers as open; empty for none.
 std::string open_master(const ThisSite& site);
 
-/// Asks until the answer is yes. False at the deadline. Errors: those of `is_so`; refused after Ctrl-C.
-Result<bool> wait_until(Deadline deadline, const std::function<Result<bool>()>& is_so, std::chrono::milliseconds pause = std::chrono::milliseconds(20));
+/// Asks until the answer is yes. False at the deadline. Errors: those of `is_so`; refused after
+/// Ctrl-C.
+Result<bool> wait_until(
+    Deadline deadline,
+    const std::function<Result<bool>()>& is_so,
+    std::chrono::milliseconds pause = std::chrono::milliseconds(20));
 
 /// A line for the operator, at once.
 void say(const std::string& line);

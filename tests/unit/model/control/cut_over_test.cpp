@@ -1,7 +1,6 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "lib/model/control/cut_over.h"
-
 #include "lib/model/following/chores.h"
 #include "lib/model/following/follow_source.h"
 #include "lib/model/promotion/decide.h"
@@ -123,7 +122,9 @@ TEST(ACutOver, NeedsAHostThatCanAcknowledge)
 TEST(ThePromotionOfAStandby, FetchesAllOfAClosedSourceAndLeavesIt)
 {
     const auto plan = promotion_behind(server_at(old_writer, 1, "0-1-60"));
-    EXPECT_THAT(plan, HasSubstr(to_text(Step(WaitUntilApplied{*Transactions::parse("0-1-60"), old_writer}))));
+    EXPECT_THAT(
+        plan,
+        HasSubstr(to_text(Step(WaitUntilApplied{*Transactions::parse("0-1-60"), old_writer}))));
     EXPECT_THAT(plan, HasSubstr(to_text(Step(ForgetSource{}))));
     EXPECT_THAT(plan, testing::Not(HasSubstr("! ")));
 }
@@ -137,8 +138,12 @@ TEST(ThePromotionOfAStandby, WaitsForAnOperatorWithEitherDurability)
 {
     auto lost = server_at(old_writer, 1, "");
     lost.facts.reset();
-    EXPECT_THAT(promotion_behind(lost), testing::AllOf(HasSubstr("refuse: "), HasSubstr("mmm_site promote --accept-loss")));
-    EXPECT_THAT(promotion_behind(lost, "by root"), testing::AllOf(testing::Not(HasSubstr("refuse: ")), HasSubstr("after 0-1-50")));
+    EXPECT_THAT(
+        promotion_behind(lost),
+        testing::AllOf(HasSubstr("refuse: "), HasSubstr("mmm_site promote --accept-loss")));
+    EXPECT_THAT(
+        promotion_behind(lost, "by root"),
+        testing::AllOf(testing::Not(HasSubstr("refuse: ")), HasSubstr("after 0-1-50")));
 }
 
 TEST(AHostOfAStandby, FollowsOnlyWithTheSourcesDataAndAnIdOfItsOwn)

@@ -1,8 +1,7 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
-#include "lib/model/term/site_terms.h"
-
 #include "lib/model/server/outside_source.h"
+#include "lib/model/term/site_terms.h"
 
 #include <gtest/gtest.h>
 
@@ -22,14 +21,22 @@ WriterRecord own_term(std::uint64_t site)
 
 SiteSituation writing_beside(SiteSituation::Source source)
 {
-    return {.source_name = other_site, .last = own_term(3), .has_ticket = true, .is_open = true, .source = source};
+    return {
+        .source_name = other_site,
+        .last = own_term(3),
+        .has_ticket = true,
+        .is_open = true,
+        .source = source};
 }
 
 TEST(AnOutsideSource, IsReadAsPeopleWriteIt)
 {
     for (const auto& [text, name] : std::vector<std::pair<std::string, std::string>>{
-             {"192.168.0.70", "192.168.0.70:3307"}, {" DB.example.com:3310\r\n", "db.example.com:3310"},
-             {"fd00::46", "[fd00::46]:3307"}, {"[fd00::46]", "[fd00::46]:3307"}, {"[fd00::46]:1", "[fd00::46]:1"}}) {
+             {"192.168.0.70", "192.168.0.70:3307"},
+             {" DB.example.com:3310\r\n", "db.example.com:3310"},
+             {"fd00::46", "[fd00::46]:3307"},
+             {"[fd00::46]", "[fd00::46]:3307"},
+             {"[fd00::46]:1", "[fd00::46]:1"}}) {
         const auto source = parse_outside_source(text, 3307);
         ASSERT_TRUE(source) << text;
         EXPECT_EQ(source->name(), name);
@@ -40,7 +47,19 @@ TEST(AnOutsideSource, IsReadAsPeopleWriteIt)
 
 TEST(AnOutsideSource, IsOneServerWithAPort)
 {
-    for (const auto* text : {"", ":3306", "db:", "db:0", "db:65536", "db:port", "a b", "a,b", "db;x", "'db'", "--help", "[]:1"}) {
+    for (const auto* text :
+         {"",
+          ":3306",
+          "db:",
+          "db:0",
+          "db:65536",
+          "db:port",
+          "a b",
+          "a,b",
+          "db;x",
+          "'db'",
+          "--help",
+          "[]:1"}) {
         EXPECT_FALSE(parse_outside_source(text)) << text;
     }
 }
@@ -73,7 +92,10 @@ TEST(ASiteThatWrites, GivesWayToALaterTermAndThenFollows)
 
 TEST(ASiteThatWrites, OnlyWarnsOfAnOpenServerWithoutALaterTerm)
 {
-    for (const auto& term : {std::optional(SiteTerm{3}), std::optional(SiteTerm{5, true}), std::optional<SiteTerm>()}) {
+    for (const auto& term :
+         {std::optional(SiteTerm{3}),
+          std::optional(SiteTerm{5, true}),
+          std::optional<SiteTerm>()}) {
         EXPECT_EQ(plan_site(writing_beside({true, term})), SiteChore::warn);
     }
     EXPECT_EQ(plan_site(writing_beside({false, SiteTerm{4}})), SiteChore::nothing);
