@@ -38,8 +38,8 @@ constexpr std::chrono::minutes lock_limit{1};
 /// MariaDB 11 has its programs under their new names only.
 std::vector<std::string> program(std::string_view of_mariadb, std::string_view of_mysql)
 {
-    const bool is_mariadb = ::access(cat("/usr/bin/", of_mariadb).c_str(), X_OK) == 0;
-    return {"/usr/bin/env", std::string(is_mariadb ? of_mariadb : of_mysql)};
+    const auto path = program_path(of_mariadb);
+    return {::access(path.c_str(), X_OK) == 0 ? path : program_path(of_mysql)};
 }
 
 /// As root logs in from a shell.

@@ -209,8 +209,7 @@ Result<> fill(const ThisSite& site, const SiteWish& wish)
         auto cloned = wish.dry_run ? Result<>()
                                    : copies::run_to_end(
                                          {.argv =
-                                              {"/usr/bin/env",
-                                               "mmm_clone",
+                                              {program_path("mmm_clone"),
                                                "--database",
                                                site.settings.resource,
                                                known.name},

@@ -3,15 +3,18 @@
 #include "mmm-compat/mmm_site/this_site.h"
 
 #include "lib/base/cat.h"
+#include "lib/base/text.h"
 #include "lib/copies/program_signals.h"
 #include "lib/node/configured_settings.h"
 #include "lib/node/observe.h"
 #include "lib/node/term_store.h"
 
 #include <poll.h>
+#include <unistd.h>
 
 #include <algorithm>
 #include <cstdio>
+#include <cstdlib>
 
 namespace mmm::site {
 
@@ -119,6 +122,18 @@ Result<bool> wait_until(
         }
         ::poll(nullptr, 0, static_cast<int>(pause.count()));
     }
+}
+
+std::string program_path(std::string_view name)
+{
+    const char* folders = std::getenv("PATH");
+    for (const auto& folder : split(cat(folders == nullptr ? "" : folders, ":/usr/sbin"), ":")) {
+        if (auto path = cat(folder, "/", name);
+            path.starts_with('/') && ::access(path.c_str(), X_OK) == 0) {
+            return path;
+        }
+    }
+    return cat("/usr/bin/", name);
 }
 
 void say(const std::string& line)

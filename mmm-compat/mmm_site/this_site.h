@@ -54,6 +54,9 @@ Result<bool> wait_until(
     const std::function<Result<bool>()>& is_so,
     std::chrono::milliseconds pause = std::chrono::milliseconds(20));
 
+/// Where root's shell would find the program; in /usr/bin when it is nowhere.
+std::string program_path(std::string_view name);
+
 /// A line for the operator, at once.
 void say(const std::string& line);
 

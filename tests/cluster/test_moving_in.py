@@ -12,6 +12,7 @@ from support.restores import EVERYTHING
 from support.two_sites import TwoSites
 
 SOURCE = ADDRESSES["M1"]
+PEM = "/etc/mysql/lab.pem"
 CUT_OVER = "mmm_site promote --close-source"
 
 
@@ -92,15 +93,34 @@ class FromOneServerOfMariadb(OntoNewHosts):
         return page.replace(" --without-gtid\n", "\n").replace("no way back: MySQL 5.6 cannot follow MySQL 5.7",
                                                               f"make {SOURCE}:3306 follow this cluster")
 
+    def give_all_a_certificate(self):
+        """One that is its own authority, and names every server."""
+        names = ",".join(f"IP:192.168.0.{octet}" for octet in (65, 165, 166, 167))
+        self.shell("M1", f"openssl req -x509 -newkey rsa:2048 -nodes -subj /CN=lab -addext subjectAltName={names} -keyout key -out cert; "
+                         "cat cert key >both")
+        both = self.shell("M1", "cat both")
+        for node in (*self.nodes, *self.second.nodes):
+            self.shell(node, f'printf %s "$1" >{PEM}; chown mysql {PEM}; printf "[mysqld]\\nssl_cert={PEM}\\nssl_key={PEM}\\n" '
+                             ">/etc/mysql/mariadb.conf.d/y-tls.cnf", both)
+
+    def demand_tls(self):
+        """The source lets this cluster in with TLS only."""
+        self.second.run_on("N1", "pcs", "resource", "update", "mysql", f"tls_ca={PEM}")
+        for host in (165, 166, 167):
+            self.first.sql("M1", f"SET sql_log_bin = 0; ALTER USER mmm_agent@'192.168.0.{host}', mmm_replication@'192.168.0.{host}' REQUIRE SSL")
+
     def test_there_is_a_way_back(self):
         first, second = self.first, self.second
+        self.give_all_a_certificate()
         self.start_old_servers()
         before, command, _ = self.steps(self.for_mariadb)
+        before.insert([getattr(step, "text", "") for step in before].index("mmm_site fill"), documents.Deed("demand tls"))
         runs = self.fill_and_cut_over(before, command)
         self.assert_has_all(first, *runs)
         first.writer_ip = SOURCE
         runs = self.cut_over(second, first, lambda: self.shell("N3", "mmm_site hand-back"))
         second.wait_until_standby_of(SOURCE)
+        self.assertIn("Master_SSL_Verify_Server_Cert: Yes", second.sql("N3", "SHOW SLAVE STATUS\\G"))
         for site in (first, second):
             self.assert_has_all(site, *runs)
 

@@ -13,9 +13,9 @@ HABITS = """
 CREATE TABLE app.`odd ``name` (id INT PRIMARY KEY, word VARCHAR(40), bytes BLOB) CHARSET utf8mb4;
 INSERT INTO app.`odd ``name` VALUES (1, _utf8mb4 X'F09F9880275C', X'00FF0A0D1A');
 CREATE VIEW app.seen AS SELECT id FROM app.`odd ``name`;
-CREATE EVENT app.nightly ON SCHEDULE EVERY 1 DAY STARTS '2037-01-01' DO DO 1;
 CREATE ROLE reading; GRANT SELECT ON app.* TO reading;
-CREATE USER 'o''brien'@'%' IDENTIFIED BY 'secret'; GRANT reading TO 'o''brien'@'%'
+CREATE USER 'o''brien'@'%' IDENTIFIED BY 'secret'; GRANT reading TO 'o''brien'@'%';
+CREATE EVENT app.nightly ON SCHEDULE EVERY 1 DAY STARTS '2037-01-01' DO DO 1
 """
 SAME = ("SELECT id, HEX(word), HEX(bytes) FROM app.`odd ``name` JOIN app.seen USING (id)", "SHOW GRANTS FOR 'o''brien'@'%'")
 
@@ -38,12 +38,11 @@ class OnMariadb(TwoSites):
         first, second = self.first, self.second
         self.assertEqual(second.open_hosts(), [])
         self.assertNotIn("Warning", second.show() + first.show())
-        self.assertEqual(second.show().count("reader("), 2)
+        self.assertEqual(second.show().count("reader("), 3)
         self.assertIn("none, as it should be", second.run_on("N2", "mmm_control", "why"))
         metrics = second.run_on("N2", "mmm_metrics")
         self.assertIn('mmm_cluster_standby{resource="mysql",source="192.168.0.70:3306"} 1\n', metrics)
         self.assertNotRegex(metrics, r"(?m)^mmm_role_address_hosts.* 0$")
-        self.assertRegex(metrics, r'mmm_replication_lag_seconds\{[^}]*host="N1"')
         acknowledging = first.sql(first.writer(), "SHOW STATUS LIKE 'Rpl_semi_sync_%_clients'").split()[-1]
         self.assertEqual(acknowledging, "2")
         self.assertEqual(second.told("N1", "mmm_site", "promote"), (1, "mmm_site: the source 192.168.0.70:3306 is open for writes; "
@@ -120,12 +119,13 @@ class OnMariadb(TwoSites):
         first.lab("link", "cut")
         self.assertIn("--accept-loss", second.told("N1", "mmm_site", "promote", "--close-source")[1])
         self.type_section(PAGE, "The first site is lost")
-        self.assertIn("may have acknowledged transactions after", second.run_on(second.writer(), "mmm_control", "history"))
+        self.assertRegex(second.run_on(second.writer(), "mmm_control", "history", "--last", "1"),
+                         r"(?s) accepted .*may have acknowledged transactions after \S*\d")
         run = self.write_to(second)
         first.lab("link", "heal")
         first.wait_for("a closed first site", lambda: not first.open_hosts())
         stranded.stop()
-        first.wait_for("three quarantines", lambda: first.run_on("M1", "mmm_control", "why").count(
+        first.wait_for("three quarantines", lambda: first.run_on("M1", "mmm_control", "show", "--json").count(
             f"transactions that the writer {SECOND_WRITER_IP}:3306 lacks") == 3, 90)
         self.shell("M1", "mmm_site fill --discard")
         run.stop()

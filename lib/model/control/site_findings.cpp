@@ -31,7 +31,13 @@ bool explain_site(Situation& at)
             "wait until the other site is reached; if that site has not been promoted: mmm_site "
             "reopen");
     } else {
-        at.add("writer", cat("none, as it should be: the cluster is a standby of ", source));
+        const bool has_data = std::ranges::any_of(at.roles.hosts, [](const Host& host) {
+            return host.running && host.why() != HostReason::quarantine;
+        });
+        at.add(
+            "writer",
+            cat("none, as it should be: the cluster is a standby of ", source),
+            has_data ? "" : "no host can give its data to the others: mmm_site fill");
     }
     for (const auto& host : at.roles.hosts) {
         if (!at.is_wanted(host.name)) {

@@ -26,6 +26,14 @@ std::string duration(const std::optional<std::int64_t>& milliseconds)
     return milliseconds ? cat(*milliseconds, " ms") : "unknown";
 }
 
+std::string loss_of(const MoveEntry& move)
+{
+    if (!move.possible_loss.empty()) {
+        return "possible";
+    }
+    return move.overrides.empty() ? "none" : "accepted";
+}
+
 Row row_of(const MoveEntry& move, std::string (*local_time)(std::int64_t))
 {
     return {
@@ -35,7 +43,7 @@ Row row_of(const MoveEntry& move, std::string (*local_time)(std::int64_t))
         std::string(to_text(move.kind)),
         move.kind == MoveKind::first && !move.interruption_ms ? "-"
                                                               : duration(move.interruption_ms),
-        move.possible_loss.empty() ? "none" : "possible"};
+        loss_of(move)};
 }
 
 std::string describe(const LossEntry& loss, std::string (*local_time)(std::int64_t))

@@ -229,7 +229,7 @@ void write_move(Writer& out, const MoveEntry& move)
         put(6, gauge_of(*move.interruption_ms));
     }
     put(7, word(move.who));
-    put(8, mib_text(join(move.possible_loss, "; ")));
+    put(8, mib_text(join(move.possible_loss.empty() ? move.overrides : move.possible_loss, "; ")));
 }
 
 void write_moves(Writer& out, const ClusterSnapshot& seen)

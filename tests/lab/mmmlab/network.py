@@ -11,7 +11,7 @@ from .base import LabError, run
 from .lab import NETNS_DIR, Lab
 from .topology import CLIENT
 
-LINK = "link"
+LINK = "other-site"
 
 
 def device(letter, name):

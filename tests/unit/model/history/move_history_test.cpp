@@ -240,6 +240,14 @@ TEST(AHistory, IsTrimmedToTheNewest)
     EXPECT_EQ(std::get<MoveEntry>(entries.back()).number, 12U);
 }
 
+TEST(AnAcceptedLoss, IsNeverShownAsNone)
+{
+    auto move = a_move(3);
+    move.overrides = {"by root on M1: M2 does not answer"};
+    const auto text = render_history({move}, [](std::int64_t) { return std::string("T"); });
+    EXPECT_NE(text.find("  accepted  "), std::string::npos) << text;
+}
+
 TEST(TheLastMoves, AreCountedWithoutLosses)
 {
     const std::vector<HistoryEntry> all{a_move(1), a_move(2), a_loss(), a_costly_move()};
