@@ -43,6 +43,7 @@ class OnMariadb(TwoSites):
         metrics = second.run_on("N2", "mmm_metrics")
         self.assertIn('mmm_cluster_standby{resource="mysql",source="192.168.0.70:3306"} 1\n', metrics)
         self.assertNotRegex(metrics, r"(?m)^mmm_role_address_hosts.* 0$")
+        self.assertIn("is a standby", second.run_on("N2", "mmm_control", "plan", "move_role", "writer", "N2"))
         acknowledging = first.sql(first.writer(), "SHOW STATUS LIKE 'Rpl_semi_sync_%_clients'").split()[-1]
         self.assertEqual(acknowledging, "2")
         self.assertEqual(second.told("N1", "mmm_site", "promote"), (1, "mmm_site: the source 192.168.0.70:3306 is open for writes; "
@@ -120,7 +121,7 @@ class OnMariadb(TwoSites):
         self.assertIn("--accept-loss", second.told("N1", "mmm_site", "promote", "--close-source")[1])
         self.type_section(PAGE, "The first site is lost")
         self.assertRegex(second.run_on(second.writer(), "mmm_control", "history", "--last", "1"),
-                         r"(?s) accepted .*may have acknowledged transactions after \S*\d")
+                         r"(?s)unknown +accepted .*may have acknowledged transactions after \S*\d")
         run = self.write_to(second)
         first.lab("link", "heal")
         first.wait_for("a closed first site", lambda: not first.open_hosts())

@@ -23,10 +23,17 @@ bool is_printable(std::string_view text)
     return std::ranges::all_of(text, [](char c) { return (c >= ' ' && c <= '~') || c == '\n'; });
 }
 
+/// A message may quote letters beyond ASCII.
+bool is_readable(std::string_view text)
+{
+    return std::ranges::none_of(
+        text, [](unsigned char c) { return (c < ' ' && c != '\n') || c == 0x7F; });
+}
+
 void require_lines(const std::vector<std::string>& lines)
 {
     for (const auto& line : lines) {
-        require(line.find('\n') == std::string::npos && !line.empty() && is_printable(line));
+        require(line.find('\n') == std::string::npos && !line.empty() && is_readable(line));
     }
 }
 
@@ -48,7 +55,7 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
 {
     const auto contents = parsed(mmm::fuzz::text_of({data, size}));
     for (const auto& line : contents.errors) {
-        require(is_printable(line) && line.size() < 200);
+        require(is_readable(line) && line.size() < 200);
     }
     const auto config = model::mmm_config_of(contents.assignments);
     for (int programs = 0; programs < 16; ++programs) {
@@ -63,7 +70,9 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
     const auto plan = model::plan_mmm_cluster(config);
     require_lines(plan.errors);
     require_lines(plan.warnings);
-    if (contents.errors.empty() && faults.empty() && plan.errors.empty()) {
+    const bool has_valid_values =
+        model::mmm_refusals(contents.assignments, config, 0).errors.empty();
+    if (has_valid_values && contents.errors.empty() && faults.empty() && plan.errors.empty()) {
         require(is_printable(model::pcs_commands(plan.description)));
         require(is_printable(model::crmsh_commands(plan.description)));
         require(is_printable(model::cib_configuration(plan.description)));

@@ -21,7 +21,7 @@ ROOMS = {
         "log": {"gtid", "server"},
         "term": {"history", "server"},
         "notes": {"host", "server", "term"},
-        "recovery": {"term"},
+        "recovery": {"server", "term"},
         "writer": {"server", "term"},
         "following": {"log", "notes", "server", "term", "writer"},
         "promotion": {"following", "host", "notes", "term", "writer"},

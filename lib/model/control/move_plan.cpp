@@ -319,6 +319,12 @@ MoveDecision plan_move(
     if (target == nullptr) {
         return cat("ERROR: Unknown host name '", host, "'!");
     }
+    if (wanted->follows_promoted && !roles.standby_of().empty()) {
+        return cat(
+            "ERROR: The cluster is a standby of ",
+            roles.standby_of(),
+            ", and has no writer. See: mmm_site promote");
+    }
     return wanted->exclusive || forced ? plan_exclusive(status, roles, *wanted, *target, forced)
                                        : plan_balanced(status, *wanted, host);
 }

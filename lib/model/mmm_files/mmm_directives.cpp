@@ -6,6 +6,8 @@
 
 #include <algorithm>
 #include <array>
+#include <bit>
+#include <cstdint>
 
 namespace mmm::model {
 
@@ -520,6 +522,40 @@ std::string_view section_word(MmmSection section)
     return found == kinds.end() ? std::string_view{} : found->word;
 }
 
+/// How many bytes the text's first letter has in UTF-8; 0 for anything else, and for a letter that
+/// looks like a blank or like nothing: that may be the very fault.
+std::size_t visible_letter(std::string_view text)
+{
+    const auto first = static_cast<unsigned char>(text.front());
+    const auto size = static_cast<std::size_t>(std::countl_one(first));
+    if (size == 0) {
+        return first >= ' ' && first <= '~' ? 1 : 0;
+    }
+    if (size == 1 || size > 4 || size > text.size()) {
+        return 0;
+    }
+    std::uint32_t code = first & (0x7FU >> size);
+    for (const char next : text.substr(1, size - 1)) {
+        const auto byte = static_cast<unsigned char>(next);
+        if (std::countl_one(byte) != 1) {
+            return 0;
+        }
+        code = code << 6U | (byte & 0x3FU);
+    }
+    constexpr std::array<std::uint32_t, 3> lowest{0xA1, 0x800, 0x10000};
+    constexpr std::array<std::pair<std::uint32_t, std::uint32_t>, 7> unseen{
+        {{0xAD, 0xAD},
+         {0x2000, 0x200F},
+         {0x2028, 0x202F},
+         {0x205F, 0x206F},
+         {0xD800, 0xDFFF},
+         {0xFEFF, 0xFEFF},
+         {0x110000, 0x1FFFFF}}};
+    const bool is_unseen = std::ranges::any_of(
+        unseen, [code](const auto& range) { return code >= range.first && code <= range.second; });
+    return code < lowest.at(size - 2) || is_unseen ? 0 : size;
+}
+
 } // namespace
 
 const MmmSectionKind* find_mmm_section(std::string_view word)
@@ -565,11 +601,16 @@ std::string MmmPlace::to_text() const
 std::string shown(std::string_view word)
 {
     constexpr std::size_t limit = 60;
+    constexpr std::string_view digits = "0123456789abcdef";
     std::string text;
-    for (const char c : word.substr(0, limit)) {
-        text += c >= ' ' && c <= '~' ? c : '?';
+    while (!word.empty() && text.size() < limit) {
+        const auto size = visible_letter(word);
+        const auto byte = static_cast<unsigned char>(word.front());
+        text += size != 0 ? std::string(word.substr(0, size))
+                          : std::string{'\\', 'x', digits[byte / 16U], digits[byte % 16U]};
+        word.remove_prefix(std::max<std::size_t>(size, 1));
     }
-    return word.size() > limit ? text + "..." : text;
+    return word.empty() ? text : text + "...";
 }
 
 std::string mmm_directive_table()

@@ -81,6 +81,7 @@ public:
         }
     }
 
+    /// A mode that is neither of the two is told once, by mmm_refusals().
     void check_peers()
     {
         for (const auto& host : config_.hosts) {
@@ -90,7 +91,7 @@ public:
             }
             if (peer == &host) {
                 wrong(host, "peer", "the host is its own peer");
-            } else if (host.text("mode") == "master" && peer->text("mode") != "master") {
+            } else if (host.text("mode") == "master" && peer->text("mode") == "slave") {
                 wrong(host, "peer", cat("host \"", peer->name(), "\" is no master"));
             } else if (
                 host.text("mode") == "master" && config_.host(peer->text("peer")) != nullptr &&
@@ -164,7 +165,10 @@ private:
             }
             return;
         }
-        if (!is_printable(value)) {
+        if (row.type == MmmType::choice || row.type == MmmType::boolean) {
+            return; // mmm_refusals() names the values that are allowed
+        }
+        if (!is_printable(row.is_list() ? join(values.list(row.name), ",") : value)) {
             wrong(values, row.name, "the value has characters other than printable ASCII");
             return;
         }
@@ -219,12 +223,12 @@ private:
         if (writer == nullptr) {
             return;
         }
-        if (writer->given("mode") && writer->text("mode") != "exclusive") {
+        if (writer->text("mode") == "balanced") {
             wrong(*writer, "mode", "the role of the writer must be exclusive");
         }
         for (const auto& name : writer->list("hosts")) {
             const auto* host = config_.host(name);
-            if (host != nullptr && host->given("mode") && host->text("mode") != "master") {
+            if (host != nullptr && host->text("mode") == "slave") {
                 wrong(
                     *writer,
                     "hosts",

@@ -161,7 +161,8 @@ INSTANTIATE_TEST_SUITE_P(
         Example{
             "bytes",
             "host slave1 mode \x1b[31m\xff\n",
-            {"Config entry 'host->slave1->mode' has invalid value '?[31m?' allowed values are: "
+            {"Config entry 'host->slave1->mode' has invalid value '\\x1b[31m\\xff' allowed values "
+             "are: "
              "'master', 'slave'"}},
         Example{
             "role",
@@ -356,6 +357,26 @@ INSTANTIATE_TEST_SUITE_P(
             {"Config entry 'host->M1->agent_user': the value has characters other than printable "
              "ASCII"}}),
     [](const auto& example) { return std::string(example.param.name); });
+
+TEST(AList, MayHaveAnyWhiteSpaceBehindItsCommas)
+{
+    EXPECT_THAT(mmm_faults(mmm_config("role reader ips 10.0.0.1,\t10.0.0.2\n")), IsEmpty());
+}
+
+TEST(AnInvalidMode, IsNotToldAgainByItsConsequences)
+{
+    const auto config = mmm_config(
+        "host a mode master\nhost a peer b\nhost b mode mäster\nhost b peer a\n"
+        "role writer hosts a, b\nrole writer mode exklusiv\ntop active_master_role writer\n");
+    EXPECT_THAT(mmm_faults(config), IsEmpty());
+}
+
+TEST(AWordInAMessage, KeepsItsLettersAndShowsWhatCannotBeSeen)
+{
+    EXPECT_EQ(shown("mäster 主"), "mäster 主");
+    EXPECT_EQ(shown("m\xE4ster\xC2\xA0\x1B"), R"(m\xe4ster\xc2\xa0\x1b)");
+    EXPECT_EQ(shown(std::string(59, 'a') + "ää"), std::string(59, 'a') + "ä...");
+}
 
 TEST(TwoPrograms, MayNotContradictEachOther)
 {
