@@ -4,6 +4,7 @@
 #pragma once
 
 #include "lib/model/cluster/mmm_view.h"
+#include "lib/model/forecast/outcome.h"
 #include "lib/model/history/move_history.h"
 #include "lib/model/monitoring/backup_times.h"
 #include "lib/model/server/server_facts.h"
@@ -60,6 +61,7 @@ struct ClusterSnapshot {
     std::string next_writer;     ///< who would take over if the writer were lost; empty for nobody
     std::string standby_of = {}; ///< the source that the cluster follows in place of a writer
     bool fencing_works = false;
+    Outcome writer_loss = Outcome::unknown; ///< the forecast for the loss of the writer
     std::vector<SnapshotHost> hosts;
     std::vector<ClusterRole> roles;
     std::vector<SnapshotCheck> checks;

@@ -69,6 +69,11 @@ class Printing(MetricsTest):
         self.assertEqual(self.sample(text, "mmm_writer_moves_total"), "2")
         self.assertEqual(self.sample(text, "mmm_last_move_interruption_seconds"), "2.345")
 
+    def test_a_forecast_that_could_not_be_made_is_no_yes(self):
+        text = self.run_it().stdout
+        self.assertEqual(self.sample(text, "mmm_cluster_survives_writer_loss"), "0")
+        self.assertEqual(self.sample(text, 'mmm_cluster_writer_loss_forecast{resource="mysql",outcome="unknown"}'), "1")
+
     def test_tells_of_backups_only_what_the_node_knows(self):
         self.assertNotIn("mmm_last_backup", self.run_it().stdout)
         self.cluster.write("mysql-mysql.backups", "backed_up_at=1797562800\nverified_at=0\n")
@@ -126,6 +131,21 @@ class WritingAFile(MetricsTest):
         with open(path, encoding="utf-8") as file:
             self.assertIn("mmm_cluster_reachable", file.read())
         self.assertEqual([name for name in os.listdir(self.cluster.folder) if name.endswith(".new")], [])
+
+    def test_asks_the_scheduler_again_only_when_the_cib_has_changed(self):
+        def simulations():
+            self.run_it("--output", self.cluster.path("mmm_ha.prom"))
+            with open(self.cluster.path("calls"), encoding="utf-8") as file:
+                return file.read().split().count("crm_simulate")
+        self.cluster.write("monitor.cnf", "[mmm_monitor]\npassword=S3cret\n", 0o640)
+        self.cluster.change("status", "192.168.0.", "127.0.0.")
+        self.cluster.install("crm_simulate", "echo '<pacemaker-result/>'")
+        self.cluster.install("cibadmin", 'if [ "$*" = --query ]; then cat "$here/cib"; else cat "$here/configuration"; fi')
+        self.cluster.write("cib", '<cib num_updates="1"/>')
+        before = [simulations() for _ in range(4)][-1]
+        self.assertIn(before, (1, 2))  # an answer may have expired meanwhile
+        self.cluster.write("cib", '<cib num_updates="2"/>')
+        self.assertEqual(simulations(), before + 1)
 
     def test_says_when_it_cannot(self):
         done = self.run_it("--output=" + self.cluster.path("missing/mmm_ha.prom"))
