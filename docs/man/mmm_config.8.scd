@@ -26,7 +26,7 @@ mmm_config - make a cluster of hosts, or out of MySQL-MMM's configuration files
 *mmm_config* makes a cluster of Pacemaker out of one description of its hosts and addresses: the file that *new* writes,
 /etc/mmm-ha/cluster.conf, or the files of MySQL-MMM, which it reads as MMM's programs did. *host*, *cluster* and *apply* tell what
 they are going to do and ask once, can be run again, and keep a copy of each file that they replace. *diff* and
-*apply* need a running cluster on this host; neither needs pcs or crmsh.
+*apply* need a running cluster on this host; only to add or remove a host does *apply* need pcs.
 
 MMM's files are mmm_mon.conf and mmm_agent.conf with what they include, usually mmm_common.conf. What two of them
 say differently is an error; mmm_agent.conf does not count where MMM's agent would have refused it and mmm_mon.conf is
@@ -110,8 +110,14 @@ that everybody may read or write are refused.
 
 *apply*
 	Shows the same, asks, and makes all the changes in one transaction. Again, it says that there is nothing to do.
-	It refuses without quorum, when a host of the files is no node of the cluster, when there is no
+	It refuses without quorum, when a host of the files is no node and cannot become one, when there is no
 	fencing device, when a watchdog's sbd does not run or its time-outs do not fit, and when servers that are to become a cluster's hold different data. Servers that run already are stopped by the cluster, and started as the agent does it.
+
+	A host that the description has gained joins: *apply* makes it a node, by the description's cluster_password, and
+	replaces its data with *mmm_clone*(8). It needs *mmm_config host* and a fencing device first. A host that the
+	description has lost is stopped and taken out of the cluster, and keeps its data. That is refused for the writer, for
+	this host, and for the last replica with durability=lossless. No other server restarts. After an interruption,
+	*apply* goes on where it was.
 
 	*--yes*
 		Does not ask. Without a terminal nothing is applied but with this.

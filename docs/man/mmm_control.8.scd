@@ -96,6 +96,24 @@ clone. The name of the cluster itself is accepted as well.
 	The writer moves that this node has recorded, newest last: when, from where to where, at whose
 	request, how long nobody could write, what may be missing. Needs no cluster.
 
+*restart* [*--pause*] [*--json*] _host_|*--all*
+	Restarts the server of one host, or of all: slaves first, each back and caught up before the next.
+	The writer is moved away before its turn. Ends at the first host that does not return; typed again,
+	it goes on there. *--pause* waits for Enter at each stopped host; without an answer the server stays
+	stopped. *why* tells which settings wait for a restart.
+
+*quarantine* [*--sql*|*--json*] [*--login* _file_] _host_
+	On a quarantined host: the transactions that the writer lacks, by time, table and key, each _free_,
+	_same_, _conflict_ or _unknown_ beside the writer's rows. These are read with the account in the
+	group [client] of _file_, or else with root's. *--sql* prints the free ones. Nothing is applied.
+
+*quarantine --end* [*--json*] _host_
+	On a quarantined host, while there is no writer: ends the quarantine, so that it may be promoted.
+
+*report* [*--hours* _n_] [*--json*] [_file_]
+	Writes a tar archive for a bug report: versions, configuration, states, history, the preflight, and
+	the last 6 or _n_ hours of this host's logs, without passwords. Needs root, and no cluster.
+
 *promote --accept-loss* _host_
 	Overrides the refusal of a promotion when there is no writer: what the refusal names is given up.
 	Prints it, has the cluster try again, waits, and leaves a line in the system's log. Never promotes
@@ -140,6 +158,9 @@ With *--strict*, or MMM_STRICT=1 in the environment, also 1 for a reply that beg
 
 *MMM_MOVE_TIMEOUT*
 	Seconds for which a command waits for the cluster to follow; 60 when it is not set.
+
+*MMM_RESTART_TIMEOUT*
+	Seconds for which *restart* waits for a server to stop, and to be back; 600 when it is not set.
 
 *MMM_STRICT*
 	1: as with *--strict*.

@@ -27,4 +27,13 @@ mmm_library(mmm_model
     copies/transfer_state.cpp copies/archive_index.cpp copies/archive_line.cpp copies/cluster_restore_plan.cpp
     copies/data_files.cpp copies/log_sorter.cpp copies/logged_transaction.cpp copies/replay_course.cpp copies/restore_plan.cpp
     monitoring/alert_event.cpp monitoring/cluster_snapshot.cpp monitoring/hook_event.cpp monitoring/metric_text.cpp monitoring/mib_values.cpp)
+target_sources(mmm_model PRIVATE control/quarantine_end.cpp control/restart_plan.cpp server/waiting_settings.cpp)
 target_link_libraries(mmm_model PUBLIC mmm_base)
+
+# Apart: only mmm_control needs them.
+mmm_library(mmm_stranded
+    stranded/binary_json.cpp stranded/cell_values.cpp stranded/row_conflicts.cpp stranded/row_events.cpp stranded/row_statements.cpp
+    stranded/stranded_text.cpp)
+target_link_libraries(mmm_stranded PUBLIC mmm_model)
+mmm_library(mmm_report report/log_hours.cpp report/redaction.cpp)
+target_link_libraries(mmm_report PUBLIC mmm_base)

@@ -234,7 +234,7 @@ Result<> recall_quarantine(const std::string& resource)
     if (!notes) {
         return notes.error();
     }
-    // Within one boot the role counts: an operator ends a quarantine by removing the state's file.
+    // Within one boot the role counts: older versions end a quarantine without a word to the notes.
     const auto& quarantine = notes->quarantine;
     return quarantine && quarantine->boot != this_boot()
                ? set_quarantine(resource, quarantine->reason)

@@ -19,6 +19,7 @@ constexpr std::array parameters{
                     "All other nodes are slaves: they replicate from the writer and are never "
                     "promoted.",
         .required = true,
+        .reloadable = true,
     },
     ocf::Parameter{
         .name = "bystanders",
@@ -99,6 +100,7 @@ constexpr std::array parameters{
                     "resolve to the address their server is to be reached at, for instance with a "
                     "network of its own for replication. Without an entry the node's name is "
                     "resolved. Use hosts' own addresses, never virtual ones.",
+        .reloadable = true,
     },
     ocf::Parameter{
         .name = "binary",

@@ -3,10 +3,13 @@
 #include "mmm-compat/mmm_config/apply.h"
 
 #include "lib/base/cat.h"
+#include "lib/base/text.h"
 #include "lib/cluster/cib_description.h"
 #include "lib/model/mmm_files/mmm_cluster_plan.h"
 #include "lib/model/mmm_files/votes_and_fencing.h"
 #include "mmm-compat/mmm_config/fencing_devices.h"
+#include "mmm-compat/mmm_config/host_changes.h"
+#include "mmm-compat/mmm_config/machine_look.h"
 #include "mmm-compat/mmm_config/time_out_look.h"
 
 #include <algorithm>
@@ -16,6 +19,8 @@ namespace mmm::config_tool {
 namespace {
 
 constexpr std::string_view nothing_to_do = "the cluster is as the files say; nothing to do\n";
+constexpr std::string_view applied =
+    "applied; \"crm_mon\" and \"mmm_control show\" tell what the cluster does\n";
 
 /// The CIB as it was read, and what the files want otherwise.
 struct Comparison {
@@ -52,17 +57,21 @@ std::string text_of(const model::ClusterDifference& difference)
 }
 
 /// Why the files must not be applied now, all reasons at once.
-std::vector<std::string>
-obstacles(const Wanted& wanted, const Comparison& comparison, const model::ClusterStatus& status)
+std::vector<std::string> obstacles(
+    const Wanted& wanted,
+    const Comparison& comparison,
+    const model::ClusterStatus& status,
+    const HostChange& hosts)
 {
     auto found = comparison.difference.obstacles;
+    found.insert(found.end(), hosts.obstacles.begin(), hosts.obstacles.end());
     if (!status.quorate) {
         found.emplace_back("could not apply the files: this part of the cluster has no quorum");
     }
     for (const auto& host : model::nodes_of(wanted.config)) {
         const bool is_node = std::ranges::any_of(
             status.nodes, [&](const auto& node) { return node.name == host.name; });
-        if (!is_node) {
+        if (!is_node && !contains(hosts.joining, host.name)) {
             found.push_back(
                 cat("could not apply the files: host \"",
                     host.name,
@@ -155,7 +164,47 @@ Outcome change(const Wanted& wanted, const Comparison& comparison, ConfigCluster
             {"somebody else changed the configuration at the same time; this is still different, "
              "apply again"});
     }
-    return {.text = "applied; \"crm_mon\" and \"mmm_control show\" tell what the cluster does\n"};
+    return {.text = std::string(applied)};
+}
+
+Result<> run_steps(const std::vector<HostChange::Step>& steps, ThisHost& host)
+{
+    for (const auto& step : steps) {
+        host.tell(step.what);
+        auto done = host.run(step.command.argv, step.command.input);
+        while (!done && step.only_watches && done.error().code == Errc::timeout) {
+            done = host.run(step.command.argv, step.command.input);
+        }
+        if (!done) {
+            return Error{
+                done.error().code,
+                cat("could not ",
+                    step.what,
+                    ": ",
+                    done.error().message,
+                    "; \"mmm_config apply\" goes on from here")};
+        }
+    }
+    return {};
+}
+
+/// The steps change the configuration, so it is compared anew.
+Outcome
+change_hosts(const Wanted& wanted, const HostChange& hosts, ThisHost& host, ConfigCluster& cluster)
+{
+    const auto prepared = run_steps(hosts.before, host);
+    const auto comparison = prepared ? compare_with(wanted, cluster) : prepared.error();
+    if (!comparison) {
+        return failed(comparison.error());
+    }
+    if (!comparison->difference.empty()) {
+        if (auto changed = change(wanted, *comparison, cluster); changed.exit_status != exit_done) {
+            return changed;
+        }
+    }
+    const auto settled = cluster.wait_until_settled();
+    const auto finished = settled ? run_steps(hosts.after, host) : settled;
+    return finished ? Outcome{.text = cat(applied, hosts.next)} : failed(finished.error());
 }
 
 } // namespace
@@ -208,18 +257,27 @@ Outcome apply(
     if (!comparison) {
         return failed(comparison.error());
     }
-    auto text = text_of(comparison->difference);
-    auto warnings = lease_warnings(comparison->current, host);
-    const auto against_watchdog = watchdog_obstacles(wanted.config, comparison->current, host);
-    if (comparison->difference.empty() && comparison->difference.obstacles.empty() &&
-        against_watchdog.empty()) {
-        return {.text = cat(text, nothing_to_do), .messages = std::move(warnings)};
-    }
     const auto status = cluster.read_status();
     if (!status) {
         return failed(status.error());
     }
-    auto reasons = obstacles(wanted, *comparison, *status);
+    const auto hosts = plan_host_change(
+        wanted.config,
+        {comparison->current,
+         *status,
+         host.read(corosync_path).value_or(""),
+         host.name(),
+         hosts_not_reloading(comparison->cib)},
+        command.fencing_later);
+    auto text =
+        cat(join(hosts.lines, "\n"), hosts.empty() ? "" : "\n", text_of(comparison->difference));
+    auto warnings = lease_warnings(comparison->current, host);
+    const auto against_watchdog = watchdog_obstacles(wanted.config, comparison->current, host);
+    if (comparison->difference.empty() && comparison->difference.obstacles.empty() &&
+        against_watchdog.empty() && hosts.empty()) {
+        return {.text = cat(text, nothing_to_do), .messages = std::move(warnings)};
+    }
+    auto reasons = obstacles(wanted, *comparison, *status, hosts);
     for (const auto& line : against_watchdog) {
         reasons.push_back(cat("could not apply the files: ", line));
     }
@@ -245,7 +303,8 @@ Outcome apply(
     if (!command.yes && !confirm(text)) {
         return refused("", {"nothing was changed"});
     }
-    auto outcome = change(wanted, *comparison, cluster);
+    auto outcome = hosts.empty() ? change(wanted, *comparison, cluster)
+                                 : change_hosts(wanted, hosts, host, cluster);
     add_new(outcome.messages, warnings);
     if (command.yes) {
         outcome.text.insert(0, text);

@@ -46,7 +46,8 @@ using Confirm = std::function<bool(const std::string& changes)>;
 Outcome show_difference(const Wanted& wanted, ConfigCluster& cluster);
 
 /// Shows the difference, asks unless `command.yes`, and applies it. Doing it again says that there
-/// is nothing to do. Servers whose data differs do not become a cluster's.
+/// is nothing to do. Servers whose data differs do not become a cluster's. Hosts join and leave as
+/// the description says (host_changes.h).
 Outcome apply(
     const Wanted& wanted,
     const Apply& command,

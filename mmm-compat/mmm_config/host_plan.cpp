@@ -183,8 +183,7 @@ struct Description {
             "write the server's settings into ",
             step.path,
             step.restarted_by_cluster
-                ? "; they count when the cluster has restarted the server (pcs node standby, "
-                  "unstandby)"
+                ? "; they count when the cluster has restarted the server (mmm_control restart)"
                 : "");
     }
 

@@ -10,6 +10,7 @@
 
 #include <sys/utsname.h>
 
+#include <cstdio>
 #include <filesystem>
 
 namespace mmm::config_tool {
@@ -79,6 +80,11 @@ Result<std::string> RealHost::run(const std::vector<std::string>& argv, std::str
         return Error{Errc::tool_failed, cat("\"", join(argv, " "), "\" failed: ", last_line(said))};
     }
     return done->standard_output;
+}
+
+void RealHost::tell(std::string_view step)
+{
+    std::fputs(cat("mmm_config: ", step, "\n").c_str(), stderr);
 }
 
 } // namespace mmm::config_tool

@@ -39,6 +39,9 @@ public:
     /// tool_failed with what it said, when its exit status is not 0; timeout.
     [[nodiscard]] virtual Result<std::string>
     run(const std::vector<std::string>& argv, std::string_view input = {}) = 0;
+
+    /// Shows the operator at once which step of a long work begins.
+    virtual void tell(std::string_view step) = 0;
 };
 
 /// The real one. A program gets five minutes: a server with much memory takes long to restart.
@@ -49,6 +52,7 @@ public:
     std::optional<std::string> read(const std::string& path) override;
     Result<> write(const std::string& path, std::string_view text, bool is_secret) override;
     Result<std::string> run(const std::vector<std::string>& argv, std::string_view input) override;
+    void tell(std::string_view step) override;
 };
 
 } // namespace mmm::config_tool

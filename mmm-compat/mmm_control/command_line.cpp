@@ -4,6 +4,7 @@
 
 #include "lib/base/cat.h"
 #include "lib/base/text.h"
+#include "mmm-compat/mmm_control/chore_options.h"
 
 #include <algorithm>
 #include <array>
@@ -58,7 +59,7 @@ struct OwnSyntax {
 };
 
 /// What MMM had not, for the second part of the help.
-constexpr std::array<OwnSyntax, 9> own_commands{{
+constexpr std::array<OwnSyntax, 15> own_commands{{
     {"why", "why [<host>]", "tell why the cluster does what it does, and the next step"},
     {"plan", "plan move_role <role> <host>", "tell what a move would do, and what is against it"},
     {"history", "history [--last <n>] [--json]", "list the moves of the writer"},
@@ -66,6 +67,18 @@ constexpr std::array<OwnSyntax, 9> own_commands{{
     {"promote",
      "promote --accept-loss <host>",
      "make <host> the writer, and give up what it lacks"},
+    {"restart",
+     "restart [--pause] <host>",
+     "restart the server of <host>, after moving the writer away"},
+    {"restart", "restart [--pause] --all", "restart all servers, one after the other"},
+    {"quarantine", "quarantine [--sql] <host>", "list what only <host> has, or print SQL for it"},
+    {"quarantine",
+     "quarantine --login <file> <host>",
+     "read the writer's rows with the account in <file>"},
+    {"quarantine",
+     "quarantine --end <host>",
+     "let the data of <host> count, while there is no writer"},
+    {"report", "report [--hours <n>] [<file>]", "write an archive for a bug report"},
     {"move_role", "move_role --now <role> <host>", "move the writer without asking the servers"},
     {"show", "show --watch [<seconds>]", "show status whenever it has changed"},
     {"show", "show --json", "show status for programs"},
@@ -147,6 +160,9 @@ std::optional<Command> find_own_command(std::string_view name, std::vector<std::
 {
     if (name == "history") {
         return parse_history_command(words);
+    }
+    if (auto chore = parse_chore(name, words)) {
+        return chore;
     }
     if (name == "show") {
         return parse_show_options(words);

@@ -29,6 +29,10 @@ enum class Verb {
     // Not MMM's:
     move_role_now,
     history,
+    restart,
+    quarantine,
+    end_quarantine,
+    report,
     why,
     plan_move_role,
     promote,
@@ -41,6 +45,10 @@ struct Command {
     std::optional<std::size_t> last = std::nullopt;           ///< history --last N
     bool json = false;                                        ///< history, show and checks --json
     std::optional<std::chrono::seconds> watch = std::nullopt; ///< show --watch [SECONDS]
+    bool pause = false;                                       ///< restart --pause
+    bool sql = false;                                         ///< quarantine --sql
+    std::string login = {};                                   ///< quarantine --login FILE
+    int hours = 6;                                            ///< report --hours N
 };
 
 struct CommandLine {

@@ -12,6 +12,7 @@
 #include "mmm-compat/mmm_control/modes.h"
 #include "mmm-compat/mmm_control/move_role.h"
 #include "mmm-compat/mmm_control/preview.h"
+#include "mmm-compat/mmm_control/restart.h"
 #include "mmm-compat/mmm_control/watch.h"
 #include "mmm-compat/mmm_control/why.h"
 
@@ -189,6 +190,12 @@ Reply run_command(const CommandLine& line, const CommandContext& context, const 
         return set_ip(line, cluster, limits);
     case Verb::history:
         return history(line, cluster, limits, context.history_directory);
+    case Verb::restart:
+        return restart(line, context, limits);
+    case Verb::quarantine:
+    case Verb::end_quarantine:
+    case Verb::report:
+        return context.on_this_host(line, cluster, limits);
     case Verb::why:
         return why(line, cluster, limits);
     case Verb::plan_move_role:

@@ -9,18 +9,20 @@
 #include "mmm-compat/mmm_control/replies.h"
 
 #include <chrono>
+#include <functional>
 #include <string>
 #include <string_view>
 
 namespace mmm::control {
 
 struct Limits {
-    std::chrono::milliseconds read{10000};    ///< one look at the cluster
-    std::chrono::milliseconds servers{5000};  ///< one look at the servers
-    std::chrono::milliseconds refusal{30000}; ///< until a promotion is refused again
-    std::chrono::milliseconds quiet{20000};   ///< until the cluster has nothing else to do
-    std::chrono::milliseconds move{60000};    ///< until a role has moved
-    std::chrono::milliseconds poll{200};      ///< between two looks
+    std::chrono::milliseconds read{10000};     ///< one look at the cluster
+    std::chrono::milliseconds servers{5000};   ///< one look at the servers
+    std::chrono::milliseconds refusal{30000};  ///< until a promotion is refused again
+    std::chrono::milliseconds quiet{20000};    ///< until the cluster has nothing else to do
+    std::chrono::milliseconds move{60000};     ///< until a role has moved
+    std::chrono::milliseconds poll{200};       ///< between two looks
+    std::chrono::milliseconds restart{600000}; ///< until a server has stopped, or has caught up
     /// No move is done before that, and a look takes time from the hosts that move.
     std::chrono::milliseconds first_look{1000};
 };
@@ -31,6 +33,10 @@ struct CommandContext {
     ControlServers& servers;
     std::string history_directory = "/var/lib/mmm-ha";
     bool terminal = false; ///< an operator looks on, so that a picture may be drawn anew
+    /// Until the operator has typed a line. False when none will come, and after a signal.
+    std::function<bool()> wait_for_operator = [] { return false; };
+    /// Carries out the commands that work on this host's own files.
+    std::function<Reply(const CommandLine&, ControlCluster&, const Limits&)> on_this_host = {};
 };
 
 Reply run_command(const CommandLine& line, const CommandContext& context, const Limits& limits);

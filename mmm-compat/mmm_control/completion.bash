@@ -49,6 +49,9 @@ _mmm_control_next() {
     plan:2) _mmm_control_hosts ;;
     promote:0) echo --accept-loss; _mmm_control_hosts ;;
     promote:1) [ "$1" != --accept-loss ] || _mmm_control_hosts ;;
+    restart:*) echo "--all --pause --json"; _mmm_control_hosts ;;
+    quarantine:*) case ${*: -1} in --login) compgen -f -- "$current" ;; *) echo "--sql --json --login --end"; _mmm_control_hosts ;; esac ;;
+    report:*) case ${*: -1} in --hours) ;; *) echo "--hours --json" ;; esac ;;
     history:*) case ${*: -1} in --last) ;; *) echo "--last --json" ;; esac ;;
     esac
 }
@@ -65,6 +68,7 @@ _mmm_control() {
     local choices
     if [ ${#words[@]} -eq 0 ]; then
         choices="help ping show checks set_online set_offline mode set_active set_manual set_passive move_role set_ip
+            restart quarantine report
             why plan history promote --strict --version --help"
     else
         choices=$(_mmm_control_next "${words[@]}")

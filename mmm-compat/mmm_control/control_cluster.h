@@ -59,7 +59,7 @@ public:
     virtual Result<>
     delete_attribute(const std::string& name, const std::string& host, Deadline deadline) = 0;
 
-    /// Writes a node attribute into the configuration.
+    /// Writes a node attribute into the configuration; an empty value takes it away.
     virtual Result<> set_permanent_attribute(
         const std::string& name,
         const std::string& value,

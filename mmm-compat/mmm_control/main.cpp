@@ -4,9 +4,13 @@
 #include "lib/base/cat.h"
 #include "lib/base/text.h"
 #include "mmm-compat/mmm_control/agent_servers.h"
+#include "mmm-compat/mmm_control/bug_report.h"
 #include "mmm-compat/mmm_control/commands.h"
 #include "mmm-compat/mmm_control/pacemaker_cluster.h"
+#include "mmm-compat/mmm_control/quarantine.h"
 
+#include <poll.h>
+#include <termios.h>
 #include <unistd.h>
 
 #include <cstdio>
@@ -27,13 +31,18 @@ std::string environment(const char* name, const char* otherwise)
     return value == nullptr ? otherwise : value;
 }
 
-/// MMM_MOVE_TIMEOUT: seconds that move_role waits for the cluster.
+/// MMM_MOVE_TIMEOUT: seconds that move_role waits for the cluster. MMM_RESTART_TIMEOUT: those that
+/// restart waits for a host.
 mmm::control::Limits read_limits()
 {
     mmm::control::Limits limits;
     if (const auto seconds = mmm::parse_number<int>(environment("MMM_MOVE_TIMEOUT", ""));
         seconds && *seconds > 0) {
         limits.move = std::chrono::seconds(*seconds);
+    }
+    if (const auto seconds = mmm::parse_number<int>(environment("MMM_RESTART_TIMEOUT", ""));
+        seconds && *seconds > 0) {
+        limits.restart = std::chrono::seconds(*seconds);
     }
     return limits;
 }
@@ -42,9 +51,37 @@ mmm::control::Limits read_limits()
 bool changes_something(mmm::control::Verb verb)
 {
     using enum mmm::control::Verb;
+    if (verb == restart || verb == end_quarantine || verb == report) {
+        return true;
+    }
     return verb == move_role || verb == move_role_by_force || verb == move_role_now ||
            verb == set_online || verb == set_offline || verb == set_active || verb == set_manual ||
            verb == set_passive || verb == set_ip || verb == promote_accepting_loss;
+}
+
+bool wait_for_line(mmm::control::ControlCluster& cluster)
+{
+    // An Enter that was pressed out of impatience must not start a server in its upgrade.
+    ::tcflush(STDIN_FILENO, TCIFLUSH);
+    constexpr int look_ms = 200;
+    for (char typed = 0; cluster.interrupted() == 0;) {
+        pollfd input{.fd = STDIN_FILENO, .events = POLLIN, .revents = 0};
+        if (::poll(&input, 1, look_ms) > 0 &&
+            (::read(STDIN_FILENO, &typed, 1) != 1 || typed == '\n')) {
+            return typed == '\n';
+        }
+    }
+    return false;
+}
+
+mmm::control::Reply on_this_host(
+    const mmm::control::CommandLine& line,
+    mmm::control::ControlCluster& cluster,
+    const mmm::control::Limits& limits)
+{
+    return line.command->verb == mmm::control::Verb::report
+               ? mmm::control::write_bug_report(line, cluster, limits)
+               : mmm::control::quarantine(line, cluster, limits);
 }
 
 void print(FILE* to, const std::string& text)
@@ -80,7 +117,9 @@ int main(int argc, char** argv)
         .cluster = cluster,
         .servers = servers,
         .history_directory = environment("MMM_HISTORY_DIRECTORY", "/var/lib/mmm-ha"),
-        .terminal = ::isatty(STDOUT_FILENO) == 1};
+        .terminal = ::isatty(STDOUT_FILENO) == 1,
+        .wait_for_operator = [&] { return wait_for_line(cluster); },
+        .on_this_host = on_this_host};
     const auto reply = mmm::control::run_command(line, context, read_limits());
     if (!reply.silent) {
         print(stdout, reply.output);

@@ -161,7 +161,8 @@ Result<> PacemakerCluster::delete_attribute(
 Result<> PacemakerCluster::set_permanent_attribute(
     const std::string& name, const std::string& value, const std::string& host, Deadline deadline)
 {
-    return tools_.set_permanent_attribute(name, value, host, deadline);
+    return value.empty() ? tools_.delete_permanent_attribute(name, host, deadline)
+                         : tools_.set_permanent_attribute(name, value, host, deadline);
 }
 
 Result<> PacemakerCluster::set_option(

@@ -4,6 +4,7 @@
 
 #include "lib/base/cat.h"
 #include "lib/model/control/explanation.h"
+#include "lib/model/control/restart_plan.h"
 #include "lib/model/control/transfer_findings.h"
 
 #include <algorithm>
@@ -32,6 +33,10 @@ Reply why(const CommandLine& line, ControlCluster& cluster, const Limits& limits
     std::ranges::copy_if(transfers, std::back_inserter(findings), [&](const auto& transfer) {
         return host.empty() || transfer.subject == host;
     });
+    std::ranges::copy_if(
+        model::explain_restarts(look->cluster, look->roles),
+        std::back_inserter(findings),
+        [&](const auto& finding) { return host.empty() || finding.subject == host; });
     std::string text;
     for (const auto& finding : findings) {
         text += cat(model::to_text(finding), "\n");

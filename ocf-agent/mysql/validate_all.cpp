@@ -3,6 +3,8 @@
 #include "lib/base/cat.h"
 #include "lib/base/log.h"
 #include "lib/base/process_lock.h"
+#include "lib/model/host/attribute_names.h"
+#include "lib/node/agent_state.h"
 #include "ocf-agent/mysql/actions.h"
 #include "ocf-agent/mysql/host_setup.h"
 #include "ocf-agent/mysql/mond_process.h"
@@ -15,6 +17,24 @@ namespace mmm::mysql {
 namespace {
 
 using ocf::Outcome;
+
+/// With another address in host_map, the next monitor reports it and points replication at it.
+void take_new_addresses(const Settings& settings, const std::string& node)
+{
+    const auto differs = [&](const std::string& host, const std::string& known) {
+        const auto mapped = settings.host_map.find(host);
+        return mapped != settings.host_map.end() && mapped->second != known;
+    };
+    const auto state = read_agent_state(settings.resource);
+    if (differs(state.role.followed, state.role.followed_address)) {
+        forget_followed(settings.resource);
+    }
+    const auto name = model::attribute_name("address", settings.resource);
+    if (const auto told = state.wanted.find(name);
+        told != state.wanted.end() && differs(node, told->second)) {
+        update_agent_state(settings.resource, [&](AgentState& now) { now.wanted.erase(name); });
+    }
+}
 
 } // namespace
 
@@ -47,6 +67,9 @@ ocf::Outcome reload_agent(const ocf::Call& call)
 {
     auto outcome = validate_all(call);
     const auto& resource = call.environment.resource;
+    if (outcome.code == ocf::ExitCode::success) {
+        take_new_addresses(settings_of(call.parameters), call.environment.node);
+    }
     if (outcome.code == ocf::ExitCode::success && ProcessLock::holder(mond_lock_path(resource))) {
         if (auto ended = end_mond(resource, call.deadline); !ended) {
             log::warning(ended.error().message);

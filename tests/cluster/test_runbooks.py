@@ -7,8 +7,10 @@ import shlex
 import time
 import unittest
 
-from support.cluster import NODES, REPOSITORY, ClusterTest, lab
+from support.chores import ChoreTest, without_host
+from support.cluster import NODES, REPOSITORY, lab
 from support.documents import Command, is_as_shown, sections
+from support.restores import in_the_long_run
 from support.waiting import patient
 
 PAGE = os.path.join(REPOSITORY, "docs", "runbooks.md")
@@ -23,7 +25,7 @@ def runbooks():
         return sections(file.read())
 
 
-class Runbooks(ClusterTest):
+class Runbooks(ChoreTest):
     def setUp(self):
         super().setUp()
         if self.writer() != "M1":
@@ -58,9 +60,6 @@ class Runbooks(ClusterTest):
         except AssertionError as error:
             raise AssertionError(f"{command.host}# {command.text}: {printed}") from error
 
-    def server_starts(self):
-        return {node: self.run_on(node, "sh", "-c", "stat -c %Y /proc/$(cat /run/mysqld/mysqld.pid)") for node in NODES}
-
 
 class TheRunbooks(Runbooks):
     def test_planned_maintenance_of_a_host(self):
@@ -75,6 +74,11 @@ class TheRunbooks(Runbooks):
         self.wait("node=M1:fenced")  # else the fencing that is on its way ends what has just booted
         lab("power", "M1", "on")
         self.wait("node=M1:standby")
+
+    @in_the_long_run  # test_restart.py has the same command
+    def test_restarting_all_servers(self):
+        self.follow("Restarting all servers")
+        self.assert_one_writer("M2")
 
     def test_rolling_upgrade_of_the_database(self):
         before = self.server_starts()
@@ -129,13 +133,8 @@ class TheRunbooks(Runbooks):
     def lab_strand_a_transaction_on_M1(self):
         self.sql("M1", "CREATE OR REPLACE TABLE app.stranded (id INT PRIMARY KEY)")
         self.wait("settled")
-        self.cut_replication("M1", "M2", "slave1")
-        self.sql("M1", "INSERT INTO app.stranded VALUES (42)")
-        self.sql("M1", "SET GLOBAL innodb_log_checkpoint_now = 1")  # a finished one, which no server takes back
-        lab("mysqld", "M1", "kill")
-        self.wait("writer=M2")
-        self.heal_replication("M1")
-        self.wait("state=M1:AWAITING_RECOVERY")
+        self.strand("INSERT INTO app.stranded VALUES (42)")
+        self.write_login("M1")
 
     def test_total_power_loss(self):
         with self.writes() as run:
@@ -154,21 +153,35 @@ class ANewSlave(Runbooks):
     nodes = (*NODES, "slave2")
     lab_arguments = ("--nodes", ",".join(nodes))
 
+    def setUp(self):
+        self.nodes = type(self).nodes
+        super().setUp()
+        self.with_slave2 = self.description()
+        self.start_pcsd()
+
     def test_adding_a_slave(self):
-        self.run_on("M1", "pcs", "resource", "update", "reader", "ip=192.168.0.71 192.168.0.72 192.168.0.73")
-        self.run_on("M1", "pcs", "resource", "meta", "reader-clone", "clone-max=3", "clone-node-max=3")
-        self.run_on("M1", "pcs", "node", "standby", "slave2")
-        self.wait("mysqld=slave2:down")
-        self.run_on("slave2", "sh", "-c", "find /var/lib/mysql /var/lib/mmm-ha -mindepth 1 -delete")
+        """The lab has made slave2 a node, so it leaves first."""
+        before = self.server_starts()
         with self.writes() as run:
+            self.nodes = NODES
+            self.follow("Removing a slave")
+            self.nodes = type(self).nodes
             self.follow("Adding a slave")
             self.wait_for_writes(run, time.time())
         self.assert_nothing_lost(run, self.nodes)
+        self.assertEqual(self.server_starts(), before)
+
+    def lab_forget_slave2(self):
+        self.describe(without_host(self.with_slave2, "slave2", "192.168.0.74"))
+
+    def lab_describe_slave2(self):
+        self.describe(self.with_slave2)
 
 
 class ThePage(unittest.TestCase):
     def test_has_a_test_for_each_runbook(self):
         tests = {name for name in dir(TheRunbooks) + dir(ANewSlave) if name.startswith("test_")}
+        tests.add("test_removing_a_slave")  # is the first half of adding one
         self.assertGreater(len(runbooks()), 6)
         for name in runbooks():
             self.assertIn("test_" + re.sub(r"\W+", "_", name.lower()), tests)

@@ -28,6 +28,8 @@ ROOMS = {
         "cluster": {"host", "server"},
         "configuration": {"cluster"},
         "mmm_files": {"cluster", "configuration", "host"},
+        "stranded": {"copies"},
+        "report": set(),
         "copies": {"cluster", "gtid", "server"},
         "control": {"cluster", "copies", "host", "promotion", "server", "writer"},
         "monitoring": {"cluster", "control", "history", "host", "server"},

@@ -345,7 +345,10 @@ private:
         }
         return impossible(
             cat("is quarantined: ", host_.reason),
-            cat("carry over by hand what is needed, then mmm_clone ", host_.name));
+            cat("see there what it has with mmm_control quarantine ",
+                host_.name,
+                ", carry over what is needed, then mmm_clone ",
+                host_.name));
     }
 
     [[nodiscard]] std::string reason() const

@@ -9,10 +9,12 @@
 //     progress                             what it has to apply before it can be promoted
 //     unproven                             it lost its power, and may lack what it had
 //     doubts                               what it has found against the promise (doubts.h)
+//     settings                             which of its options wait for a restart
 //     bystander                            why it does not acknowledge, and is no source
 // Permanent, of the node, in the cluster's configuration:
 //     admin                                what an operator ordered for the host (admin_order.h)
 //     writer                               the record of the move that made the host the writer
+//     restart                              how far mmm_control restart has got with the host
 //     gone back                            what a host had when it left, and since when it is back
 // Private, known to the cluster's attribute daemon alone:
 //     closed opened move loss              what hosts tell each other of a move

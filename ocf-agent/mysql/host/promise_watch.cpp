@@ -12,6 +12,7 @@
 #include "lib/model/writer/writer_lease.h"
 #include "lib/node/agent_state.h"
 #include "lib/node/binlog_archive.h"
+#include "ocf-agent/mysql/host/option_watch.h"
 #include "ocf-agent/mysql/host/report.h"
 #include "ocf-agent/mysql/server/budgets.h"
 
@@ -116,6 +117,7 @@ void look_at_promise(
     if (filters != is_told || is_time_for(last.variables_at_ms, variables_interval_ms)) {
         look_at_variables(resource, server, self);
     }
+    look_at_option_files(call, settings);
     // A finding is looked at more often, so that it ends soon after its cause.
     const auto interval_ms =
         last.host_doubts.empty() ? host_interval_ms : 2 * variables_interval_ms;

@@ -199,6 +199,9 @@ class Usage(MmmControlTest):
                 ("set_ip 192.168.0.70 M", ["M1", "M2"]),
                 ("plan ", ["move_role"]),
                 ("history --last ", []),
+                ("restart --pause s", ["slave1"]),
+                ("quarantine --e", ["--end"]),
+                ("report ", ["--hours", "--json"]),
                 ("foo ", [])):
             words = " ".join(f"'{word}'" for word in [PROGRAM, *line.split(" ")])
             done = stage.run(["bash", "-c", f"source {script}; COMP_WORDS=({words}); COMP_CWORD=$((${{#COMP_WORDS[@]}} - 1)); "

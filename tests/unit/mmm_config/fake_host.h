@@ -50,6 +50,8 @@ public:
         return std::string();
     }
 
+    void tell(std::string_view step) override { told.emplace_back(step); }
+
     [[nodiscard]] std::vector<std::string> commands() const
     {
         std::vector<std::string> words;
@@ -74,6 +76,7 @@ public:
     std::map<std::string, std::string> files;
     std::set<std::string> folders;
     std::set<std::string> secrets;
+    std::vector<std::string> told;
     /// The first whose key is part of a command with what it reads; others print nothing.
     std::vector<std::pair<std::string, Result<std::string>>> answers;
     std::vector<std::pair<std::string, std::string>> ran;

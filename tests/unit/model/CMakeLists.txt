@@ -61,6 +61,9 @@ mmm_unit_test(model_copies_test
     SOURCES copies/backup_set_test.cpp copies/copy_position_test.cpp copies/copy_way_test.cpp
         copies/restore_plan_test.cpp copies/transfer_state_test.cpp
     LIBRARIES mmm_model)
+mmm_unit_test(model_chores_test
+    SOURCES control/quarantine_end_test.cpp report/redaction_test.cpp server/waiting_settings_test.cpp stranded/stranded_test.cpp
+    LIBRARIES mmm_stranded mmm_report)
 mmm_unit_test(model_monitoring_test
     SOURCES monitoring/alert_event_test.cpp monitoring/metric_text_test.cpp
     ALONE monitoring/cluster_snapshot_test.cpp monitoring/mib_values_test.cpp

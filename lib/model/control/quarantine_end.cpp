@@ -1,0 +1,34 @@
+// SPDX-FileCopyrightText: mmm-ha contributors
+// SPDX-License-Identifier: GPL-2.0-or-later
+#include "lib/model/control/quarantine_end.h"
+
+#include "lib/base/cat.h"
+
+#include <algorithm>
+
+namespace mmm::model {
+
+std::optional<std::string>
+obstacle_to_ending_quarantine(const ClusterStatus& status, const MmmView& roles, const Host& host)
+{
+    if (!status.quorate) {
+        return "this part of the cluster has no quorum, and another part may have a writer";
+    }
+    const auto writer = std::ranges::find_if(roles.hosts, &Host::promoted);
+    if (writer != roles.hosts.end() && !writer->reachable) {
+        return cat(
+            "'", writer->name, "' was the writer and is not fenced yet. Next: mmm_control why");
+    }
+    if (writer != roles.hosts.end()) {
+        return cat(
+            "it cannot follow the writer '",
+            writer->name,
+            "' with the data that it has. Next: mmm_control quarantine ",
+            host.name,
+            ", then mmm_clone ",
+            host.name);
+    }
+    return std::nullopt;
+}
+
+} // namespace mmm::model

@@ -1,0 +1,59 @@
+// SPDX-FileCopyrightText: mmm-ha contributors
+// SPDX-License-Identifier: GPL-2.0-or-later
+// Which settings of the option files a running server does not have yet. Pure.
+#pragma once
+
+#include <functional>
+#include <map>
+#include <string>
+#include <string_view>
+#include <vector>
+
+namespace mmm::model {
+
+/// By the name of the option or variable, with underscores and without "loose".
+using ServerOptions = std::map<std::string, std::string, std::less<>>;
+
+/// Of what `mysqld --print-defaults` prints. The last value counts, but of options that add up.
+ServerOptions parse_server_options(std::string_view defaults);
+
+/// The options with a digest in place of each value, which may be a password.
+ServerOptions digests_of(const ServerOptions& options);
+
+/// What an option file names in its lines "!include" and "!includedir".
+struct OptionIncludes {
+    std::vector<std::string> files;
+    std::vector<std::string> directories;
+};
+
+OptionIncludes includes_in(std::string_view option_file);
+
+/// Names only: everybody in the cluster can read them.
+struct WaitingSettings {
+    std::vector<std::string> names = {};
+    /// The files are newer than the server, and nobody has seen what they said before.
+    bool is_unknown = false;
+    bool is_unreadable = false; ///< the server's program does not take the files
+
+    [[nodiscard]] bool empty() const { return names.empty() && !is_unknown && !is_unreadable; }
+
+    bool operator==(const WaitingSettings&) const = default;
+};
+
+struct SettingsSeen {
+    ServerOptions digests_at_start;
+    ServerOptions in_files;
+    ServerOptions variables; ///< of the running server, as far as it has told them
+};
+
+/// What has changed in the files since the start, but for what SET GLOBAL has made the same.
+WaitingSettings find_waiting_settings(const SettingsSeen& seen);
+
+/// For a node attribute; empty when nothing waits.
+std::string to_text(const WaitingSettings& waiting);
+WaitingSettings parse_waiting_settings(std::string_view text);
+
+/// For people.
+std::string describe(const WaitingSettings& waiting);
+
+} // namespace mmm::model

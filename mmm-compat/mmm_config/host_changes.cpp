@@ -1,0 +1,326 @@
+// SPDX-FileCopyrightText: mmm-ha contributors
+// SPDX-License-Identifier: GPL-2.0-or-later
+#include "mmm-compat/mmm_config/host_changes.h"
+
+#include "lib/base/cat.h"
+#include "lib/base/text.h"
+#include "lib/model/mmm_files/mmm_cluster_plan.h"
+#include "mmm-compat/mmm_config/fencing_devices.h"
+#include "mmm-compat/mmm_config/machine_look.h"
+
+#include <algorithm>
+
+namespace mmm::config_tool {
+
+namespace {
+
+/// A permanent attribute of a node that has joined and has no data yet.
+constexpr const char* joining_attribute = "mmm-joining";
+
+class HostChangePlanner {
+public:
+    HostChangePlanner(
+        const model::MmmConfig& config,
+        const RunningHosts& cluster,
+        const model::ResourceSpec& database)
+        : config_(config)
+        , cluster_(cluster)
+        , database_(database)
+    {
+    }
+
+    HostChange plan(bool fencing_later) &&
+    {
+        for (const auto& host : config_.hosts) {
+            const auto name = host.name();
+            if (node(name) == nullptr && !config_.top.given("cluster_password")) {
+                return {};
+            }
+            if (node(name) == nullptr || is_kept_off(name) || lacks_data(name)) {
+                add({name, host.text("ip")}, fencing_later);
+            }
+        }
+        for (const auto& entry : split(parameter("host_map"), "; \t\r\n")) {
+            const auto name = entry.substr(0, entry.find(':'));
+            if (config_.host(name) == nullptr && node(name) != nullptr && !is_voter(name)) {
+                remove(*node(name));
+            }
+        }
+        if (!change_.empty() && !cluster_.not_reloading.empty()) {
+            refuse(cat(
+                "an older version has started the servers of ",
+                join(cluster_.not_reloading, ", "),
+                ", and the cluster would restart them at once; first: mmm_control restart --all"));
+        }
+        return std::move(change_);
+    }
+
+private:
+    void refuse(std::string_view why)
+    {
+        change_.obstacles.push_back(cat("could not apply the files: ", why));
+    }
+
+    [[nodiscard]] std::string parameter(std::string_view name) const
+    {
+        const auto* value = model::find_pair(database_.parameters, name);
+        return value == nullptr ? "" : *value;
+    }
+
+    [[nodiscard]] const model::ClusterNode* node(const std::string& name) const
+    {
+        const auto& nodes = cluster_.status.nodes;
+        const auto found = std::ranges::find(nodes, name, &model::ClusterNode::name);
+        return found == nodes.end() ? nullptr : &*found;
+    }
+
+    [[nodiscard]] bool is_voter(const std::string& name) const
+    {
+        const auto vote = model::third_vote_of(config_);
+        return vote && vote->kind == model::ThirdVote::Kind::voter && vote->name == name;
+    }
+
+    static std::string ban_of(const std::string& name) { return cat(joining_attribute, "-", name); }
+
+    [[nodiscard]] bool is_kept_off(const std::string& name) const
+    {
+        return std::ranges::any_of(cluster_.configuration.constraints, [&](const auto& each) {
+            return model::constraint_id(each) == ban_of(name);
+        });
+    }
+
+    [[nodiscard]] bool lacks_data(const std::string& name) const
+    {
+        return std::ranges::any_of(cluster_.configuration.node_attributes, [&](const auto& each) {
+            return each.first == name &&
+                   model::find_pair(each.second, joining_attribute) != nullptr;
+        });
+    }
+
+    [[nodiscard]] bool is_in_corosync(const std::string& name) const
+    {
+        return std::ranges::any_of(split(cluster_.corosync, "\n"), [&](const std::string& line) {
+            return split(line) == std::vector<std::string>{"name:", name};
+        });
+    }
+
+    void before(std::string what, std::vector<std::string> argv, std::string input = {})
+    {
+        change_.before.push_back({std::move(what), {std::move(argv), std::move(input)}});
+    }
+
+    /// pcs asks every node, and a cluster that was made by hand has not been introduced to it.
+    void authenticate(const std::vector<model::NamedNode>& nodes)
+    {
+        if (!config_.top.given("cluster_password")) {
+            return;
+        }
+        std::vector<std::string> argv{"pcs", "host", "auth", "-u", "hacluster"};
+        for (const auto& each : nodes) {
+            argv.push_back(each.name);
+            argv.push_back(cat("addr=", each.address));
+        }
+        before(
+            "log in to the hosts (each needs \"mmm_config host\" first)",
+            std::move(argv),
+            cat(config_.top.text("cluster_password"), "\n"));
+    }
+
+    void add(const model::NamedNode& host, bool fencing_later)
+    {
+        const auto& name = host.name;
+        change_.joining.push_back(name);
+        change_.lines.push_back(
+            cat("+ host ",
+                name,
+                " (",
+                host.address,
+                "): joins; its data is replaced by a copy of another host's"));
+        if (contains(split(parameter("masters"), ", "), name) !=
+            (config_.host(name)->text("mode") == "master")) {
+            tell_of_masters();
+        }
+        for (const auto& example : missing_devices(config_, cluster_.configuration)) {
+            if (!fencing_later && example.ends_with(cat("=", name))) {
+                refuse(
+                    cat("no fencing device names ",
+                        name,
+                        "; make one, or say --fencing-later; for instance: ",
+                        example));
+            }
+        }
+        if (node(name) == nullptr || is_kept_off(name)) {
+            join_in_standby(host);
+        }
+        // mmm_clone ends the standby. A host that serves has got its data, and keeps it.
+        const auto* joined = node(name);
+        if (joined == nullptr || is_kept_off(name) || joined->standby ||
+            !runs_database(name, false)) {
+            change_.after.push_back(
+                {cat("give ", name, " its data"),
+                 {{"mmm_clone", "--database", database_.id, name}},
+                 true});
+        }
+        change_.after.push_back(
+            {cat("note that ", name, " has joined"),
+             {{"crm_attribute", "--node", name, "--name", joining_attribute, "--delete"}}});
+    }
+
+    /// Only a node can be in standby. Until then a constraint keeps the database off the host.
+    void join_in_standby(const model::NamedNode& host)
+    {
+        const auto& name = host.name;
+        authenticate(model::nodes_of(config_));
+        const auto ban = model::cib_element(model::LocationSpec{
+            .id = ban_of(name),
+            .resource = database_.outer_id(),
+            .score = "-INFINITY",
+            .node = name});
+        if (!is_kept_off(name)) {
+            before(
+                cat("keep the database off ", name),
+                {"cibadmin", "--create", "--scope", "constraints", "--xml-pipe"},
+                ban);
+        }
+        if (!is_in_corosync(name)) {
+            std::vector<std::string> argv{
+                "pcs", "cluster", "node", "add", name, cat("addr=", host.address)};
+            if (const auto watchdog = model::watchdog_of(config_)) {
+                argv.push_back(cat("watchdog=", watchdog->device));
+            }
+            if (has_absent_node()) {
+                argv.emplace_back("--skip-offline");
+            }
+            before(cat("make ", name, " a node"), std::move(argv));
+        }
+        before(cat("start the cluster on ", name), {"pcs", "cluster", "start", name, "--wait=120"});
+        before(cat("enable the cluster on ", name), {"pcs", "cluster", "enable", name});
+        before(
+            cat("put ", name, " into standby"),
+            {"crm_attribute", "--node", name, "--name", "standby", "--update", "on"});
+        before(
+            cat("note that ", name, " has no data"),
+            {"crm_attribute", "--node", name, "--name", joining_attribute, "--update", "1"});
+        before(
+            cat("let the database onto ", name),
+            {"cibadmin", "--delete", "--scope", "constraints", "--xml-pipe"},
+            ban);
+    }
+
+    [[nodiscard]] bool has_absent_node() const
+    {
+        return !std::ranges::all_of(cluster_.status.nodes, &model::ClusterNode::online);
+    }
+
+    [[nodiscard]] bool runs_database(const std::string& name, bool as_writer) const
+    {
+        return std::ranges::any_of(cluster_.status.instances, [&](const auto& each) {
+            return each.id == database_.id && contains(each.nodes, name) &&
+                   (!as_writer || each.role == model::InstanceRole::promoted);
+        });
+    }
+
+    /// A host that joins has no data yet when the other one leaves.
+    [[nodiscard]] bool leaves_no_replica() const
+    {
+        const auto serving = std::ranges::count_if(
+            config_.hosts, [&](const auto& host) { return runs_database(host.name(), false); });
+        const auto wanted = config_.top.given("durability") ? config_.top.text("durability") : "";
+        return serving < 2 && (parameter("durability") == "lossless" || wanted == "lossless");
+    }
+
+    void remove(const model::ClusterNode& host)
+    {
+        const auto& name = host.name;
+        change_.lines.push_back(
+            cat("- host ", name, ": its server is stopped, and it leaves; its data stays"));
+        if (runs_database(name, true)) {
+            refuse(cat(name, " is the writer; first: mmm_control move_role writer HOST"));
+        } else if (host.unclean) {
+            refuse(
+                cat(name, " is lost and not fenced yet; if it is off: pcs stonith confirm ", name));
+        } else if (is_called(cluster_.self, name)) {
+            refuse(cat(name, " is this host; type this on one that stays"));
+        } else if (runs_database(name, false) && leaves_no_replica()) {
+            refuse(
+                cat("without ",
+                    name,
+                    " no replica would acknowledge commits, and with durability=lossless writes "
+                    "would wait; first add a host, or apply durability=available"));
+        }
+        if (contains(split(parameter("masters"), ", "), name)) {
+            tell_of_masters();
+        }
+        auto known = model::nodes_of(config_);
+        std::erase_if(known, [&](const auto& each) {
+            return node(each.name) == nullptr || !node(each.name)->online;
+        });
+        for (const auto& entry : split(parameter("host_map"), "; \t\r\n")) {
+            if (host.online && entry.starts_with(cat(name, ":"))) {
+                known.push_back({name, entry.substr(name.size() + 1)});
+            }
+        }
+        if (!is_in_corosync(name)) {
+            before(cat("forget ", name), {"crm_node", "--force", "--remove", name});
+            return;
+        }
+        authenticate(known);
+        before(
+            cat("put ", name, " into standby"),
+            {"crm_attribute", "--node", name, "--name", "standby", "--update", "on"});
+        before(
+            cat("wait until ", name, " has stopped its server"),
+            {"crm_resource", "--wait", "--timeout=280"});
+        std::vector<std::string> argv{"pcs", "cluster", "node", "remove", name};
+        if (has_absent_node()) {
+            argv.emplace_back("--skip-offline");
+        }
+        before(cat("take ", name, " out of the cluster"), std::move(argv));
+    }
+
+    void tell_of_masters()
+    {
+        change_.next =
+            "the masters have changed, and with them the keys that each generates; next: "
+            "\"mmm_config host\" on each master, then mmm_control restart --all\n";
+    }
+
+    const model::MmmConfig& config_;
+    const RunningHosts& cluster_;
+    const model::ResourceSpec& database_;
+    HostChange change_;
+};
+
+} // namespace
+
+HostChange
+plan_host_change(const model::MmmConfig& config, const RunningHosts& cluster, bool fencing_later)
+{
+    const auto& resources = cluster.configuration.resources;
+    const auto database =
+        std::ranges::find(resources, model::database_id, &model::ResourceSpec::id);
+    return database == resources.end() || database->agent != "ocf:mmm:mysql"
+               ? HostChange()
+               : HostChangePlanner(config, cluster, *database).plan(fencing_later);
+}
+
+std::vector<std::string> hosts_not_reloading(std::string_view cib)
+{
+    const auto attribute = [](std::string_view element, std::string_view name) {
+        const auto opening = cat(" ", name, "=\"");
+        const auto at = element.find(opening);
+        const auto rest = at == std::string_view::npos ? "" : element.substr(at + opening.size());
+        return std::string(rest.substr(0, rest.find('"')));
+    };
+    std::vector<std::string> hosts;
+    for (const auto& element : split(cib, "<")) {
+        if (element.starts_with("lrm_rsc_op ") &&
+            attribute(element, "id") == cat(model::database_id, "_last_0") &&
+            contains(split(attribute(element, "op-force-restart")), "host_map")) {
+            hosts.push_back(attribute(element, "on_node"));
+        }
+    }
+    return hosts;
+}
+
+} // namespace mmm::config_tool

@@ -1,0 +1,57 @@
+// SPDX-FileCopyrightText: mmm-ha contributors
+// SPDX-License-Identifier: GPL-2.0-or-later
+// Which hosts join a running cluster or leave it, by a changed description, and in which steps.
+// Pure.
+#pragma once
+
+#include "lib/model/configuration/cluster_description.h"
+#include "lib/model/mmm_files/votes_and_fencing.h"
+#include "mmm-compat/mmm_config/make_cluster.h"
+
+#include <string>
+#include <string_view>
+#include <vector>
+
+namespace mmm::config_tool {
+
+/// The cluster as it runs.
+struct RunningHosts {
+    model::ClusterDescription configuration;
+    model::ClusterStatus status;
+    std::string corosync = {}; ///< this host's corosync.conf
+    std::string self = {};     ///< what this host calls itself
+    /// Hosts whose server Pacemaker would restart for a change of the list of hosts.
+    std::vector<std::string> not_reloading = {};
+};
+
+struct HostChange {
+    /// What is said before a step, and when it fails.
+    struct Step {
+        std::string what;
+        ClusterCommand command;
+        /// It only shows work that the cluster does: at its time limit it is run again.
+        bool only_watches = false;
+    };
+
+    std::vector<std::string> lines = {}; ///< for an operator, as those of a difference
+    std::vector<std::string> obstacles = {};
+    std::vector<std::string> joining = {};
+    std::vector<Step> before = {}; ///< the change of the resources
+    std::vector<Step> after = {};
+    std::string next = {}; ///< what is left for the operator
+
+    [[nodiscard]] bool empty() const { return lines.empty(); }
+};
+
+/// A host joins when it is no node yet, and leaves when the database's host_map has it and the
+/// description does not: other nodes are none of our business. Each step leaves a trace by which
+/// the next plan goes on. Empty for a cluster without the database, and for new hosts of a
+/// description without cluster_password.
+HostChange
+plan_host_change(const model::MmmConfig& config, const RunningHosts& cluster, bool fencing_later);
+
+/// Of the whole CIB: the nodes whose database was started by an agent that could not reload
+/// host_map.
+std::vector<std::string> hosts_not_reloading(std::string_view cib);
+
+} // namespace mmm::config_tool

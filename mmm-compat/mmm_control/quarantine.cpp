@@ -1,0 +1,252 @@
+// SPDX-FileCopyrightText: mmm-ha contributors
+// SPDX-License-Identifier: GPL-2.0-or-later
+#include "mmm-compat/mmm_control/quarantine.h"
+
+#include "lib/base/cat.h"
+#include "lib/base/json_text.h"
+#include "lib/config/option_file.h"
+#include "lib/copies/own_database.h"
+#include "lib/model/control/quarantine_end.h"
+#include "lib/node/agent_state.h"
+#include "lib/node/configured_settings.h"
+#include "lib/node/note_store.h"
+#include "lib/node/observe.h"
+#include "mmm-compat/mmm_control/stranded_log.h"
+#include "mmm-compat/mmm_control/table_queries.h"
+#include "mmm-compat/mmm_control/watch.h"
+
+#include <algorithm>
+#include <cstdlib>
+#include <filesystem>
+#include <utility>
+
+namespace mmm::control {
+
+namespace {
+
+constexpr std::chrono::seconds row_answer_limit{60};
+
+Result<db::Account> account_in(const std::string& path)
+{
+    auto groups = config::read_secret_option_file(path);
+    if (!groups) {
+        return std::move(groups).error();
+    }
+    auto& client = (*groups)["client"];
+    return db::Account{client["user"].empty() ? "root" : client["user"], client["password"]};
+}
+
+/// As the server's own client logs in.
+Result<db::Account> usual_account()
+{
+    const char* home = std::getenv("HOME");
+    const auto path = cat(home == nullptr ? "/root" : home, "/.my.cnf");
+    std::error_code ignored;
+    return std::filesystem::exists(path, ignored) ? account_in(path) : db::Account{"root", ""};
+}
+
+Result<db::Connection>
+row_connection(const db::Endpoint& endpoint, const Result<db::Account>& account)
+{
+    auto connection =
+        account ? db::Connection::open(endpoint, *account, Deadline::after(row_answer_limit))
+                : account.error();
+    const auto prepared = connection ? prepare_row_session(*connection) : Result<>();
+    return prepared ? std::move(connection) : prepared.error();
+}
+
+Result<> read_own_tables(const mysql::Settings& settings, model::StrandedReview& review)
+{
+    db::Endpoint endpoint;
+    endpoint.socket = settings.socket;
+    auto connection = row_connection(endpoint, usual_account());
+    if (!connection) {
+        return std::move(connection)
+            .error()
+            .during("could not ask the server as root (a password of root's belongs into "
+                    "/root/.my.cnf)");
+    }
+    for (const auto& transaction : review.transactions) {
+        for (const auto& change : transaction.changes.rows) {
+            if (review.tables.contains(change.table)) {
+                continue;
+            }
+            const auto table = describe_table(*connection, change.table);
+            if (!table && table.error().code != Errc::access_denied) {
+                return table.error();
+            }
+            review.tables[change.table] = table.value_or({}); // one that is gone fits no row
+        }
+    }
+    return {};
+}
+
+void compare_with_writer(
+    const db::Endpoint& writer, const std::string& login, model::StrandedReview& review)
+{
+    auto connection = row_connection(writer, login.empty() ? usual_account() : account_in(login));
+    if (!connection) {
+        review.gaps.push_back(
+            cat("name an account that may SELECT on the writer with --login FILE: ",
+                connection.error().message));
+    }
+    const model::WritersRows rows{
+        .describe = [&](const model::TableName& table) -> Result<model::TableDefinition> {
+            if (!connection) {
+                return Error{connection.error().code, "the writer's rows were not read"};
+            }
+            auto described = describe_table(*connection, table);
+            return described ? std::move(described)
+                             : std::move(described).error().during("on the writer");
+        },
+        .has =
+            [&](const model::TableName& table, const std::string& condition) {
+                return has_row(*connection, table, condition);
+            }};
+    review.verdicts = model::judge_stranded(review.transactions, review.tables, rows);
+}
+
+Result<model::StrandedReview>
+review_host(const copies::ThisHost& host, const Command& command, const Limits& limits)
+{
+    const auto writer = std::ranges::find_if(host.roles.hosts, &model::Host::promoted);
+    if (writer == host.roles.hosts.end()) {
+        return Error{Errc::refused, "there is no writer to compare with. Next: mmm_control why"};
+    }
+    const auto settings = mysql::configured_settings(*std::ranges::find(
+        host.view.configuration.resources, host.roles.database, &model::ResourceDefinition::id));
+    const auto seen =
+        mysql::observe_hosts(settings, {host.name, writer->name}, Deadline::after(limits.servers));
+    for (const auto& each : seen) {
+        if (!each.facts) {
+            return Error{Errc::unreachable, cat(each.name, " does not answer: ", each.error)};
+        }
+    }
+    const auto& own = *seen.front().facts;
+    const auto& of_writer = seen.back().facts->executed;
+    if (!own.uses_gtid) {
+        return Error{
+            Errc::unsupported, "its transactions have no GTIDs. Next: mysqlbinlog --verbose"};
+    }
+    model::StrandedReview review{host.name, writer->name};
+    const auto log = copies::read_own_binary_log(host.server);
+    auto read = log ? read_stranded(*log, of_writer, review) : log.error();
+    read = read ? read_own_tables(settings, review) : read;
+    if (!read) {
+        return std::move(read).error();
+    }
+    if (const auto received = own.unapplied().beyond(of_writer); !received.empty()) {
+        review.gaps.push_back(cat("its relay log has ", received, ", which are not listed"));
+    }
+    compare_with_writer(mysql::endpoint_at(settings, seen.back().address), command.login, review);
+    return review;
+}
+
+Reply list_quarantine(const copies::ThisHost& host, const Command& command, const Limits& limits)
+{
+    const auto review = review_host(host, command, limits);
+    if (!review) {
+        return Reply{
+            cat("ERROR: Can't tell what '", host.name, "' has: ", review.error().message, ".")};
+    }
+    if (command.json) {
+        return Reply{model::stranded_json(*review)};
+    }
+    return Reply{(command.sql ? model::stranded_sql : model::stranded_listing)(
+        *review, local_time_and_zone)};
+}
+
+/// Under the agent's lock, so that no comparison with a new writer comes in between.
+Result<> lift(
+    const CommandLine& line,
+    const copies::ThisHost& host,
+    ControlCluster& cluster,
+    const Limits& limits)
+{
+    const auto& database = host.roles.database;
+    const auto lock = mysql::lock_replication(database, Deadline::after(limits.read));
+    const auto look = lock ? look_at_cluster(cluster, line.cluster, limits) : lock.error();
+    if (!look) {
+        return look.error();
+    }
+    if (auto obstacle = model::obstacle_to_ending_quarantine(
+            look->cluster.status, look->roles, *host.roles.find_host(host.name))) {
+        return Error{Errc::refused, std::move(*obstacle)};
+    }
+    cluster.log(cat("quarantine of ", host.name, " ended by ", to_text(cluster.requester())));
+    return mysql::set_quarantine(database, std::nullopt);
+}
+
+Reply end_quarantine(
+    const CommandLine& line,
+    const copies::ThisHost& host,
+    ControlCluster& cluster,
+    const Limits& limits)
+{
+    if (const auto lifted = lift(line, host, cluster, limits); !lifted) {
+        return Reply{cat(
+            "ERROR: Can't end the quarantine of '", host.name, "': ", lifted.error().message, ".")};
+    }
+    const auto missing = watch(cluster, limits, [&]() -> std::string {
+        const auto look = look_at_cluster(cluster, line.cluster, limits);
+        const auto* now = look ? look->roles.find_host(host.name) : nullptr;
+        if (now == nullptr) {
+            return "the cluster does not tell of the host";
+        }
+        return now->running && now->why() == model::HostReason::quarantine ? now->reason : "";
+    });
+    if (!missing.empty()) {
+        return Reply{
+            cat("ERROR: The quarantine of '",
+                host.name,
+                "' was ended, but the cluster still says: ",
+                missing,
+                ". Next: mmm_control why."),
+            exit_status(cluster)};
+    }
+    return Reply{
+        line.command->json
+            ? cat("{\"host\":", json_text(host.name), ",\"quarantined\":false}")
+            : cat("OK: The quarantine of '",
+                  host.name,
+                  "' has ended. mmm_control why tells whether it becomes the writer.")};
+}
+
+} // namespace
+
+Reply quarantine(const CommandLine& line, ControlCluster& cluster, const Limits& limits)
+{
+    const auto& name = line.command->arguments.front();
+    const auto look = look_at_cluster(cluster, line.cluster, limits);
+    if (!look) {
+        return blind_reply(look.error());
+    }
+    if (look->roles.find_host(name) == nullptr) {
+        return Reply{cat("ERROR: Unknown host name '", name, "'!")};
+    }
+    const auto host = copies::read_this_host(look->roles.database, Deadline::after(limits.read));
+    if (!host || host->name != name) {
+        return Reply{
+            cat("ERROR: Type this as root on '",
+                name,
+                "': ",
+                host ? "only that host has its log and its notes" : host.error().message,
+                ".")};
+    }
+    const auto& database = host->roles.database;
+    const auto notes = mysql::read_host_notes(database);
+    if (!notes) {
+        return Reply{cat("ERROR: ", notes.error().message)};
+    }
+    const bool ends = line.command->verb == Verb::end_quarantine;
+    if (!notes->quarantine && !mysql::read_agent_state(database).role.quarantine) {
+        return Reply{
+            ends && line.command->json
+                ? cat("{\"host\":", json_text(name), ",\"quarantined\":false}")
+                : cat(ends ? "OK" : "ERROR", ": Host '", name, "' is not quarantined.")};
+    }
+    return ends ? end_quarantine(line, *host, cluster, limits)
+                : list_quarantine(*host, *line.command, limits);
+}
+
+} // namespace mmm::control

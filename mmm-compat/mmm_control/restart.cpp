@@ -1,0 +1,425 @@
+// SPDX-FileCopyrightText: mmm-ha contributors
+// SPDX-License-Identifier: GPL-2.0-or-later
+#include "mmm-compat/mmm_control/restart.h"
+
+#include "lib/base/cat.h"
+#include "lib/base/json_text.h"
+#include "lib/base/text.h"
+#include "lib/model/control/restart_plan.h"
+#include "mmm-compat/mmm_control/move_role.h"
+#include "mmm-compat/mmm_control/watch.h"
+
+#include <algorithm>
+#include <utility>
+
+namespace mmm::control {
+
+namespace {
+
+using RestartPhase = model::RestartMark::Phase;
+
+std::string json_names(const std::vector<std::string>& names)
+{
+    std::vector<std::string> quoted;
+    std::ranges::transform(names, std::back_inserter(quoted), json_text);
+    return cat("[", join(quoted, ","), "]");
+}
+
+Error not_restarted(std::string why)
+{
+    return Error{Errc::refused, std::move(why)};
+}
+
+class RollingRestart {
+public:
+    RollingRestart(const CommandLine& line, const CommandContext& context, const Limits& limits)
+        : line_(line)
+        , command_(*line.command)
+        , context_(context)
+        , cluster_(context.cluster)
+        , limits_(limits)
+    {
+    }
+
+    Reply run()
+    {
+        if (const auto seen = refresh(); !seen) {
+            return blind_reply(seen.error());
+        }
+        if (!is_of_all() && look_.roles.find_host(command_.arguments.front()) == nullptr) {
+            return Reply{cat("ERROR: Unknown host name '", command_.arguments.front(), "'!")};
+        }
+        choose_hosts();
+        if (const auto possible = check_all(); !possible) {
+            return failure(cat(possible.error().message, ". Nothing was changed"));
+        }
+        while (!left_.empty()) {
+            host_ = model::next_to_restart(scene(), left_);
+            if (const auto done = restart_host(); !done) {
+                return failure(done.error().message);
+            }
+            if (is_paused_) {
+                return success();
+            }
+            std::erase(left_, host_);
+            restarted_.push_back(host_);
+        }
+        const auto forgotten = forget_marks();
+        return forgotten ? success() : failure(forgotten.error().message);
+    }
+
+private:
+    [[nodiscard]] bool is_of_all() const { return command_.arguments.empty(); }
+
+    model::RestartScene scene()
+    {
+        return {look_.cluster, look_.roles, cluster_.wall_clock_ms() / 1000};
+    }
+
+    /// refresh() keeps no look that lacks the host.
+    [[nodiscard]] const model::Host& host() const { return *look_.roles.find_host(host_); }
+
+    Result<> refresh()
+    {
+        auto look = look_at_cluster(cluster_, line_.cluster, limits_);
+        if (!look) {
+            return std::move(look).error();
+        }
+        for (const auto& name : left_) {
+            if (look->roles.find_host(name) == nullptr) {
+                return not_restarted(cat("'", name, "' is no host of the cluster any more"));
+            }
+        }
+        look_ = std::move(*look);
+        return {};
+    }
+
+    void choose_hosts()
+    {
+        if (!is_of_all()) {
+            left_ = command_.arguments;
+            return;
+        }
+        for (const auto& each : look_.roles.hosts) {
+            const auto mark = model::standing_mark(scene(), each);
+            if (mark && mark->phase == RestartPhase::done) {
+                skipped_.push_back(each.name);
+                cluster_.tell_progress(
+                    cat(each.name, ": was restarted at ", local_time_and_zone(mark->at)));
+            } else {
+                left_.push_back(each.name);
+            }
+        }
+    }
+
+    /// What is known beforehand shall not end the work half-way. A host that is half-way already
+    /// is brought back whatever the others do.
+    Result<> check_all()
+    {
+        if (left_.empty()) {
+            return {};
+        }
+        host_ = model::next_to_restart(scene(), left_);
+        if (const auto asked = observe(); !asked) {
+            return Error(asked.error()).during("the servers cannot be asked");
+        }
+        if (phase() != RestartPhase::done) {
+            return {};
+        }
+        for (const auto& name : left_) {
+            host_ = name;
+            if (auto obstacle = model::obstacle_to_restart(scene(), host())) {
+                return not_restarted(std::move(*obstacle));
+            }
+            if (is_of_all() && host().state != model::HostState::online) {
+                return not_restarted(
+                    cat("it is ", to_text(host().state), ". Next: mmm_control why ", name));
+            }
+        }
+        return {};
+    }
+
+    /// `done` also for a host whose restart has not begun.
+    RestartPhase phase()
+    {
+        const auto mark = model::standing_mark(scene(), host());
+        return mark ? mark->phase : RestartPhase::done;
+    }
+
+    Result<> restart_host()
+    {
+        if (cluster_.interrupted() != 0) {
+            return not_restarted("interrupted before its turn");
+        }
+        if (phase() != RestartPhase::starting) {
+            if (auto stopped = stop(); !stopped) {
+                return stopped;
+            }
+            if (command_.pause) {
+                tell(cat("is stopped. Press Enter when it shall start again"));
+                is_paused_ = !context_.wait_for_operator();
+            }
+            if (is_paused_) {
+                return {};
+            }
+        }
+        return start();
+    }
+
+    Result<> stop()
+    {
+        if (!host().standby || phase() != RestartPhase::stopping) {
+            if (auto begun = begin_standby(); !begun) {
+                return begun;
+            }
+        }
+        auto stopped = wait([&]() -> std::string {
+            return model::is_stopped(scene(), host_) ? "" : "its server has not stopped";
+        });
+        if (stopped || cluster_.interrupted() == 0) {
+            return stopped;
+        }
+        // Nobody would be there to end the standby.
+        auto undone = write("standby", "");
+        undone = undone ? mark(std::nullopt) : undone;
+        return undone ? not_restarted("interrupted; the cluster lets its server run again")
+                      : undone;
+    }
+
+    Result<> begin_standby()
+    {
+        if (auto obstacle = model::obstacle_to_restart(scene(), host())) {
+            return not_restarted(std::move(*obstacle));
+        }
+        if (auto moved = host().promoted ? move_writer() : Result<>(); !moved) {
+            return moved;
+        }
+        // Noted first and then looked at again: of two such commands one sees the other.
+        auto free = mark(RestartPhase::stopping);
+        free = free ? refresh() : free;
+        if (free && host().promoted) {
+            free = not_restarted("it has become the writer meanwhile");
+        } else if (auto obstacle = model::obstacle_to_restart(scene(), host()); free && obstacle) {
+            free = not_restarted(std::move(*obstacle));
+        }
+        if (!free) {
+            static_cast<void>(mark(std::nullopt)); // one that stays is told by `why`
+            return free;
+        }
+        tell("stopping its server");
+        cluster_.log(cat("restart of ", host_, ", asked for by ", to_text(cluster_.requester())));
+        return write("standby", "on");
+    }
+
+    /// In a standby of the writer, clients would also wait for the shutdown of its server.
+    Result<> move_writer()
+    {
+        const auto successor = model::successor_for_restart(scene(), host());
+        if (!successor) {
+            return successor.error();
+        }
+        tell(cat("moving the writer to ", *successor));
+        const auto role =
+            std::ranges::find_if(look_.roles.roles, &model::ClusterRole::follows_promoted)->name;
+        const auto reply = move_role_to(line_.cluster, context_, limits_, role, *successor);
+        if (!reply.error.empty()) {
+            cluster_.tell_progress(reply.error);
+        }
+        if (auto seen = refresh(); !seen) {
+            return seen;
+        }
+        if (host().promoted || !look_.roles.find_role(role)->is_on(*successor)) {
+            cluster_.tell_progress(reply.output);
+            return not_restarted(
+                cat("the writer was not moved to '",
+                    *successor,
+                    "'. Next: mmm_control plan move_role ",
+                    role,
+                    " ",
+                    *successor));
+        }
+        return cluster_.interrupted() == 0
+                   ? Result<>()
+                   : not_restarted("interrupted after the move of the writer");
+    }
+
+    Result<> start()
+    {
+        tell("starting its server");
+        // A start that has failed keeps the server away until somebody has the cluster forget it.
+        auto done =
+            has_failures() ? cluster_.clean_up(look_.roles.database, host_, soon()) : Result<>();
+        done = done ? refresh() : done;
+        const auto known = look_.cluster.status.failures;
+        done = done ? mark(RestartPhase::starting) : done;
+        done = done ? write("standby", "") : done;
+        done = done ? wait([&] { return missing_comeback(known); }) : done;
+        if (!done) {
+            return not_restarted(
+                cat("it is not back: ", done.error().message, ". Next: mmm_control why ", host_));
+        }
+        tell("is ONLINE and has caught up");
+        return mark(RestartPhase::done);
+    }
+
+    [[nodiscard]] bool has_failures() const
+    {
+        return !host().running &&
+               std::ranges::any_of(look_.cluster.status.failure_counts, [&](const auto& each) {
+                   return each.resource == look_.roles.database && each.node == host_;
+               });
+    }
+
+    Result<std::string> missing_comeback(const std::vector<model::FailedAction>& known)
+    {
+        using enum model::Comeback::State;
+        auto comeback = model::judge_comeback(scene(), host(), known);
+        if (comeback.state == failed) {
+            return not_restarted(std::move(comeback.reason));
+        }
+        if (comeback.state == needs_order) {
+            const model::AdminOrder order{model::AdminOrder::Kind::online, *host().state_since};
+            if (auto given = write(model::admin_attribute(look_.roles.database), to_text(order));
+                !given) {
+                return std::move(given).error();
+            }
+        }
+        if (comeback.state != online || host().promoted) {
+            return std::move(comeback.reason);
+        }
+        const auto seen = observe();
+        return seen ? Result<std::string>(model::missing_catch_up(*seen)) : seen.error();
+    }
+
+    Result<model::MoveSituation> observe()
+    {
+        model::MovePlan plan;
+        plan.host = host_;
+        return context_.servers.observe_move(
+            look_.cluster, look_.roles, plan, Deadline::after(limits_.servers));
+    }
+
+    /// Until nothing is missing. What cannot be seen for a moment is no reason to give up.
+    Result<> wait(const std::function<Result<std::string>()>& find_missing)
+    {
+        constexpr std::chrono::seconds between_lines{10};
+        auto limits = limits_;
+        limits.move = limits_.restart;
+        limits.poll *= 3; // a look takes time from the host that starts
+        std::optional<Error> hopeless;
+        auto silence = Deadline::after(between_lines);
+        auto missing = watch(cluster_, limits, [&] {
+            const auto seen = refresh();
+            const auto found = seen ? find_missing() : seen.error().message;
+            if (!found) {
+                hopeless = found.error();
+            } else if (!found->empty() && silence.passed()) {
+                silence = Deadline::after(between_lines);
+                tell(cat("waiting: ", *found));
+            }
+            return found.value_or("");
+        });
+        if (hopeless) {
+            return *hopeless;
+        }
+        return missing.empty() ? Result<>() : not_restarted(std::move(missing));
+    }
+
+    /// One host's restart is also that host's part of an unfinished restart of all.
+    Result<> forget_marks()
+    {
+        const bool others_are_done = std::ranges::any_of(look_.roles.hosts, [&](const auto& each) {
+            return each.name != host_ && model::standing_mark(scene(), each);
+        });
+        if (!is_of_all() && others_are_done) {
+            return {};
+        }
+        auto all = restarted_;
+        all.insert(all.end(), skipped_.begin(), skipped_.end());
+        for (const auto& name : all) {
+            host_ = name;
+            if (auto done = mark(std::nullopt); !done) {
+                return done;
+            }
+        }
+        return {};
+    }
+
+    Result<> mark(std::optional<RestartPhase> phase)
+    {
+        return write(
+            model::restart_attribute(look_.roles.database),
+            phase ? to_text(model::RestartMark{*phase, scene().now}) : "");
+    }
+
+    Result<> write(const std::string& name, const std::string& value)
+    {
+        return cluster_.set_permanent_attribute(name, value, host_, soon());
+    }
+
+    [[nodiscard]] Deadline soon() const { return Deadline::after(limits_.read); }
+
+    void tell(std::string_view what) { cluster_.tell_progress(cat(host_, ": ", what)); }
+
+    Reply failure(std::string_view why)
+    {
+        const auto progress = restarted_.empty() && skipped_.empty()
+                                  ? ""
+                                  : cat(" The same command goes on with: ", join(left_, ", "), ".");
+        return Reply{
+            cat("ERROR: Can't restart '", host_, "': ", why, ".", progress), exit_status(cluster_)};
+    }
+
+    Reply success()
+    {
+        const auto found = std::ranges::find_if(look_.roles.hosts, &model::Host::promoted);
+        const auto writer = found == look_.roles.hosts.end() ? "" : found->name;
+        if (command_.json) {
+            return Reply{
+                cat("{\"restarted\":",
+                    json_names(restarted_),
+                    ",\"restarted_before\":",
+                    json_names(skipped_),
+                    ",\"left\":",
+                    json_names(left_),
+                    ",\"paused\":",
+                    is_paused_ ? json_text(host_) : "null",
+                    ",\"writer\":",
+                    writer.empty() ? "null" : json_text(writer),
+                    "}"),
+                exit_status(cluster_)};
+        }
+        if (is_paused_) {
+            return Reply{
+                cat("PAUSED: '",
+                    host_,
+                    "' stays stopped. Next: mmm_control ",
+                    is_of_all() ? line_.line : cat("restart ", host_)),
+                exit_status(cluster_)};
+        }
+        auto all = skipped_;
+        all.insert(all.end(), restarted_.begin(), restarted_.end());
+        return Reply{cat("OK: Restarted ", join(all, ", "), ". The writer is on '", writer, "'.")};
+    }
+
+    const CommandLine& line_;
+    const Command& command_;
+    const CommandContext& context_;
+    ControlCluster& cluster_;
+    Limits limits_;
+    ClusterLook look_;
+    std::string host_; ///< whose turn it is
+    std::vector<std::string> left_;
+    std::vector<std::string> restarted_;
+    std::vector<std::string> skipped_; ///< an earlier command has restarted them
+    bool is_paused_ = false;
+};
+
+} // namespace
+
+Reply restart(const CommandLine& line, const CommandContext& context, const Limits& limits)
+{
+    return RollingRestart(line, context, limits).run();
+}
+
+} // namespace mmm::control

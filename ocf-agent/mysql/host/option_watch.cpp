@@ -1,0 +1,184 @@
+// SPDX-FileCopyrightText: mmm-ha contributors
+// SPDX-License-Identifier: GPL-2.0-or-later
+#include "ocf-agent/mysql/host/option_watch.h"
+
+#include "lib/base/background.h"
+#include "lib/base/cat.h"
+#include "lib/base/clock.h"
+#include "lib/base/guarded_path.h"
+#include "lib/base/log.h"
+#include "lib/base/state_file.h"
+#include "lib/base/subprocess.h"
+#include "lib/base/text.h"
+#include "lib/base/whole_file.h"
+#include "lib/cluster/pacemaker_tools.h"
+#include "lib/model/host/attribute_names.h"
+#include "lib/model/server/waiting_settings.h"
+#include "ocf-agent/mysql/server/budgets.h"
+#include "ocf-agent/mysql/server/server_process.h"
+
+#include <sys/stat.h>
+#include <unistd.h>
+
+#include <algorithm>
+#include <filesystem>
+
+namespace mmm::mysql {
+
+namespace {
+
+constexpr std::int64_t option_look_interval_ms = 10000;
+constexpr std::chrono::seconds option_reading_limit{5};
+constexpr std::string_view started_option_prefix = "option.";
+
+/// Its values: `server` and "option.NAME", what that server has started with; `files`, the time of
+/// their last change when they were last read; `told`, what the cluster knows.
+std::string option_memory_path(const std::string& resource)
+{
+    return cat("/run/mmm-ha/mysql-", resource, ".options");
+}
+
+/// In milliseconds since the epoch. Not the time of the content, which `cp -p` keeps.
+std::int64_t last_change_of(const std::string& path)
+{
+    struct stat status {};
+
+    return ::stat(path.c_str(), &status) != 0
+               ? 0
+               : std::int64_t{status.st_ctim.tv_sec} * 1000 + status.st_ctim.tv_nsec / 1000000;
+}
+
+std::int64_t last_change_of_options(const std::string& config)
+{
+    constexpr std::size_t most_files = 200; // they may include each other
+    std::vector<std::string> files{config};
+    std::int64_t last = 0;
+    for (std::size_t i = 0; i < std::min(files.size(), most_files); ++i) {
+        last = std::max(last, last_change_of(files[i]));
+        const auto included = model::includes_in(read_guarded(files[i]));
+        files.insert(files.end(), included.files.begin(), included.files.end());
+        for (const auto& directory : included.directories) {
+            last = std::max(last, last_change_of(directory));
+            std::error_code failed;
+            for (std::filesystem::directory_iterator each(directory, failed), end;
+                 !failed && each != end;
+                 each.increment(failed)) {
+                if (each->path().extension() == ".cnf") {
+                    files.push_back(each->path());
+                }
+            }
+        }
+    }
+    return last;
+}
+
+/// In milliseconds of the host's uptime (proc(5), field 22).
+std::optional<std::int64_t> start_of_process(pid_t pid)
+{
+    constexpr std::size_t behind_name = 19;
+    const auto line = read_whole_file(cat("/proc/", pid, "/stat"));
+    const auto fields = split(line.substr(line.rfind(')') + 1));
+    const auto ticks = fields.size() > behind_name ? parse_number<std::int64_t>(fields[behind_name])
+                                                   : std::nullopt;
+    return ticks ? std::optional(*ticks * 1000 / ::sysconf(_SC_CLK_TCK)) : std::nullopt;
+}
+
+/// None when the server does not tell: every changed setting waits then.
+model::ServerOptions variables_of_server(const Settings& settings)
+{
+    const auto accounts = read_accounts(settings);
+    db::Endpoint endpoint;
+    endpoint.socket = settings.socket;
+    auto connection =
+        accounts
+            ? db::Connection::open(endpoint, accounts->agent, Deadline::after(option_reading_limit))
+            : accounts.error();
+    const auto rows = connection ? connection->query("SHOW GLOBAL VARIABLES") : connection.error();
+    model::ServerOptions variables;
+    for (std::size_t row = 0; rows && row < rows->size(); ++row) {
+        variables[rows->text(row, "Variable_name")] = rows->text(row, "Value");
+    }
+    return variables;
+}
+
+/// Notes the options in `memory` when they are those that the server has started with.
+model::WaitingSettings compare_options(
+    const Settings& settings, const ProgramOutput& defaults, bool are_older, StateValues& memory)
+{
+    if (defaults.exit_status != 0) {
+        return {.is_unreadable = true};
+    }
+    model::SettingsSeen seen{{}, model::parse_server_options(defaults.standard_output), {}};
+    for (const auto& [name, digest] : memory) {
+        if (name.starts_with(started_option_prefix)) {
+            seen.digests_at_start[name.substr(started_option_prefix.size())] = digest;
+        }
+    }
+    if (!seen.digests_at_start.empty()) {
+        seen.variables = variables_of_server(settings);
+        return model::find_waiting_settings(seen);
+    }
+    if (are_older) {
+        for (const auto& [name, digest] : model::digests_of(seen.in_files)) {
+            memory[cat(started_option_prefix, name)] = digest;
+        }
+    }
+    return {.is_unknown = !are_older};
+}
+
+void read_and_tell_options(
+    const ocf::Call& call, const Settings& settings, std::int64_t started_ms, StateValues memory)
+{
+    const auto defaults = run_program(
+        {settings.binary, cat("--defaults-file=", settings.config), "--print-defaults"},
+        Deadline::after(option_reading_limit));
+    if (!defaults || last_change_of_options(settings.config) != number_of(memory, "files")) {
+        return; // the next look tries again
+    }
+    const bool are_older = number_of(memory, "files") <= wall_clock_ms() - uptime_ms() + started_ms;
+    const auto waiting = to_text(compare_options(settings, *defaults, are_older, memory));
+    const auto& node = call.environment.node;
+    const auto name = model::attribute_name("settings", settings.resource);
+    const cluster::PacemakerTools tools;
+    const auto deadline = Deadline::after(tool_budget);
+    // The same value again disturbs nothing, and comes back after a restart of Pacemaker.
+    const auto told = !waiting.empty() ? tools.set_node_attribute(name, waiting, deadline, node)
+                      : memory["told"].empty() ? Result<>()
+                                               : tools.delete_node_attribute(name, deadline, node);
+    if (told) {
+        memory["told"] = waiting;
+        log::failure(write_state_file(option_memory_path(settings.resource), memory));
+    }
+}
+
+} // namespace
+
+void look_at_option_files(const ocf::Call& call, const Settings& settings)
+{
+    const auto path = option_memory_path(settings.resource);
+    // A new pid file is that of a new server, whose options should be seen before they change.
+    const auto looked_ms = last_change_of(path);
+    const auto age_ms = wall_clock_ms() - looked_ms;
+    if (!call.environment.promotable || (age_ms >= 0 && age_ms < option_look_interval_ms &&
+                                         last_change_of(settings.pid_file) <= looked_ms)) {
+        return;
+    }
+    const auto pid = find_server(settings);
+    const auto started_ms = pid ? start_of_process(*pid) : std::nullopt;
+    if (!started_ms) {
+        return;
+    }
+    auto memory = read_state_file(path);
+    if (const auto server = cat(*pid, "-", *started_ms); memory["server"] != server) {
+        memory = {{"server", server}, {"told", memory["told"]}};
+    }
+    const auto changed = cat(last_change_of_options(settings.config));
+    if (!write_state_file(path, memory) || (memory["files"] == changed && memory["told"].empty())) {
+        return;
+    }
+    memory["files"] = changed;
+    log::failure(run_in_background(
+        "mmm-judge", {}, [=] { read_and_tell_options(call, settings, *started_ms, memory); }));
+}
+
+} // namespace mmm::mysql

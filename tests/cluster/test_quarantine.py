@@ -1,0 +1,150 @@
+# SPDX-FileCopyrightText: mmm-ha contributors
+# SPDX-License-Identifier: GPL-2.0-or-later
+"""mmm_control quarantine: what a former writer has alone, beside a writer that has gone on. With MMM_EVERYTHING=1 also the end of a
+quarantine, and MySQL 8.0."""
+import json
+import subprocess
+import time
+import unittest
+
+from support.chores import LOGIN, MYSQL, ChoreTest
+from support.cluster import PROGRAM, lab
+from support.restores import in_the_long_run
+
+# Each type, with two values: most are at an edge.
+TYPES = (
+    ("TINYINT", "-128", "127"), ("SMALLINT UNSIGNED", "65535", "0"), ("MEDIUMINT", "-8388608", "-1"),
+    ("INT UNSIGNED", "4294967295", "NULL"), ("BIGINT UNSIGNED", "18446744073709551615", "1"), ("BIGINT", "-9223372036854775808", "7"),
+    ("DECIMAL(30,11)", "-1234567890123456789.01234567891", "0.00000000001"), ("DECIMAL(9,0)", "999999999", "-1"),
+    ("FLOAT", "0.1", "-3.4e38"), ("FLOAT(7,2)", "12345.67", "0"), ("DOUBLE", "0.1e0 + 0.2e0", "1e-300"), ("BIT(13)", "8191", "5"), ("YEAR", "2155", "0"),
+    ("DATE", "'9999-12-31'", "'0000-00-00'"), ("TIME", "'-838:59:59'", "'01:02:03'"), ("TIME(1)", "'-00:00:00.1'", "'-01:02:03.9'"),
+    ("TIME(4)", "'-10:00:00.0001'", "'10:00:00.5'"), ("TIME(6)", "'-00:00:01.000001'", "'838:00:00.999999'"),
+    ("DATETIME(3)", "'2024-02-29 23:59:59.012'", "'1000-01-01'"), ("TIMESTAMP(6) NULL", "'2038-01-18 03:14:07.000001'", "'0000-00-00'"),
+    ("TIMESTAMP DEFAULT CURRENT_TIMESTAMP ON UPDATE CURRENT_TIMESTAMP", "'2001-01-01'", "'2001-01-01'"),
+    ("CHAR(100) CHARACTER SET utf8mb4", "_utf8mb4 X'F09F9880'", "'it''s; -- so'"), ("VARCHAR(300) CHARACTER SET latin1", "X'E45C0A27'", "''"),
+    ("VARCHAR(5) CHARACTER SET utf16", "'ab'", "'AB '"), ("BINARY(4)", "X'0100'", "'ab'"), ("VARBINARY(9)", "X'00FF'", "''"),
+    ("MEDIUMTEXT", "REPEAT('x', 70000)", "'x'"), ("TINYBLOB", "X'5C27'", "NULL"), ("ENUM('5','1')", "'1'", "'5'"),
+    ("SET('a','b','c')", "'a,c'", "''"), ("POINT", "POINT(1, 2.5)", "POINT(0, 0)"),
+    ("JSON", """'{"a": [1, -70000, 5000000000, 1.5, true, null, "x\\\\"y"], "b": {}}'""",
+     """CONCAT('[1, 70000, "', REPEAT('y', 70000), '"]')"""))
+COLUMNS = ", ".join(f"c{i} {kind}" for i, (kind, _, _) in enumerate(TYPES))
+TABLES = f"""
+CREATE TABLE app.kinds (id INT PRIMARY KEY, {COLUMNS}, twice BIGINT AS (id * 2) VIRTUAL);
+CREATE TABLE app.items (id INT PRIMARY KEY, name VARCHAR(20), code INT UNIQUE);
+CREATE TABLE app.parents (id INT PRIMARY KEY);
+CREATE TABLE app.children (id INT PRIMARY KEY, parent INT, FOREIGN KEY (parent) REFERENCES app.parents (id) ON DELETE CASCADE);
+CREATE TABLE app.keyless (v INT);
+CREATE TABLE app.watched (id INT PRIMARY KEY);
+CREATE TRIGGER app.watch BEFORE INSERT ON app.watched FOR EACH ROW SET NEW.id = NEW.id + 1;
+INSERT INTO app.items VALUES (1, 'a', 1), (2, 'b', 2), (3, 'c', 3), (4, 'd', 4), (5, 'e', 5);
+INSERT INTO app.parents VALUES (1), (2);
+"""
+
+
+def kinds_row(number, which):
+    return f"INSERT INTO app.kinds VALUES ({number}, {', '.join(each[which] for each in TYPES)}, DEFAULT)"
+
+
+def kinds_update(number, which):
+    return f"UPDATE app.kinds SET {', '.join(f'c{i} = {each[which]}' for i, each in enumerate(TYPES))} WHERE id = {number}"
+
+
+# On the former writer; what the new one does meanwhile; the verdict, and a part of its reason.
+CASES = (
+    (kinds_row(10, 1), "", "free", None), (kinds_row(11, 2), "", "free", None),
+    (kinds_update(1, 2), "", "free", None), (kinds_update(2, 1), "", "free", None),
+    ("DELETE FROM app.kinds WHERE id = 3", "", "free", None),
+    ("UPDATE app.items SET name = 'mine' WHERE id = 1", "UPDATE app.items SET name = 'A' WHERE id = 1", "conflict", "has changed the row"),
+    ("UPDATE app.items SET code = 100 WHERE id = 1", "", "conflict", "it builds on"),
+    ("UPDATE app.items SET name = 'x' WHERE id = 2", "DELETE FROM app.items WHERE id = 2", "conflict", "does not have the row"),
+    ("INSERT INTO app.items VALUES (6, 'f', 6)", "INSERT INTO app.items VALUES (6, 'g', 60)", "conflict", "another row with this key"),
+    ("INSERT INTO app.items VALUES (7, 'h', 7)", "INSERT INTO app.items VALUES (70, 'h', 7)", "conflict", "`code` = 7"),
+    ("DELETE FROM app.items WHERE id = 3", "DELETE FROM app.items WHERE id = 3", "same", None),
+    ("BEGIN; INSERT INTO app.parents VALUES (3); INSERT INTO app.children VALUES (1, 3); COMMIT", "", "free", None),
+    ("INSERT INTO app.children VALUES (2, 1)", "DELETE FROM app.parents WHERE id = 1", "conflict", "parents has no row"),
+    ("DELETE FROM app.parents WHERE id = 2", "", "unknown", "foreign keys point"),
+    ("INSERT INTO app.keyless VALUES (1)", "", "unknown", "no key"), ("INSERT INTO app.watched VALUES (1)", "", "unknown", "triggers"),
+    ("CREATE TABLE app.late (id INT PRIMARY KEY)", "", "unknown", "as a statement"),
+    ("BEGIN; INSERT INTO app.items VALUES (8, 'i', 8); UPDATE app.items SET name = 'late' WHERE id = 4; COMMIT", "", "free", None))
+LAX = "SET sql_mode = '', time_zone = '+05:30'; "
+
+
+class AQuarantinedHost(ChoreTest):
+    def setUp(self):
+        type(self).broken = True  # each test leaves a host apart
+        super().setUp()
+        if self.writer() != "M1":
+            self.control("M1", "move_role", "writer", "M1")
+
+    def verdicts(self, *options):
+        return json.loads(self.control("M1", "quarantine", "--json", *options, "M1"))["transactions"]
+
+    @staticmethod
+    def apply(script):
+        return subprocess.run([PROGRAM, "exec", "M2", "--", "mysql"], input=script, text=True, capture_output=True, check=False)
+
+    def kinds(self, node):
+        columns = ", ".join(f"MD5(CAST(c{i} AS BINARY))" for i in range(len(TYPES)))
+        return self.sql(node, f"SELECT id, {columns} FROM app.kinds ORDER BY id").splitlines()
+
+    def test_tells_what_can_be_repeated_on_the_writer(self):
+        self.sql("M1", LAX + TABLES + "; ".join((kinds_row(1, 1), kinds_row(2, 2), kinds_row(3, 1))))
+        for node in ("M2", "slave1"):
+            self.wait_for("the tables", lambda n=node: self.sql(n, "SHOW TABLES FROM app LIKE 'kinds'") and len(self.kinds(n)) == 3)
+        self.assertEqual(self.control("M1", "quarantine", "M1"), "ERROR: Host 'M1' is not quarantined.\n")
+        began = time.time()
+        self.strand(LAX + "; ".join(case[0] for case in CASES))
+        self.sql("M2", "; ".join(case[1] for case in CASES if case[1]))
+        self.write_login("M1")
+        with self.writes(40) as run:
+            self.assertIn("ERROR: Type this as root on 'M1'", self.control("M2", "quarantine", "M1"))
+            self.assertIn("cannot follow the writer 'M2'", self.control("M1", "quarantine", "--end", "M1"))
+            self.assertEqual({each["verdict"] for each in self.verdicts()}, {"unknown"}, "root does not get to the writer")
+            found = self.verdicts("--login", LOGIN)
+            self.say(self.control("M1", "quarantine", "--login", LOGIN, "M1"))
+            self.assertEqual([each["verdict"] for each in found], [case[2] for case in CASES])
+            for each, (statement, _, _, reason) in zip(found, CASES):
+                self.assertIn(reason or "", each["reason"] or "", statement)
+                self.assertTrue(began - 1 <= each["time"] <= time.time())
+            self.assertEqual([(row["change"], row["table"], row["key"]) for row in found[-1]["rows"]],
+                             [("insert", "items", "id=8"), ("update", "items", "id=4")])
+
+            before = self.kinds("M2")
+            with self.running("M1", "mmm_control", "quarantine", "--sql", "--login", LOGIN, "M1") as command:
+                command.process.terminate()
+            script = self.control("M1", "quarantine", "--sql", "--login", LOGIN, "M1")
+            self.assertEqual(self.kinds("M2"), before, "printed, and not applied")
+            self.sql("M2", "UPDATE app.items SET name = 'later' WHERE id = 4")
+            self.assertIn("Subquery returns more than 1 row", self.apply(script).stderr)
+            self.assertEqual(self.sql("M2", "SELECT id, name FROM app.items WHERE id IN (4, 8)"), "4\tlater")
+            self.assertEqual(self.kinds("M2"), self.kinds("M1"))
+            self.assertEqual([each["verdict"] for each in self.verdicts("--login", LOGIN)],
+                             [case[2].replace("free", "same") for case in CASES[:-1]] + ["conflict"])
+        self.assert_nothing_lost(run, ("M2", "slave1"))
+
+    @in_the_long_run
+    def test_becomes_the_writer_when_its_quarantine_is_ended(self):
+        self.sql("M1", "CREATE TABLE app.stranded (id INT PRIMARY KEY)")
+        self.wait("settled")
+        self.strand("INSERT INTO app.stranded VALUES (42)")
+        lab("mysqld", "M2", "stop")
+        self.wait_for("no writer", lambda: "no host is promoted" in self.control("M1", "why"))
+        self.assertIn("there is no writer to compare with", self.control("M1", "quarantine", "M1"))
+        # As a command leaves it that is killed between its two files.
+        self.run_on("M1", "cp", "-p", "/var/lib/mmm-ha/mysql-mysql.host", "/run/notes")
+        self.assertIn("OK: The quarantine of 'M1' has ended.", self.control("M1", "quarantine", "--end", "M1"))
+        self.run_on("M1", "cp", "-p", "/run/notes", "/var/lib/mmm-ha/mysql-mysql.host")
+        self.say(self.control("M1", "quarantine", "--end", "M1"))
+        self.wait("writer=M1")
+        self.assertNotIn("quarantine", self.run_on("M1", "sh", "-c", "cat /var/lib/mmm-ha/mysql-mysql.host || true"))
+        self.assertEqual(self.control("M1", "quarantine", "--end", "M1"), "OK: Host 'M1' is not quarantined.\n")
+        self.wait_for("the row on slave1", lambda: self.sql("slave1", "SELECT id FROM app.stranded") == "42")
+
+
+@in_the_long_run
+class AQuarantinedHostOfMysql(AQuarantinedHost):
+    lab_arguments = MYSQL
+
+
+if __name__ == "__main__":
+    unittest.main()

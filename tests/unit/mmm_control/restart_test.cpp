@@ -1,0 +1,182 @@
+// SPDX-FileCopyrightText: mmm-ha contributors
+// SPDX-License-Identifier: GPL-2.0-or-later
+#include "lib/model/control/restart_plan.h"
+#include "mmm-compat/mmm_control/commands.h"
+#include "tests/unit/mmm_control/a_fake_cluster.h"
+#include "tests/unit/mmm_control/some_fake_servers.h"
+
+#include <gmock/gmock.h>
+
+namespace mmm::control {
+namespace {
+
+using testing::Contains;
+using testing::HasSubstr;
+using testing::IsEmpty;
+using testing::Not;
+
+/// Its servers stop and start at once, by the attribute standby.
+class ARestart : public testing::Test {
+protected:
+    ARestart()
+    {
+        servers.situation.now.catch_up = model::CatchUp();
+        servers.situation.now.catch_up->round = std::chrono::milliseconds(1);
+        cluster.on_change = [this] { follow_standby(); };
+        cluster.on_add = [this] {
+            cluster.now.writer_on("M2");
+            cluster.now.node("M2").attributes["master-mysql"] = "1000";
+            cluster.now.node("M1").attributes["master-mysql"] = "500";
+        };
+    }
+
+    void follow_standby()
+    {
+        for (auto& [host, attributes] : cluster.now.view.configuration.permanent_attributes) {
+            const bool standby = attributes["standby"] == "on";
+            if (std::exchange(cluster.now.node(host).standby, standby) == standby) {
+                continue;
+            }
+            if (standby) {
+                stopped.push_back(host);
+                instances[host] = &cluster.now.database(host);
+                cluster.now.database_stopped(host);
+            } else {
+                instances[host]->role = model::InstanceRole::unpromoted;
+                instances[host]->nodes = {host};
+                cluster.now.says(host, state_after_start);
+            }
+        }
+    }
+
+    std::string run(const std::string& words)
+    {
+        Limits limits;
+        limits.restart = std::chrono::milliseconds(20);
+        return run_command(
+                   parse_command_line({words}), {.cluster = cluster, .servers = servers}, limits)
+            .output;
+    }
+
+    void mark(const std::string& host, std::string_view phase, std::int64_t age)
+    {
+        cluster.now.view.configuration.permanent_attributes[host]["mmm-restart-mysql"] =
+            cat(phase, "-", cluster.wall_clock_ms() / 1000 - age);
+    }
+
+    model::NameValues& parameters()
+    {
+        return std::ranges::find(
+                   cluster.now.view.configuration.resources,
+                   "mysql",
+                   &model::ResourceDefinition::id)
+            ->parameters;
+    }
+
+    AFakeCluster cluster;
+    SomeFakeServers servers;
+    std::map<std::string, model::ResourceInstance*> instances;
+    std::vector<std::string> stopped;
+    std::string state_after_start = "ONLINE";
+};
+
+TEST_F(ARestart, OfAllTakesTheWriterLastAndMovesItOnce)
+{
+    EXPECT_EQ(run("restart --all"), "OK: Restarted slave1, M2, M1. The writer is on 'M2'.");
+    EXPECT_EQ(
+        std::ranges::count_if(
+            cluster.calls, [](const auto& call) { return call.starts_with("add "); }),
+        1);
+    EXPECT_THAT(run("why"), Not(HasSubstr("restart")));
+}
+
+TEST_F(ARestart, LeavesOutWhatIsDoneUnlessThatIsOldOrASettingWaits)
+{
+    mark("slave1", "done", 60);
+    mark("M2", "done", 90000);
+    mark("M1", "done", 60);
+    cluster.now.node("M1").attributes["mmm-settings-mysql"] = "back_log";
+    EXPECT_THAT(
+        run("why M1"),
+        HasSubstr("M1: a setting waits for a restart: back_log. Next: mmm_control restart M1"));
+    run("restart --all");
+    EXPECT_THAT(stopped, testing::ElementsAre("M2", "M1"));
+}
+
+TEST_F(ARestart, EndsAtAHostThatDoesNotCatchUpOrIsQuarantined)
+{
+    servers.situation.now.catch_up.reset();
+    EXPECT_THAT(
+        run("restart --all"), HasSubstr("'slave1': it is not back: it could not be compared"));
+    cluster.now.says("slave1", "AWAITING_RECOVERY").node("slave1").attributes["mmm-reason-mysql"] =
+        "has more";
+    EXPECT_THAT(run("restart --all"), HasSubstr("it is AWAITING_RECOVERY: has more. Next"));
+    EXPECT_THAT(stopped, testing::ElementsAre("slave1"));
+}
+
+TEST_F(ARestart, SetsAHostOnlineThatWaitsForAnOperator)
+{
+    parameters()["auto_set_online"] = "0";
+    state_after_start = "AWAITING_RECOVERY";
+    auto& attributes = cluster.now.node("slave1").attributes;
+    attributes["mmm-reason-mysql"] = model::reason_text(model::HostReason::recovery, "an operator");
+    attributes["mmm-since-mysql"] = "77";
+    run("restart slave1");
+    EXPECT_THAT(cluster.calls, Contains("write slave1 mmm-admin-mysql=online-77").Times(1));
+}
+
+TEST_F(ARestart, StaysPausedWithoutAnAnswerAndGoesOnLater)
+{
+    EXPECT_EQ(
+        run("restart --pause M2"), "PAUSED: 'M2' stays stopped. Next: mmm_control restart M2");
+    EXPECT_THAT(run("restart slave1"), HasSubstr("the restart of 'M2' is not finished"));
+    EXPECT_EQ(
+        run("restart M2 --json"),
+        R"({"restarted":["M2"],"restarted_before":[],"left":[],"paused":null,"writer":"M1"})");
+    EXPECT_THAT(stopped, testing::ElementsAre("M2"));
+}
+
+TEST_F(ARestart, DoesNotStopAWriterThatWasNotMoved)
+{
+    servers.situation.now.blockers.reset();
+    cluster.on_add = {};
+    cluster.add_error = Error{Errc::tool_failed, "no"};
+    EXPECT_THAT(run("restart M1"), HasSubstr("the writer was not moved to 'M2'"));
+    EXPECT_THAT(stopped, IsEmpty());
+}
+
+TEST_F(ARestart, IsRefusedBeforeAnythingIsChanged)
+{
+    cluster.now.node("M2").standby = true;
+    EXPECT_THAT(run("restart M2"), HasSubstr("it is ADMIN_OFFLINE"));
+    EXPECT_THAT(run("restart M1"), HasSubstr("no other master can take over"));
+    parameters()["durability"] = "lossless";
+    EXPECT_THAT(run("restart slave1"), HasSubstr("writes would wait"));
+    EXPECT_THAT(run("restart M9"), HasSubstr("Unknown host name"));
+    servers.error = Error{Errc::no_permission, "not root"};
+    EXPECT_THAT(run("restart --all"), HasSubstr("the servers cannot be asked: not root"));
+    EXPECT_THAT(cluster.calls, IsEmpty());
+}
+
+TEST(TheWordsOfAChore, AreRefusedWhenTheyDoNotFit)
+{
+    for (const auto* words :
+         {"restart",
+          "restart --all M1",
+          "restart --all --all",
+          "restart M1 M2",
+          "quarantine",
+          "quarantine --end --sql M1",
+          "quarantine --sql --json M1",
+          "quarantine M1 --login",
+          "report --hours 0",
+          "report --hours",
+          "report a b"}) {
+        EXPECT_FALSE(parse_command_line({words}).command) << words;
+    }
+    EXPECT_EQ(parse_command_line({"quarantine --login f M1"}).command->login, "f");
+    EXPECT_EQ(parse_command_line({"report f --hours 2"}).command->hours, 2);
+}
+
+} // namespace
+} // namespace mmm::control

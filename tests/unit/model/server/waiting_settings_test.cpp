@@ -1,0 +1,60 @@
+// SPDX-FileCopyrightText: mmm-ha contributors
+// SPDX-License-Identifier: GPL-2.0-or-later
+#include "lib/model/server/waiting_settings.h"
+
+#include <gmock/gmock.h>
+
+namespace mmm::model {
+namespace {
+
+TEST(TheOptionsOfAServer, AreNamedAsItsVariables)
+{
+    EXPECT_EQ(
+        parse_server_options("mysqld would have been started with the following arguments:\n"
+                             "--back-log=1 --loose-x=a b --skip_name_resolve --back_log=2 "
+                             "--plugin-load-add=p --plugin_load_add=q \n"),
+        (ServerOptions{
+            {"back_log", "2"},
+            {"x", "a b"},
+            {"skip_name_resolve", "ON"},
+            {"plugin_load_add", "p,q"}}));
+}
+
+TEST(ASetting, WaitsWhenItHasChangedAndTheServerHasAnotherValue)
+{
+    const auto waiting = find_waiting_settings(
+        {.digests_at_start =
+             digests_of({{"read_only", "1"}, {"gone", "1"}, {"pool", "1G"}, {"changed", "1"}}),
+         .in_files =
+             {{"read_only", "1"},
+              {"pool", "2G"},
+              {"changed", "2"},
+              {"new", "x"},
+              {"slow", "0.5"},
+              {"flag", "1"}},
+         .variables = {
+             {"read_only", "OFF"},
+             {"pool", "2147483648"},
+             {"changed", "1"},
+             {"slow", "0.500000"},
+             {"flag", "ON"}}});
+    EXPECT_THAT(waiting.names, testing::ElementsAre("changed", "gone", "new"));
+    for (const auto& each :
+         {waiting,
+          WaitingSettings(),
+          WaitingSettings{.is_unknown = true},
+          WaitingSettings{.is_unreadable = true}}) {
+        EXPECT_EQ(parse_waiting_settings(to_text(each)), each);
+    }
+}
+
+TEST(AnOptionFile, NamesWhatItIncludes)
+{
+    const auto found =
+        includes_in("# !include /no\n!includedir /etc/d/\n !include  /etc/a b.cnf\r\n");
+    EXPECT_THAT(found.files, testing::ElementsAre("/etc/a b.cnf"));
+    EXPECT_THAT(found.directories, testing::ElementsAre("/etc/d/"));
+}
+
+} // namespace
+} // namespace mmm::model
