@@ -139,11 +139,13 @@ private:
         return {};
     }
 
-    /// `done` also for a host whose restart has not begun.
+    /// `done` also for a host whose restart has not begun, or has come to its end by itself: who
+    /// names a host that serves wants it restarted.
     RestartPhase phase()
     {
         const auto mark = model::standing_mark(scene(), host());
-        return mark ? mark->phase : RestartPhase::done;
+        const bool serves = !is_of_all() && host().state == model::HostState::online;
+        return mark && !serves ? mark->phase : RestartPhase::done;
     }
 
     Result<> restart_host()
@@ -247,8 +249,9 @@ private:
     {
         tell("starting its server");
         // A start that has failed keeps the server away until somebody has the cluster forget it.
-        auto done =
-            has_failures() ? cluster_.clean_up(look_.roles.database, host_, soon()) : Result<>();
+        auto done = refresh();
+        done =
+            done && has_failures() ? cluster_.clean_up(look_.roles.database, host_, soon()) : done;
         done = done ? refresh() : done;
         const auto known = look_.cluster.status.failures;
         done = done ? mark(RestartPhase::starting) : done;
@@ -259,7 +262,8 @@ private:
                 cat("it is not back: ", done.error().message, ". Next: mmm_control why ", host_));
         }
         tell("is ONLINE and has caught up");
-        return mark(RestartPhase::done);
+        done = mark(RestartPhase::done);
+        return done ? refresh() : done;
     }
 
     [[nodiscard]] bool has_failures() const

@@ -130,14 +130,16 @@ class AQuarantinedHost(ChoreTest):
         lab("mysqld", "M2", "stop")
         self.wait_for("no writer", lambda: "no host is promoted" in self.control("M1", "why"))
         self.assertIn("there is no writer to compare with", self.control("M1", "quarantine", "M1"))
+        self.run_on("M1", "crm_resource", "--resource", "mysql-clone", "--ban", "--promoted", "--node", "M1")
         # As a command leaves it that is killed between its two files.
         self.run_on("M1", "cp", "-p", "/var/lib/mmm-ha/mysql-mysql.host", "/run/notes")
         self.assertIn("OK: The quarantine of 'M1' has ended.", self.control("M1", "quarantine", "--end", "M1"))
         self.run_on("M1", "cp", "-p", "/run/notes", "/var/lib/mmm-ha/mysql-mysql.host")
-        self.say(self.control("M1", "quarantine", "--end", "M1"))
-        self.wait("writer=M1")
+        self.assertEqual(json.loads(self.control("M1", "quarantine", "--end", "--json", "M1")), {"host": "M1", "quarantined": False})
         self.assertNotIn("quarantine", self.run_on("M1", "sh", "-c", "cat /var/lib/mmm-ha/mysql-mysql.host || true"))
         self.assertEqual(self.control("M1", "quarantine", "--end", "M1"), "OK: Host 'M1' is not quarantined.\n")
+        self.run_on("M1", "crm_resource", "--resource", "mysql-clone", "--clear")
+        self.wait("writer=M1")
         self.wait_for("the row on slave1", lambda: self.sql("slave1", "SELECT id FROM app.stranded") == "42")
 
 
