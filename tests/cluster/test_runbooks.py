@@ -33,12 +33,15 @@ class Runbooks(ChoreTest):
             self.wait_until_whole()
 
     def follow(self, name):
+        self.type_all(name)
+        self.wait_until_whole()
+
+    def type_all(self, name):
         for step in runbooks()[name]:
             if isinstance(step, Command):
                 self.type(step)
             else:
                 getattr(self, "lab_" + re.sub(r"\W+", "_", step.name))()
-        self.wait_until_whole()
 
     def type(self, command):
         if command.text.startswith(LOOKS):
@@ -154,7 +157,6 @@ class ANewSlave(Runbooks):
     lab_arguments = ("--nodes", ",".join(nodes))
 
     def setUp(self):
-        self.nodes = type(self).nodes
         super().setUp()
         self.with_slave2 = self.description()
         self.start_pcsd()
@@ -163,9 +165,8 @@ class ANewSlave(Runbooks):
         """The lab has made slave2 a node, so it leaves first."""
         before = self.server_starts()
         with self.writes() as run:
-            self.nodes = NODES
-            self.follow("Removing a slave")
-            self.nodes = type(self).nodes
+            self.type_all("Removing a slave")  # the lab would not call a cluster without slave2 whole
+            self.assertNotIn("slave2", self.show() + self.run_on("M1", "cat", "/etc/corosync/corosync.conf"))
             self.follow("Adding a slave")
             self.wait_for_writes(run, time.time())
         self.assert_nothing_lost(run, self.nodes)
