@@ -275,6 +275,9 @@ private:
         if (has_absent_node()) {
             argv.emplace_back("--skip-offline");
         }
+        if (!host.online) { // pcs would ask it about the quorum, to which it adds no vote
+            argv.emplace_back("--force");
+        }
         before(cat("take ", name, " out of the cluster"), std::move(argv));
     }
 

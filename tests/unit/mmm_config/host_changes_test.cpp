@@ -80,6 +80,9 @@ TEST_F(AChangedDescription, RemovesAHostButNotTheWriterOrTheLastReplica)
     hosts.slaves.clear();
     EXPECT_THAT(plan().obstacles, IsEmpty());
     EXPECT_EQ(commands(plan().before).back(), "pcs cluster node remove slave1");
+    now.node("slave1").online = false;
+    EXPECT_EQ(
+        commands(plan().before).back(), "pcs cluster node remove slave1 --skip-offline --force");
     now.node("slave1").unclean = true;
     EXPECT_THAT(plan().obstacles, ElementsAre(HasSubstr("not fenced yet")));
     now.node("slave1").unclean = false;
