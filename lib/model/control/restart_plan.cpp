@@ -69,6 +69,9 @@ std::optional<std::string> host_against_restart(const RestartScene& scene, const
     if (!serves) {
         return cat("it is ", to_text(host.state), ". Next: mmm_control why ", host.name);
     }
+    if (const auto waiting = waiting_on(scene.view, scene.roles, host); waiting.is_unreadable) {
+        return cat(describe(waiting), ", so it would not start again. Next: mend them");
+    }
     // A standby stops all that runs on the node.
     for (const auto& other : scene.view.status.instances) {
         if (other.id != scene.roles.database && other.role == InstanceRole::promoted &&

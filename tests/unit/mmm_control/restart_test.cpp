@@ -152,6 +152,8 @@ TEST_F(ARestart, IsRefusedBeforeAnythingIsChanged)
     EXPECT_THAT(run("restart M1"), HasSubstr("no other master can take over"));
     parameters()["durability"] = "lossless";
     EXPECT_THAT(run("restart slave1"), HasSubstr("writes would wait"));
+    cluster.now.node("slave1").attributes["mmm-settings-mysql"] = "?unreadable";
+    EXPECT_THAT(run("restart slave1"), HasSubstr("would not start again"));
     EXPECT_THAT(run("restart M9"), HasSubstr("Unknown host name"));
     servers.error = Error{Errc::no_permission, "not root"};
     EXPECT_THAT(run("restart --all"), HasSubstr("the servers cannot be asked: not root"));
