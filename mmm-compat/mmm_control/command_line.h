@@ -29,6 +29,10 @@ enum class Verb {
     // Not MMM's:
     move_role_now,
     history,
+    restart,
+    quarantine,
+    end_quarantine,
+    report,
     why,
     plan_move_role,
     plan_lose,
@@ -46,6 +50,10 @@ struct Command {
     bool json = false;                                        ///< history, show and checks --json
     std::optional<std::chrono::seconds> watch = std::nullopt; ///< show --watch [SECONDS]
     bool yes = false;                                         ///< --yes: nobody is asked
+    bool pause = false;                                       ///< restart --pause
+    bool sql = false;                                         ///< quarantine --sql
+    std::string login = {};                                   ///< quarantine --login FILE
+    int hours = 6;                                            ///< report --hours N
 };
 
 struct CommandLine {

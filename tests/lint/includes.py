@@ -28,6 +28,8 @@ ROOMS = {
         "cluster": {"host", "server"},
         "configuration": {"cluster", "server"},
         "mmm_files": {"cluster", "configuration", "host", "server"},
+        "stranded": {"copies"},
+        "report": set(),
         "copies": {"cluster", "gtid", "server"},
         "control": {"cluster", "copies", "host", "promotion", "server", "term", "writer"},
         "forecast": {"cluster", "control", "following", "host", "promotion", "writer"},

@@ -201,6 +201,9 @@ class Usage(MmmControlTest):
                 ("plan lose M1 s", ["slave1"]),
                 ("drill --yes --k", ["--kill"]),
                 ("history --last ", []),
+                ("restart --pause s", ["slave1"]),
+                ("quarantine --e", ["--end"]),
+                ("report ", ["--hours", "--json"]),
                 ("foo ", [])):
             words = " ".join(f"'{word}'" for word in [PROGRAM, *line.split(" ")])
             done = stage.run(["bash", "-c", f"source {script}; COMP_WORDS=({words}); COMP_CWORD=$((${{#COMP_WORDS[@]}} - 1)); "
