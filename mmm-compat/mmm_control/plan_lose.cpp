@@ -48,6 +48,12 @@ Reply plan_lose(const CommandLine& line, const CommandContext& context, const Li
     if (!look) {
         return blind_reply(look.error());
     }
+    if (const auto source = look->roles.standby_of(); !source.empty()) {
+        return Reply{
+            cat("ERROR: The cluster is a standby of ",
+                source,
+                ", and has no writer to lose. See: mmm_site promote --dry-run")};
+    }
     const auto nodes = nodes_to_lose(*look);
     const auto& named = line.command->arguments;
     for (const auto& name : named) {

@@ -109,14 +109,16 @@ void compare_with_writer(
 Result<model::StrandedReview>
 review_host(const copies::ThisHost& host, const Command& command, const Limits& limits)
 {
-    const auto writer = std::ranges::find_if(host.roles.hosts, &model::Host::promoted);
-    if (writer == host.roles.hosts.end()) {
+    const auto promoted = std::ranges::find_if(host.roles.hosts, &model::Host::promoted);
+    const auto writer =
+        promoted == host.roles.hosts.end() ? host.roles.standby_of() : promoted->name;
+    if (writer.empty()) {
         return Error{Errc::refused, "there is no writer to compare with. Next: mmm_control why"};
     }
     const auto settings = mysql::configured_settings(*std::ranges::find(
         host.view.configuration.resources, host.roles.database, &model::ResourceDefinition::id));
     const auto seen =
-        mysql::observe_hosts(settings, {host.name, writer->name}, Deadline::after(limits.servers));
+        mysql::observe_hosts(settings, {host.name, writer}, Deadline::after(limits.servers));
     for (const auto& each : seen) {
         if (!each.facts) {
             return Error{Errc::unreachable, cat(each.name, " does not answer: ", each.error)};
@@ -128,7 +130,7 @@ review_host(const copies::ThisHost& host, const Command& command, const Limits& 
         return Error{
             Errc::unsupported, "its transactions have no GTIDs. Next: mysqlbinlog --verbose"};
     }
-    model::StrandedReview review{host.name, writer->name};
+    model::StrandedReview review{host.name, writer};
     const auto log = copies::read_own_binary_log(host.server);
     auto read = log ? read_stranded(*log, of_writer, review) : log.error();
     read = read ? read_own_tables(settings, review) : read;
@@ -138,7 +140,9 @@ review_host(const copies::ThisHost& host, const Command& command, const Limits& 
     if (const auto received = own.unapplied().beyond(of_writer); !received.empty()) {
         review.gaps.push_back(cat("its relay log has ", received, ", which are not listed"));
     }
-    compare_with_writer(mysql::endpoint_at(settings, seen.back().address), command.login, review);
+    auto endpoint = mysql::endpoint_at(settings, seen.back().address);
+    endpoint.port = mysql::port_of(settings, writer);
+    compare_with_writer(endpoint, command.login, review);
     return review;
 }
 

@@ -5,6 +5,7 @@
 #include "lib/base/cat.h"
 #include "lib/base/json_text.h"
 #include "lib/base/text.h"
+#include "lib/model/control/explanation.h"
 #include "lib/model/control/restart_plan.h"
 #include "mmm-compat/mmm_control/move_role.h"
 #include "mmm-compat/mmm_control/watch.h"
@@ -291,6 +292,10 @@ private:
         if (comeback.state != online || host().promoted) {
             return std::move(comeback.reason);
         }
+        if (!host().source.empty()) {
+            const bool is_near = host().source_lag && *host().source_lag <= 1;
+            return is_near ? std::string() : cat("it is ", model::lag_behind_source(host()));
+        }
         const auto seen = observe();
         return seen ? Result<std::string>(model::missing_catch_up(*seen)) : seen.error();
     }
@@ -403,7 +408,10 @@ private:
         }
         auto all = skipped_;
         all.insert(all.end(), restarted_.begin(), restarted_.end());
-        return Reply{cat("OK: Restarted ", join(all, ", "), ". The writer is on '", writer, "'.")};
+        return Reply{
+            cat("OK: Restarted ",
+                join(all, ", "),
+                writer.empty() ? "." : cat(". The writer is on '", writer, "'."))};
     }
 
     const CommandLine& line_;

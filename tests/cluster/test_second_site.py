@@ -75,6 +75,7 @@ class OnMariadb(TwoSites):
         first.wait_until_whole()
         second.wait_until_standby_of(first.writer_ip)
         second.run_on("N1", "mmm_clone", "N2", within=300)
+        self.assertEqual(second.run_on("N1", "mmm_control", "restart", "N3", within=300).strip(), "OK: Restarted N3.")
         run.stop()
         second.wait_until_standby_of(first.writer_ip)
         self.assert_has_all(second, run)
@@ -128,6 +129,7 @@ class OnMariadb(TwoSites):
         stranded.stop()
         first.wait_for("three quarantines", lambda: first.run_on("M1", "mmm_control", "show", "--json").count(
             f"transactions that the writer {SECOND_WRITER_IP}:3306 lacks") == 3, 90)
+        self.assertIn("app.writes", first.run_on("M1", "mmm_control", "quarantine", "M1"))
         self.shell("M1", "mmm_site fill --discard")
         run.stop()
         first.wait_until_standby_of(SECOND_WRITER_IP)

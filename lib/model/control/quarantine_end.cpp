@@ -14,6 +14,14 @@ obstacle_to_ending_quarantine(const ClusterStatus& status, const MmmView& roles,
     if (!status.quorate) {
         return "this part of the cluster has no quorum, and another part may have a writer";
     }
+    if (const auto source = roles.standby_of(); !source.empty()) {
+        return cat(
+            "it cannot follow the source ",
+            source,
+            " with the data that it has. Next: mmm_control quarantine ",
+            host.name,
+            ", then mmm_site fill --discard");
+    }
     const auto writer = std::ranges::find_if(roles.hosts, &Host::promoted);
     if (writer != roles.hosts.end() && !writer->reachable) {
         return cat(

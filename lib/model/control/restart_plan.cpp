@@ -51,7 +51,8 @@ std::optional<std::string> cluster_against_restart(const RestartScene& scene)
     if (const auto busy = hosts_in_transfer(scene.view.status); !busy.empty()) {
         return cat("data is transferred on ", join(busy, " and "), ". Next: wait for mmm_clone");
     }
-    if (std::ranges::none_of(
+    if (scene.roles.standby_of().empty() &&
+        std::ranges::none_of(
             scene.roles.hosts, [](const Host& each) { return each.promoted && each.reachable; })) {
         return "there is no writer. Next: mmm_control why";
     }
@@ -192,7 +193,8 @@ std::optional<std::string> obstacle_to_restart(const RestartScene& scene, const 
             return successor.error().message;
         }
     }
-    if (able < 2 && database_parameter(scene, "durability") == "lossless") {
+    if (able < 2 && scene.roles.standby_of().empty() &&
+        database_parameter(scene, "durability") == "lossless") {
         return cat(
             "with durability=lossless writes would wait meanwhile, since no other replica "
             "acknowledges them. Next: bring one back, or for this time: pcs resource update ",
