@@ -19,6 +19,7 @@ constexpr std::array parameters{
                     "All other nodes are slaves: they replicate from the writer and are never "
                     "promoted.",
         .required = true,
+        .reloadable = true,
     },
     ocf::Parameter{
         .name = "bystanders",
@@ -34,6 +35,14 @@ constexpr std::array parameters{
         .longdesc = "Names of the cluster's nodes that have no database, separated by blanks. A "
                     "promotion does not ask what they have acknowledged, and the agent starts no "
                     "server there. Keep the resource off them by a location constraint.",
+        .reloadable = true,
+    },
+    ocf::Parameter{
+        .name = "source",
+        .shortdesc = "Server outside the cluster to follow as a standby",
+        .longdesc = "HOST or HOST:PORT: the writer's address of another site, or a single server. "
+                    "All hosts follow it while the cluster does not have the ticket mmm-RESOURCE, "
+                    "which a constraint must demand for the promoted role. See mmm_site(8).",
         .reloadable = true,
     },
     ocf::Parameter{
@@ -99,6 +108,7 @@ constexpr std::array parameters{
                     "resolve to the address their server is to be reached at, for instance with a "
                     "network of its own for replication. Without an entry the node's name is "
                     "resolved. Use hosts' own addresses, never virtual ones.",
+        .reloadable = true,
     },
     ocf::Parameter{
         .name = "binary",

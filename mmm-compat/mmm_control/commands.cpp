@@ -3,8 +3,10 @@
 #include "mmm-compat/mmm_control/commands.h"
 
 #include "lib/base/cat.h"
+#include "lib/base/text.h"
 #include "lib/model/control/explanation.h"
 #include "lib/model/control/transfer_findings.h"
+#include "lib/model/host/attribute_names.h"
 #include "mmm-compat/mmm_control/accept_loss.h"
 #include "mmm-compat/mmm_control/admin.h"
 #include "mmm-compat/mmm_control/drill.h"
@@ -14,6 +16,7 @@
 #include "mmm-compat/mmm_control/move_role.h"
 #include "mmm-compat/mmm_control/plan_lose.h"
 #include "mmm-compat/mmm_control/preview.h"
+#include "mmm-compat/mmm_control/restart.h"
 #include "mmm-compat/mmm_control/watch.h"
 #include "mmm-compat/mmm_control/why.h"
 
@@ -148,7 +151,14 @@ look_at_cluster(ControlCluster& cluster, const std::string& name, const Limits& 
     for (const auto& transfer : model::explain_transfers(look.cluster.status)) {
         look.roles.warnings.push_back(cat(transfer.subject, " ", transfer.cause));
     }
+    const auto lags = look.roles.standby_of().empty()
+                          ? model::NameValues()
+                          : cluster.read_private_attribute(
+                                model::attribute_name("lag", look.roles.database), deadline);
     for (auto& host : look.roles.hosts) {
+        if (!host.source.empty()) {
+            host.source_lag = parse_number<std::int64_t>(model::value_of(lags, host.name));
+        }
         if (host.address.empty()) {
             host.address = cluster.resolve(host.name);
         }
@@ -191,6 +201,12 @@ Reply run_command(const CommandLine& line, const CommandContext& context, const 
         return set_ip(line, cluster, limits);
     case Verb::history:
         return history(line, cluster, limits, context.history_directory);
+    case Verb::restart:
+        return restart(line, context, limits);
+    case Verb::quarantine:
+    case Verb::end_quarantine:
+    case Verb::report:
+        return context.on_this_host(line, cluster, limits);
     case Verb::why:
         return why(line, cluster, limits);
     case Verb::plan_move_role:

@@ -146,6 +146,12 @@ Result<> PacemakerCluster::remove_constraint(const model::MovePlan& plan, Deadli
     return tools_.clear_resource(location_of(plan), deadline);
 }
 
+model::NameValues
+PacemakerCluster::read_private_attribute(const std::string& name, Deadline deadline)
+{
+    return tools_.read_attribute_of_all(name, deadline).value_or({});
+}
+
 Result<> PacemakerCluster::set_private_attribute(
     const std::string& name, const std::string& value, const std::string& host, Deadline deadline)
 {
@@ -161,7 +167,8 @@ Result<> PacemakerCluster::delete_attribute(
 Result<> PacemakerCluster::set_permanent_attribute(
     const std::string& name, const std::string& value, const std::string& host, Deadline deadline)
 {
-    return tools_.set_permanent_attribute(name, value, host, deadline);
+    return value.empty() ? tools_.delete_permanent_attribute(name, host, deadline)
+                         : tools_.set_permanent_attribute(name, value, host, deadline);
 }
 
 Result<> PacemakerCluster::set_option(

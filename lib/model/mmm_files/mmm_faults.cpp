@@ -6,6 +6,7 @@
 #include "lib/base/text.h"
 #include "lib/model/mmm_files/mmm_config.h"
 #include "lib/model/mmm_files/votes_and_fencing.h"
+#include "lib/model/server/outside_source.h"
 
 #include <algorithm>
 #include <limits>
@@ -69,6 +70,18 @@ public:
         }
     }
 
+    void check_source()
+    {
+        const auto text = config_.top.text("source");
+        const auto source = parse_outside_source(text);
+        if (config_.top.given("source") && !source) {
+            wrong_value(config_.top, "source", text, cat("is no server; ", source.error().message));
+        } else if (source) {
+            use(source->host, config_.top, "source");
+        }
+    }
+
+    /// A mode that is neither of the two is told once, by mmm_refusals().
     void check_peers()
     {
         for (const auto& host : config_.hosts) {
@@ -78,7 +91,7 @@ public:
             }
             if (peer == &host) {
                 wrong(host, "peer", "the host is its own peer");
-            } else if (host.text("mode") == "master" && peer->text("mode") != "master") {
+            } else if (host.text("mode") == "master" && peer->text("mode") == "slave") {
                 wrong(host, "peer", cat("host \"", peer->name(), "\" is no master"));
             } else if (
                 host.text("mode") == "master" && config_.host(peer->text("peer")) != nullptr &&
@@ -152,7 +165,10 @@ private:
             }
             return;
         }
-        if (!is_printable(value)) {
+        if (row.type == MmmType::choice || row.type == MmmType::boolean) {
+            return; // mmm_refusals() names the values that are allowed
+        }
+        if (!is_printable(row.is_list() ? join(values.list(row.name), ",") : value)) {
             wrong(values, row.name, "the value has characters other than printable ASCII");
             return;
         }
@@ -207,12 +223,12 @@ private:
         if (writer == nullptr) {
             return;
         }
-        if (writer->given("mode") && writer->text("mode") != "exclusive") {
+        if (writer->text("mode") == "balanced") {
             wrong(*writer, "mode", "the role of the writer must be exclusive");
         }
         for (const auto& name : writer->list("hosts")) {
             const auto* host = config_.host(name);
-            if (host != nullptr && host->given("mode") && host->text("mode") != "master") {
+            if (host != nullptr && host->text("mode") == "slave") {
                 wrong(
                     *writer,
                     "hosts",
@@ -237,6 +253,7 @@ std::vector<std::string> mmm_faults(const MmmConfig& config)
     faults.check_list(config.roles);
     faults.check_list(config.checks);
     faults.check_addresses();
+    faults.check_source();
     faults.check_peers();
     faults.check_roles();
     auto lines = std::move(faults).take();

@@ -25,6 +25,7 @@ mmm_unit_test(model_log_test
     LIBRARIES mmm_model)
 mmm_unit_test(model_term_test
     SOURCES term/terms_test.cpp term/writer_record_test.cpp
+    ALONE term/site_terms_test.cpp
     LIBRARIES mmm_model)
 mmm_unit_test(model_notes_test
     SOURCES notes/host_notes_test.cpp notes/power_loss_test.cpp
@@ -57,6 +58,9 @@ mmm_unit_test(model_control_test
         control/reader_findings_test.cpp control/transfer_findings_test.cpp
     ALONE control/left_behind_test.cpp control/move_plan_test.cpp control/writer_without_address_test.cpp
     LIBRARIES mmm_model)
+mmm_unit_test(model_cut_over_test
+    SOURCES control/cut_over_test.cpp
+    LIBRARIES mmm_model)
 mmm_unit_test(model_forecast_test
     SOURCES forecast/loss_forecast_test.cpp
     LIBRARIES mmm_model)
@@ -64,6 +68,9 @@ mmm_unit_test(model_copies_test
     SOURCES copies/backup_set_test.cpp copies/copy_position_test.cpp copies/copy_way_test.cpp
         copies/restore_plan_test.cpp copies/transfer_state_test.cpp
     LIBRARIES mmm_model)
+mmm_unit_test(model_chores_test
+    SOURCES control/quarantine_end_test.cpp report/redaction_test.cpp server/waiting_settings_test.cpp stranded/stranded_test.cpp
+    LIBRARIES mmm_stranded mmm_report)
 mmm_unit_test(model_monitoring_test
     SOURCES monitoring/alert_event_test.cpp monitoring/metric_text_test.cpp
     ALONE monitoring/cluster_snapshot_test.cpp monitoring/mib_values_test.cpp

@@ -1,0 +1,129 @@
+# SPDX-FileCopyrightText: mmm-ha contributors
+# SPDX-License-Identifier: GPL-2.0-or-later
+"""docs/migration.md, "Onto new hosts": a new cluster takes over from servers that no cluster manages, under writes."""
+import os
+import unittest
+
+from mmmlab import servers
+from support import documents
+from support.cluster import ADDRESSES, REPOSITORY
+from support.first_steps import ACCOUNTS
+from support.restores import EVERYTHING
+from support.two_sites import TwoSites
+
+SOURCE = ADDRESSES["M1"]
+PEM = "/etc/mysql/lab.pem"
+CUT_OVER = "mmm_site promote --close-source"
+
+
+@unittest.skipUnless(EVERYTHING, "takes minutes: MMM_EVERYTHING=1")
+class OntoNewHosts(TwoSites):
+    """The page's commands are typed in three parts: until the cut-over, that command, and the rest."""
+
+    unit = "mysql"
+
+    def start_old_servers(self):
+        for node in self.nodes:
+            self.shell(node, f"systemctl start {self.unit}")
+            self.first.sql(node, ACCOUNTS)
+        self.first.sql("M1", "SET GLOBAL read_only = 0")
+
+    def steps(self, change=str):
+        with open(os.path.join(REPOSITORY, "docs", "migration.md"), encoding="utf-8") as file:
+            steps = documents.sections(change(file.read()))["Onto new hosts"]
+        at = [getattr(step, "text", "") for step in steps].index(CUT_OVER)
+        return steps[:at], steps[at:at + 1], steps[at + 1:]
+
+    def fill_and_cut_over(self, before, command):
+        early = self.write_to(self.first, SOURCE)
+        self.type_steps(before)
+        self.second.lab("mysqld", "N2", "kill")
+        self.second.wait("mysqld=N2:up")
+        self.second.wait_until_standby_of(SOURCE)
+        early.stop()
+        runs = (early, *self.cut_over(self.first, self.second, lambda: self.type_steps(command), SOURCE))
+        self.assert_has_all(self.second, *runs)
+        return runs
+
+
+class FromAPairOfMysql56(OntoNewHosts):
+    lab_arguments = ("--no-configure", "--nodes", "M1,M2", "--server", "mysql-5.6")
+    nodes = ("M1", "M2")
+    second_server = "mysql-5.7"
+
+    def setUp(self):
+        if why := servers.why_unavailable(self.second_server):
+            self.skipTest(why)
+        super().setUp()
+
+    def test_the_new_cluster_has_all_rows_and_fails_over(self):
+        first, second = self.first, self.second
+        self.start_old_servers()
+        for node in self.nodes:
+            first.sql(node, "SET sql_log_bin = 0; GRANT REPLICATION SLAVE ON *.* TO pair@'%' IDENTIFIED BY 'pair'")
+        for node, other in (("M1", "M2"), ("M2", "M1")):
+            file, position = first.sql(other, "SHOW MASTER STATUS").split()[:2]
+            first.sql(node, f"CHANGE MASTER TO MASTER_HOST='{ADDRESSES[other]}', MASTER_USER='pair', MASTER_PASSWORD='pair', "
+                            f"MASTER_LOG_FILE='{file}', MASTER_LOG_POS={position}; START SLAVE")
+        first.sql("M1", "CREATE TABLE app.old (id INT PRIMARY KEY, name VARCHAR(20), born DATETIME) CHARSET latin1; "
+                        "INSERT INTO app.old VALUES (1, X'4DFC6C6C6572', '0000-00-00')")
+        before, command, rest = self.steps()
+        self.fill_and_cut_over(before, command)
+        old_rows = "SELECT COUNT(*), BIT_XOR(CRC32(CONCAT_WS('|', id, run, seq, at))) FROM app.writes WHERE server < 100; CHECKSUM TABLE app.old"
+        for node in second.nodes:
+            self.assertEqual(second.sql(node, old_rows), first.sql("M1", old_rows))
+        self.type_steps(rest)
+        writer, other = second.masters()
+        run = self.write_to(second)
+        second.run_on(other, "mmm_control", "--strict", "move_role", "writer", other)
+        second.wait_until_whole()
+        run.stop()
+        self.assert_has_all(second, run)
+        self.assertNotEqual(second.writer(), writer)
+
+
+class FromOneServerOfMariadb(OntoNewHosts):
+    lab_arguments = ("--no-configure", "--nodes", "M1")
+    nodes = ("M1",)
+    unit = "mariadb"
+
+    @staticmethod
+    def for_mariadb(page):
+        page = page.replace("N1# mmm_site grants --server mysql-5.6 | ssh M2 mysql\n", "").replace(" --server mysql-5.6", "")
+        return page.replace(" --without-gtid\n", "\n").replace("no way back: MySQL 5.6 cannot follow MySQL 5.7",
+                                                              f"make {SOURCE}:3306 follow this cluster")
+
+    def give_all_a_certificate(self):
+        """One that is its own authority, and names every server."""
+        names = ",".join(f"IP:192.168.0.{octet}" for octet in (65, 165, 166, 167))
+        self.shell("M1", f"openssl req -x509 -newkey rsa:2048 -nodes -subj /CN=lab -addext subjectAltName={names} -keyout key -out cert; "
+                         "cat cert key >both")
+        both = self.shell("M1", "cat both")
+        for node in (*self.nodes, *self.second.nodes):
+            self.shell(node, f'printf %s "$1" >{PEM}; chown mysql {PEM}; printf "[mysqld]\\nssl_cert={PEM}\\nssl_key={PEM}\\n" '
+                             ">/etc/mysql/mariadb.conf.d/y-tls.cnf", both)
+
+    def demand_tls(self):
+        """The source lets this cluster in with TLS only."""
+        self.second.run_on("N1", "pcs", "resource", "update", "mysql", f"tls_ca={PEM}")
+        for host in (165, 166, 167):
+            self.first.sql("M1", f"SET sql_log_bin = 0; ALTER USER mmm_agent@'192.168.0.{host}', mmm_replication@'192.168.0.{host}' REQUIRE SSL")
+
+    def test_there_is_a_way_back(self):
+        first, second = self.first, self.second
+        self.give_all_a_certificate()
+        self.start_old_servers()
+        before, command, _ = self.steps(self.for_mariadb)
+        before.insert([getattr(step, "text", "") for step in before].index("mmm_site fill"), documents.Deed("demand tls"))
+        runs = self.fill_and_cut_over(before, command)
+        self.assert_has_all(first, *runs)
+        first.writer_ip = SOURCE
+        runs = self.cut_over(second, first, lambda: self.shell("N3", "mmm_site hand-back"))
+        second.wait_until_standby_of(SOURCE)
+        self.assertIn("Master_SSL_Verify_Server_Cert: Yes", second.sql("N3", "SHOW SLAVE STATUS\\G"))
+        for site in (first, second):
+            self.assert_has_all(site, *runs)
+
+
+if __name__ == "__main__":
+    unittest.main()
