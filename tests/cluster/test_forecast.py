@@ -226,8 +226,7 @@ class MoreOfLossless(Forecasts):
 
     def test_the_other_master_while_the_slave_is_stopped_by_hand(self):
         self.scene.replica_sql("slave1", "STOP REPLICA")
-        self.undo(lambda: self.scene.replica_sql("slave1", "START REPLICA"))
-        self.holds("stops", self.other, says="slave1 is stopped")
+        self.holds("survives", self.other, says="started its receiver")
 
     def test_the_writer_while_the_other_master_receives_nothing(self):
         self.cut_replication(self.first, self.other)  # ends with the writer's power

@@ -118,7 +118,7 @@ Reconciliation plan_reconcile(const ReplicaSituation& situation)
     if (!situation.writer) {
         return {Chore::ask_writer};
     }
-    return may_stay_stopped(*situation.writer)
+    return may_stay_stopped(*situation.writer) && !situation.is_writer_stuck
                ? Reconciliation{}
                : Reconciliation{
                      Chore::follow,

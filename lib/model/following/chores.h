@@ -18,6 +18,9 @@ struct ReplicaSituation {
     HostFacts self;
     /// The writer, once Chore::ask_writer has been done.
     std::optional<HostFacts> writer = std::nullopt;
+    /// Commits wait there for good, and none has gone on for seconds. The connection of a replica
+    /// whose host is lost counts as a replica for minutes.
+    bool is_writer_stuck = false;
     /// The host has just heard of this writer, and has not compared its data with the writer's.
     bool is_news = false;
     /// The host's log has transactions of its own that were not compared with the writer's yet.

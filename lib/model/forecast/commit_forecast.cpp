@@ -66,7 +66,7 @@ std::vector<Finding> risks_of_lost_writer(const LossCase& at, const HostFacts* w
 }
 
 /// From good to bad.
-enum class Release { at_once, unknown, never };
+enum class Release { at_once, when_restarted, unknown, never };
 
 struct Releaser {
     Release release = Release::never;
@@ -80,13 +80,8 @@ Releaser judge_link(const LossCase& at, const HostFacts& replica)
         link->receiver == Receiver::waiting_for_room) {
         return {Release::never, "does not receive from the writer"};
     }
-    // Its agent starts it again when the writer counts no replica, and the connection of a lost one
-    // lingers for minutes.
-    if (link->receiver == Receiver::stopped) {
-        return {Release::never, "is stopped (START REPLICA)"};
-    }
-    if (!replica.facts->semi_sync.replica_enabled) {
-        return {Release::unknown, "does not acknowledge yet"};
+    if (link->receiver == Receiver::stopped || !replica.facts->semi_sync.replica_enabled) {
+        return {Release::when_restarted};
     }
     return at.keeps_up(replica)
                ? Releaser{Release::at_once}
@@ -181,6 +176,9 @@ TimeAway foresee_acknowledgement(LossCase& at)
         return waits
                    ? TimeAway{timeout, {cat(timeout.count(), " ms of acknowledgement_timeout")}, {}}
                    : TimeAway{};
+    }
+    if (best == Release::when_restarted) {
+        return {{}, {}, {"the time until a replica's monitor has started its receiver"}};
     }
     if (best == Release::unknown && !at.now.not_asked.empty()) {
         at.miss(writer);

@@ -255,6 +255,7 @@ void foresee_writes(LossCase& at)
     const auto waits = foresee_acknowledgement(at);
     away.about += waits.about;
     away.parts.insert(away.parts.end(), waits.parts.begin(), waits.parts.end());
+    away.unmeasured.insert(away.unmeasured.end(), waits.unmeasured.begin(), waits.unmeasured.end());
     at.forecast.away = std::move(away);
 }
 

@@ -8,6 +8,7 @@
 #include "lib/base/log.h"
 #include "lib/model/following/chores.h"
 #include "lib/model/host/attribute_names.h"
+#include "lib/model/writer/writer_plans.h"
 #include "lib/node/agent_state.h"
 #include "lib/node/note_store.h"
 #include "lib/node/observe.h"
@@ -24,6 +25,7 @@
 #include "ocf-agent/mysql/replication/plan_runner.h"
 #include "ocf-agent/mysql/replication/stop_replication.h"
 #include "ocf-agent/mysql/server/budgets.h"
+#include "ocf-agent/mysql/server/waiting_commits.h"
 
 #include <chrono>
 
@@ -233,6 +235,32 @@ model::ReplicaSituation situation_of(
         .may_renew_login = is_chore_due(state.login_renewed_at_ms)};
 }
 
+/// For longer than a large transaction needs to a replica: an operator's STOP REPLICA is at stake.
+bool is_writer_stuck(
+    const ocf::Call& call, const Settings& settings, const model::HostFacts& writer)
+{
+    constexpr std::chrono::seconds patience{2};
+    const auto is_stuck = [&](const model::ServerFacts& now) {
+        return model::judge_blocked_closing(*writer.facts, now) == model::InTheWay::end_server;
+    };
+    if (!writer.facts || !writer.facts->semi_sync.waits_alone ||
+        writer.facts->semi_sync.replicas == 0 || !is_stuck(*writer.facts)) {
+        return false;
+    }
+    const auto until = call.deadline.within(patience);
+    const auto server = connect_host(settings, writer.name, call.deadline.within(2 * patience));
+    if (!server) {
+        return server.error().code == Errc::conflict; // the waiting clients have all connections
+    }
+    while (!until.passed()) {
+        const auto now = watch_waiting_commits(**server, *writer.facts, until);
+        if (!now || !is_stuck(*now)) {
+            return false;
+        }
+    }
+    return true;
+}
+
 /// Gives the chore that was done.
 Result<Chore> do_next_chore(
     const ocf::Call& call,
@@ -254,6 +282,7 @@ Result<Chore> do_next_chore(
         note_try(resource, &AgentState::quarantine_compared_at_ms);
         at.writer =
             observe_hosts(settings, {at.role.writer}, call.deadline.within(writer_budget)).front();
+        at.is_writer_stuck = !at.role.quarantine && is_writer_stuck(call, settings, *at.writer);
         next = model::plan_reconcile(at);
     }
     if (!next.warning.empty()) {
