@@ -45,6 +45,17 @@ TEST_F(AFollower, ThatSomebodyHasPointedElsewhereIsBroughtBack)
     EXPECT_NE(plan_reconcile(at_).warning, "");
 }
 
+TEST_F(AFollower, StaysStoppedUntilTheWritersCommitsAreStuck)
+{
+    at_.self.facts->link->receiver = Receiver::stopped;
+    at_.self.facts->link->applier_running = false;
+    at_.writer = Host("m1").open();
+    at_.writer->facts->semi_sync.replicas = at_.writer->facts->semi_sync.waiting = 1;
+    EXPECT_EQ(chore(), Chore::nothing);
+    at_.is_writer_stuck = true;
+    EXPECT_EQ(chore(), Chore::follow);
+}
+
 TEST_F(AFollower, LeavesItsQuarantineOnlyWhenTheWriterHasItsTransactions)
 {
     at_.role.quarantine = "it has more";
