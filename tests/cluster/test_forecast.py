@@ -313,6 +313,15 @@ class WithAVoter(Forecasts):
 
 
 @in_the_long_run
+class WithoutGtid(Forecasts):
+    server = "mysql-5.7"
+    lab_arguments = ("--durability", "lossless", "--server", server, "--my-cnf", "gtid_mode=OFF", "--my-cnf", "relay_log_recovery=1", *STEADY)
+
+    def test_the_writer(self):
+        self.holds("survives", self.first, says='"proof": "holds"')
+
+
+@in_the_long_run
 class OfFiveHosts(Forecasts):
     nodes = ("M1", "M2", "slave1", "slave2", "slave3")
     lab_arguments = ("--durability", "lossless", "--nodes", ",".join(nodes), *STEADY)
