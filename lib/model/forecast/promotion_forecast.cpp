@@ -142,6 +142,10 @@ void foresee_promotion(LossCase& at)
             at.rules.closed = host.facts->executed;
         }
     }
+    if (!self.facts->uses_gtid && at.rules.record) { // places count in the log at that address
+        const auto* last = at.now.roles.find_host(at.rules.record->writer);
+        at.rules.last_writer_address = last == nullptr ? "" : last->address;
+    }
     const auto decision = plan_promotion(self, peers, at.rules);
     if (const auto* plan = std::get_if<Plan>(&decision)) {
         forecast.proof = plan->may_lose() ? ProofForecast::has_gaps : ProofForecast::holds;
