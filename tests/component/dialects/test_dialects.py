@@ -144,6 +144,8 @@ class Dialect:
         write(self.writer)
 
     def test_all_sessions_end_but_those_of_replicas(self):
+        write(self.writer)
+        self.assertTrue(self.wait_applied())  # a replica that still logs in looks like a client
         with session(self.writer) as client, session(self.writer, "root") as administrator:
             self.assertGreaterEqual(int(self.at_writer("end_sessions")["ended"]), 2)
             for cursor in (client, administrator):
