@@ -94,14 +94,15 @@ Result<> hand_back(const ThisSite& site, const SiteWish& wish)
     auto done = copies::run_steps(
         {[&] { return catch_up(site, writer, source); },
          [&] { return open_master(site).empty() ? Result<>() : ask_to_close(site, writer); },
-         [&] { return apply_all_of(site, writer, source, Deadline::after(last_writes_limit)); }});
+         [&] { return apply_all_of(site, writer, source, Deadline::after(last_writes_limit)); },
+         [&] { return become_standby(site, writer); }});
     if (!done) {
         return refusal(
             cat(done.error().message,
                 "; if this cluster is closed: type the command again, or mmm_site reopen"));
     }
-    done = become_standby(site, writer);
-    done = done ? open_source(site) : std::move(done);
+    // Only a cluster that has given up its ticket may advise to open the source by hand.
+    done = open_source(site);
     if (!done) {
         return refusal(cat(
             done.error().message,
