@@ -142,9 +142,10 @@ Result<std::string> turn_source(const ThisSite& site)
     const auto& source = seen->source.facts;
     if (!source || seen->is_of_cluster) {
         return cat(
-            "the cluster at ",
+            "whether ",
             name,
-            " follows this one as soon as it reaches it, if its version can");
+            " follows is unknown: a cluster of this version does so by itself (mmm_control show "
+            "there); for any other source type the command again when it answers");
     }
     if (follows_this_site(site, *source)) {
         return cat(name, " follows this cluster");
