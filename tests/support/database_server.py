@@ -51,7 +51,8 @@ def replication_settings(kind):
     if kind.name == "mysql-5.7":
         return {**older, **gtids, **tables, **closed, "plugin-load-add": "semisync_master.so;semisync_slave.so",
                 "rpl_semi_sync_slave_enabled": 1}
-    return {**gtids, **closed, "skip-replica-start": None, "log_replica_updates": 1, "replica_net_timeout": 4,
+    # From 8.0 on the scheduler runs by default, and an event that a test enables on a replica would write there.
+    return {**gtids, **closed, "event_scheduler": "OFF", "skip-replica-start": None, "log_replica_updates": 1, "replica_net_timeout": 4,
             "plugin-load-add": "semisync_source.so;semisync_replica.so;mysql_clone.so", "rpl_semi_sync_replica_enabled": 1}
 
 
