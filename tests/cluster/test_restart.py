@@ -22,6 +22,11 @@ class Restarts(ChoreTest):
     def why(self):
         return self.control("M1", "why")
 
+    def told_as_json(self, node, command, argument):
+        told = self.control(node, command, "--json", argument)
+        self.assertTrue(told.startswith("{"), told)
+        return json.loads(told)
+
     def assert_nothing_left(self):
         self.wait_until_whole()
         self.assertNotRegex(self.run_on("M1", "cibadmin", "--query", "--scope", "nodes"), "standby|mmm-restart")
@@ -42,7 +47,7 @@ class Restarts(ChoreTest):
                 command.signal("KILL")
             self.assertIn(f"{other}: its restart has begun and is not finished", self.why())
             self.assertIn(f"the restart of '{other}' is not finished", self.control("M1", "restart", "slave1"))
-            told = json.loads(self.control(writer, "restart", "--all", "--json"))
+            told = self.told_as_json(writer, "restart", "--all")
             self.wait_for_writes(run, time.time())
             self.say(f"{run.interruption(began):.0f} ms without writes")
             self.assertLess(run.interruption(began), patient(3000))
@@ -90,7 +95,7 @@ class Restarts(ChoreTest):
 
     def unpack_report(self, node):
         """(what the command told, the files by name)"""
-        told = json.loads(self.control(node, "report", "--json", "/run/report.tar.gz"))
+        told = self.told_as_json(node, "report", "/run/report.tar.gz")
         self.assertEqual(self.run_on(node, "stat", "-c", "%a", told["archive"]), "600\n")
         self.run_on(node, "sh", "-ec", "mkdir /run/report; tar -xf /run/report.tar.gz -C /run/report --strip-components=1")
         files = {name: self.run_on(node, "cat", f"/run/report/{name}") for name in self.run_on(node, "ls", "/run/report").split()}

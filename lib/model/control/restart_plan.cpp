@@ -23,13 +23,27 @@ bool is_half_way(const std::optional<RestartMark>& mark)
     return mark && mark->phase != RestartMark::Phase::done;
 }
 
+/// One part of a host's report, as the host has written it last.
+std::string reported(
+    const ClusterView& view, const MmmView& roles, std::string_view host, std::string_view what)
+{
+    const auto node = std::ranges::find(view.status.nodes, host, &ClusterNode::name);
+    return node == view.status.nodes.end()
+               ? std::string()
+               : value_of(node->attributes, attribute_name(what, roles.database));
+}
+
 WaitingSettings waiting_on(const ClusterView& view, const MmmView& roles, const Host& host)
 {
-    const auto node = std::ranges::find(view.status.nodes, host.name, &ClusterNode::name);
-    return !host.running || node == view.status.nodes.end()
-               ? WaitingSettings()
-               : parse_waiting_settings(
-                     value_of(node->attributes, attribute_name("settings", roles.database)));
+    return host.running ? parse_waiting_settings(reported(view, roles, host.name, "settings"))
+                        : WaitingSettings();
+}
+
+/// The writer cannot move to a master whose score has not arrived beside its state.
+bool is_back(const Host& host)
+{
+    return host.state == HostState::online &&
+           (host.mode != HostMode::master || host.promotion_score.has_value());
 }
 
 std::string database_parameter(const RestartScene& scene, std::string_view name)
@@ -122,8 +136,10 @@ std::optional<RestartMark> standing_mark(const RestartScene& scene, const Host& 
     if (!mark || (is_half_way(mark) && (host.standby || !host.running))) {
         return mark;
     }
+    // Until a host is back, its report may name the settings that waited for this very restart.
+    const bool is_on_its_way = is_half_way(mark) && !is_back(host);
     const bool is_outdated = scene.now - mark->at > restart_mark_seconds ||
-                             !waiting_on(scene.view, scene.roles, host).empty();
+                             (!is_on_its_way && !waiting_on(scene.view, scene.roles, host).empty());
     return is_outdated ? std::nullopt : mark;
 }
 
@@ -206,6 +222,9 @@ std::optional<std::string> obstacle_to_restart(const RestartScene& scene, const 
 
 bool is_stopped(const RestartScene& scene, std::string_view host)
 {
+    if (reported(scene.view, scene.roles, host, "state") == to_text(HostState::online)) {
+        return false;
+    }
     return std::ranges::none_of(scene.view.status.instances, [&](const ResourceInstance& each) {
         return each.id == scene.roles.database && contains(each.nodes, host);
     });
@@ -216,7 +235,7 @@ judge_comeback(const RestartScene& scene, const Host& host, const std::vector<Fa
 {
     using enum Comeback::State;
     if (host.state == HostState::online) {
-        return {online};
+        return is_back(host) ? Comeback{online} : Comeback{waiting, "it has no promotion score"};
     }
     for (const auto& failure : scene.view.status.failures) {
         const bool is_new = std::ranges::none_of(known, [&](const FailedAction& old) {

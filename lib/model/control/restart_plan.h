@@ -58,7 +58,9 @@ Result<std::string> successor_for_restart(const RestartScene& scene, const Host&
 /// Why the server of the host must not be stopped now, with the next step.
 std::optional<std::string> obstacle_to_restart(const RestartScene& scene, const Host& host);
 
-/// Neither does the server run, nor does it start or stop.
+/// Neither does the server run, nor does it start or stop, and the host has reported that. A report
+/// takes a second or two: after a quicker restart the ONLINE from before would pass for the new
+/// one.
 bool is_stopped(const RestartScene& scene, std::string_view host);
 
 struct Comeback {

@@ -41,6 +41,7 @@ protected:
                 stopped.push_back(host);
                 instances[host] = &cluster.now.database(host);
                 cluster.now.database_stopped(host);
+                cluster.now.says(host, state_after_stop);
             } else {
                 instances[host]->role = model::InstanceRole::unpromoted;
                 instances[host]->nodes = {host};
@@ -77,6 +78,7 @@ protected:
     SomeFakeServers servers;
     std::map<std::string, model::ResourceInstance*> instances;
     std::vector<std::string> stopped;
+    std::string state_after_stop = "HARD_OFFLINE";
     std::string state_after_start = "ONLINE";
 };
 
@@ -88,6 +90,30 @@ TEST_F(ARestart, OfAllTakesTheWriterLastAndMovesItOnce)
             cluster.calls, [](const auto& call) { return call.starts_with("add "); }),
         1);
     EXPECT_THAT(run("why"), Not(HasSubstr("restart")));
+}
+
+TEST_F(ARestart, StartsNoServerBeforeItsStopIsReported)
+{
+    state_after_stop = "ONLINE";
+    EXPECT_THAT(run("restart slave1"), HasSubstr("its server has not stopped"));
+}
+
+TEST_F(ARestart, GoesOnWithAHostThatStartsAndStillReportsItsOldSettings)
+{
+    mark("M2", "starting", 1);
+    cluster.now.says("M2", "HARD_OFFLINE").node("M2").attributes["mmm-settings-mysql"] = "back_log";
+    EXPECT_THAT(run("restart --all"), HasSubstr("Can't restart 'M2': it is not back"));
+}
+
+TEST_F(ARestart, OfAMasterIsNotOverWithoutItsScore)
+{
+    cluster.on_change = [this] {
+        follow_standby();
+        if (!stopped.empty()) {
+            cluster.now.node("M2").attributes.erase("master-mysql");
+        }
+    };
+    EXPECT_THAT(run("restart M2"), HasSubstr("it is not back: it has no promotion score"));
 }
 
 TEST_F(ARestart, LeavesOutWhatIsDoneUnlessThatIsOldOrASettingWaits)
