@@ -180,6 +180,11 @@ struct Description {
         return "load the plugin clone, which mmm_clone and mmm_backup need";
     }
 
+    std::string operator()(const LetLogExpire&) const
+    {
+        return "let the binary log expire from now on, though nobody replicates from this slave";
+    }
+
     std::string operator()(const WriteSettings& step) const
     {
         return cat(
@@ -299,10 +304,14 @@ plan_host(const model::MmmConfig& config, const HostSituation& situation)
         steps.emplace_back(WritePasswords{passwords_path, passwords});
     }
     const auto logs = log_names(situation.logs, situation.replicates || situation.unit.empty());
-    const auto settings = settings_text(situation.series, place_of(config, situation), logs);
+    const auto place = place_of(config, situation);
+    const auto settings = settings_text(situation.series, place, logs);
     const bool restarts = situation.settings != settings && !situation.unit.empty();
     if (situation.settings != settings) {
         steps.emplace_back(WriteSettings{situation.settings_path, settings, !restarts});
+        if (!restarts && would_keep_log_for_ever(situation.series, place)) {
+            steps.emplace_back(LetLogExpire{});
+        }
     }
     if (restarts) {
         steps.emplace_back(RestartServer{situation.unit});

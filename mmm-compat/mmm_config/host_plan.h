@@ -60,6 +60,11 @@ struct LoadClone {
     std::string statements;
 };
 
+/// For a server that is not restarted with its new settings.
+struct LetLogExpire {
+    std::string statements = "SET GLOBAL slave_connections_needed_for_purge = 0;\n";
+};
+
 struct WriteSettings {
     std::string path;
     std::string text;
@@ -94,6 +99,7 @@ using HostStep = std::variant<
     MakeAccounts,
     GrantPrivileges,
     LoadClone,
+    LetLogExpire,
     WriteSettings,
     WritePasswords,
     RestartServer,

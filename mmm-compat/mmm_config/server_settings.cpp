@@ -19,7 +19,7 @@ bool is_mysql_from(const ServerSeries& series, int major, int minor)
 
 std::string mariadb_settings(const ServerSeries& series, const PlaceInCluster& place)
 {
-    const bool keeps_log = !place.master && series >= ServerSeries{ServerFamily::mariadb, 11, 4};
+    const bool keeps_log = would_keep_log_for_ever(series, place);
     return cat(
         "log_slave_updates\n"
         "gtid_strict_mode = 1\n"
@@ -85,6 +85,12 @@ std::string keys_of_masters(const PlaceInCluster& place)
 }
 
 } // namespace
+
+bool would_keep_log_for_ever(const ServerSeries& series, const PlaceInCluster& place)
+{
+    return !place.master && series.family == ServerFamily::mariadb &&
+           series >= ServerSeries{ServerFamily::mariadb, 11, 4};
+}
 
 LogNames log_names(const PresentLogs& present, bool may_use_relay_log)
 {

@@ -42,6 +42,9 @@ struct PresentLogs {
 /// name that all hosts have.
 LogNames log_names(const PresentLogs& present, bool may_use_relay_log);
 
+/// By default such a server keeps its binary log until a replica has read it, and a slave has none.
+bool would_keep_log_for_ever(const model::ServerSeries& series, const PlaceInCluster& place);
+
 /// An option file, with the reason of what is not obvious. The next series starts with it, too.
 std::string settings_text(
     const model::ServerSeries& series, const PlaceInCluster& place, const LogNames& logs = {});

@@ -128,6 +128,16 @@ TEST(AnUpgradedHost, GetsWhatItsSeriesNeedsWithoutARestart)
     EXPECT_THAT(std::get<LoadClone>(steps[2]).statements, HasSubstr("INSTALL PLUGIN clone"));
 }
 
+TEST(AnUpgradedHost, LetsItsLogExpireAtOnceIfItIsASlave)
+{
+    const auto letting = testing::Contains(HasSubstr("let the binary log expire"));
+    auto host = ready_host("mariadb-11.8");
+    host.settings.clear();
+    EXPECT_THAT(described(plan_of_host(host)), Not(letting));
+    host.name = "slave1";
+    EXPECT_THAT(described(plan_of_host(host)), letting);
+}
+
 TEST(AnUpgradedHost, LeavesTheLoginThatItsSeriesDoesNotLoad)
 {
     auto host = ready_host("mysql-8.4");
