@@ -376,6 +376,19 @@ PacemakerTools::read_cluster_option(std::string_view name, Deadline deadline) co
         deadline);
 }
 
+Result<bool> PacemakerTools::has_quorum(Deadline deadline) const
+{
+    const auto answer = run(
+        Call{.tool = "crm_node", .options = {"--quorum"}, .purpose = "ask for quorum"}, deadline);
+    if (!answer) {
+        return answer.error();
+    }
+    if (const auto has = parse_boolean(trim(*answer))) {
+        return *has;
+    }
+    return Error{Errc::tool_failed, cat("crm_node --quorum has answered \"", trim(*answer), "\"")};
+}
+
 Result<bool> PacemakerTools::has_ticket(std::string_view ticket, Deadline deadline) const
 {
     const auto granted = query(

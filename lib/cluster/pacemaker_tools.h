@@ -105,6 +105,9 @@ public:
     /// The name of the designated coordinator.
     [[nodiscard]] Result<std::string> read_coordinator(Deadline deadline) const;
 
+    /// Whether the part of the cluster that this node is in has quorum.
+    [[nodiscard]] Result<bool> has_quorum(Deadline deadline) const;
+
     /// Sets the promotion score of the resource: for an anonymous clone the name of the primitive
     /// without an instance number. The scheduler clamps it to +-1000000.
     [[nodiscard]] Result<> set_promotion_score(

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "lib/base/cat.h"
 #include "lib/base/log.h"
+#include "lib/cluster/pacemaker_tools.h"
 #include "lib/node/note_store.h"
 #include "lib/node/observe.h"
 #include "ocf-agent/mysql/actions.h"
@@ -149,6 +150,18 @@ last_word(const ocf::Call& call, const Settings& settings, pid_t pid)
     return held ? std::optional(held->of_writers().without(facts->fed_in)) : std::nullopt;
 }
 
+/// Not without quorum. Of the nodes that join, Pacemaker takes the configuration that was changed
+/// most often, and this node's would then replace the one with the next writer's term.
+void note_departure(const ocf::Call& call, const model::Transactions& had)
+{
+    if (!cluster::PacemakerTools().has_quorum(call.deadline.within(tool_budget)).value_or(true)) {
+        return;
+    }
+    log::failure(
+        ClusterMemory(call.environment.resource)
+            .write_departure(call.environment.node, had, call.deadline.within(tool_budget)));
+}
+
 } // namespace
 
 ocf::Outcome stop(const ocf::Call& call)
@@ -170,8 +183,7 @@ ocf::Outcome stop(const ocf::Call& call)
     }
     const auto& resource = call.environment.resource;
     if (had) {
-        log::failure(ClusterMemory(resource).write_departure(
-            call.environment.node, *had, call.deadline.within(tool_budget)));
+        note_departure(call, *had);
     }
     // After a reboot nobody has been told of any promotion before the start is through.
     if (const auto successor = read_agent_state(resource).role.told_promotion; !successor.empty()) {

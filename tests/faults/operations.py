@@ -164,6 +164,24 @@ def a_parameter_is_changed(scene):
     scene.run_on("M1", "pcs", "resource", "update", "mysql", "max_backlog=")
 
 
+@scenario(moves=1, longest=4)
+def an_old_configuration_is_pushed(scene):
+    """Somebody saves the configuration, and pushes it after a move, while the former writer is away: the writer records its
+    term again, and the former writer follows it."""
+    def record():
+        return scene.run_on("slave1", "crm_attribute", "--node", scene.other, "--name", "mmm-writer-mysql", "--query", "--quiet",
+                            "--default", "")
+
+    scene.run_on("slave1", "pcs", "cluster", "cib", "/run/old.xml", "--config")
+    scene.move_to(scene.other)
+    move = record().partition(";")[0]
+    scene.run_on("slave1", "pcs", "node", "standby", scene.writer_)
+    scene.wait(f"mysqld={scene.writer_}:down")
+    scene.run_on("slave1", "cibadmin", "--replace", "--scope", "configuration", "--xml-file", "/run/old.xml")
+    scene.wait_for("the term, with its promise", lambda: record().startswith(f"{move};writer={scene.other};durability=lossless;"))
+    scene.wait(f"replicates={scene.writer_}:{scene.other}")
+
+
 @scenario(moves=0, longest=4)
 def a_move_that_is_refused(scene):
     """A transaction with changes is open for seconds: the move is refused and the writer goes on."""

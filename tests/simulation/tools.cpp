@@ -149,6 +149,9 @@ ProgramOutput run_tool(const std::vector<std::string>& argv, const Host& here)
     if (program.ends_with("/crmadmin")) {
         return crmadmin(options);
     }
+    if (program.ends_with("/crm_node") && options.has("--quorum")) {
+        return answer(world().pacemaker.has_quorum(here) ? "1" : "0");
+    }
     if (program.ends_with("/crm_resource") && options.has("--fail")) {
         world().pacemaker.server_failed(here);
         return {};

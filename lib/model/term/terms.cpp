@@ -78,6 +78,17 @@ void inherit_untold_losses(
     add(next.accepted_loss, last.accepted_loss);
 }
 
+std::optional<WriterRecord> term_to_record_again(const WriterRecord& own, const Terms& terms)
+{
+    const auto last = Terms{terms.recorded}.last();
+    if (!own.is_written_first || !last || last->move >= own.move) {
+        return std::nullopt;
+    }
+    auto again = own;
+    again.durability = Durability::available;
+    return again;
+}
+
 bool follows_directly(const WriterRecord& record, const WriterRecord& last_known)
 {
     return record.move == last_known.move + 1 && record.former == last_known.writer &&

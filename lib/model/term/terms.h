@@ -39,6 +39,12 @@ later_of(std::optional<WriterRecord> one, std::optional<WriterRecord> other);
 void inherit_untold_losses(
     WriterRecord& next, const WriterRecord& last, const std::vector<HistoryEntry>& history);
 
+/// What an open writer has to record again, because an older configuration has replaced the one
+/// with its term `own`; nothing when the term is there, or when an operator has removed all
+/// records. The writer's doubts are lost with the record, so the term promises nothing until the
+/// next survey.
+std::optional<WriterRecord> term_to_record_again(const WriterRecord& own, const Terms& terms);
+
 /// Whether a move came right after the last one that is known. Numbers begin anew when an operator
 /// has removed the records: an old one of the time before comes after nothing.
 bool follows_directly(const WriterRecord& record, const WriterRecord& last_known);

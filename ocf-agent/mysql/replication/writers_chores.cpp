@@ -8,12 +8,14 @@
 #include "lib/base/text.h"
 #include "lib/model/writer/writer_plans.h"
 #include "lib/node/agent_state.h"
+#include "lib/node/note_store.h"
 #include "lib/node/observe.h"
 #include "lib/node/term_store.h"
 #include "ocf-agent/mysql/replication/admission.h"
 #include "ocf-agent/mysql/replication/decisions.h"
 #include "ocf-agent/mysql/replication/plan_runner.h"
 #include "ocf-agent/mysql/replication/writers_survey.h"
+#include "ocf-agent/mysql/server/budgets.h"
 #include "ocf-agent/mysql/server/waiting_commits.h"
 
 #include <chrono>
@@ -24,6 +26,49 @@ namespace {
 
 constexpr std::chrono::milliseconds ring_budget{1000};
 constexpr std::int64_t ring_interval_ms = 10000;
+
+/// A configuration that was pushed, or that a node has brought along, may be of the time before
+/// this host opened. The other master would then take itself for the last writer, and follow
+/// nobody.
+Result<> restore_term(const ocf::Call& call, const Settings& settings)
+{
+    const auto notes = read_host_notes(settings.resource);
+    if (!notes || !notes->term.is_last || !notes->term.record) {
+        return notes ? Result<>() : notes.error();
+    }
+    const TermStore store(settings);
+    const auto terms = store.read(call.deadline.within(tool_budget));
+    const auto again =
+        terms ? model::term_to_record_again(*notes->term.record, *terms) : std::nullopt;
+    if (!again) {
+        return terms ? Result<>() : terms.error();
+    }
+    log::warning(
+        cat("the cluster's configuration is of the time before move ",
+            again->move,
+            ": recording that move again; check that no change of yours is lost"));
+    update_agent_state(settings.resource, [](AgentState& state) {
+        state.writer_watch.surveyed.clear();
+        state.told_events.reset();
+    });
+    return store.record(*again, call.deadline.within(tool_budget));
+}
+
+void keep_term(const ocf::Call& call, const Settings& settings)
+{
+    const auto state = read_agent_state(settings.resource);
+    if (!call.environment.promotable || !state.order || state.order->configuration.empty() ||
+        state.order->configuration == state.compared_configuration) {
+        return;
+    }
+    if (const auto kept = restore_term(call, settings); !kept) {
+        log::info(cat("could not look for the record of this term: ", kept.error().message));
+        return;
+    }
+    update_agent_state(settings.resource, [&](AgentState& now) {
+        now.compared_configuration = state.order->configuration;
+    });
+}
 
 /// The writer replicates from the other master as soon as that one follows it cleanly. Not tried at
 /// every monitor: a host that is cut off costs the whole budget.
@@ -144,7 +189,8 @@ void do_writers_chores(
     db::Server& server,
     const model::HostFacts& self)
 {
-    // First: the record must know that commits go on alone before they do.
+    keep_term(call, settings);
+    // Before the rest: the record must know that commits go on alone before they do.
     survey_replicas(call, settings, server, self);
     keep_acknowledgement(call, settings, server, *self.facts);
     if (settings.events) {

@@ -237,6 +237,17 @@ TEST_F(PacemakerToolsTest, KnowsAnIdleControllerInAnyVersionsWords)
     EXPECT_EQ(calls().front(), "--status=M2");
 }
 
+TEST_F(PacemakerToolsTest, TellsOfQuorumOnlyWhatTheToolSays)
+{
+    install("crm_node", R"(cat "${0%/*}/state")");
+    remember("state", "1\n");
+    EXPECT_TRUE(tools().has_quorum(soon()).value_or(false));
+    remember("state", "0\n");
+    EXPECT_FALSE(tools().has_quorum(soon()).value_or(true));
+    remember("state", "\n");
+    EXPECT_FALSE(tools().has_quorum(soon()).has_value());
+}
+
 TEST_F(PacemakerToolsTest, WritesThePromotionScoreUnderItsTransientAttribute)
 {
     install("attrd_updater", "");

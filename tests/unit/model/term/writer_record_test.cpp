@@ -101,6 +101,23 @@ TEST(ARecordOfAWriter, FollowsDirectlyOnTheMoveBefore)
     EXPECT_FALSE(follows_directly(full(), after_somebody_else));
 }
 
+TEST(ARecordOfAWriter, IsWrittenAgainWhenTheConfigurationIsOfTheTimeBefore)
+{
+    auto own = full();
+    own.durability = Durability::lossless;
+    auto before = own;
+    before.move = own.move - 1;
+    before.writer = "M1";
+
+    const auto again = term_to_record_again(own, {{before}, {own}});
+    ASSERT_TRUE(again);
+    EXPECT_EQ(again->move, own.move);
+    EXPECT_EQ(again->durability, Durability::available) << "its doubts are unknown";
+    EXPECT_FALSE(term_to_record_again(own, {{before, own}}));
+    EXPECT_FALSE(term_to_record_again(before, {{own}})) << "a later term stays the last";
+    EXPECT_FALSE(term_to_record_again(own, {})) << "an operator has removed the records";
+}
+
 TEST(APlaceInALog, IsOrderedByFileNumberThenPosition)
 {
     const LogPlace early{"binlog.999999", 900};
