@@ -40,9 +40,7 @@ def make_room(scene, node):
 def the_writers_disk_is_full(scene):
     """No room is left for the writer's binary log: another one writes; with room again the host serves."""
     small_disk(scene, scene.other)
-    scene.control("move_role", "writer", scene.other)
-    scene.wait(f"writer={scene.other}")
-    scene.writes_go_on()
+    scene.move_to(scene.other)
     fill(scene, scene.other)
     scene.wait(f"writer={scene.writer_}", 60)
     scene.writes_go_on()

@@ -255,6 +255,8 @@ class Scene(LabCluster):
     def lasting_verdict_on(self, node):
         """The reason of a state is told a moment later."""
         verdict = self.verdict_on(node)
+        if verdict == "ONLINE" and node in (self.writer_, self.other) and self.attribute(node, "master-mysql") is None:
+            return None  # the state from before a quick restart: only the score is taken back at once
         waits = verdict == "AWAITING_RECOVERY"
         return verdict if not waits or (self.attribute(node, "mmm-reason-mysql") and not self.set_online_if_flapping(node)) else None
 

@@ -90,6 +90,7 @@ def a_restart_leaves_the_writers_memory_tables_alone(scene):
     scene.sql(scene.writer_, "CREATE TABLE app.sessions (id INT PRIMARY KEY) ENGINE=MEMORY")
     scene.sql(scene.writer_, "INSERT INTO app.sessions VALUES (1), (2), (3)")
     for node in (scene.other, "slave1"):
+        follows_on(scene, node)
         scene.wait_for("the rows", lambda node=node: scene.sql(node, "SELECT COUNT(*) FROM app.sessions") == "3")
         scene.kill(node)
         scene.wait_back(node)
