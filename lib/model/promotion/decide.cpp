@@ -35,6 +35,19 @@ bool may_learn_more(const PromotionInputs& inputs, const ClusterTransition& tran
            std::ranges::any_of(inputs.peers, is_about_to_apply);
 }
 
+/// The last writer had applied its relay log before it opened, so that a relay log which its server
+/// cannot open holds nothing that clients were told of. A writer whose term is not on record may
+/// have sent more; when every host answers, that writer has such transactions in its own log.
+HostFacts without_relay_log_of_last_writer(HostFacts host, const PromotionView& view)
+{
+    const auto answers = [&](const std::string& name) { return view.answer_of(name) != nullptr; };
+    if (host.facts && view.was_writer(host.name) && !view.is_cut_over() &&
+        (!view.rules.late || std::ranges::all_of(view.rules.hosts, answers))) {
+        host.unread = false;
+    }
+    return host;
+}
+
 } // namespace
 
 Decision plan_promotion(
@@ -49,7 +62,14 @@ Decision plan_promotion(
     if (auto open = open_host(self, peers)) {
         return Refusal{.reason = std::move(*open), .may_pass = true};
     }
-    const PromotionView view{self, peers, rules};
+    const PromotionView observed{self, peers, rules};
+    const auto candidate = without_relay_log_of_last_writer(self, observed);
+    std::vector<HostFacts> others;
+    others.reserve(peers.size());
+    for (const auto& peer : peers) {
+        others.push_back(without_relay_log_of_last_writer(peer, observed));
+    }
+    const PromotionView view{candidate, others, rules};
     return self.facts->uses_gtid ? plan_promotion_by_gtid(view) : plan_promotion_by_place(view);
 }
 

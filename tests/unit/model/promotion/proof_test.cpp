@@ -70,6 +70,17 @@ HostFacts silent(const std::string& name)
     return Host(name).silent("connection refused");
 }
 
+HostFacts with_lost_relay_log(const std::string& name, const std::string& source)
+{
+    return Host(name)
+        .has("0-1-100")
+        .with_semi_sync()
+        .follows(source)
+        .receiver_stopped()
+        .applier_stopped()
+        .lost_relay_log();
+}
+
 HostFacts s1(const std::string& state)
 {
     return Host("s1").has(state);
@@ -169,6 +180,21 @@ INSTANTIATE_TEST_SUITE_P(
                 "# the server of m2 cannot open its relay log, and forgets it\n"
                 "# m1 is 1 transactions ahead (0-2-101)\n"
                 "# m2 was the last writer and has all that it wrote\n"},
+        Scenario{
+            "TheRelayLogOfTheLastWriterDoesNotMatterWhenAllAnswer",
+            m2(),
+            {with_lost_relay_log("m1", "m2"), s1("0-1-100")},
+            lossless(),
+            opens},
+        Scenario{
+            "TheRelayLogOfTheLastWriterMattersWhileALaterWriterMayBeSilent",
+            with_lost_relay_log("m2", "m1"),
+            {silent("m1"), s1("0-1-100")},
+            with(lossless(), [](PromotionRules& rules) { rules.record->writer = "m2"; }),
+            "refuse: the relay log of m2 was not read to its end, so that it is unknown what it "
+            "holds (could not open it); if it is just long, raise the time-out of promote, of "
+            "which a third is for reading, or let it be applied there (START SLAVE SQL_THREAD); "
+            "RESET SLAVE ALL there gives it up\n"},
         Scenario{
             "ARelayLogThatNobodyCanReadMayHaveTheRestOfAnotherWriter",
             m2(),
