@@ -288,7 +288,7 @@ install -p -m 644 docs/*.md %{buildroot}%{_docdir}/%{name}/docs
 %{_unitdir}/mmm-health.service
 
 %changelog
-* Sat Dec 26 2026 mmm-ha contributors <mmm-ha@users.noreply.github.com> - 0.2.0-1
+* Mon Dec 28 2026 mmm-ha contributors <mmm-ha@users.noreply.github.com> - 0.2.0-1
 - CHANGELOG.md says what is new, and what to do after the upgrade.
 
 * Sat Nov 21 2026 mmm-ha contributors <mmm-ha@users.noreply.github.com> - 0.1.0-1

@@ -133,6 +133,7 @@ TEST(AnUpgradedHost, LetsItsLogExpireAtOnceIfItIsASlave)
     const auto letting = testing::Contains(HasSubstr("let the binary log expire"));
     auto host = ready_host("mariadb-11.8");
     host.settings.clear();
+    host.unit.clear();
     EXPECT_THAT(described(plan_of_host(host)), Not(letting));
     host.name = "slave1";
     EXPECT_THAT(described(plan_of_host(host)), letting);
