@@ -76,6 +76,8 @@ def a_replica_outside_acknowledges(scene):
         stranger.sql(f"CHANGE MASTER TO MASTER_HOST='{WRITER_IP}', MASTER_USER='mmm_replication', MASTER_LOG_FILE='{log}', "
                      f"MASTER_PASSWORD='{password(scene, 'mmm_replication')}', MASTER_LOG_POS={position}, "
                      f"{'MASTER_USE_GTID=no' if scene.is_mariadb else 'MASTER_SSL=1'}; START REPLICA IO_THREAD")
+        scene.wait_for(lambda: f"a third replica that acknowledges: {stranger.sql('SHOW REPLICA STATUS')}",
+                       lambda: acknowledging_replicas(scene) == 3, 20)
         began = time.monotonic()
         scene.why_says(f"a replica outside the cluster ({stranger.address()}) acknowledges")
         scene.note(f"told after {time.monotonic() - began:.0f} s")
