@@ -14,6 +14,10 @@ def reject_in_node(scene, node, *rules):
     scene.shell(node, f"printf '%s' 'table inet fault {{\n{chains}}}\n' | nft -f -")
 
 
+def drop_ring(scene, node):
+    reject_in_node(scene, node, ("output", f"{RING} drop"), ("input", f"{RING} drop"))
+
+
 def accept_in_node(scene, node):
     scene.shell(node, "nft delete table inet fault 2>/dev/null || true")
 
@@ -62,7 +66,7 @@ def a_cable_flaps(scene):
 @scenario(moves=1, longest=20)
 def cut_the_writers_ring(scene):
     """Only Corosync's packets of the writer's host are lost; clients and replicas still reach it. It is fenced first."""
-    reject_in_node(scene, scene.writer_, ("output", f"{RING} drop"), ("input", f"{RING} drop"))
+    drop_ring(scene, scene.writer_)
     scene.wait(f"writer={scene.other}")
     scene.writes_go_on()
     scene.wait_back(scene.writer_)

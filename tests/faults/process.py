@@ -76,7 +76,7 @@ def freeze_the_other_masters_server(scene):
 
 def frozen(scene, node):
     return "T" in scene.shell(node, f"for p in $(pgrep -x '{'|'.join(SERVERS)}'); do "
-                                    "sed -n 's/^State:.\\(.\\).*/\\1/p' /proc/$p/status; done")
+                                    "sed -n 's/^State:.\\(.\\).*/\\1/p' /proc/$p/status || ! [ -d /proc/$p ]; done")
 
 
 @scenario(moves=1, servers=BOTH, longest=15)

@@ -56,6 +56,19 @@ def the_hosts_do_not_reach_each_other(scene):
     network.two_hosts_do_not_reach_each_other(scene)
 
 
+def cut_the_writers_ring(scene):
+    """Only Corosync's packets of the writer's host are lost. The device reaches both hosts, and votes for the first: the other is fenced."""
+    if scene.writer_ != "M1":
+        network.cut_the_writers_ring(scene)
+        return
+    network.drop_ring(scene, scene.writer_)
+    scene.wait(f"node={scene.other}:fenced")
+    scene.writes_go_on()
+    network.accept_in_node(scene, scene.writer_)
+    scene.wait_back(scene.other)
+    scene.wait(f"writer={scene.writer_}")
+
+
 def power_off_all(scene):
     """Both hosts and the third vote lose their power under writes, and come back."""
     scene.power(ARBITER, "off")
@@ -69,7 +82,6 @@ def power_off_all(scene):
 SCENARIOS = (
     (network.cut_off_the_writer, {"moves": 1, "longest": 20}),
     (network.cut_off_the_other_master, {"longest": 15}),
-    (network.cut_the_writers_ring, {"moves": 1, "longest": 20}),
     (the_hosts_do_not_reach_each_other, {"moves": range(0, 3), "longest": 40, "timeouts": True}),
     (cut_off_the_arbiter, {"longest": 3}),
     (host.power_off_the_writers_host, {"moves": 1, "longest": 20}),
@@ -78,7 +90,12 @@ SCENARIOS = (
     (power_off_arbiter_and_other_master, {"longest": 120}),
     (power_off_all, {"moves": range(0, 2), "longest": 120}),
 )
+# A voter is on the ring, and loses the writer's host as the other master does. A device has a connection of its own.
+RING_CUTS = {
+    "device": (cut_the_writers_ring, {"moves": range(0, 2), "longest": 20}),
+    "voter": (network.cut_the_writers_ring, {"moves": 1, "longest": 20}),
+}
 
 for prefix, vote in KINDS.items():
-    for act, rules in SCENARIOS:
+    for act, rules in (*SCENARIOS, RING_CUTS[vote]):
         enter_again(act, prefix, __name__, lab=("--nodes", "M1,M2", "--third-vote", vote, *AVAILABLE), **rules)
