@@ -167,7 +167,9 @@ def judge(scene, scenario, run, before):
     run.broken += invariants.check_left_behind(before, after)
     run.broken += invariants.check_conduct(before, after, scenario, verdict.interruption)
     spans = scene.watch.spans()
-    seen = None if scenario.two_by_hand else (watched.tenures(spans, WRITER_IP), watched.openings(spans))
+    node_of = {scene.sql(node, "SELECT @@server_id"): node for node in scene.nodes}
+    acknowledged = [(node_of[server], moment) for server, moment in scene.run.acknowledged_by() if server in node_of]
+    seen = None if scenario.two_by_hand else (watched.tenures(spans, WRITER_IP), watched.openings(spans, acknowledged))
     run.broken += invariants.check_history(moves, differing, (scene.writer_, writer), seen)
 
 

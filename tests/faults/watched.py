@@ -106,10 +106,10 @@ def tenures(spans, address):
     return turns(reachable(spans, address))
 
 
-def openings(spans):
+def openings(spans, acknowledged=()):
     """Whose server accepted writes, in order, be it without the address: who is deposed right after its promotion
-    never had that."""
-    return turns(writable(spans))
+    never had that. acknowledged: (node, moment) of the client's writes, which show a term that fell between two samples."""
+    return turns([*writable(spans), *({"node": node, "since": moment} for node, moment in acknowledged)])
 
 
 def turns(spans):

@@ -54,6 +54,11 @@ class TwoAtOnce(unittest.TestCase):
         self.assertEqual(watched.tenures(spans, "192.168.0.70"), ["M1", "M2", "M1"])
         self.assertEqual(watched.openings([server("M1", 0, 3), server("M2", 3, 4)]), ["M1", "M2"])
 
+    def test_an_acknowledgement_shows_a_writer_that_no_sample_has(self):
+        spans = [server("M1", 0, 3), server("M1", 4, 9)]
+        self.assertEqual(watched.openings(spans), ["M1"])
+        self.assertEqual(watched.openings(spans, [("M1", 2), ("M2", 3.5), ("M1", 5)]), ["M1", "M2", "M1"])
+
     def test_one_answer_to_a_question_is_right_and_two_are_not(self):
         self.assertEqual(watched.two_answers([answers("a"), answers("b")]), [])
         self.assertEqual(watched.two_answers([answers("a", "b")]), [("192.168.0.70", ("a", "b"))])

@@ -45,13 +45,19 @@ class Writes:
                                           "--timeout", str(patience_ms), *(["--to", to] if to else [])],
                                          stdin=subprocess.DEVNULL, stdout=subprocess.DEVNULL, env=environment(name))
 
-    def acknowledged(self):
-        """The times, in seconds, at which writes were acknowledged."""
+    def _acknowledgements(self):
         if not os.path.exists(self.log):
             return []
         with open(self.log, encoding="utf-8") as file:
-            return sorted(int(line.split()[3]) / 1e6 for line in file
-                          if line.startswith("ack ") and line.endswith("\n"))
+            return [line.split() for line in file if line.startswith("ack ") and line.endswith("\n")]
+
+    def acknowledged(self):
+        """The times, in seconds, at which writes were acknowledged."""
+        return sorted(int(words[3]) / 1e6 for words in self._acknowledgements())
+
+    def acknowledged_by(self):
+        """(server id, seconds of the monotonic clock) of each acknowledged write."""
+        return [(words[4], int(words[2]) / 1e6) for words in self._acknowledgements()]
 
     def interruption(self, since, until=float("inf")):
         """The longest time in milliseconds between two acknowledged writes of a span of time. The

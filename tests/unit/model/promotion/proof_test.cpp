@@ -187,6 +187,15 @@ INSTANTIATE_TEST_SUITE_P(
             lossless(),
             opens},
         Scenario{
+            "TheLastWriterOpensDespiteItsRelayLogWhenAllAnswer",
+            with_lost_relay_log("m2", "m1"),
+            {Host("m1").has("0-1-100").follows("m2"), s1("0-1-100")},
+            with(lossless(), [](PromotionRules& rules) { rules.record->writer = "m2"; }),
+            "stop replication\n"
+            "forget the source\n" +
+                std::string(opens) +
+                "# the server of m2 cannot open its relay log, and forgets it\n"},
+        Scenario{
             "TheRelayLogOfTheLastWriterMattersWhileALaterWriterMayBeSilent",
             with_lost_relay_log("m2", "m1"),
             {silent("m1"), s1("0-1-100")},
