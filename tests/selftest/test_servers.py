@@ -93,6 +93,10 @@ class Positions(unittest.TestCase):
         cursor = Cursor({"mode": "ON", "executed": "a:1-2,\nb:3"})
         self.assertEqual(servers.kind("mysql-9.7").position(cursor), "a:1-2,b:3")
 
+    def test_replicas_wait_for_no_domain_that_their_source_has_left_out(self):
+        cursor = Cursor({"logged": "0-1-9,4294967293-2-1"}, {"position": "0-1-9,4294967292-3-7,4294967293-2-1"})
+        self.assertEqual(servers.kind("mariadb-10.11").position_for_replicas(cursor), "0-1-9,4294967293-2-1")
+
     def test_without_gtids_the_end_of_the_binlog_counts(self):
         cursor = Cursor({"mode": "OFF", "executed": ""}, {"File": "binlog.000002", "Position": 120})
         self.assertEqual(servers.kind("mysql-5.6").position(cursor), "binlog.000002:120")

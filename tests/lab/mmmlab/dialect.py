@@ -133,6 +133,10 @@ class Dialect:
         """What the server holds, as one line: GTIDs, or the end of its binlog as FILE:POSITION."""
         raise NotImplementedError
 
+    def position_for_replicas(self, cursor):
+        """What of its position the server can hand on."""
+        return self.position(cursor)
+
     def wait_for(self, cursor, position, seconds):
         """Wait until the server has executed a position; False on time-out. Coordinates mean
         something only to a replica of the server that they are of."""

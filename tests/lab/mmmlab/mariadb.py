@@ -37,6 +37,12 @@ class MariaDB(Dialect):
         cursor.execute("SELECT @@global.gtid_current_pos AS position")
         return cursor.fetchone()["position"]
 
+    def position_for_replicas(self, cursor):
+        """A master that has caught up from a slave has left out what the slave wrote itself: that domain is in no log of the master."""
+        cursor.execute("SELECT @@global.gtid_binlog_pos AS logged")
+        domains = {gtid.partition("-")[0] for gtid in cursor.fetchone()["logged"].split(",")}
+        return ",".join(gtid for gtid in self.position(cursor).split(",") if gtid.partition("-")[0] in domains)
+
     def wait_for(self, cursor, position, seconds):
         cursor.execute("SELECT MASTER_GTID_WAIT(%s, %s) AS waited", (position, seconds))
         return cursor.fetchone()["waited"] == 0

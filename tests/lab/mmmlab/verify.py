@@ -19,7 +19,7 @@ def _catch_up(lab, world, names, within):
     if world.only_writable is None:
         return []
     with database.node_cursor(Node(lab, world.only_writable)) as cursor:
-        position = servers.of(lab.topology, world.only_writable).position(cursor)
+        position = servers.of(lab.topology, world.only_writable).position_for_replicas(cursor)
     deadline = Deadline(within)
     behind = []
     for name in names:
@@ -27,7 +27,7 @@ def _catch_up(lab, world, names, within):
         comparable = source == world.only_writable or coordinates(position) is None
         if name == world.only_writable or source is None or not position or not comparable:
             continue
-        with database.node_cursor(Node(lab, name), within + 5) as cursor:
+        with database.node_cursor(Node(lab, name), deadline.seconds + 5) as cursor:
             if not servers.of(lab.topology, name).wait_for(cursor, position, deadline.left()):
                 behind.append(name)
     return behind
