@@ -346,6 +346,7 @@ class ByXtrabackup(Archiving):
         self.insert()
         self.writer.sql("FLUSH BINARY LOGS")
         rows, position = self.insert(), self.position(self.writer)
+        self.writer.sql("FLUSH LOCAL ENGINE LOGS")  # as the tool does: else the last commit needs the binary log to be recovered
         self.writer.kill()
         incoming = run_step(self.replica, "places").split("\n")[0]
         os.makedirs(os.path.dirname(incoming))

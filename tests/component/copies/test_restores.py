@@ -119,7 +119,7 @@ class AHistory(TwoServers):
 
     def test_names_a_hole_in_logs_that_were_kept_by_hand(self):
         logs = self.new_folder(like=self.logs)
-        files = sorted(glob.glob(os.path.join(logs, "*")))
+        files = sorted(glob.glob(os.path.join(logs, "*[0-9]")))  # MariaDB 11 has an index beside each file
         os.unlink(files[-2])
         self.assertRegex(self.refused(self.store, logs=logs), f"^before {files[-1]}: transactions are missing")
         os.unlink(files[-1])
@@ -151,6 +151,7 @@ class OfMysql80(AHistory):
 @in_the_long_run
 class OfMariadb105(OfMariadb):
     kind = "mariadb-10.5"
+    settings = {"slave_parallel_threads": 0}  # docs/known-faults.md, "mixed engines on 10.5"
 
 
 @in_the_long_run
