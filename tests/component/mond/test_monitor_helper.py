@@ -4,7 +4,9 @@
 import os
 import signal
 import subprocess
+import unittest
 
+from support import stage
 from support.mond_host import MondTest, children_of, name_of, status_of
 from support.mysql_host import AGENT, DEGRADED, GENERIC, LIMIT, die_with_parent, wait_until
 from support.waiting import patient
@@ -61,6 +63,7 @@ class TheMonitorHelper(MondTest):
         outcome = self.monitor(self.host, GENERIC, "the server does not answer", check_timeout=60)
         self.assertLess(outcome.seconds, patient(10))
 
+    @unittest.skipIf(stage.SANITIZED, f"{stage.SANITIZED}: they hold freed memory back")
     def test_does_not_grow(self):
         def memory():
             return status_of(self.helper(), "RssAnon")
