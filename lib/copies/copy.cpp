@@ -15,6 +15,7 @@
 #include "lib/copies/secret_options.h"
 #include "lib/copies/steps.h"
 
+#include <chrono>
 #include <filesystem>
 
 namespace mmm::copies {
@@ -25,6 +26,21 @@ using model::CopyWay;
 
 constexpr auto tar = "/usr/bin/tar";
 constexpr std::string_view own_info = "mmm_binlog_info";
+
+/// mariadb-backup of 10.5 refuses --slave-info for a server with parallel appliers that has never
+/// replicated anything, such as the first writer. Such a server has no place in a source to note.
+Result<bool> can_note_its_source(const LocalServer& server, CopyWay way)
+{
+    if (way != CopyWay::mariadb_backup) {
+        return true;
+    }
+    constexpr std::chrono::seconds answer_limit{30};
+    auto connection = server.connect(Deadline::after(answer_limit));
+    const auto rows = !connection ? connection.error()
+                                  : connection->query("SELECT @@global.gtid_slave_pos <> '' OR "
+                                                      "@@global.slave_parallel_threads = 0 AS can");
+    return rows ? Result<bool>(rows->text(0, "can") == "1") : rows.error();
+}
 
 /// The tools log in by the socket, and read from the option file where the server's files are.
 Result<> take_by_tool(
@@ -43,14 +59,20 @@ Result<> take_by_tool(
     if (!options) {
         return options.error();
     }
+    const auto notes_source = can_note_its_source(server, way);
+    if (!notes_source) {
+        return notes_source.error();
+    }
     std::vector<std::string> argv{
         tool->backup,
         cat("--defaults-file=", child_options),
         "--backup",
         cat("--stream=", tool->format),
-        "--slave-info",
         cat("--datadir=", server.datadir),
         cat("--socket=", server.socket)};
+    if (*notes_source) {
+        argv.emplace_back("--slave-info");
+    }
     if (!wishes.after_lsn.empty()) {
         argv.push_back(cat("--incremental-lsn=", wishes.after_lsn));
     }
