@@ -171,6 +171,9 @@ private:
                 silence = Deadline::after(between_progress_lines);
                 cluster_.tell_progress(cat("waiting while writes go on: ", *behind));
             }
+            if (!situation->catch_up) { // else the look itself has waited
+                cluster_.pause(limits_.poll);
+            }
         }
     }
 
@@ -194,7 +197,7 @@ private:
     std::variant<Reply, MovePlan> decide(const std::string& role, const std::string& host)
     {
         const auto deadline = Deadline::after(limits_.quiet);
-        for (;;) {
+        for (bool has_told = false;;) {
             auto look = look_at_cluster(cluster_, name_, limits_);
             if (!look) {
                 return blind_reply(look.error());
@@ -203,21 +206,27 @@ private:
             auto decision = model::plan_move(
                 look_.cluster.status, look_.roles, role, host, manner_ == MoveManner::forced);
             if (auto* sentence = std::get_if<std::string>(&decision)) {
-                return Reply{std::move(*sentence)};
-            }
-            if (is_quiet()) {
+                const bool may_pass =
+                    manner_ != MoveManner::forced &&
+                    model::lacks_only_its_score(look_.cluster.status, look_.roles, role, host);
+                if (!may_pass || deadline.passed()) {
+                    return Reply{std::move(*sentence)};
+                }
+                if (!std::exchange(has_told, true)) {
+                    cluster_.tell_progress(cat("waiting for the promotion score of ", host));
+                }
+            } else if (is_quiet()) {
                 return std::get<MovePlan>(std::move(decision));
-            }
-            if (cluster_.interrupted() != 0) {
-                return Reply{"ERROR: Interrupted. Nothing was changed.", exit_status(cluster_)};
-            }
-            if (deadline.passed()) {
+            } else if (deadline.passed()) {
                 return Reply{
                     cat("ERROR: Can't move role '",
                         role,
                         "' to host '",
                         host,
                         "': the cluster is busy with other changes. Please, wait some time.")};
+            }
+            if (cluster_.interrupted() != 0) {
+                return Reply{"ERROR: Interrupted. Nothing was changed.", exit_status(cluster_)};
             }
             cluster_.pause(limits_.poll);
         }

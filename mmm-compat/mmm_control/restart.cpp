@@ -7,6 +7,7 @@
 #include "lib/base/text.h"
 #include "lib/model/control/explanation.h"
 #include "lib/model/control/restart_plan.h"
+#include "lib/model/control/transfer_findings.h"
 #include "mmm-compat/mmm_control/move_role.h"
 #include "mmm-compat/mmm_control/watch.h"
 
@@ -50,6 +51,7 @@ public:
         if (!is_of_all() && look_.roles.find_host(command_.arguments.front()) == nullptr) {
             return Reply{cat("ERROR: Unknown host name '", command_.arguments.front(), "'!")};
         }
+        wait_for_end_of_transfer();
         choose_hosts();
         if (const auto possible = check_all(); !possible) {
             return failure(cat(possible.error().message, ". Nothing was changed"));
@@ -93,6 +95,22 @@ private:
         }
         look_ = std::move(*look);
         return {};
+    }
+
+    /// mmm_clone says OK before the old data is gone, and a runbook goes on at once. A transfer
+    /// that outlasts the wait is an obstacle like any other.
+    void wait_for_end_of_transfer()
+    {
+        if (!model::is_transfer_ending(look_.cluster.status)) {
+            return;
+        }
+        cluster_.tell_progress("waiting: the last transfer of data still tidies up");
+        auto limits = limits_;
+        limits.move = limits_.restart;
+        static_cast<void>(watch(cluster_, limits, [&]() -> std::string {
+            const bool is_over = refresh() && !model::is_transfer_ending(look_.cluster.status);
+            return is_over ? "" : "the end of the transfer";
+        }));
     }
 
     void choose_hosts()

@@ -75,8 +75,6 @@ class OnMariadb(TwoSites):
         first.wait_until_whole()
         second.wait_until_standby_of(first.writer_ip)
         second.run_on("N1", "mmm_clone", "N2", within=300)
-        # docs/known-faults.md, "the end of a clone"
-        second.wait_for("the transfer's resources to go", lambda: "mmm-clone" not in second.run_on("N1", "crm_mon", "-1", "-r"), 60)
         self.assertEqual(second.run_on("N1", "mmm_control", "restart", "N3", within=300).strip(), "OK: Restarted N3.")
         run.stop()
         second.wait_until_standby_of(first.writer_ip)

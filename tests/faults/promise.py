@@ -206,7 +206,6 @@ def a_second_channel(scene):
         if scene.is_mariadb:  # the ring brings the feed back, which stops the applier until the agent's next look
             scene.wait_for("the agent to see the feed", lambda: scene.sql(scene.other, "SELECT @@gtid_ignore_duplicates") == "1")
             scene.assert_replicates(scene.other, scene.writer_)
-            scene.wait_for("the score to be back", lambda: not (scene.attribute(scene.other, "master-mysql") or "-").startswith("-"))
         scene.move_to(scene.other)
         scene.wait(f"replicates=slave1:{scene.other}")
         feed(2)

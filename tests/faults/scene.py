@@ -107,10 +107,10 @@ class Scene(LabCluster):
         self.lab("disk", node, word)
 
     def move_to(self, node):
-        """A candidate that is too far behind is asked for again, as the refusal says."""
+        """A candidate that is too far behind, or does not replicate, is asked for again, as the refusal says."""
         def answer():
             told = self.control("move_role", "writer", node)
-            return None if "clients would wait for about" in told else told
+            return None if "clients would wait for about" in told or "does not catch up. Nothing" in told else told
         told = self.wait_for(f"{node} to come near the writer", answer, 120)
         if not told.startswith("OK: "):
             raise LabError(f"move_role writer {node}: {told.strip()}")

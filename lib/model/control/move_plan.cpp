@@ -3,6 +3,7 @@
 #include "lib/model/control/move_plan.h"
 
 #include "lib/base/cat.h"
+#include "lib/model/host/promotion_score.h"
 
 #include <algorithm>
 #include <optional>
@@ -84,7 +85,9 @@ const Ban* find_ban(const ClusterStatus& status, const MmmView& roles, std::stri
 std::optional<std::string> refuse_writer(
     const ClusterStatus& status, const MmmView& roles, const ClusterRole& role, const Host& host)
 {
-    const auto because = host.reason.empty() ? std::string{} : cat(" (", host.reason, ")");
+    const auto because = host.reason.empty()
+                             ? cat(", and it names no cause. Next: mmm_control why ", host.name)
+                             : cat(" (", host.reason, ")");
     if (host.promoted) {
         return cannot_move(
             role.name,
@@ -327,6 +330,18 @@ MoveDecision plan_move(
     }
     return wanted->exclusive || forced ? plan_exclusive(status, roles, *wanted, *target, forced)
                                        : plan_balanced(status, *wanted, host);
+}
+
+bool lacks_only_its_score(
+    const ClusterStatus& status, MmmView roles, std::string_view role, std::string_view host)
+{
+    const auto target = std::ranges::find(roles.hosts, host, &Host::name);
+    if (target == roles.hosts.end() || !target->reason.empty() ||
+        target->promotion_score.value_or(0) > 0) {
+        return false;
+    }
+    target->promotion_score = score::following;
+    return std::holds_alternative<MovePlan>(plan_move(status, roles, role, host));
 }
 
 MoveProgress judge_move(

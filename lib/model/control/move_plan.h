@@ -50,6 +50,11 @@ MoveDecision plan_move(
     std::string_view host,
     bool forced = false);
 
+/// Nothing but the host's promotion score speaks against the move, and the host names no cause. The
+/// score of a host that was just put right is back only with its next monitor.
+bool lacks_only_its_score(
+    const ClusterStatus& status, MmmView roles, std::string_view role, std::string_view host);
+
 struct MoveProgress {
     enum class State { waiting, reached, failed };
 

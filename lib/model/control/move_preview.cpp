@@ -180,6 +180,12 @@ Followers find_followers(const MoveSituation& situation)
 std::optional<std::string> reason_to_wait(const MoveSituation& situation)
 {
     const auto& seen = situation.catch_up;
+    const auto& facts = situation.candidate.facts;
+    // Until trap_period is over such a host is ONLINE, and nobody knows how long clients would
+    // wait.
+    if (!situation.catch_up_error.empty() && facts && facts->link && !facts->link->running()) {
+        return cat(situation.candidate.name, " does not replicate, and so does not catch up");
+    }
     return !seen || is_near_enough_to_move(*seen)
                ? std::nullopt
                : std::optional(describe(situation.candidate.name, *seen));

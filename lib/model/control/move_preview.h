@@ -42,7 +42,8 @@ Decision preview_promotion(const MoveSituation& situation);
 /// them.
 std::vector<std::string> find_objections(const MoveSituation& situation);
 
-/// Why the writer stays untouched for now: the candidate is too far behind, and may catch up.
+/// Why the writer stays untouched for now: the candidate is too far behind, or is behind and does
+/// not replicate, and may catch up.
 std::optional<std::string> reason_to_wait(const MoveSituation& situation);
 
 /// The one of these objections that no wait ends: with durability=lossless no host is known to

@@ -89,6 +89,14 @@ std::vector<std::string> hosts_in_transfer(const ClusterStatus& status)
     return hosts;
 }
 
+bool is_transfer_ending(const ClusterStatus& status)
+{
+    return std::ranges::any_of(status.nodes, [&](const ClusterNode& node) {
+        const auto state = told_by(node);
+        return node.online && has_transfer_resource(status, node.name) && state && state->ended();
+    });
+}
+
 std::vector<Finding> explain_transfers(const ClusterStatus& status)
 {
     std::vector<Finding> findings;

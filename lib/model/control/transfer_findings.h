@@ -15,7 +15,10 @@ namespace mmm::model {
 /// such a host tells is in its attribute transfer_attribute(), if somebody has read it.
 std::vector<std::string> hosts_in_transfer(const ClusterStatus& status);
 
-/// One for each of these hosts.
+/// A transfer has told its end, and still removes the old data or its own resources.
+bool is_transfer_ending(const ClusterStatus& status);
+
+/// One for each host in a transfer.
 std::vector<Finding> explain_transfers(const ClusterStatus& status);
 
 } // namespace mmm::model

@@ -126,6 +126,48 @@ TEST(MoveRole, TouchesNothingWhenRefused)
     EXPECT_THAT(cluster.calls, IsEmpty());
 }
 
+TEST(MoveRole, WaitsForTheScoreOfAHostThatWasJustPutRight)
+{
+    AFakeCluster cluster;
+    cluster.now.scored("M2", -1000000);
+    cluster.on_pause = [&](int pause) {
+        if (pause == 2) {
+            cluster.now.scored("M2", 500);
+        }
+        follow_in_three_steps(cluster, pause - 2);
+    };
+
+    EXPECT_EQ(run(cluster).output, moved);
+    EXPECT_THAT(cluster.said, ElementsAre("waiting for the promotion score of M2"));
+}
+
+TEST(MoveRole, GivesUpOnAScoreThatDoesNotCome)
+{
+    AFakeCluster cluster;
+    cluster.now.scored("M2", -1000000);
+    SomeFakeServers servers;
+    auto limits = patience(milliseconds(60000));
+    limits.quiet = milliseconds(0);
+
+    EXPECT_THAT(
+        run(cluster, servers, "move_role writer M2", limits).output,
+        ::testing::EndsWith("Next: mmm_control why M2."));
+    EXPECT_THAT(cluster.calls, IsEmpty());
+}
+
+TEST(MoveRole, DoesNotWaitForAScoreWhenSomethingElseIsAgainstTheMove)
+{
+    AFakeCluster with_cause;
+    with_cause.now.node("M2").attributes["mmm-reason-mysql"] = "has transactions the writer lacks";
+    AFakeCluster in_maintenance;
+    in_maintenance.now.node("M2").maintenance = true;
+    for (auto* cluster : {&with_cause, &in_maintenance}) {
+        cluster->now.scored("M2", -1000000);
+        EXPECT_THAT(run(*cluster).output, ::testing::StartsWith("ERROR: Can't move role"));
+        EXPECT_EQ(cluster->pauses, 0);
+    }
+}
+
 TEST(MoveRole, AsksTheCoordinatorWhetherTheClusterIsQuiet)
 {
     AFakeCluster cluster;
@@ -426,17 +468,31 @@ TEST(MoveRole, LeavesTheWriterUntouchedWhenTheCandidateStaysBehind)
     EXPECT_THAT(cluster.calls, IsEmpty());
 }
 
-TEST(MoveRole, SaysWhenTheCandidatesPaceIsUnknown)
+TEST(MoveRole, LeavesTheWriterUntouchedWhileTheCandidateDoesNotReplicate)
 {
     AFakeCluster cluster;
     SomeFakeServers servers;
     servers.situation.now.catch_up_error = "it does not replicate";
+    servers.situation.now.candidate.facts->link->receiver = model::Receiver::stopped;
+
+    const auto reply = run(cluster, servers, "move_role writer M2", patience(milliseconds(0)));
+
+    EXPECT_THAT(
+        reply.output,
+        ::testing::HasSubstr("M2 does not replicate, and so does not catch up. Nothing was"));
+    EXPECT_THAT(cluster.calls, IsEmpty());
+}
+
+TEST(MoveRole, SaysWhenTheCandidatesPaceIsUnknown)
+{
+    AFakeCluster cluster;
+    SomeFakeServers servers;
+    servers.situation.now.catch_up_error = "no answer";
     cluster.on_add = [&] { cluster.now.writer_on("M2").scored("M2", 2000); };
 
     const auto reply = run(cluster, servers, "move_role writer M2", patience(milliseconds(60000)));
 
-    EXPECT_EQ(
-        reply.error, "how long M2 needs to catch up could not be measured: it does not replicate");
+    EXPECT_EQ(reply.error, "how long M2 needs to catch up could not be measured: no answer");
 }
 
 TEST(MoveRole, WarnsInOneLineWhenTheServersCannotBeAsked)

@@ -1,6 +1,7 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "lib/model/control/restart_plan.h"
+#include "lib/model/copies/transfer_state.h"
 #include "mmm-compat/mmm_control/commands.h"
 #include "tests/unit/mmm_control/a_fake_cluster.h"
 #include "tests/unit/mmm_control/some_fake_servers.h"
@@ -53,7 +54,7 @@ protected:
     std::string run(const std::string& words)
     {
         Limits limits;
-        limits.restart = std::chrono::milliseconds(20);
+        limits.restart = patience;
         return run_command(
                    parse_command_line({words}), {.cluster = cluster, .servers = servers}, limits)
             .output;
@@ -63,6 +64,20 @@ protected:
     {
         cluster.now.view.configuration.permanent_attributes[host]["mmm-restart-mysql"] =
             cat(phase, "-", cluster.wall_clock_ms() / 1000 - age);
+    }
+
+    /// To slave1, until the second pause.
+    void transfer(model::TransferPhase phase)
+    {
+        cluster.now.add_instance("mmm-clone-slave1-to", std::nullopt, "", "slave1");
+        cluster.now.instance("mmm-clone-slave1-to").agent = "ocf:mmm:transfer";
+        cluster.now.node("slave1").attributes[model::transfer_attribute("slave1")] =
+            model::TransferState{.transfer = "1", .phase = phase, .from = "M2"}.to_text();
+        cluster.on_pause = [this](int pause) {
+            if (pause == 2) {
+                cluster.now.view.status.instances.pop_back();
+            }
+        };
     }
 
     model::NameValues& parameters()
@@ -78,6 +93,7 @@ protected:
     SomeFakeServers servers;
     std::map<std::string, model::ResourceInstance*> instances;
     std::vector<std::string> stopped;
+    std::chrono::milliseconds patience{20};
     std::string state_after_stop = "HARD_OFFLINE";
     std::string state_after_start = "ONLINE";
 };
@@ -90,6 +106,20 @@ TEST_F(ARestart, OfAllTakesTheWriterLastAndMovesItOnce)
             cluster.calls, [](const auto& call) { return call.starts_with("add "); }),
         1);
     EXPECT_THAT(run("why"), Not(HasSubstr("restart")));
+}
+
+TEST_F(ARestart, WaitsForATransferThatHasToldItsEnd)
+{
+    patience = std::chrono::seconds(10);
+    transfer(model::TransferPhase::done);
+    EXPECT_EQ(run("restart M2"), "OK: Restarted M2.");
+}
+
+TEST_F(ARestart, DoesNotWaitForATransferThatIsUnderWay)
+{
+    transfer(model::TransferPhase::copying);
+    EXPECT_THAT(run("restart M2"), HasSubstr("data is transferred on slave1"));
+    EXPECT_EQ(cluster.pauses, 0);
 }
 
 TEST_F(ARestart, StartsNoServerBeforeItsStopIsReported)

@@ -186,7 +186,8 @@ TEST(AMove, IsRefusedWithoutAPromotionScore)
     cluster.without("M2", "master-mysql");
     EXPECT_EQ(
         answer(cluster, "writer", "M2"),
-        "ERROR: Can't move role 'writer' to host 'M2': it has no promotion score.");
+        "ERROR: Can't move role 'writer' to host 'M2': it has no promotion score, and it names no "
+        "cause. Next: mmm_control why M2.");
 
     cluster.node("M2").attributes["mmm-reason-mysql"] = "has transactions the writer lacks";
     EXPECT_EQ(
@@ -199,10 +200,12 @@ TEST(AMove, IsRefusedWithAPromotionScoreThatForbidsIt)
 {
     EXPECT_EQ(
         answer(ACluster().scored("M2", -1000000), "writer", "M2"),
-        "ERROR: Can't move role 'writer' to host 'M2': its promotion score is -1000000.");
+        "ERROR: Can't move role 'writer' to host 'M2': its promotion score is -1000000, and it "
+        "names no cause. Next: mmm_control why M2.");
     EXPECT_EQ(
         answer(ACluster().scored("M2", 0), "writer", "M2"),
-        "ERROR: Can't move role 'writer' to host 'M2': its promotion score is 0.");
+        "ERROR: Can't move role 'writer' to host 'M2': its promotion score is 0, and it names no "
+        "cause. Next: mmm_control why M2.");
 }
 
 TEST(AMove, IsRefusedWhereAConstraintForbidsPromotion)
