@@ -3,10 +3,12 @@
 #include "mmm-compat/mmm_control/move_role.h"
 
 #include "lib/base/cat.h"
+#include "lib/base/text.h"
 #include "lib/model/control/move_preview.h"
 #include "lib/model/host/attribute_names.h"
 #include "mmm-compat/mmm_control/watch.h"
 
+#include <algorithm>
 #include <optional>
 #include <utility>
 #include <variant>
@@ -203,6 +205,7 @@ private:
                 return blind_reply(look.error());
             }
             look_ = std::move(*look);
+            heed_withdrawn_score(host);
             auto decision = model::plan_move(
                 look_.cluster.status, look_.roles, role, host, manner_ == MoveManner::forced);
             if (auto* sentence = std::get_if<std::string>(&decision)) {
@@ -229,6 +232,22 @@ private:
                 return Reply{"ERROR: Interrupted. Nothing was changed.", exit_status(cluster_)};
             }
             cluster_.pause(limits_.poll);
+        }
+    }
+
+    /// A score reaches the status a second after the attribute daemons. A withdrawal that arrived
+    /// during the move would send the writer back and forth.
+    void heed_withdrawn_score(const std::string& name)
+    {
+        const auto host = std::ranges::find(look_.roles.hosts, name, &model::Host::name);
+        if (host == look_.roles.hosts.end() || host->promotion_score.value_or(0) <= 0) {
+            return;
+        }
+        const auto scores = cluster_.read_private_attribute(
+            cat("master-", look_.roles.database), Deadline::after(limits_.read));
+        if (const auto score = parse_number<int>(model::value_of(scores, name));
+            score && *score <= 0) {
+            host->promotion_score = *score;
         }
     }
 

@@ -46,6 +46,11 @@ public:
         return scores;
     }
 
+    model::NameValues read_private_attribute(const std::string& name, Deadline) override
+    {
+        return at_attribute_daemon[name];
+    }
+
     Result<>
     add_constraint(const model::MovePlan& plan, std::chrono::seconds lifetime, Deadline) override
     {
@@ -160,7 +165,8 @@ public:
     std::vector<std::string> calls;
     std::vector<std::string> said;
     std::vector<std::string> logged;
-    std::map<std::string, std::string> attributes; ///< private ones, by "name host"
+    std::map<std::string, std::string> attributes;                ///< private ones, by "name host"
+    std::map<std::string, model::NameValues> at_attribute_daemon; ///< by name, then by host
     std::optional<Error> attribute_error;
     std::function<void()> on_clean_up;
     std::chrono::milliseconds time_for_clean_up{};

@@ -141,6 +141,22 @@ TEST(MoveRole, WaitsForTheScoreOfAHostThatWasJustPutRight)
     EXPECT_THAT(cluster.said, ElementsAre("waiting for the promotion score of M2"));
 }
 
+TEST(MoveRole, WaitsForAScoreWhoseWithdrawalIsNotInTheStatusYet)
+{
+    AFakeCluster cluster;
+    cluster.at_attribute_daemon["master-mysql"]["M2"] = "-1000000";
+    cluster.on_pause = [&](int pause) {
+        if (pause == 2) {
+            EXPECT_THAT(cluster.calls, IsEmpty());
+            cluster.at_attribute_daemon["master-mysql"]["M2"] = "500";
+        }
+        follow_in_three_steps(cluster, pause - 2);
+    };
+
+    EXPECT_EQ(run(cluster).output, moved);
+    EXPECT_THAT(cluster.said, ElementsAre("waiting for the promotion score of M2"));
+}
+
 TEST(MoveRole, GivesUpOnAScoreThatDoesNotCome)
 {
     AFakeCluster cluster;
