@@ -247,7 +247,8 @@ class Moving(MmmControlTest):
     def test_moves_the_writer_and_leaves_no_constraint(self):
         self.moves_to(swapped(captured("healthy.crm_mon.xml")))
         self.check("move_role writer M1", MOVED, 0, self.unasked)
-        self.assertRegex(self.calls("attrd_updater")[0], r"^attrd_updater --name=mmm-request-mysql --update=\S+ by "
+        self.assertEqual(self.calls("attrd_updater")[0], "attrd_updater --name=master-mysql --query --all")
+        self.assertRegex(self.calls("attrd_updater")[1], r"^attrd_updater --name=mmm-request-mysql --update=\S+ by "
                          r"mmm_control on \S+ at \d{13} --private --node=M1$")
         self.assertEqual(self.calls("crm_resource"), [
             "crm_resource --move --resource=mysql-clone --node=M1 --lifetime=PT120S --promoted",

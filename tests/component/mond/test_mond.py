@@ -36,7 +36,7 @@ class AServerThatDies(MondTest):
             self.do(self.host, "stop")
             self.assertEqual(len(self.reports()), 1)
         print("reported after", " ".join(f"{one:.0f}" for one in taken), "ms")
-        self.assertLess(statistics.median(taken), 50)
+        self.assertLess(statistics.median(taken), patient(50))
 
     def test_as_the_writer_gives_its_role_up_and_is_reported_when_nobody_takes_that(self):
         self.host.parameters.update(masters="m1 m2")
