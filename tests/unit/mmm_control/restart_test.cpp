@@ -112,7 +112,7 @@ TEST_F(ARestart, WaitsForATransferThatHasToldItsEnd)
 {
     patience = std::chrono::seconds(10);
     transfer(model::TransferPhase::done);
-    EXPECT_EQ(run("restart M2"), "OK: Restarted M2.");
+    EXPECT_EQ(run("restart M2"), "OK: Restarted M2. The writer is on 'M1'.");
 }
 
 TEST_F(ARestart, DoesNotWaitForATransferThatIsUnderWay)
