@@ -4,12 +4,16 @@
 
 #include "lib/base/cat.h"
 #include "lib/base/deadline.h"
+#include "lib/base/encoded_field.h"
 #include "lib/base/file_lock.h"
 #include "lib/base/text.h"
 #include "lib/cluster/read_cluster_view.h"
 #include "lib/config/history_file.h"
+#include "lib/model/cluster/without_replica.h"
 #include "lib/model/control/prospects.h"
+#include "lib/model/host/commit_wait.h"
 #include "lib/model/host/host_reason.h"
+#include "lib/model/host/promotion_score.h"
 #include "lib/model/monitoring/cluster_snapshot.h"
 #include "snmp/public_file.h"
 
@@ -70,6 +74,12 @@ public:
             return reason();
         case AlertTopic::checks:
             return checks();
+        case AlertTopic::refusal:
+            return refusal();
+        case AlertTopic::waiting:
+            return waiting();
+        case AlertTopic::alone:
+            return alone();
         case AlertTopic::lost:
             return lost();
         case AlertTopic::opened:
@@ -160,6 +170,51 @@ private:
             subject_, call_.node, told, model::parse_checks(call_.value), ::time(nullptr));
     }
 
+    /// The attribute's value; empty when it was deleted.
+    [[nodiscard]] std::string told_value() const
+    {
+        return call_.value == "(null)" ? "" : call_.value;
+    }
+
+    /// A condition has begun, changed or ended since the last call. `mark` is empty at its end.
+    [[nodiscard]] bool has_changed(std::string_view what, const std::string& mark) const
+    {
+        return read_memory(what).value_or("") != mark && remember(what, mark);
+    }
+
+    [[nodiscard]] Notifications refusal() const
+    {
+        const auto reason = decode_field(told_value());
+        return has_changed("refusal", reason) && !reason.empty()
+                   ? Notifications{of(Notification::Kind::move_refused, reason)}
+                   : Notifications{};
+    }
+
+    [[nodiscard]] Notifications waiting() const
+    {
+        const auto wait = model::CommitWait::parse(call_.value);
+        if (!has_changed("waiting", wait ? cat(wait->since) : "")) {
+            return {};
+        }
+        return {
+            wait ? of(Notification::Kind::commits_waiting,
+                      model::reason_text(
+                          model::HostReason::stuck_commits, model::describe(wait->cause)))
+                 : of(Notification::Kind::commits_resumed)};
+    }
+
+    [[nodiscard]] Notifications alone() const
+    {
+        const auto since = told_value();
+        if (!has_changed("alone", since)) {
+            return {};
+        }
+        return {
+            since.empty()
+                ? of(Notification::Kind::writer_not_alone)
+                : of(Notification::Kind::writer_alone, model::describe_only_copy(call_.node))};
+    }
+
     [[nodiscard]] std::string memory_path(std::string_view what) const
     {
         return cat(
@@ -216,14 +271,18 @@ private:
 
     [[nodiscard]] Notifications opened() const
     {
-        if (!is_database(subject_.resource)) {
+        // A promotion that is refused or put off succeeds too, without opening the server.
+        if (!is_database(subject_.resource) ||
+            attribute(cat("master-", subject_.resource)) == cat(model::score::never)) {
             return {};
         }
         auto one = of(Notification::Kind::writer_moved);
         const config::HistoryFile history(subject_.resource, places_.history_directory);
-        const auto move = wait_for([&] {
-            return model::recent_move_to(history.read().value_or({}), call_.node, ::time(nullptr));
-        });
+        std::optional<model::MoveEntry> move;
+        static_cast<void>(wait_for([&] {
+            move = model::recent_move_to(history.read().value_or({}), call_.node, ::time(nullptr));
+            return move && !move->is_unfinished;
+        }));
         if (move) {
             one.from = move->from;
             one.move = move->kind;

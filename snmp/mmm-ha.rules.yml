@@ -45,6 +45,23 @@ groups:
           summary: "The database {{ $labels.resource }} has no writer"
           description: "mmm_control why says who could be it, and what is in the way."
 
+      - alert: MmmCommitsWait
+        expr: max by (resource) (mmm_cluster_commit_wait_seconds) > 0
+        labels:
+          severity: critical
+        annotations:
+          summary: "Commits on the writer of {{ $labels.resource }} wait"
+          description: "No write of the application returns. mmm_control why names the cause and the next step."
+
+      - alert: MmmOneCopyOnly
+        expr: max by (resource) (mmm_cluster_has_one_copy) == 1
+        for: 1m
+        labels:
+          severity: critical
+        annotations:
+          summary: "The newest writes of {{ $labels.resource }} are on one host only"
+          description: "There is no failover until a replica has caught up. mmm_control why says what the replicas lack."
+
       - alert: MmmNobodyToTakeOver
         expr: >-
           max by (resource) (mmm_host_is_next_writer) == 0

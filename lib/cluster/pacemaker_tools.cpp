@@ -6,6 +6,8 @@
 #include "lib/base/text.h"
 #include "lib/cluster/broker_client.h"
 
+#include <algorithm>
+#include <array>
 #include <utility>
 
 namespace mmm::cluster {
@@ -505,24 +507,77 @@ Result<std::string> PacemakerTools::read_configuration_xml(Deadline deadline) co
         deadline);
 }
 
-Result<bool> PacemakerTools::is_idle(std::string_view dc, Deadline deadline) const
+Result<std::string>
+PacemakerTools::read_controller_state(std::string_view node, Deadline deadline) const
 {
-    constexpr std::string_view idle = "S_IDLE";
-    const BrokerRequest request{.kind = Kind::read_controller, .node = std::string(dc)};
+    const BrokerRequest request{.kind = Kind::read_controller, .node = std::string(node)};
     if (const auto state = ask_first(request, deadline)) {
-        return value_of(*state, dc) == idle;
+        return value_of(*state, node);
     }
-    const auto answer = run(
+    // The sentence around the state differs from version to version, the name of it does not.
+    return run(
         Call{
             .tool = "crmadmin",
-            .options = {cat("--status=", dc)},
-            .purpose = cat("ask the controller on \"", dc, "\" for its state")},
+            .options = {cat("--status=", node)},
+            .purpose = cat("ask the controller on \"", node, "\" for its state")},
         deadline);
+}
+
+Result<bool> PacemakerTools::is_idle(std::string_view dc, Deadline deadline) const
+{
+    const auto state = read_controller_state(dc, deadline);
+    return state ? Result(state->find("S_IDLE") != std::string::npos) : state.error();
+}
+
+Result<bool> PacemakerTools::has_joined(std::string_view node, Deadline deadline) const
+{
+    const auto state = read_controller_state(node, deadline);
+    if (!state) {
+        return state.error();
+    }
+    return std::ranges::any_of(
+        std::array{"S_NOT_DC", "S_IDLE", "S_POLICY_ENGINE", "S_TRANSITION_ENGINE"},
+        [&](const char* joined) { return state->find(joined) != std::string::npos; });
+}
+
+Result<std::vector<ListedNode>> PacemakerTools::read_nodes(Deadline deadline) const
+{
+    const auto answer =
+        run(Call{.tool = "crm_node", .options = {"--list"}, .purpose = "list the nodes"}, deadline);
     if (!answer) {
         return answer.error();
     }
-    // The sentence around the state differs from version to version, the name of it does not.
-    return answer->find(idle) != std::string::npos;
+    std::vector<ListedNode> nodes;
+    for (const auto& line : split(*answer, "\n")) { // "1 M1 member"; a node never seen has no state
+        const auto words = split(line);
+        if (words.size() < 2) {
+            return Error{Errc::tool_failed, cat("crm_node --list has answered \"", line, "\"")};
+        }
+        nodes.push_back({words[1], words.size() > 2 && words[2] == "member"});
+    }
+    if (nodes.empty()) {
+        return Error{Errc::tool_failed, "crm_node --list has named no node"};
+    }
+    return nodes;
+}
+
+Result<bool> PacemakerTools::is_down(std::string_view node, Deadline deadline) const
+{
+    if (node.find('\'') != std::string_view::npos) {
+        return Error{Errc::bad_parameter, cat("the name of the node \"", node, "\" has a quote")};
+    }
+    const auto found = query(
+        Call{
+            .tool = "cibadmin",
+            .options =
+                {"--query",
+                 "--no-children",
+                 cat("--xpath=/cib/status/node_state[@uname='",
+                     node,
+                     "'][@join='down'][@expected='down']")},
+            .purpose = cat("ask whether \"", node, "\" is down")},
+        deadline);
+    return found ? Result(!found->empty()) : found.error();
 }
 
 Result<>

@@ -33,6 +33,13 @@ struct Location {
     std::optional<std::chrono::seconds> lifetime = {};
 };
 
+struct ListedNode {
+    std::string name;
+    bool is_member = false; ///< of this node's part of the cluster, by Corosync
+
+    bool operator==(const ListedNode&) const = default;
+};
+
 /// Runs Pacemaker's tools by argument list. Every call costs 7 to 16 ms, most of it dynamic
 /// linking, and is killed at its deadline (a tool started while the daemons come up may spin).
 /// What agents need often is asked of mmm_broker first, where that runs.
@@ -147,6 +154,17 @@ public:
     /// transition runs and none is being computed.
     [[nodiscard]] Result<bool> is_idle(std::string_view dc, Deadline deadline) const;
 
+    /// All nodes of the cluster, those that are away too.
+    [[nodiscard]] Result<std::vector<ListedNode>> read_nodes(Deadline deadline) const;
+
+    /// Asks the node's controller whether it has joined the cluster. Corosync keeps the order of
+    /// all messages, so a node that says yes has got each change of the configuration made here
+    /// before.
+    [[nodiscard]] Result<bool> has_joined(std::string_view node, Deadline deadline) const;
+
+    /// The node is fenced, or has left in good order, and has not joined since.
+    [[nodiscard]] Result<bool> is_down(std::string_view node, Deadline deadline) const;
+
     /// Adds a constraint that prefers the node. Pacemaker refuses when the resource is there
     /// already.
     [[nodiscard]] Result<> move_resource(const Location& location, Deadline deadline) const;
@@ -200,6 +218,9 @@ private:
     ask_first(const BrokerRequest& request, Deadline deadline) const;
     static Call permanent_attribute_call(
         std::string_view verb, std::string_view name, std::string_view node, std::string option);
+    /// Text that contains the name of the state, such as S_IDLE.
+    [[nodiscard]] Result<std::string>
+    read_controller_state(std::string_view node, Deadline deadline) const;
     [[nodiscard]] Result<ProgramOutput> execute(const Call& call, Deadline deadline) const;
     [[nodiscard]] Result<std::string> query(const Call& call, Deadline deadline) const;
     [[nodiscard]] Result<std::string> run(const Call& call, Deadline deadline) const;

@@ -5,6 +5,7 @@
 
 #include "lib/db/connection.h"
 #include "lib/db/held_commits.h"
+#include "lib/db/hold_ups.h"
 #include "lib/db/log_events.h"
 #include "lib/db/scheduled_events.h"
 #include "lib/db/server.h"
@@ -25,9 +26,14 @@ public:
         return connection_.execute(std::string(log_end_statement(connection_.server_version())));
     }
 
-    Result<bool> applier_waits_for_client() override
+    Result<model::ApplierHoldUp> read_applier_hold_up() override
     {
-        return db::applier_waits_for_client(connection_);
+        return db::read_applier_hold_up(connection_);
+    }
+
+    Result<model::StalledWrites> read_stalled_writes() override
+    {
+        return db::read_stalled_writes(connection_);
     }
 
     Result<std::vector<std::string>> read_log_readers() override

@@ -27,7 +27,7 @@ namespace {
 
 /// Some 49 days, the longest that every version takes.
 constexpr auto never_ms = static_cast<std::int64_t>(model::acknowledgement_forever_ms);
-constexpr std::chrono::milliseconds applier_check_interval{500};
+constexpr std::chrono::milliseconds gtid_wait_slice{500};
 
 class MariadbServer final : public CommonServer {
 public:
@@ -66,6 +66,15 @@ public:
         model::Durability durability, std::chrono::milliseconds timeout) override;
     Result<> stop_acknowledgement() override;
 
+    Result<> commit_alone() override { return stop_acknowledgement(); }
+
+    Result<model::SemiSync> read_semi_sync_status() override
+    {
+        model::SemiSync semi_sync;
+        const auto read = add_semi_sync_status(semi_sync);
+        return read ? Result(semi_sync) : read.error();
+    }
+
     Result<> set_scheduled_event(const model::ScheduledEvent& event, bool enabled) override
     {
         return db::set_scheduled_event(connection(), event, enabled);
@@ -95,6 +104,7 @@ private:
     Result<bool>
     wait_for_slice(const model::Transactions& transactions, std::chrono::milliseconds slice);
     Result<bool> is_applying();
+    Result<> add_semi_sync_status(model::SemiSync& semi_sync);
 };
 
 Result<model::ServerFacts> MariadbServer::read_facts()
@@ -117,13 +127,21 @@ Result<model::ServerFacts> MariadbServer::read_facts()
     }
     auto facts = parse_facts(connection().server_version(), *rows, *status);
     if (facts && facts->semi_sync.source_enabled) {
-        auto semi_sync = connection().query("SHOW GLOBAL STATUS LIKE 'Rpl_semi_sync_master%'");
-        if (!semi_sync) {
-            return std::move(semi_sync).error().during("reading the state of semi-sync");
+        if (auto read = add_semi_sync_status(facts->semi_sync); !read) {
+            return std::move(read).error();
         }
-        parse_semi_sync_status(*semi_sync, facts->semi_sync);
     }
     return facts;
+}
+
+Result<> MariadbServer::add_semi_sync_status(model::SemiSync& semi_sync)
+{
+    auto status = connection().query("SHOW GLOBAL STATUS LIKE 'Rpl_semi_sync_master%'");
+    if (!status) {
+        return std::move(status).error().during("reading the state of semi-sync");
+    }
+    parse_semi_sync_status(*status, semi_sync);
+    return {};
 }
 
 Result<> MariadbServer::read_relay_log(model::ServerFacts& facts, Deadline deadline)
@@ -168,7 +186,7 @@ Result<model::ServerSettings> MariadbServer::read_variables()
         "'sync_binlog','innodb_flush_log_at_trx_commit','auto_increment_increment',"
         "'auto_increment_offset','skip_name_resolve','replicate_do_db','replicate_ignore_db',"
         "'replicate_do_table','replicate_ignore_table','replicate_wild_do_table',"
-        "'replicate_wild_ignore_table','bind_address','binlog_storage_engine','sync_relay_log',"
+        "'replicate_wild_ignore_table','bind_address','binlog_storage_engine',"
         "'slave_connections_needed_for_purge','slave_net_timeout')");
     if (!variables) {
         return std::move(variables).error().during("reading the server's settings");
@@ -369,7 +387,7 @@ MariadbServer::wait_until_applied(const model::Transactions& transactions, Deadl
 {
     for (;;) {
         // MASTER_GTID_WAIT does not notice when the applier stops, so it gets the time in slices.
-        const auto slice = std::min(deadline.remaining(), applier_check_interval);
+        const auto slice = std::min(deadline.remaining(), gtid_wait_slice);
         auto applied = wait_for_slice(transactions, slice);
         if (!applied || *applied || deadline.passed()) {
             return applied;

@@ -26,14 +26,9 @@ Result<> set_global(Connection& connection, std::string_view name, std::string_v
 /// Semi-sync that was left on may have given up waiting, and must wait again from the first commit.
 Result<> make_active(Connection& connection, const std::string& plugin)
 {
-    const auto status = connection.query("SHOW GLOBAL STATUS LIKE 'Rpl\\_semi\\_sync\\_%'");
-    if (!status) {
-        return status.error();
-    }
-    model::SemiSync semi_sync;
-    parse_mysql_semi_sync_status(*status, semi_sync);
-    if (semi_sync.source_active) {
-        return {};
+    const auto status = read_mysql_semi_sync_status(connection);
+    if (!status || status->source_active) {
+        return status ? Result<>() : status.error();
     }
     auto off = set_global(connection, plugin + "_enabled", "OFF");
     return off ? set_global(connection, plugin + "_enabled", "ON") : std::move(off);
@@ -46,6 +41,25 @@ Result<Rows> read_semi_sync_variables(Connection& connection)
     auto rows = connection.query("SHOW GLOBAL VARIABLES LIKE 'rpl\\_semi\\_sync\\_%'");
     return rows ? std::move(rows)
                 : Result<Rows>(std::move(rows).error().during("reading the settings of semi-sync"));
+}
+
+Result<model::SemiSync> read_mysql_semi_sync_status(Connection& connection)
+{
+    auto status = connection.query("SHOW GLOBAL STATUS LIKE 'Rpl\\_semi\\_sync\\_%'");
+    if (!status) {
+        return std::move(status).error().during("reading the state of semi-sync");
+    }
+    model::SemiSync semi_sync;
+    parse_mysql_semi_sync_status(*status, semi_sync);
+    return semi_sync;
+}
+
+Result<> switch_semi_sync_off(Connection& connection)
+{
+    const auto variables = read_semi_sync_variables(connection);
+    return variables
+               ? set_global(connection, semi_sync_names(*variables).source + "_enabled", "OFF")
+               : variables.error();
 }
 
 Result<> require_acknowledgement(

@@ -8,6 +8,7 @@
 #include "lib/db/mysql_dialect.h"
 #include "lib/db/rows.h"
 #include "lib/model/server/durability.h"
+#include "lib/model/server/server_facts.h"
 
 #include <chrono>
 
@@ -15,6 +16,12 @@ namespace mmm::db {
 
 /// The plugins' variables with their values; no rows when no plugin is loaded.
 Result<Rows> read_semi_sync_variables(Connection& connection);
+
+/// Server::read_semi_sync_status().
+Result<model::SemiSync> read_mysql_semi_sync_status(Connection& connection);
+
+/// Server::commit_alone().
+Result<> switch_semi_sync_off(Connection& connection);
 
 /// Server::require_acknowledgement().
 Result<> require_acknowledgement(

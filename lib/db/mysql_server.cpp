@@ -60,6 +60,13 @@ public:
         return db::stop_acknowledgement(connection(), dialect_);
     }
 
+    Result<> commit_alone() override { return switch_semi_sync_off(connection()); }
+
+    Result<model::SemiSync> read_semi_sync_status() override
+    {
+        return read_mysql_semi_sync_status(connection());
+    }
+
     Result<> set_scheduled_event(const model::ScheduledEvent& event, bool enabled) override;
 
     Result<> change_source_account(const Account& account) override
@@ -218,7 +225,7 @@ Result<model::ServerSettings> MysqlServer::read_variables()
         "'server_id','log_bin','log_slave_updates','log_replica_updates','gtid_mode',"
         "'enforce_gtid_consistency','binlog_format','sync_binlog',"
         "'innodb_flush_log_at_trx_commit','auto_increment_increment','auto_increment_offset',"
-        "'skip_name_resolve','bind_address','slave_parallel_workers','sync_relay_log',"
+        "'skip_name_resolve','bind_address','slave_parallel_workers',"
         "'slave_net_timeout','replica_net_timeout','relay_log_info_repository',"
         "'relay_log_recovery','clone_buffer_size')");
     auto status = connection().query(std::string(dialect_.show_replica_status));

@@ -97,12 +97,12 @@ std::string change_source_statement(const MysqlDialect& dialect, const SourceOpt
                                                : "GET_MASTER_PUBLIC_KEY=1");
     }
     list.push_back("IGNORE_SERVER_IDS=()");
-    if (options.log_file.empty()) {
-        add("AUTO_POSITION", "1");
-    } else {
+    if (!options.log_file.empty()) {
         add("AUTO_POSITION", "0");
         add("LOG_FILE", options.log_file);
         add("LOG_POS", std::to_string(options.log_position));
+    } else if (!options.is_for_receiver) {
+        add("AUTO_POSITION", "1");
     }
     return cat(
         dialect.change_source, " ", join(list, ", "), options.tls_files, dialect.own_channel);
@@ -133,6 +133,7 @@ Result<> point_at_source(Connection& connection, const MysqlDialect& dialect, co
         connection.quoted(source.account.password),
         *tls,
         source.at_once};
+    options.is_for_receiver = source.is_for_receiver;
     if (!source.tls.empty()) {
         options.tls_files = tls_file_options(connection, dialect.source_option, source.tls);
     }

@@ -24,6 +24,8 @@ struct SourceOptions {
     std::string log_file = "";
     std::uint64_t log_position = 0;
     std::string tls_files = ""; ///< tls_file_options()
+    /// Names no option that the server refuses while the applier runs.
+    bool is_for_receiver = false;
 };
 
 /// The server keeps every option that the statement does not name (manual, "CHANGE REPLICATION

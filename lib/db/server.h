@@ -40,6 +40,8 @@ struct Source {
     model::Transactions known_own = {};
     /// Without files the link has TLS where both servers have it, and nobody is verified.
     model::TlsFiles tls = {};
+    /// Only the receiver is stopped, and the relay log stays (model::MoveReceiver).
+    bool is_for_receiver = false;
 };
 
 /// Where the binary log is, and whether every commit in it outlasts a crash of the host.
@@ -141,8 +143,12 @@ public:
     /// stay.
     virtual Result<> change_connection_limit(int by) = 0;
 
-    /// The applier waits for a lock that a client holds: of a table, of a backup, of everything.
-    virtual Result<bool> applier_waits_for_client() = 0;
+    virtual Result<model::ApplierHoldUp> read_applier_hold_up() = 0;
+
+    virtual Result<model::StalledWrites> read_stalled_writes() = 0;
+
+    /// Only the counters of ServerFacts::semi_sync, in one statement.
+    virtual Result<model::SemiSync> read_semi_sync_status() = 0;
 
     /// Clients' work that holds up close_for_writes(), or that it would end.
     virtual Result<std::vector<model::Blocker>> read_blockers() = 0;
@@ -155,6 +161,9 @@ public:
     /// Commits do not wait any more; those that wait now go on. Closed servers only: it would
     /// acknowledge what no replica has.
     virtual Result<> stop_acknowledgement() = 0;
+
+    /// The same on an open writer whose term says that it is alone.
+    virtual Result<> commit_alone() = 0;
 
     virtual Result<std::vector<model::ScheduledEvent>> read_scheduled_events() = 0;
 

@@ -30,13 +30,6 @@ bool only_reads(std::string_view statement)
            word == "rollback" || word == "begin" || word == "start";
 }
 
-/// Not by information_schema: that table may need room on the disk, and a full one must not keep
-/// the cluster from having a writer.
-Result<Rows> list_processes(Connection& connection)
-{
-    return connection.query("SHOW PROCESSLIST");
-}
-
 std::string in_one_line(std::string text)
 {
     constexpr std::size_t enough = 120;
@@ -48,6 +41,12 @@ std::string in_one_line(std::string text)
         text += "...";
     }
     return text;
+}
+
+/// `host` is as the process list has it: with a port, unless the client uses the socket.
+bool is_local_host(std::string_view host)
+{
+    return host == "localhost" || host.starts_with("localhost:") || host.starts_with("127.0.0.1:");
 }
 
 bool logs_in(const model::ClientSession& session)
@@ -97,6 +96,17 @@ std::string longest_work_of_applier(const Rows& sessions)
 
 } // namespace
 
+Result<Rows> list_processes(Connection& connection)
+{
+    return connection.query("SHOW PROCESSLIST");
+}
+
+bool stops_replication(const Rows& sessions, std::size_t row)
+{
+    const auto statement = to_lower(sessions.text(row, "Info"));
+    return statement.starts_with("stop slave") || statement.starts_with("stop replica");
+}
+
 bool is_client_session(const Rows& sessions, std::size_t row)
 {
     const auto command = sessions.text(row, "Command");
@@ -122,7 +132,8 @@ std::vector<model::ClientSession> client_sessions_in(const Rows& sessions, std::
                 {.id = id,
                  .user = sessions.text(row, "User"),
                  .idle = command == "Sleep" ? std::optional(time) : std::nullopt,
-                 .commits = to_lower(trim(sessions.text(row, "Info"))).starts_with("commit")});
+                 .commits = to_lower(trim(sessions.text(row, "Info"))).starts_with("commit"),
+                 .is_local = is_local_host(sessions.text(row, "Host"))});
         }
     }
     for (auto& client : clients) {
@@ -233,25 +244,7 @@ Result<bool> is_replication_being_stopped(Connection& connection)
         return sessions.error();
     }
     for (std::size_t row = 0; row < sessions->size(); ++row) {
-        const auto statement = to_lower(sessions->text(row, "Info"));
-        if (statement.starts_with("stop slave") || statement.starts_with("stop replica")) {
-            return true;
-        }
-    }
-    return false;
-}
-
-Result<bool> applier_waits_for_client(Connection& connection)
-{
-    // "Waiting for global read lock", "... backup lock", "... table metadata lock", and so on.
-    auto processes = list_processes(connection);
-    if (!processes) {
-        return std::move(processes).error().during("looking what the applier waits for");
-    }
-    for (std::size_t row = 0; row < processes->size(); ++row) {
-        const auto state = processes->text(row, "State");
-        if (processes->text(row, "User") == "system user" && state.starts_with("Waiting for ") &&
-            state.ends_with(" lock")) {
+        if (stops_replication(*sessions, row)) {
             return true;
         }
     }

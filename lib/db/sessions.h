@@ -14,6 +14,13 @@
 
 namespace mmm::db {
 
+/// Not by information_schema: that table may need room on the disk, and a full one must not keep
+/// the cluster from having a writer.
+Result<Rows> list_processes(Connection& connection);
+
+/// The session of this row of the process list runs STOP REPLICA.
+bool stops_replication(const Rows& sessions, std::size_t row);
+
 /// A row of the process list with User and Command is that of a client. All others must
 /// survive the demotion of a writer: the server's own threads, and those that feed replicas. One
 /// that was killed already, and has not noticed yet, is nobody's any more.
@@ -32,9 +39,6 @@ Result<int> end_client_sessions(Connection& connection);
 Result<> end_sessions_of_applications(Connection& connection, const std::string& replication_user);
 
 Result<model::ApplierWork> read_applier_work(Connection& connection);
-
-/// Server::applier_waits_for_client() by the states of SHOW PROCESSLIST.
-Result<bool> applier_waits_for_client(Connection& connection);
 
 /// A session, perhaps one that nobody waits for any more, stops replication and has not got through
 /// yet: the applier is in the middle of a statement.

@@ -5,16 +5,17 @@ mmm_library(mmm_model
     server/account_statements.cpp server/local_changes.cpp server/log_place.cpp server/preflight.cpp server/preflight_data.cpp
     server/error_log.cpp server/filters.cpp server/outside_source.cpp server/privileges.cpp server/version_rule.cpp
     history/move_history.cpp history/move_history_text.cpp
-    host/admin_order.cpp host/doubts.cpp host/health.cpp host/host_checks.cpp host/host_progress.cpp host/host_reason.cpp host/host_report.cpp host/host_state.cpp
+    host/admin_order.cpp host/commit_wait.cpp host/doubts.cpp host/health.cpp host/host_checks.cpp host/host_progress.cpp host/host_reason.cpp host/host_report.cpp host/host_state.cpp
     host/host_verdict.cpp host/operator_request.cpp host/unreached_server.cpp host/version_standing.cpp
     log/event_groups.cpp log/log_relocation.cpp log/own_writes.cpp log/placed_events.cpp
     term/site_terms.cpp term/terms.cpp term/writer_record.cpp notes/host_notes.cpp notes/power_loss.cpp recovery/crashed_start.cpp
-    writer/backlog.cpp writer/host_facts.cpp writer/plan.cpp writer/survey.cpp writer/writer_lease.cpp writer/writer_plans.cpp
+    writer/alone.cpp writer/backlog.cpp writer/host_facts.cpp writer/plan.cpp writer/survey.cpp writer/writer_lease.cpp writer/writer_plans.cpp
     following/follow_by_gtid.cpp following/following.cpp following/place_links.cpp following/place_plans.cpp following/chores.cpp
-    following/follow_source.cpp
+    following/follow_source.cpp following/hold_up.cpp
     promotion/catch_up_by_gtid.cpp promotion/catch_up_by_place.cpp promotion/decide.cpp promotion/late_records.cpp
     promotion/obstacles.cpp promotion/proof.cpp promotion/verdict.cpp promotion/witnesses.cpp
     cluster/cluster_fencing.cpp cluster/host_list.cpp cluster/mmm_view.cpp cluster/setting_advice.cpp cluster/watchdog.cpp
+    cluster/without_replica.cpp
     configuration/cluster_commands.cpp configuration/cluster_description.cpp configuration/cluster_difference.cpp
     configuration/cluster_elements.cpp configuration/configuration_in_effect.cpp
     mmm_files/mmm_accounts.cpp mmm_files/mmm_cluster_plan.cpp

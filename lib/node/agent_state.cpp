@@ -104,7 +104,19 @@ void parse_watches(const StateValues& values, AgentState& state)
         number_of(values, "survey.unsettled") != 0,
         number_of(values, "survey.suspicious") != 0,
         number_of(values, "survey.failed") != 0,
-        value_of(values, "survey.doubts")};
+        value_of(values, "survey.doubts"),
+        number_of(values, "survey.alone") != 0};
+    state.commits = {
+        value_of(values, "commits.progress"),
+        number_of(values, "commits.unchanged_since_ms"),
+        number_of(values, "commits.listed_at_ms"),
+        model::CommitWait::parse(value_of(values, "commits.wait")),
+        number_of(values, "commits.stalled_since_ms")};
+    state.alone = {number_of(values, "alone.confirmed_at_ms"), value_of(values, "alone.obstacle")};
+    state.writers_chance = {
+        static_cast<std::uint64_t>(number_of(values, "chance.move")),
+        number_of(values, "chance.until_ms")};
+    state.asks_for_move_until_ms = number_of(values, "asks_for_move_until_ms");
     state.promise = {
         number_of(values, "promise.variables_at_ms"),
         value_of(values, "promise.variables"),
@@ -130,6 +142,17 @@ void print_watches(const AgentState& state, StateValues& values)
     values["survey.failed"] = survey.has_failed ? "1" : "0";
     values["survey.suspicious"] = survey.is_suspicious ? "1" : "0";
     values["survey.doubts"] = survey.doubts;
+    values["survey.alone"] = survey.is_alone ? "1" : "0";
+    values["commits.progress"] = state.commits.progress;
+    values["commits.unchanged_since_ms"] = std::to_string(state.commits.unchanged_since_ms);
+    values["commits.listed_at_ms"] = std::to_string(state.commits.listed_at_ms);
+    values["commits.wait"] = state.commits.wait ? state.commits.wait->to_text() : "";
+    values["commits.stalled_since_ms"] = std::to_string(state.commits.stalled_since_ms);
+    values["alone.confirmed_at_ms"] = std::to_string(state.alone.confirmed_at_ms);
+    values["alone.obstacle"] = state.alone.obstacle;
+    values["chance.move"] = std::to_string(state.writers_chance.move);
+    values["chance.until_ms"] = std::to_string(state.writers_chance.until_ms);
+    values["asks_for_move_until_ms"] = std::to_string(state.asks_for_move_until_ms);
     values["promise.variables_at_ms"] = std::to_string(state.promise.variables_at_ms);
     values["promise.variables"] = state.promise.variable_doubts;
     values["promise.log_filters"] = state.promise.has_seen_log_filters ? "1" : "0";
@@ -215,6 +238,8 @@ AgentState parse_agent_state(const std::string& resource, const StateValues& val
     state.role.closed_since_ms = number_of(values, "closed_since_ms");
     state.role.followed_server = value_of(values, "followed_server");
     state.role.has_handed_over = value_of(values, "handed_over") == "1";
+    state.role.commits_alone = number_of(values, "commits_alone") != 0;
+    state.refusal = value_of(values, "refusal");
     state.role.is_closing = number_of(values, "closing") != 0;
     state.role.bystander = value_of(values, "bystander");
     state.role.has_told_bound = number_of(values, "told_bound") != 0;
@@ -269,6 +294,8 @@ StateValues print_agent_state(const AgentState& state)
     values["followed_server"] = state.role.followed_server;
     values["handed_over"] = state.role.has_handed_over ? "1" : "0";
     values["closing"] = std::to_string(state.role.is_closing ? 1 : 0);
+    values["commits_alone"] = state.role.commits_alone ? "1" : "0";
+    values["refusal"] = state.refusal;
     values["bystander"] = state.role.bystander;
     values["told_bound"] = state.role.has_told_bound ? "1" : "0";
     values["emptied_relay_log"] = state.role.has_emptied_relay_log ? "1" : "0";

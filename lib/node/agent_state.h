@@ -7,6 +7,7 @@
 #include "lib/base/file_lock.h"
 #include "lib/base/result.h"
 #include "lib/db/server.h"
+#include "lib/model/host/commit_wait.h"
 #include "lib/model/host/host_progress.h"
 #include "lib/model/host/host_state.h"
 #include "lib/model/host/version_standing.h"
@@ -98,6 +99,8 @@ struct WriterWatch {
     bool is_suspicious = false;
     bool has_failed = false; ///< the last survey
     std::string doubts = {}; ///< model::encode_doubts()
+    /// The term may say that the writer is alone.
+    bool is_alone = false;
 
     bool operator==(const WriterWatch&) const = default;
 };
@@ -114,11 +117,33 @@ struct PromiseWatch {
     bool operator==(const PromiseWatch&) const = default;
 };
 
+/// Of without_replica=continue.
+struct AloneWatch {
+    /// When this host last looked for its confirmation in the cluster, in milliseconds of uptime; 0
+    /// when it has given none.
+    std::int64_t confirmed_at_ms = 0;
+    /// Why the writer could not go on alone, as last logged.
+    std::string obstacle = {};
+
+    bool operator==(const AloneWatch&) const = default;
+};
+
+/// The time that a candidate leaves to the server of the last writer.
+struct WritersChance {
+    std::uint64_t move = 0;    ///< of that writer's term
+    std::int64_t until_ms = 0; ///< of uptime
+
+    bool operator==(const WritersChance&) const = default;
+};
+
 /// The role must not get lost (change_role()). All else is kept to save work, and may.
 struct AgentState {
     model::Role role;
     /// What this host does before it is promoted: its promotion was put off for that.
     std::optional<model::HostProgress> progress;
+    /// Why this host's promotion is refused; empty when it is not.
+    std::string refusal;
+    WritersChance writers_chance;
     /// The host's state and checks as last judged.
     model::HostMemory host;
     std::optional<CachedPing> ping;
@@ -139,10 +164,14 @@ struct AgentState {
     /// The scheduled events as last told to the cluster, while this host is the writer.
     std::optional<std::string> told_events;
     std::optional<UntoldMove> untold_move;
+    /// The history's last move is unfinished, and is asked for again until then; of uptime.
+    std::int64_t asks_for_move_until_ms = 0;
     /// The configuration of the cluster by which this host last made sure who is the writer; empty
     /// when its file cannot be seen.
     std::string compared_configuration;
     WriterWatch writer_watch;
+    model::CommitWatch commits;
+    AloneWatch alone;
     PromiseWatch promise;
     /// What the last look at the other site has found: model::encode_doubts().
     std::string site_doubts;

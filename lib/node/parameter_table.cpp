@@ -173,9 +173,22 @@ constexpr std::array parameters{
             "lossless: a commit is acknowledged only when a replica has it (semi-synchronous "
             "replication, AFTER_SYNC, without a time-out), and a host is promoted only with proof "
             "that it has every acknowledged transaction; writes wait while no replica is there, so "
-            "have three hosts or more. available: a commit waits acknowledgement_timeout for a "
+            "have three hosts or more, or set without_replica=continue. available: a commit waits "
+            "acknowledgement_timeout for a "
             "replica, then goes on alone; the most advanced host is promoted, and what may be "
             "missing is reported.",
+        .reloadable = true,
+    },
+    ocf::Parameter{
+        .name = "without_replica",
+        .default_value = "wait",
+        .shortdesc = "With durability=lossless and no replica: wait, or continue",
+        .longdesc =
+            "wait: commits wait until a replica acknowledges them. continue: the writer records in "
+            "the cluster that it is alone, and then commits without a replica. Until a replica has "
+            "caught up, no other host is promoted without the writer's data, unless an operator "
+            "accepts the loss. continue needs GTIDs, and takes effect when the agent of every host "
+            "has confirmed it. With durability=available the parameter means nothing.",
         .reloadable = true,
     },
     ocf::Parameter{

@@ -100,6 +100,9 @@ Settings settings_of(const ocf::Parameters& parameters)
     settings.lease = std::chrono::seconds(parameters.number("lease"));
     settings.durability = model::parse_durability(parameters.text("durability"))
                               .value_or(model::Durability::lossless);
+    settings.continues_alone = settings.durability == model::Durability::lossless &&
+                               model::parse_without_replica(parameters.text("without_replica")) ==
+                                   model::WithoutReplica::go_on;
     settings.events = parameters.boolean("events");
     settings.acknowledgement_timeout =
         std::chrono::milliseconds(parameters.number("acknowledgement_timeout"));

@@ -62,6 +62,8 @@ struct Settings {
     /// How long the writer stays open without a sign of a quorate cluster; 0: for ever.
     std::chrono::seconds lease{10};
     model::Durability durability = model::Durability::available;
+    /// durability=lossless with without_replica=continue.
+    bool continues_alone = false;
     /// How long a commit waits for a replica with durability=available.
     std::chrono::milliseconds acknowledgement_timeout{1000};
     /// The writer runs the scheduled events.

@@ -130,7 +130,8 @@ private:
         new_->add_option(
             "--durability",
             durability_,
-            "lossless or available; otherwise lossless with three hosts or more");
+            "lossless or available; otherwise lossless with three hosts, or with two and a third "
+            "vote");
         auto* source = new_->add_option(
             "--source",
             created_.cluster.source,

@@ -102,6 +102,10 @@ std::string decisions(const model::MmmConfig& config)
         lossless ? "durability lossless: a commit counts when a second host has it\n"
                  : "durability available: writes go on when no replica is there, and a failover "
                    "may lose the last ones\n",
+        lossless && config.top.text("without_replica") == "continue"
+            ? "without_replica continue: while the other host is away the writer goes on alone, "
+              "and there is no failover\n"
+            : "",
         "auto_set_online ",
         seconds,
         seconds == "0" ? ": a host that comes back waits for \"mmm_control set_online HOST\"\n"
@@ -114,12 +118,13 @@ std::string
 description_of_mmm(const LoadedFiles& files, const NewPasswords& passwords, const NewCluster& wish)
 {
     const auto& config = files.config;
-    constexpr std::size_t two = 2;
-    const auto suitable =
-        config.hosts.size() > two ? model::Durability::lossless : model::Durability::available;
     std::string own;
     if (!config.top.given("durability")) {
-        own += cat("durability ", model::to_text(wish.durability.value_or(suitable)), "\n");
+        const auto chosen = suitable_durability(wish, config.hosts.size());
+        own += cat("durability ", model::to_text(chosen.durability), "\n");
+        own += chosen.continues_alone && !config.top.given("without_replica")
+                   ? "without_replica continue\n"
+                   : "";
     }
     if (!config.top.given("cluster_password")) {
         own += cat("cluster_password ", passwords.cluster, "\n");

@@ -243,7 +243,11 @@ private:
         const auto serving = std::ranges::count_if(
             config_.hosts, [&](const auto& host) { return runs_database(host.name(), false); });
         const auto wanted = config_.top.given("durability") ? config_.top.text("durability") : "";
-        return serving < 2 && (parameter("durability") == "lossless" || wanted == "lossless");
+        const auto without_replica = config_.top.given("without_replica")
+                                         ? config_.top.text("without_replica")
+                                         : parameter("without_replica");
+        return serving < 2 && (parameter("durability") == "lossless" || wanted == "lossless") &&
+               (without_replica != "continue" || parameter("without_replica") != "continue");
     }
 
     void remove(const model::ClusterNode& host)

@@ -147,8 +147,9 @@ PlaceInCluster place_of(const model::MmmConfig& config, const HostSituation& sit
             place.master = is_master ? std::optional(place.masters) : std::nullopt;
         }
     }
-    place.durability = model::parse_durability(config.top.text("durability"))
-                           .value_or(model::Durability::available);
+    place.syncs_relay_log = config.top.given("sync_relay_log")
+                                ? parse_boolean(config.top.text("sync_relay_log")).value_or(false)
+                                : syncs_relay_log(situation.settings);
     return place;
 }
 

@@ -59,6 +59,25 @@ std::string role_section(
         "\n</role>\n");
 }
 
+std::string lossless_text(const DurabilityChoice& chosen)
+{
+    if (chosen.durability != model::Durability::lossless) {
+        return {};
+    }
+    return cat(
+        R"(
+
+# wait: writes wait while no replica is there.
+# continue: the writer goes on alone, and there is no failover until a replica has caught up.
+without_replica         )",
+        chosen.continues_alone ? "continue" : "wait",
+        R"(
+
+# on: after a power cut of all hosts the others can take over from a writer that never returns.
+# That costs most of the throughput, unless the disks have protected caches.
+#sync_relay_log         on)");
+}
+
 } // namespace
 
 Result<NamedHost> parse_named_host(const std::string& text)
@@ -76,11 +95,13 @@ Result<NamedHost> parse_named_host(const std::string& text)
     return NamedHost{name, address};
 }
 
-model::Durability suitable_durability(const NewCluster& cluster)
+DurabilityChoice suitable_durability(const NewCluster& cluster, std::size_t hosts)
 {
-    return cluster.durability.value_or(
-        cluster.masters.size() + cluster.slaves.size() > 2 ? model::Durability::lossless
-                                                           : model::Durability::available);
+    const bool may_continue =
+        hosts == 2 && (cluster.quorum_device || cluster.voter) && !cluster.is_without_gtid;
+    const auto durability = cluster.durability.value_or(
+        hosts > 2 || may_continue ? model::Durability::lossless : model::Durability::available);
+    return {durability, may_continue && durability == model::Durability::lossless};
 }
 
 std::string votes_and_fencing_text(const NewCluster& cluster)
@@ -131,6 +152,7 @@ std::string description_text(const NewCluster& cluster, const NewPasswords& pass
 {
     auto all = cluster.masters;
     all.insert(all.end(), cluster.slaves.begin(), cluster.slaves.end());
+    const auto chosen = suitable_durability(cluster, all.size());
     auto text =
         cat("# The cluster of ",
             names_of(all),
@@ -139,10 +161,11 @@ std::string description_text(const NewCluster& cluster, const NewPasswords& pass
 
 active_master_role      writer
 
-# lossless: a commit counts when a second host has it, and writes wait while no replica is there.
+# lossless: a commit counts when a second host has it, and a failover loses none.
 # available: writes go on without a replica, and a failover may lose the last ones.
 durability              )",
-            model::to_text(suitable_durability(cluster)),
+            model::to_text(chosen.durability),
+            lossless_text(chosen),
             R"(
 
 # Of the user hacluster, by which pcs gets to the hosts.

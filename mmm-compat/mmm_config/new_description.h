@@ -38,9 +38,14 @@ struct NewCluster {
 /// "M1=192.168.0.65". Errors: bad_parameter, with the form that is right.
 Result<NamedHost> parse_named_host(const std::string& text);
 
-/// With three hosts a commit can wait for a replica though one host is away; with two it would
-/// stop all writes.
-model::Durability suitable_durability(const NewCluster& cluster);
+/// With three hosts a commit can wait for a replica though one host is away. With two the writer
+/// has to go on alone, which is safe only with a third vote.
+struct DurabilityChoice {
+    model::Durability durability = model::Durability::available;
+    bool continues_alone = false;
+};
+
+DurabilityChoice suitable_durability(const NewCluster& cluster, std::size_t hosts);
 
 /// Of the two accounts, and of the user by which pcs gets to the hosts.
 struct NewPasswords {

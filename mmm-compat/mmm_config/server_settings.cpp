@@ -92,6 +92,11 @@ bool would_keep_log_for_ever(const ServerSeries& series, const PlaceInCluster& p
            series >= ServerSeries{ServerFamily::mariadb, 11, 4};
 }
 
+bool syncs_relay_log(std::string_view settings)
+{
+    return settings.find("\nsync_relay_log = 1\n") != std::string_view::npos;
+}
+
 LogNames log_names(const PresentLogs& present, bool may_use_relay_log)
 {
     LogNames names;
@@ -126,7 +131,7 @@ settings_text(const ServerSeries& series, const PlaceInCluster& place, const Log
                                                : mysql_settings(series, logs, place.uses_gtid),
         "# The cluster alone opens a server for writes.\n"
         "read_only = 1\n",
-        place.durability == model::Durability::lossless
+        place.syncs_relay_log
             ? "# A commit counts when it is in a replica's relay log, after a power cut as well.\n"
               "sync_relay_log = 1\n"
             : "",

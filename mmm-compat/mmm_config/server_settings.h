@@ -3,12 +3,12 @@
 // The [mysqld] settings with which a server can be one of a cluster. Pure.
 #pragma once
 
-#include "lib/model/server/durability.h"
 #include "lib/model/server/privileges.h"
 
 #include <cstdint>
 #include <optional>
 #include <string>
+#include <string_view>
 
 namespace mmm::config_tool {
 
@@ -18,7 +18,7 @@ struct PlaceInCluster {
     /// Which of the masters it is, from 1 on; none for a slave.
     std::optional<std::size_t> master;
     std::size_t masters = 2;
-    model::Durability durability = model::Durability::available;
+    bool syncs_relay_log = false;
     bool uses_gtid = true; ///< MariaDB always does
 };
 
@@ -44,6 +44,9 @@ LogNames log_names(const PresentLogs& present, bool may_use_relay_log);
 
 /// By default such a server keeps its binary log until a replica has read it, and a slave has none.
 bool would_keep_log_for_ever(const model::ServerSeries& series, const PlaceInCluster& place);
+
+/// An option file of settings_text() has sync_relay_log = 1.
+bool syncs_relay_log(std::string_view settings);
 
 /// An option file, with the reason of what is not obvious. The next series starts with it, too.
 std::string settings_text(

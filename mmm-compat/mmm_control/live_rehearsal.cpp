@@ -60,6 +60,26 @@ void measure_catch_up(const mysql::Settings& settings, model::LossSituation& now
     }
 }
 
+void look_for_hold_ups(const mysql::Settings& settings, model::LossSituation& now)
+{
+    std::vector<std::pair<std::string, Result<model::ApplierHoldUp>>> replicas;
+    for (const auto& host : now.servers) {
+        if (host.facts && host.facts->read_only) {
+            replicas.emplace_back(host.name, Error{});
+        }
+    }
+    for_each_in_parallel(replicas, [&](auto& replica) {
+        const auto server =
+            mysql::connect_host(settings, replica.first, Deadline::after(settings.check_timeout));
+        replica.second = server ? (*server)->read_applier_hold_up() : server.error();
+    });
+    for (auto& [name, hold_up] : replicas) {
+        if (hold_up) {
+            now.times.hold_ups[name] = *std::move(hold_up);
+        }
+    }
+}
+
 void ask_servers(const mysql::Settings& settings, model::LossSituation& now, Deadline deadline)
 {
     std::vector<std::string> writers;
@@ -85,6 +105,7 @@ void ask_servers(const mysql::Settings& settings, model::LossSituation& now, Dea
     }
     if (writer) {
         measure_catch_up(settings, now);
+        look_for_hold_ups(settings, now);
     }
 }
 

@@ -103,6 +103,7 @@ Daemon::Daemon(ocf::Call call, ProcessLock lock)
           settings_,
           policy_,
           {[this] { return life_.server().has_value(); }, [this] { server_.kill(); }})
+    , alone_(loop_, call_, settings_)
     , health_(loop_, call_, settings_, life_, lease_)
     , clients_(loop_, call_, settings_)
     , broker_(loop_, "mmm_broker", [](int) { become_broker(); })
@@ -238,6 +239,7 @@ void Daemon::watch_executor()
     if (const auto pid = parse_number<pid_t>(text == nullptr ? "" : text)) {
         watch_executor(*pid);
         lease_.start();
+        alone_.start();
         clients_.start();
         broker_.start();
     }

@@ -6,6 +6,7 @@
 #include "lib/base/fd.h"
 #include "lib/base/process_lock.h"
 #include "lib/node/settings.h"
+#include "ocf-agent/mond/alone_watch.h"
 #include "ocf-agent/mond/child_keeper.h"
 #include "ocf-agent/mond/client_share.h"
 #include "ocf-agent/mond/cluster_policy.h"
@@ -65,6 +66,7 @@ private:
     Judging judging_;
     ClusterPolicy policy_;
     LeaseKeeper lease_;
+    AloneWatch alone_;
     HealthReporter health_;
     ClientShare clients_;
     ChildKeeper broker_;

@@ -51,6 +51,11 @@ void tell_closing(const ocf::Call& call, const model::Transactions& had)
 Result<> close_server(const ocf::Call& call, const Settings& settings, db::Server& server)
 {
     const auto before = server.read_facts();
+    // Its promotion has opened nothing, and its clients are readers.
+    if (const auto& state = read_agent_state(settings.resource);
+        before && before->read_only && !state.role.is_closing && !state.refusal.empty()) {
+        return {};
+    }
     auto had = close_writer(call, settings, server, candidate(call));
     if (!had) {
         return std::move(had).error();

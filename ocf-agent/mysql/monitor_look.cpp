@@ -15,9 +15,11 @@
 #include "ocf-agent/mysql/host/reach.h"
 #include "ocf-agent/mysql/host/report_check.h"
 #include "ocf-agent/mysql/memory/lease_notes.h"
+#include "ocf-agent/mysql/memory/quorum.h"
 #include "ocf-agent/mysql/memory/recorder.h"
 #include "ocf-agent/mysql/replication/other_site.h"
 #include "ocf-agent/mysql/replication/reconcile.h"
+#include "ocf-agent/mysql/replication/refusal.h"
 #include "ocf-agent/mysql/replication/salvage.h"
 #include "ocf-agent/mysql/replication/writers_chores.h"
 #include "ocf-agent/runtime/open_server.h"
@@ -63,6 +65,7 @@ void keep_replication(
     const auto lock = lock_replication(call.environment.resource, Deadline::after({}));
     if (lock && self.facts->read_only) {
         reconcile(call, settings, server, self);
+        reconsider_refusal(call, settings, server);
     } else if (lock) {
         do_writers_chores(call, settings, server, self);
     }
@@ -128,6 +131,8 @@ void tend_host(
     } else if (read_agent_state(resource).role.writer.empty()) {
         resume_salvage(call, settings, facts);
     }
+    confirm_continue(call, settings, facts);
+    finish_history(resource);
     look_at_promise(call, settings, server, self);
     keep_replication(call, settings, server, self);
     settle_power_loss(call, facts);

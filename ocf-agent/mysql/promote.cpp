@@ -13,6 +13,7 @@
 #include "ocf-agent/mysql/replication/plan_runner.h"
 #include "ocf-agent/mysql/replication/promotion.h"
 #include "ocf-agent/mysql/replication/put_off.h"
+#include "ocf-agent/mysql/replication/refusal.h"
 #include "ocf-agent/mysql/replication/salvage.h"
 #include "ocf-agent/mysql/replication/unopened.h"
 #include "ocf-agent/mysql/server/disk_room.h"
@@ -51,17 +52,17 @@ bool has_rival(const ocf::Environment& environment, const Settings& settings)
 }
 
 Outcome end_unopened(
-    const ocf::Call& call,
-    const Settings& settings,
-    db::Server& server,
-    const model::PromotionChoice& choice)
+    const ocf::Call& call, const Settings& settings, db::Server& server, const Promotion& promotion)
 {
+    const auto& choice = promotion.choice;
     const auto& refusal = std::get<model::Refusal>(choice.decision);
     if (refusal.quarantine) {
         log::failure(set_quarantine(call.environment.resource, refusal.reason));
     }
     if (!choice.work) {
-        return promotion_failed(Error{Errc::refused, refusal.reason});
+        return outlasts_refusal(call, promotion.inputs, refusal)
+                   ? put_off_closed(call, settings, server, refusal.reason)
+                   : promotion_failed(Error{Errc::refused, refusal.reason});
     }
     log::warning(cat("waiting with the promotion: ", refusal.reason));
     return put_off_closed(call, settings, server, *choice.work);
@@ -88,7 +89,7 @@ Outcome become_writer(const ocf::Call& call, const Settings& settings, db::Serve
         return promotion_failed(promotion.error());
     }
     if (promotion->choice.next != model::PromotionChoice::Next::open) {
-        return end_unopened(call, settings, server, promotion->choice);
+        return end_unopened(call, settings, server, *promotion);
     }
     const auto& plan = std::get<model::Plan>(promotion->choice.decision);
     const auto& facts = *promotion->inputs.self.facts;

@@ -48,7 +48,8 @@ Result<> begin_new_life(const std::string& resource, const std::string& writer)
         begun.order = state.order;
         begun.host.checks.fresh = true;
         begun.host.checks.failing_since.clear();
-        for (const std::string_view what : {"progress", "doubts", "bystander", "source"}) {
+        for (const std::string_view what :
+             {"progress", "doubts", "bystander", "source", "waiting", "alone", "refusal"}) {
             if (const auto told = state.published.find(model::attribute_name(what, resource));
                 told != state.published.end()) {
                 begun.published.insert(*told);

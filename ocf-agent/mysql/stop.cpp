@@ -154,7 +154,7 @@ last_word(const ocf::Call& call, const Settings& settings, pid_t pid)
 /// most often, and this node's would then replace the one with the next writer's term.
 void note_departure(const ocf::Call& call, const model::Transactions& had)
 {
-    if (!cluster::PacemakerTools().has_quorum(call.deadline.within(tool_budget)).value_or(true)) {
+    if (!cluster::PacemakerTools().has_quorum(call.deadline.within(tool_budget)).value_or(false)) {
         return;
     }
     log::failure(

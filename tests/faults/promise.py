@@ -39,7 +39,7 @@ def stays_closed(scene, node):
     def is_closed():
         try:
             return scene.sql(node, "SELECT @@global.read_only") == "1"
-        except LabError:  # a refused promotion restarts the server
+        except LabError:  # a promotion that fails restarts the server
             return True
     scene.stays(3, f"{node} closed", is_closed)
 

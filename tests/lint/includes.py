@@ -26,7 +26,7 @@ ROOMS = {
         "writer": {"server", "term"},
         "following": {"log", "notes", "server", "term", "writer"},
         "promotion": {"following", "host", "notes", "term", "writer"},
-        "cluster": {"host", "server"},
+        "cluster": {"host", "server", "term"},
         "configuration": {"cluster", "server"},
         "mmm_files": {"cluster", "configuration", "host", "server"},
         "stranded": {"copies"},

@@ -13,16 +13,17 @@ mmm_simulated(simulated_agent ocf-agent/mysql
     promote.cpp start.cpp stop.cpp validate_all.cpp
     server/check_settings.cpp
     server/waiting_commits.cpp
-    memory/cluster_memory.cpp memory/homecoming.cpp memory/lease_notes.cpp memory/lost_hosts.cpp memory/openings.cpp memory/recorder.cpp
+    memory/cluster_memory.cpp memory/homecoming.cpp memory/lease_notes.cpp memory/lost_hosts.cpp memory/openings.cpp memory/quorum.cpp
+    memory/first_commit.cpp memory/recorder.cpp
     host/failed_server.cpp host/judge.cpp host/neighbours.cpp host/power_notes.cpp host/progress.cpp
     host/reach.cpp host/report.cpp host/report_check.cpp host/versions.cpp
     recovery/launch.cpp recovery/roll_back.cpp recovery/slow_start.cpp
-    replication/admission.cpp replication/client_locks.cpp replication/closing.cpp replication/decisions.cpp
+    replication/admission.cpp replication/alone.cpp replication/client_locks.cpp replication/closing.cpp replication/decisions.cpp
     replication/early_turn.cpp replication/follow.cpp replication/handover.cpp replication/lost_writer.cpp
     replication/next_writer.cpp replication/other_site.cpp replication/own_log.cpp replication/plan_runner.cpp replication/promotion.cpp
     replication/promotion_inputs.cpp replication/put_off.cpp replication/reconcile.cpp replication/ring_pause.cpp
     replication/salvage.cpp replication/stop_replication.cpp replication/unopened.cpp replication/writers_chores.cpp
-    replication/writers_survey.cpp)
+    replication/writers_survey.cpp replication/refusal.cpp)
 set_target_properties(simulated_agent PROPERTIES UNITY_BUILD_BATCH_SIZE 6)
 
 mmm_simulated(simulated_node lib/node
@@ -35,7 +36,7 @@ set_source_files_properties(${PROJECT_SOURCE_DIR}/lib/node/agent_state.cpp PROPE
 set_source_files_properties(${PROJECT_SOURCE_DIR}/lib/node/settings.cpp PROPERTIES
     COMPILE_DEFINITIONS "settings_of=settings_from_parameters;read_accounts=accounts_from_file")
 
-mmm_simulated(simulated_mond ocf-agent/mond daemon_call.cpp failure_report.cpp judging.cpp lease_keeper.cpp server_life.cpp)
+mmm_simulated(simulated_mond ocf-agent/mond alone_watch.cpp daemon_call.cpp failure_report.cpp judging.cpp lease_keeper.cpp server_life.cpp)
 
 mmm_simulated(simulated_runtime ocf-agent/runtime environment.cpp metadata.cpp run_agent.cpp)
 target_compile_definitions(simulated_runtime PRIVATE MMM_VERSION="${PROJECT_VERSION}")
@@ -44,7 +45,7 @@ set_source_files_properties(${PROJECT_SOURCE_DIR}/ocf-agent/runtime/run_agent.cp
 
 mmm_simulated(simulated_adapters lib
     base/ip_address.cpp cluster/pacemaker_tools.cpp
-    db/binlog_file.cpp db/grants.cpp db/held_commits.cpp db/link_options.cpp db/log_events.cpp db/mariadb_answers.cpp db/mariadb_domain.cpp
+    db/binlog_file.cpp db/grants.cpp db/held_commits.cpp db/hold_ups.cpp db/link_options.cpp db/log_events.cpp db/mariadb_answers.cpp db/mariadb_domain.cpp
     db/mariadb_position.cpp db/named_connections.cpp db/mariadb_server.cpp db/mariadb_source.cpp db/mysql_answers.cpp db/mysql_dialect.cpp db/mysql_relay_log.cpp
     db/mysql_cut_transaction.cpp db/mysql_semi_sync.cpp db/mysql_server.cpp db/mysql_source.cpp db/mysql_wait.cpp db/preflight_queries.cpp
     db/relay_log_reader.cpp db/relay_log_scan.cpp db/scheduled_events.cpp db/server.cpp db/sessions.cpp db/site_statements.cpp)

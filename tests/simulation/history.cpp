@@ -19,6 +19,8 @@ constexpr std::uint64_t seeds_of_a_beginning = 50;
 
 constexpr std::string_view of_mysql = "server=mysql";
 constexpr std::string_view with_recovery = "relay_log_recovery=1";
+constexpr std::string_view continuing = "without_replica=continue";
+constexpr std::string_view with_voter = "voters=slave1";
 
 std::optional<std::uint64_t> number_in(std::string_view line, std::string_view name)
 {
@@ -37,12 +39,15 @@ Rules parse_rules(std::string_view line)
         rules.server = mmm::model::ServerFamily::mysql;
         rules.recovers_relay_log = has(with_recovery);
     }
+    if (has(continuing)) {
+        rules.continue_alone(has(with_voter));
+    }
     return rules;
 }
 
 } // namespace
 
-History History::of_seed(std::uint64_t seed, mmm::model::ServerFamily server)
+History History::of_seed(std::uint64_t seed, mmm::model::ServerFamily server, bool continues_alone)
 {
     Chance shared(~(seed / seeds_of_a_beginning));
     History history;
@@ -57,6 +62,9 @@ History History::of_seed(std::uint64_t seed, mmm::model::ServerFamily server)
     if (server == mmm::model::ServerFamily::mysql) {
         history.rules.server = server;
         history.rules.recovers_relay_log = shared.percent(50);
+    }
+    if (continues_alone) {
+        history.rules.continue_alone(shared.percent(80));
     }
     Chance own(seed);
     const auto first_at = lasts + own.between(0, 100 * millisecond);
@@ -77,6 +85,9 @@ History History::varied(std::uint64_t seed) const
     history.rules = Rules(is_lossless, syncs_relay_log);
     history.rules.server = server;
     history.rules.recovers_relay_log = rules.recovers_relay_log;
+    if (rules.continues_alone) {
+        history.rules.continue_alone(rules.is_pair);
+    }
     for (auto& fault : history.faults) {
         if (chance.percent(50)) {
             fault.at = std::max<Time>(fault.at + chance.between(-2 * second, 2 * second), 0);
@@ -111,6 +122,9 @@ std::string History::to_text() const
             rules.syncs_relay_log ? 1 : 0);
     if (rules.server == mmm::model::ServerFamily::mysql) {
         text += cat(" ", of_mysql, rules.recovers_relay_log ? cat(" ", with_recovery) : "");
+    }
+    if (rules.continues_alone) {
+        text += cat(" ", continuing, rules.is_pair ? cat(" ", with_voter) : "");
     }
     text += "\n";
     for (const auto& fault : faults) {

@@ -188,6 +188,29 @@ std::uint64_t last_term()
     return std::max(last_term(*world().hosts[0]), last_term(*world().hosts[1]));
 }
 
+/// The last writer, while its term says that it is alone.
+const Host* writer_alone()
+{
+    for (const auto& host : world().hosts) {
+        const auto record = mmm::model::WriterRecord::parse(
+            world().attributes.permanent(host->name, "mmm-writer-mysql"));
+        if (record && record->move == last_term() && record->is_alone()) {
+            return host.get();
+        }
+    }
+    return nullptr;
+}
+
+/// A host that is lost before its first monitor has confirmed nothing.
+bool can_go_alone()
+{
+    return world().rules.continues_alone &&
+           std::ranges::all_of(world().hosts, [](const auto& host) {
+               return world().only_votes(*host) ||
+                      !world().attributes.permanent(host->name, "mmm-continue-mysql").empty();
+           });
+}
+
 /// Why the host is not ONLINE, as it has told the cluster.
 HostReason told_reason(const Host& host)
 {
@@ -227,6 +250,7 @@ std::string left_behind()
              {"mmm-progress-mysql",
               "mmm-unproven-mysql",
               "mmm-unreached-mysql",
+              "mmm-refusal-mysql",
               "mmm-gone-mysql"}) {
             if (!told(*host, name).empty() ||
                 !world().attributes.permanent(host->name, name).empty()) {
@@ -370,10 +394,11 @@ std::string Judge::why_not_well() const
         return "there is no writer";
     }
     const bool is_alone = std::ranges::all_of(now.hosts, [&](const auto& host) {
-        return host.get() == writer || host->is_lost || is_set_apart(*host);
+        return host.get() == writer || host->is_lost || is_set_apart(*host) ||
+               now.only_votes(*host);
     });
     // Without a replica a lossless writer waits for an operator's decision.
-    const bool may_wait = is_alone && now.rules.is_lossless;
+    const bool may_wait = is_alone && now.rules.is_lossless && !can_go_alone();
     if (!may_wait && now.scheduler.now() - now.clients.last_acknowledged_at() > quiet_limit) {
         return "no write is acknowledged";
     }
@@ -383,6 +408,9 @@ std::string Judge::why_not_well() const
         }
         if (!host->runs_cluster || !now.pacemaker.is_member(*host)) {
             return cat(host->name, " is not in the cluster");
+        }
+        if (now.only_votes(*host)) {
+            continue;
         }
         if (!host->database.listens()) {
             return cat("the server of ", host->name, " does not run");
@@ -403,6 +431,9 @@ std::string Judge::why_not_well() const
             return cat(host->name, " is not ONLINE");
         }
     }
+    if (!is_alone && writer_alone() != nullptr) {
+        return "the writer's term still says that it is alone";
+    }
     const auto left = left_behind();
     return left.empty() ? why_moves_are_untrue(tenures_) : left;
 }
@@ -413,8 +444,10 @@ bool Judge::may_wait_for_operator()
     const auto lost =
         std::ranges::find_if(now.hosts, [](const auto& host) { return host->is_lost; });
     const bool is_somebody_lost = lost != now.hosts.end();
-    const bool may_lack = now.rules.is_lossless &&
-                          (now.blows > 1 || (is_somebody_lost && has_taken_own_along(**lost)));
+    const bool may_lack =
+        now.rules.is_lossless &&
+        (now.blows > 1 ||
+         (is_somebody_lost && (has_taken_own_along(**lost) || writer_alone() == lost->get())));
     // MySQL does not tell what an administrator wrote from a writer's last words, so that such a
     // master is not promoted either.
     const bool tells_apart = now.rules.server == mmm::model::ServerFamily::mariadb;

@@ -64,7 +64,8 @@ std::size_t digest(const std::vector<simulation::Story::Line>& story)
 using Options = std::map<std::string, std::string, std::less<>>;
 
 constexpr auto known_options = std::to_array<std::string_view>(
-    {"--coverage",
+    {"--continue",
+     "--coverage",
      "--digests",
      "--failures",
      "--first",
@@ -193,11 +194,15 @@ int run_seeds(const Options& options)
     Round round(options);
     const auto first = number_of(options, "--first", 1);
     const bool is_mysql = server_of(options) == mmm::model::ServerFamily::mysql;
+    const bool continues = options.contains("--continue");
     const auto seeds = number_of(options, "--seeds", options.contains("--for") ? UINT64_MAX : 1000);
     for (std::uint64_t i = 0; i < seeds && !round.is_over(); ++i) {
         round.run(
-            History::of_seed(first + i, server_of(options)),
-            cat("seed ", first + i, is_mysql ? " --server mysql" : ""));
+            History::of_seed(first + i, server_of(options), continues),
+            cat("seed ",
+                first + i,
+                is_mysql ? " --server mysql" : "",
+                continues ? " --continue yes" : ""));
     }
     return round.finish();
 }
@@ -226,7 +231,8 @@ int run_file(const Options& options)
     Round round(options);
     if (const auto seed = history->found_by) {
         round.run(
-            History::of_seed(*seed, history->rules.server), cat(path, ", luck of seed ", *seed));
+            History::of_seed(*seed, history->rules.server, history->rules.continues_alone),
+            cat(path, ", luck of seed ", *seed));
     }
     if (const auto luck = history->found_with) {
         history->luck = *luck;
@@ -243,7 +249,8 @@ int run_file(const Options& options)
 
 int run_seed(const Options& options)
 {
-    const auto history = History::of_seed(number_of(options, "--seed", 1), server_of(options));
+    const auto history = History::of_seed(
+        number_of(options, "--seed", 1), server_of(options), options.contains("--continue"));
     const bool fails = !simulation::run(history, Telling::nothing).verdict.empty();
     tell(fails && !options.contains("--whole") ? made_smaller(history) : history);
     return fails ? 1 : 0;

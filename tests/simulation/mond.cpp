@@ -45,6 +45,7 @@ Mond::Mond(Host& host, const mmm::ocf::Call& call)
           settings_,
           policy_,
           {[this] { return life_.server().has_value(); }, [this] { host_.database.crash(); }})
+    , alone_(loop_, call_, settings_)
     , server_look_(loop_)
     , executor_look_(loop_)
     , configuration_look_(loop_)
@@ -55,6 +56,7 @@ Mond::Mond(Host& host, const mmm::ocf::Call& call)
 void Mond::begin()
 {
     lease_.start();
+    alone_.start();
     mmm::log::failure(mmm::mysql::note_lost_hosts(call_.environment.resource, lost_));
     look_for_server();
     if (!host_.runs_cluster) {

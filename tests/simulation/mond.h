@@ -4,6 +4,7 @@
 // are the real ones, joined as ocf-agent/mond/daemon.cpp joins them.
 #pragma once
 
+#include "ocf-agent/mond/alone_watch.h"
 #include "ocf-agent/mond/cluster_policy.h"
 #include "ocf-agent/mond/event_loop.h"
 #include "ocf-agent/mond/failure_report.h"
@@ -52,6 +53,7 @@ private:
     mmm::mond::FailureReport report_;
     mmm::mond::Judging judging_;
     mmm::mond::LeaseKeeper lease_;
+    mmm::mond::AloneWatch alone_;
     mmm::mond::Timer server_look_;
     mmm::mond::Timer executor_look_;
     mmm::mond::Timer configuration_look_;

@@ -146,6 +146,9 @@ mmm::db::Rows MysqlReplica::status() const
     };
     const bool follows = receiver() == Receiver::running && applier_runs();
     const auto& file = applied_file();
+    // Only the end of the source's log is told as the source tells it.
+    const bool has_all = receiver() == Receiver::running && source() != nullptr &&
+                         sent_count() == source()->log.size();
     return one_row(
         {{"Channel_Name", ""},
          {"Source_Host", address()},
@@ -162,8 +165,11 @@ mmm::db::Rows MysqlReplica::status() const
          {"SQL_Delay", "0"},
          {"Seconds_Behind_Source", follows ? std::optional<std::string>("0") : std::nullopt},
          {"Auto_Position", is_by_gtid() ? "1" : "0"},
-         {"Source_Log_File", "source.000001"},
-         {"Read_Source_Log_Pos", place(relay_log().size())},
+         {"Source_Log_File",
+          has_all ? source()->log.name_of(source()->log.files().back()) : "source.000001"},
+         {"Read_Source_Log_Pos",
+          has_all ? std::to_string(source()->log.size_of(source()->log.files().back()))
+                  : place(relay_log().size())},
          {"Relay_Source_Log_File", "source.000001"},
          {"Exec_Source_Log_Pos", place(applied_count())},
          {"Relay_Log_File", relay_file_name(file.number)},

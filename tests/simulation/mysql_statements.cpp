@@ -120,10 +120,18 @@ Rows log_events(Session& session, std::string_view sql)
 Rows change_source(Session& session, std::string_view sql)
 {
     auto& replica = session.database->replica;
+    const auto address = quoted_behind(sql, "SOURCE_HOST");
+    const bool is_for_receiver =
+        !address.empty() && sql.find("AUTO_POSITION") == std::string_view::npos;
+    if (is_for_receiver && replica.applier_runs() &&
+        replica.receiver() == Replica::Receiver::stopped) {
+        replica.move_receiver(address);
+        return {};
+    }
     if (replicates(replica)) {
         return runs_already(session);
     }
-    if (const auto address = quoted_behind(sql, "SOURCE_HOST"); !address.empty()) {
+    if (!address.empty()) {
         replica.point_at(address);
     } else if (sql.find("RELAY_LOG_POS=") != std::string_view::npos) {
         replica.apply_from(

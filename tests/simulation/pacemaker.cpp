@@ -271,7 +271,8 @@ bool Pacemaker::Transition::empty() const
 bool Pacemaker::may_run(const Instance& instance) const
 {
     const auto allowed_from = std::max(instance.banned_until, instance.stands_by_until);
-    return is_quorate() && instance.is_member && allowed_from <= scheduler_.now();
+    return is_quorate() && instance.is_member && allowed_from <= scheduler_.now() &&
+           !world().only_votes(*instance.host);
 }
 
 int Pacemaker::score_of(const Instance& instance) const

@@ -50,6 +50,14 @@ void Replica::point_at(const std::string& address)
     address_ = address;
 }
 
+void Replica::move_receiver(const std::string& address)
+{
+    address_ = address;
+    source_ = nullptr;
+    source_id_ = 0;
+    receiver_error_ = {};
+}
+
 void Replica::apply_from(const std::string& file, std::uint64_t position)
 {
     by_gtid_ = false;

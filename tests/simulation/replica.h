@@ -36,6 +36,8 @@ public:
 
     /// Another source, by GTID: relay log is dropped.
     void point_at(const std::string& address);
+    /// The same for a receiver that stands while the applier runs: relay log stays.
+    void move_receiver(const std::string& address);
     /// A place of the relay log, which stays: by position, for the applier alone.
     void apply_from(const std::string& file, std::uint64_t position);
     void forget_source();
@@ -135,6 +137,9 @@ protected:
     /// Into the relay log.
     void keep(const Transaction& transaction);
     void drop_relay_log();
+
+    /// So much of the source's log has been received, or passed over.
+    [[nodiscard]] std::size_t sent_count() const { return sent_; }
 
     [[nodiscard]] const std::string& address() const { return address_; }
 

@@ -24,9 +24,23 @@ struct Rules {
         parameters["durability"] = lossless ? "lossless" : "available";
     }
 
+    /// without_replica=continue; `pair`: slave1 only votes.
+    void continue_alone(bool pair)
+    {
+        is_lossless = continues_alone = true;
+        is_pair = pair;
+        parameters["durability"] = "lossless";
+        parameters["without_replica"] = "continue";
+        if (pair) {
+            parameters["voters"] = "slave1";
+        }
+    }
+
     /// Of the agent, as the cluster's configuration has them.
     std::map<std::string, std::string, std::less<>> parameters{{"masters", "M1 M2"}};
     bool is_lossless = true;
+    bool continues_alone = false;
+    bool is_pair = false;
     bool syncs_relay_log = true; ///< sync_relay_log = 1
     /// What runs on each host.
     mmm::model::ServerFamily server = mmm::model::ServerFamily::mariadb;

@@ -62,6 +62,7 @@ constexpr std::array common_statements{
     Statement{"SELECT @@global.log_bin_basename", binary_log},
     Statement{"SELECT EVENT_SCHEMA", do_nothing},
     Statement{"SHOW ENGINE INNODB STATUS", do_nothing},
+    Statement{"SELECT trx_mysql_thread_id", do_nothing},
     Statement{"SELECT DISTINCT REPLACE(", do_nothing},
     Statement{"SET @mmm_time=", do_nothing},
     Statement{"SET GLOBAL TRANSACTION READ ", do_nothing},

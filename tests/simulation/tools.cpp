@@ -124,7 +124,20 @@ ProgramOutput crm_attribute(const Options& options)
     return {};
 }
 
-ProgramOutput crmadmin(const Options& options)
+ProgramOutput list_nodes()
+{
+    ProgramOutput output;
+    for (const auto& host : world().hosts) {
+        output.standard_output +=
+            cat(host->server_id,
+                " ",
+                host->name,
+                world().pacemaker.is_member(*host) ? " member\n" : " lost\n");
+    }
+    return output;
+}
+
+ProgramOutput crmadmin(const Options& options, const Host& here)
 {
     if (options.has("--dc_lookup")) {
         const auto* coordinator = world().pacemaker.coordinator();
@@ -133,7 +146,18 @@ ProgramOutput crmadmin(const Options& options)
         }
         return {0, cat("Designated Controller is: ", coordinator->name, "\n"), {}};
     }
-    return {0, world().pacemaker.is_idle() ? "S_IDLE\n" : "S_TRANSITION_ENGINE\n", {}};
+    const auto& pacemaker = world().pacemaker;
+    const auto& node =
+        **std::ranges::find(world().hosts, options.value("status").value(), [](const auto& host) {
+            return host->name;
+        });
+    if (!pacemaker.is_member(node) || !node.runs_cluster || !world().reaches(here, node)) {
+        return with_exit_status(no_answer);
+    }
+    if (pacemaker.coordinator() != &node) {
+        return {0, pacemaker.coordinator() == nullptr ? "S_ELECTION\n" : "S_NOT_DC\n", {}};
+    }
+    return {0, pacemaker.is_idle() ? "S_IDLE\n" : "S_TRANSITION_ENGINE\n", {}};
 }
 
 ProgramOutput run_tool(const std::vector<std::string>& argv, const Host& here)
@@ -147,7 +171,10 @@ ProgramOutput run_tool(const std::vector<std::string>& argv, const Host& here)
         return crm_attribute(options);
     }
     if (program.ends_with("/crmadmin")) {
-        return crmadmin(options);
+        return crmadmin(options, here);
+    }
+    if (program.ends_with("/crm_node") && options.has("--list")) {
+        return list_nodes();
     }
     if (program.ends_with("/crm_node") && options.has("--quorum")) {
         return answer(world().pacemaker.has_quorum(here) ? "1" : "0");

@@ -69,6 +69,11 @@ public:
     [[nodiscard]] Host* host_at(std::string_view address) const;
     [[nodiscard]] bool reaches(const Host& from, const Host& to) const;
 
+    [[nodiscard]] bool only_votes(const Host& host) const
+    {
+        return rules.is_pair && &host == hosts.back().get();
+    }
+
     /// Runs an action of the agent; gives its exit code.
     int perform(const std::string& action, const MetaVariables& variables);
 

@@ -58,10 +58,8 @@ def fill_log(cluster, writer, megabytes):
     """A new binary log gets so many, in events of 8 kB, and all replicas have them."""
     cluster.sql(writer, "FLUSH LOCAL BINARY LOGS; CREATE TABLE IF NOT EXISTS app.large (id INT PRIMARY KEY, n INT, b BLOB);"
                 "REPLACE INTO app.large VALUES " + ", ".join(f"({row}, 0, REPEAT('x', 4000))" for row in range(125)))
-    syncs = {node: cluster.sql(node, "SELECT @@sync_relay_log; SET GLOBAL sync_relay_log = 10000") for node in cluster.nodes}
     cluster.run_on(writer, "sh", "-c", f"yes 'UPDATE app.large SET n = n + 1;' 2>/dev/null | head -{megabytes} | mysql", within=600)
     for node in cluster.nodes:
         cluster.wait_for(f"{node} to have all", lambda n=node: cluster.sql(n, "SHOW TABLES FROM app LIKE 'large'") and
                          cluster.sql(n, "SELECT MIN(n) FROM app.large") == str(megabytes), 600)
-        cluster.sql(node, f"SET GLOBAL sync_relay_log = {syncs[node]}")
         cluster.run_on(node, "sync")

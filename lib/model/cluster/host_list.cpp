@@ -7,6 +7,7 @@
 #include "lib/base/text.h"
 #include "lib/model/cluster/waiting_promotion.h"
 #include "lib/model/host/attribute_names.h"
+#include "lib/model/host/promotion_score.h"
 
 #include <algorithm>
 #include <utility>
@@ -81,6 +82,16 @@ private:
                 parse_doubts(value_of(node.attributes, attribute_name("doubts", database_.id)));
             host.bystander =
                 decode_field(value_of(node.attributes, attribute_name("bystander", database_.id)));
+        }
+        if (host.running && host.promotion_score == score::never) {
+            host.refusal =
+                decode_field(value_of(node.attributes, attribute_name("refusal", database_.id)));
+        }
+        // Such a promotion succeeds for Pacemaker, which demotes the host next.
+        host.promoted = host.promoted && host.refusal.empty();
+        if (host.promoted) {
+            host.commit_wait = CommitWait::parse(
+                value_of(node.attributes, attribute_name("waiting", database_.id)));
         }
         if (auto progress =
                 HostProgress::parse(value_of(node.attributes, progress_attribute(database_.id)))) {

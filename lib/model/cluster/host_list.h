@@ -6,6 +6,7 @@
 
 #include "lib/model/cluster/cluster_view.h"
 #include "lib/model/host/admin_order.h"
+#include "lib/model/host/commit_wait.h"
 #include "lib/model/host/doubts.h"
 #include "lib/model/host/host_progress.h"
 #include "lib/model/host/host_reason.h"
@@ -56,6 +57,11 @@ struct Host {
     Checks reported;
     /// When the host was lost, or its database failed or stopped, if the cluster remembers it.
     std::optional<std::int64_t> down_since;
+
+    /// Of the writer, while its clients' commits wait.
+    std::optional<CommitWait> commit_wait = std::nullopt;
+    /// Why its promotion is refused while its server runs on; empty when it is not.
+    std::string refusal = {};
 
     /// What kind of reason it is.
     [[nodiscard]] HostReason why() const { return parse_reason(state, reason); }

@@ -361,7 +361,17 @@ std::vector<std::string> list_warnings(const ClusterView& view, const MmmView& r
             warnings.push_back(cat("host ", host.name, " is in maintenance"));
         }
     }
+    if (const auto& alone = roles.without_replica.alone; !alone.empty()) {
+        warnings.push_back(describe_only_copy(alone));
+    }
     for (const auto& host : roles.hosts) {
+        if (host.commit_wait) {
+            warnings.push_back(
+                cat("host ",
+                    host.name,
+                    ": ",
+                    reason_text(HostReason::stuck_commits, describe(host.commit_wait->cause))));
+        }
         if (host.kept_out) {
             warnings.push_back(cat("host ", host.name, " ", host.reason));
         }
@@ -474,6 +484,7 @@ Result<MmmView> view_roles(const ClusterView& view, std::string_view name)
     roles.hosts = list_hosts(view, **database);
     roles.roles = read_roles(view, **database, roles.hosts);
     judge_mode(view, roles);
+    roles.without_replica = view_without_replica(view, **database);
     roles.warnings = list_warnings(view, roles);
     return roles;
 }

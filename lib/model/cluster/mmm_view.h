@@ -7,6 +7,7 @@
 #include "lib/base/result.h"
 #include "lib/model/cluster/cluster_view.h"
 #include "lib/model/cluster/host_list.h"
+#include "lib/model/cluster/without_replica.h"
 
 #include <string>
 #include <string_view>
@@ -79,6 +80,7 @@ struct MmmView {
     std::vector<std::string> warnings; ///< what an operator must know before the hosts
     std::vector<Host> hosts;           ///< in byte order of names
     std::vector<ClusterRole> roles;    ///< in byte order of names
+    WithoutReplicaView without_replica = {};
 
     /// The source that the cluster follows in place of a writer; empty unless it is a standby.
     [[nodiscard]] std::string standby_of() const;

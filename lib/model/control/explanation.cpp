@@ -50,6 +50,27 @@ void explain_writers_resources(Situation& at, const ClusterRole& role, const Hos
     }
 }
 
+std::string way_to_commit(const Situation& at, const Host& host, CommitWait::Cause cause)
+{
+    if (cause == CommitWait::Cause::lock) {
+        return cat(
+            "end the backup or the session that holds the lock on ",
+            host.name,
+            " (SHOW PROCESSLIST, KILL)");
+    }
+    if (cause == CommitWait::Cause::unknown) {
+        return cat("look at the disks of ", host.name, ", and at SHOW PROCESSLIST there");
+    }
+    if (at.roles.without_replica.continues()) {
+        return cat(
+            "bring a replica back, see the lines of the hosts; the log of ",
+            host.name,
+            " says why it does not go on alone yet");
+    }
+    return "bring a replica back, see the lines of the hosts; or let commits go on alone: "
+           "durability=available";
+}
+
 void explain_writer(Situation& at, const Host& host)
 {
     if (host.maintenance && !at.view.status.maintenance_mode) {
@@ -64,13 +85,21 @@ void explain_writer(Situation& at, const Host& host)
             cat(host.name, " ", host.reason, "; nobody can close it in good order"),
             way_in(host));
     }
-    if (host.state == HostState::online && !host.kept_out && !host.reason.empty()) {
+    if (host.commit_wait) {
+        at.add(
+            writer,
+            cat(host.name,
+                ": ",
+                reason_text(HostReason::stuck_commits, describe(host.commit_wait->cause)),
+                "; they have waited since ",
+                at.local_time(host.commit_wait->since)),
+            way_to_commit(at, host, host.commit_wait->cause));
+    } else if (host.state == HostState::online && !host.kept_out && !host.reason.empty()) {
         at.add(
             writer,
             cat(host.name, ": ", host.reason),
             host.why() == HostReason::stuck_commits
-                ? "bring a replica back, see the lines of the hosts; or let commits go on alone: "
-                  "durability=available"
+                ? way_to_commit(at, host, CommitWait::Cause::no_replica)
                 : "");
     }
     const auto lost = host.reachable ? "" : ", but is lost and its server may still be open";
@@ -140,6 +169,9 @@ void explain_successor(Situation& at, const Host& current)
                 " were lost, since the cluster does not act"),
             "see the lines of the cluster");
         return;
+    }
+    if (at.roles.without_replica.alone == current.name) {
+        return; // explain_promise() says that nobody would
     }
     const auto* next = successor(at);
     if (next == nullptr) {
@@ -256,7 +288,9 @@ void look_at_preferences(Situation& at)
 void look_at_hosts(Situation& at)
 {
     const auto writers = promoted(at);
-    const auto* next = writers.empty() || !cluster_acts(at) ? nullptr : successor(at);
+    const bool is_told =
+        !writers.empty() && cluster_acts(at) && at.roles.without_replica.alone.empty();
+    const auto* next = is_told ? successor(at) : nullptr;
     for (const auto& host : at.roles.hosts) {
         if (host.promoted || !at.is_wanted(host.name) || (at.host.empty() && &host == next)) {
             continue;
@@ -327,7 +361,8 @@ std::string next_writer(const ClusterView& view, const MmmView& roles)
 {
     const Situation at{.view = view, .roles = roles, .host = {}, .local_time = untold_time};
     const auto* next = cluster_acts(at) && roles.standby_of().empty() ? successor(at) : nullptr;
-    return next == nullptr ? std::string() : next->name;
+    const auto& alone = roles.without_replica.alone;
+    return next == nullptr || !(alone.empty() || alone == next->name) ? std::string() : next->name;
 }
 
 std::vector<std::string> urgent_findings(const ClusterView& view, const MmmView& roles)

@@ -1,6 +1,7 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "lib/base/cat.h"
+#include "lib/base/text.h"
 #include "lib/model/control/situation.h"
 
 #include <algorithm>
@@ -46,10 +47,34 @@ void explain_skipping(Situation& at, const Host& host)
                          "SET gtid_next=AUTOMATIC; SET GLOBAL super_read_only=ON; START REPLICA"));
 }
 
+void explain_without_replica(Situation& at)
+{
+    const auto& seen = at.roles.without_replica;
+    if (!seen.alone.empty()) {
+        const auto* host = at.roles.find_host(seen.alone);
+        at.add(
+            "writer",
+            cat(describe_only_copy(seen.alone), " (since ", at.local_time(seen.alone_since), ")"),
+            host != nullptr && host->promoted ? "bring a replica back, see the lines of the hosts; "
+                                                "this ends when it has caught up"
+                                              : cat("bring ", seen.alone, " back"));
+    }
+    if (!seen.unconfirmed.empty()) {
+        at.add(
+            "cluster",
+            cat("without_replica=continue is not in force, so commits would wait for a replica: it "
+                "is not confirmed by ",
+                join(seen.unconfirmed, ", ")),
+            "start the server there, with GTIDs and this version of mmm-ha; name a node without a "
+            "database in the parameter voters");
+    }
+}
+
 } // namespace
 
 void explain_promise(Situation& at)
 {
+    explain_without_replica(at);
     for (const auto& host : at.roles.hosts) {
         if (!at.is_wanted(host.name)) {
             continue;

@@ -39,6 +39,7 @@ public:
              {&Judge::look_at_membership,
               &Judge::look_at_operator,
               &Judge::look_at_cluster,
+              &Judge::look_at_refusal,
               &Judge::look_at_failures,
               &Judge::look_at_access,
               &Judge::look_at_work,
@@ -255,6 +256,15 @@ private:
                    ? std::string{}
                    : cat("; or give up what it would lose: mmm_control promote --accept-loss ",
                          host_.name);
+    }
+
+    [[nodiscard]] std::optional<Prospect> look_at_refusal() const
+    {
+        return host_.refusal.empty() ? std::nullopt
+                                     : std::optional(impossible(
+                                           cat("its promotion is refused: ", host_.refusal),
+                                           "mend the cause; its server stays read-only, and is "
+                                           "then promoted by itself"));
     }
 
     /// Nobody could open its server.

@@ -210,7 +210,8 @@ std::optional<std::string> obstacle_to_restart(const RestartScene& scene, const 
         }
     }
     if (able < 2 && scene.roles.standby_of().empty() &&
-        database_parameter(scene, "durability") == "lossless") {
+        database_parameter(scene, "durability") == "lossless" &&
+        !scene.roles.without_replica.continues()) {
         return cat(
             "with durability=lossless writes would wait meanwhile, since no other replica "
             "acknowledges them. Next: bring one back, or for this time: pcs resource update ",

@@ -4,6 +4,7 @@
 
 #include "lib/base/cat.h"
 #include "lib/model/following/following.h"
+#include "lib/model/server/privileges.h"
 
 #include <algorithm>
 
@@ -144,7 +145,23 @@ bool only_receiver_stands_still(const ReplicationLink& link)
     return link.applier_running && link.receiver == Receiver::stopped && link.receiver_errno == 0;
 }
 
+/// The commits of a new writer then do not wait for whatever holds the applier up.
+std::optional<Step> move_of_receiver(const HostFacts& self, const HostFacts& source)
+{
+    return can_move_receiver(*self.facts) && !self.replicates_from(source)
+               ? std::optional<Step>(MoveReceiver{source.name, source.address})
+               : std::nullopt;
+}
+
 } // namespace
+
+bool can_move_receiver(const ServerFacts& facts)
+{
+    const auto series = series_of_version(facts.version);
+    return facts.family == ServerFamily::mysql && series &&
+           *series >= ServerSeries{ServerFamily::mysql, 5, 7} && facts.link &&
+           facts.link->uses_gtid && facts.link->applier_running;
+}
 
 std::optional<Plan> plan_salvage(const HostFacts& self)
 {
@@ -254,6 +271,9 @@ Decision plan_follow(const HostFacts& self, const HostFacts& writer, Unacknowled
     if (linked && only_receiver_stands_still(*self.facts->link)) {
         return Plan{{StartReplication{}}, {}, {}};
     }
+    if (const auto move = move_of_receiver(self, writer); move && is_known_to(writer, held)) {
+        return Plan{{*move}, {}, {}};
+    }
     Plan plan;
     if (self.facts->link) {
         plan.steps.emplace_back(StopReplication{});
@@ -290,8 +310,10 @@ Plan plan_turn(const HostFacts& self, const HostFacts& next)
         !ours.executed.within(theirs.executed)) {
         return {};
     }
+    const auto move = move_of_receiver(self, next);
     return {
-        {StopReplication{}, ReplicateFrom{next.name, next.address}},
+        move ? std::vector{*move}
+             : std::vector<Step>{StopReplication{}, ReplicateFrom{next.name, next.address}},
         {cat(next.name, " has all that ", self.name, " has")},
         {}};
 }

@@ -13,6 +13,9 @@
 
 namespace mmm::model {
 
+/// The replica can get another source while its applier runs (MoveReceiver).
+bool can_move_receiver(const ServerFacts& facts);
+
 /// What a restarted `self` does with relay log that it has not applied, while nobody is the writer:
 /// whoever is promoted can fetch only what is applied. Nothing to do when replication runs, has
 /// failed, or is delayed on purpose. Read `self` with its relay log.

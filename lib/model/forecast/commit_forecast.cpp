@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 // Commits and the replicas that acknowledge them: what would be missing, and who would be left.
 #include "lib/base/cat.h"
+#include "lib/model/following/follow_by_gtid.h"
 #include "lib/model/forecast/loss_case.h"
 #include "lib/model/promotion/proof.h"
 
@@ -113,6 +114,75 @@ Releaser judge_releaser(const LossCase& at, const Host& host)
     return at.is_takeover() ? Releaser{Release::at_once} : judge_link(at, *answer);
 }
 
+/// What a replica's applier can cost a takeover, though the agent ends what it can.
+void foresee_hold_up(LossCase& at, const HostFacts& replica, bool is_only_releaser, TimeAway& away)
+{
+    constexpr std::chrono::seconds long_work{5};
+    const auto found = at.now.times.hold_ups.find(replica.name);
+    if (found == at.now.times.hold_ups.end() || !replica.facts->link) {
+        return;
+    }
+    const auto& hold_up = found->second;
+    const auto& name = replica.name;
+    const bool must_stop = is_only_releaser && !can_move_receiver(*replica.facts);
+    if (hold_up.lock != ApplierHoldUp::Lock::none) {
+        at.warn(
+            name,
+            cat("a client's lock holds up its applier; the agent would end its clients' sessions "
+                "if ",
+                must_stop ? "commits waited for it, or if " : "",
+                "only it had the last commit"),
+            "expect to repeat a backup that runs there");
+        return;
+    }
+    const bool is_behind = replica.facts->link->lag_seconds.value_or(0) >= long_work.count() &&
+                           !replica.facts->unapplied().empty();
+    if (hold_up.busy_for < long_work && !is_behind) {
+        return;
+    }
+    if (must_stop) {
+        away.unmeasured.push_back(
+            cat("the time until the applier of ",
+                name,
+                " has rolled back or finished its transaction"));
+    }
+    away.unmeasured.push_back(
+        cat("the time in which ", name, " applies its backlog, if only it gets the last commit"));
+}
+
+TimeAway foresee_hold_ups(LossCase& at, const std::vector<std::string>& releasers)
+{
+    TimeAway away;
+    const bool must_wait = at.is_lossless() && !at.now.roles.without_replica.continues();
+    for (const auto& name : releasers) {
+        foresee_hold_up(at, *at.answer_of(name), must_wait && releasers.size() == 1, away);
+    }
+    return away;
+}
+
+TimeAway foresee_going_alone(LossCase& at, const std::vector<std::string>& reasons)
+{
+    constexpr std::chrono::milliseconds time_to_record{1000};
+    at.warn(
+        at.forecast.writer,
+        cat("would go on alone, with the only copy (without_replica=continue): ",
+            join(reasons, ", ")));
+    if (at.is_takeover() || at.now.roles.without_replica.alone == at.forecast.writer) {
+        return {};
+    }
+    TimeAway away{time_to_record, {"1 s until the writer has recorded that it is alone"}, {}};
+    if (const auto notice = at.now.times.notice) {
+        away.about += *notice;
+        away.parts.insert(away.parts.begin(), cat(notice->count(), " ms until Corosync goes on"));
+    } else {
+        away.unmeasured.emplace_back("the time until Corosync goes on");
+    }
+    if (at.now.cluster.status.nodes.size() == 2) {
+        away.unmeasured.emplace_back("the time of fencing");
+    }
+    return away;
+}
+
 } // namespace
 
 void foresee_missing_writes(LossCase& at)
@@ -133,7 +203,8 @@ void foresee_missing_writes(LossCase& at)
     }
     const auto* writer = at.answer_of(forecast.writer_before);
     const auto& term = at.rules.record;
-    if (writer == nullptr && (!term || term->durability != Durability::lossless)) {
+    if (writer == nullptr &&
+        (!term || term->durability != Durability::lossless || term->is_alone())) {
         at.miss(forecast.writer_before);
         return;
     }
@@ -155,15 +226,22 @@ TimeAway foresee_acknowledgement(LossCase& at)
     const auto& writer = at.forecast.writer;
     auto best = Release::never;
     std::vector<std::string> reasons;
+    std::vector<std::string> releasers;
     for (const auto& host : at.now.roles.hosts) {
         if (host.name != writer) {
             const auto judged = judge_releaser(at, host);
             best = std::min(best, judged.release);
             reasons.push_back(cat(host.name, " ", judged.why_not));
+            if (judged.release == Release::at_once) {
+                releasers.push_back(host.name);
+            }
         }
     }
     if (best == Release::at_once) {
-        return {};
+        return at.is_takeover() ? foresee_hold_ups(at, releasers) : TimeAway{};
+    }
+    if (at.now.roles.without_replica.continues()) {
+        return foresee_going_alone(at, reasons);
     }
     if (!at.is_lossless()) {
         const auto* open = at.answer_of(writer);

@@ -6,6 +6,7 @@
 
 #include "lib/model/cluster/mmm_view.h"
 #include "lib/model/forecast/votes.h"
+#include "lib/model/server/server_activity.h"
 #include "lib/model/writer/backlog.h"
 #include "lib/model/writer/host_facts.h"
 
@@ -31,6 +32,8 @@ struct LossTimes {
     std::chrono::milliseconds acknowledgement_timeout{0};
     /// How each master that replicates keeps up.
     std::map<std::string, CatchUp, std::less<>> catch_up;
+    /// What holds up the applier of each replica that was asked.
+    std::map<std::string, ApplierHoldUp, std::less<>> hold_ups = {};
 };
 
 struct LossSituation {

@@ -154,6 +154,7 @@ std::string print(const MoveEntry& move)
     line.field("interruption", move.interruption_ms ? cat(*move.interruption_ms) : "");
     line.field("loss", move.possible_loss).field("override", move.overrides);
     line.field("settled", move.settled);
+    line.field("unfinished", move.is_unfinished ? "1" : "");
     return std::move(line.fields(move.unknown)).take();
 }
 
@@ -187,6 +188,7 @@ Result<HistoryEntry> parse_move(LineReader line)
     move.possible_loss = line.take_all("loss");
     move.overrides = line.take_all("override");
     move.settled = line.take("settled");
+    move.is_unfinished = line.take("unfinished") == "1";
     move.unknown = std::move(line).rest();
     return HistoryEntry{std::move(move)};
 }
@@ -245,7 +247,8 @@ bool is_the_same(const HistoryEntry& a, const HistoryEntry& b)
            loss->transactions == other->transactions && loss->fate == other->fate;
 }
 
-/// A move that is told once more may know more. But not when its loss has been settled since.
+/// A move that is told once more may know more. But not when it has been finished, or its loss
+/// settled since.
 bool replaces(const HistoryEntry& entry, const std::string& line)
 {
     const auto* move = std::get_if<MoveEntry>(&entry);
@@ -253,7 +256,9 @@ bool replaces(const HistoryEntry& entry, const std::string& line)
     const auto* other = kept ? std::get_if<MoveEntry>(&*kept) : nullptr;
     const bool was_settled =
         move != nullptr && other != nullptr && move->settled.empty() && !other->settled.empty();
-    return move != nullptr && !was_settled;
+    const bool was_finished =
+        move != nullptr && other != nullptr && move->is_unfinished && !other->is_unfinished;
+    return move != nullptr && !was_settled && !was_finished;
 }
 
 /// Whole lines; the last one counts without its line break if it can be read.

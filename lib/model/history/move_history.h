@@ -36,11 +36,14 @@ struct MoveEntry {
     std::string to;
     std::string closed_at; ///< what the old writer had when it was closed; empty if unknown
     std::string opened_at; ///< what the new writer had when it was opened
-    /// From when the old writer was closed, or its loss was noticed, to when the new one was open.
+    /// From when the old writer was closed, or its loss was noticed, to the first moment at which a
+    /// commit could return.
     std::optional<std::int64_t> interruption_ms;
     std::vector<std::string> possible_loss; ///< what may be missing, a line each; empty: nothing
     std::vector<std::string> overrides;     ///< what an operator overrode, a line each
     std::string settled = {};               ///< how it was found later that nothing is missing
+    /// No commit could return yet when this was written: the new writer tells of the move again.
+    bool is_unfinished = false;
     UnknownFields unknown;
 
     bool operator==(const MoveEntry&) const = default;

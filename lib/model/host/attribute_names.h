@@ -12,18 +12,24 @@
 //     source                               the source outside that it follows as a standby
 //     settings                             which of its options wait for a restart
 //     bystander                            why it does not acknowledge, and is no source
+//     waiting                              its clients' commits wait (commit_wait.h)
+//     alone                                since when it commits without a replica, for alerts
+//     refusal                              why its promotion is refused
 // Permanent, of the node, in the cluster's configuration:
 //     admin                                what an operator ordered for the host (admin_order.h)
 //     writer                               the record of the move that made the host the writer
 //     standby                              the record of the term of a source outside
 //     restart                              how far mmm_control restart has got with the host
 //     gone back                            what a host had when it left, and since when it is back
+//     continue                             the host's agent keeps to without_replica=continue
 // Private, known to the cluster's attribute daemon alone:
 //     closed opened move loss              what hosts tell each other of a move
 //     unreached                            the masters whose servers a host does not reach
 //     lag                                  how many seconds a host is behind a source outside
 //     starting                             the version of a master's server, until it has a score
 //     request accept-loss                  who asked for a promotion, and what they accept to lose
+//     current                              the node has had the newest configuration since it
+//     joined
 #pragma once
 
 #include "lib/base/cat.h"

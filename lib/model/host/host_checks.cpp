@@ -130,19 +130,6 @@ private:
     std::int64_t trap_ms_;
 };
 
-/// No check of MMM's, but it is remembered beside them.
-constexpr std::string_view acknowledgement = "acknowledgement";
-constexpr std::int64_t a_moment_ms = 3000;
-
-void note_waiting_commits(CheckMemory& memory, const HostObservation& seen)
-{
-    if (seen.is_writer() && nobody_acknowledges(seen.facts->semi_sync)) {
-        memory.failing_since.try_emplace(std::string(acknowledgement), seen.uptime_ms);
-    } else if (seen.kept_out.empty()) {
-        memory.failing_since.erase(std::string(acknowledgement));
-    }
-}
-
 } // namespace
 
 bool CheckMemory::failed(std::string_view name) const
@@ -168,17 +155,11 @@ CheckMemory judge_checks(CheckMemory before, const HostObservation& seen, const 
     judge.judge("mysql", look_at_server(seen), certain);
     judge.judge("rep_threads", look_at_threads(seen), before.fresh);
     judge.judge("rep_backlog", look_at_backlog(seen, rules.max_backlog), before.fresh);
-    note_waiting_commits(before, seen);
+
     if (seen.facts) {
         before.fresh = false;
     }
     return before;
-}
-
-bool has_stuck_commits(const CheckMemory& memory, const HostObservation& seen)
-{
-    const auto since = memory.failing_since.find(acknowledgement);
-    return since != memory.failing_since.end() && seen.uptime_ms - since->second >= a_moment_ms;
 }
 
 std::string replication_trouble(const ServerFacts& facts)

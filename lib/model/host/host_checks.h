@@ -38,10 +38,6 @@ struct CheckMemory {
 /// Pacemaker acts at once.
 CheckMemory judge_checks(CheckMemory before, const HostObservation& seen, const StateRules& rules);
 
-/// Clients' commits have been waiting for some seconds, and no replica is there to acknowledge
-/// them. Right after a move they do for a moment.
-bool has_stuck_commits(const CheckMemory& memory, const HostObservation& seen);
-
 /// What is wrong with the replication of a server, in one line.
 std::string replication_trouble(const ServerFacts& facts);
 

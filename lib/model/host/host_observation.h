@@ -4,6 +4,7 @@
 #pragma once
 
 #include "lib/model/host/admin_order.h"
+#include "lib/model/host/commit_wait.h"
 #include "lib/model/host/host_progress.h"
 #include "lib/model/server/server_facts.h"
 
@@ -47,6 +48,10 @@ struct HostObservation {
     bool has_room = true;
     /// Its promotion was put off until it has applied what it received, and it has not yet.
     std::optional<HostProgress> progress;
+    /// Its promotion was refused, and the reason is still there.
+    bool is_refused = false;
+    /// It is the writer, and its clients' commits wait.
+    std::optional<CommitWait> commit_wait;
     /// place_among_masters(): the first is preferred when nothing else tells them apart.
     int rank = 0;
     /// VersionStanding::awaited

@@ -14,8 +14,7 @@ constexpr std::string_view other_master_text = "waits for the other master";
 constexpr std::string_view recovery_prefix = "waits for ";
 constexpr std::string_view flapping_prefix = "flapping: ";
 constexpr std::string_view applier_prefix = "applier error ";
-constexpr std::string_view stuck_text =
-    "clients' commits wait, since no replica is connected that acknowledges them";
+constexpr std::string_view stuck_prefix = "clients' commits wait, ";
 
 HostReason parse_recovery(std::string_view text)
 {
@@ -45,7 +44,7 @@ std::string reason_text(HostReason reason, std::string_view detail)
     case HostReason::failed_applier:
         return cat(applier_prefix, detail);
     case HostReason::stuck_commits:
-        return std::string(stuck_text);
+        return cat(stuck_prefix, detail);
     case HostReason::quarantine:
     case HostReason::other:
         return std::string(detail);
@@ -68,7 +67,7 @@ HostReason parse_reason(HostState state, std::string_view text)
     if (text == other_master_text) {
         return HostReason::other_master;
     }
-    if (text == stuck_text) {
+    if (text.starts_with(stuck_prefix)) {
         return HostReason::stuck_commits;
     }
     if (state == HostState::replication_fail && text.starts_with(applier_prefix)) {

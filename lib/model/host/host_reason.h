@@ -20,13 +20,13 @@ enum class HostReason {
     recovery, ///< AWAITING_RECOVERY: it waits for replication, for time to pass or for an operator
     flapping, ///< AWAITING_RECOVERY: it left ONLINE too often
     quarantine,     ///< AWAITING_RECOVERY: it has transactions that the writer lacks
-    stuck_commits,  ///< the writer's clients wait for a replica that acknowledges
+    stuck_commits,  ///< the commits of the writer's clients wait
     failed_applier, ///< REPLICATION_FAIL: its applier has stopped with an error
     other           ///< anything else: the text is for people only
 };
 
-/// The text of a reason. `detail` ends the text of kept_out, recovery, flapping and failed_applier,
-/// follows that of frozen, and is the whole text of quarantine and other.
+/// The text of a reason. `detail` ends the text of kept_out, recovery, flapping, stuck_commits and
+/// failed_applier, follows that of frozen, and is the whole text of quarantine and other.
 std::string reason_text(HostReason reason, std::string_view detail = {});
 
 /// What a text tells that a host in this state has published.

@@ -100,8 +100,8 @@ bool is_set_aside(const HostMemory& memory, const HostObservation& seen, const S
 {
     const bool returned = memory.recovering || memory.state == HostState::awaiting_recovery;
     const auto& link = seen.facts->link;
-    return seen.quarantine || !seen.has_room || seen.progress || memory.waiting_since_ms ||
-           (is_unreached(memory, seen) && !seen.facts->offline_mode) ||
+    return seen.quarantine || !seen.has_room || seen.progress || seen.is_refused ||
+           memory.waiting_since_ms || (is_unreached(memory, seen) && !seen.facts->offline_mode) ||
            (link && link->applier_errno != 0) || (returned && rules.auto_set_online == 0);
 }
 
@@ -137,8 +137,8 @@ reason_of(const HostMemory& memory, const HostObservation& seen, const StateRule
     case HostState::replication_delay:
         return trouble(memory, seen, rules);
     case HostState::online:
-        if (has_stuck_commits(memory.checks, seen)) {
-            return reason_text(HostReason::stuck_commits);
+        if (seen.commit_wait) {
+            return reason_text(HostReason::stuck_commits, describe(seen.commit_wait->cause));
         }
         if (seen.has_handed_over) {
             return "is closed, so that the other site can take over; if that site shall not: "

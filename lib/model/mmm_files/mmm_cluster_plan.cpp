@@ -82,6 +82,9 @@ const MmmValues& values_of(const MmmConfig& config, const MmmParameter& row)
     return row.section == MmmSection::monitor ? config.monitor : config.top;
 }
 
+/// A description without such a line leaves the parameter to the operator.
+constexpr std::array parameters_if_given{"durability", "without_replica"};
+
 class Planner {
 public:
     explicit Planner(const MmmConfig& config)
@@ -150,8 +153,10 @@ private:
         for (const auto& row : direct_parameters) {
             add_direct(row, mysql.parameters);
         }
-        if (config_.top.given("durability")) {
-            mysql.parameters.emplace_back("durability", config_.top.text("durability"));
+        for (const auto* name : parameters_if_given) {
+            if (config_.top.given(name)) {
+                mysql.parameters.emplace_back(name, config_.top.text(name));
+            }
         }
         if (config_.monitor.text("mode") == "wait") {
             mysql.parameters.emplace_back("mode", "wait");
@@ -499,8 +504,10 @@ std::vector<std::string_view> parameters_from(const MmmConfig& config)
 {
     auto names = parameters_from_mmm();
     names.emplace_back("source");
-    if (config.top.given("durability")) {
-        names.emplace_back("durability");
+    for (const auto* name : parameters_if_given) {
+        if (config.top.given(name)) {
+            names.emplace_back(name);
+        }
     }
     return names;
 }

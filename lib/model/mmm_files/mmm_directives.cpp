@@ -102,6 +102,24 @@ constexpr std::array table{
         .is_ours = true},
     MmmDirective{
         .section = Section::top,
+        .name = "without_replica",
+        .type = choice,
+        .default_value = "wait",
+        .choices = "wait continue",
+        .here = "parameter without_replica of ocf:mmm:mysql",
+        .taken_over = true,
+        .is_ours = true},
+    MmmDirective{
+        .section = Section::top,
+        .name = "sync_relay_log",
+        .type = choice,
+        .choices = "on off 1 0",
+        .here = "whether mmm_config host writes sync_relay_log = 1; without this line a host keeps "
+                "what it has",
+        .taken_over = true,
+        .is_ours = true},
+    MmmDirective{
+        .section = Section::top,
         .name = "cluster_password",
         .here = "the password of the user hacluster, by which pcs gets to the hosts",
         .taken_over = true,

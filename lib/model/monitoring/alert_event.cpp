@@ -3,6 +3,7 @@
 #include "lib/model/monitoring/alert_event.h"
 
 #include "lib/base/cat.h"
+#include "lib/model/host/attribute_names.h"
 
 #include <algorithm>
 #include <utility>
@@ -30,6 +31,16 @@ AlertSubject subject_of_attribute(const AlertCall& call)
     for (const auto& [prefix, topic] : topics) {
         auto resource = rest_after(call.attribute, prefix);
         if (!resource.empty() && !call.value.empty()) {
+            return {topic, std::move(resource)};
+        }
+    }
+    // These also tell something when they are deleted.
+    for (const auto& [what, topic] :
+         {std::pair{"refusal", AlertTopic::refusal},
+          std::pair{"waiting", AlertTopic::waiting},
+          std::pair{"alone", AlertTopic::alone}}) {
+        if (auto resource = rest_after(call.attribute, attribute_name(what, ""));
+            !resource.empty()) {
             return {topic, std::move(resource)};
         }
     }
@@ -98,6 +109,14 @@ std::string_view to_text(Notification::Kind kind)
         return "mmmHostQuarantinedNow";
     case Notification::Kind::move_refused:
         return "mmmMoveRefused";
+    case Notification::Kind::commits_waiting:
+        return "mmmCommitsWaiting";
+    case Notification::Kind::commits_resumed:
+        return "mmmCommitsResumed";
+    case Notification::Kind::writer_alone:
+        return "mmmWriterAlone";
+    case Notification::Kind::writer_not_alone:
+        return "mmmWriterNotAlone";
     }
     return {};
 }

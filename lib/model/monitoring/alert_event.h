@@ -37,6 +37,9 @@ enum class AlertTopic {
     state,   ///< the host published a state
     reason,  ///< the host published why
     checks,  ///< the host published its checks
+    refusal, ///< the host published why its promotion is refused, or took that back
+    waiting, ///< the same of commits that wait
+    alone,   ///< the same of commits without a replica
     lost,    ///< the node left without a word
     opened,  ///< a promotion succeeded
     refused, ///< a promotion did not
@@ -57,7 +60,11 @@ struct Notification {
         check_failed,
         check_recovered,
         quarantined,
-        move_refused
+        move_refused,
+        commits_waiting,
+        commits_resumed,
+        writer_alone,
+        writer_not_alone
     };
 
     Kind kind = Kind::state_changed;

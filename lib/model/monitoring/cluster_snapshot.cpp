@@ -41,6 +41,12 @@ void add_host(
     if (host.promoted) {
         snapshot.writer = host.name;
     }
+    if (host.commit_wait) { // at least one second, whatever the two hosts' clocks say
+        snapshot.commit_wait_seconds =
+            std::max<std::int64_t>(snapshot.taken_at - host.commit_wait->since, 1);
+        snapshot.commit_wait_cause =
+            reason_text(HostReason::stuck_commits, describe(host.commit_wait->cause));
+    }
     snapshot.hosts.push_back(std::move(seen));
 }
 
@@ -79,6 +85,7 @@ ClusterSnapshot make_snapshot(
     snapshot.standby_of = roles.standby_of();
     snapshot.fencing_works = view_fencing(view).works();
     snapshot.roles = roles.roles;
+    snapshot.has_one_copy = !roles.without_replica.alone.empty();
     for (const auto& host : roles.hosts) {
         add_host(snapshot, roles, servers, host);
     }

@@ -44,6 +44,14 @@ std::string summary_of(const Notification& told)
         return cat(told.host, " is quarantined");
     case Notification::Kind::move_refused:
         return cat(told.host, " has not become the writer");
+    case Notification::Kind::commits_waiting:
+        return cat("commits on ", told.host, " wait");
+    case Notification::Kind::commits_resumed:
+        return cat("commits on ", told.host, " do not wait any more");
+    case Notification::Kind::writer_alone:
+        return cat(told.host, " commits without a replica");
+    case Notification::Kind::writer_not_alone:
+        return cat(told.host, " does not commit alone any more");
     }
     return {};
 }

@@ -15,13 +15,17 @@
 namespace mmm::model {
 
 /// In the order of Notification::Kind.
-constexpr std::array<std::string_view, 6> hook_event_names{
+constexpr std::array<std::string_view, 10> hook_event_names{
     "state_changed",
     "writer_moved",
     "check_failed",
     "check_recovered",
     "quarantined",
-    "move_refused"};
+    "move_refused",
+    "commits_waiting",
+    "commits_resumed",
+    "writer_alone",
+    "writer_not_alone"};
 
 std::string_view hook_event_name(Notification::Kind kind);
 

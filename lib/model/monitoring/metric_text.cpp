@@ -161,6 +161,26 @@ const std::array cluster_metrics{
             }
         }},
     Metric{
+        "mmm_cluster_commit_wait_seconds",
+        "gauge",
+        "",
+        "For how long no commit of the writer's clients has got through; 0 while they do not wait.",
+        [](const Snapshot& seen, Samples& out) {
+            if (seen.reachable && !seen.writer.empty()) {
+                out.add({}, seen.commit_wait_seconds);
+            }
+        }},
+    Metric{
+        "mmm_cluster_has_one_copy",
+        "gauge",
+        "",
+        "1 while the last writer has commits that no replica has (without_replica=continue).",
+        [](const Snapshot& seen, Samples& out) {
+            if (seen.reachable) {
+                out.add({}, seen.has_one_copy ? 1 : 0);
+            }
+        }},
+    Metric{
         "mmm_cluster_standby",
         "gauge",
         "source",

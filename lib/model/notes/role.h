@@ -46,6 +46,9 @@ struct Role {
     /// The writer has closed for another site, and keeps its address until that site is open.
     bool has_handed_over = false;
 
+    /// The writer has switched semi-sync off, because its term says that it is alone.
+    bool commits_alone = false;
+
     /// The server of `self`, which is this host, may be open by the cluster's will.
     [[nodiscard]] bool has_lease(const std::string& self) const
     {
@@ -63,6 +66,7 @@ struct Role {
     {
         is_seen_open(self);
         quarantine.reset();
+        commits_alone = false;
         has_handed_over = false;
         // The host that this host followed before may be the next writer, to be followed anew.
         followed.clear();

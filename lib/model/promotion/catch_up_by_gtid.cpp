@@ -91,6 +91,12 @@ private:
             plan_.reasons.push_back(cat(peer.name, " did not answer: ", peer.error));
         } else if (const auto why = why_no_source(peer, view_); !why.empty()) {
             plan_.reasons.push_back(cat(peer.name, " is no source: ", why));
+        } else if (has_only_forgotten_writes(peer)) {
+            plan_.reasons.push_back(
+                cat(peer.name,
+                    " is left out: the binary log of ",
+                    self_.name,
+                    " does not continue its data"));
         } else if (
             peer.quarantined && !has_last_writes(peer) && !has_missing_opening(peer) &&
             !shows_later_writer(peer, view_)) {
@@ -116,6 +122,14 @@ private:
         } else {
             peers_.push_back(&peer);
         }
+    }
+
+    /// `self` is the last writer, and its log was reset. What the host seems to have more is in the
+    /// data of `self` already, and would be executed twice.
+    [[nodiscard]] bool has_only_forgotten_writes(const HostFacts& peer) const
+    {
+        return view_.was_writer(self_.name) && !rules_.record->broken_log.empty() &&
+               peer.facts->held().beyond_is_written_by(self_.facts->identity, self_.facts->held());
     }
 
     /// With durability=available: the last writer, if `self` goes on from where that one ended. It
@@ -376,11 +390,18 @@ private:
             return;
         }
         const auto missing = have_.missing_up_to(goal);
+        const auto& theirs = *source->facts;
+        const bool is_source_behind = theirs.family == ServerFamily::mariadb &&
+                                      !theirs.executed.covers(have_.of_writers()) &&
+                                      theirs.held().covers(have_.of_writers());
         have_ = have_.merged_with(goal);
         plan_.reasons.push_back(
             cat(source->name, " is ", missing, " transactions ahead (", goal.to_text(), ")"));
         if (!is_fetching_from(*source)) {
             stop_replication();
+            if (is_source_behind) {
+                plan_.steps.emplace_back(WaitUntilSourceApplied{goal, source->name});
+            }
             plan_.steps.emplace_back(ReplicateFrom{
                 .host = source->name,
                 .address = source->address,

@@ -352,7 +352,7 @@ private:
     void judge_silent_writer()
     {
         const auto& writer = rules_.record->writer;
-        if (rules_.record->durability == Durability::lossless) {
+        if (rules_.record->durability == Durability::lossless && !rules_.record->is_alone()) {
             plan_.reasons.push_back(
                 cat("what the last writer ", writer, " acknowledged is on another host as well"));
             return;

@@ -102,6 +102,29 @@ PromotionChoice decide_promotion(
     return {work ? Next::put_off : Next::refuse, std::move(decision), std::move(work)};
 }
 
+bool is_last_writer_worth_waiting_for(const PromotionInputs& inputs, const Plan& plan)
+{
+    const auto& rules = inputs.rules;
+    return plan.is_loss_known && rules.record && rules.record->writer != inputs.self.name &&
+           !rules.closed && rules.loss_accepted.empty();
+}
+
+bool lacks_replica(const PromotionInputs& inputs)
+{
+    return std::ranges::none_of(inputs.peers, [](const HostFacts& peer) {
+        return peer.facts && peer.bystander.empty() && !is_outside(peer.name);
+    });
+}
+
+Plan opening_alone(Plan plan)
+{
+    if (std::ranges::find(plan.steps, Step(OpenForWrites{})) != plan.steps.end()) {
+        std::erase(plan.steps, Step(RequireAcknowledgement{Durability::lossless}));
+        plan.opens_alone = true;
+    }
+    return plan;
+}
+
 std::vector<std::string>
 absent_hosts(const PromotionInputs& inputs, const ClusterTransition& transition)
 {

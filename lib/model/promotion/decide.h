@@ -63,6 +63,16 @@ PromotionChoice decide_promotion(
     bool may_wait,
     std::int64_t now);
 
+/// With durability=available: `plan` gives up writes that the last writer is known to have, and
+/// that writer was not closed in good order. If its host lives, its server may be back soon.
+bool is_last_writer_worth_waiting_for(const PromotionInputs& inputs, const Plan& plan);
+
+/// No host that answers could acknowledge the commits of the next writer.
+bool lacks_replica(const PromotionInputs& inputs);
+
+/// The same promotion for a writer that goes on without a replica.
+Plan opening_alone(Plan plan);
+
 /// The hosts that can acknowledge nothing before the cluster starts them again.
 std::vector<std::string>
 absent_hosts(const PromotionInputs& inputs, const ClusterTransition& transition);

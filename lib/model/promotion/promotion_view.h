@@ -34,6 +34,9 @@ struct PromotionRules {
     std::optional<WriterRecord> record;
     /// Nothing when every term is known to be on record.
     std::optional<LateRecords> late = LateRecords{};
+    /// The other node of a cluster of two, when `record` may be outdated: that node may have
+    /// recorded more while `self` was out of the cluster (lib/model/writer/alone.h). Else empty.
+    std::string unheard_node;
     /// What the last writer had when it was closed; none when it was not closed in good order, or
     /// has been started again since.
     std::optional<Transactions> closed;

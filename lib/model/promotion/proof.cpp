@@ -25,7 +25,16 @@ public:
     {
         proof_.gaps = gaps_of_set_up(view_);
         check_record();
-        if (auto later = gap_of_later_writer(view_, reach_)) {
+        if (const auto& other = view_.rules.unheard_node; !other.empty()) {
+            proof_.gaps.push_back(
+                {cat(view_.self.name,
+                     " has not been in one cluster with ",
+                     other,
+                     " since it joined, and ",
+                     other,
+                     " may have committed alone meanwhile"),
+                 cat("bring ", other, " back")});
+        } else if (auto later = gap_of_later_writer(view_, reach_)) {
             proof_.gaps.push_back({std::move(*later)});
         } else if (const auto writer = witness_of_writer(view_)) {
             hear_writer(*writer);
@@ -36,17 +45,25 @@ public:
     }
 
 private:
+    void add_known_gap(Gap gap)
+    {
+        gap.is_known = true;
+        proof_.gaps.push_back(std::move(gap));
+    }
+
     /// A host that was away while others had the role must not take it with its old data.
     void check_record()
     {
-        auto missing = lacking(term_.opened, reach_);
+        const bool has_forgotten = view_.was_writer(view_.self.name) && !term_.broken_log.empty() &&
+                                   view_.rules.has_all_it_wrote;
+        auto missing = has_forgotten ? Transactions() : lacking(term_.opened, reach_);
         for (const auto& peer : view_.peers) {
             if (peer.facts && !peer.is_master) { // who knows what a slave wrote has let it pass
                 missing = missing.ahead_of(peer.facts->executed.written_by(peer.facts->identity));
             }
         }
         if (!missing.empty()) {
-            proof_.gaps.push_back({cat(
+            add_known_gap({cat(
                 "neither ",
                 view_.self.name,
                 " nor any host that answers has what the last writer ",
@@ -56,7 +73,7 @@ private:
                 ")")});
         }
         if (const auto alone = lacking(term_.unreplicated, reach_); !alone.empty()) {
-            proof_.gaps.push_back({cat(
+            add_known_gap({cat(
                 "the server of the last writer ",
                 term_.writer,
                 " was shut down outside the cluster, and has told clients of commits that no "
@@ -68,7 +85,13 @@ private:
 
     void hear_writer(const Witness& writer)
     {
-        if (writer.basis == Basis::own_log) {
+        if (writer.basis == Basis::alone) {
+            proof_.gaps.push_back(
+                {cat("the last writer ",
+                     writer.host,
+                     " has committed without a replica, and may have the only copy"),
+                 cat("bring ", writer.host, " back")});
+        } else if (writer.basis == Basis::own_log) {
             proof_.reasons.push_back(
                 cat(view_.self.name, " was the last writer and has all that it wrote"));
         } else if (const auto missing = lacking(*writer.acknowledged_at_most, reach_);
@@ -198,7 +221,8 @@ std::vector<Gap> gaps_of_set_up(const PromotionView& view)
         gaps.push_back(
             {cat(view.self.name, " may lack acknowledged rows: ", why_no_source(*view.self.facts)),
              keep_writer,
-             false});
+             false,
+             true});
     }
     if (!term->broken_log.empty()) {
         gaps.push_back(
@@ -209,7 +233,8 @@ std::vector<Gap> gaps_of_set_up(const PromotionView& view)
                  ": ",
                  term->broken_log),
              keep_writer,
-             false});
+             false,
+             true});
     }
     if (!term->strangers.empty() && !view.rules.closed && !does_writer_answer(view)) {
         gaps.push_back(
@@ -225,7 +250,8 @@ std::vector<Gap> gaps_of_set_up(const PromotionView& view)
 
 bool knows_the_last_writes(const PromotionView& view)
 {
-    return view.rules.record && witness_of_writer(view);
+    const auto writer = view.rules.record ? witness_of_writer(view) : std::nullopt;
+    return writer && writer->acknowledged_at_most;
 }
 
 } // namespace mmm::model

@@ -18,6 +18,8 @@ struct Gap {
     std::string remedy = "bring that host back";
     /// Asking again may close the gap, as when a host is just being started.
     bool may_pass = true;
+    /// Acknowledged writes are known to be missing; else they only may be.
+    bool is_known = false;
 };
 
 struct Proof {

@@ -20,6 +20,7 @@ void Verdict::add(const Gap& gap)
     // Nothing fails over between sites by itself.
     if (!view_.is_lossless() && !view_.is_cut_over()) {
         plan.possible_loss.push_back(gap.what);
+        plan.is_loss_known = plan.is_loss_known || gap.is_known;
         return;
     }
     refuse(

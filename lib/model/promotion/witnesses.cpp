@@ -40,6 +40,11 @@ std::optional<Witness> witness_of_writer(const PromotionView& view)
     if (rules.has_all_it_wrote && is_the_last) {
         return Witness{writer, view.self.facts->executed, Basis::own_log};
     }
+    const bool has_told_all =
+        does_writer_answer(view) && (writer == view.self.name || !view.answer_of(writer)->unread);
+    if (rules.record->is_alone() && !has_told_all) {
+        return Witness{writer, std::nullopt, Basis::alone};
+    }
     return std::nullopt;
 }
 

@@ -17,6 +17,7 @@ enum class Basis {
     answered, ///< the host's server has just told all that it holds
     departed, ///< the host left, or ceased to acknowledge, and the cluster noted what it had
     unproven, ///< the host may have lost some of what it had acknowledged
+    alone,    ///< the writer has committed without a replica, and cannot say how far
     silent
 };
 
@@ -26,8 +27,9 @@ struct Witness {
     Basis basis = Basis::silent;
 };
 
-/// The last writer's own bound: clients were told of nothing beyond. Nothing when the writer has
-/// none to give. There must be a last term.
+/// The last writer's own bound: clients were told of nothing beyond. Nothing when the bounds of
+/// the other hosts have to do instead; they cannot for a writer that was alone. There must be a
+/// last term.
 std::optional<Witness> witness_of_writer(const PromotionView& view);
 
 /// The bound of another host, the candidate included.

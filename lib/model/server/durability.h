@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
-// The two profiles of the parameter durability.
+// The parameters durability and without_replica.
 #pragma once
 
 #include <optional>
@@ -10,7 +10,7 @@ namespace mmm::model {
 
 enum class Durability {
     /// A commit is acknowledged only when a replica has it, and a host is promoted only with proof
-    /// that it has all of those. Writes wait when no replica is there.
+    /// that it has all of those. Without a replica WithoutReplica decides.
     lossless,
     /// A commit waits a moment for a replica, then goes on alone; the most advanced host is
     /// promoted, and what may be missing is told.
@@ -29,6 +29,20 @@ constexpr std::optional<Durability> parse_durability(std::string_view text)
     }
     return text == to_text(Durability::available) ? std::optional(Durability::available)
                                                   : std::nullopt;
+}
+
+/// The parameter without_replica: what durability=lossless does while no replica acknowledges.
+enum class WithoutReplica {
+    wait, ///< commits wait
+    go_on ///< "continue": the writer records that it is alone, and then commits without a replica
+};
+
+constexpr std::optional<WithoutReplica> parse_without_replica(std::string_view text)
+{
+    if (text == "wait") {
+        return WithoutReplica::wait;
+    }
+    return text == "continue" ? std::optional(WithoutReplica::go_on) : std::nullopt;
 }
 
 } // namespace mmm::model

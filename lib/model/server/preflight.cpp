@@ -200,16 +200,6 @@ void check_replication_settings(
                 " characters, which MySQL's replicas do not take (error 3056); choose a shorter "
                 "one"));
     }
-    const auto synced = findings.variable("sync_relay_log");
-    if (setup.lossless && !synced.empty() && synced != "1") {
-        findings.warn(
-            cat("sync_relay_log is ",
-                synced,
-                ": with durability=lossless nobody takes over from a writer that does not come "
-                "back after a power cut of all hosts, since replicas may have lost what they had "
-                "acknowledged; set sync_relay_log=1 in my.cnf, which costs a write to the disk for "
-                "each event, or live with it"));
-    }
     for (const std::string_view variable : {"slave_net_timeout", "replica_net_timeout"}) {
         if (parse_number<long>(findings.variable(variable)).value_or(0) > longest_silence) {
             findings.warn(

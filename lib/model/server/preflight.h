@@ -46,7 +46,6 @@ struct PreflightHost {
 
 /// What a preflight has to know besides the servers.
 struct PreflightSetup {
-    bool lossless = false; ///< durability=lossless
     std::size_t replication_password_length = 0;
     /// systemd's units of a database server that are enabled on this host.
     std::vector<std::string> enabled_units = {};

@@ -36,6 +36,8 @@ struct ClientSession {
     bool commits = false;
     /// The agent or a replica is logged in with the same name.
     bool shares_user = false;
+    /// It comes from the server's own host, as those of most backup tools do.
+    bool is_local = false;
 };
 
 /// Clients' transactions that have changed something, and have begun within the last two seconds.
@@ -56,6 +58,36 @@ struct ApplierWork {
     std::vector<std::string> tables_without_key;
 
     bool operator==(const ApplierWork&) const = default;
+};
+
+/// Why a replica's applier does not get on, or does not stop.
+struct ApplierHoldUp {
+    enum class Lock {
+        none,
+        table, ///< of tables or rows: LOCK TABLES, BACKUP LOCK, FOR EXPORT, an open transaction
+        server ///< FLUSH TABLES WITH READ LOCK, BACKUP STAGE, LOCK INSTANCE FOR BACKUP
+    };
+
+    /// A client's lock for which the applier waits, or a statement of the agent.
+    Lock lock = Lock::none;
+    /// The applier's threads whose work the server takes back when they are ended. A change of a
+    /// table without transactions would stay half done.
+    std::vector<std::uint64_t> interruptible = {};
+    /// A change of replication waits: STOP REPLICA for the applier, or the agent for the lock.
+    bool delays_change = false;
+    /// For how long the applier's oldest InnoDB transaction has been open.
+    std::chrono::seconds busy_for{0};
+
+    bool operator==(const ApplierHoldUp&) const = default;
+};
+
+/// Clients' writes that stand still, by the states of their sessions.
+struct StalledWrites {
+    unsigned sessions = 0;
+    std::chrono::seconds longest{0};
+    bool wait_for_lock = false; ///< one of the whole server, as backups take it
+
+    bool operator==(const StalledWrites&) const = default;
 };
 
 /// Clients' commits wait, and no replica is connected that could acknowledge them.

@@ -81,7 +81,8 @@ std::string WriterRecord::to_text() const
         ";writer=",
         writer,
         ";durability=",
-        model::to_text(durability),
+        // Older versions pass over the field "alone", and must not trust the replicas either.
+        model::to_text(is_alone() ? Durability::available : durability),
         ";opened=",
         opened.to_text(),
         ";opened_place=",
@@ -103,7 +104,8 @@ std::string WriterRecord::to_text() const
         sentences_field("strangers", {strangers}),
         sentences_field("broken_log", {broken_log}),
         unreplicated.empty() ? "" : cat(";unreplicated=", unreplicated.to_text()),
-        site == 0 ? "" : cat(";site=", site));
+        site == 0 ? "" : cat(";site=", site),
+        is_alone() ? cat(";alone=", alone_since) : "");
 }
 
 Result<WriterRecord> WriterRecord::parse(std::string_view text)
@@ -123,7 +125,8 @@ Result<WriterRecord> WriterRecord::parse(std::string_view text)
     if (!durability) {
         return unreadable("durability", fields);
     }
-    record.durability = *durability;
+    record.alone_since = parse_number<std::int64_t>(field(fields, "alone")).value_or(0);
+    record.durability = record.is_alone() ? Durability::lossless : *durability;
     auto opened = Transactions::parse(field(fields, "opened"));
     if (!opened) {
         return unreadable("opened", fields);

@@ -54,6 +54,11 @@ struct WriterRecord {
     Transactions unreplicated;
     /// The site term (site_terms.h); 0 in a cluster that has never taken over from a source.
     std::uint64_t site = 0;
+    /// Since when the writer may have transactions that no replica has acknowledged
+    /// (without_replica=continue), in seconds since the epoch; 0 when a replica has them all.
+    std::int64_t alone_since = 0;
+
+    [[nodiscard]] bool is_alone() const { return alone_since != 0; }
 
     /// The writer opened with every transaction that had been acknowledged before.
     [[nodiscard]] bool is_proved() const

@@ -43,6 +43,16 @@ struct StepText {
         return cat("replicate from ", step.host, " (", step.address, ")", place, delay);
     }
 
+    std::string operator()(const WaitUntilSourceApplied& step) const
+    {
+        return cat("wait until ", step.host, " has applied ", step.transactions.to_text());
+    }
+
+    std::string operator()(const MoveReceiver& step) const
+    {
+        return cat("move the receiver to ", step.host, " (", step.address, ")");
+    }
+
     std::string operator()(const StartReplication&) const { return "start replication"; }
 
     std::string operator()(const ForgetSource&) const { return "forget the source"; }

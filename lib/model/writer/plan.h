@@ -27,6 +27,15 @@ struct WaitUntilApplied {
     bool operator==(const WaitUntilApplied&) const = default;
 };
 
+/// Waits until another host has executed these transactions. A source of MariaDB refuses a replica
+/// that is ahead of its binary log, whatever its relay log holds.
+struct WaitUntilSourceApplied {
+    Transactions transactions;
+    std::string host;
+
+    bool operator==(const WaitUntilSourceApplied&) const = default;
+};
+
 /// Without GTID: waits until the applier executed everything up to a place in the source's log.
 struct WaitUntilPlaceApplied {
     LogPlace place;
@@ -76,6 +85,15 @@ struct ReplicateFrom {
     Transactions known_own = {};
 
     bool operator==(const ReplicateFrom&) const = default;
+};
+
+/// Points only the receiver at a host. The applier is not stopped, and the relay log stays. MySQL
+/// from 5.7 on can do that.
+struct MoveReceiver {
+    std::string host;
+    std::string address;
+
+    bool operator==(const MoveReceiver&) const = default;
 };
 
 /// Goes on with a link as it is: the server itself knows where.
@@ -154,10 +172,12 @@ using Step = std::variant<
     ApplyKeptRelayLog,
     ApplyDelayedRelayLog,
     WaitUntilApplied,
+    WaitUntilSourceApplied,
     WaitUntilPlaceApplied,
     DrainRelayLog,
     StopReplication,
     ReplicateFrom,
+    MoveReceiver,
     StartReplication,
     ForgetSource,
     RequireAcknowledgement,
@@ -180,6 +200,10 @@ struct Plan {
     std::vector<std::string> possible_loss;
     /// What an operator has accepted to lose: who, when, and why it may be lost.
     std::vector<std::string> accepted_loss = {};
+    /// Some of possible_loss is certain.
+    bool is_loss_known = false;
+    /// The term begins without a replica: no step makes commits wait.
+    bool opens_alone = false;
 
     [[nodiscard]] bool may_lose() const { return !possible_loss.empty() || !accepted_loss.empty(); }
 };

@@ -12,12 +12,6 @@ namespace mmm::model {
 
 namespace {
 
-bool is_connected(const HostFacts& member, const HostFacts& writer)
-{
-    return member.facts && member.replicates_from(writer) &&
-           member.facts->link->receiver == Receiver::running;
-}
-
 /// A server counts the replicas that acknowledge, and does not say which they are. The connection
 /// of a lost member lingers for minutes, so each connection from a member's address that no member
 /// owns up to may be one of those counted.
@@ -74,6 +68,17 @@ bool has_all_of(const HostFacts& member, const HostFacts& writer)
                : member.facts->link->received_place >= writer.facts->binlog_place;
 }
 
+/// MySQL counts a commit as executed a moment after it has decided not to wait, so that only the
+/// place in its log covers all such commits.
+bool is_second_copy(const HostFacts& member, const WriterSurvey& survey)
+{
+    const auto& writer = *survey.self.facts;
+    return writer.semi_sync.source_active && survey.after.semi_sync.source_active &&
+           has_all_of(member, survey.self) && member.facts->semi_sync.replica_enabled &&
+           (writer.family == ServerFamily::mariadb ||
+            member.facts->link->received_place >= writer.binlog_place);
+}
+
 } // namespace
 
 std::vector<std::string> foreign_readers(
@@ -89,6 +94,12 @@ std::vector<std::string> foreign_readers(
     return foreign;
 }
 
+bool is_connected(const HostFacts& member, const HostFacts& writer)
+{
+    return member.facts && member.replicates_from(writer) &&
+           member.facts->link->receiver == Receiver::running;
+}
+
 WriterFindings judge_survey(const WriterSurvey& survey)
 {
     WriterFindings findings;
@@ -102,6 +113,7 @@ WriterFindings judge_survey(const WriterSurvey& survey)
         if (why.empty()) {
             is_any_continued = true;
             findings.is_covered = findings.is_covered || has_all_of(member, survey.self);
+            findings.has_second_copy = findings.has_second_copy || is_second_copy(member, survey);
         } else {
             findings.cut_off.push_back(cat(why, "; mmm_clone ", member.name));
             findings.broken_log = findings.broken_log.value_or(why);
@@ -116,14 +128,18 @@ WriterFindings judge_survey(const WriterSurvey& survey)
 WriterRecord amend_term(
     WriterRecord term,
     const WriterFindings& findings,
-    Durability waits,
+    Waiting waiting,
     const std::string& log_fault)
 {
     if (!findings.strangers.empty() || findings.is_covered) {
         term.strangers = findings.strangers;
     }
-    if (waits == Durability::available || findings.is_covered) {
-        term.durability = waits;
+    if (term.is_alone() && waiting.wanted == Durability::lossless) {
+        const bool is_over = waiting.in_force == Durability::lossless && findings.has_second_copy;
+        term.alone_since = is_over ? 0 : term.alone_since;
+    } else if (waiting.in_force == Durability::available || findings.is_covered) {
+        term.durability = waiting.in_force;
+        term.alone_since = 0;
     }
     term.broken_log = log_fault.empty() ? findings.broken_log.value_or(term.broken_log) : log_fault;
     return term;

@@ -34,21 +34,31 @@ struct WriterFindings {
     std::optional<std::string> broken_log;
     /// A member that can hand its transactions on has all that the writer had before the survey.
     bool is_covered = false;
+    /// Commits wait for a replica, and a member that acknowledges has all that was written before.
+    bool has_second_copy = false;
 };
 
 /// The readers that are no hosts of the cluster.
 std::vector<std::string> foreign_readers(
     const std::vector<std::string>& readers, const std::vector<std::string>& known_hosts);
 
+/// The member's receiver is connected to the writer.
+bool is_connected(const HostFacts& member, const HostFacts& writer);
+
 WriterFindings judge_survey(const WriterSurvey& survey);
 
+/// What the writer's commits shall wait for by the parameters, and what they wait for at present.
+struct Waiting {
+    Durability wanted = Durability::available;
+    Durability in_force = Durability::available;
+};
+
 /// The record as it must be now. A doubt is added at once, and ends only when a member has all that
-/// was written meanwhile. `waits` is what the writer's commits wait for at present; `log_fault` is
-/// a setting that keeps changes out of the binary log.
+/// was written meanwhile. `log_fault` is a setting that keeps changes out of the binary log.
 WriterRecord amend_term(
     WriterRecord term,
     const WriterFindings& findings,
-    Durability waits,
+    Waiting waiting,
     const std::string& log_fault);
 
 } // namespace mmm::model

@@ -5,8 +5,10 @@
 #include "lib/base/background.h"
 #include "lib/base/cat.h"
 #include "lib/base/clock.h"
+#include "lib/base/encoded_field.h"
 #include "lib/base/log.h"
 #include "lib/cluster/pacemaker_tools.h"
+#include "lib/model/host/attribute_names.h"
 #include "lib/node/look_file.h"
 #include "lib/node/observe.h"
 #include "ocf-agent/mysql/host/neighbours.h"
@@ -94,6 +96,7 @@ observe_host(const ocf::Call& call, const Settings& settings, const AgentState& 
     seen.writer_known = !state.role.writer.empty() && state.role.writer != node;
     seen.quarantine = state.role.quarantine;
     seen.why_not_following = state.role.why_not_following;
+    seen.is_refused = !state.refusal.empty() && state.role.writer.empty();
     seen.now = wall_clock();
     seen.uptime_ms = uptime_ms();
     seen.order = last_known_order(state);
@@ -130,7 +133,36 @@ void keep_still(const ocf::Call& call, db::Server& server, const model::ServerFa
 struct Look {
     const model::ServerFacts* facts = nullptr;
     std::string kept_out = {};
+    std::optional<model::StalledWrites> stalled = std::nullopt;
 };
+
+void want_troubles(
+    const std::string& resource, const model::HostObservation& seen, AgentState& state)
+{
+    const auto want_told = [&](std::string_view what, const std::string& value) {
+        want_if_any(model::attribute_name(what, resource), value, state);
+    };
+    want_told("waiting", seen.commit_wait ? seen.commit_wait->to_text() : "");
+    want_told("refusal", seen.is_refused ? encode_field(state.refusal) : "");
+    if (!seen.is_writer()) {
+        want_told("alone", "");
+    }
+}
+
+/// Nothing when the sessions are not worth a look, or cannot be listed.
+std::optional<model::StalledWrites> look_for_stalled_writes(
+    const std::string& resource, db::Server& server, const model::ServerFacts& facts)
+{
+    if (!model::needs_sessions(read_agent_state(resource).commits, facts, uptime_ms())) {
+        return std::nullopt;
+    }
+    const auto stalled = server.read_stalled_writes();
+    if (!stalled) {
+        log::info(stalled.error().message);
+        return std::nullopt;
+    }
+    return *stalled;
+}
 
 void judge_look(
     const ocf::Call& call,
@@ -150,6 +182,10 @@ void judge_look(
             seen.facts = *look.facts;
             state.reach = answers.reach;
             seen.progress = follow_progress(call.environment.resource, *look.facts, state);
+            state.commits = model::watch_commits(
+                std::move(state.commits), {*look.facts, look.stalled, seen.uptime_ms, seen.now});
+            seen.commit_wait = state.commits.wait;
+            want_troubles(call.environment.resource, seen, state);
         }
         seen.kept_out = look.kept_out;
         seen.unreached = answers.reach.why;
@@ -186,7 +222,12 @@ void judge_server(
     if (answers.order.kind == model::AdminOrder::Kind::offline) {
         keep_still(call, server, facts);
     }
-    judge_look(call, settings, inputs, answers, {&facts});
+    judge_look(
+        call,
+        settings,
+        inputs,
+        answers,
+        {&facts, {}, look_for_stalled_writes(call.environment.resource, server, facts)});
 }
 
 void judge_kept_out(

@@ -109,7 +109,8 @@ Result<> look_for_power_loss(const ocf::Call& call, const Settings& settings, db
     const auto doubt = model::doubt_after_restart(
         facts ? std::optional(*facts) : std::nullopt,
         {.lost_power = before->has_lost_power(start.boot),
-         .relay_synced = log && log->relay_synced,
+         // The setting may have been changed since the server's last start.
+         .relay_synced = log && log->relay_synced && before->unsynced_relay_log.empty(),
          .relay_files = !log || has_relay_files(log->relay_base, settings.datadir)});
     start.doubts_relay_log = doubt != model::ReceivedDoubt::none;
     start.departure = start.doubts_relay_log ? had_at_most(call) : std::nullopt;

@@ -10,6 +10,7 @@
 #include "lib/node/agent_state.h"
 #include "lib/node/term_store.h"
 #include "ocf-agent/mysql/memory/cluster_memory.h"
+#include "ocf-agent/mysql/memory/first_commit.h"
 #include "ocf-agent/mysql/server/budgets.h"
 #include "ocf-agent/runtime/open_server.h"
 
@@ -29,6 +30,8 @@ constexpr seconds tell_budget{10};
 constexpr std::ptrdiff_t most_told = 5;
 /// An older request, or notice, was about another move.
 constexpr std::int64_t recent_ms = 120000;
+/// For so long a host asks the writer for the end of an unfinished move.
+constexpr std::int64_t unfinished_for_ms = 86400000;
 constexpr const char* cluster_itself = "cluster";
 
 /// "root by mmm_control on M2" when that is known.
@@ -116,10 +119,18 @@ bool add_told_move(const std::string& resource, const std::string& writer, Deadl
     const auto line = ClusterMemory(resource).read_move(writer, deadline);
     const auto entry = model::parse_entry(line);
     const auto* move = entry ? std::get_if<model::MoveEntry>(&*entry) : nullptr;
-    if (move == nullptr || !model::is_new_move(known, move->number, move->time_ms)) {
+    if (move == nullptr) {
+        return false;
+    }
+    const bool is_new = model::is_new_move(known, move->number, move->time_ms);
+    const bool was_unfinished = read_agent_state(resource).asks_for_move_until_ms != 0;
+    if (!is_new && !(was_unfinished && !move->is_unfinished && has_move(known, *move))) {
         return false;
     }
     log::failure(history.append(*entry, deadline));
+    update_agent_state(resource, [&](AgentState& state) {
+        state.asks_for_move_until_ms = move->is_unfinished ? uptime_ms() + unfinished_for_ms : 0;
+    });
     return true;
 }
 
@@ -133,6 +144,31 @@ void let_address_come(const std::string& resource, const std::string& writer)
     }
 }
 
+/// Tells of the move once more, with the time for which clients have really waited.
+void finish_move(
+    const Settings& settings,
+    const model::WriterRecord& term,
+    model::MoveEntry entry,
+    std::int64_t opened_at_ms)
+{
+    const auto first_commit_ms = await_first_commit(settings, term, opened_at_ms);
+    entry.interruption_ms = first_commit_ms
+                                ? std::optional(
+                                      *entry.interruption_ms +
+                                      std::max<std::int64_t>(*first_commit_ms - opened_at_ms, 0))
+                                : std::nullopt;
+    const auto& resource = settings.resource;
+    const auto turn = lock_telling(resource, Deadline::after(tell_budget));
+    const auto soon = Deadline::after(tell_budget);
+    const ClusterMemory memory(resource);
+    const auto told = model::parse_entry(memory.read_move(term.writer, soon));
+    const auto* last = told ? std::get_if<model::MoveEntry>(&*told) : nullptr;
+    if (last != nullptr && last->number == entry.number) { // else this host has opened again
+        log::failure(memory.write_move(print_entry(entry), soon));
+    }
+    log::failure(config::HistoryFile(resource).append(entry, soon));
+}
+
 /// Replicas wait for the word that this host has opened.
 void tell_move(const Settings& settings, const model::WriterRecord& term, const UntoldMove& move)
 {
@@ -142,7 +178,14 @@ void tell_move(const Settings& settings, const model::WriterRecord& term, const 
     const ClusterMemory memory(resource);
     const auto soon = Deadline::after(tell_budget);
     auto told = TermStore(settings).tell_opening(term, soon);
-    const auto entry = whole_entry_of(term, move, memory, soon);
+    auto entry = whole_entry_of(term, move, memory, soon);
+    if (entry.interruption_ms && term.durability == model::Durability::lossless) {
+        log::failure(run_in_background("mmm-recorder", {}, [=] {
+            finish_move(settings, term, entry, std::max(term.opened_at_ms, move.opened_at_ms));
+        }));
+        entry.interruption_ms.reset();
+        entry.is_unfinished = true;
+    }
     told = told ? memory.write_move(print_entry(entry), soon) : std::move(told);
     log::failure(told);
     log::failure(config::HistoryFile(resource).append(entry, soon));
@@ -218,6 +261,15 @@ void keep_history(const std::string& resource, const std::string& writer)
 void catch_up_history(const std::string& resource, const std::string& writer)
 {
     static_cast<void>(add_told_move(resource, writer, Deadline::after(tell_budget)));
+}
+
+void finish_history(const std::string& resource)
+{
+    const auto& state = read_agent_state(resource);
+    if (uptime_ms() < state.asks_for_move_until_ms && !state.role.writer.empty()) {
+        const auto writer = state.role.writer;
+        static_cast<void>(add_told_move(resource, writer, Deadline::after(hearsay_budget)));
+    }
 }
 
 bool complete_history(const std::string& resource, const model::WriterRecord& last)

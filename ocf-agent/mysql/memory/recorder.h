@@ -33,6 +33,10 @@ void catch_up_history(const std::string& resource, const std::string& writer);
 /// process may fail, too.
 bool complete_history(const std::string& resource, const model::WriterRecord& last);
 
+/// For a monitor: a move that this host has got unfinished gets its time without writes. Costs
+/// nothing when there is no such move.
+void finish_history(const std::string& resource);
+
 /// Adds what became of transactions that only this host had, and tells the others.
 void keep_loss(const std::string& resource, const model::LossEntry& loss);
 

@@ -33,7 +33,7 @@ constexpr milliseconds work_interval{2000};
 
 /// A server may wait for a disk for a while.
 constexpr milliseconds standstill_limit{60000};
-constexpr milliseconds login_budget{10000};
+constexpr milliseconds late_login_budget{10000};
 constexpr milliseconds starter_budget{1000};
 constexpr milliseconds lock_budget{500};
 constexpr int login_interval_ms = 500;
@@ -79,7 +79,8 @@ wait_for_login(const Settings& settings, pid_t server, const std::vector<LogEnd>
 {
     WorkWatch work(server);
     for (;;) {
-        auto connected = connect_local(settings, Deadline::after(login_budget), login_budget);
+        auto connected =
+            connect_local(settings, Deadline::after(late_login_budget), late_login_budget);
         if (!is_alive(server)) { // whoever answers is another one
             return ended_start(read_server_words(settings, logs));
         }

@@ -3,14 +3,137 @@
 #include "ocf-agent/mysql/replication/client_locks.h"
 
 #include "lib/base/cat.h"
+#include "lib/base/in_parallel.h"
 #include "lib/base/log.h"
+#include "lib/base/text.h"
+#include "lib/model/following/hold_up.h"
+#include "lib/model/writer/writer_plans.h"
+#include "lib/node/observe.h"
+#include "ocf-agent/mysql/server/budgets.h"
+#include "ocf-agent/mysql/server/waiting_commits.h"
+
+#include <poll.h>
+
+#include <atomic>
+#include <chrono>
+#include <set>
 
 namespace mmm::mysql {
 
+namespace {
+
+using std::chrono::milliseconds;
+
+/// A replica that nothing holds up has turned by then.
+constexpr milliseconds time_to_turn_freely{300};
+/// With without_replica=continue the writer goes on alone by then, and nothing has to be ended.
+constexpr milliseconds time_to_go_alone{3000};
+constexpr milliseconds between_reliefs{200};
+constexpr int turn_look_ms = 10;
+
+bool waits_for_client(db::Server& server)
+{
+    const auto hold_up = server.read_applier_hold_up();
+    return hold_up && hold_up->lock != model::ApplierHoldUp::Lock::none;
+}
+
+/// `why` ends the line of the log.
+Result<> end_suspects(db::Server& server, bool is_first_try, const std::string& why)
+{
+    auto sessions = server.read_client_sessions();
+    if (!sessions) {
+        return std::move(sessions).error();
+    }
+    const auto suspects = model::suspects_of_lock(*std::move(sessions), is_first_try);
+    std::set<std::string> users;
+    for (const auto& session : suspects) {
+        users.insert(session.user);
+    }
+    if (!suspects.empty()) {
+        log::warning(
+            cat("ending ",
+                suspects.size(),
+                " client sessions (of ",
+                join(std::vector(users.begin(), users.end()), ", "),
+                "), since ",
+                why,
+                "; repeat a backup that was running there"));
+    }
+    return server.end_sessions(suspects);
+}
+
+bool do_commits_wait_on(const ocf::Call& call, const Settings& settings, const std::string& writer)
+{
+    const auto server = connect_host(settings, writer, call.deadline.within(peer_budget));
+    if (!server) {
+        return server.error().code == Errc::conflict; // the waiting clients have all connections
+    }
+    const auto first = (*server)->read_facts();
+    const auto later = first ? watch_waiting_commits(**server, *first, call.deadline) : first;
+    return later && later->semi_sync.waits_alone &&
+           model::judge_blocked_closing(*first, *later) == model::InTheWay::end_server;
+}
+
+class Reliever {
+public:
+    Reliever(const ocf::Call& call, const Settings& settings, const std::string& writer)
+        : call_(call)
+        , settings_(settings)
+        , writer_(writer)
+    {
+    }
+
+    Result<> relieve()
+    {
+        const auto server =
+            connect_local(settings_, call_.deadline.within(settings_.check_timeout));
+        const auto hold_up = server ? (*server)->read_applier_hold_up() : server.error();
+        const auto facts = hold_up ? (*server)->read_facts() : hold_up.error();
+        if (!facts) {
+            return facts.error();
+        }
+        const auto relief = model::plan_relief(*hold_up, facts->family);
+        if (relief == model::Relief::nothing || !do_commits_wait_on(call_, settings_, writer_)) {
+            return {};
+        }
+        // What was in the way before the question to the writer may have ended.
+        const auto still = (*server)->read_applier_hold_up();
+        if (!still || model::plan_relief(*still, facts->family) != relief) {
+            return still ? Result<>() : still.error();
+        }
+        const auto cause = cat("commits on ", writer_, " wait for ", call_.environment.node);
+        if (relief == model::Relief::end_clients) {
+            return end_suspects(
+                **server,
+                !std::exchange(has_ended_clients_, true),
+                cat(cause, ", and a client's lock keeps its replication from turning"));
+        }
+        if (!std::exchange(has_interrupted_, true)) {
+            log::warning(
+                cat(cause,
+                    ", whose applier does not stop: rolling back what it is applying, which is "
+                    "fetched again"));
+        }
+        std::vector<model::ClientSession> threads(still->interruptible.size());
+        for (std::size_t i = 0; i < threads.size(); ++i) {
+            threads[i].id = still->interruptible[i];
+        }
+        return (*server)->end_sessions(threads);
+    }
+
+private:
+    const ocf::Call& call_;
+    const Settings& settings_;
+    const std::string& writer_;
+    bool has_ended_clients_ = false;
+    bool has_interrupted_ = false;
+};
+
+} // namespace
+
 void end_locks_of_clients(const ocf::Call& call, db::Server& server)
 {
-    if (call.environment.action != "promote" ||
-        !server.applier_waits_for_client().value_or(false)) {
+    if (call.environment.action != "promote" || !waits_for_client(server)) {
         return;
     }
     log::warning(
@@ -20,6 +143,58 @@ void end_locks_of_clients(const ocf::Call& call, db::Server& server)
     if (const auto ended = server.end_client_sessions(); !ended) {
         log::warning(ended.error().message);
     }
+}
+
+void end_locks_at_source(const ocf::Call& call, const Settings& settings, const std::string& source)
+{
+    if (call.environment.action != "promote" || !contains(call.environment.lists.all, source)) {
+        return;
+    }
+    const auto server = connect_host(settings, source, call.deadline.within(peer_budget));
+    if (server && waits_for_client(**server)) {
+        log::failure(end_suspects(
+            **server,
+            false,
+            cat("a client's lock on ",
+                source,
+                " holds up transactions that ",
+                call.environment.node,
+                " needs before it is promoted")));
+    }
+}
+
+void turn_despite_hold_ups(
+    const ocf::Call& call,
+    const Settings& settings,
+    const std::string& writer,
+    const std::function<void()>& turn)
+{
+    if (settings.durability != model::Durability::lossless || model::is_outside(writer)) {
+        turn();
+        return;
+    }
+    std::atomic<bool> has_turned = false;
+    const auto guard = [&] {
+        Reliever reliever(call, settings, writer);
+        auto next_relief =
+            Deadline::after(settings.continues_alone ? time_to_go_alone : time_to_turn_freely);
+        while (!has_turned && !call.deadline.passed()) {
+            if (next_relief.passed()) {
+                if (const auto relieved = reliever.relieve(); !relieved) {
+                    log::info(relieved.error().message);
+                }
+                next_relief = Deadline::after(between_reliefs);
+            }
+            ::poll(nullptr, 0, turn_look_ms);
+        }
+    };
+    std::vector<std::function<void()>> tasks{
+        [&] {
+            turn();
+            has_turned = true;
+        },
+        guard};
+    for_each_in_parallel(tasks, [](const std::function<void()>& task) { task(); });
 }
 
 } // namespace mmm::mysql

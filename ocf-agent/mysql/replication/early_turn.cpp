@@ -5,6 +5,7 @@
 #include "lib/base/log.h"
 #include "lib/model/following/follow_by_gtid.h"
 #include "lib/node/observe.h"
+#include "ocf-agent/mysql/replication/client_locks.h"
 #include "ocf-agent/mysql/replication/plan_runner.h"
 
 #include <chrono>
@@ -36,7 +37,10 @@ void turn_early(
     }
     const auto self = observe_local(settings, call.environment.node, server);
     const auto others = observe_hosts(settings, {next_writer}, deadline);
-    const auto turned = run_plan(model::plan_turn(self, others.front()), call, settings, server);
+    const auto plan = model::plan_turn(self, others.front());
+    Result<> turned;
+    turn_despite_hold_ups(
+        call, settings, next_writer, [&] { turned = run_plan(plan, call, settings, server); });
     if (!turned) {
         log::warning(turned.error().message);
     }

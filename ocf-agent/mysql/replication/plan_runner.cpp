@@ -95,6 +95,22 @@ public:
         return wait(step.transactions, step.from);
     }
 
+    /// With a new connection for each look: a host that is lost meanwhile answers nothing.
+    Result<> operator()(const model::WaitUntilSourceApplied& step) const
+    {
+        for (auto interval = first_look;; interval = look_interval) {
+            const auto source =
+                connect_host(settings_, step.host, call_.deadline.within(2 * look_interval));
+            const auto until = call_.deadline.within(interval);
+            auto applied =
+                source ? (*source)->wait_until_applied(step.transactions, until) : source.error();
+            if (!applied || *applied || !until.passed() || call_.deadline.passed()) {
+                return applied_or_error(std::move(applied), step.transactions.to_text(), step.host);
+            }
+            end_locks_at_source(call_, settings_, step.host);
+        }
+    }
+
     Result<> operator()(const model::WaitUntilPlaceApplied& step) const
     {
         return applied_or_error(
@@ -146,6 +162,23 @@ public:
                                 [](model::Role& role) { role.has_emptied_relay_log = true; })
                           : std::move(pointed);
         return pointed ? (*this)(model::StartReplication{}) : std::move(pointed);
+    }
+
+    Result<> operator()(const model::MoveReceiver& step) const
+    {
+        const auto accounts = read_accounts(settings_);
+        const auto stopped = accounts ? stop_receiver_at_once(server_) : accounts.error();
+        const auto facts = stopped ? server_.read_facts() : stopped.error();
+        if (!facts) {
+            return facts.error();
+        }
+        const auto pointed = server_.set_source(
+            {.address = step.address,
+             .port = port_of(settings_, step.host),
+             .account = accounts->replication,
+             .tls = remember_link_tls(settings_, *facts),
+             .is_for_receiver = true});
+        return pointed ? (*this)(model::StartReplication{}) : pointed;
     }
 
     Result<> operator()(const model::StartReplication&) const
@@ -314,6 +347,7 @@ private:
                 return alive;
             }
             end_locks_of_clients(call_, server_);
+            end_locks_at_source(call_, settings_, from);
         }
     }
 

@@ -5,11 +5,13 @@
 #include "lib/base/cat.h"
 #include "lib/base/clock.h"
 #include "lib/base/log.h"
+#include "lib/cluster/pacemaker_tools.h"
 #include "lib/config/history_file.h"
 #include "lib/node/agent_state.h"
 #include "lib/node/log_files.h"
 #include "lib/node/note_store.h"
 #include "lib/node/term_store.h"
+#include "ocf-agent/mysql/replication/alone.h"
 #include "ocf-agent/mysql/replication/decisions.h"
 #include "ocf-agent/mysql/replication/lost_writer.h"
 #include "ocf-agent/mysql/replication/other_site.h"
@@ -56,7 +58,47 @@ void doubt_those_with_less(
     std::ranges::for_each(inputs.peers, look);
 }
 
-model::PromotionChoice choose(
+bool is_in_cluster(const ocf::Call& call, const std::string& host)
+{
+    const auto nodes = cluster::PacemakerTools().read_nodes(call.deadline.within(tool_budget));
+    return !nodes || std::ranges::count(*nodes, cluster::ListedNode{host, true}) > 0;
+}
+
+/// With durability=available: a refusal while the last writer's server may come back with writes
+/// that the plan would give up. Each term gets that time once.
+std::optional<model::Refusal> wait_for_last_writer(
+    const ocf::Call& call, const model::PromotionInputs& inputs, const model::Plan& plan)
+{
+    constexpr std::chrono::seconds chance{60};
+    if (!model::is_last_writer_worth_waiting_for(inputs, plan) ||
+        !is_in_cluster(call, inputs.rules.record->writer)) {
+        return std::nullopt;
+    }
+    const auto& term = *inputs.rules.record;
+    bool has_time = false;
+    update_agent_state(call.environment.resource, [&](AgentState& state) {
+        if (state.writers_chance.move != term.move) {
+            state.writers_chance = {
+                term.move, uptime_ms() + std::chrono::milliseconds(chance).count()};
+        }
+        has_time = uptime_ms() < state.writers_chance.until_ms;
+    });
+    if (!has_time) {
+        return std::nullopt;
+    }
+    return model::Refusal{
+        cat(inputs.self.name,
+            " would lose acknowledged writes, so the server of ",
+            term.writer,
+            " has ",
+            chance.count(),
+            " s to come back first (",
+            plan.possible_loss.front(),
+            "); not to wait: mmm_control promote --accept-loss ",
+            inputs.self.name)};
+}
+
+model::PromotionChoice choose_by_proof(
     const ocf::Call& call,
     const Settings& settings,
     db::Server& server,
@@ -77,6 +119,33 @@ model::PromotionChoice choose(
         choice.next != Next::open &&
         pass_over_harmless_writes(call, settings, server, inputs.self, inputs.peers);
     return has_more_facts ? decide() : choice;
+}
+
+model::PromotionChoice choose(
+    const ocf::Call& call,
+    const Settings& settings,
+    db::Server& server,
+    model::PromotionInputs& inputs,
+    Deadline patience)
+{
+    auto choice = choose_by_proof(call, settings, server, inputs, patience);
+    auto refusal = choice.next == Next::open
+                       ? wait_for_last_writer(call, inputs, std::get<model::Plan>(choice.decision))
+                       : std::nullopt;
+    return refusal ? model::PromotionChoice{Next::refuse, *std::move(refusal)} : std::move(choice);
+}
+
+Result<model::PromotionInputs> gather_inputs(
+    const ocf::Call& call,
+    const Settings& settings,
+    db::Server& server,
+    const std::vector<std::string>& peers)
+{
+    auto inputs = gather_promotion_inputs(call, settings, server, peers);
+    const auto completed = inputs && inputs->unread_memory.empty()
+                               ? complete_inputs(call, settings, server, *inputs)
+                               : Result<>();
+    return completed ? std::move(inputs) : completed.error();
 }
 
 model::WriterRecord record_of(
@@ -101,8 +170,10 @@ model::WriterRecord record_of(
     record.absent = model::absent_hosts(inputs, transition_of(call));
     record.events = inputs.rules.events;
     record.is_written_first = true;
+    record.broken_log = last && last->writer == record.writer ? last->broken_log : "";
     record.possible_loss = plan.possible_loss;
     record.accepted_loss = plan.accepted_loss;
+    record.alone_since = plan.opens_alone ? wall_clock() : 0;
     if (last && !(last->possible_loss.empty() && last->accepted_loss.empty())) {
         model::inherit_untold_losses(
             record, *last, config::HistoryFile(settings.resource).read().value_or({}));
@@ -127,18 +198,15 @@ decide_patiently(const ocf::Call& call, const Settings& settings, db::Server& se
     const auto patience = call.deadline.within(call.environment.timeout / 6);
     std::map<std::string, model::Transactions> most_held;
     for (bool told = false;; told = true) {
-        auto inputs = gather_promotion_inputs(call, settings, server, peers);
+        auto inputs = gather_inputs(call, settings, server, peers);
         if (!inputs) {
             return std::move(inputs).error();
         }
-        if (auto completed = inputs->unread_memory.empty()
-                                 ? complete_inputs(call, settings, server, *inputs)
-                                 : Result<>();
-            !completed) {
-            return std::move(completed).error();
-        }
         doubt_those_with_less(most_held, *inputs);
         auto choice = choose(call, settings, server, *inputs, patience);
+        if (choice.next == Next::open) {
+            plan_opening_alone(call, settings, *inputs, std::get<model::Plan>(choice.decision));
+        }
         if (choice.next != Next::wait) {
             return Promotion{*std::move(inputs), std::move(choice)};
         }
@@ -148,6 +216,14 @@ decide_patiently(const ocf::Call& call, const Settings& settings, db::Server& se
         }
         ::poll(nullptr, 0, promotion_retry_ms);
     }
+}
+
+Result<model::PromotionChoice>
+decide_on_trial(const ocf::Call& call, const Settings& settings, db::Server& server)
+{
+    auto inputs = gather_inputs(call, settings, server, call.environment.running_peers());
+    return inputs ? Result(choose(call, settings, server, *inputs, Deadline::after({})))
+                  : inputs.error();
 }
 
 Result<model::WriterRecord> begin_term(
@@ -190,9 +266,13 @@ Result<model::WriterRecord> begin_term(
     // The lease holds from here on.
     auto known = change_agent_state(resource, [&](AgentState& state) {
         state.role.opens(record.writer);
+        state.refusal.clear();
         state.writer_watch = {
             .known_hosts = state.writer_watch.known_hosts, .doubts = state.writer_watch.doubts};
     });
+    if (known && record.is_alone()) {
+        known = prepare_opening_alone(call, settings, server, facts);
+    }
     return known ? Result(std::move(record)) : std::move(known).error();
 }
 

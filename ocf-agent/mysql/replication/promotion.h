@@ -20,6 +20,10 @@ struct Promotion {
 Result<Promotion>
 decide_patiently(const ocf::Call& call, const Settings& settings, db::Server& server);
 
+/// What a promotion would decide now, without waiting for anybody. Nothing is opened.
+Result<model::PromotionChoice>
+decide_on_trial(const ocf::Call& call, const Settings& settings, db::Server& server);
+
 /// Puts the new term on record, in the cluster and on this host. No client may write before: a host
 /// that has this record knows of every writer that has served. `facts` are those of the server,
 /// which is ready to open. Errors: the cluster does not take the record, or the role cannot be

@@ -21,6 +21,7 @@
 #include "lib/node/term_store.h"
 #include "ocf-agent/mysql/memory/cluster_memory.h"
 #include "ocf-agent/mysql/memory/lost_hosts.h"
+#include "ocf-agent/mysql/memory/quorum.h"
 #include "ocf-agent/mysql/server/budgets.h"
 
 #include <algorithm>
@@ -265,11 +266,15 @@ Result<PromotionInputs> gather_promotion_inputs(
     Result<model::Terms> terms;
     Result<Values> unproven;
     Result<Values> bystanders;
+    Result<std::string> unheard;
     std::vector<std::function<void()>> tasks{
         [&] { inputs.peers = ask(call, settings, peers); },
         [&] { terms = TermStore(settings).read(call.deadline, call.environment.lists.all); },
         [&] { unproven = read_of_all(model::unproven_attribute(resource)); },
         [&] { bystanders = read_of_all(model::attribute_name("bystander", resource)); }};
+    if (call.environment.lists.all.size() == 2) {
+        tasks.emplace_back([&] { unheard = find_unheard_node(call, settings); });
+    }
     for_each_in_parallel(tasks, [](const std::function<void()>& task) { task(); });
     const auto notes = read_host_notes(resource);
     if (!notes || (!terms && terms.error().code == Errc::malformed_input)) {
@@ -288,13 +293,15 @@ Result<PromotionInputs> gather_promotion_inputs(
         settings.masters,
         call.environment.lists.active);
     inputs.rules.has_lost_own = notes->must_leave_gap(inputs.self.facts->executed);
-    if (!terms || !bystanders || !unproven) {
+    if (!terms || !bystanders || !unproven || !unheard) {
         inputs.unread_memory = (!terms      ? terms.error()
                                 : !unproven ? unproven.error()
+                                : !unheard  ? unheard.error()
                                             : bystanders.error())
                                    .message;
         return inputs;
     }
+    inputs.rules.unheard_node = *std::move(unheard);
     for (auto& peer : inputs.peers) {
         if (const auto told = bystanders->find(peer.name);
             told != bystanders->end() && !peer.is_master && !told->second.empty()) {

@@ -86,29 +86,41 @@ outlast_applier(const ocf::Call& call, db::Server& server, const model::ServerFa
     return now ? Result(model::progress_of(*work, *now, wall_clock())) : now.error();
 }
 
-ocf::Outcome put_off_promotion(
-    const ocf::Call& call, const Settings& settings, const model::HostProgress& progress)
+ocf::Outcome put_off_promotion(const ocf::Call& call, const Settings& settings, const PutOff& why)
 {
+    const auto& node = call.environment.node;
+    const auto* progress = std::get_if<model::HostProgress>(&why);
     update_agent_state(call.environment.resource, [&](AgentState& state) {
-        state.progress = progress;
+        if (progress != nullptr) {
+            state.progress = *progress;
+        } else {
+            state.refusal = std::get<std::string>(why);
+        }
         state.role.is_closed();
     });
-    log::notice(cat(
-        "the promotion of ", call.environment.node, " is put off, it ", model::describe(progress)));
+    if (progress != nullptr) {
+        log::notice(cat("the promotion of ", node, " is put off, it ", model::describe(*progress)));
+    } else {
+        log::error(cat("could not promote: ", std::get<std::string>(why)));
+    }
     auto judged = look_and_judge(call, settings, {});
+    if (judged && cluster_knows_score(call, settings, model::score::never)) {
+        return ocf::Outcome::success();
+    }
+    if (progress == nullptr) {
+        return ocf::Outcome::failure(
+            ocf::ExitCode::generic, cat("could not promote: ", std::get<std::string>(why)));
+    }
     if (!judged) {
         return ocf::Outcome::failure(
             std::move(judged).error().during("could not put the promotion off"));
     }
-    if (!cluster_knows_score(call, settings, model::score::never)) {
-        return ocf::Outcome::failure(
-            ocf::ExitCode::generic,
-            cat("could not put the promotion off: the cluster does not learn that ",
-                call.environment.node,
-                " ",
-                model::describe(progress)));
-    }
-    return ocf::Outcome::success();
+    return ocf::Outcome::failure(
+        ocf::ExitCode::generic,
+        cat("could not put the promotion off: the cluster does not learn that ",
+            node,
+            " ",
+            model::describe(*progress)));
 }
 
 } // namespace mmm::mysql

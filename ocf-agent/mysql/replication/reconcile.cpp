@@ -19,6 +19,7 @@
 #include "ocf-agent/mysql/memory/cluster_memory.h"
 #include "ocf-agent/mysql/memory/recorder.h"
 #include "ocf-agent/mysql/replication/admission.h"
+#include "ocf-agent/mysql/replication/client_locks.h"
 #include "ocf-agent/mysql/replication/follow.h"
 #include "ocf-agent/mysql/replication/other_site.h"
 #include "ocf-agent/mysql/replication/own_log.h"
@@ -290,7 +291,9 @@ Result<Chore> do_next_chore(
     }
     Result<> done;
     if (next.chore == Chore::follow) {
-        done = follow_writer(call, settings, server, at.role.writer);
+        turn_despite_hold_ups(call, settings, at.role.writer, [&] {
+            done = follow_writer(call, settings, server, at.role.writer);
+        });
     } else if (next.chore != Chore::nothing) {
         forget_followed(resource);
         done = tend_receiver(next.chore, at, call, settings, server);

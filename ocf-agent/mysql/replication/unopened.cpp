@@ -55,16 +55,13 @@ Result<bool> close_if_open(
 }
 
 ocf::Outcome put_off_closed(
-    const ocf::Call& call,
-    const Settings& settings,
-    db::Server& server,
-    const model::HostProgress& work)
+    const ocf::Call& call, const Settings& settings, db::Server& server, const PutOff& why)
 {
     if (auto closed = close_if_open(call, settings, server, opened_by_hand); !closed) {
         return promotion_failed(closed.error());
     }
     for (;;) {
-        auto outcome = put_off_promotion(call, settings, work);
+        auto outcome = put_off_promotion(call, settings, why);
         const auto was_open = close_if_open(call, settings, server, opened_by_hand);
         if (!was_open) {
             return promotion_failed(was_open.error());

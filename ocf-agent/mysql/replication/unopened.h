@@ -7,6 +7,7 @@
 #include "lib/model/host/host_progress.h"
 #include "lib/model/writer/plan.h"
 #include "lib/node/settings.h"
+#include "ocf-agent/mysql/replication/put_off.h"
 #include "ocf-agent/runtime/agent.h"
 
 #include <string_view>
@@ -25,10 +26,7 @@ Result<bool> close_if_open(
 /// Puts the promotion off with a closed server. An open server counts as the writer, and would keep
 /// the cluster from taking the role away.
 ocf::Outcome put_off_closed(
-    const ocf::Call& call,
-    const Settings& settings,
-    db::Server& server,
-    const model::HostProgress& work);
+    const ocf::Call& call, const Settings& settings, db::Server& server, const PutOff& why);
 
 /// After a step of the plan has failed. The promotion is put off when the host still applies
 /// transactions, be they its own relay log or what another host had more.

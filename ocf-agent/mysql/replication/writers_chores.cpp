@@ -12,6 +12,7 @@
 #include "lib/node/observe.h"
 #include "lib/node/term_store.h"
 #include "ocf-agent/mysql/replication/admission.h"
+#include "ocf-agent/mysql/replication/alone.h"
 #include "ocf-agent/mysql/replication/decisions.h"
 #include "ocf-agent/mysql/replication/plan_runner.h"
 #include "ocf-agent/mysql/replication/writers_survey.h"
@@ -187,12 +188,21 @@ void do_writers_chores(
     const ocf::Call& call,
     const Settings& settings,
     db::Server& server,
-    const model::HostFacts& self)
+    const model::HostFacts& seen)
 {
     keep_term(call, settings);
+    // mmm_mond may have let the commits go between the monitor's look and its lock.
+    const bool may_be_alone =
+        settings.continues_alone || read_agent_state(settings.resource).role.commits_alone;
+    const auto self = may_be_alone ? tend_alone(call, settings, server, seen.name) : seen;
+    if (!self.facts || self.facts->read_only) {
+        return;
+    }
     // Before the rest: the record must know that commits go on alone before they do.
     survey_replicas(call, settings, server, self);
-    keep_acknowledgement(call, settings, server, *self.facts);
+    if (!read_agent_state(settings.resource).role.commits_alone) {
+        keep_acknowledgement(call, settings, server, *self.facts);
+    }
     if (settings.events) {
         tell_events(call, settings, server);
     }

@@ -15,6 +15,6 @@ void do_writers_chores(
     const ocf::Call& call,
     const Settings& settings,
     db::Server& server,
-    const model::HostFacts& self);
+    const model::HostFacts& seen);
 
 } // namespace mmm::mysql

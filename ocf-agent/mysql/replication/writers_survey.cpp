@@ -6,6 +6,7 @@
 #include "lib/base/clock.h"
 #include "lib/base/log.h"
 #include "lib/base/text.h"
+#include "lib/model/host/attribute_names.h"
 #include "lib/model/writer/survey.h"
 #include "lib/model/writer/writer_plans.h"
 #include "lib/node/agent_state.h"
@@ -119,12 +120,17 @@ Result<std::optional<std::vector<model::Doubt>>> judge_and_record(
     const auto amended = TermStore(settings).amend(
         survey.self.name,
         [&](model::WriterRecord& record) {
-            term = record = model::amend_term(record, confirmed, waits, log_fault);
+            term = record =
+                model::amend_term(record, confirmed, {settings.durability, waits}, log_fault);
         },
         call.deadline.within(tool_budget));
     if (!amended) {
         return amended.error();
     }
+    if (watch.is_alone && !term.is_alone()) {
+        log::notice("a replica has all that was committed alone: there are two copies again");
+    }
+    watch.is_alone = term.is_alone();
     auto doubts = doubts_of_writer(confirmed, term);
     watch.is_unsettled = !doubts.empty() || term.durability != settings.durability;
     return watch.is_suspicious ? std::nullopt : std::optional(std::move(doubts));
@@ -168,7 +174,10 @@ void survey_replicas(
             " ",
             read_agent_state(resource).promise.log_fault,
             " read by ");
-    const bool is_urgent = went_back || watch.is_suspicious || !watch.surveyed.starts_with(seen);
+    const bool may_lift_alone =
+        watch.is_alone && facts.semi_sync.source_enabled && facts.semi_sync.replicas > 0;
+    const bool is_urgent =
+        went_back || may_lift_alone || watch.is_suspicious || !watch.surveyed.starts_with(seen);
     std::optional<std::vector<model::Doubt>> doubts;
     if (call.environment.promotable &&
         (is_urgent || uptime_ms() - watch.listed_at_ms >= listing_interval_ms)) {
@@ -190,6 +199,9 @@ void survey_replicas(
     }
     update_agent_state(resource, [&](AgentState& state) {
         state.writer_watch = watch;
+        if (!watch.is_alone) {
+            want_if_any(model::attribute_name("alone", resource), "", state);
+        }
         if (doubts) {
             want_doubts(resource, state.writer_watch.doubts, *doubts, state);
         }

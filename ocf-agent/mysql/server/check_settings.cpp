@@ -224,6 +224,15 @@ Result<> check_durability(const std::string& text)
     return {};
 }
 
+Result<> check_without_replica(const std::string& text)
+{
+    if (!model::parse_without_replica(text)) {
+        return ocf::bad_parameter(
+            "without_replica", text, "no such choice", "set it to wait or continue");
+    }
+    return {};
+}
+
 Result<> check_credentials(const Settings& settings)
 {
     auto accounts = read_accounts(settings);
@@ -324,6 +333,7 @@ Result<> check_settings(const ocf::Call& call, const Settings& settings)
     }
     for (auto check :
          {check_durability(call.parameters.text("durability")),
+          check_without_replica(call.parameters.text("without_replica")),
           check_mode(call.parameters.text("mode")),
           check_ping_ips(settings),
           check_masters(call, settings),

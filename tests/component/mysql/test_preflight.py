@@ -81,11 +81,6 @@ class APreflight(MysqlTest):
                     "GRANT SELECT ON app.* TO mmm_agent@localhost")
         self.assertIn("differ from the writer's then: app.sessions;", self.do(self.m1, "validate-all", level=10).log)
 
-    def test_warns_of_a_relay_log_that_a_power_cut_takes_back(self):
-        self.start()
-        outcome = self.do(self.m1, "validate-all", level=10, durability="lossless")
-        self.assertIn("WARNING: m1: sync_relay_log is 10000: with durability=lossless", outcome.log)
-
     def test_degrades_a_writer_and_leaves_it_open(self):
         self.m1.configure(sync_binlog=0)
         self.start()

@@ -76,7 +76,7 @@ TEST(ANewHost, GetsAllInOrder)
         AllOf(
             HasSubstr("\nserver_id = 2\n"),
             HasSubstr("\nauto_increment_offset = 2\n"),
-            HasSubstr("\nsync_relay_log = 1\n")));
+            Not(HasSubstr("sync_relay_log"))));
 }
 
 /// A host on which all that the plan says has been done.
@@ -105,6 +105,25 @@ TEST(AHostThatIsReady, GetsNothingButWhatNobodyCanSee)
 
     ASSERT_EQ(steps.size(), 1U);
     EXPECT_TRUE(std::holds_alternative<SetClusterPassword>(steps.front()));
+}
+
+TEST(AHost, KeepsASyncedRelayLogUntilTheDescriptionSaysOtherwise)
+{
+    auto host = ready_host("mariadb-10.11");
+    const auto settings_after = [&](const std::string& line) {
+        const auto wanted =
+            wanted_by(line + description_text(three_hosts(), {"secret-a", "secret-r", "secret-c"}));
+        const auto steps = *plan_host(wanted.config, host);
+        const auto* written = std::get_if<WriteSettings>(&steps.front());
+        return written == nullptr ? "unchanged" : written->text;
+    };
+
+    host.settings = settings_after("sync_relay_log on\n");
+    EXPECT_THAT(host.settings, HasSubstr("\nsync_relay_log = 1\n"));
+    EXPECT_EQ(settings_after(""), "unchanged");
+    EXPECT_THAT(
+        settings_after("sync_relay_log off\n"),
+        AllOf(HasSubstr("[mysqld]"), Not(HasSubstr("sync_relay_log"))));
 }
 
 TEST(AnUpgradedHost, GetsWhatItsSeriesNeedsWithoutARestart)

@@ -40,8 +40,22 @@ TEST(ADescription, OfTwoHostsLetsWritesGoOnAlone)
     auto two = three_hosts();
     two.slaves.clear();
 
-    EXPECT_EQ(suitable_durability(two), model::Durability::available);
-    EXPECT_EQ(suitable_durability(three_hosts()), model::Durability::lossless);
+    EXPECT_EQ(suitable_durability(two, 2).durability, model::Durability::available);
+    EXPECT_EQ(suitable_durability(three_hosts(), 3).durability, model::Durability::lossless);
+    EXPECT_FALSE(suitable_durability(three_hosts(), 3).continues_alone);
+}
+
+TEST(ADescription, OfTwoHostsAndAThirdVoteIsLosslessAndContinues)
+{
+    auto two = three_hosts();
+    two.slaves.clear();
+    two.quorum_device = NamedHost{"arbiter", "192.168.0.60"};
+
+    const auto top = wanted_by(description_text(two, {"a", "r", "c"})).config.top;
+    EXPECT_EQ(top.text("durability"), "lossless");
+    EXPECT_EQ(top.text("without_replica"), "continue");
+    two.is_without_gtid = true;
+    EXPECT_EQ(suitable_durability(two, 2).durability, model::Durability::available);
 }
 
 TEST(AHostWithItsAddress, HasASignBetween)

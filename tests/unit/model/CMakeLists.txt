@@ -13,7 +13,7 @@ mmm_unit_test(model_history_test
     SOURCES history/move_history_test.cpp
     LIBRARIES mmm_model)
 mmm_unit_test(model_host_test
-    SOURCES host/admin_order_test.cpp host/host_checks_test.cpp host/host_progress_test.cpp
+    SOURCES host/admin_order_test.cpp host/commit_wait_test.cpp host/host_checks_test.cpp host/host_progress_test.cpp
         host/host_reason_test.cpp host/host_report_test.cpp host/host_state_property_test.cpp
         host/operator_request_test.cpp host/unreached_server_test.cpp
     ALONE host/host_state_test.cpp host/host_transitions_test.cpp host/host_verdict_test.cpp
@@ -32,9 +32,10 @@ mmm_unit_test(model_notes_test
     LIBRARIES mmm_model)
 mmm_unit_test(model_writer_test
     SOURCES writer/backlog_test.cpp writer/survey_test.cpp writer/writer_lease_test.cpp writer/writer_plans_test.cpp
+        writer/alone_test.cpp
     LIBRARIES mmm_model)
 mmm_unit_test(model_following_test
-    SOURCES following/chores_test.cpp following/following_test.cpp
+    SOURCES following/chores_test.cpp following/following_test.cpp following/hold_up_test.cpp
     ALONE following/place_plans_test.cpp
     LIBRARIES mmm_model)
 mmm_unit_test(model_promotion_test
@@ -56,7 +57,7 @@ mmm_unit_test(model_control_test
     SOURCES control/admin_plan_test.cpp control/explanation_test.cpp control/forced_move_test.cpp
         control/forced_promotion_test.cpp control/mode_plan_test.cpp control/move_preview_test.cpp
         control/reader_findings_test.cpp control/transfer_findings_test.cpp
-    ALONE control/left_behind_test.cpp control/move_plan_test.cpp control/writer_without_address_test.cpp
+    ALONE control/one_copy_test.cpp control/left_behind_test.cpp control/move_plan_test.cpp control/writer_without_address_test.cpp
     LIBRARIES mmm_model)
 mmm_unit_test(model_cut_over_test
     SOURCES control/cut_over_test.cpp

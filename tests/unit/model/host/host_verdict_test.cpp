@@ -195,18 +195,29 @@ TEST_F(AHostKeptOut, IsNotTakenForOneWhoseServerIsDown)
 
 // Clients of the writer
 
-TEST(AWriterWhoseCommitsWait, SaysSoWhenItLasts)
+TEST(AWriterWhoseCommitsWait, SaysSoInTheWordsOfOlderVersions)
 {
     WatchedHost host;
     host.be_online();
     be_promoted(host);
-    host.seen().facts->semi_sync.waiting = 98;
+    host.seen().commit_wait = CommitWait{1000, CommitWait::Cause::no_replica};
+    EXPECT_EQ(
+        host.look_at(0).reason,
+        "clients' commits wait, since no replica is connected that acknowledges them");
 
-    EXPECT_EQ(host.look_at(0).reason, "") << "right after a move they wait for a moment";
-    EXPECT_EQ(host.look_at(4).reason, reason_text(HostReason::stuck_commits));
+    host.seen().commit_wait.reset();
+    EXPECT_EQ(host.look_at(1).reason, "");
+}
 
-    host.seen().facts->semi_sync.replicas = 1;
-    EXPECT_EQ(host.look_at(5).reason, "");
+TEST(AHostWhosePromotionIsRefused, StaysOnlineWithoutAScore)
+{
+    WatchedHost host;
+    host.be_online();
+    host.seen().is_refused = true;
+
+    const auto judged = host.look_at(0);
+    EXPECT_EQ(judged.state(), HostState::online);
+    EXPECT_EQ(judged.score, score::never);
 }
 
 // Promotion scores

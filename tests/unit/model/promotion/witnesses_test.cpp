@@ -49,6 +49,62 @@ protected:
     PromotionRules rules_;
 };
 
+TEST_F(AWitness, ThatHasAppliedLessThanTheCandidateIsWaitedForBeforeItIsFetchedFrom)
+{
+    slave_ = Host("s1").has("0-1-90").follows("m1").received("0-1-105").connecting();
+    EXPECT_THAT(decision(), HasSubstr("wait until s1 has applied 0-1-105\nreplicate from s1"));
+}
+
+TEST_F(AWitness, OfAWriterThatWasAloneIsThatWriterOnly)
+{
+    rules_.record->alone_since = 1000;
+    EXPECT_THAT(decision(), refuses("m1 has committed without a replica"));
+    writer_ = Host("m1").has("0-1-120");
+    EXPECT_THAT(decision(), AllOf(opens(), HasSubstr("replicate from m1")));
+    rules_.writer_lost_end = true;
+    EXPECT_THAT(decision(), refuses("m1 has committed without a replica"));
+}
+
+TEST_F(AWitness, OfAWriterThatWasAloneCanBeGivenUp)
+{
+    rules_.record->alone_since = 1000;
+    rules_.loss_accepted = "by root";
+    EXPECT_THAT(decision(), AllOf(HasSubstr("open for writes\n"), HasSubstr("accepted by root")));
+}
+
+TEST_F(AWitness, ProvesNothingByAConfigurationThatMayBeOutdated)
+{
+    rules_.unheard_node = "m1";
+    EXPECT_THAT(decision(), refuses("m1 may have committed alone meanwhile"));
+}
+
+TEST_F(AWitness, OfWritesThatTheLastWritersLogHasForgottenIsNotFetchedFrom)
+{
+    rules_.record->writer = "m2";
+    rules_.record->opened = *Transactions::parse("0-2-300");
+    rules_.record->broken_log = "RESET MASTER?";
+    rules_.has_all_it_wrote = true;
+    self_ = Host("m2").numbered(2).has("0-2-10").with_semi_sync();
+    writer_ = Host("m1").has("0-2-400");
+    slave_ = Host("s1").has("0-2-400");
+    EXPECT_THAT(decision(), AllOf(opens(), Not(HasSubstr("replicate from"))));
+}
+
+TEST_F(AWitness, OfAKnownLossMakesTheLastWriterWorthWaitingFor)
+{
+    rules_.durability = rules_.record->durability = Durability::available;
+    const auto is_worth = [&] {
+        const PromotionInputs inputs{self_, {writer_, slave_}, rules_};
+        return is_last_writer_worth_waiting_for(
+            inputs, std::get<Plan>(plan_promotion(self_, inputs.peers, rules_)));
+    };
+    EXPECT_FALSE(is_worth()) << "a loss that is only possible delays no failover";
+    rules_.record->broken_log = "RESET MASTER?";
+    EXPECT_TRUE(is_worth());
+    rules_.loss_accepted = "by root";
+    EXPECT_FALSE(is_worth());
+}
+
 TEST_F(AWitness, ThatHasLostItsPowerProvesNothingWhileTheLastWriterIsSilent)
 {
     EXPECT_THAT(decision(), opens());

@@ -285,17 +285,6 @@ TEST(AWarning, IsWhatGoesWrongOnlyLater)
     EXPECT_TRUE(found[2].text.ends_with("disable --now mariadb.service mariadb.socket"));
 }
 
-TEST(ARelayLog, HasToBeOnTheDiskWhenCommitsCountByIt)
-{
-    Set set;
-    set.set("sync_relay_log", "10000");
-    EXPECT_TRUE(told(set, {}).empty());
-    ASSERT_EQ(told(set, {.lossless = true}).size(), 1U);
-
-    set.set("sync_relay_log", "1");
-    EXPECT_TRUE(told(set, {.lossless = true}).empty());
-}
-
 TEST(ASlave, HasToLetItsLogExpireByItself)
 {
     Set set;

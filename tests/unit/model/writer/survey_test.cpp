@@ -9,6 +9,8 @@
 namespace mmm::model {
 namespace {
 
+constexpr Waiting waits{Durability::lossless, Durability::lossless};
+
 class ASurvey : public testing::Test {
 protected:
     ASurvey()
@@ -64,11 +66,64 @@ TEST_F(ASurvey, EndsADoubtOnlyWhenAMemberHasAll)
     WriterRecord term;
     term.strangers = "a stranger";
     survey_.self = Host("m1").has("0-1-101").open();
-    EXPECT_EQ(amend_term(term, findings(), Durability::lossless, ""), term);
+    EXPECT_EQ(amend_term(term, findings(), waits, ""), term);
     survey_.members[0] = Host("m2").has("0-1-101").follows("m1");
-    const auto amended = amend_term(term, findings(), Durability::lossless, "");
+    const auto amended = amend_term(term, findings(), waits, "");
     EXPECT_EQ(amended.strangers, "");
     EXPECT_EQ(amended.durability, Durability::lossless);
+}
+
+class ASurveyOfAWriterAlone : public ASurvey {
+protected:
+    ASurveyOfAWriterAlone()
+    {
+        term_.durability = Durability::lossless;
+        term_.alone_since = 1000;
+        survey_.self.facts->semi_sync.source_active = true;
+        survey_.members.pop_back();
+    }
+
+    bool stays_alone(Waiting waiting = waits)
+    {
+        return amend_term(term_, findings(1), waiting, "").is_alone();
+    }
+
+    WriterRecord term_;
+};
+
+TEST_F(ASurveyOfAWriterAlone, LiftsTheRecordOnlyWhenCommitsWaitAgain)
+{
+    EXPECT_FALSE(stays_alone());
+    EXPECT_TRUE(stays_alone({Durability::lossless, Durability::available}));
+    survey_.self.facts->semi_sync.source_active = false;
+    EXPECT_TRUE(stays_alone());
+}
+
+TEST_F(ASurveyOfAWriterAlone, LiftsTheRecordOnlyWhenAReplicaThatAcknowledgesHasAll)
+{
+    survey_.members[0].facts->semi_sync.replica_enabled = false;
+    EXPECT_TRUE(stays_alone());
+    survey_.members[0] = Host("m2").has("0-1-99").follows("m1");
+    survey_.members[0].facts->semi_sync.replica_enabled = true;
+    EXPECT_TRUE(stays_alone());
+}
+
+TEST_F(ASurveyOfAWriterAlone, GoesByThePlaceInTheLogOnMysql)
+{
+    survey_.self.facts->family = ServerFamily::mysql;
+    survey_.self.facts->binlog_place = {"binlog.000002", 900};
+    survey_.members[0].facts->link->received_place = {"binlog.000002", 600};
+    EXPECT_TRUE(stays_alone()) << "a commit that is logged, and not yet counted as executed";
+    survey_.members[0].facts->link->received_place.position = 900;
+    EXPECT_FALSE(stays_alone());
+}
+
+TEST_F(ASurveyOfAWriterAlone, EndsWithTheProfileAvailable)
+{
+    const auto amended =
+        amend_term(term_, findings(0), {Durability::available, Durability::available}, "");
+    EXPECT_FALSE(amended.is_alone());
+    EXPECT_EQ(amended.durability, Durability::available);
 }
 
 } // namespace

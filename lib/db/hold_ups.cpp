@@ -1,0 +1,140 @@
+// SPDX-FileCopyrightText: mmm-ha contributors
+// SPDX-License-Identifier: GPL-2.0-or-later
+#include "lib/db/hold_ups.h"
+
+#include "lib/base/text.h"
+#include "lib/db/sessions.h"
+
+#include <algorithm>
+#include <chrono>
+#include <optional>
+
+namespace mmm::db {
+
+namespace {
+
+using Lock = model::ApplierHoldUp::Lock;
+
+/// Parallel workers wait for each other's rows for moments, which is no hold-up.
+constexpr std::string_view transactions_query =
+    "SELECT trx_mysql_thread_id AS session, TIMESTAMPDIFF(SECOND, trx_started, NOW()) AS age,"
+    " trx_wait_started < NOW() - INTERVAL 1 SECOND AS waits FROM information_schema.INNODB_TRX";
+
+Lock lock_in(const std::string& state)
+{
+    if (state == "Waiting for global read lock" || state == "Waiting for commit lock" ||
+        state == "Waiting for backup lock") {
+        return Lock::server;
+    }
+    const bool is_of_table = state.starts_with("Waiting for ") &&
+                             (state.ends_with(" lock") || state.ends_with(" table flush"));
+    return is_of_table ? Lock::table : Lock::none;
+}
+
+std::optional<std::size_t>
+row_with(const Rows& rows, std::string_view column, const std::string& value)
+{
+    for (std::size_t row = 0; row < rows.size(); ++row) {
+        if (rows.text(row, column) == value) {
+            return row;
+        }
+    }
+    return std::nullopt;
+}
+
+std::chrono::seconds seconds_in(const std::string& text)
+{
+    return std::chrono::seconds(parse_number<std::int64_t>(text).value_or(0));
+}
+
+/// The server works on a copy, or undoes its changes.
+bool changes_definition(const std::string& statement)
+{
+    const auto words = split(to_lower(statement));
+    const bool is_index =
+        words.size() > 2 && words[0] == "create" && (words[1] == "index" || words[2] == "index");
+    return is_index || (!words.empty() && words[0] == "alter");
+}
+
+void add_applier_thread(
+    const Rows& sessions, std::size_t row, const Rows& transactions, model::ApplierHoldUp& hold_up)
+{
+    const auto& session = sessions.text(row, "Id");
+    const auto transaction = row_with(transactions, "session", session);
+    const bool waits_for_row = transaction && transactions.text(*transaction, "waits") == "1";
+    const auto lock = waits_for_row ? Lock::table : lock_in(sessions.text(row, "State"));
+    hold_up.lock = std::max(hold_up.lock, lock);
+    if (transaction) {
+        hold_up.busy_for =
+            std::max(hold_up.busy_for, seconds_in(transactions.text(*transaction, "age")));
+    }
+    if (transaction || lock == Lock::table || changes_definition(sessions.text(row, "Info"))) {
+        hold_up.interruptible.push_back(parse_number<std::uint64_t>(session).value_or(0));
+    }
+}
+
+bool is_committing(const std::string& state)
+{
+    const auto words = to_lower(state);
+    return words == "commit" || words == "query end" || words == "writing to binlog" ||
+           words == "waiting for handler commit" || words.starts_with("waiting for disk space");
+}
+
+} // namespace
+
+model::ApplierHoldUp hold_up_in(const Rows& sessions, const Rows& transactions, std::uint64_t own)
+{
+    const auto own_row = row_with(sessions, "Id", std::to_string(own));
+    model::ApplierHoldUp hold_up;
+    for (std::size_t row = 0; row < sessions.size(); ++row) {
+        const auto& user = sessions.text(row, "User");
+        if (user == "system user") {
+            add_applier_thread(sessions, row, transactions, hold_up);
+        } else if (stops_replication(sessions, row)) {
+            hold_up.delays_change = true;
+        } else if (
+            own_row && user == sessions.text(*own_row, "User") &&
+            lock_in(sessions.text(row, "State")) == Lock::server) {
+            hold_up.delays_change = true;
+            hold_up.lock = Lock::server;
+        }
+    }
+    return hold_up;
+}
+
+Result<model::ApplierHoldUp> read_applier_hold_up(Connection& connection)
+{
+    auto sessions = list_processes(connection);
+    if (!sessions) {
+        return std::move(sessions).error().during("looking what the applier waits for");
+    }
+    // With a full disk this query may fail. The locks of tables are known all the same.
+    const auto transactions = connection.query(std::string(transactions_query)).value_or(Rows());
+    return hold_up_in(*sessions, transactions, connection.id());
+}
+
+model::StalledWrites stalled_writes_in(const Rows& sessions)
+{
+    model::StalledWrites stalled;
+    for (std::size_t row = 0; row < sessions.size(); ++row) {
+        const auto& state = sessions.text(row, "State");
+        const bool waits_for_lock = lock_in(state) == Lock::server;
+        if ((waits_for_lock || is_committing(state)) && is_client_session(sessions, row)) {
+            ++stalled.sessions;
+            stalled.longest = std::max(stalled.longest, seconds_in(sessions.text(row, "Time")));
+            stalled.wait_for_lock = stalled.wait_for_lock || waits_for_lock;
+        }
+    }
+    return stalled;
+}
+
+Result<model::StalledWrites> read_stalled_writes(Connection& connection)
+{
+    auto sessions = list_processes(connection);
+    if (!sessions) {
+        return std::move(sessions).error().during("looking whether writes wait");
+    }
+    return stalled_writes_in(*sessions);
+}
+
+} // namespace mmm::db

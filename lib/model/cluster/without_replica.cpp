@@ -1,0 +1,52 @@
+// SPDX-FileCopyrightText: mmm-ha contributors
+// SPDX-License-Identifier: GPL-2.0-or-later
+#include "lib/model/cluster/without_replica.h"
+
+#include "lib/base/cat.h"
+#include "lib/base/text.h"
+#include "lib/model/host/attribute_names.h"
+#include "lib/model/term/terms.h"
+
+namespace mmm::model {
+
+WithoutReplicaView view_without_replica(const ClusterView& view, const ResourceDefinition& database)
+{
+    const auto parameter = [&](std::string_view name) {
+        return value_of(database.parameters, name);
+    };
+    const auto permanent = [&](std::string_view what, const std::string& node) {
+        const auto& all = view.configuration.permanent_attributes;
+        const auto found = all.find(node);
+        return found == all.end() ? std::string()
+                                  : value_of(found->second, attribute_name(what, database.id));
+    };
+    WithoutReplicaView seen;
+    seen.is_set = parse_durability(parameter("durability")) == Durability::lossless &&
+                  parse_without_replica(parameter("without_replica")) == WithoutReplica::go_on;
+    const auto voters = split(parameter("voters"), ", \t\r\n");
+    Terms terms;
+    for (const auto& node : view.status.nodes) {
+        if (seen.is_set && node.member && !contains(voters, node.name) &&
+            permanent("continue", node.name).empty()) {
+            seen.unconfirmed.push_back(node.name);
+        }
+        if (auto record = WriterRecord::parse(permanent("writer", node.name))) {
+            terms.recorded.push_back(*std::move(record));
+        }
+    }
+    if (const auto last = terms.last(); last && last->is_alone()) {
+        seen.alone = last->writer;
+        seen.alone_since = last->alone_since;
+    }
+    return seen;
+}
+
+std::string describe_only_copy(const std::string& writer)
+{
+    return cat(
+        "there is one copy only: ",
+        writer,
+        " has committed without a replica, and no other host takes over without its data");
+}
+
+} // namespace mmm::model

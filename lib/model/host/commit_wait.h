@@ -1,0 +1,63 @@
+// SPDX-FileCopyrightText: mmm-ha contributors
+// SPDX-License-Identifier: GPL-2.0-or-later
+// Whether the commits of the writer's clients wait, and since when. That is measured: nothing gets
+// through between two looks. The cause is added where the server shows one. Pure.
+#pragma once
+
+#include "lib/model/server/server_activity.h"
+
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <string_view>
+
+namespace mmm::model {
+
+struct CommitWait {
+    enum class Cause { no_replica, silent_replica, lock, unknown };
+
+    std::int64_t since = 0; ///< seconds since the epoch
+    Cause cause = Cause::unknown;
+
+    /// For the node attribute "waiting".
+    [[nodiscard]] std::string to_text() const;
+    /// Text of to_text(); nothing for any other.
+    static std::optional<CommitWait> parse(std::string_view text);
+
+    bool operator==(const CommitWait&) const = default;
+};
+
+/// "since no replica is connected that acknowledges them"
+std::string_view describe(CommitWait::Cause cause);
+
+/// What one look at the writer leaves for the next. Times are milliseconds of uptime.
+struct CommitWatch {
+    std::string progress = {}; ///< changes whenever a commit gets through
+    std::int64_t unchanged_since_ms = 0;
+    std::int64_t listed_at_ms = 0; ///< the sessions
+    std::optional<CommitWait> wait = std::nullopt;
+    /// Since when each list has had writes that stand still; 0 when the last one had none.
+    std::int64_t stalled_since_ms = 0;
+
+    /// For how long no replica has acknowledged a commit that waits; 0 when none waits.
+    [[nodiscard]] std::int64_t
+    unacknowledged_ms(const ServerFacts& facts, std::int64_t uptime_ms) const;
+
+    bool operator==(const CommitWatch&) const = default;
+};
+
+struct CommitLook {
+    const ServerFacts& facts;
+    /// Nothing when the sessions were not listed.
+    std::optional<StalledWrites> stalled;
+    std::int64_t uptime_ms = 0;
+    std::int64_t now = 0; ///< seconds since the epoch
+};
+
+/// Nothing was committed, and only the sessions tell whether anybody tries. A list of thousands
+/// costs something, so a writer that commits is not asked for it.
+bool needs_sessions(const CommitWatch& before, const ServerFacts& facts, std::int64_t uptime_ms);
+
+CommitWatch watch_commits(CommitWatch before, const CommitLook& look);
+
+} // namespace mmm::model

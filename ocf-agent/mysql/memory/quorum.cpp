@@ -1,0 +1,211 @@
+// SPDX-FileCopyrightText: mmm-ha contributors
+// SPDX-License-Identifier: GPL-2.0-or-later
+#include "ocf-agent/mysql/memory/quorum.h"
+
+#include "lib/base/cat.h"
+#include "lib/base/clock.h"
+#include "lib/base/in_parallel.h"
+#include "lib/base/log.h"
+#include "lib/base/text.h"
+#include "lib/cluster/pacemaker_tools.h"
+#include "lib/model/host/attribute_names.h"
+#include "lib/model/writer/alone.h"
+#include "lib/node/agent_state.h"
+#include "lib/node/term_store.h"
+#include "ocf-agent/mysql/server/budgets.h"
+
+#include <chrono>
+
+namespace mmm::mysql {
+
+namespace {
+
+using model::NodeStanding;
+
+constexpr std::chrono::milliseconds node_answer_budget{1000};
+/// An older configuration, or a new start of Pacemaker in maintenance, takes the attributes away.
+constexpr std::int64_t confirmation_interval_ms = 10000;
+
+Result<bool> has_confirmed(const ocf::Call& call, const std::string& host)
+{
+    const auto value = cluster::PacemakerTools().read_permanent_attribute(
+        model::attribute_name("continue", call.environment.resource),
+        host,
+        call.deadline.within(tool_budget));
+    return value ? Result(!value->empty()) : value.error();
+}
+
+Result<> check_quorum(const ocf::Call& call)
+{
+    const auto has = cluster::PacemakerTools().has_quorum(call.deadline.within(tool_budget));
+    if (has && !*has) {
+        return Error{Errc::refused, "this part of the cluster has no quorum"};
+    }
+    return has ? Result<>() : has.error();
+}
+
+/// A node that does not answer is unknown.
+Result<std::vector<NodeStanding>> ask_other_nodes(const ocf::Call& call)
+{
+    const cluster::PacemakerTools tools;
+    const auto nodes = tools.read_nodes(call.deadline.within(tool_budget));
+    if (!nodes) {
+        return nodes.error();
+    }
+    std::vector<std::pair<cluster::ListedNode, NodeStanding>> asked;
+    for (const auto& node : *nodes) {
+        if (node.name != call.environment.node) {
+            asked.emplace_back(node, NodeStanding::unknown);
+        }
+    }
+    const auto deadline = call.deadline.within(node_answer_budget);
+    const bool is_pair = asked.size() == 1;
+    for_each_in_parallel(asked, [&](auto& one) {
+        const auto& name = one.first.name;
+        if (is_pair && tools.is_down(name, deadline).value_or(false)) {
+            one.second = NodeStanding::down;
+        } else if (one.first.is_member && tools.has_joined(name, deadline).value_or(false)) {
+            one.second = NodeStanding::joined;
+        }
+    });
+    std::vector<NodeStanding> standings;
+    standings.reserve(asked.size());
+    for (const auto& one : asked) {
+        standings.push_back(one.second);
+    }
+    return standings;
+}
+
+/// Since Pacemaker was started on this node. The attribute daemon forgets the mark when it ends,
+/// and fencing ends it before another host goes on alone.
+Result<bool> has_had_newest_configuration(const ocf::Call& call, bool is_writer)
+{
+    const cluster::PacemakerTools tools;
+    const auto name = model::attribute_name("current", call.environment.resource);
+    const auto mark =
+        tools.read_node_attribute(name, call.environment.node, call.deadline.within(tool_budget));
+    if (!mark || !mark->empty()) {
+        return mark ? Result(true) : mark.error();
+    }
+    if (!is_writer) {
+        const auto others = ask_other_nodes(call);
+        if (!others || !model::is_majority(*others)) {
+            return others ? Result(false) : others.error();
+        }
+    }
+    log::failure(tools.set_private_attribute(name, "1", call.deadline.within(tool_budget)));
+    return true;
+}
+
+Result<> set_confirmation(const ocf::Call& call, bool confirms)
+{
+    const auto& node = call.environment.node;
+    const auto has = has_confirmed(call, node);
+    if (!has || *has == confirms) {
+        return has ? Result<>() : has.error();
+    }
+    // Without quorum this node's configuration could replace a newer one later.
+    if (auto quorate = check_quorum(call); !quorate) {
+        return quorate;
+    }
+    const cluster::PacemakerTools tools;
+    const auto name = model::attribute_name("continue", call.environment.resource);
+    const auto deadline = call.deadline.within(tool_budget);
+    return confirms ? tools.set_permanent_attribute(name, "1", node, deadline)
+                    : tools.delete_permanent_attribute(name, node, deadline);
+}
+
+} // namespace
+
+void confirm_continue(
+    const ocf::Call& call, const Settings& settings, const model::ServerFacts& facts)
+{
+    // Without GTIDs nobody can tell whether a replica has all that was written alone.
+    const bool confirms =
+        settings.continues_alone && facts.uses_gtid && call.environment.promotable;
+    const auto at_ms = read_agent_state(settings.resource).alone.confirmed_at_ms;
+    if (confirms ? at_ms != 0 && uptime_ms() - at_ms < confirmation_interval_ms : at_ms == 0) {
+        return;
+    }
+    const auto set = set_confirmation(call, confirms);
+    const auto is_settled = !set       ? set.error()
+                            : confirms ? has_had_newest_configuration(call, !facts.read_only)
+                                       : true;
+    if (!is_settled) {
+        log::info(cat("could not confirm without_replica: ", is_settled.error().message));
+    } else if (*is_settled) {
+        update_agent_state(settings.resource, [&](AgentState& state) {
+            state.alone.confirmed_at_ms = confirms ? uptime_ms() : 0;
+        });
+    }
+}
+
+Result<std::vector<std::string>>
+members_that_confirm(const ocf::Call& call, const Settings& settings)
+{
+    const auto nodes = cluster::PacemakerTools().read_nodes(call.deadline.within(tool_budget));
+    if (!nodes) {
+        return nodes.error();
+    }
+    std::vector<std::string> members;
+    for (const auto& node : *nodes) {
+        if (contains(settings.voters, node.name) && !settings.is_master(node.name)) {
+            continue;
+        }
+        const auto confirmed = has_confirmed(call, node.name);
+        if (!confirmed) {
+            return confirmed.error();
+        }
+        if (!*confirmed) {
+            return Error{
+                Errc::refused,
+                cat(node.name, " has not confirmed without_replica=continue; see mmm_control why")};
+        }
+        if (node.is_member && node.name != call.environment.node) {
+            members.push_back(node.name);
+        }
+    }
+    return members;
+}
+
+Result<> check_alone_is_known(const ocf::Call& call, const Settings& settings)
+{
+    const auto others = ask_other_nodes(call);
+    if (!others) {
+        return others.error();
+    }
+    if (!model::is_record_safe(*others)) {
+        return Error{
+            Errc::refused,
+            others->size() == 1 ? "the other node does not answer, and is not fenced yet"
+                                : "most nodes of the cluster do not answer"};
+    }
+    // After the answers: a write of the record that had seemed to fail has arrived by now.
+    const auto term =
+        TermStore(settings).read_record(call.environment.node, call.deadline.within(tool_budget));
+    if (!term || !*term || !(*term)->is_alone()) {
+        return term ? Error{Errc::conflict, "the record of the writer's term was changed meanwhile"}
+                    : term.error();
+    }
+    return check_quorum(call);
+}
+
+Result<std::string> find_unheard_node(const ocf::Call& call, const Settings& settings)
+{
+    const auto& all = call.environment.lists.all;
+    const auto& node = call.environment.node;
+    if (settings.durability != model::Durability::lossless || all.size() != 2) {
+        return std::string();
+    }
+    // The other node goes by this host's confirmation, and this node's parameters may be outdated.
+    const auto matters = settings.continues_alone ? Result(true) : has_confirmed(call, node);
+    const auto is_current = !matters   ? matters.error()
+                            : *matters ? has_had_newest_configuration(call, false)
+                                       : true;
+    if (!is_current) {
+        return is_current.error();
+    }
+    return *is_current ? std::string() : all.at(all.front() == node ? 1 : 0);
+}
+
+} // namespace mmm::mysql

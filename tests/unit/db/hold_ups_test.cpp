@@ -1,0 +1,85 @@
+// SPDX-FileCopyrightText: mmm-ha contributors
+// SPDX-License-Identifier: GPL-2.0-or-later
+#include "lib/db/hold_ups.h"
+
+#include <gmock/gmock.h>
+#include <gtest/gtest.h>
+
+namespace mmm::db {
+namespace {
+
+using HeldBy = model::ApplierHoldUp::Lock;
+
+Rows process_list(std::vector<Rows::Row> rows)
+{
+    rows.push_back({"1", "mmm_agent", "Query", "0", "starting", "SHOW PROCESSLIST"});
+    return {{"Id", "User", "Command", "Time", "State", "Info"}, std::move(rows)};
+}
+
+model::ApplierHoldUp applier_in(
+    const std::string& state,
+    const std::string& statement,
+    std::vector<Rows::Row> transactions = {})
+{
+    return hold_up_in(
+        process_list({{"7", "system user", "Slave_worker", "5", state, statement}}),
+        {{"session", "age", "waits"}, std::move(transactions)},
+        1);
+}
+
+TEST(AnApplier, IsHeldUpByEachKindOfLock)
+{
+    for (const auto* state :
+         {"Waiting for global read lock", "Waiting for commit lock", "Waiting for backup lock"}) {
+        EXPECT_EQ(applier_in(state, "").lock, HeldBy::server) << state;
+    }
+    for (const auto* state : {"Waiting for table metadata lock", "Waiting for table flush"}) {
+        EXPECT_EQ(applier_in(state, "").lock, HeldBy::table) << state;
+    }
+    EXPECT_EQ(
+        applier_in("Update_rows_log_event::find_row()", "", {{"7", "9", "1"}}).lock, HeldBy::table);
+    EXPECT_EQ(applier_in("Waiting for work from SQL thread", "").lock, HeldBy::none);
+}
+
+TEST(AnApplier, IsInterruptibleOnlyWhereTheServerTakesItsWorkBack)
+{
+    EXPECT_THAT(
+        applier_in("Updating", "UPDATE t SET v = 1", {{"7", "9", "0"}}).interruptible,
+        testing::ElementsAre(7));
+    EXPECT_THAT(
+        applier_in("copy to tmp table", "ALTER TABLE t ADD c INT").interruptible,
+        testing::ElementsAre(7));
+    EXPECT_THAT(
+        applier_in("Updating", "UPDATE myisam SET v = 1").interruptible, testing::IsEmpty());
+}
+
+TEST(AChangeOfReplication, IsDelayedByALockThatOnlyTheAgentWaitsFor)
+{
+    const auto waiting = [](const char* user) {
+        return hold_up_in(
+            process_list(
+                {{"9",
+                  user,
+                  "Query",
+                  "2",
+                  "Waiting for backup lock",
+                  "SET GLOBAL gtid_slave_pos=''"}}),
+            {},
+            1);
+    };
+    EXPECT_TRUE(waiting("mmm_agent").delays_change);
+    EXPECT_EQ(waiting("mmm_agent").lock, HeldBy::server);
+    EXPECT_FALSE(waiting("app").delays_change);
+}
+
+TEST(StalledWrites, AreThoseOfClientsInALockOrACommit)
+{
+    const auto stalled = stalled_writes_in(process_list(
+        {{"2", "app", "Query", "4", "Waiting for global read lock", "INSERT"},
+         {"3", "app", "Query", "90", "Sending data", "SELECT"},
+         {"4", "system user", "Query", "70", "Waiting for commit lock", ""}}));
+    EXPECT_EQ(stalled, (model::StalledWrites{1, std::chrono::seconds(4), true}));
+}
+
+} // namespace
+} // namespace mmm::db
