@@ -5,7 +5,6 @@ import contextlib
 import functools
 import json
 import os
-import re
 import statistics
 import subprocess
 import sys
@@ -20,8 +19,6 @@ JARS = ":".join(f"/usr/share/java/{name}.jar" for name in ("HikariCP", "mariadb-
 SETTINGS = ("max_connections=6000", "innodb_buffer_pool_size=256M", "table_open_cache=6000", "max_binlog_size=1G")
 PROBE_RATE = 100
 SETTLING_SECONDS = 2.5  # for clients, until they are as a move would meet them
-COST_SECONDS = 8
-COST_ROUNDS = 2
 
 
 class Site(LabCluster):
@@ -167,61 +164,23 @@ def row(site, name, meanwhile, times, controls):
     return cells
 
 
-def transactions_a_second(site):
-    with site.on_client(*site.sysbench("--threads=8", f"--time={COST_SECONDS}", "run"), stdout=subprocess.PIPE) as program:
-        rate = float(re.search(r"transactions: +\d+ +\(([\d.]+) per sec", program.communicate()[0])[1])
-    site.sql(site.writer(), "INSERT INTO app.crowd VALUES ()")
-    last = site.sql(site.writer(), "SELECT MAX(id) FROM app.crowd")
-    for node in site.nodes:
-        site.wait_for(f"{node} to catch up", lambda n=node: site.sql(n, "SELECT MAX(id) FROM app.crowd") == last, 300)
-    return rate
-
-
-def sync_relay_logs(site, events):
-    """As mmm_config sets it for the profile."""
-    for node in site.nodes:
-        site.sql(node, f"SET GLOBAL sync_relay_log = {events}")
-
-
-def cost(site):
-    """In turns. Plain replication: the agents are not asked to act, and no commit waits for a replica."""
-    writer, rates = site.writer(), {"plain replication": [], "available": [], "lossless": []}
-    semi_sync = site.sql(writer, "SHOW GLOBAL VARIABLES WHERE Variable_name RLIKE 'semi_sync_(master|source)_enabled'").split()[0]
-    for _ in range(COST_ROUNDS):
-        site.run_on(writer, "pcs", "property", "set", "maintenance-mode=true")
-        site.run_on(writer, "crm_resource", "--wait")
-        site.sql(writer, f"SET GLOBAL {semi_sync}=OFF")
-        sync_relay_logs(site, 10000)
-        rates["plain replication"].append(transactions_a_second(site))
-        site.run_on(writer, "pcs", "property", "set", "maintenance-mode=false")
-        for durability, timeout in (("available", "1000"), ("lossless", "4294967295")):
-            site.run_on(writer, "pcs", "resource", "update", "mysql", f"durability={durability}")
-            site.wait_for(durability, lambda t=timeout: site.sql(
-                writer, f"SELECT @@{semi_sync}, @@{semi_sync.replace('enabled', 'timeout')}").split() == ["1", t])
-            sync_relay_logs(site, 1 if durability == "lossless" else 10000)
-            rates[durability].append(transactions_a_second(site))
-    plain = statistics.mean(rates["plain replication"])
-    return [[name, f"{statistics.mean(each):.0f}", f"{statistics.mean(each) / plain:.2f}x"] for name, each in rates.items()]
-
-
 HEAD = ["planned move, ms", "ratio", "transactions cut in moves", "kill -9, ms", "ratio", "agent, MB"]
 
 
 def measure(server, times, only):
-    """Two tables, each a head and rows. `only` names dimensions or "cost"; empty for all."""
+    """A head and rows. `only` names dimensions; empty for all."""
     def is_wanted(name):
         return not only or name in only
     rows, controls = [], {}
     with tempfile.TemporaryDirectory() as folder:
         site = Site(folder, server)
         site.on_client(*site.sysbench("prepare"), stdout=subprocess.DEVNULL).wait()
-        costs = cost(site) if is_wanted("cost") else []
         for dimension, (sizes, repeats) in DIMENSIONS.items():
             for size in sizes if dimension is control or is_wanted(dimension.__name__) else ():
                 with dimension(site, size) as meanwhile:
                     name = f"{size or ''} {dimension.__name__.replace('_', ' ')}".strip()
                     rows.append(row(site, name, meanwhile, times if repeats else 1, controls))
-    return (["three hosts, with", *HEAD], rows), (["sysbench with 8 threads", "transactions a second", "ratio"], costs)
+    return ["three hosts, with", *HEAD], rows
 
 
 def measure_hosts(server, times):

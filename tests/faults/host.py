@@ -3,7 +3,9 @@
 """Hosts lose their power, stand still, and come back."""
 import os
 
-from faults.scenario import BOTH, scenario
+from faults.scenario import BOTH, LOSSLESS, scenario
+
+SYNCED_RELAY_LOG = (*LOSSLESS, "--my-cnf", "sync_relay_log=1")
 
 
 def switch_on(scene, *nodes):
@@ -79,9 +81,9 @@ def power_off_all(scene):
     scene.writes_go_on(120)
 
 
-@scenario(moves=1, servers=BOTH, longest=120)
+@scenario(moves=1, servers=BOTH, longest=120, lab=SYNCED_RELAY_LOG)
 def cold_start_without_the_last_writer(scene):
-    """All lose their power; the last writer stays away: the others know together that nothing is missing, and serve."""
+    """All lose their power, with sync_relay_log=1; the last writer stays away: the others know together that nothing is missing, and serve."""
     for node in scene.nodes:
         scene.power(node, "off")
     switch_on(scene, scene.other, "slave1")
@@ -101,9 +103,9 @@ def cold_start_without_the_other_master(scene):
     switch_on(scene, scene.other)
 
 
-@scenario(moves=range(0, 2), servers=BOTH, longest=120)
+@scenario(moves=range(0, 2), servers=BOTH, longest=120, lab=SYNCED_RELAY_LOG)
 def power_off_writer_and_slave(scene):
-    """Two of three hosts are gone: without quorum nobody serves; one comes back, and with it the writes."""
+    """Two of three hosts are gone, with sync_relay_log=1: without quorum nobody serves; one comes back, and with it the writes."""
     scene.power(scene.writer_, "off")
     scene.power("slave1", "off")
     scene.wait("no-writer")
@@ -149,6 +151,54 @@ def the_writers_host_loses_what_was_not_synced(scene):
     switch_on(scene, scene.other)
 
 
+def lose_what_was_not_synced(scene, *nodes):
+    for node in nodes:
+        scene.disk(node, "fail")
+    for node in nodes:
+        scene.power(node, "off")
+
+
+def leave_the_last_writes_in_the_slaves_relay_log(scene, other):
+    scene.cut_replication(other, scene.writer())
+    scene.replica_sql("slave1", "STOP REPLICA SQL_THREAD")
+    scene.writes_for(1)
+
+
+@scenario(moves=1, servers=BOTH, longest=60)
+def a_replica_loses_what_was_not_synced(scene):
+    """The only replica that has acknowledged the last writes loses them with its power. It fetches them again, and then the
+    writer's host is lost: nothing is missing."""
+    scene.own_disk("slave1")
+    leave_the_last_writes_in_the_slaves_relay_log(scene, scene.other)
+    lose_what_was_not_synced(scene, "slave1")
+    switch_on(scene, "slave1")
+    scene.wait_for("the end of the doubt about slave1", lambda: not scene.attribute("slave1", "mmm-unproven-mysql"))
+    scene.power(scene.writer_, "off")
+    scene.wait(f"writer={scene.other}")
+    scene.heal_replication(scene.other)
+    scene.writes_go_on()
+    switch_on(scene, scene.writer_)
+
+
+@scenario(moves=range(1, 3), servers=BOTH, longest=120)
+def writer_and_replica_lose_what_was_not_synced(scene):
+    """The writer and the only replica that has acknowledged the last writes lose their power together. The other master is refused
+    until the writer is back, and nothing is missing."""
+    for node in ("slave1", scene.other):
+        scene.own_disk(node)
+    scene.move_to(scene.other)
+    scene.wait("settled")
+    writer, other = scene.other, scene.writer_
+    leave_the_last_writes_in_the_slaves_relay_log(scene, other)
+    lose_what_was_not_synced(scene, "slave1", writer)
+    scene.power("slave1", "on")
+    scene.wait_for("the refusal", lambda: "its promotion is refused" in scene.shell(other, "mmm_control why || true"), 120)
+    scene.stays(5, f"{other} read-only", lambda: scene.sql(other, "SELECT @@read_only") == "1")
+    scene.heal_replication(other)
+    switch_on(scene, writer)
+    scene.writes_go_on(120)
+
+
 @scenario(moves=range(1, 4), servers=BOTH, longest=120)
 def all_hosts_lose_what_was_not_synced(scene):
     """All hosts lose their power at once, and with it what their kernels had not yet written to their disks."""
@@ -157,10 +207,7 @@ def all_hosts_lose_what_was_not_synced(scene):
         scene.own_disk(node)
     scene.move_to(scene.other)
     scene.own_disk(scene.writer_)
-    for node in hosts:
-        scene.disk(node, "fail")
-    for node in hosts:
-        scene.power(node, "off")
+    lose_what_was_not_synced(scene, *hosts)
     switch_on(scene, *hosts)
     scene.wait("settled")
     scene.writes_go_on()

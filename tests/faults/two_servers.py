@@ -131,14 +131,15 @@ def lose_the_new_writer_before_the_former_one_boots(scene):
 def the_agent_is_killed_between_the_steps(scene):
     """The writer's agent is killed before and after it records that it is alone, and before and after commits wait again."""
     for going, returning in ((0, 2), (1, 3)):
+        writer, other = scene.masters()
         for step, word in ((going, "stop"), (returning, "start")):
-            scene.shell(scene.writer_, f"echo alone:{step} >{FAULT_FILE}")
-            scene.lab("mysqld", scene.other, word)
-            scene.wait_for(f"step {step}", lambda: not scene.shell(scene.writer_, f"ls {FAULT_FILE} || true").strip(), 90)
+            scene.shell(writer, f"echo alone:{step} >{FAULT_FILE}")
+            scene.lab("mysqld", other, word)
+            scene.wait_for(f"step {step}", lambda writer=writer: not scene.shell(writer, f"ls {FAULT_FILE} || true").strip(), 90)
             scene.writes_go_on()
-        scene.wait_back(scene.other)
+        for node in scene.nodes:
+            scene.wait_back(node)
         await_two_copies(scene)
-        scene.writer_, scene.other = scene.masters()
 
 
 def a_host_has_not_confirmed(scene):

@@ -52,7 +52,7 @@ std::string why_moves_are_untrue(const std::vector<Tenure>& tenures)
             }
             told.insert(last);
         }
-        if (!host->is_lost && last != &tenures.back()) {
+        if (!host->is_lost && !world().only_votes(*host) && last != &tenures.back()) {
             return cat("the history of ", host->name, " does not end with the last move");
         }
     }

@@ -28,11 +28,9 @@ public:
         if (const auto& other = view_.rules.unheard_node; !other.empty()) {
             proof_.gaps.push_back(
                 {cat(view_.self.name,
-                     " has not been in one cluster with ",
+                     " has seen no writer since it joined the cluster, and ",
                      other,
-                     " since it joined, and ",
-                     other,
-                     " may have committed alone meanwhile"),
+                     " may have committed alone before that"),
                  cat("bring ", other, " back")});
         } else if (auto later = gap_of_later_writer(view_, reach_)) {
             proof_.gaps.push_back({std::move(*later)});

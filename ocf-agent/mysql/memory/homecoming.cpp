@@ -3,6 +3,7 @@
 #include "ocf-agent/mysql/memory/homecoming.h"
 
 #include "lib/base/text.h"
+#include "lib/node/agent_state.h"
 #include "lib/node/note_store.h"
 #include "lib/node/term_store.h"
 #include "ocf-agent/mysql/memory/cluster_memory.h"
@@ -55,6 +56,16 @@ announce_return(const ocf::Call& call, const Settings& settings)
         done = memory.write_return(node, last->move, deadline);
     }
     return done ? Result(std::move(last)) : done.error();
+}
+
+Result<> forget_outdated_departure(const ocf::Call& call)
+{
+    const auto& resource = call.environment.resource;
+    const auto role = read_agent_state(resource).role;
+    return role.has_told_bound || !role.bystander.empty()
+               ? Result<>()
+               : ClusterMemory(resource).forget_departure(
+                     call.environment.node, call.deadline.within(tool_budget));
 }
 
 } // namespace mmm::mysql

@@ -16,4 +16,8 @@ namespace mmm::mysql {
 Result<std::optional<model::WriterRecord>>
 announce_return(const ocf::Call& call, const Settings& settings);
 
+/// For a monitor that has seen the configuration change. Another node's configuration, or one that
+/// was pushed, may still say that this host has left, though the host acknowledges again.
+Result<> forget_outdated_departure(const ocf::Call& call);
+
 } // namespace mmm::mysql

@@ -76,25 +76,34 @@ Result<std::vector<NodeStanding>> ask_other_nodes(const ocf::Call& call)
     return standings;
 }
 
-/// Since Pacemaker was started on this node. The attribute daemon forgets the mark when it ends,
-/// and fencing ends it before another host goes on alone.
-Result<bool> has_had_newest_configuration(const ocf::Call& call, bool is_writer)
+/// This host has been the writer, or has followed the writer, since Pacemaker was started on its
+/// node. The attribute daemon forgets the mark when it ends, and fencing ends it before another
+/// host goes on alone.
+Result<bool> is_marked_current(const ocf::Call& call)
 {
-    const cluster::PacemakerTools tools;
-    const auto name = model::attribute_name("current", call.environment.resource);
-    const auto mark =
-        tools.read_node_attribute(name, call.environment.node, call.deadline.within(tool_budget));
-    if (!mark || !mark->empty()) {
-        return mark ? Result(true) : mark.error();
+    const auto mark = cluster::PacemakerTools().read_node_attribute(
+        model::attribute_name("current", call.environment.resource),
+        call.environment.node,
+        call.deadline.within(tool_budget));
+    return mark ? Result(!mark->empty()) : mark.error();
+}
+
+/// False while the host has nothing to do with a writer. That the other node has joined is not
+/// enough: this node's older configuration may have replaced the newer one.
+Result<bool> mark_current(const ocf::Call& call, const model::ServerFacts& facts)
+{
+    const auto marked = is_marked_current(call);
+    const auto role = read_agent_state(call.environment.resource).role;
+    const bool follows =
+        !role.writer.empty() && role.followed == role.writer && facts.link && facts.link->running();
+    if (!marked || *marked || (facts.read_only && !follows)) {
+        return marked;
     }
-    if (!is_writer) {
-        const auto others = ask_other_nodes(call);
-        if (!others || !model::is_majority(*others)) {
-            return others ? Result(false) : others.error();
-        }
-    }
-    log::failure(tools.set_private_attribute(name, "1", call.deadline.within(tool_budget)));
-    return true;
+    const auto set = cluster::PacemakerTools().set_private_attribute(
+        model::attribute_name("current", call.environment.resource),
+        "1",
+        call.deadline.within(tool_budget));
+    return set ? Result(true) : set.error();
 }
 
 Result<> set_confirmation(const ocf::Call& call, bool confirms)
@@ -128,9 +137,7 @@ void confirm_continue(
         return;
     }
     const auto set = set_confirmation(call, confirms);
-    const auto is_settled = !set       ? set.error()
-                            : confirms ? has_had_newest_configuration(call, !facts.read_only)
-                                       : true;
+    const auto is_settled = !set ? set.error() : confirms ? mark_current(call, facts) : true;
     if (!is_settled) {
         log::info(cat("could not confirm without_replica: ", is_settled.error().message));
     } else if (*is_settled) {
@@ -199,9 +206,7 @@ Result<std::string> find_unheard_node(const ocf::Call& call, const Settings& set
     }
     // The other node goes by this host's confirmation, and this node's parameters may be outdated.
     const auto matters = settings.continues_alone ? Result(true) : has_confirmed(call, node);
-    const auto is_current = !matters   ? matters.error()
-                            : *matters ? has_had_newest_configuration(call, false)
-                                       : true;
+    const auto is_current = !matters ? matters.error() : *matters ? is_marked_current(call) : true;
     if (!is_current) {
         return is_current.error();
     }

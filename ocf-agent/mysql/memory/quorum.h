@@ -13,7 +13,7 @@
 namespace mmm::mysql {
 
 /// For each monitor. Confirms in the configuration that this host keeps to the parameter, or takes
-/// that back, and notes when this node has had the newest configuration.
+/// that back, and notes when this host knows the present writer.
 void confirm_continue(
     const ocf::Call& call, const Settings& settings, const model::ServerFacts& facts);
 
@@ -26,7 +26,7 @@ members_that_confirm(const ocf::Call& call, const Settings& settings);
 /// promoted without reading that term. Errors: refused, with what is missing; those of the tools.
 Result<> check_alone_is_known(const ocf::Call& call, const Settings& settings);
 
-/// model::PromotionRules::unheard_node
+/// model::PromotionRules::unheard_node, if the server of that node does not answer.
 Result<std::string> find_unheard_node(const ocf::Call& call, const Settings& settings);
 
 } // namespace mmm::mysql

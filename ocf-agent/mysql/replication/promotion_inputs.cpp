@@ -301,7 +301,8 @@ Result<PromotionInputs> gather_promotion_inputs(
                                    .message;
         return inputs;
     }
-    inputs.rules.unheard_node = *std::move(unheard);
+    // A host whose server the cluster has started has put its own last term back on record.
+    inputs.rules.unheard_node = answer_of(inputs, *unheard) == nullptr ? *std::move(unheard) : "";
     for (auto& peer : inputs.peers) {
         if (const auto told = bystanders->find(peer.name);
             told != bystanders->end() && !peer.is_master && !told->second.empty()) {

@@ -17,6 +17,7 @@
 #include "ocf-agent/mysql/host/power_notes.h"
 #include "ocf-agent/mysql/host/report.h"
 #include "ocf-agent/mysql/memory/cluster_memory.h"
+#include "ocf-agent/mysql/memory/homecoming.h"
 #include "ocf-agent/mysql/memory/recorder.h"
 #include "ocf-agent/mysql/replication/admission.h"
 #include "ocf-agent/mysql/replication/client_locks.h"
@@ -118,7 +119,9 @@ void look_for_writer(const ocf::Call& call, const Settings& settings, const mode
     if (!has_to_look_for_writer(self, state)) {
         return;
     }
-    const bool is_settled = find_writer(call, settings);
+    const bool is_current =
+        settings.durability != model::Durability::lossless || forget_outdated_departure(call);
+    const bool is_settled = find_writer(call, settings) && is_current;
     update_agent_state(call.environment.resource, [&](AgentState& now) {
         now.writer_sought_at_ms = uptime_ms();
         now.compared_configuration = is_settled && state.order ? state.order->configuration : "";

@@ -11,6 +11,7 @@
 #include "lib/node/note_store.h"
 #include "lib/node/observe.h"
 #include "lib/node/term_store.h"
+#include "ocf-agent/mysql/memory/homecoming.h"
 #include "ocf-agent/mysql/replication/admission.h"
 #include "ocf-agent/mysql/replication/alone.h"
 #include "ocf-agent/mysql/replication/decisions.h"
@@ -62,7 +63,8 @@ void keep_term(const ocf::Call& call, const Settings& settings)
         state.order->configuration == state.compared_configuration) {
         return;
     }
-    if (const auto kept = restore_term(call, settings); !kept) {
+    const auto restored = restore_term(call, settings);
+    if (const auto kept = restored ? forget_outdated_departure(call) : restored; !kept) {
         log::info(cat("could not look for the record of this term: ", kept.error().message));
         return;
     }
@@ -133,7 +135,7 @@ void keep_acknowledgement(
             log::warning(done.error().message);
         }
     }
-    if (model::nobody_acknowledges(facts.semi_sync)) {
+    if (model::nobody_acknowledges(facts.semi_sync) && !settings.continues_alone) {
         log::warning(
             cat(facts.semi_sync.waiting,
                 " commits of clients wait, because no replica is connected that could acknowledge "

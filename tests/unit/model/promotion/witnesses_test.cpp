@@ -75,7 +75,7 @@ TEST_F(AWitness, OfAWriterThatWasAloneCanBeGivenUp)
 TEST_F(AWitness, ProvesNothingByAConfigurationThatMayBeOutdated)
 {
     rules_.unheard_node = "m1";
-    EXPECT_THAT(decision(), refuses("m1 may have committed alone meanwhile"));
+    EXPECT_THAT(decision(), refuses("m1 may have committed alone before that"));
 }
 
 TEST_F(AWitness, OfWritesThatTheLastWritersLogHasForgottenIsNotFetchedFrom)

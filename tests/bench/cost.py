@@ -1,0 +1,111 @@
+# SPDX-FileCopyrightText: mmm-ha contributors
+# SPDX-License-Identifier: GPL-2.0-or-later
+"""What a commit costs: the same servers with plain replication, with bare semi-sync, and as the agent runs them, in turns."""
+import contextlib
+import re
+import statistics
+import subprocess
+import sys
+import tempfile
+import time
+
+import size
+
+SECONDS = 6
+PLAIN = "plain replication"
+FOR_EVER_MS = "4294967295"
+BATCH = """
+import os, pymysql, sys, time
+connection = pymysql.connect(host=sys.argv[1], user="app", password=os.environ["MYSQL_PWD"], database="app")
+cursor = connection.cursor()
+for _ in range(5000):
+    cursor.execute("INSERT INTO crowd VALUES ()")
+began = time.monotonic()
+connection.commit()
+print(1000 * (time.monotonic() - began))
+"""
+
+
+def settle(site):
+    """No run pays for the backlog of the one before."""
+    writer = site.writer()
+    site.sql(writer, "INSERT INTO app.crowd VALUES ()")
+    last = site.sql(writer, "SELECT MAX(id) FROM app.crowd")
+    for node in site.nodes:
+        site.wait_for(f"{node} to catch up", lambda n=node: site.sql(n, "SELECT MAX(id) FROM app.crowd") == last, 300)
+
+
+def load(site):
+    """Transactions a second, the 99th percentile of a transaction with its commit, and the commit of a batch, both in ms."""
+    settle(site)
+    with site.on_client(*site.sysbench("--threads=8", f"--time={SECONDS}", "--percentile=99", "run"), stdout=subprocess.PIPE) as program:
+        said = program.communicate()[0]
+    settle(site)
+    with site.on_client("/usr/bin/python3", "-c", BATCH, size.WRITER_IP, stdout=subprocess.PIPE) as program:
+        batch = float(program.communicate()[0])
+    return (float(re.search(r"transactions: +\d+ +\(([\d.]+) per sec", said)[1]),
+            float(re.search(r"99th percentile: +([\d.]+)", said)[1]), batch)
+
+
+class Profiles:
+    def __init__(self, site):
+        self._site, self._writer = site, site.writer()
+        self._switch = site.sql(self._writer, "SHOW GLOBAL VARIABLES WHERE Variable_name RLIKE 'semi_sync_(master|source)_enabled'").split()[0]
+
+    def _pcs(self, *words):
+        self._site.run_on(self._writer, "pcs", *words)
+        self._site.run_on(self._writer, "crm_resource", "--wait")
+
+    @contextlib.contextmanager
+    def setting(self, nodes, name, value):
+        before = {node: self._site.sql(node, f"SELECT @@{name}") for node in nodes}
+        for node in nodes:
+            self._site.sql(node, f"SET GLOBAL {name} = {value}")
+        yield
+        for node in nodes:
+            self._site.sql(node, f"SET GLOBAL {name} = {before[node]}")
+
+    def _use(self, durability, timeout):
+        self._pcs("resource", "update", "mysql", f"durability={durability}")
+        self._site.wait_for(durability, lambda: self._site.sql(
+            self._writer, f"SELECT @@{self._switch}, @@{self._switch.replace('enabled', 'timeout')}").split() == ["1", timeout])
+
+    def in_turn(self, with_settings):
+        """Gives the name of each profile while it is in force. In maintenance no monitor runs."""
+        self._pcs("property", "set", "maintenance-mode=true")
+        with self.setting([self._writer], self._switch, 0):
+            yield PLAIN
+        yield "bare semi-sync"
+        self._pcs("property", "set", "maintenance-mode=false")
+        self._use("available", "1000")
+        yield "available"
+        self._use("lossless", FOR_EVER_MS)
+        yield "lossless"
+        if with_settings:
+            for name, value in (("sync_relay_log", 1), ("sync_binlog", 0), ("innodb_flush_log_at_trx_commit", 2)):
+                with self.setting(self._site.nodes, name, value):
+                    yield f"lossless, {name}={value}"
+
+
+def rows_of(site, turns, with_settings):
+    results, profiles = {}, Profiles(site)
+    for _ in range(turns):
+        for name in profiles.in_turn(with_settings):
+            results.setdefault(name, []).append(load(site))
+            print(" ", time.strftime("%T"), name, *(f"{figure:.0f}" for figure in results[name][-1]), file=sys.stderr, flush=True)
+    medians = {name: [statistics.median(column) for column in zip(*each)] for name, each in results.items()}
+    return [[name, f"{rate:.0f}", f"{rate / medians[PLAIN][0]:.2f}x", f"{slow:.1f}", f"{batch:.0f}"]
+            for name, (rate, slow, batch) in medians.items()]
+
+
+def measure(server, turns):
+    """Two tables, each a head and rows."""
+    head = ["transactions a second", "ratio", "99th percentile, ms", "commit of 5000 inserts, ms"]
+    with tempfile.TemporaryDirectory() as folder:
+        site = size.Site(folder, server)
+        site.on_client(*site.sysbench("prepare"), stdout=subprocess.DEVNULL).wait()
+        near = rows_of(site, turns, with_settings=True)
+        for node in set(site.nodes) - {site.writer()}:
+            site.lab("net", node, "delay", "0.5")
+        far = rows_of(site, turns, with_settings=False)
+    return ([server, *head], near), ([f"{server}, 1 ms to each replica and back", *head], far)
