@@ -26,6 +26,10 @@ sends the notifications of MMM-HA-MIB, as traps or informs of SNMP version 2c or
 :  a host holds transactions that the writer lacks
 |  _mmmMoveRefused_
 :  a host was to become the writer, and refused or failed to
+|  _mmmCommitsWaiting_, _mmmCommitsResumed_
+:  commits on the writer wait, or do not any more
+|  _mmmWriterAlone_, _mmmWriterNotAlone_
+:  the writer commits without a replica, or does not any more
 
 Pacemaker does not wait for it. For most calls there is nothing to tell, and it ends at once; otherwise it takes 10 s at most,
 to wait for what another program is about to write down, and for the answer to an inform.
@@ -86,7 +90,8 @@ _/etc/mmm-ha/alert.cnf_
 		Any text; the program gets it as *MMM_TARGET*.
 
 	*events*
-		Some of writer_moved, move_refused, state_changed, quarantined, check_failed and check_recovered. Default: all.
+		Some of writer_moved, move_refused, state_changed, quarantined, check_failed, check_recovered, commits_waiting,
+		commits_resumed, writer_alone and writer_not_alone. Default: all.
 
 	*timeout*
 		Seconds after which the program is killed with its children, 1 to 20. Default: 10.

@@ -71,7 +71,8 @@ that everybody may read or write are refused.
 		After which the watchdog resets a host, 5 to 600. When not given: 5, with a quorum device 15. The cluster waits twice as long.
 
 	*--durability* lossless|available
-		As the parameter of *ocf_mmm_mysql*(7). When not given: lossless with three hosts or more, available with two.
+		As the parameter of *ocf_mmm_mysql*(7). When not given: lossless with three hosts or more; with two and a third
+		vote lossless and without_replica continue; otherwise available.
 
 	*--output* _FILE_
 		Another place for the file.

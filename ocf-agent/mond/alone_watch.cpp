@@ -5,7 +5,7 @@
 #include "lib/base/log.h"
 #include "lib/node/agent_state.h"
 #include "ocf-agent/mond/daemon_call.h"
-#include "ocf-agent/mysql/replication/alone.h"
+#include "ocf-agent/mysql/replication/going_alone.h"
 
 #include <chrono>
 

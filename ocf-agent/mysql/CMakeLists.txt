@@ -5,12 +5,12 @@ mmm_agent(mysql
         promote.cpp start.cpp stop.cpp validate_all.cpp
         server/check_settings.cpp server/disk_room.cpp server/first_statements.cpp server/hung_server.cpp server/killed_process.cpp
         server/server_log.cpp server/server_process.cpp server/waiting_commits.cpp
-        memory/cluster_memory.cpp memory/homecoming.cpp memory/lease_notes.cpp memory/lost_hosts.cpp memory/openings.cpp memory/quorum.cpp
+        memory/cluster_memory.cpp memory/homecoming.cpp memory/lease_notes.cpp memory/lost_hosts.cpp memory/openings.cpp memory/record_safety.cpp
         memory/first_commit.cpp memory/recorder.cpp
         host/failed_server.cpp host/judge.cpp host/neighbours.cpp host/power_notes.cpp host/progress.cpp host/promise_watch.cpp
         host/option_watch.cpp host/reach.cpp host/report.cpp host/report_check.cpp host/versions.cpp
         recovery/launch.cpp recovery/roll_back.cpp recovery/slow_start.cpp
-        replication/admission.cpp replication/alone.cpp replication/client_locks.cpp replication/closing.cpp replication/decisions.cpp
+        replication/admission.cpp replication/going_alone.cpp replication/client_locks.cpp replication/closing.cpp replication/decisions.cpp
         replication/early_turn.cpp replication/fault_point.cpp replication/follow.cpp replication/handover.cpp replication/lost_writer.cpp
         replication/next_writer.cpp replication/other_site.cpp replication/own_log.cpp replication/plan_runner.cpp replication/promotion.cpp
         replication/promotion_inputs.cpp replication/put_off.cpp replication/reconcile.cpp replication/ring_pause.cpp

@@ -15,7 +15,7 @@
 #include "ocf-agent/mysql/host/reach.h"
 #include "ocf-agent/mysql/host/report_check.h"
 #include "ocf-agent/mysql/memory/lease_notes.h"
-#include "ocf-agent/mysql/memory/quorum.h"
+#include "ocf-agent/mysql/memory/record_safety.h"
 #include "ocf-agent/mysql/memory/recorder.h"
 #include "ocf-agent/mysql/replication/other_site.h"
 #include "ocf-agent/mysql/replication/reconcile.h"

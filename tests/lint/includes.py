@@ -33,7 +33,7 @@ ROOMS = {
         "report": set(),
         "copies": {"cluster", "gtid", "server"},
         "control": {"cluster", "copies", "host", "promotion", "server", "term", "writer"},
-        "forecast": {"cluster", "control", "following", "host", "promotion", "writer"},
+        "forecast": {"cluster", "control", "following", "host", "promotion", "server", "writer"},
         "monitoring": {"cluster", "control", "forecast", "history", "host", "server"},
     },
     # The actions themselves stand before the rooms, and know all of them.

@@ -21,7 +21,7 @@
 #include "lib/node/term_store.h"
 #include "ocf-agent/mysql/memory/cluster_memory.h"
 #include "ocf-agent/mysql/memory/lost_hosts.h"
-#include "ocf-agent/mysql/memory/quorum.h"
+#include "ocf-agent/mysql/memory/record_safety.h"
 #include "ocf-agent/mysql/server/budgets.h"
 
 #include <algorithm>
