@@ -69,8 +69,9 @@ std::string lossless_text(const DurabilityChoice& chosen)
 
 # wait: writes wait while no replica is there.
 # continue: the writer goes on alone, and there is no failover until a replica has caught up.
-without_replica         )",
-        chosen.continues_alone ? "continue" : "wait",
+)",
+        chosen.continues_alone ? "without_replica         continue"
+                               : "#without_replica        wait",
         R"(
 
 # on: after a power cut of all hosts the others can take over from a writer that never returns.

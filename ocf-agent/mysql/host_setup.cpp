@@ -56,7 +56,6 @@ model::PreflightSetup read_setup(const Settings& settings)
 {
     const auto accounts = read_accounts(settings);
     return {
-
         .replication_password_length = accounts ? accounts->replication.password.size() : 0,
         .enabled_units = enabled_units()};
 }

@@ -241,16 +241,14 @@ class MoreOfLossless(Forecasts):
         self.holds("survives", self.first, says="to apply what it lacks")
 
     def test_the_writer_while_the_other_master_filters(self):
-        set_filter = "SET GLOBAL replicate_ignore_table='app.audit'" if self.scene.is_mariadb else \
-            "CHANGE REPLICATION FILTER REPLICATE_IGNORE_TABLE=(app.audit)"
-        self.sql(self.other, f"STOP SLAVE; {set_filter}; START SLAVE")  # the restart after the refusal ends it
-        self.undo(lambda: self.wait_for("a server without the filter", lambda: self.lacks_filter(self.other), 90))
+        self.ignore_table(self.other, "app.audit")
+        self.undo(lambda: self.ignore_table(self.other, ""))
         self.holds("stops", self.first, says="may lack acknowledged rows")
 
-    def lacks_filter(self, node):
-        with contextlib.suppress(LabError):
-            return "app.audit" not in self.sql(node, "SHOW SLAVE STATUS\\G")
-        return False
+    def ignore_table(self, node, table):
+        set_filter = f"SET GLOBAL replicate_ignore_table='{table}'" if self.scene.is_mariadb else \
+            f"CHANGE REPLICATION FILTER REPLICATE_IGNORE_TABLE=({table})"
+        self.sql(node, f"STOP SLAVE; {set_filter}; START SLAVE")
 
     def test_the_writer_while_a_stranger_acknowledges(self):
         with outsider(self.scene) as stranger:

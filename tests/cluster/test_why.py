@@ -101,7 +101,7 @@ class Why(ClusterTest):
         for node in ("M1", "M2", "slave1"):
             last = self.wait_for(f"the move in the history of {node}", lambda node=node: [
                 move for move in json.loads(self.control("history", "--json", "--last", "1", node=node))["moves"]
-                if move["to"] == other])[0]
+                if move["to"] == other and move["interruption_ms"] is not None])[0]
             self.assertEqual((last["who"], last["kind"]), ("root by mmm_control on slave1", "planned"))
             self.assertLess(last["interruption_ms"], patient(5000))
 
@@ -113,9 +113,9 @@ class Why(ClusterTest):
         type(self).broken = True  # the hosts that lose their power stay off
         lab("power", writer, "off")
         self.wait(f"node={writer}:fenced")
-        line = self.assert_says(f"{other}: promote failed at ", f"mmm_control promote --accept-loss {other}")
+        line = self.assert_says(f"{other}: its promotion is refused: ", f"mmm_control promote --accept-loss {other}")
         self.assertIn("the server of slave1 turns the agent away", line)
-        self.assertIn("writer: no host is promoted, and none can be. Next: see the lines of the hosts", self.why())
+        self.assert_says("writer: no host is promoted, and none can be. Next: see the lines of the hosts")
         refused = self.wait_for("a refusal", lambda: re.search(
             "turns the agent away.*To give up what that names: mmm_control promote --accept-loss",
             self.control("promote", other)))

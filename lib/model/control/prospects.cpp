@@ -260,11 +260,13 @@ private:
 
     [[nodiscard]] std::optional<Prospect> look_at_refusal() const
     {
-        return host_.refusal.empty() ? std::nullopt
-                                     : std::optional(impossible(
-                                           cat("its promotion is refused: ", host_.refusal),
-                                           "mend the cause; its server stays read-only, and is "
-                                           "then promoted by itself"));
+        return host_.refusal.empty()
+                   ? std::nullopt
+                   : std::optional(impossible(
+                         cat("its promotion is refused: ", host_.refusal),
+                         cat("mend the cause, and it is promoted by itself; or give up what it "
+                             "would lose: mmm_control promote --accept-loss ",
+                             host_.name)));
     }
 
     /// Nobody could open its server.

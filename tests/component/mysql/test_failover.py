@@ -193,7 +193,7 @@ class AFailover(Replication):
         self.receive_without_applying(self.s1, 2)
         self.m1.signal(signal.SIGKILL)
         outcome = self.promote_m2(GENERIC, "s1 received transactions up to", "its applier stands still")
-        self.assertLess(outcome.seconds, patient(5))
+        self.assertNotIn("waiting with the promotion", outcome.log)
         self.s1.sql("START SLAVE SQL_THREAD")
         self.promote_m2()
         self.assertEqual(self.rows(self.m2), 5)
@@ -247,7 +247,7 @@ class AFailover(Replication):
         self.do(self.s1, "start")
         outcome = self.promote_m2(GENERIC, "the relay log of s1 was not read to its end",
                                   "the server could not open it when it started")
-        self.assertLess(outcome.seconds, patient(5))
+        self.assertNotIn("waiting with the promotion", outcome.log)
         self.s1.sql("RESET SLAVE ALL")
         self.promote_m2()
 
@@ -257,7 +257,7 @@ class AFailover(Replication):
                     "SET GLOBAL read_only=1")
         self.m1.signal(signal.SIGKILL)
         outcome = self.promote_m2(GENERIC, "of the relay log is applied: the applier stopped with error 1062")
-        self.assertLess(outcome.seconds, patient(5))
+        self.assertNotIn("waiting with the promotion", outcome.log)
         self.promote_m2(GENERIC, "the applier of m2 stopped with error 1062")
 
     def hold_up_the_applier(self):

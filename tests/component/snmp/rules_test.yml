@@ -324,3 +324,29 @@ tests:
             exp_annotations:
               summary: "The last 5 minutes of mysql could not be restored"
               description: "mmm_backup --archive-logs on the writer says why; mmm_backup --list, to when it could."
+  - name: commits wait, and then the writer goes on without a replica
+    interval: 15s
+    input_series:
+      - series: 'mmm_cluster_commit_wait_seconds{resource="mysql",instance="m1"}'
+        values: "0 0 7 0x8"
+      - series: 'mmm_cluster_has_one_copy{resource="mysql",instance="m1"}'
+        values: "0 0 0 1x8"
+    alert_rule_test:
+      - eval_time: 15s
+        alertname: MmmCommitsWait
+      - eval_time: 30s
+        alertname: MmmCommitsWait
+        exp_alerts:
+          - exp_labels: {severity: critical, resource: mysql}
+            exp_annotations:
+              summary: "Commits on the writer of mysql wait"
+              description: "No write of the application returns. mmm_control why names the cause and the next step."
+      - eval_time: 90s
+        alertname: MmmOneCopyOnly
+      - eval_time: 2m
+        alertname: MmmOneCopyOnly
+        exp_alerts:
+          - exp_labels: {severity: critical, resource: mysql}
+            exp_annotations:
+              summary: "The newest writes of mysql are on one host only"
+              description: "There is no failover until a replica has caught up. mmm_control why says what the replicas lack."

@@ -147,6 +147,26 @@ class Telling(AlertTest):
         self.assertEqual(name, "mmmMoveRefused")
         self.assertRegex(line, r"mmmEventReason\.0 = STRING: \S.{20,}")
 
+    def test_a_refusal_that_lasts_is_told_once(self):
+        for value in ("M1 may have more", "M1 may have more", "(null)", "M1 may have more"):
+            self.attribute("refusal", value)
+        self.attribute("state", "ONLINE")
+        told = self.received(3)
+        self.assertEqual([name for name, _ in told], ["mmmMoveRefused", "mmmMoveRefused", "mmmHostStateChanged"])
+        self.assertIn("mmmEventReason.0 = STRING: M1 may have more", told[0][1])
+
+    def test_commits_that_wait_are_told_at_the_beginning_and_at_the_end(self):
+        for value in ("(null)", "since=100;cause=silent_replica", "since=100;cause=no_replica", "(null)"):
+            self.attribute("waiting", value)
+        told = self.received(2)
+        self.assertEqual([name for name, _ in told], ["mmmCommitsWaiting", "mmmCommitsResumed"])
+        self.assertIn("no replica acknowledges them", told[0][1])
+
+    def test_a_writer_alone_is_told_at_the_beginning_and_at_the_end(self):
+        for value in ("100", "100", "(null)"):
+            self.attribute("alone", value)
+        self.assertEqual([name for name, _ in self.received(2)], ["mmmWriterAlone", "mmmWriterNotAlone"])
+
     def test_a_quarantine_is_told_when_the_host_has_published_it(self):
         reason = "M2 has transactions that the writer M1 lacks: 0-2-7; it does not replicate"
         self.change_now("M2", "AWAITING_RECOVERY")

@@ -329,6 +329,7 @@ INSTANTIATE_TEST_SUITE_P(
             {dead_m1(), Host("s1").has("0-1-90").follows("m1").received("0-1-100").connecting()},
             "drain the relay log\n"
             "stop replication\n"
+            "wait until s1 has applied 0-1-100\n"
             "replicate from s1 (addr-s1)\n"
             "wait until 0-1-100 of s1 is applied\n"
             "stop replication\n"

@@ -49,12 +49,6 @@ protected:
     PromotionRules rules_;
 };
 
-TEST_F(AWitness, ThatHasAppliedLessThanTheCandidateIsWaitedForBeforeItIsFetchedFrom)
-{
-    slave_ = Host("s1").has("0-1-90").follows("m1").received("0-1-105").connecting();
-    EXPECT_THAT(decision(), HasSubstr("wait until s1 has applied 0-1-105\nreplicate from s1"));
-}
-
 TEST_F(AWitness, OfAWriterThatWasAloneIsThatWriterOnly)
 {
     rules_.record->alone_since = 1000;
