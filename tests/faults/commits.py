@@ -136,7 +136,7 @@ def tells_that_commits_wait(scene, cause, since):
 def tells_that_commits_go_on(scene):
     scene.writes_go_on()
     scene.why_is_silent_on("commits wait", within=SECONDS_TO_TELL)
-    assert metric(scene, scene.writer(), "mmm_cluster_commit_wait_seconds") == 0
+    scene.wait_for("the metric to be 0", lambda: metric(scene, scene.writer(), "mmm_cluster_commit_wait_seconds") == 0, SECONDS_TO_TELL)
 
 
 @scenario(servers=BOTH, longest=60)

@@ -40,6 +40,9 @@ void add_host(
     }
     if (host.promoted) {
         snapshot.writer = host.name;
+        if (seen.answers != false && host.why() != HostReason::kept_out) {
+            snapshot.commit_wait_seconds = snapshot.commit_wait_seconds.value_or(0);
+        }
     }
     if (host.commit_wait) { // at least one second, whatever the two hosts' clocks say
         snapshot.commit_wait_seconds =

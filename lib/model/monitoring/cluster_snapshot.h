@@ -62,8 +62,9 @@ struct ClusterSnapshot {
     std::string standby_of = {}; ///< the source that the cluster follows in place of a writer
     bool fencing_works = false;
     bool has_one_copy = false; ///< the last writer has committed without a replica
-    /// For how long the commits of the writer's clients have waited; 0 when they do not.
-    std::int64_t commit_wait_seconds = 0;
+    /// For how long the commits of the writer's clients have waited; 0 when they do not. Nothing
+    /// without a writer, or when its server cannot be looked at.
+    std::optional<std::int64_t> commit_wait_seconds = std::nullopt;
     std::string commit_wait_cause = {};     ///< in words; empty when they do not wait
     Outcome writer_loss = Outcome::unknown; ///< the forecast for the loss of the writer
     std::vector<SnapshotHost> hosts;

@@ -164,10 +164,11 @@ const std::array cluster_metrics{
         "mmm_cluster_commit_wait_seconds",
         "gauge",
         "",
-        "For how long no commit of the writer's clients has got through; 0 while they do not wait.",
+        "For how long no commit of the writer's clients has got through; 0 while they do not wait; "
+        "absent when that is unknown.",
         [](const Snapshot& seen, Samples& out) {
-            if (seen.reachable && !seen.writer.empty()) {
-                out.add({}, seen.commit_wait_seconds);
+            if (seen.commit_wait_seconds) {
+                out.add({}, *seen.commit_wait_seconds);
             }
         }},
     Metric{

@@ -138,8 +138,10 @@ void write_cluster(Writer& out, const ClusterSnapshot& seen, std::chrono::second
     out.scalar(node, 6, truth(seen.quorate));
     out.scalar(node, 7, word(seen.writer));
     out.scalar(node, 8, word(seen.coordinator));
-    out.scalar(node, 11, gauge_of(seen.commit_wait_seconds));
-    out.scalar(node, 12, mib_text(seen.commit_wait_cause));
+    if (seen.commit_wait_seconds) {
+        out.scalar(node, 11, gauge_of(*seen.commit_wait_seconds));
+        out.scalar(node, 12, mib_text(seen.commit_wait_cause));
+    }
     out.scalar(node, 13, truth(seen.has_one_copy));
 }
 

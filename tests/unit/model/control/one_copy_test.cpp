@@ -61,6 +61,14 @@ TEST_F(TheDisplays, SaySinceWhenAndWhyCommitsWait)
     EXPECT_EQ(snapshot().commit_wait_seconds, 30);
 }
 
+TEST_F(TheDisplays, DoNotKnowWhetherCommitsWaitOnAServerThatLetsNobodyIn)
+{
+    EXPECT_EQ(snapshot().commit_wait_seconds, 0);
+    EXPECT_EQ(
+        make_snapshot(cluster_.view, roles(), {{"M1", std::nullopt}}, {}, 1030).commit_wait_seconds,
+        std::nullopt);
+}
+
 TEST_F(TheDisplays, NameNoSuccessorOfAWriterThatIsAlone)
 {
     const std::string term = "move=2;writer=M1;durability=available;first=1";
