@@ -247,7 +247,7 @@ class AFailover(Replication):
         self.do(self.s1, "start")
         outcome = self.promote_m2(GENERIC, "the relay log of s1 was not read to its end",
                                   "the server could not open it when it started")
-        self.assertNotIn("waiting with the promotion", outcome.log)
+        self.assertLess(outcome.seconds, patient(5) + 5)  # the agent waits 5 s for this mock of a cluster to take its score
         self.s1.sql("RESET SLAVE ALL")
         self.promote_m2()
 
