@@ -28,8 +28,7 @@
 //     lag                                  how many seconds a host is behind a source outside
 //     starting                             the version of a master's server, until it has a score
 //     request accept-loss                  who asked for a promotion, and what they accept to lose
-//     current                              the node has had the newest configuration since it
-//     joined
+//     current                              the host has seen a writer since its node joined
 #pragma once
 
 #include "lib/base/cat.h"
