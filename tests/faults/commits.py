@@ -66,7 +66,6 @@ def lock(scene, node, statements):
             scene.sql(node, f"KILL {session}")
 
 
-
 @scenario(moves=range(6, 9), servers=BOTH, longest=20)
 def backups_lock_the_slave_at_failovers(scene):
     """Each kind of lock that backup tools take holds up the slave's applier, and the writer's host is lost: commits are back 5 s
