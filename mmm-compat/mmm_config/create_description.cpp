@@ -7,6 +7,7 @@
 #include "lib/config/mmm_config_file.h"
 #include "lib/model/mmm_files/mmm_accounts.h"
 #include "lib/model/mmm_files/votes_and_fencing.h"
+#include "mmm-compat/mmm_config/server_places.h"
 
 namespace mmm::config_tool {
 
@@ -135,6 +136,7 @@ description_of_mmm(const LoadedFiles& files, const NewPasswords& passwords, cons
         "# passwords: only root may read it.\n",
         own,
         votes_and_fencing_text(wish),
+        wish.places.empty() ? "" : cat("<host default>\n", wish.places, "</host>\n"),
         files.text);
 }
 
@@ -145,10 +147,15 @@ struct WantedText {
 };
 
 WantedText wanted_text(
-    const CreateDescription& command, const NameService& names, const NewPasswords& passwords)
+    const CreateDescription& command,
+    ThisHost& host,
+    const NameService& names,
+    const NewPasswords& passwords)
 {
-    if (!command.cluster.masters.empty()) {
-        auto text = description_text(command.cluster, passwords);
+    auto wish = command.cluster;
+    if (!wish.masters.empty()) {
+        wish.places = lines_for_places(host);
+        auto text = description_text(wish, passwords);
         auto faults = faults_of(text, command.output);
         return {std::move(text), std::move(faults)};
     }
@@ -161,7 +168,8 @@ WantedText wanted_text(
                                                     : command.files.directory,
                     "; describe a new cluster with --masters, --slaves, --writer and --readers")}};
     }
-    auto text = description_of_mmm(files, passwords, command.cluster);
+    wish.places = lines_for_places(host, files.config);
+    auto text = description_of_mmm(files, passwords, wish);
     add_new(
         files.errors,
         model::vote_and_fencing_faults(
@@ -178,7 +186,7 @@ Outcome create_description(
     const Confirm& confirm)
 {
     const auto now = host.read(command.output);
-    auto [text, faults] = wanted_text(command, names, passwords_of(now, command.output));
+    auto [text, faults] = wanted_text(command, host, names, passwords_of(now, command.output));
     if (!faults.empty()) {
         return {.messages = std::move(faults), .exit_status = exit_failed};
     }

@@ -216,6 +216,16 @@ struct Description {
         return cat("leave the server's start to the cluster: disable ", join(step.units, " "));
     }
 
+    std::string operator()(const MaskUnit& step) const
+    {
+        return cat(
+            "mask ",
+            step.unit,
+            " if the preflight passes, so that systemctl starts no server outside the cluster");
+    }
+
+    std::string operator()(const MachineStep& step) const { return step.what; }
+
     std::string operator()(const LeaveSampleCluster&) const
     {
         return "remove the distribution's example of a cluster";
@@ -307,12 +317,22 @@ plan_host(const model::MmmConfig& config, const HostSituation& situation)
     const auto logs = log_names(situation.logs, situation.replicates || situation.unit.empty());
     const auto place = place_of(config, situation);
     const auto settings = settings_text(situation.series, place, logs);
-    const bool restarts = situation.settings != settings && !situation.unit.empty();
+    const auto& option_file = situation.option_file_without_settings;
+    const bool restarts =
+        (situation.settings != settings || !option_file.empty()) && !situation.unit.empty();
     if (situation.settings != settings) {
         steps.emplace_back(WriteSettings{situation.settings_path, settings, !restarts});
         if (!restarts && would_keep_log_for_ever(situation.series, place)) {
             steps.emplace_back(LetLogExpire{});
         }
+    }
+    if (!option_file.empty()) {
+        // Appended, so that the file keeps its mode and label. Not the whole folder: other files
+        // may lie there unread.
+        steps.emplace_back(MachineStep{
+            cat("include ", situation.settings_path, " at the end of ", option_file),
+            {"tee", "--append", option_file},
+            cat("\n!include ", situation.settings_path, "\n")});
     }
     if (restarts) {
         steps.emplace_back(RestartServer{situation.unit});
@@ -325,8 +345,12 @@ plan_host(const model::MmmConfig& config, const HostSituation& situation)
     if (situation.has_sample_cluster) {
         steps.emplace_back(LeaveSampleCluster{});
     }
+    steps.insert(steps.end(), situation.machine_steps.begin(), situation.machine_steps.end());
     if (config.top.given("cluster_password") && !situation.has_cluster) {
         steps.emplace_back(SetClusterPassword{config.top.text("cluster_password")});
+    }
+    if (!situation.unit_to_mask.empty()) {
+        steps.emplace_back(MaskUnit{situation.unit_to_mask});
     }
     return steps;
 }

@@ -7,6 +7,7 @@
 #include "lib/model/mmm_files/mmm_accounts.h"
 #include "lib/model/mmm_files/mmm_config.h"
 #include "lib/model/server/privileges.h"
+#include "mmm-compat/mmm_config/machine_look.h"
 #include "mmm-compat/mmm_config/server_settings.h"
 
 #include <cstdint>
@@ -44,6 +45,11 @@ struct HostSituation {
     bool has_sample_cluster = false;
     /// The host is in a cluster already, so pcs got to it.
     bool has_cluster = false;
+    /// The option file, if it does not include `settings_path`; else empty.
+    std::string option_file_without_settings = {};
+    /// The server's unit, unless that is masked or the site's own; else empty.
+    std::string unit_to_mask = {};
+    std::vector<MachineStep> machine_steps = {};
 };
 
 struct MakeAccounts {
@@ -89,6 +95,11 @@ struct DisableUnits {
     std::vector<std::string> units;
 };
 
+/// Comes after the preflight: until that passes, the operator may have to restart the server.
+struct MaskUnit {
+    std::string unit;
+};
+
 struct LeaveSampleCluster {};
 
 struct SetClusterPassword {
@@ -105,6 +116,8 @@ using HostStep = std::variant<
     RestartServer,
     TellReplica,
     DisableUnits,
+    MaskUnit,
+    MachineStep,
     LeaveSampleCluster,
     SetClusterPassword>;
 

@@ -11,6 +11,28 @@
 
 namespace mmm::config_tool {
 
+namespace {
+
+/// Empty when that is unknown, or no module.
+std::string watchdog_driver(ThisHost& host, const std::string& device)
+{
+    auto name = device.substr(device.rfind('/') + 1);
+    name = name == "watchdog" ? "watchdog0" : name;
+    if (const auto link = cat("/sys/class/watchdog/", name, "/device/driver/module");
+        host.exists(link)) {
+        const auto target = host.run({"readlink", link}).value_or("");
+        return std::string(trim(std::string_view(target).substr(target.rfind('/') + 1)));
+    }
+    for (const auto* module : {"ipmi_watchdog", "softdog"}) { // these have no device of their own
+        if (host.exists(cat("/sys/module/", module, "/initstate"))) {
+            return module;
+        }
+    }
+    return {};
+}
+
+} // namespace
+
 bool is_called(std::string_view own, std::string_view name)
 {
     return to_lower(name) == to_lower(own) ||
@@ -77,6 +99,63 @@ PresentCluster present_cluster(ThisHost& host)
     }
     return text.find("cluster_name: debian") == std::string::npos ? PresentCluster::real
                                                                   : PresentCluster::sample;
+}
+
+void add_pcsd_step(ThisHost& host, std::vector<MachineStep>& steps)
+{
+    if (!host.run({"systemctl", "is-enabled", "--quiet", "pcsd"}) ||
+        !host.run({"systemctl", "is-active", "--quiet", "pcsd"})) {
+        steps.push_back(
+            {"start pcsd, now and at each boot", {"systemctl", "enable", "--now", "pcsd"}});
+    }
+}
+
+void add_watchdog_step(
+    const model::MmmConfig& config, ThisHost& host, std::vector<MachineStep>& steps)
+{
+    // Not modules-load.d, which leaves out a module that the distribution has blacklisted.
+    constexpr const char* path = "/etc/systemd/system/sbd.service.d/mmm-ha-watchdog.conf";
+    const auto watchdog = model::watchdog_of(config);
+    const auto driver = watchdog ? watchdog_driver(host, watchdog->device) : "";
+    const auto text = cat("[Service]\nExecStartPre=-/sbin/modprobe ", driver, "\n");
+    if (!driver.empty() && host.read(path) != text) {
+        steps.push_back(
+            {cat("have sbd load the watchdog's driver ", driver, " at each boot"),
+             {"install", "-D", "-m", "644", "/dev/stdin", path},
+             text});
+    }
+}
+
+std::vector<std::string>
+firewall_warnings(const model::MmmConfig& config, ThisHost& host, MachineKind kind)
+{
+    if (!host.exists("/usr/bin/firewall-cmd") || !host.run({"firewall-cmd", "--state"})) {
+        return {};
+    }
+    std::vector<std::string> closed;
+    const auto is_open = [&](const std::string& what) {
+        return host.run({"firewall-cmd", cat("--query-", what)}).has_value();
+    };
+    if (!is_open("service=high-availability")) {
+        closed.emplace_back("--add-service=high-availability");
+    }
+    if (kind == MachineKind::database) {
+        const auto port = config.hosts.front().text("mysql_port");
+        if (!is_open(cat("port=", port, "/tcp")) && !(port == "3306" && is_open("service=mysql"))) {
+            closed.push_back(cat("--add-port=", port, "/tcp"));
+        }
+        if (!is_open("port=9989/tcp")) {
+            closed.emplace_back("--add-port=9989/tcp");
+        }
+    }
+    if (closed.empty()) {
+        return {};
+    }
+    return {
+        cat("warning: the default zone of firewalld keeps ports of the cluster closed; to open "
+            "them: firewall-cmd --permanent ",
+            join(closed, " && firewall-cmd --permanent "),
+            " && firewall-cmd --reload")};
 }
 
 } // namespace mmm::config_tool

@@ -9,6 +9,7 @@
 
 #include <string>
 #include <string_view>
+#include <vector>
 
 namespace mmm::config_tool {
 
@@ -30,5 +31,28 @@ enum class PresentCluster {
 };
 
 PresentCluster present_cluster(ThisHost& host);
+
+/// One command, with what it reads, and its purpose as an operator reads it.
+struct MachineStep {
+    std::string what;
+    std::vector<std::string> argv;
+    std::string input = {};
+};
+
+/// pcs reaches a machine through pcsd, which RPM systems do not start. No step when pcsd runs and
+/// is enabled.
+void add_pcsd_step(ThisHost& host, std::vector<MachineStep>& steps);
+
+/// Corosync does not start without sbd, nor sbd without its watchdog, whose driver may have been
+/// loaded by hand. No step without a watchdog, or when the driver is part of the kernel.
+void add_watchdog_step(
+    const model::MmmConfig& config, ThisHost& host, std::vector<MachineStep>& steps);
+
+enum class MachineKind { database, third_vote };
+
+/// A warning with the command that opens the cluster's ports, if firewalld runs and keeps some
+/// closed. Only a warning: a site may have opened them in another zone, or for some addresses.
+std::vector<std::string>
+firewall_warnings(const model::MmmConfig& config, ThisHost& host, MachineKind kind);
 
 } // namespace mmm::config_tool

@@ -17,6 +17,9 @@ namespace mmm::config_tool {
 namespace {
 
 constexpr const char* cluster_name = "mmm";
+/// pcs gives a node 60 s, which a slow or busy host may not keep. "cluster setup" has no such
+/// option.
+constexpr const char* request_timeout = "--request-timeout=600";
 
 std::vector<std::string> nodes_with_addresses(const model::MmmConfig& config)
 {
@@ -134,17 +137,58 @@ bool has_line(std::string_view corosync, std::string_view name, std::string_view
     });
 }
 
-ClusterSetup look_at_setup(const model::MmmConfig& config, ThisHost& host, bool runs)
+/// Debian's package enables sbd's unit, with a file whose values nobody has chosen.
+bool is_sbd_set_up(const model::MmmConfig& config, ThisHost& host)
+{
+    const auto watchdog = model::watchdog_of(config);
+    if (!watchdog || !host.run({"systemctl", "is-enabled", "--quiet", "sbd"})) {
+        return false;
+    }
+    auto text =
+        host.read("/etc/default/sbd").value_or(host.read("/etc/sysconfig/sbd").value_or(""));
+    std::erase_if(text, [](char c) { return c == '"' || c == '\'' || c == ' ' || c == '\t'; });
+    const auto lines = split(text, "\r\n");
+    const auto begins = [&](std::string_view words) {
+        return std::ranges::any_of(
+            lines, [&](const std::string& line) { return line.starts_with(words); });
+    };
+    if (begins("SBD_DEVICE=/")) {
+        return true; // the site's own, with a shared disk
+    }
+    // pcs names the node in SBD_OPTS.
+    return (begins("SBD_OPTS=-n") || host.run({"systemctl", "is-active", "--quiet", "sbd"})) &&
+           contains(lines, cat("SBD_WATCHDOG_DEV=", watchdog->device)) &&
+           contains(lines, cat("SBD_WATCHDOG_TIMEOUT=", watchdog->timeout.count()));
+}
+
+ClusterSetup
+look_at_setup(const model::MmmConfig& config, ThisHost& host, const model::ClusterStatus& status)
 {
     const auto corosync = host.read(corosync_path).value_or("");
+    const bool is_new = !host.exists("/var/lib/pacemaker/cib/cib.xml");
+    const bool runs = !status.nodes.empty();
     return {
         .is_joined = std::ranges::all_of(
             model::nodes_of(config),
             [&](const auto& node) { return has_line(corosync, "ring0_addr:", node.address); }),
         .runs = runs,
         .has_quorum_device = has_line(corosync, "model:", "net"),
-        .has_sbd = model::watchdog_of(config) &&
-                   host.run({"systemctl", "is-enabled", "--quiet", "sbd"}).has_value()};
+        // pcs may have failed half way, after this host and before another one.
+        .has_sbd = (runs || !is_new) && is_sbd_set_up(config, host),
+        .is_new = is_new,
+        .is_half_started = status.instances.empty() &&
+                           !std::ranges::all_of(status.nodes, &model::ClusterNode::online)};
+}
+
+std::string advice_after(const ClusterCommand& command)
+{
+    if (contains(command.argv, "auth")) {
+        return "each host needs \"mmm_config host\" first, and TCP port 2224 open in its firewall";
+    }
+    return contains(command.argv, "setup")
+               ? "type \"mmm_config cluster\" again; if pcs then finds files of this attempt on a "
+                 "host, \"pcs cluster destroy\" there removes them"
+               : "type \"mmm_config cluster\" again when that is mended: it goes on from here";
 }
 
 } // namespace
@@ -162,11 +206,17 @@ cluster_commands(const model::MmmConfig& config, const ClusterSetup& setup)
         argv = {"pcs", "cluster", "setup", cluster_name};
         argv.insert(argv.end(), nodes.begin(), nodes.end());
     }
+    if (!setup.runs && setup.is_joined && setup.is_new) {
+        commands.push_back({{"pcs", "cluster", "sync"}});
+    }
     add_quorum_device(config, setup, commands);
     add_watchdog(config, setup, commands);
+    // In this order: a start that times out may lead to a cluster that runs, and is not enabled.
     if (!setup.runs) {
-        commands.push_back({{"pcs", "cluster", "start", "--all", "--wait=120"}});
         commands.push_back({{"pcs", "cluster", "enable", "--all"}});
+    }
+    if (!setup.runs || setup.is_half_started) {
+        commands.push_back({{"pcs", "cluster", "start", "--all", "--wait=300"}});
     }
     return commands;
 }
@@ -191,7 +241,8 @@ Outcome make_cluster(
                 .exit_status = exit_failed};
         }
     }
-    const auto commands = cluster_commands(wanted.config, look_at_setup(wanted.config, host, runs));
+    const auto commands =
+        cluster_commands(wanted.config, look_at_setup(wanted.config, host, status.value_or({})));
     if (commands.empty()) {
         return {.text = cat("the cluster is there; ", what_next(wanted.config, cluster))};
     }
@@ -214,9 +265,16 @@ Outcome make_cluster(
     if (!wish.yes && !confirm(text)) {
         return {.messages = {"nothing was changed"}, .exit_status = exit_failed};
     }
-    for (const auto& command : commands) {
-        if (const auto done = host.run(command.argv, command.input); !done) {
-            return failed(done.error());
+    for (std::size_t i = 0; i < commands.size(); ++i) {
+        const auto& command = commands[i];
+        host.tell(cat("step ", i + 1, " of ", commands.size(), ": ", shown(command)));
+        auto argv = command.argv;
+        if (!contains(argv, "setup")) {
+            argv.emplace_back(request_timeout);
+        }
+        if (const auto done = host.run(argv, command.input); !done) {
+            return failed(
+                {done.error().code, cat(done.error().message, "; ", advice_after(command))});
         }
     }
     return {.text = cat("the cluster runs; ", what_next(wanted.config, cluster))};

@@ -23,6 +23,11 @@ struct ClusterSetup {
     bool runs = false;
     bool has_quorum_device = false;
     bool has_sbd = false;
+    /// Pacemaker has never run on this host, so pcs may not have sent the configuration to all
+    /// nodes.
+    bool is_new = false;
+    /// The cluster has no resources yet, and some of its nodes have not been started.
+    bool is_half_started = false;
 };
 
 /// What is left to do, in its order.

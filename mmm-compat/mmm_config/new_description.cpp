@@ -189,7 +189,9 @@ cluster_password        )",
     replication_user        mmm_replication
     replication_password    )",
             passwords.replication,
-            "\n</host>\n");
+            "\n",
+            cluster.places,
+            "</host>\n");
     for (const auto& host : cluster.masters) {
         text += host_section(host, "master", peer_line(cluster.masters, host));
     }

@@ -33,6 +33,7 @@ struct NewCluster {
     std::optional<int> watchdog_timeout = {};
     std::string source = {}; ///< that the cluster follows as a standby; empty for none
     bool is_without_gtid = false;
+    std::string places = {}; ///< lines_for_places()
 };
 
 /// "M1=192.168.0.65". Errors: bad_parameter, with the form that is right.

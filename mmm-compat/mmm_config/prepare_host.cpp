@@ -8,6 +8,7 @@
 #include "lib/model/server/local_changes.h"
 #include "mmm-compat/mmm_config/host_plan.h"
 #include "mmm-compat/mmm_config/machine_look.h"
+#include "mmm-compat/mmm_config/server_places.h"
 
 #include <algorithm>
 #include <iterator>
@@ -41,6 +42,24 @@ const std::vector<Installation>& installations()
     return known;
 }
 
+std::string local_unit_file(const std::string& unit)
+{
+    return cat("/etc/systemd/system/", unit, ".service");
+}
+
+/// A masked unit is a link to /dev/null, and is masked again after the start.
+Result<> start_unit(ThisHost& host, const std::string& verb, const std::string& unit)
+{
+    const auto file = local_unit_file(unit);
+    const bool is_masked = host.exists(file) && !host.read(file);
+    auto done = is_masked ? host.run({"systemctl", "unmask", unit}) : std::string();
+    done = done ? host.run({"systemctl", verb, unit}) : std::move(done);
+    if (done && is_masked) {
+        done = host.run({"systemctl", "mask", unit});
+    }
+    return done ? Result<>() : Result<>(done.error());
+}
+
 /// Looks at the host; the server runs, or is started.
 class Look {
 public:
@@ -63,7 +82,8 @@ public:
               &Look::find_files,
               &Look::find_accounts,
               &Look::find_privileges,
-              &Look::read_files}) {
+              &Look::read_files,
+              &Look::look_at_machine}) {
             if (auto done = (this->*step)(); !done) {
                 return std::move(done).error();
             }
@@ -150,12 +170,13 @@ private:
                 cat("the server does not run, and it is the cluster that starts it: pcs node "
                     "unstandby ",
                     situation_.name,
-                    "; before \"mmm_config apply\": systemctl start ",
+                    "; before \"mmm_config apply\": systemctl unmask ",
+                    installation_.unit,
+                    "; systemctl start ",
                     installation_.unit));
         }
         situation_.unit = installation_.unit;
-        const auto started = host_.run({"systemctl", "start", installation_.unit});
-        return started ? Result<>() : Result<>(started.error());
+        return start_unit(host_, "start", installation_.unit);
     }
 
     Result<> ask_server()
@@ -204,7 +225,11 @@ private:
             !relay.empty() && !(relay.starts_with(host) && relay.ends_with("-relay-bin"));
         situation_.logs = {
             values["datadir"], values["log_bin_basename"], values["relay_log_basename"], is_named};
-        return {};
+        // In a cluster that exists the operator may have set these parameters by hand.
+        return situation_.has_cluster
+                   ? Result<>()
+                   : check_places(
+                         host_, *config_.host(situation_.name), socket_, values["datadir"]);
     }
 
     Result<> find_accounts()
@@ -280,6 +305,12 @@ private:
         // Behind what the distributions put there, whose values would count otherwise.
         situation_.settings_path = cat(*folder, "/zz-mmm.cnf");
         situation_.settings = host_.read(situation_.settings_path).value_or("");
+        const auto option_file = option_file_of(*config_.host(situation_.name));
+        if (const auto options = host_.read(option_file);
+            options && !includes_settings(*options, situation_.settings_path) &&
+            !has_read_settings()) {
+            situation_.option_file_without_settings = option_file;
+        }
         situation_.credentials = host_.read(passwords_path).value_or("");
         // Other names of a unit count as enabled for ever: the links say what starts at a boot.
         for (const auto& [target, unit] :
@@ -290,6 +321,24 @@ private:
             if (host_.exists(cat("/etc/systemd/system/", target, ".target.wants/", unit))) {
                 situation_.enabled_units.emplace_back(unit);
             }
+        }
+        return {};
+    }
+
+    /// A server that the cluster runs has passed the preflight, however it finds its settings.
+    [[nodiscard]] bool has_read_settings() const
+    {
+        return situation_.unit.empty() && !situation_.settings.empty();
+    }
+
+    Result<> look_at_machine()
+    {
+        if (!host_.exists(local_unit_file(installation_.unit))) {
+            situation_.unit_to_mask = installation_.unit;
+        }
+        add_watchdog_step(config_, host_, situation_.machine_steps);
+        if (config_.top.given("cluster_password") && !situation_.has_cluster) {
+            add_pcsd_step(host_, situation_.machine_steps);
         }
         return {};
     }
@@ -328,7 +377,7 @@ struct Doer {
 
     Result<> operator()(const RestartServer& step) const
     {
-        return said_nothing(host.run({"systemctl", "restart", step.unit}));
+        return start_unit(host, "restart", step.unit);
     }
 
     /// A socket that stays open would have systemd start the server when somebody connects.
@@ -345,6 +394,16 @@ struct Doer {
             }
         }
         return {};
+    }
+
+    Result<> operator()(const MaskUnit& step) const
+    {
+        return said_nothing(host.run({"systemctl", "mask", step.unit}));
+    }
+
+    Result<> operator()(const MachineStep& step) const
+    {
+        return said_nothing(host.run(step.argv, step.input));
     }
 
     Result<> operator()(const LeaveSampleCluster&) const
@@ -446,12 +505,25 @@ Outcome prepare_host(
     }
     const Doer doer{
         host, situation->series.family == model::ServerFamily::mariadb ? "mariadb" : "mysql"};
-    for (const auto& step : *steps) {
-        if (auto done = std::visit(doer, step); !done) {
-            return failed(Error(done.error()).during(cat("could not ", describe(step))));
+    const auto carry_out = [&](bool after_preflight) -> Result<> {
+        for (const auto& step : *steps) {
+            const bool is_due = std::holds_alternative<MaskUnit>(step) == after_preflight;
+            if (auto done = is_due ? std::visit(doer, step) : Result<>(); !done) {
+                return std::move(done).error().during(cat("could not ", describe(step)));
+            }
         }
+        return {};
+    };
+    if (const auto done = carry_out(false); !done) {
+        return failed(done.error());
     }
     auto outcome = judge(wanted, *situation, preflight);
+    if (const auto done = outcome.exit_status == exit_done ? carry_out(true) : Result<>(); !done) {
+        return failed(done.error());
+    }
+    std::ranges::move(
+        firewall_warnings(wanted.config, host, MachineKind::database),
+        std::back_inserter(outcome.messages));
     if (wish.yes) {
         outcome.text.insert(0, text);
     }

@@ -14,12 +14,6 @@ namespace mmm::config_tool {
 
 namespace {
 
-struct VoteStep {
-    std::string what;
-    std::vector<std::string> argv;
-    std::string input = {};
-};
-
 bool is_device(const model::ThirdVote& vote)
 {
     return vote.kind == model::ThirdVote::Kind::quorum_device;
@@ -47,7 +41,7 @@ Result<> check_machine(const model::MmmConfig& config, const model::ThirdVote& v
 }
 
 /// Debian's package makes the certificates and starts the service; other packages do neither.
-void add_device_steps(ThisHost& host, std::vector<VoteStep>& steps)
+void add_device_steps(ThisHost& host, std::vector<MachineStep>& steps)
 {
     if (!host.exists("/etc/corosync/qnetd/nssdb/cert9.db")) {
         steps.push_back(
@@ -62,18 +56,21 @@ void add_device_steps(ThisHost& host, std::vector<VoteStep>& steps)
     }
 }
 
-std::vector<VoteStep>
+std::vector<MachineStep>
 vote_steps(const model::MmmConfig& config, const model::ThirdVote& vote, ThisHost& host)
 {
-    std::vector<VoteStep> steps;
+    std::vector<MachineStep> steps;
     const auto present = present_cluster(host);
     if (present == PresentCluster::sample && !is_device(vote)) {
         steps.push_back({describe(LeaveSampleCluster{}), {"pcs", "cluster", "destroy"}});
     }
     if (is_device(vote)) {
         add_device_steps(host, steps);
+    } else {
+        add_watchdog_step(config, host, steps);
     }
     if (config.top.given("cluster_password") && present != PresentCluster::real) {
+        add_pcsd_step(host, steps);
         steps.push_back(
             {describe(SetClusterPassword{}),
              {"chpasswd"},
@@ -116,10 +113,11 @@ Outcome prepare_third_vote(
         }
     }
     return {
-        .text = cat(
-            wish.yes ? text : "",
-            vote.name,
-            " is ready; once the hosts are as well, type on one of them: mmm_config cluster\n")};
+        .text =
+            cat(wish.yes ? text : "",
+                vote.name,
+                " is ready; once the hosts are as well, type on one of them: mmm_config cluster\n"),
+        .messages = firewall_warnings(config, host, MachineKind::third_vote)};
 }
 
 } // namespace mmm::config_tool

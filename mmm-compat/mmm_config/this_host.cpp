@@ -19,7 +19,7 @@ namespace fs = std::filesystem;
 
 namespace {
 
-constexpr std::chrono::minutes patience{5};
+constexpr std::chrono::minutes patience{15};
 
 /// The end says what went wrong, the beginning what was tried. pcs adds a line that says
 /// nothing more.

@@ -44,7 +44,8 @@ public:
     virtual void tell(std::string_view step) = 0;
 };
 
-/// The real one. A program gets five minutes: a server with much memory takes long to restart.
+/// The real one. A program gets a quarter of an hour: a server with much memory takes long to
+/// restart.
 class RealHost final : public ThisHost {
 public:
     std::string name() override;

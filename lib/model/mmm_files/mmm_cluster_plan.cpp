@@ -43,6 +43,13 @@ constexpr std::array shared_parameters{
     MmmParameter{MmmSection::host, "", "mysql_pidfile", "pid", "/run/mysqld/mysqld.pid"},
 };
 
+/// The same, but a description without such a line leaves the parameter to the operator.
+constexpr std::array places_if_given{
+    MmmParameter{MmmSection::host, "", "mysql_binary", "binary", ""},
+    MmmParameter{MmmSection::host, "", "mysql_datadir", "datadir", ""},
+    MmmParameter{MmmSection::host, "", "mysql_socket", "socket", ""},
+};
+
 const std::vector<OperationSpec>& database_operations()
 {
     static const std::vector<OperationSpec> operations{
@@ -148,6 +155,9 @@ private:
             .clone = clone_id(),
             .clone_meta = {{"promotable", "true"}, {"notify", "true"}, {"promoted-max", "1"}}};
         for (const auto& row : shared_parameters) {
+            add_shared(row, mysql.parameters);
+        }
+        for (const auto& row : places_if_given) {
             add_shared(row, mysql.parameters);
         }
         for (const auto& row : direct_parameters) {
@@ -507,6 +517,12 @@ std::vector<std::string_view> parameters_from(const MmmConfig& config)
     for (const auto* name : parameters_if_given) {
         if (config.top.given(name)) {
             names.emplace_back(name);
+        }
+    }
+    for (const auto& row : places_if_given) {
+        if (std::ranges::any_of(
+                config.hosts, [&](const MmmValues& host) { return host.given(row.directive); })) {
+            names.push_back(row.parameter);
         }
     }
     return names;

@@ -353,6 +353,24 @@ constexpr std::array table{
         .taken_over = true},
     MmmDirective{
         .section = Section::host,
+        .name = "mysql_binary",
+        .here = "parameter binary of ocf:mmm:mysql",
+        .taken_over = true,
+        .is_ours = true},
+    MmmDirective{
+        .section = Section::host,
+        .name = "mysql_datadir",
+        .here = "parameter datadir of ocf:mmm:mysql",
+        .taken_over = true,
+        .is_ours = true},
+    MmmDirective{
+        .section = Section::host,
+        .name = "mysql_socket",
+        .here = "parameter socket of ocf:mmm:mysql",
+        .taken_over = true,
+        .is_ours = true},
+    MmmDirective{
+        .section = Section::host,
         .name = "mysql_rcscript",
         .default_value = "/etc/init.d/mysql",
         .here = "the agent starts the server itself: parameter binary of ocf:mmm:mysql"},

@@ -47,6 +47,7 @@ protected:
         for (const auto& name : names) {
             model::ClusterNode node;
             node.name = name;
+            node.online = true;
             cluster.nodes.push_back(node);
         }
     }
@@ -64,11 +65,12 @@ TEST_F(TheHosts, BecomeACluster)
         host.commands(),
         ElementsAre(
             "pcs host auth -u hacluster M1 addr=192.168.0.65 M2 addr=192.168.0.66 slave1 "
-            "addr=192.168.0.67",
+            "addr=192.168.0.67 --request-timeout=600",
             "pcs cluster setup mmm M1 addr=192.168.0.65 M2 addr=192.168.0.66 slave1 "
             "addr=192.168.0.67",
-            "pcs cluster start --all --wait=120",
-            "pcs cluster enable --all"));
+            "pcs cluster enable --all --request-timeout=600",
+            "pcs cluster start --all --wait=300 --request-timeout=600"));
+    EXPECT_THAT(host.told, testing::Contains("step 3 of 4: pcs cluster enable --all"));
     EXPECT_EQ(host.ran.front().second, "secret-c\n");
     EXPECT_THAT(outcome.text, HasSubstr("pcs stonith create power-slave1 fence_ipmilan"));
     EXPECT_THAT(outcome.text, Not(HasSubstr("secret")));
@@ -81,6 +83,40 @@ TEST_F(TheHosts, AreNotJoinedAgainAfterAFailedStart)
 
     EXPECT_EQ(make().exit_status, exit_done);
     EXPECT_THAT(host.commands(), Not(testing::Contains(HasSubstr("cluster setup"))));
+    EXPECT_THAT(host.commands(), testing::Contains(HasSubstr("cluster sync")));
+
+    host.ran.clear();
+    host.files["/var/lib/pacemaker/cib/cib.xml"] = "";
+    EXPECT_EQ(make().exit_status, exit_done);
+    EXPECT_THAT(host.commands(), Not(testing::Contains(HasSubstr("cluster sync"))))
+        << "a cluster that has run may have a newer file elsewhere";
+}
+
+TEST_F(TheHosts, AreAllStartedAfterAStartThatTimedOut)
+{
+    are_nodes({"slave1", "M2", "M1"});
+    cluster.nodes.front().online = false;
+
+    EXPECT_EQ(make().exit_status, exit_done);
+    EXPECT_THAT(host.commands(), ElementsAre(HasSubstr("cluster start --all")));
+}
+
+TEST_F(TheHosts, GetSbdSetUpThoughItsPackageHasEnabledIt)
+{
+    auto wish = three_hosts();
+    wish.watchdog = "/dev/watchdog";
+    const auto wanted = wanted_by(description_text(wish, {"a", "r", "c"}));
+    const auto planned = [&] {
+        return make_cluster(wanted, {.dry_run = true}, host, cluster, {}).text;
+    };
+    are_nodes({"slave1", "M2", "M1"});
+    host.answers = {{"is-active", Error{Errc::tool_failed, "inactive"}}};
+    auto& file = host.files["/etc/default/sbd"];
+
+    file = "SBD_WATCHDOG_DEV=/dev/watchdog\nSBD_WATCHDOG_TIMEOUT=5\nSBD_OPTS=\n";
+    EXPECT_THAT(planned(), HasSubstr("sbd enable"));
+    file += "SBD_OPTS=\"-n M1\"\n";
+    EXPECT_THAT(planned(), Not(HasSubstr("sbd enable")));
 }
 
 TEST_F(TheHosts, AreLeftAloneWhenTheyAreOne)

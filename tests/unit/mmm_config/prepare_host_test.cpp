@@ -1,6 +1,7 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "mmm-compat/mmm_config/prepare_host.h"
+#include "mmm-compat/mmm_config/server_places.h"
 #include "tests/unit/mmm_config/a_description.h"
 #include "tests/unit/mmm_config/fake_host.h"
 
@@ -141,6 +142,84 @@ TEST_F(Preparing, NamesTheStepThatFailed)
     EXPECT_THAT(
         prepare().messages,
         ElementsAre("could not restart mariadb, so that the settings count: it did not start"));
+}
+
+TEST_F(Preparing, MasksTheUnitOnlyWhenThePreflightHasPassed)
+{
+    preflight.findings.faults = {"M2: server_id is 0"};
+    EXPECT_EQ(prepare().exit_status, exit_failed);
+    EXPECT_THAT(host.commands(), Not(Contains("systemctl mask mariadb")));
+
+    preflight.findings = {};
+    EXPECT_EQ(prepare().exit_status, exit_done);
+    EXPECT_THAT(host.commands(), Contains("systemctl mask mariadb"));
+}
+
+TEST_F(Preparing, IsNotReadyWithoutPcsd)
+{
+    host.answers.emplace_back("pcsd", Error{Errc::tool_failed, "no such unit"});
+
+    EXPECT_THAT(
+        prepare().messages,
+        ElementsAre("could not start pcsd, now and at each boot: no such unit"));
+}
+
+TEST_F(Preparing, NamesTheLineForADataDirectoryElsewhere)
+{
+    host.answers.emplace_back("SHOW GLOBAL VARIABLES", std::string("datadir\t/srv/db/\n"));
+    host.answers.emplace_back("-ef", Error{Errc::tool_failed, ""});
+
+    EXPECT_THAT(prepare().messages, ElementsAre(HasSubstr("write \"mysql_datadir /srv/db\" into")));
+}
+
+TEST_F(Preparing, IncludesItsSettingsWhereNoFolderIsIncluded)
+{
+    auto& options = host.files["/etc/mysql/my.cnf"];
+    options = "!includedir /etc/mysql/mariadb.conf.d/\r\n";
+    EXPECT_THAT(prepare({.dry_run = true}).text, Not(HasSubstr("include ")));
+
+    options = "[mysqld]\n#!includedir /etc/mysql/mariadb.conf.d\n";
+    EXPECT_EQ(prepare().exit_status, exit_done);
+    EXPECT_EQ(host.input_of("!include"), cat("\n!include ", settings_path, "\n"));
+}
+
+TEST_F(Preparing, NamesThePortsThatFirewalldKeepsClosed)
+{
+    host.files["/usr/bin/firewall-cmd"] = "";
+    host.answers.emplace_back("--query-port", Error{Errc::tool_failed, "no"});
+
+    EXPECT_THAT(
+        prepare().messages,
+        ElementsAre(HasSubstr(
+            "them: firewall-cmd --permanent --add-port=9989/tcp && firewall-cmd --reload")));
+}
+
+TEST(ThePlacesOfAServer, AreNamedWhereTheyAreNotDebians)
+{
+    FakeHost host;
+    host.files = {{"/etc/mysql/my.cnf", ""}, {"/usr/sbin/mysqld", ""}};
+    host.answers = {
+        {"--print-defaults",
+         std::string(
+             "mysqld would have been started with the following "
+             "arguments:\n--pid-file=/var/run/mysqld/mysqld.pid --datadir=/var/lib/mysql/ \n")}};
+    EXPECT_EQ(lines_for_places(host), "");
+
+    host.files = {{"/etc/my.cnf", ""}, {"/usr/libexec/mysqld", ""}};
+    host.answers.front().second =
+        std::string("--datadir=/a --pid_file=/run/m.pid --datadir=/srv/db \n");
+    auto wish = three_hosts();
+    wish.places = lines_for_places(host);
+    const auto wanted = wanted_by(description_text(wish, {"a", "r", "c"}));
+    EXPECT_THAT(
+        wanted.description.resources.front().parameters,
+        testing::IsSupersetOf(model::OrderedPairs{
+            {"config", "/etc/my.cnf"},
+            {"binary", "/usr/libexec/mysqld"},
+            {"datadir", "/srv/db"},
+            {"socket", "/var/lib/mysql/mysql.sock"},
+            {"pid", "/run/m.pid"}}));
+    EXPECT_EQ(lines_for_places(host, wanted.config), "");
 }
 
 } // namespace

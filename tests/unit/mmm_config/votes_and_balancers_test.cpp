@@ -116,8 +116,8 @@ TEST(AQuorumDevice, ComesBeforeSbdAndBothBeforeTheStart)
             both[0],
             both[1],
             both[2],
-            HasSubstr("cluster start"),
-            HasSubstr("cluster enable")));
+            HasSubstr("cluster enable"),
+            HasSubstr("cluster start")));
     EXPECT_EQ(commands_for(options, {true, true, false, false}), both);
     EXPECT_THAT(commands_for(options, {true, true, true, true}), IsEmpty());
 }

@@ -1,0 +1,140 @@
+// SPDX-FileCopyrightText: mmm-ha contributors
+// SPDX-License-Identifier: GPL-2.0-or-later
+#include "mmm-compat/mmm_config/server_places.h"
+
+#include "lib/base/cat.h"
+#include "lib/base/text.h"
+
+#include <algorithm>
+#include <initializer_list>
+#include <tuple>
+
+namespace mmm::config_tool {
+
+namespace {
+
+// The agent's defaults, which are Debian's.
+constexpr const char* usual_option_file = "/etc/mysql/my.cnf";
+constexpr const char* usual_program = "/usr/sbin/mysqld";
+constexpr const char* usual_datadir = "/var/lib/mysql";
+constexpr const char* usual_socket = "/run/mysqld/mysqld.sock";
+constexpr const char* usual_pid_file = "/run/mysqld/mysqld.pid";
+/// Compiled into the servers and clients of all RPMs.
+constexpr const char* socket_of_rpms = "/var/lib/mysql/mysql.sock";
+
+std::string first_present(ThisHost& host, std::initializer_list<const char*> paths)
+{
+    const auto* found =
+        std::ranges::find_if(paths, [&](const char* path) { return host.exists(path); });
+    return found == paths.end() ? "" : *found;
+}
+
+std::string plain_path(std::string_view path)
+{
+    constexpr std::string_view var = "/var";
+    path = path.starts_with("/var/run/") ? path.substr(var.size()) : path;
+    return std::string(path.substr(0, path.find_last_not_of('/') + 1));
+}
+
+/// The last value of an option in the output of --print-defaults, if that is an absolute path.
+std::string place_in(std::string_view defaults, std::string_view option, std::string_view otherwise)
+{
+    std::string_view found = otherwise;
+    for (auto at = defaults.find("--"); at != std::string_view::npos;) {
+        const auto next = defaults.find(" --", at);
+        const auto word = trim(defaults.substr(at, next - at));
+        const auto sign = word.find("=/");
+        auto name = std::string(word.substr(0, sign));
+        std::ranges::replace(name, '_', '-');
+        found = sign != std::string_view::npos && name == option ? word.substr(sign + 1) : found;
+        at = next == std::string_view::npos ? next : next + 1;
+    }
+    return plain_path(found);
+}
+
+std::string
+described_or(const model::MmmValues& described, std::string_view directive, const char* usual)
+{
+    return described.given(directive) ? described.text(directive) : usual;
+}
+
+} // namespace
+
+std::string lines_for_places(ThisHost& host, const model::MmmConfig& given)
+{
+    const auto option_file = first_present(host, {usual_option_file, "/etc/my.cnf"});
+    const auto program = first_present(
+        host,
+        {usual_program, "/usr/libexec/mysqld", "/usr/sbin/mariadbd", "/usr/libexec/mariadbd"});
+    if (option_file.empty() || program.empty()) {
+        return {};
+    }
+    const bool is_debian = option_file == usual_option_file;
+    const auto defaults =
+        host.run({program, cat("--defaults-file=", option_file), "--print-defaults"}).value_or("");
+    std::string lines;
+    const auto add =
+        [&](std::string_view directive, const std::string& place, std::string_view usual) {
+            constexpr std::size_t width = 24;
+            const bool is_given = std::ranges::any_of(
+                given.hosts, [&](const model::MmmValues& each) { return each.given(directive); });
+            if (place != usual && !is_given) {
+                lines +=
+                    cat("    ", directive, std::string(width - directive.size(), ' '), place, "\n");
+            }
+        };
+    add("mysql_cnf", option_file, usual_option_file);
+    add("mysql_binary", program, is_debian ? usual_program : ""); // our RPMs have another default
+    add("mysql_datadir", place_in(defaults, "--datadir", usual_datadir), usual_datadir);
+    add("mysql_socket",
+        place_in(defaults, "--socket", is_debian ? usual_socket : socket_of_rpms),
+        usual_socket);
+    add("mysql_pidfile", place_in(defaults, "--pid-file", usual_pid_file), usual_pid_file);
+    return lines;
+}
+
+std::string option_file_of(const model::MmmValues& described)
+{
+    return described_or(described, "mysql_cnf", usual_option_file);
+}
+
+Result<> check_places(
+    ThisHost& host,
+    const model::MmmValues& described,
+    const std::string& socket,
+    const std::string& datadir)
+{
+    for (const auto& [directive, found, usual] :
+         {std::tuple{"mysql_socket", plain_path(socket), usual_socket},
+          std::tuple{"mysql_datadir", plain_path(datadir), usual_datadir}}) {
+        const auto expected = described_or(described, directive, usual);
+        if (found.starts_with('/') && found != expected &&
+            !host.run({"test", found, "-ef", expected})) {
+            return Error{
+                Errc::bad_on_this_host,
+                cat("the server uses ",
+                    found,
+                    ", and the cluster would use ",
+                    expected,
+                    "; write \"",
+                    directive,
+                    " ",
+                    found,
+                    "\" into <host default> of the description on every host")};
+        }
+    }
+    return {};
+}
+
+bool includes_settings(std::string_view option_file, const std::string& path)
+{
+    const auto folder = path.substr(0, path.rfind('/'));
+    return std::ranges::any_of(split(option_file, "\r\n"), [&](const std::string& line) {
+        const auto words = split(line);
+        return words.size() >= 2 &&
+               ((words[0] == "!includedir" && plain_path(words[1]) == folder) ||
+                (words[0] == "!include" && words[1] == path));
+    });
+}
+
+} // namespace mmm::config_tool
