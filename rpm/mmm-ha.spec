@@ -114,7 +114,7 @@ standby cluster, and cuts over to it.
 Summary:        MySQL and MariaDB master-master high availability - SNMP
 Requires:       %{name}-resource-agents = %{version}
 Requires:       pacemaker-cli
-Recommends:     net-snmp
+Suggests:       net-snmp
 
 %description snmp
 mmm_agentx, a subagent that gives the state of a cluster to snmpd, its MIB, and
