@@ -2,7 +2,7 @@
 # base <- model <- {config, db, cluster, net, tls} <- node <- copies <- programs; tests/lint/includes.py holds it.
 mmm_library(mmm_base
     base/background.cpp base/file_lock.cpp base/file_passing.cpp base/ip_address.cpp base/local_socket.cpp base/log.cpp base/process_lock.cpp base/saved_text.cpp base/state_file.cpp
-    base/subprocess.cpp base/guarded_path.cpp)
+    base/subprocess.cpp base/guarded_path.cpp base/confinement.cpp)
 
 add_subdirectory(model)
 

@@ -8,7 +8,9 @@
 #include "lib/base/fd.h"
 
 #include <fcntl.h>
+#include <grp.h>
 #include <poll.h>
+#include <pwd.h>
 #include <spawn.h>
 #include <sys/mman.h>
 #include <sys/stat.h>
@@ -83,10 +85,79 @@ struct Start {
     std::vector<std::string> environment;
     std::array<int, 3> files; ///< standard input, output and error output
     short flags;              ///< of posix_spawnattr_setflags()
+    std::string user = {};    ///< empty: that of the caller
 };
+
+Error not_executed(const std::string& program, int number)
+{
+    return Error{
+        Errc::missing_software, cat("could not execute \"", program, "\": ", errno_text(number))};
+}
+
+std::vector<gid_t> groups_of(const passwd& account)
+{
+    std::vector<gid_t> groups(1);
+    int count = 1;
+    while (::getgrouplist(account.pw_name, account.pw_gid, groups.data(), &count) < 0) {
+        groups.resize(static_cast<std::size_t>(count));
+    }
+    groups.resize(static_cast<std::size_t>(count));
+    return groups;
+}
+
+/// posix_spawn() cannot change the user. Between fork() and execve() there are only system calls:
+/// another thread may have held a lock.
+Result<pid_t> spawn_as_user(const std::vector<std::string>& argv, const Start& start)
+{
+    const auto* account = ::getpwnam(start.user.c_str());
+    if (account == nullptr) {
+        return Error{
+            Errc::bad_on_this_host, cat("there is no account \"", start.user, "\" on this host")};
+    }
+    const auto user = account->pw_uid;
+    const auto group = account->pw_gid;
+    const auto groups = groups_of(*account);
+    auto arguments = argv;
+    auto variables = start.environment;
+    const auto argument_list = argument_pointers(arguments);
+    const auto variable_list = argument_pointers(variables);
+    auto failure = make_pipe();
+    if (!failure) {
+        return failure.error();
+    }
+    const pid_t pid = ::fork();
+    if (pid < 0) {
+        return system_error(cat("start \"", argv.front(), "\""));
+    }
+    if (pid == 0) {
+        for (std::size_t i = 0; i < start.files.size(); ++i) {
+            ::dup2(start.files.at(i), static_cast<int>(i));
+        }
+        // The account may have no right to the caller's directory.
+        if (::setsid() >= 0 && ::chdir("/") == 0 &&
+            ::setgroups(groups.size(), groups.data()) == 0 &&
+            ::setresgid(group, group, group) == 0 && ::setresuid(user, user, user) == 0) {
+            ::execve(argument_list.front(), argument_list.data(), variable_list.data());
+        }
+        const int number = errno;
+        [[maybe_unused]] const auto told =
+            ::write(failure->write_end.get(), &number, sizeof number);
+        ::_exit(127);
+    }
+    failure->write_end.reset();
+    int number = 0;
+    if (::read(failure->read_end.get(), &number, sizeof number) == sizeof number) {
+        ::waitpid(pid, nullptr, 0);
+        return not_executed(argv.front(), number);
+    }
+    return pid;
+}
 
 Result<pid_t> spawn(const std::vector<std::string>& argv, const Start& start)
 {
+    if (!start.user.empty() && ::geteuid() == 0) {
+        return spawn_as_user(argv, start);
+    }
     posix_spawn_file_actions_t actions{};
     posix_spawn_file_actions_init(&actions);
     for (std::size_t i = 0; i < start.files.size(); ++i) {
@@ -108,12 +179,7 @@ Result<pid_t> spawn(const std::vector<std::string>& argv, const Start& start)
         argument_pointers(variables).data());
     posix_spawnattr_destroy(&attributes);
     posix_spawn_file_actions_destroy(&actions);
-    if (failed != 0) {
-        return Error{
-            Errc::missing_software,
-            cat("could not execute \"", argv.front(), "\": ", errno_text(failed))};
-    }
-    return pid;
+    return failed == 0 ? Result(pid) : not_executed(argv.front(), failed);
 }
 
 /// Appends what can be read now; false at end of file.
@@ -175,10 +241,11 @@ bool ends_before(pid_t pid, Deadline deadline)
     return false;
 }
 
-} // namespace
-
-Result<ProgramOutput>
-run_program(const std::vector<std::string>& argv, Deadline deadline, std::string_view input)
+Result<ProgramOutput> run_to_end(
+    const std::vector<std::string>& argv,
+    Deadline deadline,
+    std::string_view input,
+    const std::string& user)
 {
     const auto to_read = input.empty() ? Result<Fd>(Fd(::open("/dev/null", O_RDONLY | O_CLOEXEC)))
                                        : make_input(input);
@@ -195,7 +262,8 @@ run_program(const std::vector<std::string>& argv, Deadline deadline, std::string
         argv,
         {child_environment(),
          {to_read->get(), output->write_end.get(), errors->write_end.get()},
-         POSIX_SPAWN_SETPGROUP});
+         POSIX_SPAWN_SETPGROUP,
+         user});
     if (!pid) {
         return pid.error();
     }
@@ -215,15 +283,33 @@ run_program(const std::vector<std::string>& argv, Deadline deadline, std::string
     return result;
 }
 
+} // namespace
+
+Result<ProgramOutput>
+run_program(const std::vector<std::string>& argv, Deadline deadline, std::string_view input)
+{
+    return run_to_end(argv, deadline, input, {});
+}
+
+Result<ProgramOutput>
+run_program_as(const std::string& user, const std::vector<std::string>& argv, Deadline deadline)
+{
+    return run_to_end(argv, deadline, {}, user);
+}
+
 Result<pid_t> start_detached(
-    const std::vector<std::string>& argv, std::vector<std::string> environment, int output)
+    const std::vector<std::string>& argv,
+    std::vector<std::string> environment,
+    int output,
+    const std::string& user)
 {
     const Fd nothing(::open("/dev/null", O_RDWR | O_CLOEXEC));
     if (!nothing.valid()) {
         return system_error("open /dev/null");
     }
     const int kept = output < 0 ? nothing.get() : output;
-    return spawn(argv, {std::move(environment), {nothing.get(), kept, kept}, POSIX_SPAWN_SETSID});
+    return spawn(
+        argv, {std::move(environment), {nothing.get(), kept, kept}, POSIX_SPAWN_SETSID, user});
 }
 
 } // namespace mmm

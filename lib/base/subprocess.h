@@ -29,11 +29,19 @@ struct ProgramOutput {
 Result<ProgramOutput>
 run_program(const std::vector<std::string>& argv, Deadline deadline, std::string_view input = {});
 
+/// The same under an account of the system, with its groups, if the caller is root.
+/// Errors: also bad_on_this_host when there is no such account.
+Result<ProgramOutput>
+run_program_as(const std::string& user, const std::vector<std::string>& argv, Deadline deadline);
+
 /// Starts argv[0] with this environment in a session of its own, without input, and does not wait
 /// for it: it lives on when the caller's process group is killed. Gives its process id. Both of its
-/// outputs go to the open file `output`, or nowhere.
+/// outputs go to the open file `output`, or nowhere. `user`: as for run_program_as().
 /// Errors: missing_software when it cannot be executed.
 Result<pid_t> start_detached(
-    const std::vector<std::string>& argv, std::vector<std::string> environment, int output = -1);
+    const std::vector<std::string>& argv,
+    std::vector<std::string> environment,
+    int output = -1,
+    const std::string& user = {});
 
 } // namespace mmm

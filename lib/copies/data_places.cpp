@@ -3,6 +3,7 @@
 #include "lib/copies/data_places.h"
 
 #include "lib/base/cat.h"
+#include "lib/base/confinement.h"
 #include "lib/base/errno_text.h"
 #include "lib/base/fd.h"
 #include "lib/base/guarded_path.h"
@@ -188,6 +189,7 @@ Result<> begin_exchange(const DataPlaces& places)
     auto kept = run_steps(
         {[&] { return keep_host_files(places.datadir, places.incoming); },
          [&] { return keep_mode(places); },
+         [&] { return label_like(places.datadir, places.incoming); },
          [&] { return for_each_step(folders, make_folder); },
          [&] { return for_each_step(places.mounts, bring_part); }});
     if (!kept) {

@@ -3,7 +3,9 @@
 #include "lib/copies/host_files.h"
 
 #include "lib/base/cat.h"
+#include "lib/base/confinement.h"
 #include "lib/base/guarded_path.h"
+#include "lib/base/log.h"
 #include "lib/base/text.h"
 #include "lib/copies/file_moves.h"
 #include "lib/copies/server_files.h"
@@ -123,6 +125,10 @@ Result<Sandbox> sandbox_for(const LocalServer& server, const std::string& direct
         }
     }
     sandbox.writable.push_back({directory, place_in_sandbox(server, directory)});
+    // For a server that SELinux confines. A file system of backups may have no labels.
+    if (const auto labelled = label_like(server.datadir, directory); !labelled) {
+        log::info(labelled.error().message);
+    }
     return sandbox;
 }
 

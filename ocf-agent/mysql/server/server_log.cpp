@@ -2,8 +2,11 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "ocf-agent/mysql/server/server_log.h"
 
+#include "lib/base/background.h"
 #include "lib/base/cat.h"
+#include "lib/base/confinement.h"
 #include "lib/base/errno_text.h"
+#include "lib/base/file_lock.h"
 #include "lib/base/subprocess.h"
 #include "lib/model/server/error_log.h"
 
@@ -29,6 +32,7 @@ constexpr std::uint64_t largest_output = 16U << 20U;
 /// Of one start, from its end: a crash recovery reports its progress for hours.
 constexpr std::uint64_t most_to_read = 1U << 20U;
 constexpr std::chrono::milliseconds options_limit{3000};
+constexpr std::chrono::milliseconds relay_limit{500};
 
 std::string output_file(const Settings& settings)
 {
@@ -103,6 +107,50 @@ LogEnd end_of_log(const std::string& file)
     return {file, exists ? static_cast<std::uint64_t>(status.st_size) : 0};
 }
 
+/// Held while output of the server may be on its way to the file.
+std::string relay_lock(const Settings& settings)
+{
+    return cat("/run/mmm-ha/mysql-", settings.resource, ".output.lock");
+}
+
+/// A failed write is passed over: the server must be able to write on.
+void copy_until_end(int from, int to)
+{
+    std::array<char, 16384> buffer{};
+    for (;;) {
+        const auto got = ::read(from, buffer.data(), buffer.size());
+        if (got > 0) {
+            [[maybe_unused]] const auto kept =
+                ::write(to, buffer.data(), static_cast<std::size_t>(got));
+        } else if (got == 0 || errno != EINTR) {
+            return;
+        }
+    }
+}
+
+/// The kernel takes a file from a confined server whose profile does not name that file, but leaves
+/// it a pipe. Gives the end for the server; the process behind the pipe ends with the server.
+Result<Fd> relay_to(const Fd& file, const Settings& settings, const passwd* account)
+{
+    std::array<int, 2> ends{};
+    if (::pipe2(ends.data(), O_CLOEXEC) != 0) {
+        return system_error("create a pipe");
+    }
+    const Fd from(ends[0]);
+    Fd for_server(ends[1]);
+    if (account != nullptr && ::fchown(for_server.get(), account->pw_uid, account->pw_gid) != 0) {
+        return system_error("give the server a pipe");
+    }
+    const auto lock = FileLock::take(relay_lock(settings), Deadline::after(relay_limit));
+    std::vector<int> kept{from.get(), file.get()};
+    if (lock) {
+        kept.push_back(lock->file());
+    }
+    auto begun = run_in_background(
+        "mmm-server-log", kept, [from = from.get(), to = file.get()] { copy_until_end(from, to); });
+    return begun ? Result<Fd>(std::move(for_server)) : std::move(begun).error();
+}
+
 } // namespace
 
 Result<Fd> open_server_output(const Settings& settings)
@@ -121,7 +169,7 @@ Result<Fd> open_server_output(const Settings& settings)
         (account != nullptr && ::fchown(file.get(), account->pw_uid, account->pw_gid) != 0)) {
         return system_error(cat("open \"", path, "\""));
     }
-    return file;
+    return may_confine_server() ? relay_to(file, settings, account) : Result<Fd>(std::move(file));
 }
 
 std::vector<LogEnd> ends_of_logs(const Settings& settings)
@@ -136,6 +184,7 @@ std::vector<LogEnd> ends_of_logs(const Settings& settings)
 
 ServerWords read_server_words(const Settings& settings, const std::vector<LogEnd>& ends)
 {
+    static_cast<void>(FileLock::take(relay_lock(settings), Deadline::after(relay_limit)));
     ServerWords words{output_file(settings), {}};
     // A server that has opened its log_error writes nowhere else, so its last words are there.
     for (const auto& end : ends) {

@@ -3,6 +3,7 @@
 #include "ocf-agent/mysql/server/server_process.h"
 
 #include "lib/base/cat.h"
+#include "lib/base/confinement.h"
 #include "lib/base/errno_text.h"
 #include "lib/base/fd.h"
 #include "lib/base/log.h"
@@ -44,15 +45,44 @@ namespace {
 constexpr std::chrono::milliseconds kill_time{1000};
 constexpr std::chrono::milliseconds banner_limit{3000};
 
-/// Pacemaker's unit leaves its processes 1024. A server raises that by itself only if it can have
-/// all that it wants; otherwise it stops accepting connections at about a thousand.
-void allow_all_open_files()
+/// Pacemaker's unit leaves its processes 1024 open files, with which a server stops accepting
+/// connections at about a thousand. Only root can raise a hard limit, and the server is not root.
+void raise_limits()
 {
+    constexpr rlim_t many_files = 1U << 20U;
     rlimit files{};
     if (::getrlimit(RLIMIT_NOFILE, &files) == 0) {
         files.rlim_cur = files.rlim_max;
         ::setrlimit(RLIMIT_NOFILE, &files);
+        files.rlim_max = std::max(files.rlim_max, many_files); // for open_files_limit
+        ::setrlimit(RLIMIT_NOFILE, &files);
     }
+    const rlimit memory{RLIM_INFINITY, RLIM_INFINITY}; // for memlock and large_pages
+    ::setrlimit(RLIMIT_MEMLOCK, &memory);
+}
+
+/// SELinux does not let the server change its user itself, so the server starts as that user.
+/// Empty, for root, when the server would start with other settings then.
+std::string user_to_start_as(const Settings& settings)
+{
+    const std::vector<std::string> argv{
+        settings.binary, cat("--defaults-file=", settings.config), "--print-defaults"};
+    const auto as_root = run_program(argv, Deadline::after(banner_limit));
+    const auto as_user = run_program_as(settings.user, argv, Deadline::after(banner_limit));
+    if (!as_root || as_root->exit_status != 0 ||
+        (!as_user && as_user.error().code == Errc::timeout)) {
+        return settings.user;
+    }
+    if (!as_user || as_user->standard_output != as_root->standard_output) {
+        log::warning(
+            cat("the account ",
+                settings.user,
+                " cannot read the server's program or all of its option files, so the server "
+                "starts as root; that fails with SELinux"));
+        return {};
+    }
+    // MySQL locks its memory only when it starts as root.
+    return as_root->standard_output.find("--memlock") == std::string::npos ? settings.user : "";
 }
 
 std::string real_path(const std::string& path)
@@ -185,6 +215,7 @@ Result<> make_run_directory(const std::string& file, const Settings& settings)
         ::chmod(directory.c_str(), 0755) != 0) {
         return system_error(cat("make the directory \"", directory.string(), "\""));
     }
+    log::failure(label_by_policy(directory));
     return {};
 }
 
@@ -303,10 +334,13 @@ Result<pid_t> launch_server(const Settings& settings, Recovery recovery)
         log::warning(
             cat("the server starts, but its output is not kept: ", output.error().message));
     }
-    allow_all_open_files();
+    raise_limits();
     // Pacemaker kills an agent's process group at a time-out, and the server must live on.
     return start_detached(
-        server_arguments(settings, recovery), server_environment(), output ? output->get() : -1);
+        server_arguments(settings, recovery),
+        server_environment(),
+        output ? output->get() : -1,
+        user_to_start_as(settings));
 }
 
 bool is_out_of_reach(const Settings& settings, pid_t pid)
