@@ -54,7 +54,7 @@ parse_clone_command(const std::vector<std::string>& arguments, const std::string
         command.wish.discard,
         "remove the old data first, when there is no room for both");
     app.add_option("--limit-rate", rate, "at most so much a second: 50M");
-    app.add_option("--port", command.wish.port, "TCP port on HOST; else a free one")
+    app.add_option("--port", command.wish.port, "TCP port on HOST; else 9989, or a free one")
         ->check(CLI::Range(1, 65535));
     app.add_option("--database", command.database, "the database's resource, if there are several");
     app.add_flag("--dry-run", command.dry_run, "only say what would be done");

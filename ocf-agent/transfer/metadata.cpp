@@ -70,7 +70,7 @@ constexpr std::array transfer_parameters{
         .default_value = "0",
         .shortdesc = "TCP port",
         .longdesc = "Where the host that gets the data listens for the other one, for as long as "
-                    "it takes to connect. 0: a free port that the system chooses.",
+                    "it takes to connect. 0: 9989, or a free port while that is in use.",
         .lowest = 0,
         .highest = 65535},
     Parameter{

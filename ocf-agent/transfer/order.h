@@ -25,7 +25,7 @@ struct Order {
     bool discard = false;         ///< the old data goes before the new one comes
     bool from_standby = false;    ///< the host was in standby, and is again if the transfer fails
     std::uint64_t limit_rate = 0; ///< bytes a second; 0: as fast as it goes
-    std::uint16_t port = 0;       ///< 0: a free one
+    std::uint16_t port = 0;       ///< 0: the usual one, else a free one
     bool packed = false;          ///< the host that gets the data cannot fetch it by CLONE
     /// Of a restore of the cluster, in which `to` and `from` mean nothing.
     std::optional<model::RestoreStep> restore_step = std::nullopt;

@@ -33,6 +33,9 @@ namespace mmm::transfer {
 
 namespace {
 
+/// That of MMM's agent, so that a firewall can let it through.
+constexpr std::uint16_t usual_port = 9989;
+
 using model::TransferPhase;
 using std::chrono::milliseconds;
 
@@ -89,7 +92,10 @@ private:
         if (!own || !peer || !identity) {
             return !own ? own.error() : (!peer ? peer.error() : identity.error());
         }
-        auto listener = net::listen_at(*own, order_.port);
+        auto listener = net::listen_at(*own, order_.port == 0 ? usual_port : order_.port);
+        if (!listener && order_.port == 0) {
+            listener = net::listen_at(*own, 0);
+        }
         if (!listener) {
             return std::move(listener).error();
         }

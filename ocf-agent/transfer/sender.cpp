@@ -59,7 +59,13 @@ connect_to_receiver(const Order& order, const TransferCluster& cluster, const St
     auto socket =
         net::connect_to(*address, static_cast<std::uint16_t>(other->port), *own, deadline);
     if (!socket) {
-        return std::move(socket).error();
+        return Error{
+            socket.error().code,
+            cat(socket.error().message,
+                "; open TCP port ",
+                other->port,
+                " in the firewall of ",
+                order.to)};
     }
     return tls::Stream::open(
         std::move(*socket),
