@@ -127,6 +127,40 @@ bool changes_accounts(const Words& words)
            (is_one_of(verbs, words[0]) && is_at(replaces ? 3 : 1, accounts));
 }
 
+/// Of the administrators who log in on the host itself. The scripts of Ubuntu's and Debian's
+/// packages set them up again at each upgrade, in a server that they start themselves.
+constexpr std::array accounts_of_packages{"'root'@'localhost'", "'debian-sys-maint'@'localhost'"};
+
+/// Outside of quotes a comma begins the next account.
+bool names_another_account(std::string_view rest)
+{
+    bool is_quoted = false;
+    for (std::size_t at = 0; at < rest.size(); ++at) {
+        if (rest[at] == '\\') {
+            ++at;
+        } else if (rest[at] == '\'') {
+            is_quoted = !is_quoted;
+        } else if (rest[at] == ',' && !is_quoted) {
+            return true;
+        }
+    }
+    return false;
+}
+
+bool sets_up_account_of_package(std::string_view statement)
+{
+    const auto text = to_lower(statement);
+    return std::ranges::any_of(accounts_of_packages, [&](const char* account) {
+        for (const auto* verb : {"alter user ", "create user if not exists "}) {
+            if (const auto begin = cat(verb, account, " identified "); text.starts_with(begin)) {
+                return !names_another_account(std::string_view(text).substr(begin.size()));
+            }
+        }
+        return text.starts_with("grant all ") &&
+               text.ends_with(cat(" on *.* to ", account, " with grant option"));
+    });
+}
+
 /// The schema of "use `app`; ..."; empty when there is none.
 std::string default_schema(std::string_view text)
 {
@@ -177,7 +211,7 @@ bool DataWatch::changes_data(std::string_view statement)
     }
     const auto only = without_comments(statement_only(statement));
     const auto words = without_schemas(first_words(only));
-    if (words.empty() || is_one_of(harmless, words[0])) {
+    if (words.empty() || is_one_of(harmless, words[0]) || sets_up_account_of_package(only)) {
         return false;
     }
     if (const auto at = temporary_at(words); at != 0) {

@@ -25,7 +25,7 @@ struct OwnWrite {
 
 /// Whether others care for the accounts, the time zones and whatever else a server has for itself.
 /// Slaves often have accounts of their own, for reports or backups, and get new time zones one by
-/// one. A master's accounts serve clients after the next move.
+/// one. A master's accounts serve clients after the next move, except the two that packages set up.
 enum class SystemTables { matter, are_its_own_affair };
 
 /// Tells statements that change no data from others. Remembers the temporary tables it has met: a

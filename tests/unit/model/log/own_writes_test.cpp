@@ -106,6 +106,25 @@ TEST(TheSystem, OfASlaveIsItsOwnAffair)
     }
 }
 
+TEST(TheAccountsOfPackages, AreAMastersOwnAffairToo)
+{
+    DataWatch watch(SystemTables::matter);
+    for (const auto* statement :
+         {"use `mysql`; ALTER USER 'root'@'localhost' IDENTIFIED WITH 'auth_socket'",
+          "CREATE USER IF NOT EXISTS 'debian-sys-maint'@'localhost' IDENTIFIED WITH 'x' AS "
+          "'a\\',b'",
+          "GRANT ALL PRIVILEGES ON *.* TO 'debian-sys-maint'@'localhost' WITH GRANT OPTION"}) {
+        EXPECT_FALSE(watch.changes_data(statement)) << statement;
+    }
+    for (const auto* statement :
+         {"ALTER USER 'root'@'%' IDENTIFIED BY 'a'",
+          "ALTER USER 'root'@'localhost' IDENTIFIED BY 'a', app IDENTIFIED BY 'b'",
+          "GRANT ALL ON *.* TO app, 'root'@'localhost' WITH GRANT OPTION",
+          "DROP USER 'root'@'localhost'"}) {
+        EXPECT_TRUE(watch.changes_data(statement)) << statement;
+    }
+}
+
 TEST(TheSystem, HasRowsOfItsOwn)
 {
     const DataWatch slave(SystemTables::are_its_own_affair);
