@@ -58,7 +58,8 @@ void parse_answers(const StateValues& values, AgentState& state)
         static_cast<int>(number_of(values, "versions.older_series")),
         value_of(values, "versions.awaited"),
         number_of(values, "versions.awaited_until_ms"),
-        number_of(values, "versions.asked_at_ms")};
+        number_of(values, "versions.asked_at_ms"),
+        number_of(values, "versions.awaits_last_writer") != 0};
     if (values.contains("order")) {
         state.order = CachedOrder{
             value_of(values, "order_configuration"),
@@ -85,6 +86,7 @@ void print_answers(const AgentState& state, StateValues& values)
     values["missed_at_ms"] = std::to_string(state.missed.at_ms);
     values["versions.older_series"] = std::to_string(state.versions.older_series);
     values["versions.awaited"] = state.versions.awaited;
+    values["versions.awaits_last_writer"] = state.versions.awaits_last_writer ? "1" : "0";
     values["versions.awaited_until_ms"] = std::to_string(state.versions.awaited_until_ms);
     values["versions.asked_at_ms"] = std::to_string(state.versions.asked_at_ms);
     if (state.order) {
@@ -194,12 +196,14 @@ std::optional<UntoldMove> parse_untold_move(const StateValues& values)
                                 parse_sentences(value_of(values, "untold.possible_loss")),
                                 parse_sentences(value_of(values, "untold.accepted_loss")),
                                 number_of(values, "untold.noticed_at_ms"),
-                                number_of(values, "untold.opened_at_ms")});
+                                number_of(values, "untold.opened_at_ms"),
+                                value_of(values, "untold.heard_closing")});
 }
 
 void print_untold_move(const UntoldMove& move, StateValues& values)
 {
     values["untold.record"] = move.record;
+    values["untold.heard_closing"] = move.heard_closing;
     values["untold.possible_loss"] = print_sentences(move.possible_loss);
     values["untold.accepted_loss"] = print_sentences(move.accepted_loss);
     values["untold.noticed_at_ms"] = std::to_string(move.noticed_at_ms);
@@ -239,6 +243,8 @@ AgentState parse_agent_state(const std::string& resource, const StateValues& val
     state.role.followed_server = value_of(values, "followed_server");
     state.role.has_handed_over = value_of(values, "handed_over") == "1";
     state.role.commits_alone = number_of(values, "commits_alone") != 0;
+    state.role.writer_lost_at_ms = number_of(values, "writer_lost_at_ms");
+    state.role.heard_closing = value_of(values, "heard_closing");
     state.refusal = value_of(values, "refusal");
     state.role.is_closing = number_of(values, "closing") != 0;
     state.role.bystander = value_of(values, "bystander");
@@ -295,6 +301,8 @@ StateValues print_agent_state(const AgentState& state)
     values["handed_over"] = state.role.has_handed_over ? "1" : "0";
     values["closing"] = std::to_string(state.role.is_closing ? 1 : 0);
     values["commits_alone"] = state.role.commits_alone ? "1" : "0";
+    values["writer_lost_at_ms"] = std::to_string(state.role.writer_lost_at_ms);
+    values["heard_closing"] = state.role.heard_closing;
     values["refusal"] = state.refusal;
     values["bystander"] = state.role.bystander;
     values["told_bound"] = state.role.has_told_bound ? "1" : "0";

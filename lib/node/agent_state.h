@@ -81,6 +81,7 @@ struct UntoldMove {
     std::vector<std::string> accepted_loss;
     std::int64_t noticed_at_ms = 0; ///< that the former writer was about to go
     std::int64_t opened_at_ms = 0;  ///< a moment after the record was made
+    std::string heard_closing = {}; ///< Role::heard_closing
 
     bool operator==(const UntoldMove&) const = default;
 };

@@ -4,6 +4,7 @@
 #include "lib/base/cat.h"
 #include "lib/base/clock.h"
 #include "lib/base/log.h"
+#include "lib/base/text.h"
 #include "lib/db/binlog_file.h"
 #include "lib/node/log_files.h"
 #include "lib/node/note_store.h"
@@ -32,20 +33,21 @@ std::string candidate(const ocf::Call& call)
     return promote.empty() || promote.front() == call.environment.node ? "" : promote.front();
 }
 
-/// In the background: the candidate asks this server itself, unless it ends meanwhile.
+/// In the background, because the candidate asks this server itself. When the server is stopped
+/// next, the other master reads the closing before that stop.
 void tell_closing(const ocf::Call& call, const model::Transactions& had)
 {
     const Closing closing{had, wall_clock_ms()};
     const auto resource = call.environment.resource;
-    auto begun = run_in_background("mmm-recorder", {}, [=] {
-        auto told = ClusterMemory(resource).write_closing(closing, Deadline::after(tell_budget));
-        if (!told) {
-            log::warning(told.error().message);
-        }
-    });
-    if (!begun) {
-        log::warning(begun.error().message);
+    const auto tell = [=](Deadline deadline) {
+        log::failure(ClusterMemory(resource).write_closing(closing, deadline));
+    };
+    if (contains(call.environment.lists.stop, call.environment.node)) {
+        tell(call.deadline.within(tell_budget));
+        return;
     }
+    log::failure(
+        run_in_background("mmm-recorder", {}, [=] { tell(Deadline::after(tell_budget)); }));
 }
 
 Result<> close_server(const ocf::Call& call, const Settings& settings, db::Server& server)

@@ -1,6 +1,7 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "lib/base/background.h"
+#include "lib/base/cat.h"
 #include "lib/base/clock.h"
 #include "lib/base/log.h"
 #include "lib/base/text.h"
@@ -67,6 +68,29 @@ void note_time(const ocf::Call& call)
             }
         }
     });
+}
+
+/// A host that shuts down may have left the cluster, with its attributes, before the next writer
+/// writes the history. A clean reboot would then look like a failover.
+void hear_of_closing(const ocf::Call& call)
+{
+    const auto settings = settings_of(call.parameters);
+    const auto& environment = call.environment;
+    if (!settings.is_master(environment.node) ||
+        !read_agent_state(environment.resource).role.writer.empty()) {
+        return;
+    }
+    for (const auto& host : environment.lists.stop) {
+        if (host == environment.node || !settings.is_master(host)) {
+            continue;
+        }
+        const auto closing = ClusterMemory(environment.resource)
+                                 .read_closing(host, call.deadline.within(hearsay_budget))
+                                 .value_or(std::nullopt);
+        update_agent_state(environment.resource, [&](AgentState& state) {
+            state.role.heard_closing = closing ? cat(host, " ", closing->to_text()) : "";
+        });
+    }
 }
 
 /// The writer notes what a host that has stopped can have at most. Right here, although that aborts
@@ -136,6 +160,8 @@ ocf::Outcome notify(const ocf::Call& call)
             turn_to_next_writer(call);
         } else if (operation == "start") {
             pause_ring(call);
+        } else if (operation == "stop") {
+            hear_of_closing(call);
         }
     } else if (operation == "stop") {
         forget_writer(call);

@@ -260,6 +260,17 @@ void complete_writer(
     }
 }
 
+/// The writer's address is started before the promotion begins, and comes up only after it.
+bool is_still_replica(
+    const ClusterStatus& status, std::string_view database, const std::string& host)
+{
+    return std::ranges::any_of(status.instances, [&](const ResourceInstance& instance) {
+        return instance.id == database && instance.managed && contains(instance.nodes, host) &&
+               (instance.role == InstanceRole::unpromoted ||
+                instance.role == InstanceRole::starting);
+    });
+}
+
 std::vector<ClusterRole> read_roles(
     const ClusterView& view, const ResourceDefinition& database, const std::vector<Host>& hosts)
 {
@@ -268,7 +279,9 @@ std::vector<ClusterRole> read_roles(
     for (auto& role : roles) {
         for (auto& address : role.addresses) {
             std::erase_if(address.hosts, [&](const std::string& host) {
-                return role.follows_promoted && waits_for_promotion(view.status, database.id, host);
+                return role.follows_promoted &&
+                       (waits_for_promotion(view.status, database.id, host) ||
+                        is_still_replica(view.status, database.id, host));
             });
         }
     }

@@ -39,7 +39,8 @@ Look look_at_server(const HostObservation& seen)
 }
 
 /// MMM called "Connecting" fine and later promoted a stale host; here a link that is not up fails
-/// as long as there is a writer to follow.
+/// as long as there is a writer to follow. Fencing a lost writer takes longer than trap_period, and
+/// is no fault of a replica.
 Look look_at_threads(const HostObservation& seen)
 {
     if (!seen.facts) {
@@ -48,7 +49,7 @@ Look look_at_threads(const HostObservation& seen)
     if (seen.is_writer()) {
         return {true, "OK"};
     }
-    if (!seen.writer_known) {
+    if (!seen.writer_known || (seen.is_writer_absent && waits_for_source(*seen.facts))) {
         return {};
     }
     const auto& link = seen.facts->link;
@@ -160,6 +161,12 @@ CheckMemory judge_checks(CheckMemory before, const HostObservation& seen, const 
         before.fresh = false;
     }
     return before;
+}
+
+bool waits_for_source(const ServerFacts& facts)
+{
+    return facts.read_only && facts.link && facts.link->receiver == Receiver::connecting &&
+           facts.link->applier_running;
 }
 
 std::string replication_trouble(const ServerFacts& facts)

@@ -38,6 +38,9 @@ struct CheckMemory {
 /// Pacemaker acts at once.
 CheckMemory judge_checks(CheckMemory before, const HostObservation& seen, const StateRules& rules);
 
+/// Nothing is wrong with the server's replication, except that its source does not answer.
+bool waits_for_source(const ServerFacts& facts);
+
 /// What is wrong with the replication of a server, in one line.
 std::string replication_trouble(const ServerFacts& facts);
 

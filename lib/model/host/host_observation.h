@@ -56,8 +56,11 @@ struct HostObservation {
     int rank = 0;
     /// VersionStanding::awaited
     std::string awaited_master;
+    bool awaits_last_writer = false;
     /// Some other host is the writer, as far as the cluster told this one.
     bool writer_known = false;
+    /// The cluster has lost that writer, or its server, and has not finished the failover yet.
+    bool is_writer_absent = false;
     /// Every other master is ONLINE or AWAITING_RECOVERY.
     bool other_masters_there = false;
     /// Why the host is quarantined, when it is.

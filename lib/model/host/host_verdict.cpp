@@ -147,6 +147,12 @@ reason_of(const HostMemory& memory, const HostObservation& seen, const StateRule
         if (seen.progress) {
             return cat("is not promoted before it is through: it ", describe(*seen.progress));
         }
+        if (seen.awaits_last_writer && !seen.is_writer()) {
+            return cat(
+                "leaves the promotion to the last writer, ",
+                seen.awaited_master,
+                ", for half a minute at most");
+        }
         if (!seen.awaited_master.empty() && !seen.is_writer()) {
             return cat(
                 "is not promoted while ",

@@ -18,6 +18,8 @@ constexpr std::int64_t longest_wait_for_start_ms = 120000;
 /// A score reaches the scheduler a second after it was written. The master that was waited for is
 /// AWAITING_RECOVERY then, and would lose against this host, which is ONLINE by now.
 constexpr std::int64_t head_start_ms = 3000;
+/// A longer crash recovery costs more than the other master needs to catch up.
+constexpr std::int64_t longest_wait_for_last_writer_ms = 30000;
 
 bool is_left_behind(std::string_view version, std::string_view writers_version)
 {
@@ -50,6 +52,19 @@ std::string older_starting_master(std::string_view own_version, const HostVersio
     return {};
 }
 
+/// Empty unless its server runs or starts, in a version that this host can follow.
+std::string present_last_writer(std::string_view own_version, const ToldVersions& others)
+{
+    for (const auto* versions : {&others.running, &others.starting}) {
+        const auto told = versions->find(others.last_writer);
+        if (told != versions->end() && series_of_version(told->second) &&
+            !is_left_behind(own_version, told->second)) {
+            return others.last_writer;
+        }
+    }
+    return {};
+}
+
 } // namespace
 
 VersionStanding judge_versions(
@@ -61,15 +76,21 @@ VersionStanding judge_versions(
 {
     auto standing = std::move(before);
     const auto starting = older_starting_master(own_version, others.starting);
+    const auto last_writer = present_last_writer(own_version, others);
     if (standing.asked_at_ms == 0) {
-        standing.awaited = starting;
-        standing.awaited_until_ms = now_ms + longest_wait_for_start_ms;
+        standing.awaits_last_writer = starting.empty();
+        standing.awaited = starting.empty() ? last_writer : starting;
+        standing.awaited_until_ms = now_ms + (starting.empty() ? longest_wait_for_last_writer_ms
+                                                               : longest_wait_for_start_ms);
+    } else if (standing.awaits_last_writer) {
+        standing.awaited = standing.awaited == last_writer ? last_writer : "";
     } else if (starting.empty()) {
         standing.awaited_until_ms = std::min(standing.awaited_until_ms, now_ms + head_start_ms);
     }
     if (standing.awaited.empty() || writer_known || now_ms >= standing.awaited_until_ms) {
         standing.awaited.clear();
         standing.awaited_until_ms = 0;
+        standing.awaits_last_writer = false;
     }
     standing.older_series = count_older_series(own_version, others);
     standing.asked_at_ms = now_ms;

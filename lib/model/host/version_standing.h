@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
-// How a master stands among the hosts by the version of its server: the cluster prefers a writer
-// that the most hosts can follow. Pure.
+// How a master that has started stands among the hosts. The cluster prefers a writer whose version
+// the most hosts can follow, and then the last writer, which has nothing to fetch. Pure.
 #pragma once
 
 #include <cstdint>
@@ -17,11 +17,12 @@ namespace mmm::model {
 struct VersionStanding {
     /// How many series of other hosts cannot follow this one.
     int older_series = 0;
-    /// A master that more hosts can follow and whose server is starting; else empty. The cluster
+    /// A master that is to be preferred, and may not have its score yet; else empty. The cluster
     /// promotes the first master that has a score, so this host has none meanwhile.
     std::string awaited;
     std::int64_t awaited_until_ms = 0;
-    std::int64_t asked_at_ms = 0; ///< 0: not since the server was started
+    std::int64_t asked_at_ms = 0;    ///< 0: not since the server was started
+    bool awaits_last_writer = false; ///< else `awaited` has an older version
 
     bool operator==(const VersionStanding&) const = default;
 };
@@ -33,11 +34,14 @@ using HostVersions = std::map<std::string, std::string, std::less<>>;
 struct ToldVersions {
     HostVersions running;
     HostVersions starting; ///< masters only
+    /// Another master that had the last term and has not withdrawn its score; else empty.
+    std::string last_writer = {};
 };
 
 /// A wait for a master begins only at the first look at a server, so that no host loses its score
 /// in the middle of a failover. The wait ends when there is a writer, a moment after that master
-/// has reported, and after two minutes at the latest.
+/// has reported, and after two minutes at the latest. The last writer is waited for while its
+/// server runs or starts, for half a minute at most.
 VersionStanding judge_versions(
     VersionStanding before,
     std::string_view own_version,

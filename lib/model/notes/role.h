@@ -49,6 +49,12 @@ struct Role {
     /// The writer has switched semi-sync off, because its term says that it is alone.
     bool commits_alone = false;
 
+    /// For the history of the next move, if this host becomes the writer. When the link to a lost
+    /// writer broke, in milliseconds since the epoch; 0: no writer is known to be lost.
+    std::int64_t writer_lost_at_ms = 0;
+    /// "HOST TEXT" of a writer's closing: the cluster forgets it when that host leaves.
+    std::string heard_closing;
+
     /// The server of `self`, which is this host, may be open by the cluster's will.
     [[nodiscard]] bool has_lease(const std::string& self) const
     {
@@ -100,6 +106,8 @@ struct Role {
     void hears_of(const std::string& host)
     {
         writer = host;
+        writer_lost_at_ms = 0;
+        heard_closing.clear();
         followed.clear();
         followed_address.clear();
     }

@@ -56,6 +56,7 @@ struct Answers {
     /// Nothing when the cluster was not asked.
     std::optional<model::VersionStanding> versions;
     bool other_masters_there = false;
+    bool is_writer_absent = false;
 };
 
 /// Without facts the agent is kept out of the server.
@@ -73,6 +74,7 @@ Answers gather(
     answers.neighbours = ask_neighbours(call, state);
     if (facts != nullptr) {
         answers.reach = ask_reach(call, settings, state, *facts);
+        answers.is_writer_absent = is_writer_absent(call, settings, state, *facts);
         const auto versions = ask_versions(call, settings, state, *facts, answers.reach);
         answers.versions = versions == state.versions ? std::nullopt : std::optional(versions);
     }
@@ -91,6 +93,7 @@ observe_host(const ocf::Call& call, const Settings& settings, const AgentState& 
     seen.rank = model::place_among_masters(
         settings.rank(node), static_cast<int>(settings.masters.size()), state.versions);
     seen.awaited_master = state.versions.awaited;
+    seen.awaits_last_writer = state.versions.awaits_last_writer;
     seen.was_writer = state.role.writer == node;
     seen.has_handed_over = seen.was_writer && state.role.has_handed_over;
     seen.writer_known = !state.role.writer.empty() && state.role.writer != node;
@@ -149,6 +152,19 @@ void want_troubles(
     }
 }
 
+/// For the history: the cluster notifies of a lost writer only after the fencing.
+void time_loss_of_writer(const model::HostObservation& seen, AgentState& state)
+{
+    auto& lost_at_ms = state.role.writer_lost_at_ms;
+    const auto& failing = state.host.checks.failing_since;
+    if (const auto since = failing.find("rep_threads");
+        seen.is_writer_absent && lost_at_ms == 0 && since != failing.end()) {
+        lost_at_ms = wall_clock_ms() - (seen.uptime_ms - since->second);
+    } else if (seen.writer_known && seen.facts->link && seen.facts->link->running()) {
+        lost_at_ms = 0;
+    }
+}
+
 /// Nothing when the sessions are not worth a look, or cannot be listed.
 std::optional<model::StalledWrites> look_for_stalled_writes(
     const std::string& resource, db::Server& server, const model::ServerFacts& facts)
@@ -180,6 +196,8 @@ void judge_look(
         if (look.facts != nullptr) {
             want_version(call, look.facts->version, state);
             seen.facts = *look.facts;
+            seen.is_writer_absent = answers.is_writer_absent;
+            time_loss_of_writer(seen, state);
             state.reach = answers.reach;
             seen.progress = follow_progress(call.environment.resource, *look.facts, state);
             state.commits = model::watch_commits(

@@ -100,6 +100,34 @@ CachedNeighbours ask_neighbours(const ocf::Call& call, const AgentState& state)
     return {look_elsewhere(call), now};
 }
 
+bool is_writer_absent(
+    const ocf::Call& call,
+    const Settings& settings,
+    const AgentState& state,
+    const model::ServerFacts& facts)
+{
+    const auto& writer = state.role.writer;
+    if (writer.empty() || model::is_outside(writer) || !model::waits_for_source(facts)) {
+        return false;
+    }
+    // Most failovers are over before that, and need the processors.
+    const auto& failing = state.host.checks.failing_since;
+    const auto since = failing.find("rep_threads");
+    const auto failed_for_ms = since == failing.end() ? 0 : uptime_ms() - since->second;
+    if (2 * failed_for_ms < settings.rules.trap_period * 1000) {
+        return false;
+    }
+    const cluster::PacemakerTools tools;
+    const auto deadline = call.deadline.within(tool_budget);
+    const auto nodes = tools.read_nodes(deadline);
+    if (nodes && std::ranges::count(*nodes, cluster::ListedNode{writer, true}) == 0) {
+        return tools.has_quorum(deadline).value_or(false); // else this host is the one that is lost
+    }
+    const auto reported = tools.read_node_attribute(
+        model::ReportAttributes(call.environment.resource).state, writer, deadline);
+    return reported && model::parse_host_state(*reported) == model::HostState::hard_offline;
+}
+
 bool other_masters_there(const ocf::Call& call, const Settings& settings, const AgentState& state)
 {
     if (!state.host.waiting_since_ms) {

@@ -14,6 +14,7 @@
 #include "ocf-agent/mysql/host/report.h"
 #include "ocf-agent/mysql/memory/cluster_memory.h"
 #include "ocf-agent/mysql/server/budgets.h"
+#include "ocf-agent/mysql/server/insist.h"
 #include "ocf-agent/mysql/server/server_process.h"
 
 #include <filesystem>
@@ -180,18 +181,29 @@ void look_for_dropped_relay_log(
         return;
     }
     const auto notes = read_host_notes(resource);
-    if (notes && notes->unproven && !notes->unproven->had) {
+    // The last writer has acknowledged nothing: its relay log is that of the ring.
+    if (notes && (notes->term.is_last || (notes->unproven && !notes->unproven->had))) {
         return;
     }
-    const auto term = TermStore(settings).read_last(call.deadline.within(tool_budget));
+    const auto term = insist(call.deadline, [&] {
+        return TermStore(settings).read_last(call.deadline.within(tool_budget));
+    });
     if (term && !(*term && model::has_dropped_relay_log(facts, **term))) {
         return;
     }
+    const auto& node = call.environment.node;
     log::warning(
-        cat("somebody has started replication on ",
-            call.environment.node,
-            " while its source does not answer: the server has dropped its relay log, and perhaps "
-            "acknowledged transactions"));
+        term ? cat("somebody has started replication on ",
+                   node,
+                   " while its source does not answer: the server has dropped its relay log, and "
+                   "perhaps "
+                   "acknowledged transactions")
+             : cat("could not read who was the last writer (",
+                   term.error().message,
+                   "), and the relay log of ",
+                   node,
+                   " is empty: the host does not count for the proof until it has caught up with a "
+                   "writer"));
     log::failure(
         note_and_tell(call, settings, [](model::HostNotes& now) { now.unproven.emplace(); }));
 }

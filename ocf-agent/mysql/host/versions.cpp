@@ -2,10 +2,12 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "ocf-agent/mysql/host/versions.h"
 
+#include "lib/base/cat.h"
 #include "lib/base/clock.h"
 #include "lib/base/log.h"
 #include "lib/cluster/pacemaker_tools.h"
 #include "lib/model/host/attribute_names.h"
+#include "lib/node/term_store.h"
 #include "ocf-agent/mysql/server/budgets.h"
 #include "ocf-agent/mysql/server/server_process.h"
 
@@ -35,6 +37,19 @@ Result<model::HostVersions> read_versions(const ocf::Call& call, std::string_vie
         log::warning(found.error().message);
     }
     return found;
+}
+
+/// ToldVersions::last_writer. What cannot be read makes nobody wait.
+std::string promotable_last_writer(const ocf::Call& call, const Settings& settings)
+{
+    const auto deadline = call.deadline.within(2 * tool_budget);
+    const auto term = TermStore(settings).read_last(deadline).value_or(std::nullopt);
+    if (!term || term->writer == call.environment.node || !settings.is_master(term->writer)) {
+        return {};
+    }
+    const auto score = cluster::PacemakerTools().read_node_attribute(
+        cat("master-", call.environment.resource), term->writer, deadline);
+    return score && !score->starts_with('-') ? term->writer : "";
 }
 
 } // namespace
@@ -92,6 +107,7 @@ model::VersionStanding ask_versions(
     // In this order: a host tells its version before it says that it is starting no more.
     if (may_wait && !writer_known) {
         others.starting = read_versions(call, "starting").value_or({});
+        others.last_writer = promotable_last_writer(call, settings);
     }
     auto running = read_versions(call, "version");
     others.running = running.value_or({});

@@ -41,7 +41,8 @@ announce_return(const ocf::Call& call, const Settings& settings)
 {
     const auto& node = call.environment.node;
     const ClusterMemory memory(call.environment.resource);
-    const auto deadline = call.deadline.within(tool_budget);
+    // While hosts boot, Pacemaker's tools are slow, and a failure here restarts the server.
+    const auto deadline = call.deadline.within(std::max(tool_budget, call.environment.timeout / 4));
     // A closing that stayed would pass for the bound of a server that has been started since.
     auto done = memory.forget_closing(deadline);
     done = done ? memory.forget_departure(node, deadline) : std::move(done);

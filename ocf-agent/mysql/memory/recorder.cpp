@@ -18,6 +18,7 @@
 
 #include <algorithm>
 #include <chrono>
+#include <utility>
 
 namespace mmm::mysql {
 
@@ -58,6 +59,23 @@ model::MoveEntry entry_of(const model::WriterRecord& record, const UntoldMove& m
     return entry;
 }
 
+std::optional<Closing> closing_of(
+    const std::string& former,
+    const UntoldMove& move,
+    const ClusterMemory& memory,
+    Deadline deadline)
+{
+    if (auto told = memory.read_closing(former, deadline).value_or(std::nullopt)) {
+        return told;
+    }
+    const auto prefix = cat(former, " ");
+    if (!move.heard_closing.starts_with(prefix)) {
+        return std::nullopt;
+    }
+    const auto heard = Closing::parse(std::string_view(move.heard_closing).substr(prefix.size()));
+    return heard ? std::optional(*heard) : std::nullopt;
+}
+
 model::MoveEntry whole_entry_of(
     const model::WriterRecord& record,
     const UntoldMove& move,
@@ -71,7 +89,7 @@ model::MoveEntry whole_entry_of(
         entry.kind = move.accepted_loss.empty() ? model::MoveKind::planned : entry.kind;
         return entry;
     }
-    const auto closing = memory.read_closing(record.former, deadline).value_or(std::nullopt);
+    const auto closing = closing_of(record.former, move, memory, deadline);
     if (closing) {
         entry.closed_at = closing->had.to_text();
         since = closing->at_ms;
@@ -207,7 +225,9 @@ void tell_of_move(
     const auto& resource = settings.resource;
     UntoldMove move{term.to_text(), term.possible_loss, term.accepted_loss, 0, wall_clock_ms()};
     update_agent_state(resource, [&](AgentState& state) {
-        move.noticed_at_ms = state.noticed_at_ms;
+        const auto lost_at_ms = std::exchange(state.role.writer_lost_at_ms, 0);
+        move.noticed_at_ms = lost_at_ms != 0 ? lost_at_ms : state.noticed_at_ms;
+        move.heard_closing = std::exchange(state.role.heard_closing, {});
         state.untold_move = move;
     });
     let_address_come(resource, term.writer);

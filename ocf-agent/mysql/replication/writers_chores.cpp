@@ -128,12 +128,14 @@ void keep_acknowledgement(
     const model::ServerFacts& facts)
 {
     if (are_commits_stuck(call, server, facts)) {
-        log::warning(cat(
-            facts.semi_sync.waiting,
-            " commits of clients wait for what a replica has received already: acknowledging it"));
-        if (auto done = acknowledge_for_replicas(call, settings, server); !done) {
-            log::warning(done.error().message);
-        }
+        const auto done = acknowledge_for_replicas(call, settings, server);
+        log::warning(
+            done ? cat(facts.semi_sync.waiting,
+                       " commits of clients waited for what a replica has received already: "
+                       "acknowledged them")
+                 : cat(facts.semi_sync.waiting,
+                       " commits of clients wait for a replica, and go on waiting: ",
+                       done.error().message));
     }
     if (model::nobody_acknowledges(facts.semi_sync) && !settings.continues_alone) {
         log::warning(

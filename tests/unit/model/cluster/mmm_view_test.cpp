@@ -35,6 +35,9 @@ TEST(ARoleView, KnowsTheWriterByItsColocationWithThePromotedDatabase)
 TEST(ARoleView, GivesNoWritersAddressToAHostWhosePromotionWaits)
 {
     ACluster cluster;
+    cluster.database("M1").role = InstanceRole::unpromoted;
+    EXPECT_EQ(seen(cluster).find_role("writer")->holder(), "");
+
     cluster.database("M1").role = InstanceRole::promoting;
     EXPECT_EQ(seen(cluster).find_role("writer")->holder(), "");
 

@@ -465,5 +465,33 @@ TEST(WaitingForMasters, IsNothingForASlave)
     EXPECT_EQ(host.state_at(1), HostState::online);
 }
 
+TEST(AReplicaOfAnAbsentWriter, StaysOnlineAndHasTheWholeTrapPeriodAfterwards)
+{
+    WatchedHost host;
+    host.be_online();
+    host.lose_source();
+    EXPECT_EQ(host.state_at(0), HostState::online);
+
+    host.seen().is_writer_absent = true;
+    EXPECT_EQ(host.state_at(40), HostState::online);
+
+    host.seen().is_writer_absent = false;
+    EXPECT_EQ(host.state_at(41), HostState::online);
+    EXPECT_EQ(host.memory().flaps.drops, 0);
+    EXPECT_EQ(host.state_at(51), HostState::replication_fail);
+}
+
+TEST(AReplicaOfAnAbsentWriter, StillFailsForItsOwnApplier)
+{
+    WatchedHost host;
+    host.be_online();
+    host.lose_source();
+    host.link().applier_running = false;
+    host.seen().is_writer_absent = true;
+
+    EXPECT_EQ(host.state_at(0), HostState::online);
+    EXPECT_EQ(host.state_at(10), HostState::replication_fail);
+}
+
 } // namespace
 } // namespace mmm::model

@@ -107,5 +107,41 @@ TEST_F(WhileAnOlderMasterStarts, TheNewerOneHasNoScoreAndSaysWhy)
         "is not promoted while M2 starts, whose older version more hosts can follow");
 }
 
+class WhileTheLastWriterStarts : public WhileAnOlderMasterStarts {
+protected:
+    WhileTheLastWriterStarts() { others_ = {{}, {{"M2", "8.0.33"}}, "M2"}; }
+};
+
+TEST_F(WhileTheLastWriterStarts, TheOtherMasterWaitsHalfAMinuteAtMost)
+{
+    EXPECT_EQ(awaited_at(0), "M2");
+    others_ = {{{"M2", "8.0.33"}}, {{"M2", "no"}}, "M2"};
+    EXPECT_EQ(awaited_at(29000), "M2");
+    EXPECT_EQ(awaited_at(30000), "");
+}
+
+TEST_F(WhileTheLastWriterStarts, AWithdrawnScoreEndsTheWaitForGood)
+{
+    EXPECT_EQ(awaited_at(0), "M2");
+    others_.last_writer.clear();
+    EXPECT_EQ(awaited_at(1000), "");
+    others_.last_writer = "M2";
+    EXPECT_EQ(awaited_at(2000), "");
+}
+
+TEST_F(WhileTheLastWriterStarts, NobodyWaitsForAFailedStart)
+{
+    others_.starting = {{"M2", "no"}};
+
+    EXPECT_EQ(awaited_at(0), "");
+}
+
+TEST_F(WhileTheLastWriterStarts, NobodyWaitsForAVersionThatItCannotFollow)
+{
+    others_.starting = {{"M2", "8.4.2"}};
+
+    EXPECT_EQ(awaited_at(0), "");
+}
+
 } // namespace
 } // namespace mmm::model
