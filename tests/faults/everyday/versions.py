@@ -3,6 +3,7 @@
 """New versions of the database."""
 import contextlib
 import glob
+import json
 import shutil
 import subprocess
 import tempfile
@@ -34,6 +35,33 @@ def mysql_upgrades_its_tables(scene):
             with standby(scene, node):
                 scene.shell(node, "cp /etc/mysql/my.cnf /etc/mysql/my.cnf.usual; printf '[mysqld]\\nupgrade=FORCE\\n' >>/etc/mysql/my.cnf")
             scene.shell(node, "mv /etc/mysql/my.cnf.usual /etc/mysql/my.cnf")
+
+
+# What the postinst of Ubuntu's mysql-server-8.0 has a server of its own execute, while root needs no password.
+UBUNTUS_SCRIPT = """cat >/var/lib/mysql-files/init <<'end'
+USE mysql;
+ALTER USER 'root'@'localhost' IDENTIFIED WITH 'caching_sha2_password' BY '{password}';
+CREATE USER IF NOT EXISTS 'debian-sys-maint'@'localhost' IDENTIFIED BY 'x,y';
+GRANT ALL ON *.* TO 'debian-sys-maint'@'localhost' WITH GRANT OPTION;
+SHUTDOWN;
+end
+mysqld --user=mysql --init-file=/var/lib/mysql-files/init --skip-networking --socket=/run/mysqld/upgrade.sock --pid-file=/run/mysqld/upgrade.pid
+"""
+
+
+@scenario(servers=(MYSQL,), longest=10, moves=2, spoils=True)
+def ubuntus_package_sets_up_its_accounts(scene):
+    """Ubuntu's package starts a server at each upgrade, and logs statements about root and debian-sys-maint in it. Both masters go
+    through that, are not quarantined, and become the writer afterwards."""
+    password = json.loads(scene.lab_file("passwords.json"))["root"]
+    for node, helper in ((scene.other, scene.writer_), (scene.writer_, scene.other)):
+        with standby(scene, node):
+            scene.shell(node, UBUNTUS_SCRIPT.format(password=password), within=180)
+        scene.logs(node, "changed nothing that it replicates: ALTER USER")
+        scene.wait(f"state={node}:ONLINE")
+        follows_on(scene, node)
+        scene.move_to(node)
+        scene.wait(f"replicates={helper}:{node}")
 
 
 LATER_SERIES = {"mariadb-10.5": ("mariadb-10.11",), "mariadb-10.11": ("mariadb-11.8",), "mysql-5.7": ("mysql-8.0", "mysql-8.4"),

@@ -27,8 +27,8 @@ class LateModule:
         return getattr(importlib.import_module(f".{self._name}", __package__), attribute)
 
 
-(conditions, database, disk, faults, mmm_files, mysqld, network, power, rebuild, servers, setup, status, systems, verify,
- workload) = map(LateModule, ("conditions", "database", "disk", "faults", "mmm_files", "mysqld", "network", "power", "rebuild",
+(conditions, configure, database, disk, faults, mmm_files, mysqld, network, power, rebuild, servers, setup, status, systems, verify,
+ workload) = map(LateModule, ("conditions", "configure", "database", "disk", "faults", "mmm_files", "mysqld", "network", "power", "rebuild",
                               "servers", "setup", "status", "systems", "verify", "workload"))
 
 
@@ -125,6 +125,8 @@ def parser():
     net.add_argument("value", nargs="?")
     link = commands.add_parser("link", help="the cable to the lab beside this one")
     link.add_argument("action", choices=["cut", "heal"])
+    fencing = commands.add_parser("fencing", help="how long the fencing device takes")
+    fencing.add_argument("seconds", type=int)
     wait = commands.add_parser("wait", help="wait for a condition")
     wait.add_argument("condition")
     wait.add_argument("--within", type=_seconds, default=60)
@@ -216,6 +218,10 @@ def _link(lab, options):
     network.set_link(lab, options.action == "heal")
 
 
+def _fencing(lab, options):
+    configure.slow_down_fencing(lab, options.seconds)
+
+
 def _wait(lab, options):
     conditions.wait(lab, options.condition, options.within)
 
@@ -245,7 +251,8 @@ def _down(lab, _options):
 
 COMMANDS = {"up": _up, "exec": _exec, "client": _exec, "sql": _sql, "status": _status,
             "mysqld": _mysqld, "rebuild": _rebuild, "power": _power, "system": _system, "upgrade": _upgrade,
-            "disk": _disk, "net": _net, "link": _link, "wait": _wait, "write": _write, "verify": _verify, "logs": _logs, "down": _down}
+            "disk": _disk, "net": _net, "link": _link, "fencing": _fencing,
+            "wait": _wait, "write": _write, "verify": _verify, "logs": _logs, "down": _down}
 
 
 def parse(argv):

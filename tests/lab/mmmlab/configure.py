@@ -1,7 +1,7 @@
 # SPDX-FileCopyrightText: mmm-ha contributors
 # SPDX-License-Identifier: GPL-2.0-or-later
 """The cluster's resources, made by `mmm_config apply`; the lab adds its fencing device and what it was asked for."""
-from .base import wait_until
+from .base import LabError, wait_until
 from .node import Node
 
 POWER_SOCKET = "/run/lab-power/socket"
@@ -44,3 +44,11 @@ def set_online(lab, deadline):
             told = node.run(["mmm_control", "set_online", host], timeout=60).stdout.strip()
             return None if told.startswith("OK:") else told
         wait_until(probe, deadline, f"setting {name} online", 0.5)
+
+
+def slow_down_fencing(lab, seconds):
+    node = next((node for name in lab.topology.names if (node := Node(lab, name)).init_pid() is not None), None)
+    if node is None or seconds < 0:
+        raise LabError("no node runs" if node is None else "the time cannot be negative")
+    node.run(["crm_resource", "--resource", "power", "--set-parameter", "takes", "--parameter-value", str(seconds)])
+    node.run(["crm_resource", "--wait"], timeout=APPLY_SECONDS)

@@ -2,12 +2,13 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 """Asking a node's server as root, through its unix socket."""
 import contextlib
+import os
 
 import pymysql
 
 from . import passwords
 from .base import PATIENCE, LabError
-from .dialect import SOCKET
+from .dialect import RPM_SOCKET, SOCKET
 
 SQL_ERRORS = (pymysql.err.Error, OSError)
 
@@ -28,7 +29,8 @@ def socket_cursor(path, timeout=2 * PATIENCE, **options):
 
 def node_cursor(node, timeout=2 * PATIENCE, **options):
     """A cursor as root of a node's server; the path goes through the node's own mounts."""
-    return socket_cursor(node.root(SOCKET), timeout, password=passwords.of(node.lab)["root"], **options)
+    socket = RPM_SOCKET if os.path.exists(node.root(RPM_SOCKET)) else SOCKET
+    return socket_cursor(node.root(socket), timeout, password=passwords.of(node.lab)["root"], **options)
 
 
 def sql_message(error):

@@ -4,6 +4,7 @@
 import os
 
 SOCKET = "/run/mysqld/mysqld.sock"
+RPM_SOCKET = "/var/lib/mysql/mysql.sock"  # on a node that a test has laid out as RPMs do
 DATADIR = "/var/lib/mysql"
 DEFAULT_SERVERS = "/var/cache/mmm-lab"
 

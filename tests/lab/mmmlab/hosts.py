@@ -72,6 +72,7 @@ def _describe(lab):
 def make_ready(node, expects_faults):
     """Starts the server by its unit, and leaves it running. The command prints its steps when all are done; what the
     preflight then finds is no error where the lab was asked for it."""
+    node.run(["systemctl", "unmask", mysqld.kind_of(node).unit])
     node.run(["systemctl", "start", mysqld.kind_of(node).unit], timeout=HOST_SECONDS)
     done = node.run([_mmm_config(node), "host", "--yes"], timeout=HOST_SECONDS, check=False)
     if done.returncode and not (expects_faults and done.stdout):
@@ -87,6 +88,11 @@ def _make_arbiter_ready(node):
 
 def stop_server(node):
     node.run(["systemctl", "stop", mysqld.kind_of(node).unit], timeout=HOST_SECONDS)
+
+
+def _hand_over_server(node):
+    stop_server(node)
+    node.run(["systemctl", "unmask", mysqld.kind_of(node).unit])
 
 
 def _on_all(lab, task):
@@ -106,4 +112,5 @@ def set_up(lab):
 
 
 def stop_servers(lab):
-    _on_all(lab, stop_server)
+    """For a lab without resources, whose user starts the servers by their units."""
+    _on_all(lab, _hand_over_server)

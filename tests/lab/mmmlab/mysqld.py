@@ -118,6 +118,7 @@ def _start_ourselves(node):
     """Nothing manages the server (lab up --no-configure): the lab starts it."""
     if pids(node, kind_of(node)):
         return
+    node.run(["systemctl", "unmask", kind_of(node).unit])
     node.run(["systemctl", "start", kind_of(node).unit], timeout=START_SECONDS)
 
 

@@ -33,17 +33,20 @@ def _catch_up(lab, world, names, within):
     return behind
 
 
-def _rows(node):
+def rows_of(cursor):
     """All rows of app.writes in order; none when the table never came here."""
+    try:
+        cursor.execute("SELECT id, run, seq, server, CAST(at AS CHAR) AS at FROM app.writes ORDER BY id")
+    except pymysql.err.MySQLError as error:
+        if error.args[0] != ER_NO_SUCH_TABLE:
+            raise
+        return []
+    return cursor.fetchall()
+
+
+def _rows(node):
     with database.node_cursor(node, QUERY_SECONDS) as cursor:
-        try:
-            cursor.execute("SELECT id, run, seq, server, CAST(at AS CHAR) AS at "
-                           "FROM app.writes ORDER BY id")
-        except pymysql.err.MySQLError as error:
-            if error.args[0] != ER_NO_SUCH_TABLE:
-                raise
-            return []
-        return cursor.fetchall()
+        return rows_of(cursor)
 
 
 def _checksum(rows):

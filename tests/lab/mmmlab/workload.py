@@ -16,8 +16,6 @@ from .node import Node
 from .topology import CLIENT
 
 CLONE_NEWNET = 0x40000000
-RETRY_SECONDS = 0.005  # between two connection attempts of one worker: at once, but no busy loop
-CONNECT_SECONDS = 0.2
 # Errors after which the row may none the less be stored: interrupted, shutting down, killed, a disk that failed
 # when the row was in the binary log already, ..
 UNCERTAIN = {1026, 1053, 1158, 1159, 1160, 1161, 1180, 1317, 1598, 1927}
@@ -84,6 +82,9 @@ class Pace:
 class Worker(threading.Thread):
     """One client connection that is made anew after each error."""
 
+    retry_seconds = 0.005  # between two connection attempts: at once, but no busy loop
+    connect_seconds = 0.2
+
     def __init__(self, account, run, pace, log, stop, timeout):
         super().__init__(daemon=True)
         self._account = account
@@ -98,7 +99,7 @@ class Worker(threading.Thread):
     def run(self):
         while not self._stop_event.is_set():
             if self._connection is None and not self._connect():
-                self._stop_event.wait(RETRY_SECONDS)
+                self._stop_event.wait(self.retry_seconds)
                 continue
             self._pace.wait_for_slot(self._stop_event)
             if not self._stop_event.is_set():
@@ -108,7 +109,7 @@ class Worker(threading.Thread):
     def _connect(self):
         try:
             self._connection = pymysql.connect(
-                connect_timeout=min(CONNECT_SECONDS, self._timeout), read_timeout=self._timeout,
+                connect_timeout=min(self.connect_seconds, self._timeout), read_timeout=self._timeout,
                 write_timeout=self._timeout, autocommit=True, **self._account)
             with self._connection.cursor() as cursor:
                 cursor.execute("SELECT @@server_id")
