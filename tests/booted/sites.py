@@ -1,0 +1,115 @@
+# SPDX-FileCopyrightText: mmm-ha contributors
+# SPDX-License-Identifier: GPL-2.0-or-later
+"""The machines of one cluster: booted, set up by the documents' commands, and asked how they are."""
+import concurrent.futures
+import contextlib
+import os
+import re
+import shutil
+import signal
+
+from mmmlab.base import LabError, run, wait_until
+
+from booted import clients, image, network, readme
+from booted.machine import RUN, Machine
+
+QUORUM_PACKAGES = {"M1": "corosync-qdevice", "M2": "corosync-qdevice", "arbiter": "corosync-qnetd"}
+
+
+def on_each(machines, task):
+    with concurrent.futures.ThreadPoolExecutor() as pool:
+        return list(pool.map(task, machines))
+
+
+def remove():
+    """Ends all that runs in the machines' network, except this program, and removes the disks."""
+    if network.exists():
+        for pid in map(int, run(["ip", "netns", "pids", network.NAMESPACE]).stdout.split()):
+            if pid != os.getpid():
+                with contextlib.suppress(ProcessLookupError):
+                    os.kill(pid, signal.SIGKILL)
+        run(["ip", "netns", "delete", network.NAMESPACE])
+    shutil.rmtree(RUN, ignore_errors=True)
+
+
+class Site:
+    """`three`: README's cluster. Otherwise two servers and a quorum device."""
+
+    def __init__(self, three):
+        self.three = three
+        self.hosts = [Machine(name) for name in ("M1", "M2", "slave1")[:3 if three else 2]]
+        self.machines = self.hosts if three else [*self.hosts, Machine("arbiter")]
+
+    def __getitem__(self, name):
+        return next(machine for machine in self.machines if machine.name == name)
+
+    def make_disks(self, installed):
+        os.makedirs(RUN)
+        for name in ("kernel", "initrd"):
+            shutil.copy(os.path.join(image.base(), name), RUN)
+        on_each(self.machines, lambda machine: image.make_host(installed, machine.disk, "" if self.three else QUORUM_PACKAGES[machine.name]))
+
+    def boot(self, machines=None):
+        for machine in machines or self.machines:
+            machine.power_on()
+        on_each(machines or self.machines, Machine.wait_until_booted)
+
+    def type(self, machine, command, within=900):
+        """As an operator who says yes to each question. The transcript is printed."""
+        said = machine.type(command, within, answer="y\n").replace("\r", "").removeprefix("y\n")
+        print(f"    {machine.name}# {command}", *(f"    {line}" for line in said.splitlines()), sep="\n", flush=True)
+        return said
+
+    def add_fencing_devices(self):
+        """Without cipher=3 each call waits 10 s for the simulator."""
+        on_each(self.hosts, lambda host: self.type(
+            host, f"pcs stonith create power-{host.name} fence_ipmilan ip={network.OWN_ADDRESS} ipport={host.controller_port} lanplus=1 "
+                  f"cipher=3 username=admin password=secret pcmk_host_list={host.name} "
+                  "op start timeout=120s monitor interval=1h timeout=120s"))
+
+    def make_cluster(self):
+        """By README. For two servers it says to name the quorum device in the place of the slaves."""
+        others = self.machines[1:]
+        for step in readme.block_behind("**Make a cluster**"):
+            if step.command.startswith("pcs stonith create"):
+                self.add_fencing_devices()
+            elif step.comment.startswith("and to "):
+                for machine in others:
+                    self.type(self[step.host], step.command.replace("M2:", f"{machine.name}:"))
+            elif step.comment.startswith("and on "):
+                on_each(self.machines, lambda machine, step=step: self.type(machine, step.command))
+            else:
+                pair = re.sub(r"--slaves \S+", f"--quorum-device arbiter={network.ADDRESSES['arbiter']}", step.command)
+                self.type(self[step.host], step.command if self.three else pair)
+        self[self.wait_until_online()].type(f'mariadb -e "{clients.ACCOUNT}"')
+
+    def writer(self):
+        """The machine behind the writer's address, or None."""
+        name = clients.ask(network.WRITER_ADDRESS, "IF(@@read_only, NULL, @@hostname)")
+        return self[name] if name else None
+
+    def other_master(self, master):
+        return self["M2" if master.name == "M1" else "M1"]
+
+    def wait_for_writer(self, wanted, within=600):
+        wait_until(lambda: None if self.writer() is wanted else "another host or none", within, f"{wanted.name} as the writer", 1)
+
+    def wait_for_servers(self, hosts):
+        """Cheaper for the machines than a login by ssh."""
+        for host in hosts:
+            wait_until(lambda host=host: None if clients.ask(host.address, "1") else "no answer", 900, f"the server of {host.name}", 2)
+
+    def wait_until_online(self):
+        """Until `show` has every host ONLINE, a writer, and no warning. Gives the writer's name."""
+        shown = ""
+
+        def probe():
+            nonlocal shown
+            shown = self.hosts[0].attempt("mmm_control show").stdout
+            is_well = shown.count("/ONLINE.") == len(self.hosts) and "writer(" in shown and "#" not in shown
+            return None if is_well else f"\n{shown}"
+        try:
+            wait_until(probe, 420, "all hosts ONLINE", 3)
+        except LabError as error:
+            raise LabError(f"{error}{self.hosts[0].attempt('mmm_control why').stdout}") from None
+        return re.search(r"(\w+)\(.*writer\(", shown)[1]
