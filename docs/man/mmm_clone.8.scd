@@ -28,7 +28,7 @@ with the new. Where there is no room for both, *mmm_clone* asks whether the old 
 
 Pacemaker runs the transfer, by a resource on each of the two hosts, and removes them at the end. The data goes over one
 connection, from the one host to the other, by TLS 1.3; each takes only the certificate that the other one has made for
-this transfer. Nothing has to be prepared for it, but a packet filter between the hosts must let it through (*--port*).
+this transfer. Nothing has to be prepared for it, but a packet filter between the hosts must let TCP port 9989 through (*--port*).
 MySQL's CLONE goes from server to server instead, over the port of the database, encrypted. It wants the plugin *clone* on the
 host that gives its data, and the privilege BACKUP_ADMIN of the agent's account there; *mmm_clone* says so when one is missing.
 
@@ -48,7 +48,7 @@ host that gives its data, and the privilege BACKUP_ADMIN of the agent's account 
 	Copy at most so much a second: _50M_, _800K_.
 
 *--port* _PORT_
-	The TCP port of _HOST_ to which the other host connects. When not given: a free one that the system chooses.
+	The TCP port of _HOST_ to which the other host connects. When not given: 9989, or a free one while that is in use.
 
 *--database* _NAME_
 	The resource of the database, in a cluster with several.
