@@ -47,7 +47,7 @@ void end_connections_left_behind(unsigned port)
 {
     end_some(port, net::left_behind, [](const net::TcpConnection& connection) {
         log::warning(
-            cat("the server greets nobody: ended the connection from ",
+            cat("ended the connection from ",
                 to_text(connection.remote),
                 ", which that host has left behind"));
     });

@@ -9,8 +9,8 @@
 
 namespace mmm::mysql {
 
-/// Frees a server that greets nobody because of a replica that came back: ends the connections to
-/// its port that other hosts have left behind, and says which ones in the log.
+/// Frees a replica that came back, and a server that greets nobody because of that replica: ends
+/// the connections to its port that other hosts have left behind, and says which ones in the log.
 ///
 /// A replica that was cut off and logs in anew makes MariaDB end the sender of its former
 /// connection. Since 10.11 that waits, with the lock that every new connection needs, until the

@@ -357,6 +357,10 @@ private:
             }
             progress.reason = cat("it did not stay there: ", now.reason);
         }
+        if (progress.state == State::reached && !seen) {
+            progress.reason =
+                "the role got there, but the cluster did not answer whether it has stayed";
+        }
         if (plan_.kind == MovePlan::Kind::writer) {
             static_cast<void>(cluster_.delete_attribute(
                 request_attribute(), plan_.host, Deadline::after(limits_.read)));

@@ -8,6 +8,7 @@
 #include "lib/model/host/attribute_names.h"
 #include "lib/model/server/privileges.h"
 #include "lib/node/observe.h"
+#include "lib/node/server_connections.h"
 #include "lib/node/term_store.h"
 #include "ocf-agent/mysql/actions.h"
 #include "ocf-agent/mysql/host/power_notes.h"
@@ -128,6 +129,15 @@ void hear_of_losses(const ocf::Call& call)
     }
 }
 
+/// A host that has booted waits for its replication until the connection of its former life has
+/// gone.
+void free_returned_replicas(const ocf::Call& call)
+{
+    if (read_agent_state(call.environment.resource).role.writer == call.environment.node) {
+        end_connections_left_behind(settings_of(call.parameters).port);
+    }
+}
+
 /// Scores are dampened. When the other master is back within that time, the cluster still has the
 /// scores from before the move, and would give the role back.
 void keep_new_role(const ocf::Call& call)
@@ -172,6 +182,7 @@ ocf::Outcome notify(const ocf::Call& call)
         follow_new_writer(call);
     } else if (operation == "start") {
         keep_new_role(call);
+        free_returned_replicas(call);
         hear_of_losses(call);
     }
     return ocf::Outcome::success();

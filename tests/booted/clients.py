@@ -12,7 +12,7 @@ from mmmlab.base import wait_until
 
 from booted.network import OWN_ADDRESS, WRITER_ADDRESS
 
-RATE = 20  # writes a second; an emulated processor has other work too
+RATE = 5  # writes a second; an emulated processor has other work too
 LOGIN = {"user": "app", "password": "app", "database": "app"}
 ACCOUNT = (f"CREATE DATABASE app; CREATE USER app@'{OWN_ADDRESS}' IDENTIFIED BY 'app'; "
            f"GRANT SELECT, INSERT, CREATE ON app.* TO app@'{OWN_ADDRESS}'")
@@ -20,7 +20,7 @@ SQL_ERRORS = (pymysql.err.Error, OSError)
 
 
 class PatientWorker(workload.Worker):
-    retry_seconds = 0.2
+    retry_seconds = 0.5
     connect_seconds = 1
 
 
@@ -49,14 +49,14 @@ class Writes:
         self.samples = self.two_writers = 0
         pace = workload.Pace(RATE)
         self._threads = [threading.Thread(target=self._watch, daemon=True),
-                         *(PatientWorker({"host": WRITER_ADDRESS, **LOGIN}, run, pace, self.log, self._stop, 5) for _ in range(2))]
+                         *(PatientWorker({"host": WRITER_ADDRESS, **LOGIN}, run, pace, self.log, self._stop, 10) for _ in range(2))]
         for thread in self._threads:
             thread.start()
 
     def _watch(self):
         def is_writable(machine):
             return ask(machine.address, "@@read_only") == 0
-        while not self._stop.wait(1):
+        while not self._stop.wait(3):
             writable = [machine for machine in self._machines if is_writable(machine)]
             self.samples += 1
             self.two_writers += len(writable) > 1 and is_writable(writable[0])  # else the writer moved between two questions

@@ -23,8 +23,9 @@ FILE_CONTEXTS = "/etc/selinux/default/contexts/files/file_contexts"
 
 # What differs from a host in a data centre. Each line saves minutes of emulation, or is needed because hardware is missing.
 CONCESSIONS = r"""
-systemctl mask openipmi e2scrub_reap apt-daily.timer apt-daily-upgrade.timer   # no controller inside the machine, no mirror
-for name in corosync pacemaker sbd; do rm -f /etc/init.d/$name /etc/rc?.d/???$name; done   # each costs reloads of systemd
+systemctl mask openipmi e2scrub_reap apt-daily.timer apt-daily-upgrade.timer logd   # no controller inside the machine, no mirror
+for name in corosync corosync-qdevice pacemaker pcsd sbd; do rm -f /etc/init.d/$name /etc/rc?.d/???$name; done   # each costs reloads
+find /lib/systemd/system-generators /etc/apparmor.d -maxdepth 1 -type f ! -name '*fstab*' -delete   # slow at each reload or boot
 sed -i /pam_systemd/d /etc/pam.d/common-session
 sed -i 's/^default_request_timeout = .*/default_request_timeout = 300/' /usr/lib/python3/dist-packages/pcs/settings.py   # for "cluster setup"
 """

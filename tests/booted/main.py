@@ -88,8 +88,6 @@ def in_network(work):
 
 def bring_up(site):
     def boot_and_set_up():
-        for host in site.hosts:
-            host.start_controller()
         site.boot()
         tell("typing README's commands")
         site.make_cluster()

@@ -1,6 +1,6 @@
 # SPDX-FileCopyrightText: mmm-ha contributors
 # SPDX-License-Identifier: GPL-2.0-or-later
-"""What is done to the machines, each under writes. The order is that of a run: later scenarios find the watchdog set up."""
+"""What is done to the machines, each under writes."""
 import os
 import re
 import tempfile
@@ -47,7 +47,7 @@ def expect_move(site, writes, former, kind):
 
     def probe():
         moves = [line for line in other.type("mmm_control history").splitlines() if re.match(r"\s*\d+ ", line)]
-        return None if moves and re.search(rf"\b{kind}\b.*\b{former.name}\b.*\b{other.name}\b", moves[-1]) else "\n".join(moves[-2:])
+        return None if moves and re.search(rf"{former.name} -> {other.name} +{kind} ", moves[-1]) else "\n".join(moves[-2:])
     wait_until(probe, 60, f"a move from {former.name} that is {kind}", 3)
     return other
 
@@ -188,34 +188,10 @@ def apparmor_confines_the_server(site, writes, writer):
 
 @scenario("blackout")
 def the_power_of_all_is_pulled(site, _writes, writer):
-    """Beforehand the running cluster gets a watchdog in the place of IPMI, as the manual says; the boot starts sbd."""
-    first = site["M1"]
-    site.type(first, readme.block_behind("**Make a cluster**")[0].command + " --watchdog /dev/watchdog")
-    for host in site.hosts[1:]:
-        site.type(first, f"scp -p /etc/mmm-ha/cluster.conf {host.name}:/etc/mmm-ha/")
-    on_each(site.hosts, lambda host: site.type(host, "mmm_config host"))
-    site.type(first, "mmm_config cluster")
-    on_each(site.hosts, lambda host: host.type("sync"))
     on_each(site.hosts, lambda host: host.pull_power())
     site.boot()
     site.wait_for_servers(site.hosts)
     expect(site.wait_until_online() == writer.name, "the last writer, which has everything, was not promoted")
-    site.type(first, "mmm_config apply")
-    first.type("cibadmin --delete-all --force --xpath \"//primitive[@class='stonith']\"")
-    # A master that is lost four times within the hour would rightly wait for an operator.
-    first.type("crm_resource --resource mysql --set-parameter flap_duration --parameter-value 300")
-
-
-@scenario("lost", "cut")
-def the_writers_cable_is_pulled_with_sbd(site, writes, writer):
-    boot = writer.boot_id()
-    network.plug(writer.name, False)
-    try:
-        expect_move(site, writes, writer, "failover")
-    finally:
-        network.plug(writer.name, True)
-    writer.wait_until_booted()
-    expect(writer.boot_id() != boot, "the watchdog has not reset the machine")
 
 
 @scenario("blackout", "lost", "accepted", "leaves", may_lose=True)
@@ -223,19 +199,21 @@ def the_power_of_all_is_pulled_and_the_writer_stays_away(site, writes, writer):
     """The replicas may have lost what they had acknowledged, so nobody is promoted until an operator accepts that."""
     other = site.other_master(writer)
     on_each(site.hosts, lambda host: host.pull_power())
+    writer.set_broken(True)
     site.boot([other, site["slave1"]])
     site.wait_for_servers([other, site["slave1"]])
     wait_until(lambda: None if "--accept-loss" in (why := other.attempt("mmm_control why").stdout) else why, 300, "a refusal", 5)
     expect(site.writer() is None, "a host was promoted without proof")
     site.type(other, f"mmm_control promote --accept-loss {other.name}")
     expect_move(site, writes, writer, "failover")
+    writer.set_broken(False)
     writer.power_on()
     site.wait_for_servers([writer])
-    verdict = rf"{writer.name}\(.*/ONLINE|mmm_clone (--discard )?{writer.name}"
+    verdict = rf"{writer.name}\(.*/ONLINE|mmm_clone {writer.name}"
     wait_until(lambda: None if re.search(verdict, told := other.attempt("mmm_control show; mmm_control why").stdout) else told,
                300, f"a verdict on {writer.name}", 5)
     if not re.search(rf"{writer.name}\(.*/ONLINE", other.type("mmm_control show")):
-        site.type(other, f"mmm_clone --discard {writer.name}")
+        site.type(other, f"mmm_clone {writer.name}")
 
 
 @scenario("killed", "leaves", "stops")
@@ -260,9 +238,16 @@ def a_pair_loses_its_replica(site, writes, writer):
     wait_until(lambda: None if "only copy" in (shown := writer.attempt("mmm_control show").stdout) else shown, 300, "the writer alone", 3)
     writes.wait_for_more()
     expect(site.writer() is writer, "the writer has moved")
+    other.power_on()
 
 
-@scenario("lost", "alone", three=False)
-def a_pair_loses_its_writer(site, writes, writer):
-    writer.pull_power()
-    expect_move(site, writes, writer, "failover")
+@scenario("lost", "cut", "alone", three=False)
+def the_writers_cable_is_pulled_with_sbd(site, writes, writer):
+    boot = writer.boot_id()
+    network.plug(writer.name, False)
+    try:
+        expect_move(site, writes, writer, "failover")
+    finally:
+        network.plug(writer.name, True)
+    writer.wait_until_booted()
+    expect(writer.boot_id() != boot, "the watchdog has not reset the machine")

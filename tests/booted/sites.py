@@ -14,6 +14,11 @@ from booted import clients, image, network, readme
 from booted.machine import RUN, Machine
 
 QUORUM_PACKAGES = {"M1": "corosync-qdevice", "M2": "corosync-qdevice", "arbiter": "corosync-qnetd"}
+# A master that is lost four times within an hour would rightly wait for an operator. And while an emulated machine boots, the servers
+# of the others stand still for longer than the default time-outs.
+PARAMETERS = {"flap_duration": 300, "check_timeout": 15, "disk_timeout": 60}
+# Only the set-up needs pcsd, whose start is half of an emulated boot.
+WITHOUT_PCSD = "systemctl disable --no-reload pcsd pcsd-ruby; systemctl stop pcsd pcsd-ruby; sync"
 
 
 def on_each(machines, task):
@@ -33,7 +38,7 @@ def remove():
 
 
 class Site:
-    """`three`: README's cluster. Otherwise two servers and a quorum device."""
+    """`three`: README's cluster, with IPMI. Otherwise two servers with watchdogs, and a quorum device."""
 
     def __init__(self, three):
         self.three = three
@@ -62,6 +67,8 @@ class Site:
 
     def add_fencing_devices(self):
         """Without cipher=3 each call waits 10 s for the simulator."""
+        for host in self.hosts:
+            host.start_controller()
         on_each(self.hosts, lambda host: self.type(
             host, f"pcs stonith create power-{host.name} fence_ipmilan ip={network.OWN_ADDRESS} ipport={host.controller_port} lanplus=1 "
                   f"cipher=3 username=admin password=secret pcmk_host_list={host.name} "
@@ -72,16 +79,20 @@ class Site:
         others = self.machines[1:]
         for step in readme.block_behind("**Make a cluster**"):
             if step.command.startswith("pcs stonith create"):
-                self.add_fencing_devices()
+                if self.three:
+                    self.add_fencing_devices()
             elif step.comment.startswith("and to "):
                 for machine in others:
                     self.type(self[step.host], step.command.replace("M2:", f"{machine.name}:"))
             elif step.comment.startswith("and on "):
                 on_each(self.machines, lambda machine, step=step: self.type(machine, step.command))
             else:
-                pair = re.sub(r"--slaves \S+", f"--quorum-device arbiter={network.ADDRESSES['arbiter']}", step.command)
+                pair = re.sub(r"--slaves \S+", f"--quorum-device arbiter={network.ADDRESSES['arbiter']} --watchdog /dev/watchdog", step.command)
                 self.type(self[step.host], step.command if self.three else pair)
         self[self.wait_until_online()].type(f'mariadb -e "{clients.ACCOUNT}"')
+        for name, value in PARAMETERS.items():
+            self.hosts[0].type(f"crm_resource --resource mysql --set-parameter {name} --parameter-value {value}")
+        on_each(self.machines, lambda machine: machine.type(WITHOUT_PCSD))
 
     def writer(self):
         """The machine behind the writer's address, or None."""

@@ -20,7 +20,7 @@ install -d -o mysql /run/mariadb /var/log/mariadb
 printf '[client-server]\\n\\n!includedir /etc/my.cnf.d\\n' >/etc/my.cnf
 printf '[client]\\nsocket=/var/lib/mysql/mysql.sock\\n' >/etc/my.cnf.d/client.cnf
 printf '%s\\n' "$small" datadir=/var/lib/mysql socket=/var/lib/mysql/mysql.sock log-error=/var/log/mariadb/mariadb.log \\
-    pid-file=/run/mariadb/mariadb.pid >/etc/my.cnf.d/mariadb-server.cnf
+    pid-file=/run/mariadb/mariadb.pid tmpdir=/run/mariadb >/etc/my.cnf.d/mariadb-server.cnf
 """
 # The client's socket is compiled into the programs of the RPMs.
 ORACLES_MYSQL = """

@@ -5,6 +5,7 @@ import concurrent.futures
 import contextlib
 import json
 
+from faults.everyday.own_log import follows_on
 from faults.host import switch_on
 from faults.scenario import BOTH, scenario
 
@@ -30,7 +31,7 @@ def never_logs(scene, nodes, *texts):
 
 def last_move(scene, former):
     def finished():
-        move = json.loads(scene.control("history", "--json"))["moves"][-1]
+        move = json.loads(scene.control("history", "--json", node="slave1"))["moves"][-1]
         return move["from"] == former and move["interruption_ms"] is not None and move
     return scene.wait_for(f"the move from {former} in the history", finished)
 
@@ -41,7 +42,8 @@ def serves_readers(scene, node):
 
 @scenario(moves=1, servers=BOTH, longest=45)
 def replicas_outlast_a_slow_fencing(scene):
-    """The writer's host is lost, and fencing takes 20 s. The replicas stay ONLINE with their readers, and the history counts the wait."""
+    """The writer's host is lost, and fencing takes 20 s. The replicas stay ONLINE with their readers, and the history counts the wait.
+    The host that returns replicates at once, though the new writer still has its former connection."""
     replicas = (scene.other, "slave1")
     with slow_fencing(scene), never_logs(scene, replicas, "to REPLICATION_FAIL", "ERROR: "):
         scene.power(scene.writer_, "off")
@@ -50,7 +52,10 @@ def replicas_outlast_a_slow_fencing(scene):
         scene.writes_go_on()
         move = last_move(scene, scene.writer_)
     assert move["kind"] == "failover" and move["interruption_ms"] > 10000, move
-    switch_on(scene, scene.writer_)
+    with never_logs(scene, [scene.writer_], "somebody has started replication", "Failed reading log event"):
+        switch_on(scene, scene.writer_)
+        scene.rebuild_kept_apart()
+        follows_on(scene, scene.writer_)
 
 
 @scenario(moves=1, longest=45)

@@ -149,7 +149,7 @@ bool names_another_account(std::string_view rest)
 
 bool sets_up_account_of_package(std::string_view statement)
 {
-    const auto text = to_lower(statement);
+    const auto text = to_lower(statement.substr(0, statement.rfind(" /* xid=")));
     return std::ranges::any_of(accounts_of_packages, [&](const char* account) {
         for (const auto* verb : {"alter user ", "create user if not exists "}) {
             if (const auto begin = cat(verb, account, " identified "); text.starts_with(begin)) {

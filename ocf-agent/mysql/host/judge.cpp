@@ -74,11 +74,13 @@ Answers gather(
     answers.neighbours = ask_neighbours(call, state);
     if (facts != nullptr) {
         answers.reach = ask_reach(call, settings, state, *facts);
-        answers.is_writer_absent = is_writer_absent(call, settings, state, *facts);
+
         const auto versions = ask_versions(call, settings, state, *facts, answers.reach);
         answers.versions = versions == state.versions ? std::nullopt : std::optional(versions);
     }
     answers.other_masters_there = other_masters_there(call, settings, state);
+    // Last: on a slow host the trap period may end while the other questions are answered.
+    answers.is_writer_absent = facts != nullptr && is_writer_absent(call, settings, state, *facts);
     return answers;
 }
 

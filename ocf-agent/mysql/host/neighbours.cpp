@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "ocf-agent/mysql/host/neighbours.h"
 
+#include "lib/base/cat.h"
 #include "lib/base/clock.h"
 #include "lib/base/log.h"
 #include "lib/cluster/pacemaker_tools.h"
@@ -53,6 +54,23 @@ model::Elsewhere look_elsewhere(const ocf::Call& call)
                ping != results.end() && ping->second.ok;
     });
     return somebody ? model::Elsewhere::somebody : model::Elsewhere::nobody;
+}
+
+Result<bool> ask_whether_absent(const ocf::Call& call, const std::string& writer)
+{
+    const cluster::PacemakerTools tools;
+    const auto deadline = call.deadline.within(tool_budget);
+    const auto nodes = tools.read_nodes(deadline);
+    if (!nodes) {
+        return nodes.error();
+    }
+    if (std::ranges::count(*nodes, cluster::ListedNode{writer, true}) == 0) {
+        return tools.has_quorum(deadline); // else this host is the one that is lost
+    }
+    // A writer withdraws its score when its server has failed, and has none after a boot.
+    const auto score =
+        tools.read_node_attribute(cat("master-", call.environment.resource), writer, deadline);
+    return score ? Result(score->empty() || score->starts_with('-')) : score.error();
 }
 
 } // namespace
@@ -117,15 +135,9 @@ bool is_writer_absent(
     if (2 * failed_for_ms < settings.rules.trap_period * 1000) {
         return false;
     }
-    const cluster::PacemakerTools tools;
-    const auto deadline = call.deadline.within(tool_budget);
-    const auto nodes = tools.read_nodes(deadline);
-    if (nodes && std::ranges::count(*nodes, cluster::ListedNode{writer, true}) == 0) {
-        return tools.has_quorum(deadline).value_or(false); // else this host is the one that is lost
-    }
-    const auto reported = tools.read_node_attribute(
-        model::ReportAttributes(call.environment.resource).state, writer, deadline);
-    return reported && model::parse_host_state(*reported) == model::HostState::hard_offline;
+    const auto absent = ask_whether_absent(call, writer);
+    // A cluster that is too busy to answer is no fault of the replica either.
+    return absent ? *absent : absent.error().code == Errc::timeout;
 }
 
 bool other_masters_there(const ocf::Call& call, const Settings& settings, const AgentState& state)

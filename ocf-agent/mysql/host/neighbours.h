@@ -25,7 +25,7 @@ CachedNeighbours ask_neighbours(const ocf::Call& call, const AgentState& state);
 bool other_masters_there(const ocf::Call& call, const Settings& settings, const AgentState& state);
 
 /// The cluster has lost the writer that this replica waits for, or the writer has reported its
-/// server as down. False when the cluster cannot be asked, and early in the trap period.
+/// server as down. False early in the trap period.
 bool is_writer_absent(
     const ocf::Call& call,
     const Settings& settings,

@@ -170,7 +170,8 @@ void look_for_dropped_relay_log(
     const auto role = read_agent_state(resource).role;
     if (!facts.link || !facts.link->relay_log_emptied) {
         if (role.has_emptied_relay_log && facts.link &&
-            facts.link->receiver == model::Receiver::running) {
+            facts.link->receiver == model::Receiver::running &&
+            facts.link->received_place.known()) {
             log::failure(
                 change_role(resource, [](model::Role& now) { now.has_emptied_relay_log = false; }));
         }

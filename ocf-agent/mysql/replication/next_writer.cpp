@@ -120,7 +120,7 @@ void follow(const ocf::Call& call, const Settings& settings)
     auto server = connect_local(settings, call.deadline);
     const auto follows = server ? reconcile_with_news(call, settings, **server) : server.error();
     if (!follows) {
-        log::error(follows.error().message);
+        log::warning(follows.error().message); // the monitor tries again
     } else if (*follows) {
         log::notice(cat(
             call.environment.node, " follows ", read_agent_state(settings.resource).role.followed));

@@ -11,12 +11,14 @@
 #include "lib/model/writer/writer_plans.h"
 #include "lib/node/agent_state.h"
 #include "lib/node/observe.h"
+#include "lib/node/server_connections.h"
 #include "lib/node/term_store.h"
 #include "ocf-agent/mysql/host/report.h"
 #include "ocf-agent/mysql/server/budgets.h"
 
 #include <algorithm>
 #include <chrono>
+#include <set>
 
 namespace mmm::mysql {
 
@@ -183,6 +185,10 @@ void survey_replicas(
         (is_urgent || uptime_ms() - watch.listed_at_ms >= listing_interval_ms)) {
         watch.listed_at_ms = uptime_ms();
         const auto readers = server.read_log_readers();
+        // A replica that is back may be waiting for the end of its former connection.
+        if (readers && std::set(readers->begin(), readers->end()).size() < readers->size()) {
+            end_connections_left_behind(settings.port);
+        }
         const auto now = readers ? seen + join(*readers, " ") : "";
         if (is_urgent || watch.is_unsettled || now != watch.surveyed) {
             auto survey = readers ? ask_members(call, settings, server, self, watch.known_hosts)

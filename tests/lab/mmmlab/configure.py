@@ -50,5 +50,6 @@ def slow_down_fencing(lab, seconds):
     node = next((node for name in lab.topology.names if (node := Node(lab, name)).init_pid() is not None), None)
     if node is None or seconds < 0:
         raise LabError("no node runs" if node is None else "the time cannot be negative")
-    node.run(["crm_resource", "--resource", "power", "--set-parameter", "takes", "--parameter-value", str(seconds)])
+    change = ["--set-parameter", "takes", "--parameter-value", str(seconds)] if seconds else ["--delete-parameter", "takes"]
+    node.run(["crm_resource", "--resource", "power", *change])
     node.run(["crm_resource", "--wait"], timeout=APPLY_SECONDS)

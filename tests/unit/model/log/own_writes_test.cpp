@@ -113,7 +113,8 @@ TEST(TheAccountsOfPackages, AreAMastersOwnAffairToo)
          {"use `mysql`; ALTER USER 'root'@'localhost' IDENTIFIED WITH 'auth_socket'",
           "CREATE USER IF NOT EXISTS 'debian-sys-maint'@'localhost' IDENTIFIED WITH 'x' AS "
           "'a\\',b'",
-          "GRANT ALL PRIVILEGES ON *.* TO 'debian-sys-maint'@'localhost' WITH GRANT OPTION"}) {
+          "GRANT ALL PRIVILEGES ON *.* TO 'debian-sys-maint'@'localhost' WITH GRANT OPTION /* "
+          "xid=5 */"}) {
         EXPECT_FALSE(watch.changes_data(statement)) << statement;
     }
     for (const auto* statement :
