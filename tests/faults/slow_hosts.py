@@ -69,7 +69,7 @@ def a_writer_is_cut_off_during_a_slow_fencing(scene):
     scene.wait_back(scene.writer_)
 
 
-@scenario(moves=range(1, 3), longest=60)
+@scenario(moves=range(0, 3), longest=60)
 def the_writers_server_dies_during_a_slow_fencing(scene):
     """The cluster fences the slave for 20 s when the writer's server is killed. The other master is not blamed for the wait."""
     with slow_fencing(scene), never_logs(scene, (scene.other,), "to REPLICATION_FAIL"):

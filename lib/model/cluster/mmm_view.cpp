@@ -276,12 +276,13 @@ std::vector<ClusterRole> read_roles(
 {
     auto roles = read_address_roles(view, database);
     complete_writer(view, database, hosts, roles);
+    const bool has_writer = std::ranges::any_of(hosts, &Host::promoted);
     for (auto& role : roles) {
         for (auto& address : role.addresses) {
             std::erase_if(address.hosts, [&](const std::string& host) {
                 return role.follows_promoted &&
                        (waits_for_promotion(view.status, database.id, host) ||
-                        is_still_replica(view.status, database.id, host));
+                        (!has_writer && is_still_replica(view.status, database.id, host)));
             });
         }
     }
