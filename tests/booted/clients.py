@@ -61,7 +61,7 @@ class Writes:
             self.samples += 1
             self.two_writers += len(writable) > 1 and is_writable(writable[0])  # else the writer moved between two questions
 
-    def wait_for_more(self, within=600):
+    def wait_for_more(self, within=240):
         wanted = self.log.acknowledged + 2 * RATE
         wait_until(lambda: None if self.log.acknowledged >= wanted else "no commit returns", within, "writes", 0.5)
 

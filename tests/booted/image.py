@@ -35,10 +35,10 @@ echo '/dev/vda / ext4 errors=remount-ro 0 1' >/etc/fstab
 systemctl enable systemd-networkd
 rm -f /etc/hostname /var/lib/dbus/machine-id /etc/dpkg/dpkg.cfg.d/quickly
 : >/etc/machine-id
-mkdir -p /var/log/journal /root/.ssh
-install -m 600 /srv/key /root/.ssh/id_ed25519
-install -m 600 /srv/key.pub /root/.ssh/authorized_keys
-echo 'StrictHostKeyChecking accept-new' >/root/.ssh/config
+mkdir -p /var/log/journal ~/.ssh
+install -m 600 /srv/key ~/.ssh/id_ed25519
+install -m 600 /srv/key.pub ~/.ssh/authorized_keys
+echo 'StrictHostKeyChecking accept-new' >~/.ssh/config
 """
 # Red Hat's policy leaves the cluster unconfined and confines the server. Without these two modules Debian's does the same.
 LIKE_RED_HAT = "semodule --noreload --disable pacemaker --disable corosync"

@@ -3,20 +3,25 @@
 """Each ERROR and WARNING that our programs log on the machines has to be true of what was done to them."""
 import re
 
-OUR_LINE = re.compile(r"\b(ERROR|WARNING): ")
+OUR_LINE = re.compile(r"^\S+ \S+ (mysql|vip|transfer|mmm_\w+)\S*: (ERROR|WARNING): ")
 # A state of the host that only an event of its own may cause.
-BLAME = re.compile(r"from ONLINE to REPLICATION_FAIL|is flapping")
+BLAME = re.compile(r"NOTICE: .*(from ONLINE to REPLICATION_FAIL|is flapping)")
 
+# An emulated host is slow, and may say so in a warning.
+SLOWNESS = (r"WARNING: .*(did not end in time|Lost connection to server|Can't connect to server on .*\((110|115)\))",
+            r"WARNING: nobody told this host that \w+ is the writer", r"WARNING: not checked: ")
+WITHOUT_REPLICA = (r"commits of clients wait, because no replica is connected", r"commits of clients wait for a replica, and go on waiting")
+RECOVERY = (r"crash recovery rolled back", r"which that host has left behind")
+POWER = (r"has lost its power, and perhaps received transactions", *RECOVERY)
 # By event of a scenario, the lines that the event makes true.
 TRUE_AFTER = {
-    "leaves": (),
-    "stops": (),
-    "killed": (),
-    "lost": (),
-    "cut": (),
-    "blackout": (),
-    "accepted": (),
-    "alone": (),
+    "killed": (r"the server \(pid \d+\) has ended: telling the cluster", r"the server does not run", *RECOVERY),
+    "lost": (*POWER, *WITHOUT_REPLICA),
+    "cut": (r"corosync has not answered|has no quorum|has lost (its )?quorum", r"could not close the server for writes, ending it instead",
+            r"the server \(pid \d+\) has ended: telling the cluster"),
+    "blackout": (*POWER, *WITHOUT_REPLICA),
+    "accepted": (r"may lack what it had acknowledged", r"quarantined: "),
+    "alone": (r"without a replica",),
 }
 
 
@@ -27,6 +32,6 @@ def read(machine, since):
 
 def untrue(lines, events):
     """Pure."""
-    true = [pattern for event in events for pattern in TRUE_AFTER[event]]
+    true = [*SLOWNESS, *(pattern for event in events for pattern in TRUE_AFTER[event])]
     return [line for line in lines
             if BLAME.search(line) or (OUR_LINE.search(line) and not any(re.search(pattern, line) for pattern in true))]

@@ -20,6 +20,7 @@ from booted.scenarios import SCENARIOS
 SERVER = "mariadb-10.11@machines"  # in the ledger
 KEPT = os.path.join(network.FOLDER, "logs")
 INSTALLED = os.path.join(network.FOLDER, "installed")
+STATE = f"{INSTALLED}.state"  # of the sources of its packages
 
 
 def make_image():
@@ -33,6 +34,7 @@ def make_image():
     call("tests/packages/build", "--stage", "--debian")
     call("debian/make-repository", "--of", os.path.join(root.OUTPUT, "deb"), repository)
     image.install(INSTALLED, repository)
+    write_file(STATE, ledger.source_state(os.path.join(root.REPOSITORY, "build", "stage")))
 
 
 def look_at_hosts(site, scenario, since):
@@ -113,10 +115,13 @@ def run_all(options, chosen):
     if not options.resume:
         tell("making the packages and the image")
         make_image()
-    state = ledger.UNKNOWN if options.resume else ledger.source_state(os.path.join(root.REPOSITORY, "build", "stage"))
+    with open(STATE, encoding="utf-8") as file:
+        state = file.read()
     for three in dict.fromkeys(scenario.three for scenario in chosen):
         site = sites.Site(three)
-        if not options.resume:
+        if options.resume:
+            in_network(site.recover)
+        else:
             bring_up(site)
         for scenario in (each for each in chosen if each.three == three):
             tell(scenario.name)
@@ -124,6 +129,8 @@ def run_all(options, chosen):
             print("\n    ".join([f"{'failed' if run.broken else 'passed'}: {run.acknowledged} acknowledged, {run.lost} lost, "
                                  f"{run.interruption} ms without writes", *run.broken]), flush=True)
             ledger.add(options.ledger, ledger.entry_of(run, SERVER, state))
+            if run.broken:
+                in_network(site.recover)
     return runs
 
 

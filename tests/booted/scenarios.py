@@ -58,6 +58,8 @@ def status_of(url):
             return answer.status
     except urllib.error.HTTPError as error:
         return error.code
+    except OSError:
+        return None
 
 
 def kill_server(machine):
@@ -100,23 +102,24 @@ def a_backup_and_the_archive_by_its_timer(site, _writes, writer):
     writer.type("mkdir -p /mnt/backup")
     for step in readme.block_behind("## Setting it up", "docs/backup.md")[:2]:
         site.type(writer, step.command)
-    site.type(writer, "systemd-run --on-active=1 --unit=nightly --remain-after-exit mmm_backup --compress")
+    site.type(writer, "systemd-run --on-active=1 --timer-property=AccuracySec=1 --unit=nightly --remain-after-exit mmm_backup --writer --compress")
 
     def probe():
         listed = writer.attempt("systemctl show --property=SubState --value nightly; mmm_backup --list").stdout
+        expect(not listed.startswith("failed"), "the backup has failed: journalctl -u nightly")
         times = re.search(r"restorable from (.*) to (.*)", listed)
         return None if listed.startswith("exited") and times and times[2] > times[1] else listed
-    wait_until(probe, 400, "a backup with archived logs behind it", 10)
+    wait_until(probe, 200, "a backup with archived logs behind it", 10)
     writer.type("systemctl disable --now mmm-archive-logs.timer; systemctl stop nightly")
 
 
-@scenario("leaves")
+@scenario()
 def the_writer_reboots(site, writes, writer):
     writer.attempt("systemctl reboot")
     expect_move(site, writes, writer, "planned")
 
 
-@scenario("leaves")
+@scenario()
 def the_writer_is_shut_down(site, writes, writer):
     writer.attempt("systemctl poweroff")
     expect_move(site, writes, writer, "planned")
@@ -135,7 +138,7 @@ def the_writers_power_is_pulled(site, writes, writer):
 def the_writer_freezes_with_ipmi(site, writes, writer):
     writer.freeze()
     other = expect_move(site, writes, writer, "failover")
-    expect(f"reboot of {writer.name} successful" in site.type(other, "crm_mon -1 --fence-history=2 --include=none,fencing"),
+    expect(re.search(rf"reboot of {writer.name} .*successful", site.type(other, "crm_mon -1 --fence-history=2 --include=none,fencing")),
            "Pacemaker tells of no fencing")
 
 
@@ -154,7 +157,7 @@ def our_packages_are_upgraded(site, _writes, writer):
     expect(site.writer() is writer, "the upgrade has moved the writer")
 
 
-@scenario("leaves")
+@scenario()
 def the_servers_packages_are_upgraded(site, writes, writer):
     """By the runbook, on the writer. Debian has no newer ones, so the same ones run the scripts of an upgrade."""
     site.type(writer, f"mmm_control restart --pause {writer.name} </dev/null")
@@ -179,7 +182,7 @@ def serves_confined(site, writes, writer, domain):
     expect_move(site, writes, other, "planned")
 
 
-@scenario("killed", "leaves")
+@scenario("killed")
 def apparmor_confines_the_server(site, writes, writer):
     with open(APPARMOR_PROFILE, encoding="utf-8") as file:
         writer.type(f"apparmor_parser --replace <<'END'\n{file.read()}END")
@@ -194,7 +197,7 @@ def the_power_of_all_is_pulled(site, _writes, writer):
     expect(site.wait_until_online() == writer.name, "the last writer, which has everything, was not promoted")
 
 
-@scenario("blackout", "lost", "accepted", "leaves", may_lose=True)
+@scenario("blackout", "lost", "accepted", may_lose=True)
 def the_power_of_all_is_pulled_and_the_writer_stays_away(site, writes, writer):
     """The replicas may have lost what they had acknowledged, so nobody is promoted until an operator accepts that."""
     other = site.other_master(writer)
@@ -216,7 +219,7 @@ def the_power_of_all_is_pulled_and_the_writer_stays_away(site, writes, writer):
         site.type(other, f"mmm_clone {writer.name}")
 
 
-@scenario("killed", "leaves", "stops")
+@scenario("killed")
 def selinux_confines_the_server(site, writes, _writer):
     on_each(site.hosts, lambda host: host.attempt("systemctl stop pacemaker; systemctl poweroff"))
     for host in site.hosts:

@@ -59,6 +59,14 @@ class Site:
             machine.power_on()
         on_each(machines or self.machines, Machine.wait_until_booted)
 
+    def recover(self):
+        """For machines that an earlier run has left."""
+        for machine in self.machines:
+            machine.set_broken(False)
+            machine.power_on()
+        self.wait_for_servers(self.hosts)
+        self.wait_until_online()
+
     def type(self, machine, command, within=900):
         """As an operator who says yes to each question. The transcript is printed."""
         said = machine.type(command, within, answer="y\n").replace("\r", "").removeprefix("y\n")
@@ -102,7 +110,7 @@ class Site:
     def other_master(self, master):
         return self["M2" if master.name == "M1" else "M1"]
 
-    def wait_for_writer(self, wanted, within=600):
+    def wait_for_writer(self, wanted, within=240):
         wait_until(lambda: None if self.writer() is wanted else "another host or none", within, f"{wanted.name} as the writer", 1)
 
     def wait_for_servers(self, hosts):
@@ -120,7 +128,7 @@ class Site:
             is_well = shown.count("/ONLINE.") == len(self.hosts) and "writer(" in shown and "#" not in shown
             return None if is_well else f"\n{shown}"
         try:
-            wait_until(probe, 420, "all hosts ONLINE", 3)
+            wait_until(probe, 240, "all hosts ONLINE", 3)
         except LabError as error:
             raise LabError(f"{error}{self.hosts[0].attempt('mmm_control why').stdout}") from None
         return re.search(r"(\w+)\(.*writer\(", shown)[1]

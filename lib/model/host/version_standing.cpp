@@ -52,17 +52,18 @@ std::string older_starting_master(std::string_view own_version, const HostVersio
     return {};
 }
 
-/// Empty unless its server runs or starts, in a version that this host can follow.
+/// Empty when its start has failed, or when this host cannot follow its version. A host that boots
+/// slowly has told nothing yet.
 std::string present_last_writer(std::string_view own_version, const ToldVersions& others)
 {
     for (const auto* versions : {&others.running, &others.starting}) {
-        const auto told = versions->find(others.last_writer);
-        if (told != versions->end() && series_of_version(told->second) &&
-            !is_left_behind(own_version, told->second)) {
-            return others.last_writer;
+        if (const auto told = versions->find(others.last_writer); told != versions->end()) {
+            const bool can_be_followed =
+                series_of_version(told->second) && !is_left_behind(own_version, told->second);
+            return can_be_followed ? others.last_writer : "";
         }
     }
-    return {};
+    return others.last_writer;
 }
 
 } // namespace

@@ -34,7 +34,8 @@ using HostVersions = std::map<std::string, std::string, std::less<>>;
 struct ToldVersions {
     HostVersions running;
     HostVersions starting; ///< masters only
-    /// Another master that had the last term and has not withdrawn its score; else empty.
+    /// Another master that had the last term, is in the cluster and not in standby, and has not
+    /// withdrawn its score; else empty.
     std::string last_writer = {};
 };
 

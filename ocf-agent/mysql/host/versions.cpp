@@ -5,12 +5,14 @@
 #include "lib/base/cat.h"
 #include "lib/base/clock.h"
 #include "lib/base/log.h"
+#include "lib/base/text.h"
 #include "lib/cluster/pacemaker_tools.h"
 #include "lib/model/host/attribute_names.h"
 #include "lib/node/term_store.h"
 #include "ocf-agent/mysql/server/budgets.h"
 #include "ocf-agent/mysql/server/server_process.h"
 
+#include <algorithm>
 #include <string_view>
 
 namespace mmm::mysql {
@@ -39,17 +41,29 @@ Result<model::HostVersions> read_versions(const ocf::Call& call, std::string_vie
     return found;
 }
 
-/// ToldVersions::last_writer. What cannot be read makes nobody wait.
-std::string promotable_last_writer(const ocf::Call& call, const Settings& settings)
+/// ToldVersions::last_writer.
+Result<std::string> promotable_last_writer(const ocf::Call& call, const Settings& settings)
 {
     const auto deadline = call.deadline.within(2 * tool_budget);
-    const auto term = TermStore(settings).read_last(deadline).value_or(std::nullopt);
-    if (!term || term->writer == call.environment.node || !settings.is_master(term->writer)) {
-        return {};
+    const auto term = TermStore(settings).read_last(deadline);
+    if (!term || !*term) {
+        return term ? Result(std::string()) : term.error();
     }
-    const auto score = cluster::PacemakerTools().read_node_attribute(
-        cat("master-", call.environment.resource), term->writer, deadline);
-    return score && !score->starts_with('-') ? term->writer : "";
+    const auto& writer = (*term)->writer;
+    if (writer == call.environment.node || !settings.is_master(writer)) {
+        return std::string();
+    }
+    const cluster::PacemakerTools tools;
+    const auto nodes = tools.read_nodes(deadline);
+    const auto standby = tools.read_permanent_attribute("standby", writer, deadline);
+    const auto score =
+        tools.read_node_attribute(cat("master-", call.environment.resource), writer, deadline);
+    if (!nodes || !standby || !score) {
+        return !nodes ? nodes.error() : (!standby ? standby.error() : score.error());
+    }
+    const bool is_promotable = std::ranges::count(*nodes, cluster::ListedNode{writer, true}) > 0 &&
+                               !parse_boolean(*standby).value_or(false) && !score->starts_with('-');
+    return is_promotable ? writer : "";
 }
 
 } // namespace
@@ -107,7 +121,8 @@ model::VersionStanding ask_versions(
     // In this order: a host tells its version before it says that it is starting no more.
     if (may_wait && !writer_known) {
         others.starting = read_versions(call, "starting").value_or({});
-        others.last_writer = promotable_last_writer(call, settings);
+        others.last_writer = promotable_last_writer(call, settings)
+                                 .value_or(known.awaits_last_writer ? known.awaited : "");
     }
     auto running = read_versions(call, "version");
     others.running = running.value_or({});

@@ -271,7 +271,8 @@ void keep_history(const std::string& resource, const std::string& writer)
     do {
         ::poll(nullptr, 0, static_cast<int>(clients_first.count()));
         if (deadline.passed()) {
-            log::warning(cat("the history lacks the move to ", writer, ": nobody told of it"));
+            // A slow writer tells later, and complete_history() may have been first.
+            log::info(cat("no word of the move to ", writer, " yet; the monitor asks again"));
             return;
         }
     } while (!add_told_move(resource, writer, deadline));

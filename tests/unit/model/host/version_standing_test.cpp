@@ -129,6 +129,13 @@ TEST_F(WhileTheLastWriterStarts, AWithdrawnScoreEndsTheWaitForGood)
     EXPECT_EQ(awaited_at(2000), "");
 }
 
+TEST_F(WhileTheLastWriterStarts, ItIsAwaitedBeforeItHasToldAnything)
+{
+    others_.starting.clear();
+
+    EXPECT_EQ(awaited_at(0), "M2");
+}
+
 TEST_F(WhileTheLastWriterStarts, NobodyWaitsForAFailedStart)
 {
     others_.starting = {{"M2", "no"}};
