@@ -92,7 +92,7 @@ def the_writers_host_shuts_down(scene):
     switch_on(scene, scene.writer_)
 
 
-@scenario(moves=range(1, 3), servers=BOTH, longest=120)
+@scenario(moves=range(0, 2), servers=BOTH, longest=120)
 def the_last_writer_is_preferred_after_a_power_cut(scene):
     """The second of `masters` is the writer and the first one is behind when all hosts lose their power. The last writer opens again."""
     first, second = sorted((scene.writer_, scene.other))
