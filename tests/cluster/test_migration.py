@@ -46,7 +46,7 @@ case $1$3 in
 disablemariadb.service) mariadb-admin shutdown; while pgrep -x mariadbd >/dev/null; do sleep 0.1; done ;;
 enablemariadb) setsid mariadbd --defaults-file=/etc/mysql/my.cnf >/dev/null 2>&1 </dev/null &
     until mariadb-admin ping >/dev/null 2>&1; do sleep 0.1; done ;;
-disablemysql-mmm-agent) ;;
+unmask | disablemysql-mmm-agent) ;;
 enablemysql-mmm-agent) sh /etc/mysql-mmm/agentd ;;
 *) echo "nobody stands in for: systemctl $*" >&2; exit 1 ;;
 esac
