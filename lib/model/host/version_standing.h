@@ -41,8 +41,8 @@ struct ToldVersions {
 
 /// A wait for a master begins only at the first look at a server, so that no host loses its score
 /// in the middle of a failover. The wait ends when there is a writer, a moment after that master
-/// has reported, and after two minutes at the latest. The last writer is waited for while its
-/// server runs or starts, for half a minute at most.
+/// has reported, and after two minutes at the latest. The last writer is waited for half a minute
+/// at most.
 VersionStanding judge_versions(
     VersionStanding before,
     std::string_view own_version,

@@ -24,8 +24,8 @@ CachedNeighbours ask_neighbours(const ocf::Call& call, const AgentState& state);
 /// Every other master is up. Asked only while this one waits for them.
 bool other_masters_there(const ocf::Call& call, const Settings& settings, const AgentState& state);
 
-/// The cluster has lost the writer that this replica waits for, or the writer has reported its
-/// server as down. False early in the trap period.
+/// The cluster has lost the writer that this replica waits for, or that writer has withdrawn its
+/// score. Also true when the question to the cluster times out. False early in the trap period.
 bool is_writer_absent(
     const ocf::Call& call,
     const Settings& settings,
