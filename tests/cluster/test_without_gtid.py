@@ -216,7 +216,8 @@ class AsMysqlMmmDidIt(WithoutGtidTest):
         return self.count("slave1")
 
     def move_role(self):
-        self.run_on(self.other, "mmm_control", "move_role", "writer", self.other)
+        """Without --now the command would wait for a candidate whose applier is stopped."""
+        self.assertRegex(self.run_on(self.other, "mmm_control", "move_role", "--now", "writer", self.other), "^OK: ")
         self.wait("settled")
 
     def test_a_slave_that_is_behind_skips_events_and_ours_does_not(self):
