@@ -12,9 +12,10 @@ from mmmlab.base import LabError, run, wait_until, write_file
 from booted.network import ADDRESSES, FOLDER, KEY, OWN_ADDRESS, mac_address, number_of
 
 RUN = os.path.join(FOLDER, "run")
-# Without these an emulated processor spends a third of its time on defences. The chipset's watchdog would come before ours.
-KERNEL_OPTIONS = ("root=/dev/vda ro console=ttyS0 quiet mitigations=off nokaslr norandmaps init_on_alloc=0 "
-                  "modprobe.blacklist=iTCO_wdt")
+# Without these an emulated processor spends much of its time on defences, accounting and reading the clock.
+# The chipset's watchdog would come before ours.
+KERNEL_OPTIONS = ("root=/dev/vda ro console=ttyS0 quiet mitigations=off nokaslr norandmaps init_on_alloc=0 hardened_usercopy=off "
+                  "tsc=reliable nowatchdog cgroup_disable=memory,pressure transparent_hugepage=never modprobe.blacklist=iTCO_wdt")
 SSH = ("ssh", "-F", "none", "-i", KEY, "-o", "IdentitiesOnly=yes", "-o", "LogLevel=ERROR", "-o", "ConnectTimeout=30",
        "-o", "ServerAliveInterval=30", "-o", "StrictHostKeyChecking=no", "-o", "UserKnownHostsFile=/dev/null",
        "-o", "KexAlgorithms=curve25519-sha256", "-o", "HostKeyAlgorithms=ssh-ed25519")
