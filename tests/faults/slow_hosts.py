@@ -20,6 +20,18 @@ def slow_fencing(scene):
 
 
 @contextlib.contextmanager
+def long_token(scene):
+    def set_token(milliseconds):
+        for node in scene.nodes:
+            scene.shell(node, f"sed -i -E 's/^( *token:).*/\\1 {milliseconds}/' /etc/corosync/corosync.conf")
+        scene.shell("slave1", "corosync-cfgtool -R")
+    usual = int(scene.shell("slave1", "corosync-cmapctl -g totem.token").split()[-1])
+    set_token(10000)
+    yield
+    set_token(usual)
+
+
+@contextlib.contextmanager
 def never_logs(scene, nodes, *texts):
     def counts():
         return {(node, text): log.count(text) for node in nodes for log in [scene.lab("logs", node)] for text in texts}
@@ -38,6 +50,18 @@ def last_move(scene, former):
 
 def serves_readers(scene, node):
     return scene.attribute(node, "mmm-state-mysql") == "ONLINE" and "192.168.0.7" in scene.shell(node, "ip -4 address")
+
+
+@scenario(moves=1, longest=45)
+def replicas_outlast_a_slow_corosync(scene):
+    """The writer's host is lost, and Corosync lists the host for another 22 s. The replicas stay ONLINE."""
+    with long_token(scene):
+        with never_logs(scene, (scene.other, "slave1"), "to REPLICATION_FAIL"):
+            scene.power(scene.writer_, "off")
+            scene.wait(f"writer={scene.other}")
+            scene.writes_go_on()
+        switch_on(scene, scene.writer_)
+        scene.rebuild_kept_apart()
 
 
 @scenario(moves=1, servers=BOTH, longest=45)

@@ -67,6 +67,11 @@ Result<bool> ask_whether_absent(const ocf::Call& call, const std::string& writer
     if (std::ranges::count(*nodes, cluster::ListedNode{writer, true}) == 0) {
         return tools.has_quorum(deadline); // else this host is the one that is lost
     }
+    // Corosync lists a lost node until its token and consensus time-outs are over.
+    if (const auto answered = tools.has_joined(writer, deadline.within(hearsay_budget));
+        !answered) {
+        return answered.error();
+    }
     // A writer withdraws its score when its server has failed, and has none after a boot.
     const auto score =
         tools.read_node_attribute(cat("master-", call.environment.resource), writer, deadline);
@@ -136,7 +141,7 @@ bool is_writer_absent(
         return false;
     }
     const auto absent = ask_whether_absent(call, writer);
-    // A cluster that is too busy to answer is no fault of the replica either.
+    // A writer's node or a cluster that does not answer is no fault of the replica either.
     return absent ? *absent : absent.error().code == Errc::timeout;
 }
 
