@@ -20,8 +20,8 @@ TRUE_AFTER = {
     "cut": (r"corosync has not answered|has no quorum|has lost (its )?quorum", r"could not close the server for writes, ending it instead",
             r"the server \(pid \d+\) has ended: telling the cluster"),
     "blackout": (*POWER, *WITHOUT_REPLICA),
-    "accepted": (r"may lack what it had acknowledged", r"quarantined: "),
-    "alone": (r"without a replica",),
+    "accepted": (r"may lack what it had acknowledged", r"does not answer and may hold", r"waiting with the promotion", r"quarantined: "),
+    "alone": (r"cannot go on without a replica yet", r"commits alone, and has the only copy"),
 }
 
 
