@@ -18,7 +18,7 @@ QUORUM_PACKAGES = {"M1": "corosync-qdevice", "M2": "corosync-qdevice", "arbiter"
 # of the others stand still for longer than the default time-outs.
 PARAMETERS = {"flap_duration": 300, "check_timeout": 15, "disk_timeout": 60}
 # Only the set-up needs pcsd, whose start is half of an emulated boot.
-WITHOUT_PCSD = "systemctl disable --no-reload pcsd pcsd-ruby; systemctl stop pcsd pcsd-ruby; sync"
+WITHOUT_PCSD = 'systemctl disable --no-reload pcsd pcsd-ruby; systemctl stop pcsd pcsd-ruby; systemctl reset-failed "pcsd*"; sync'
 
 
 def on_each(machines, task):
