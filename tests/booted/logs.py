@@ -10,12 +10,13 @@ BLAME = re.compile(r"NOTICE: .*(from ONLINE to REPLICATION_FAIL|is flapping)")
 # An emulated host is slow, and may say so in a warning.
 SLOWNESS = (r"WARNING: .*(did not end in time|Lost connection to server|Can't connect to server on .*\((110|115)\))",
             r"WARNING: nobody told this host that \w+ is the writer", r"WARNING: not checked: ")
-WITHOUT_REPLICA = (r"commits of clients wait, because no replica is connected", r"commits of clients wait for a replica, and go on waiting")
+WITHOUT_REPLICA = (r"commits of clients wait, because no replica is connected", r"commits of clients wait for a replica, and go on waiting",
+                   r"commits of clients waited for what a replica has received already")
 RECOVERY = (r"crash recovery rolled back", r"which that host has left behind")
 POWER = (r"has lost its power, and perhaps received transactions", r"could not read master.info or relay-log.info", *RECOVERY)
 # By event of a scenario, the lines that the event makes true.
 TRUE_AFTER = {
-    "killed": (r"the server \(pid \d+\) has ended: telling the cluster", r"the server does not run", *RECOVERY),
+    "killed": (r"the server \(pid \d+\) has ended: telling the cluster", r"the server does not run", *RECOVERY, *WITHOUT_REPLICA),
     "lost": (*POWER, *WITHOUT_REPLICA),
     "cut": (r"corosync has not answered|has no quorum|has lost (its )?quorum", r"could not close the server for writes, ending it instead",
             r"the server \(pid \d+\) has ended: telling the cluster"),
