@@ -80,6 +80,8 @@ public:
             return waiting();
         case AlertTopic::alone:
             return alone();
+        case AlertTopic::doubts:
+            return doubts();
         case AlertTopic::lost:
             return lost();
         case AlertTopic::opened:
@@ -213,6 +215,17 @@ private:
             since.empty()
                 ? of(Notification::Kind::writer_not_alone)
                 : of(Notification::Kind::writer_alone, model::describe_only_copy(call_.node))};
+    }
+
+    [[nodiscard]] Notifications doubts() const
+    {
+        const auto before = read_memory("doubts").value_or("");
+        return has_changed("doubts", told_value()) ? model::risk_notifications(
+                                                         subject_,
+                                                         call_.node,
+                                                         model::parse_doubts(before),
+                                                         model::parse_doubts(told_value()))
+                                                   : Notifications{};
     }
 
     [[nodiscard]] std::string memory_path(std::string_view what) const

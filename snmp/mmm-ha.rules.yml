@@ -137,6 +137,23 @@ groups:
           summary: "A failover of {{ $labels.resource }} would be refused, or may lose writes, by a finding of {{ $labels.host }}"
           description: "mmm_control why tells the finding and what to do."
 
+      - alert: MmmLoginFails
+        expr: max by (resource, host) (mmm_host_failed_logins) > 0
+        for: 2m
+        labels:
+          severity: critical
+        annotations:
+          summary: "{{ $labels.host }} cannot make a connection that a failover of {{ $labels.resource }} needs"
+          description: "Existing connections are not affected. mmm_control why names the account and the error."
+
+      - alert: MmmExpiresSoon
+        expr: min by (resource, host, kind, name) (mmm_host_expiry_timestamp_seconds) - time() < 14 * 86400
+        labels:
+          severity: warning
+        annotations:
+          summary: "The {{ $labels.kind }} {{ $labels.name }} on {{ $labels.host }} expires within 14 days"
+          description: "mmm_control why has the date and the next step."
+
       - alert: MmmReplicationLag
         expr: max by (resource, host) (mmm_replication_lag_seconds) > 60
         for: 2m

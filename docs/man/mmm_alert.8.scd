@@ -30,6 +30,8 @@ sends the notifications of MMM-HA-MIB, as traps or informs of SNMP version 2c or
 :  commits on the writer wait, or do not any more
 |  _mmmWriterAlone_, _mmmWriterNotAlone_
 :  the writer commits without a replica, or does not any more
+|  _mmmFailoverAtRisk_
+:  a login fails that a failover needs, or a password or certificate expires soon
 
 Pacemaker does not wait for it. For most calls there is nothing to tell, and it ends at once; otherwise it takes 10 s at most,
 to wait for what another program is about to write down, and for the answer to an inform.
@@ -91,7 +93,7 @@ _/etc/mmm-ha/alert.cnf_
 
 	*events*
 		Some of writer_moved, move_refused, state_changed, quarantined, check_failed, check_recovered, commits_waiting,
-		commits_resumed, writer_alone and writer_not_alone. Default: all.
+		commits_resumed, writer_alone, writer_not_alone and failover_at_risk. Default: all.
 
 	*timeout*
 		Seconds after which the program is killed with its children, 1 to 20. Default: 10.

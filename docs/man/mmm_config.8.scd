@@ -18,6 +18,7 @@ mmm_config - make a cluster of hosts, or out of MySQL-MMM's configuration files
 *mmm_config* grants --server _SERIES_ [--agent-user _NAME_] [--replication-user _NAME_] [--monitor-user _NAME_] [--from _NETWORK_] [--existing]++
 *mmm_config* grants --table++
 *mmm_config* directives++
+*mmm_config* variables++
 *mmm_config* help++
 *mmm_config* --version
 
@@ -166,6 +167,9 @@ that everybody may read or write are refused.
 
 *directives*
 	Prints what becomes of each directive of MMM's files, as Markdown.
+
+*variables*
+	Prints which server variables matter to a cluster, and why, as Markdown.
 
 *help*
 	Shows all commands and options.

@@ -5,6 +5,7 @@
 
 #include <sys/random.h>
 
+#include <algorithm>
 #include <array>
 #include <string>
 #include <string_view>
@@ -31,6 +32,22 @@ inline std::string random_word(std::size_t length = 24)
         }
     }
     return word;
+}
+
+/// Four groups of five, with dashes: some 115 bits. The usual policies of servers take it, since it
+/// has three of each: capitals, small letters, digits and other characters. It needs no quotes.
+inline std::string random_password()
+{
+    for (;;) {
+        auto word = random_word(20);
+        const auto has_three = [&word](char first, char last) {
+            return std::ranges::count_if(word, [=](char c) { return c >= first && c <= last; }) >=
+                   3;
+        };
+        if (has_three('A', 'Z') && has_three('a', 'z') && has_three('0', '9')) {
+            return word.insert(15, "-").insert(10, "-").insert(5, "-");
+        }
+    }
 }
 
 } // namespace mmm

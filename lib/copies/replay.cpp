@@ -12,6 +12,7 @@
 #include "lib/copies/steps.h"
 #include "lib/model/copies/logged_transaction.h"
 #include "lib/model/server/privileges.h"
+#include "lib/model/server/server_text.h"
 
 #include <fcntl.h>
 #include <unistd.h>
@@ -218,7 +219,11 @@ private:
                 return logged.find(cat(" ", table, ";")) != std::string::npos;
             });
         if (!misses_memory) {
-            return failure(error.empty() ? logged : error);
+            const auto number = parse_number<int>(status.text(0, "Last_SQL_Errno")).value_or(0);
+            return failure(
+                error.empty()
+                    ? logged
+                    : cat(model::error_without_values(number, error), " (error ", number, ")"));
         }
         memory_tables_.clear();
         return run_statements(

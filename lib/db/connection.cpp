@@ -4,9 +4,11 @@
 
 #include "lib/base/cat.h"
 #include "lib/db/client_library.h"
+#include "lib/model/server/server_text.h"
 
 #include <algorithm>
 #include <array>
+#include <cstring>
 #include <utility>
 
 namespace mmm::db {
@@ -27,6 +29,26 @@ constexpr unsigned client_tls_failed = 2026;
 
 /// MariaDB 10 greets with "5.5.5-" in front, for the sake of old replicas.
 constexpr std::string_view replication_version_hack = "5.5.5-";
+
+/// A site may give its sessions any defaults. MariaDB alone executes what is behind /*M!, and MySQL
+/// from 5.7.8 on what is behind /*!50708.
+constexpr const char* session_settings =
+    "SET SESSION autocommit=1, completion_type=NO_CHAIN, sql_mode='NO_ENGINE_SUBSTITUTION',"
+    " sql_select_limit=18446744073709551615, sql_big_selects=1, sql_safe_updates=0,"
+    " sql_quote_show_create=1, wait_timeout=28800"
+    " /*M! , max_statement_time=0, idle_transaction_timeout=0, idle_readonly_transaction_timeout=0,"
+    " idle_write_transaction_timeout=0 */ /*!50708 , max_execution_time=0 */";
+
+/// A syntax error (1064), a duplicate entry (1062) and a string that is too long (1470) quote a
+/// part of the statement, which may have a password.
+std::string message_of_error(MYSQL* mysql)
+{
+    const auto number = static_cast<int>(client_library().number_of_error(mysql));
+    const std::string_view message = client_library().error(mysql);
+    return number == 1062 || number == 1064 || number == 1470
+               ? model::error_without_values(number, message)
+               : std::string(message);
+}
 
 unsigned whole_seconds(Deadline deadline)
 {
@@ -153,8 +175,8 @@ Connection::Connection(Connection&& other) noexcept = default;
 Connection& Connection::operator=(Connection&& other) noexcept = default;
 Connection::~Connection() = default;
 
-Result<Connection>
-Connection::connect(const Endpoint& endpoint, const Account& account, Deadline deadline)
+Result<Connection> Connection::connect(
+    const Endpoint& endpoint, const Account& account, Deadline deadline, unsigned& error_number)
 {
     auto handle = std::make_unique<Handle>();
     MYSQL* mysql = &handle->mysql;
@@ -178,9 +200,11 @@ Connection::connect(const Endpoint& endpoint, const Account& account, Deadline d
             nullptr,
             local ? 0 : endpoint.port,
             local ? endpoint.socket.c_str() : nullptr,
-            0) == nullptr) {
+            0) == nullptr ||
+        client_library().real_query(mysql, session_settings, std::strlen(session_settings)) != 0) {
+        error_number = client_library().number_of_error(mysql);
         return Error{
-            kind_of(client_library().number_of_error(mysql)),
+            kind_of(error_number),
             cat("could not connect to ",
                 endpoint.to_text(),
                 " as ",
@@ -199,7 +223,14 @@ Connection::connect(const Endpoint& endpoint, const Account& account, Deadline d
 Result<Connection>
 Connection::open(const Endpoint& endpoint, const Account& account, Deadline deadline)
 {
-    auto connection = connect(endpoint, account, deadline);
+    unsigned error_number = 0;
+    return open(endpoint, account, deadline, error_number);
+}
+
+Result<Connection> Connection::open(
+    const Endpoint& endpoint, const Account& account, Deadline deadline, unsigned& error_number)
+{
+    auto connection = connect(endpoint, account, deadline, error_number);
     const bool over_network = endpoint.socket.empty();
     // Not the other way round: with TLS, MariaDB's library reports "too many connections" as a
     // failure of its own, which looks like a dead server.
@@ -208,7 +239,8 @@ Connection::open(const Endpoint& endpoint, const Account& account, Deadline dead
          connection.error().code == Errc::access_denied)) { // an account may demand it as well
         auto secure = endpoint;
         secure.tls = Tls::required;
-        auto again = connect(secure, account, deadline);
+        unsigned second_error = 0;
+        auto again = connect(secure, account, deadline, second_error);
         return again ? std::move(again) : std::move(connection);
     }
     if (!connection && over_network && endpoint.tls == Tls::preferred &&
@@ -216,7 +248,7 @@ Connection::open(const Endpoint& endpoint, const Account& account, Deadline dead
         // It offers TLS of a kind that this library does not speak any more (MySQL 5.6).
         auto plain = endpoint;
         plain.tls = Tls::off;
-        return connect(plain, account, deadline);
+        return connect(plain, account, deadline, error_number);
     }
     // MariaDB's library goes on in plain text when the server has no TLS, whatever it was told.
     if (connection && over_network && endpoint.tls == Tls::required &&
@@ -239,7 +271,7 @@ Result<Rows> Connection::query(const std::string& sql)
         return Error{
             kind_of(client_library().number_of_error(mysql)),
             cat("statement failed: ",
-                client_library().error(mysql),
+                message_of_error(mysql),
                 " (error ",
                 client_library().number_of_error(mysql),
                 ")")};

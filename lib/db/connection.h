@@ -56,9 +56,17 @@ public:
     /// statement on this connection (in whole seconds, rounded up: the client library knows no
     /// finer unit). Errors: unreachable, access_denied, timeout; conflict for "too many
     /// connections", which is a living server; refused when TLS is required and the server has
-    /// none, or a certificate that will not do.
+    /// none, or a certificate that will not do. The session has autocommit, no time limit, and an
+    /// sql_mode of its own, whatever the defaults of the server are.
     static Result<Connection>
     open(const Endpoint& endpoint, const Account& account, Deadline deadline);
+
+    /// The same. After a failure `error_number` is that of the server or of the client library.
+    static Result<Connection> open(
+        const Endpoint& endpoint,
+        const Account& account,
+        Deadline deadline,
+        unsigned& error_number);
 
     Connection(Connection&& other) noexcept;
     Connection& operator=(Connection&& other) noexcept;
@@ -94,8 +102,11 @@ public:
 private:
     struct Handle;
     explicit Connection(std::unique_ptr<Handle> handle);
-    static Result<Connection>
-    connect(const Endpoint& endpoint, const Account& account, Deadline deadline);
+    static Result<Connection> connect(
+        const Endpoint& endpoint,
+        const Account& account,
+        Deadline deadline,
+        unsigned& error_number);
 
     std::unique_ptr<Handle> handle_;
 };

@@ -8,7 +8,7 @@
 
 namespace mmm::db {
 
-std::string parse_filter(const Rows& status, std::size_t row)
+std::string parse_filter(const Rows& status, std::size_t row, const Rows& variables)
 {
     for (const std::string_view column :
          {"Replicate_Do_DB",
@@ -24,6 +24,13 @@ std::string parse_filter(const Rows& status, std::size_t row)
             if (auto filter = model::filter_of_data(to_lower(column), value); !filter.empty()) {
                 return filter;
             }
+        }
+    }
+    for (const std::string_view name :
+         {"slave_skip_errors", "slave_exec_mode", "replicate_events_marked_for_skip"}) {
+        if (auto setting = model::skipping_of_rows(name, variables.text(0, name));
+            !setting.empty()) {
+            return setting;
         }
     }
     return {};

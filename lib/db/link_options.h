@@ -12,8 +12,8 @@
 
 namespace mmm::db {
 
-/// ReplicationLink::filter of a row of a replica's status.
-std::string parse_filter(const Rows& status, std::size_t row);
+/// ReplicationLink::filter of a row of a replica's status, and of the server's variables.
+std::string parse_filter(const Rows& status, std::size_t row, const Rows& variables);
 
 /// ReplicationLink::tls. `source` begins the names of the columns: "Master" or "Source".
 model::TlsFiles parse_tls(const Rows& status, std::size_t row, std::string_view source);

@@ -5,6 +5,7 @@
 #include "lib/base/text.h"
 #include "lib/db/link_options.h"
 #include "lib/model/gtid/closed_domain.h"
+#include "lib/model/server/server_text.h"
 
 #include <utility>
 
@@ -98,7 +99,8 @@ parse_link(const Rows& rows, std::size_t row, const model::MariadbPosition& left
     link.receiver_errno = to_errno(rows.text(row, "Last_IO_Errno"));
     link.receiver_error = rows.text(row, "Last_IO_Error");
     link.applier_errno = to_errno(rows.text(row, "Last_SQL_Errno"));
-    link.applier_error = rows.text(row, "Last_SQL_Error");
+    link.applier_error =
+        model::error_without_values(link.applier_errno, rows.text(row, "Last_SQL_Error"));
     link.applier_place = place_in(rows, row, "Relay_Log_File", "Relay_Log_Pos");
     link.received_place = place_in(rows, row, "Master_Log_File", "Read_Master_Log_Pos");
     link.executed_place = place_in(rows, row, "Relay_Master_Log_File", "Exec_Master_Log_Pos");
@@ -106,7 +108,6 @@ parse_link(const Rows& rows, std::size_t row, const model::MariadbPosition& left
     link.lag_seconds = parse_number<std::int64_t>(rows.text(row, "Seconds_Behind_Master"));
     const auto using_gtid = rows.text(row, "Using_Gtid");
     link.uses_gtid = !using_gtid.empty() && using_gtid != "No";
-    link.filter = parse_filter(rows, row);
     link.tls = parse_tls(rows, row, "Master");
     // A relay log that has not heard from its source is one file with a head of some 256 bytes.
     constexpr std::uint64_t two_heads = 500;
@@ -206,6 +207,7 @@ parse_facts(const std::string& version, const Rows& variables, const Rows& statu
         if (!link) {
             return std::move(link).error();
         }
+        link->filter = parse_filter(status, row, variables);
         facts.link = std::move(*link);
     }
     if (has_named_connection) {

@@ -16,6 +16,7 @@
 #include "lib/db/relay_log_reader.h"
 #include "lib/db/scheduled_events.h"
 #include "lib/db/sessions.h"
+#include "lib/model/server/variable_table.h"
 #include "lib/model/writer/writer_plans.h"
 
 #include <algorithm>
@@ -117,7 +118,10 @@ Result<model::ServerFacts> MariadbServer::read_facts()
         " @@global.rpl_semi_sync_master_wait_point AS semi_sync_wait_point,"
         " @@global.rpl_semi_sync_master_timeout AS semi_sync_timeout,"
         " @@global.rpl_semi_sync_master_wait_no_slave AS semi_sync_waits_alone,"
-        " @@global.rpl_semi_sync_slave_enabled AS semi_sync_replica");
+        " @@global.rpl_semi_sync_slave_enabled AS semi_sync_replica,"
+        " @@global.slave_skip_errors AS slave_skip_errors, @@global.slave_exec_mode AS "
+        "slave_exec_mode,"
+        " @@global.replicate_events_marked_for_skip AS replicate_events_marked_for_skip");
     if (!rows) {
         return std::move(rows).error().during("reading the server's role and position");
     }
@@ -180,14 +184,10 @@ Result<> MariadbServer::read_relay_log(model::ServerFacts& facts, Deadline deadl
 Result<model::ServerSettings> MariadbServer::read_variables()
 {
     auto variables = connection().query(
-        "SELECT LOWER(VARIABLE_NAME) AS name, VARIABLE_VALUE AS value"
-        " FROM information_schema.GLOBAL_VARIABLES WHERE VARIABLE_NAME IN ("
-        "'server_id','log_bin','log_slave_updates','gtid_strict_mode','binlog_format',"
-        "'sync_binlog','innodb_flush_log_at_trx_commit','auto_increment_increment',"
-        "'auto_increment_offset','skip_name_resolve','replicate_do_db','replicate_ignore_db',"
-        "'replicate_do_table','replicate_ignore_table','replicate_wild_do_table',"
-        "'replicate_wild_ignore_table','bind_address','binlog_storage_engine',"
-        "'slave_connections_needed_for_purge','slave_net_timeout')");
+        cat("SELECT LOWER(VARIABLE_NAME) AS name, VARIABLE_VALUE AS value"
+            " FROM information_schema.GLOBAL_VARIABLES WHERE VARIABLE_NAME IN ('",
+            join(model::judged_variables(), "','"),
+            "')"));
     if (!variables) {
         return std::move(variables).error().during("reading the server's settings");
     }

@@ -5,6 +5,7 @@
 #include "lib/base/cat.h"
 #include "lib/base/text.h"
 #include "lib/db/link_options.h"
+#include "lib/model/server/server_text.h"
 
 #include <algorithm>
 #include <utility>
@@ -84,7 +85,8 @@ Result<model::ReplicationLink> parse_link(const StatusRow& row)
     link.receiver_errno = row.number<int>("Last_IO_Errno");
     link.receiver_error = row.text("Last_IO_Error");
     link.applier_errno = row.number<int>("Last_SQL_Errno");
-    link.applier_error = row.text("Last_SQL_Error");
+    link.applier_error =
+        model::error_without_values(link.applier_errno, row.text("Last_SQL_Error"));
     link.delay_seconds = row.number<std::int64_t>("SQL_Delay");
     link.lag_seconds = parse_number<std::int64_t>(row.text("Seconds_Behind_@"));
     link.uses_gtid = row.text("Auto_Position") == "1";
@@ -274,7 +276,7 @@ Result<model::ServerFacts> parse_mysql_facts(
         if (!link) {
             return std::move(link).error();
         }
-        link->filter = parse_filter(answers.replica_status, *row);
+        link->filter = parse_filter(answers.replica_status, *row, variables);
         link->tls = parse_tls(answers.replica_status, *row, dialect.source_column);
         if (!link->source_host.empty()) { // else it was reset
             facts.link = std::move(*link);

@@ -63,6 +63,7 @@ MysqlDialect mysql_dialect(const MysqlVersion& version)
     dialect.wait_for_place = has_replica_variables ? "SOURCE_POS_WAIT" : "MASTER_POS_WAIT";
     dialect.waits_for_fractions = version >= fractions_known;
     dialect.log_updates = has_replica_variables ? "log_replica_updates" : "log_slave_updates";
+    dialect.variable_prefix = has_replica_variables ? "replica_" : "slave_";
     dialect.has_super_read_only = version >= super_read_only_added;
     dialect.has_public_key_option = version >= public_key_option_added;
     dialect.has_filter_table = version >= filter_table_added;

@@ -28,7 +28,8 @@ std::optional<MysqlVersion> parse_mysql_version(std::string_view text);
 struct MysqlDialect {
     std::string_view show_replica_status;
     std::string_view show_binlog_status;
-    std::string_view replica; ///< in START, STOP and RESET: "REPLICA"
+    std::string_view replica;         ///< in START, STOP and RESET: "REPLICA"
+    std::string_view variable_prefix; ///< of the applier's variables: "replica_"
     /// Ends a statement on replication, which is about all channels otherwise: " FOR CHANNEL ''"
     std::string_view own_channel;
     std::string_view change_source; ///< "CHANGE REPLICATION SOURCE TO"

@@ -86,10 +86,13 @@ Result<> require_acknowledgement(
         {source + "_wait_point", "'AFTER_SYNC'"},
         {source + "_timeout", std::to_string(lossless ? longest_timeout_ms : timeout.count())},
         {names.wait_without_replica(), lossless ? "ON" : "OFF"},
+        {source + "_wait_for_slave_count", "1"},
+        {source + "_wait_for_replica_count", "1"},
         {source + "_enabled", "ON"}};
     for (const auto& [name, value] : settings) {
-        if (variable_value(*variables, name).empty()) {
-            continue; // 5.6 has one wait point only
+        if (const auto now = variable_value(*variables, name);
+            now.empty() || (now == "1" && value == "1")) {
+            continue; // each version has some of these names
         }
         if (auto set = set_global(connection, name, value); !set) {
             return std::move(set).error().during("making commits wait for a replica");

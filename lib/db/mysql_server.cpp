@@ -17,6 +17,7 @@
 #include "lib/db/relay_log_reader.h"
 #include "lib/db/scheduled_events.h"
 #include "lib/db/sessions.h"
+#include "lib/model/server/variable_table.h"
 
 #include <algorithm>
 #include <utility>
@@ -146,6 +147,11 @@ Result<model::ServerFacts> MysqlServer::read_facts()
         cat("SELECT @@global.server_id AS server_id, @@global.server_uuid AS server_uuid,"
             " @@global.read_only AS read_only, @@global.gtid_mode AS gtid_mode,"
             " @@global.gtid_executed AS gtid_executed, @@global.gtid_purged AS gtid_purged",
+            cat(", @@global.",
+                dialect_.variable_prefix,
+                "skip_errors AS slave_skip_errors, @@global.",
+                dialect_.variable_prefix,
+                "exec_mode AS slave_exec_mode"),
             // 5.7 has brought both.
             dialect_.has_super_read_only ? ", @@global.offline_mode AS offline_mode" : ""));
     if (!variables) {
@@ -221,13 +227,9 @@ Result<> MysqlServer::start_replication(Receipt receipt)
 Result<model::ServerSettings> MysqlServer::read_variables()
 {
     auto variables = connection().query(
-        "SHOW GLOBAL VARIABLES WHERE Variable_name IN ("
-        "'server_id','log_bin','log_slave_updates','log_replica_updates','gtid_mode',"
-        "'enforce_gtid_consistency','binlog_format','sync_binlog',"
-        "'innodb_flush_log_at_trx_commit','auto_increment_increment','auto_increment_offset',"
-        "'skip_name_resolve','bind_address','slave_parallel_workers',"
-        "'slave_net_timeout','replica_net_timeout','relay_log_info_repository',"
-        "'relay_log_recovery','clone_buffer_size')");
+        cat("SHOW GLOBAL VARIABLES WHERE Variable_name IN ('clone_buffer_size','",
+            join(model::judged_variables(), "','"),
+            "')"));
     auto status = connection().query(std::string(dialect_.show_replica_status));
     if (!variables || !status) {
         return (variables ? std::move(status).error() : std::move(variables).error())

@@ -5,6 +5,7 @@
 #include "lib/base/cat.h"
 #include "lib/base/text.h"
 #include "lib/db/preflight_queries.h"
+#include "lib/model/server/server_text.h"
 #include "lib/model/writer/writer_plans.h"
 
 #include <poll.h>
@@ -28,19 +29,6 @@ bool only_reads(std::string_view statement)
     return word == "select" || word == "show" || word == "set" || word == "use" ||
            word == "explain" || word == "describe" || word == "desc" || word == "commit" ||
            word == "rollback" || word == "begin" || word == "start";
-}
-
-std::string in_one_line(std::string text)
-{
-    constexpr std::size_t enough = 120;
-    for (char& letter : text) {
-        letter = letter == '\n' || letter == '\t' || letter == '\r' ? ' ' : letter;
-    }
-    if (text.size() > enough) {
-        text.resize(enough);
-        text += "...";
-    }
-    return text;
 }
 
 /// `host` is as the process list has it: with a port, unless the client uses the socket.
@@ -88,7 +76,9 @@ std::string longest_work_of_applier(const Rows& sessions)
         if (sessions.text(row, "User") == "system user" && !rests && time > longest) {
             const auto& statement = sessions.text(row, "Info");
             longest = time;
-            doing = in_one_line(statement.empty() ? state : cat(statement, " (", state, ")"));
+            doing = statement.empty()
+                        ? state
+                        : cat(model::statement_without_values(statement), " (", state, ")");
         }
     }
     return doing;
@@ -280,7 +270,7 @@ std::optional<model::Blocker> blocker_in(const Rows& sessions, std::size_t row)
         number("ID"),
         sessions.text(row, "User"),
         std::chrono::seconds(number(runs ? "TIME" : "AGE")),
-        in_one_line(statement)};
+        model::statement_without_values(statement)};
 }
 
 Result<std::vector<model::Blocker>> read_blockers(Connection& connection)

@@ -32,7 +32,8 @@ mmm_library(mmm_model
     monitoring/alert_event.cpp monitoring/cluster_snapshot.cpp monitoring/hook_event.cpp monitoring/metric_text.cpp monitoring/mib_values.cpp
     control/remembered_rules.cpp forecast/commit_forecast.cpp forecast/drill_plan.cpp forecast/loss_forecast.cpp
     forecast/promotion_forecast.cpp forecast/takeover_time.cpp forecast/votes.cpp
-    control/quarantine_end.cpp control/restart_plan.cpp server/waiting_settings.cpp)
+    control/quarantine_end.cpp control/restart_plan.cpp server/waiting_settings.cpp server/server_text.cpp server/variable_table.cpp
+    host/expiry.cpp host/failed_logins.cpp)
 target_link_libraries(mmm_model PUBLIC mmm_base)
 
 # Apart: only mmm_control needs them.

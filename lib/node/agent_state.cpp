@@ -126,6 +126,12 @@ void parse_watches(const StateValues& values, AgentState& state)
         number_of(values, "promise.log_filters") != 0,
         number_of(values, "promise.host_at_ms"),
         value_of(values, "promise.host")};
+    state.logins = {
+        number_of(values, "logins.tried_at_ms"),
+        value_of(values, "logins.failed"),
+        value_of(values, "logins.doubts"),
+        value_of(values, "logins.accounts"),
+        number_of(values, "logins.refusing") != 0};
     state.ring_tried_at_ms = number_of(values, "ring_tried_at_ms");
     state.writer_sought_at_ms = number_of(values, "writer_sought_at_ms");
     state.quarantine_compared_at_ms = number_of(values, "quarantine_compared_at_ms");
@@ -161,6 +167,11 @@ void print_watches(const AgentState& state, StateValues& values)
     values["promise.log_fault"] = state.promise.log_fault;
     values["promise.host_at_ms"] = std::to_string(state.promise.host_at_ms);
     values["promise.host"] = state.promise.host_doubts;
+    values["logins.tried_at_ms"] = std::to_string(state.logins.tried_at_ms);
+    values["logins.failed"] = state.logins.failed;
+    values["logins.doubts"] = state.logins.doubts;
+    values["logins.accounts"] = state.logins.accounts;
+    values["logins.refusing"] = state.logins.is_refusing ? "1" : "0";
     values["ring_tried_at_ms"] = std::to_string(state.ring_tried_at_ms);
     values["writer_sought_at_ms"] = std::to_string(state.writer_sought_at_ms);
     values["quarantine_compared_at_ms"] = std::to_string(state.quarantine_compared_at_ms);
@@ -354,6 +365,11 @@ Result<FileLock> lock_telling(const std::string& resource, Deadline deadline)
 Result<FileLock> lock_record(const std::string& resource, Deadline deadline)
 {
     return FileLock::take(run_file(resource, ".record-lock"), deadline);
+}
+
+Result<FileLock> lock_logins(const std::string& resource, Deadline deadline)
+{
+    return FileLock::take(run_file(resource, ".login-lock"), deadline);
 }
 
 Result<FileLock> lock_site(const std::string& resource, Deadline deadline)

@@ -118,6 +118,18 @@ struct PromiseWatch {
     bool operator==(const PromiseWatch&) const = default;
 };
 
+/// The last tries of the logins that a failover needs (login_watch.h).
+struct LoginWatch {
+    std::int64_t tried_at_ms = 0; ///< of uptime
+    std::string failed = {};      ///< model::encode_logins()
+    std::string doubts = {};      ///< model::encode_doubts()
+    std::string accounts = {};    ///< db::ServerExpiries::digest, as the cluster was last told
+    /// Another host has reported that it cannot log in here.
+    bool is_refusing = false;
+
+    bool operator==(const LoginWatch&) const = default;
+};
+
 /// Of without_replica=continue.
 struct AloneWatch {
     /// When this host last looked for its confirmation in the cluster, in milliseconds of uptime; 0
@@ -174,6 +186,7 @@ struct AgentState {
     model::CommitWatch commits;
     AloneWatch alone;
     PromiseWatch promise;
+    LoginWatch logins;
     /// What the last look at the other site has found: model::encode_doubts().
     std::string site_doubts;
     /// When a chore that costs another host something was last tried, in milliseconds of uptime.
@@ -231,6 +244,9 @@ Result<FileLock> lock_record(const std::string& resource, Deadline deadline);
 
 /// Held by the process that looks at the other site.
 Result<FileLock> lock_site(const std::string& resource, Deadline deadline);
+
+/// Held by the process that tries logins.
+Result<FileLock> lock_logins(const std::string& resource, Deadline deadline);
 
 /// Held by whoever writes to the cluster what this host says of itself.
 Result<FileLock> lock_publication(const std::string& resource, Deadline deadline);

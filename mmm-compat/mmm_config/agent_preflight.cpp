@@ -3,7 +3,9 @@
 #include "mmm-compat/mmm_config/agent_preflight.h"
 
 #include "lib/base/cat.h"
+#include "lib/cluster/read_cluster_view.h"
 #include "lib/model/server/preflight_data.h"
+#include "lib/node/configured_settings.h"
 #include "lib/node/observe.h"
 #include "lib/node/settings.h"
 #include "ocf-agent/mysql/actions.h"
@@ -59,6 +61,19 @@ database_call(const model::ClusterDescription& description, const std::string& n
     return call_of(*database, mysql::agent(), name);
 }
 
+/// No description has the lease: an operator sets it with pcs.
+void take_lease_of_cluster(const std::string& resource, mysql::Settings& settings)
+{
+    const auto configuration =
+        cluster::read_cluster_configuration(cluster::PacemakerTools(), Deadline::after(patience))
+            .value_or({});
+    for (const auto& each : configuration.resources) {
+        if (each.id == resource) {
+            settings.lease = mysql::configured_settings(each).lease;
+        }
+    }
+}
+
 /// Whether this host could have the addresses of each role.
 void look_at_roles(
     const model::ClusterDescription& description,
@@ -85,7 +100,8 @@ AgentPreflight::look(const model::ClusterDescription& description, const std::st
     if (!call) {
         return call.error();
     }
-    const auto settings = mysql::settings_of(call->parameters);
+    auto settings = mysql::settings_of(call->parameters);
+    take_lease_of_cluster(call->environment.resource, settings);
     Findings findings;
     const auto usable = mysql::check_settings(*call, settings);
     if (!usable) {

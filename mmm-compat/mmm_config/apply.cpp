@@ -299,7 +299,8 @@ Outcome apply(
          host.read(corosync_path).value_or(""),
          host.name(),
          hosts_not_reloading(comparison->cib),
-         comparison->difference.resources},
+         comparison->difference.resources,
+         host.read("/var/lib/pcsd/known-hosts").value_or("")},
         command.fencing_later);
     auto text =
         cat(join(hosts.lines, "\n"), hosts.empty() ? "" : "\n", text_of(comparison->difference));

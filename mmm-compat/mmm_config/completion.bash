@@ -16,7 +16,7 @@ _mmm_config()
         --quorum-device | --voter | --source | --watchdog-timeout | --bind | --writer-port | --reader-port | --health-port) return ;;
     esac
     if ((COMP_CWORD == 1)); then
-        options="new host cluster check pcs crmsh cib haproxy diff apply credentials grants directives help --version"
+        options="new host cluster check pcs crmsh cib haproxy diff apply credentials grants directives variables help --version"
     else
         case $command in
             check) mapfile -t COMPREPLY < <(compgen -f -- "$word"); return ;;

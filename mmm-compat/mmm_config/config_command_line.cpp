@@ -53,6 +53,8 @@ public:
         add_grants();
         table_ = app_.add_subcommand(
             "directives", "print what becomes of each directive of MMM's files, in Markdown");
+        variables_ = app_.add_subcommand(
+            "variables", "print which server variables matter, and why, in Markdown");
     }
 
     /// All commands with their options. Not after parse(): it would tell of one command only.
@@ -293,6 +295,9 @@ private:
         if (credentials_->parsed()) {
             return Command(WriteCredentials{files_, output_});
         }
+        if (variables_->parsed()) {
+            return Command(PrintVariableTable{});
+        }
         if (table_->parsed()) {
             return Command(PrintDirectiveTable{});
         }
@@ -399,6 +404,7 @@ private:
     CLI::App* credentials_ = nullptr;
     CLI::App* grants_ = nullptr;
     CLI::App* table_ = nullptr;
+    CLI::App* variables_ = nullptr;
     CLI::Option* privileges_ = nullptr;
     CreateDescription created_;
     std::vector<std::string> masters_;

@@ -38,6 +38,9 @@ struct PrintPrivilegeTable {};
 /// The directives of MMM's files, in Markdown.
 struct PrintDirectiveTable {};
 
+/// The server variables that matter to a cluster, in Markdown.
+struct PrintVariableTable {};
+
 /// What is wrong with files, or with all of those in directories.
 struct Check {
     std::vector<std::string> paths; ///< empty: where MMM looked
@@ -106,6 +109,7 @@ using Command = std::variant<
     PrintGrants,
     PrintPrivilegeTable,
     PrintDirectiveTable,
+    PrintVariableTable,
     Check,
     PrintCluster,
     PrintHaproxy,

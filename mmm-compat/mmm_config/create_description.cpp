@@ -24,7 +24,7 @@ config::MmmFileContents parsed(std::string_view text, const std::string& path)
 
 NewPasswords passwords_of(const std::optional<std::string>& text, const std::string& path)
 {
-    NewPasswords passwords{random_word(), random_word(), random_word()};
+    NewPasswords passwords{random_password(), random_password(), random_password()};
     if (!text) {
         return passwords;
     }

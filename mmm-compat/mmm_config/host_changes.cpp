@@ -126,10 +126,15 @@ private:
         change_.before.push_back({std::move(what), {std::move(argv), std::move(input)}});
     }
 
-    /// pcs asks every node, and a cluster that was made by hand has not been introduced to it.
-    void authenticate(const std::vector<model::NamedNode>& nodes)
+    /// pcs asks every node, and a cluster that was made by hand has not been introduced to it. On
+    /// members that pcs knows, hacluster may have a password of the site's own.
+    void authenticate(std::vector<model::NamedNode> nodes)
     {
-        if (!config_.top.given("cluster_password")) {
+        std::erase_if(nodes, [&](const model::NamedNode& each) {
+            return is_in_corosync(each.name) &&
+                   cluster_.known_hosts.find(cat("\"", each.name, "\": {")) != std::string::npos;
+        });
+        if (!config_.top.given("cluster_password") || nodes.empty()) {
             return;
         }
         std::vector<std::string> argv{"pcs", "host", "auth", "-u", "hacluster"};
@@ -138,7 +143,8 @@ private:
             argv.push_back(cat("addr=", each.address));
         }
         before(
-            "log in to the hosts (each needs \"mmm_config host\" first)",
+            "log in to the hosts (each needs \"mmm_config host\" first; or, if hacluster has "
+            "another password there, \"pcs host auth\")",
             std::move(argv),
             cat(config_.top.text("cluster_password"), "\n"));
     }

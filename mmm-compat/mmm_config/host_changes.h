@@ -24,6 +24,8 @@ struct RunningHosts {
     std::vector<std::string> not_reloading = {};
     /// The resources that are about to change, as they shall be.
     std::vector<model::ResourceSpec> changing = {};
+    /// pcsd's file of the hosts to which pcs has logged in, in JSON.
+    std::string known_hosts = {};
 };
 
 struct HostChange {

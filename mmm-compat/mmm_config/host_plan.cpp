@@ -4,6 +4,7 @@
 
 #include "lib/base/cat.h"
 #include "lib/base/text.h"
+#include "lib/config/option_file.h"
 #include "lib/model/server/account_statements.h"
 #include "lib/model/server/local_changes.h"
 #include "mmm-compat/mmm_config/credentials_file.h"
@@ -16,27 +17,6 @@ namespace mmm::config_tool {
 namespace {
 
 using model::MmmAccount;
-
-/// As SQL has it with an empty sql_mode.
-std::string sql_text(std::string_view text)
-{
-    std::string out = "'";
-    for (const char c : text) {
-        if (c == '\'' || c == '\\') {
-            out += c;
-        }
-        out += c;
-    }
-    return out + "'";
-}
-
-void replace_all(std::string& text, std::string_view from, std::string_view to)
-{
-    for (std::size_t at = text.find(from); at != std::string::npos;
-         at = text.find(from, at + to.size())) {
-        text.replace(at, from.size(), to);
-    }
-}
 
 struct HostAccounts {
     MmmAccount agent;
@@ -58,71 +38,72 @@ Result<HostAccounts> accounts_of(const model::MmmConfig& config)
     return HostAccounts{found.accounts[0], found.accounts[1]};
 }
 
-/// Accounts that are there keep what else they may do, and get the password of the description.
-/// MySQL 5.6 has no such statements; there they are made anew.
-void keep_accounts(const HostSituation& situation, std::string& text)
+/// As the file of passwords has it now.
+std::optional<std::string> present_password(const HostSituation& situation, const std::string& user)
 {
-    constexpr std::string_view create = "CREATE USER ";
-    const model::ServerSeries first_with_alter{model::ServerFamily::mysql, 5, 7};
-    if (situation.accounts.empty()) {
-        return;
-    }
-    if (situation.series.family == model::ServerFamily::mysql &&
-        situation.series < first_with_alter) {
-        text.insert(0, cat("DROP USER ", join(situation.accounts, ", "), ";\n"));
-        return;
-    }
-    for (auto at = text.find(create); at != std::string::npos; at = text.find(create, at)) {
-        const auto end = text.find('\n', at) + 1;
-        const auto accounts = text.substr(at + create.size(), end - at - create.size());
-        const auto both = cat("CREATE USER IF NOT EXISTS ", accounts, "ALTER USER ", accounts);
-        text.replace(at, end - at, both);
-        at += both.size();
-    }
-}
-
-Result<std::string>
-statements_for(const HostAccounts& accounts, const HostSituation& situation, std::string network)
-{
-    auto text = model::account_statements(
-        situation.series,
-        {.agent = accounts.agent.user,
-         .replication = accounts.replication.user,
-         .network = std::move(network)});
-    if (!text) {
-        return text;
-    }
-    keep_accounts(situation, *text);
-    for (const auto& account : {accounts.agent, accounts.replication}) {
-        replace_all(*text, model::password_placeholder(account.user), sql_text(account.password));
-    }
-    return model::on_this_server_only(situation.series, cat("SET sql_mode = '';\n", *text));
+    const auto groups = config::parse_option_file(situation.credentials).value_or({});
+    const auto group = groups.find(user);
+    return group == groups.end() || !group->second.contains("password")
+               ? std::nullopt
+               : std::optional(group->second.at("password"));
 }
 
 /// Accounts that let their users in only get privileges: MySQL 5.7 may not know the plugin that
 /// would come with a password, and its hosts still log in here.
 Result<std::optional<HostStep>> step_for_accounts(
-    const HostAccounts& accounts,
-    const HostSituation& situation,
-    const std::string& network,
-    bool are_passwords_new)
+    const model::MmmConfig& config, const HostAccounts& accounts, const HostSituation& situation)
 {
     const std::vector<std::string> users{accounts.agent.user, accounts.replication.user};
-    if (!situation.lets_agent_in || situation.accounts.size() < 3 || are_passwords_new ||
-        situation.has_outdated_login) {
-        auto statements = statements_for(accounts, situation, network);
-        if (!statements) {
-            return statements.error();
-        }
-        return std::optional<HostStep>(MakeAccounts{users, std::move(*statements)});
+    const model::AccountNames names{
+        .agent = users[0], .replication = users[1], .network = network_of(config)};
+    if (const auto checked = model::account_statements(situation.series, names); !checked) {
+        return checked.error();
+    }
+    std::vector<WantedAccount> wanted;
+    for (const auto& name : wanted_accounts(config).value_or({})) {
+        const bool is_agent = name.starts_with(cat("'", users[0], "'@"));
+        const auto& account = is_agent ? accounts.agent : accounts.replication;
+        const auto old = present_password(situation, account.user);
+        const bool is_right = old == account.password && (situation.lets_agent_in || !is_agent) &&
+                              !situation.has_outdated_login;
+        wanted.push_back(
+            {name, account.password, contains(situation.accounts, name), is_right, old});
+    }
+    const auto grants = model::privilege_statements(situation.series, names);
+    if (!std::ranges::all_of(
+            wanted, [](const WantedAccount& one) { return one.exists && one.is_right; })) {
+        return std::optional<HostStep>(
+            MakeAccounts{users, plan_account_change(situation.series, wanted, grants)});
     }
     if (!situation.lacks_privileges) {
         return std::optional<HostStep>();
     }
-    const auto grants = model::privilege_statements(
-        situation.series, {.agent = users[0], .replication = users[1], .network = network});
     return std::optional<HostStep>(
         GrantPrivileges{users, model::on_this_server_only(situation.series, grants)});
+}
+
+/// All hosts must agree, since each may become the writer. So the description decides, not the
+/// accounts of one host.
+Result<bool> skips_name_resolve(const model::MmmConfig& config, const HostSituation& situation)
+{
+    if (config.top.given("skip_name_resolve")) {
+        return parse_boolean(config.top.text("skip_name_resolve")).value_or(true);
+    }
+    constexpr std::size_t shown = 10;
+    auto accounts = accounts_with_host_names(situation.server);
+    const auto count = accounts.size();
+    if (count == 0 || situation.settings.find("\nskip_name_resolve\n") != std::string::npos) {
+        return true;
+    }
+    accounts.resize(std::min(count, shown));
+    return Error{
+        Errc::refused,
+        cat("with skip_name_resolve these accounts could not log in any more: ",
+            join(accounts, ", "),
+            count > shown ? cat(" and ", count - shown, " more") : "",
+            ". Nothing was changed. To keep the accounts, add the line \"skip_name_resolve off\" "
+            "at the top of cluster.conf "
+            "on all hosts; to do without them, \"skip_name_resolve on\"")};
 }
 
 /// A number that somebody has given to the server stays; a new server has 1, or 0.
@@ -158,10 +139,10 @@ std::string password_of_replica(const model::ServerSeries& series, const std::st
     const bool says_source = series.family == model::ServerFamily::mysql && series.major >= 8;
     return says_source
                ? cat("STOP REPLICA IO_THREAD;\nCHANGE REPLICATION SOURCE TO SOURCE_PASSWORD = ",
-                     sql_text(password),
+                     model::sql_string(password),
                      ";\nSTART REPLICA IO_THREAD;\n")
                : cat("STOP SLAVE;\nCHANGE MASTER TO MASTER_PASSWORD = ",
-                     sql_text(password),
+                     model::sql_string(password),
                      ";\nSTART SLAVE;\n");
 }
 
@@ -169,6 +150,11 @@ struct Description {
     std::string operator()(const MakeAccounts& step) const
     {
         return cat("make the accounts ", join(step.users, " and "), ", past the binary log");
+    }
+
+    std::string operator()(const EndExpiry& step) const
+    {
+        return cat("exempt ", join(step.accounts, ", "), " from default_password_lifetime");
     }
 
     std::string operator()(const GrantPrivileges& step) const
@@ -298,8 +284,7 @@ plan_host(const model::MmmConfig& config, const HostSituation& situation)
     }
     std::vector<HostStep> steps;
     const auto passwords = credentials_text({accounts->agent, accounts->replication});
-    auto for_accounts = step_for_accounts(
-        *accounts, situation, network_of(config), situation.credentials != passwords);
+    auto for_accounts = step_for_accounts(config, *accounts, situation);
     if (!for_accounts) {
         return for_accounts.error();
     }
@@ -307,15 +292,28 @@ plan_host(const model::MmmConfig& config, const HostSituation& situation)
         steps.push_back(std::move(**for_accounts));
     }
     if (situation.credentials != passwords) {
+        // At once: the agent is locked out until the file has the account's password.
+        steps.emplace_back(WritePasswords{passwords_path, passwords});
         if (situation.replicates) {
             steps.emplace_back(TellReplica{
-                cat("SET sql_mode = '';\n",
+                cat("SET autocommit = 1;\nSET sql_mode = '';\n",
                     password_of_replica(situation.series, accounts->replication.password))});
         }
-        steps.emplace_back(WritePasswords{passwords_path, passwords});
+    }
+    if (const auto& expiring = situation.expiring_accounts; !expiring.empty()) {
+        steps.emplace_back(EndExpiry{
+            expiring,
+            model::on_this_server_only(
+                situation.series,
+                cat("ALTER USER ", join(expiring, ", "), " PASSWORD EXPIRE NEVER;\n"))});
+    }
+    const auto skips_names = skips_name_resolve(config, situation);
+    if (!skips_names) {
+        return skips_names.error();
     }
     const auto logs = log_names(situation.logs, situation.replicates || situation.unit.empty());
-    const auto place = place_of(config, situation);
+    auto place = place_of(config, situation);
+    place.skips_name_resolve = *skips_names;
     const auto settings = settings_text(situation.series, place, logs);
     const auto& option_file = situation.option_file_without_settings;
     const bool restarts =
@@ -346,7 +344,8 @@ plan_host(const model::MmmConfig& config, const HostSituation& situation)
         steps.emplace_back(LeaveSampleCluster{});
     }
     steps.insert(steps.end(), situation.machine_steps.begin(), situation.machine_steps.end());
-    if (config.top.given("cluster_password") && !situation.has_cluster) {
+    if (config.top.given("cluster_password") &&
+        (!situation.has_cluster || situation.is_hacluster_locked)) {
         steps.emplace_back(SetClusterPassword{config.top.text("cluster_password")});
     }
     if (!situation.unit_to_mask.empty()) {

@@ -7,6 +7,8 @@
 #include "lib/model/mmm_files/mmm_accounts.h"
 #include "lib/model/mmm_files/mmm_config.h"
 #include "lib/model/server/privileges.h"
+#include "mmm-compat/mmm_config/account_change.h"
+#include "mmm-compat/mmm_config/application_effects.h"
 #include "mmm-compat/mmm_config/machine_look.h"
 #include "mmm-compat/mmm_config/server_settings.h"
 
@@ -50,10 +52,23 @@ struct HostSituation {
     /// The server's unit, unless that is masked or the site's own; else empty.
     std::string unit_to_mask = {};
     std::vector<MachineStep> machine_steps = {};
+    ServerInUse server = {};
+    /// Those of `accounts` whose passwords expire by the server's default.
+    std::vector<std::string> expiring_accounts = {};
+    /// Nobody has given the user hacluster a password, as on a cluster that pcs has not made.
+    bool is_hacluster_locked = false;
+    /// A host of the description on which the cluster runs already; asked on a host outside a
+    /// cluster.
+    std::string running_member = {};
 };
 
 struct MakeAccounts {
     std::vector<std::string> users;
+    AccountChange change;
+};
+
+struct EndExpiry {
+    std::vector<std::string> accounts;
     std::string statements;
 };
 
@@ -108,6 +123,7 @@ struct SetClusterPassword {
 
 using HostStep = std::variant<
     MakeAccounts,
+    EndExpiry,
     GrantPrivileges,
     LoadClone,
     LetLogExpire,
@@ -136,7 +152,8 @@ Result<std::vector<std::string>> wanted_accounts(const model::MmmConfig& config)
 Result<std::string> agent_login(const model::MmmConfig& config);
 
 /// In the order in which the steps have to be done; none when the host is ready. Errors: the
-/// description has no passwords, or names that no account can have.
+/// description has no passwords, or names that no account can have; or the settings would lock
+/// accounts out.
 Result<std::vector<HostStep>>
 plan_host(const model::MmmConfig& config, const HostSituation& situation);
 

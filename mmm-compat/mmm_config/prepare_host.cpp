@@ -12,7 +12,6 @@
 
 #include <algorithm>
 #include <iterator>
-#include <map>
 
 namespace mmm::config_tool {
 
@@ -82,8 +81,10 @@ public:
               &Look::find_files,
               &Look::find_accounts,
               &Look::find_privileges,
+              &Look::find_expiry,
               &Look::read_files,
-              &Look::look_at_machine}) {
+              &Look::look_at_machine,
+              &Look::find_running_member}) {
             if (auto done = (this->*step)(); !done) {
                 return std::move(done).error();
             }
@@ -144,7 +145,11 @@ private:
 
     Result<std::string> ask(const std::string& statement)
     {
-        return host_.run({installation_.client, "--batch", "--skip-column-names"}, statement);
+        // The server's default for sql_select_limit would cut the answers.
+        return host_.run(
+            {installation_.client, "--batch", "--skip-column-names"},
+            cat("SET sql_select_limit = 1000000, sql_big_selects = 1, sql_mode = '';\n",
+                statement));
     }
 
     Result<> find_cluster()
@@ -206,13 +211,11 @@ private:
 
     Result<> find_files()
     {
-        const auto answer =
-            ask("SHOW GLOBAL VARIABLES WHERE Variable_name IN ('socket', 'datadir', "
-                "'log_bin_basename', 'relay_log', 'relay_log_basename', 'hostname')");
+        const auto answer = ask("SHOW GLOBAL VARIABLES");
         if (!answer) {
             return answer.error();
         }
-        std::map<std::string, std::string> values;
+        auto& values = situation_.server.variables;
         for (const auto& line : split(*answer, "\n")) {
             const auto tab = std::min(line.find('\t'), line.size());
             values[line.substr(0, tab)] = trim(std::string_view(line).substr(tab));
@@ -245,6 +248,14 @@ private:
         }
         account_of_replicas_ = wanted->back();
         const auto lines = split(*there, "\n");
+        situation_.server.accounts = lines;
+        const auto schemas =
+            ask("SELECT SCHEMA_NAME FROM information_schema.SCHEMATA WHERE SCHEMA_NAME NOT IN "
+                "('mysql', 'sys', 'information_schema', 'performance_schema', 'test') LIMIT 1");
+        if (!schemas) {
+            return schemas.error();
+        }
+        situation_.server.has_own_schemas = !trim(*schemas).empty();
         std::ranges::copy_if(
             *wanted, std::back_inserter(situation_.accounts), [&](const std::string& account) {
                 return std::ranges::find(lines, account) != lines.end();
@@ -293,6 +304,29 @@ private:
         return {};
     }
 
+    /// An account with a lifetime of its own has that on purpose.
+    Result<> find_expiry()
+    {
+        if (parse_number<int>(situation_.server.variables["default_password_lifetime"])
+                .value_or(0) == 0) {
+            return {};
+        }
+        const auto by_default = ask(
+            situation_.series.family == model::ServerFamily::mysql
+                ? cat(all_accounts, " WHERE password_lifetime IS NULL")
+                : std::string("SELECT CONCAT(QUOTE(User), '@', QUOTE(Host)) FROM mysql.global_priv "
+                              "WHERE IFNULL(JSON_VALUE(Priv, '$.password_lifetime'), -1) = -1"));
+        if (!by_default) {
+            return by_default.error();
+        }
+        const auto lines = split(*by_default, "\n");
+        std::ranges::copy_if(
+            situation_.accounts,
+            std::back_inserter(situation_.expiring_accounts),
+            [&](const std::string& account) { return contains(lines, account); });
+        return {};
+    }
+
     Result<> read_files()
     {
         const auto& folders = installation_.folders;
@@ -337,8 +371,41 @@ private:
             situation_.unit_to_mask = installation_.unit;
         }
         add_watchdog_step(config_, host_, situation_.machine_steps);
-        if (config_.top.given("cluster_password") && !situation_.has_cluster) {
+        const auto shadow = split(host_.read("/etc/shadow").value_or(""), "\n");
+        situation_.is_hacluster_locked = std::ranges::any_of(shadow, [](const std::string& line) {
+            return line.starts_with("hacluster:!") || line.starts_with("hacluster:*") ||
+                   line.starts_with("hacluster::");
+        });
+        if (config_.top.given("cluster_password") &&
+            (!situation_.has_cluster || situation_.is_hacluster_locked)) {
             add_pcsd_step(host_, situation_.machine_steps);
+        }
+        return {};
+    }
+
+    /// On a member of a cluster, mmm_mond keeps a session of the agent's account over the socket.
+    Result<> find_running_member()
+    {
+        const auto login = agent_login(config_);
+        for (const auto& other : config_.hosts) {
+            if (!login || situation_.has_cluster || other.name() == situation_.name) {
+                continue;
+            }
+            const auto sessions = host_.run(
+                {installation_.client,
+                 "--defaults-file=/dev/stdin",
+                 cat("--host=", other.text("ip")),
+                 cat("--port=", other.text("mysql_port")),
+                 "--connect-timeout=2",
+                 "--batch",
+                 "--skip-column-names",
+                 "--execute=SELECT ID FROM information_schema.PROCESSLIST WHERE HOST = 'localhost' "
+                 "AND USER = SUBSTRING_INDEX(USER(), '@', 1)"},
+                *login);
+            if (sessions && !trim(*sessions).empty()) {
+                situation_.running_member = other.name();
+                break;
+            }
         }
         return {};
     }
@@ -355,15 +422,55 @@ private:
 struct Doer {
     ThisHost& host;
     std::string client;
+    /// A client that stops at an error leaves super_read_only off.
+    bool was_super_read_only = false;
+    /// AccountChange::undo, while the accounts have passwords that their file lacks.
+    std::string undo = {};
+
+    [[nodiscard]] Result<> run_sql(const std::string& statements) const
+    {
+        auto done = statements.empty() ? Result<>()
+                                       : said_nothing(host.run({client, "--batch"}, statements));
+        if (!done && was_super_read_only) {
+            static_cast<void>(host.run(
+                {client, "--batch"}, "SET GLOBAL super_read_only = @@GLOBAL.read_only;\n"));
+        }
+        return done;
+    }
+
+    [[nodiscard]] Error with_old_passwords(const Error& error) const
+    {
+        const auto undone = run_sql(undo);
+        return {
+            error.code,
+            cat(error.message,
+                undone ? "; the old passwords still count"
+                       : cat("; the old passwords could not be set again (",
+                             undone.error().message,
+                             "), so the agent may be locked out: mend the cause, and type "
+                             "\"mmm_config host\" again"))};
+    }
+
+    Result<> operator()(const MakeAccounts& step)
+    {
+        if (const auto tried = run_sql(step.change.trial); !tried) {
+            return Error{
+                tried.error().code,
+                cat(tried.error().message,
+                    ". Nothing was changed. If the server's password policy is the cause, give "
+                    "agent_password and replication_password in cluster.conf values that meet the "
+                    "policy, on all hosts")};
+        }
+        const auto done = run_sql(step.change.statements);
+        undo = done || !step.change.is_atomic ? step.change.undo : "";
+        return done || step.change.undo.empty() ? done : Result<>(with_old_passwords(done.error()));
+    }
 
     template<typename Step>
 
     requires requires(Step step) { step.statements; }
 
-    Result<> operator()(const Step& step) const
-    {
-        return said_nothing(host.run({client, "--batch"}, step.statements));
-    }
+    Result<> operator()(const Step& step) const { return run_sql(step.statements); }
 
     Result<> operator()(const WriteSettings& step) const
     {
@@ -372,7 +479,8 @@ struct Doer {
 
     Result<> operator()(const WritePasswords& step) const
     {
-        return host.write(step.path, step.text, true);
+        const auto written = host.write(step.path, step.text, true);
+        return written || undo.empty() ? written : Result<>(with_old_passwords(written.error()));
     }
 
     Result<> operator()(const RestartServer& step) const
@@ -427,6 +535,11 @@ std::string text_of(const HostSituation& situation, const std::vector<HostStep>&
     auto text = cat(situation.name, ", with ", situation.series.to_text(), ":\n");
     for (const auto& step : steps) {
         text += cat("  ", describe(step), "\n");
+        const auto* const written = std::get_if<WriteSettings>(&step);
+        for (const auto& effect :
+             effects_on_application(situation.server, written == nullptr ? "" : written->text)) {
+            text += cat("    ", effect, "\n");
+        }
     }
     return steps.empty() ? cat(text, "  nothing to do\n") : text;
 }
@@ -444,6 +557,13 @@ std::string next_step(const model::MmmConfig& config, const HostSituation& host)
     const auto& name = host.name;
     if (host.has_cluster) {
         return cat(name, " is ready\n");
+    }
+    if (!host.running_member.empty()) {
+        return cat(
+            name,
+            " is ready to join the running cluster; type on ",
+            host.running_member,
+            ": mmm_config apply\n");
     }
     std::vector<std::string> others;
     for (const auto& other : config.hosts) {
@@ -503,8 +623,11 @@ Outcome prepare_host(
     if (needs_a_question(*steps) && !wish.yes && !confirm(text)) {
         return {.messages = {"nothing was changed"}, .exit_status = exit_failed};
     }
-    const Doer doer{
-        host, situation->series.family == model::ServerFamily::mariadb ? "mariadb" : "mysql"};
+    const auto super_read_only = situation->server.variables.find("super_read_only");
+    Doer doer{
+        host,
+        situation->series.family == model::ServerFamily::mariadb ? "mariadb" : "mysql",
+        super_read_only != situation->server.variables.end() && super_read_only->second == "ON"};
     const auto carry_out = [&](bool after_preflight) -> Result<> {
         for (const auto& step : *steps) {
             const bool is_due = std::holds_alternative<MaskUnit>(step) == after_preflight;

@@ -3,6 +3,7 @@
 #include "mmm-compat/mmm_config/run_command.h"
 
 #include "lib/base/cat.h"
+#include "lib/model/server/variable_table.h"
 #include "mmm-compat/mmm_config/create_description.h"
 #include "mmm-compat/mmm_config/credentials_file.h"
 #include "mmm-compat/mmm_config/make_cluster.h"
@@ -92,6 +93,11 @@ struct Runner {
     Outcome operator()(const PrintDirectiveTable&) const
     {
         return {.text = model::mmm_directive_table()};
+    }
+
+    Outcome operator()(const PrintVariableTable&) const
+    {
+        return {.text = model::variable_table_text()};
     }
 
     Outcome operator()(const Check& command) const

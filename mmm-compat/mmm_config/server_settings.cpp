@@ -117,8 +117,8 @@ settings_text(const ServerSeries& series, const PlaceInCluster& place, const Log
         "[mysqld]\n"
         "server_id = ",
         place.server_id,
-        "\nbind_address = *\n"
-        "skip_name_resolve\n"
+        "\nbind_address = *\n",
+        place.skips_name_resolve ? "skip_name_resolve\n" : "",
         "log_bin = ",
         logs.binary,
         "\nbinlog_format = ROW\n"

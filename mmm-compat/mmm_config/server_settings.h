@@ -20,6 +20,7 @@ struct PlaceInCluster {
     std::size_t masters = 2;
     bool syncs_relay_log = false;
     bool uses_gtid = true; ///< MariaDB always does
+    bool skips_name_resolve = true;
 };
 
 /// The files of a server's logs without their numbers, as its options name them.

@@ -53,6 +53,26 @@ Result<model::CatchUp> watch_catch_up(
     return seen;
 }
 
+/// A report may be half a minute old, so the login is tried again before it counts against a move.
+void check_logins(
+    const mysql::Settings& settings, const model::MmmView& roles, model::MoveSituation& situation)
+{
+    const auto& candidate = situation.candidate.name;
+    for (const auto& host : roles.hosts) {
+        if (const auto* doubt = model::find_failed_login(host.doubts, candidate)) {
+            situation.failed_logins.push_back(cat("on ", host.name, " ", doubt->text));
+        }
+    }
+    const auto accounts = mysql::read_accounts(settings);
+    const auto endpoint = mysql::endpoint_of(settings, candidate);
+    if (situation.failed_logins.empty() || !accounts || !endpoint) {
+        return;
+    }
+    auto connection = db::Connection::open(
+        *endpoint, accounts->replication, Deadline::after(settings.login_timeout()));
+    situation.is_login_refused = !connection || !connection->execute("SELECT 1");
+}
+
 } // namespace
 
 Result<model::MoveSituation> AgentServers::observe_move(
@@ -88,6 +108,7 @@ Result<model::MoveSituation> AgentServers::observe_move(
     situation.candidate = std::move(seen.front());
     situation.others.assign(
         std::make_move_iterator(seen.begin() + 1), std::make_move_iterator(seen.end()));
+    check_logins(settings, roles, situation);
     if (!situation.writer.empty()) {
         auto writer = mysql::observe_hosts(settings, {situation.writer}, deadline);
         situation.others.push_back(std::move(writer.front()));

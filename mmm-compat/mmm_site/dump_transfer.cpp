@@ -53,6 +53,8 @@ std::vector<std::string> roots_client(const ThisSite& site)
          "--raw",
          "--skip-column-names",
          "--binary-mode",
+         "--init-command=SET autocommit=1, sql_select_limit=18446744073709551615, "
+         "sql_safe_updates=0 /*M! , max_statement_time=0 */",
          "--default-character-set=utf8mb4",
          "--max-allowed-packet=1G"});
     return argv;

@@ -49,7 +49,14 @@ Result<> begin_new_life(const std::string& resource, const std::string& writer)
         begun.host.checks.fresh = true;
         begun.host.checks.failing_since.clear();
         for (const std::string_view what :
-             {"progress", "doubts", "bystander", "source", "waiting", "alone", "refusal"}) {
+             {"progress",
+              "doubts",
+              "bystander",
+              "source",
+              "waiting",
+              "alone",
+              "refusal",
+              "expires"}) {
             if (const auto told = state.published.find(model::attribute_name(what, resource));
                 told != state.published.end()) {
                 begun.published.insert(*told);

@@ -47,6 +47,7 @@ case "$*" in
 *--node=m1*--name=mmm-writer-mysql*--query*) cat /run/writer-record 2>/dev/null ;;
 *--name=mmm-unproven-mysql*--query*) cat /run/unproven 2>/dev/null ;;
 *--name=mmm-opened-mysql*--query*) grep -qx mmm-follower "/proc/$PPID/comm" && cat /run/opening 2>/dev/null ;;
+*=HARD_OFFLINE*) ! rm /run/slow-once 2>/dev/null || exec sleep 60 ;;
 esac
 exit 0
 """

@@ -80,6 +80,8 @@ private:
             host.source = value_of(node.attributes, attribute_name("source", database_.id));
             host.doubts =
                 parse_doubts(value_of(node.attributes, attribute_name("doubts", database_.id)));
+            host.expiries =
+                parse_expiries(value_of(node.attributes, attribute_name("expires", database_.id)));
             host.bystander =
                 decode_field(value_of(node.attributes, attribute_name("bystander", database_.id)));
         }

@@ -8,6 +8,7 @@
 #include "lib/model/host/admin_order.h"
 #include "lib/model/host/commit_wait.h"
 #include "lib/model/host/doubts.h"
+#include "lib/model/host/expiry.h"
 #include "lib/model/host/host_progress.h"
 #include "lib/model/host/host_reason.h"
 #include "lib/model/host/host_report.h"
@@ -62,6 +63,8 @@ struct Host {
     std::optional<CommitWait> commit_wait = std::nullopt;
     /// Why its promotion is refused while its server runs on; empty when it is not.
     std::string refusal = {};
+    /// Of the passwords and certificates that the cluster needs there.
+    std::vector<Expiry> expiries = {};
 
     /// What kind of reason it is.
     [[nodiscard]] HostReason why() const { return parse_reason(state, reason); }

@@ -233,6 +233,9 @@ std::vector<std::string> find_objections(const MoveSituation& situation)
                 situation.max_backlog));
     }
     std::ranges::move(objections_to_clients(situation), std::back_inserter(objections));
+    if (situation.is_login_refused) {
+        std::ranges::copy(situation.failed_logins, std::back_inserter(objections));
+    }
     if (auto objection = objection_to_versions(situation)) {
         objections.push_back(std::move(*objection));
     }
@@ -291,6 +294,9 @@ std::string render_preview(const MovePlan& plan, const MoveSituation& situation)
         text += cat(describe(plan.host, *situation.catch_up), "\n");
     }
     text += clients(situation);
+    text += bullets(
+        "reported:",
+        situation.is_login_refused ? std::vector<std::string>() : situation.failed_logins);
     text += bullets("not known:", find_gaps(situation));
     const auto versions = describe_followers(find_followers(situation));
     text += bullets("versions:", versions);

@@ -33,6 +33,10 @@ struct MoveSituation {
     std::int64_t max_backlog = 60; ///< seconds
     /// How long a demotion waits for statements and locks before it ends their connections.
     std::chrono::seconds grace{3};
+    /// What other hosts report of their logins to the candidate, one line for each host that fails.
+    std::vector<std::string> failed_logins = {};
+    /// A login to the candidate with the replication account has just failed from here, too.
+    bool is_login_refused = false;
 };
 
 /// The promotion as the candidate would plan it once the writer is closed where it stands now.

@@ -446,8 +446,11 @@ std::string_view meaning_of_score(int score)
     if (score > score::unattached) {
         return "it replicates and is not behind";
     }
-    if (score > score::closed_writer) {
+    if (score > score::refusing) {
         return "it replicates from nobody";
+    }
+    if (score > score::closed_writer) {
+        return "another host cannot log in there";
     }
     if (score > score::detached) {
         return "somebody set it read-only while it was the writer";

@@ -110,6 +110,9 @@ Releaser judge_releaser(const LossCase& at, const Host& host)
     if (!answer->facts->semi_sync.available || answer->facts->semi_sync.has_other_receivers) {
         return {Release::never, "cannot acknowledge"};
     }
+    if (at.is_takeover() && find_failed_login(host.doubts, at.forecast.writer) != nullptr) {
+        return {Release::never, cat("cannot log in to ", at.forecast.writer)};
+    }
     // A new writer gets new links, whatever has become of the old ones.
     return at.is_takeover() ? Releaser{Release::at_once} : judge_link(at, *answer);
 }
@@ -148,6 +151,20 @@ void foresee_hold_up(LossCase& at, const HostFacts& replica, bool is_only_releas
     }
     away.unmeasured.push_back(
         cat("the time in which ", name, " applies its backlog, if only it gets the last commit"));
+}
+
+void warn_of_failed_logins(LossCase& at)
+{
+    for (const auto& host : at.now.roles.hosts) {
+        for (const auto& doubt : host.doubts) {
+            const auto& to = doubt.failed_login_to;
+            const bool is_needed = to == at.forecast.writer || (host.name == at.forecast.writer &&
+                                                                !to.empty() && !at.is_lost(to));
+            if (at.is_takeover() && at.survives(host) && is_needed) {
+                at.warn(host.name, doubt.text);
+            }
+        }
+    }
 }
 
 TimeAway foresee_hold_ups(LossCase& at, const std::vector<std::string>& releasers)
@@ -223,6 +240,7 @@ void foresee_missing_writes(LossCase& at)
 
 TimeAway foresee_acknowledgement(LossCase& at)
 {
+    warn_of_failed_logins(at);
     const auto& writer = at.forecast.writer;
     auto best = Release::never;
     std::vector<std::string> reasons;

@@ -15,6 +15,7 @@
 //     waiting                              its clients' commits wait (commit_wait.h)
 //     alone                                since when it commits without a replica, for alerts
 //     refusal                              why its promotion is refused
+//     expires                              when its passwords and certificates expire (expiry.h)
 // Permanent, of the node, in the cluster's configuration:
 //     admin                                what an operator ordered for the host (admin_order.h)
 //     writer                               the record of the move that made the host the writer
@@ -29,6 +30,7 @@
 //     starting                             the version of a master's server, until it has a score
 //     request accept-loss                  who asked for a promotion, and what they accept to lose
 //     current                              the host has seen a writer since its node joined
+//     accounts                             when the cluster's accounts last changed on the host
 #pragma once
 
 #include "lib/base/cat.h"

@@ -7,14 +7,34 @@
 #include "lib/base/text.h"
 #include "lib/base/text_fields.h"
 
+#include <algorithm>
+
 namespace mmm::model {
+
+namespace {
+
+constexpr std::string_view login_prefix = "login:";
+
+/// Older versions read every kind but "gap" as a risk.
+std::string kind_of_doubt(const Doubt& doubt)
+{
+    if (!doubt.failed_login_to.empty()) {
+        return cat(login_prefix, doubt.failed_login_to);
+    }
+    if (doubt.is_expiry) {
+        return "expiry";
+    }
+    return doubt.is_gap ? "gap" : "risk";
+}
+
+} // namespace
 
 std::string encode_doubts(const std::vector<Doubt>& doubts)
 {
     std::vector<std::string> parts;
     parts.reserve(doubts.size());
     for (const auto& doubt : doubts) {
-        parts.push_back(cat(doubt.is_gap ? "gap=" : "risk=", encode_field(doubt.text)));
+        parts.push_back(cat(kind_of_doubt(doubt), "=", encode_field(doubt.text)));
     }
     return join(parts, ";");
 }
@@ -23,9 +43,16 @@ std::vector<Doubt> parse_doubts(std::string_view text)
 {
     std::vector<Doubt> doubts;
     for (const auto& [kind, value] : fields_in(text)) {
-        doubts.push_back({decode_field(value), kind == "gap"});
+        const auto host = kind.starts_with(login_prefix) ? kind.substr(login_prefix.size()) : "";
+        doubts.push_back({decode_field(value), kind == "gap", std::string(host), kind == "expiry"});
     }
     return doubts;
+}
+
+const Doubt* find_failed_login(const std::vector<Doubt>& doubts, std::string_view host)
+{
+    const auto found = std::ranges::find(doubts, host, &Doubt::failed_login_to);
+    return host.empty() || found == doubts.end() ? nullptr : &*found;
 }
 
 } // namespace mmm::model

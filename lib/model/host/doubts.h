@@ -14,6 +14,10 @@ struct Doubt {
     std::string text;
     /// The proof of a promotion will have a gap because of the doubt.
     bool is_gap = false;
+    /// The host to which a new login fails; empty for other doubts.
+    std::string failed_login_to = {};
+    /// A password or certificate has expired, or will soon.
+    bool is_expiry = false;
 
     bool operator==(const Doubt&) const = default;
 };
@@ -22,5 +26,8 @@ struct Doubt {
 std::string encode_doubts(const std::vector<Doubt>& doubts);
 
 std::vector<Doubt> parse_doubts(std::string_view text);
+
+/// Null when no login to that host has failed.
+const Doubt* find_failed_login(const std::vector<Doubt>& doubts, std::string_view host);
 
 } // namespace mmm::model

@@ -50,6 +50,8 @@ struct HostObservation {
     std::optional<HostProgress> progress;
     /// Its promotion was refused, and the reason is still there.
     bool is_refused = false;
+    /// Another host has reported that a new login to this server fails.
+    bool refuses_logins = false;
     /// It is the writer, and its clients' commits wait.
     std::optional<CommitWait> commit_wait;
     /// place_among_masters(): the first is preferred when nothing else tells them apart.

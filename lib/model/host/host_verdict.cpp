@@ -88,7 +88,8 @@ int score_by_state(const HostMemory& memory, const HostObservation& seen)
 /// Who flaps is the last choice, and still one: two masters that flap must not leave nobody.
 int candidates_score(const HostMemory& memory, const HostObservation& seen)
 {
-    const int score = score_by_state(memory, seen);
+    const int score = std::min(
+        score_by_state(memory, seen), seen.refuses_logins ? score::refusing : score::following);
     if (memory.flaps.flapping) {
         return std::min(score, score::flapping);
     }

@@ -4,6 +4,7 @@
 
 #include "lib/base/cat.h"
 #include "lib/base/text.h"
+#include "lib/model/server/server_text.h"
 
 #include <algorithm>
 #include <array>
@@ -260,7 +261,7 @@ void OwnWriteScan::add_statement(std::string_view statement)
     write.changes_data = watch_.changes_data(statement) || write.changes_data;
     const auto text = statement_only(statement);
     if (text != "BEGIN" && !text.starts_with("COMMIT")) {
-        write.statements.emplace_back(trim(text));
+        write.statements.push_back(statement_without_values(text));
     }
 }
 
@@ -275,8 +276,6 @@ std::string to_text(const std::vector<OwnWrite>& writes)
             break;
         }
         auto text = join(write.statements, "; ");
-        std::ranges::replace_if(
-            text, [](char c) { return c == '\n' || c == '\t' || c == '\r'; }, ' ');
         if (text.size() > longest) {
             text = cat(text.substr(0, longest), "...");
         }

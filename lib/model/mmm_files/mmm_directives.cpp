@@ -120,6 +120,15 @@ constexpr std::array table{
         .is_ours = true},
     MmmDirective{
         .section = Section::top,
+        .name = "skip_name_resolve",
+        .type = choice,
+        .choices = "on off 1 0",
+        .here = "whether mmm_config host writes skip_name_resolve; without this line it does, "
+                "unless an account has a host name",
+        .taken_over = true,
+        .is_ours = true},
+    MmmDirective{
+        .section = Section::top,
         .name = "cluster_password",
         .here = "the password of the user hacluster, by which pcs gets to the hosts",
         .taken_over = true,

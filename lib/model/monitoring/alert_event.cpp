@@ -38,7 +38,8 @@ AlertSubject subject_of_attribute(const AlertCall& call)
     for (const auto& [what, topic] :
          {std::pair{"refusal", AlertTopic::refusal},
           std::pair{"waiting", AlertTopic::waiting},
-          std::pair{"alone", AlertTopic::alone}}) {
+          std::pair{"alone", AlertTopic::alone},
+          std::pair{"doubts", AlertTopic::doubts}}) {
         if (auto resource = rest_after(call.attribute, attribute_name(what, ""));
             !resource.empty()) {
             return {topic, std::move(resource)};
@@ -117,6 +118,8 @@ std::string_view to_text(Notification::Kind kind)
         return "mmmWriterAlone";
     case Notification::Kind::writer_not_alone:
         return "mmmWriterNotAlone";
+    case Notification::Kind::failover_at_risk:
+        return "mmmFailoverAtRisk";
     }
     return {};
 }
@@ -177,6 +180,26 @@ std::vector<Notification> check_notifications(
         one.check = name;
         one.reason = check.message;
         news.push_back(std::move(one));
+    }
+    return news;
+}
+
+std::vector<Notification> risk_notifications(
+    const AlertSubject& subject,
+    const std::string& host,
+    const std::vector<Doubt>& told,
+    const std::vector<Doubt>& published)
+{
+    std::vector<Notification> news;
+    for (const auto& doubt : published) {
+        if ((doubt.is_expiry || !doubt.failed_login_to.empty()) &&
+            std::ranges::count(told, doubt) == 0) {
+            auto& one = news.emplace_back();
+            one.kind = Notification::Kind::failover_at_risk;
+            one.resource = subject.resource;
+            one.host = host;
+            one.reason = doubt.text;
+        }
     }
     return news;
 }

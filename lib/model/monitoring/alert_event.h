@@ -6,6 +6,7 @@
 
 #include "lib/model/cluster/cluster_view.h"
 #include "lib/model/history/move_history.h"
+#include "lib/model/host/doubts.h"
 #include "lib/model/host/host_report.h"
 #include "lib/model/monitoring/mib_values.h"
 
@@ -40,6 +41,7 @@ enum class AlertTopic {
     refusal, ///< the host published why its promotion is refused, or took that back
     waiting, ///< the same of commits that wait
     alone,   ///< the same of commits without a replica
+    doubts,  ///< the host published its findings, or has none any more
     lost,    ///< the node left without a word
     opened,  ///< a promotion succeeded
     refused, ///< a promotion did not
@@ -64,7 +66,8 @@ struct Notification {
         commits_waiting,
         commits_resumed,
         writer_alone,
-        writer_not_alone
+        writer_not_alone,
+        failover_at_risk
     };
 
     Kind kind = Kind::state_changed;
@@ -96,6 +99,13 @@ std::vector<Notification> check_notifications(
     const std::optional<Checks>& told,
     const Checks& published,
     std::int64_t now);
+
+/// The failed logins and the expiries among a host's doubts that were not told before.
+std::vector<Notification> risk_notifications(
+    const AlertSubject& subject,
+    const std::string& host,
+    const std::vector<Doubt>& told,
+    const std::vector<Doubt>& published);
 
 /// The last move to the host, when that is not older than five minutes.
 std::optional<MoveEntry>

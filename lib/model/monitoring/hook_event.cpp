@@ -52,6 +52,8 @@ std::string summary_of(const Notification& told)
         return cat(told.host, " commits without a replica");
     case Notification::Kind::writer_not_alone:
         return cat(told.host, " does not commit alone any more");
+    case Notification::Kind::failover_at_risk:
+        return cat(told.host, " reports a risk for the next failover");
     }
     return {};
 }

@@ -294,6 +294,39 @@ const std::array host_metrics{
             }
         }},
     Metric{
+        "mmm_host_failed_logins",
+        "gauge",
+        "host",
+        "How many of the logins that a failover needs have failed from this host.",
+        [](const Snapshot& seen, Samples& out) {
+            for (const auto& each : seen.hosts) {
+                if (each.host.running) {
+                    out.add(
+                        {{"host", each.host.name}},
+                        std::ranges::count_if(each.host.doubts, [](const Doubt& doubt) {
+                            return !doubt.failed_login_to.empty();
+                        }));
+                }
+            }
+        }},
+    Metric{
+        "mmm_host_expiry_timestamp_seconds",
+        "gauge",
+        "host, kind, name",
+        "When a password or certificate expires that the cluster needs; 0 for a password that was "
+        "expired by hand.",
+        [](const Snapshot& seen, Samples& out) {
+            for (const auto& each : seen.hosts) {
+                for (const auto& expiry : each.host.expiries) {
+                    out.add(
+                        {{"host", each.host.name},
+                         {"kind", expiry.is_password ? "password" : "certificate"},
+                         {"name", expiry.name}},
+                        expiry.at);
+                }
+            }
+        }},
+    Metric{
         "mmm_host_is_bystander",
         "gauge",
         "host",

@@ -95,20 +95,15 @@ Result<> check(const ServerSeries& series, const AccountNames& names)
     return {};
 }
 
-/// With the plugin that replicas and clients of the series all understand; MariaDB and old MySQL
-/// have one default. The placeholder is no SQL, so that nobody gets a password that stands here.
+/// The placeholder is no SQL, so that nobody gets a password that stands here.
 std::string
 create_statement(const ServerSeries& series, const Accounts& accounts, std::string_view user)
 {
-    const bool has_sha2 = series.family == ServerFamily::mysql && series.major >= 8;
     Accounts parts;
     for (const auto& account : accounts) {
-        parts.push_back(
-            cat(account,
-                has_sha2 ? " IDENTIFIED WITH caching_sha2_password BY " : " IDENTIFIED BY ",
-                password_placeholder(user)));
+        parts.push_back(cat(account, identified_by(series), password_placeholder(user)));
     }
-    return cat("CREATE USER ", join(parts, ", "), ";\n");
+    return cat("CREATE USER ", join(parts, ", "), never_expires(series), ";\n");
 }
 
 std::string grant_statements(const std::vector<Privilege>& privileges, const Accounts& accounts)
@@ -144,6 +139,17 @@ monitor_statements(const ServerSeries& series, const Accounts& accounts, std::st
 }
 
 } // namespace
+
+std::string_view identified_by(const ServerSeries& series)
+{
+    const bool has_sha2 = series.family == ServerFamily::mysql && series.major >= 8;
+    return has_sha2 ? " IDENTIFIED WITH caching_sha2_password BY " : " IDENTIFIED BY ";
+}
+
+std::string_view never_expires(const ServerSeries& series)
+{
+    return series == ServerSeries{ServerFamily::mysql, 5, 6} ? "" : " PASSWORD EXPIRE NEVER";
+}
 
 std::string privilege_statements(const ServerSeries& series, const AccountNames& names)
 {
@@ -194,10 +200,17 @@ std::string put_account_statements(
 {
     const auto name = cat(sql_string(account.user), "@", sql_string(address));
     const auto password = cat(" IDENTIFIED BY ", sql_string(account.password), ";\n");
+    // A source outside may be older than any server of a cluster.
+    const bool can_expire = series >= ServerSeries{
+                                          series.family,
+                                          series.family == ServerFamily::mysql ? 5 : 10,
+                                          series.family == ServerFamily::mysql ? 7 : 4};
+    const auto lasting = can_expire ? cat("ALTER USER ", name, " PASSWORD EXPIRE NEVER;\n") : "";
     if (series.family == ServerFamily::mysql && series.major >= 8) {
-        return cat("CREATE USER IF NOT EXISTS ", name, password, "ALTER USER ", name, password);
+        return cat(
+            "CREATE USER IF NOT EXISTS ", name, password, "ALTER USER ", name, password, lasting);
     }
-    return cat("GRANT USAGE ON *.* TO ", name, password);
+    return cat("GRANT USAGE ON *.* TO ", name, password, lasting);
 }
 
 std::string site_table_statements(const std::string& agent)

@@ -30,6 +30,13 @@ std::string password_placeholder(std::string_view user);
 /// bad_parameter for a name or network that an account of that series cannot have.
 Result<std::string> account_statements(const ServerSeries& series, const AccountNames& names);
 
+/// The words before an account's password, with the plugin that all replicas and clients of the
+/// series understand.
+std::string_view identified_by(const ServerSeries& series);
+
+/// The end of a CREATE USER by which default_password_lifetime does not count; empty on MySQL 5.6.
+std::string_view never_expires(const ServerSeries& series);
+
 /// Only the GRANT statements of the agent's and the replicas' accounts, for names that
 /// account_statements() takes.
 std::string privilege_statements(const ServerSeries& series, const AccountNames& names);

@@ -24,4 +24,27 @@ std::string filter_of_data(std::string_view name, std::string_view value)
     return is_harmless ? std::string() : cat(name, "=", value);
 }
 
+std::string skipping_of_rows(std::string_view name, std::string_view value)
+{
+    // A schema, table, column, index or account is there already, or is gone already.
+    const std::vector<std::string> harmless{
+        "off",
+        "strict",
+        "replicate",
+        "1007",
+        "1008",
+        "1050",
+        "1051",
+        "1060",
+        "1061",
+        "1068",
+        "1091",
+        "1396"};
+    const bool keeps_rows =
+        std::ranges::all_of(split(to_lower(value), ", "), [&](const std::string& word) {
+            return contains(harmless, word);
+        });
+    return keeps_rows ? std::string() : cat(name, "=", value);
+}
+
 } // namespace mmm::model

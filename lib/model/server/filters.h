@@ -13,4 +13,8 @@ namespace mmm::model {
 /// in that way.
 std::string filter_of_data(std::string_view name, std::string_view value);
 
+/// The same for slave_skip_errors, slave_exec_mode and replicate_events_marked_for_skip, by which
+/// an applier can leave out rows without an error.
+std::string skipping_of_rows(std::string_view name, std::string_view value);
+
 } // namespace mmm::model

@@ -17,7 +17,7 @@ constexpr int first_patch_with_clone = 17;
 
 std::string on_this_server_only(const ServerSeries& series, std::string_view statements)
 {
-    auto unlogged = cat("SET sql_log_bin = 0;\n", statements);
+    auto unlogged = cat("SET autocommit = 1;\nSET sql_log_bin = 0;\n", statements);
     if (series < first_with_super_read_only) {
         return unlogged;
     }

@@ -8,6 +8,7 @@
 #include "lib/model/server/local_changes.h"
 #include "lib/model/server/preflight_data.h"
 #include "lib/model/server/privileges.h"
+#include "lib/model/server/variable_table.h"
 
 #include <algorithm>
 #include <array>
@@ -34,11 +35,6 @@ public:
         return found == self_.settings->variables.end() ? "" : found->second;
     }
 
-    [[nodiscard]] bool on(std::string_view name) const
-    {
-        return parse_boolean(variable(name)).value_or(false);
-    }
-
     [[nodiscard]] std::vector<Fault> take() && { return std::move(faults_); }
 
 private:
@@ -51,147 +47,80 @@ std::optional<ServerSeries> series_of(const PreflightHost& host)
     return host.facts ? series_of_version(host.facts->version) : std::nullopt;
 }
 
-struct Switch {
-    std::string_view variable;
-    std::string_view why;
-};
-
-void check_switch(Findings& findings, const Switch& wanted)
+/// Under the newer of its two names; end() when the server lacks the variable.
+ServerVariables::const_iterator find_variable(const ServerVariables& all, const std::string& name)
 {
-    if (findings.on(wanted.variable)) {
-        return;
-    }
-    findings.add(
-        cat(wanted.variable,
-            " is \"",
-            findings.variable(wanted.variable),
-            "\": ",
-            wanted.why,
-            "; set ",
-            wanted.variable,
-            wanted.variable == "log_bin" ? " in my.cnf" : "=ON in my.cnf"));
+    const auto modern = all.find(modern_name(name));
+    return modern == all.end() ? all.find(name) : modern;
 }
 
-void check_switches(Findings& findings, const std::optional<ServerSeries>& series)
+std::string describe_bad_value(const VariableRule& rule, const SeenVariable& seen)
 {
-    check_switch(findings, {"log_bin", "without a binary log no other host can follow this one"});
-    // MySQL 8.0.26 and later know both names.
-    const bool has_new_name = !findings.variable("log_replica_updates").empty();
-    check_switch(
-        findings,
-        {has_new_name ? "log_replica_updates" : "log_slave_updates",
-         "replicated transactions must be in the binary log to be passed on"});
-    if (!series || series->family == ServerFamily::mariadb) {
-        check_switch(findings, {"gtid_strict_mode", "diverging transactions would go unnoticed"});
-        return;
+    std::string remedy(rule.remedy);
+    if (const auto at = remedy.find("{}"); at != std::string::npos) {
+        remedy.replace(at, 2, seen.name);
     }
-    const auto mode = findings.variable("gtid_mode");
-    if (mode != "ON" && mode != "OFF") {
-        findings.add(
-            cat("gtid_mode is \"",
-                mode,
-                "\": transactions with and without GTID mix; set it to ON on all hosts"));
-    }
-    if (series == ServerSeries{ServerFamily::mysql, 5, 6} &&
-        parse_number<int>(findings.variable("slave_parallel_workers")).value_or(0) > 0) {
-        findings.add(
-            cat("slave_parallel_workers is ",
-                findings.variable("slave_parallel_workers"),
-                ": MySQL 5.6 may not be able to replicate any more after a crash; set "
-                "slave_parallel_workers=0 in my.cnf"));
-    }
-    if (mode == "ON") {
-        check_switch(
-            findings,
-            {"enforce_gtid_consistency", "statements that GTIDs cannot name would be accepted"});
-    }
+    return cat(
+        seen.name, " is \"", seen.value, "\": ", rule.reason, remedy.empty() ? "" : "; ", remedy);
 }
 
-void check_values(Findings& findings)
-{
-    if (findings.variable("server_id") == "0") {
-        findings.add("server_id is 0: replication needs a number; give each host its own");
-    }
-    if (to_lower(findings.variable("binlog_format")) == "statement") {
-        findings.add("binlog_format is STATEMENT: statements may replay differently; set "
-                     "binlog_format=ROW (or MIXED) in my.cnf");
-    }
-    for (const std::string_view variable : {"sync_binlog", "innodb_flush_log_at_trx_commit"}) {
-        if (findings.variable(variable) != "1") {
-            findings.add(
-                cat(variable,
-                    " is \"",
-                    findings.variable(variable),
-                    "\": a crash of the host loses commits that clients were told of; set ",
-                    variable,
-                    "=1 in my.cnf"));
-        }
-    }
-}
+enum class Rules { all, watched };
 
-/// A slave that filters is a bystander, and does no harm.
-void check_filters(Findings& findings, const PreflightHost& self)
+void check_variables(Findings& findings, const PreflightHost& self, Rules rules)
 {
-    for (const std::string_view variable :
-         {"replicate_do_db",
-          "replicate_ignore_db",
-          "replicate_do_table",
-          "replicate_ignore_table",
-          "replicate_wild_do_table",
-          "replicate_wild_ignore_table"}) {
-        const auto filter = findings.variable(variable);
-        if (filter.empty()) {
+    const auto& all = self.settings->variables;
+    for (const auto& rule : variable_table()) {
+        if (rule.is_bad == nullptr || (rules == Rules::watched && !rule.is_watched)) {
             continue;
         }
-        const auto setting = cat(variable, " is \"", filter, "\": ");
-        if (self.is_master) {
-            findings.add(
-                setting + "a host that filters cannot take over; remove the filter from my.cnf");
-        } else if (!filter_of_data(variable, filter).empty()) {
-            findings.warn(
-                setting +
-                "a slave that filters acknowledges no commits, and no host fetches from it");
+        for (const auto& name : split(rule.names)) {
+            const auto found = find_variable(all, name);
+            if (found == all.end()) {
+                continue;
+            }
+            const SeenVariable seen{
+                found->first, found->second, all, series_of(self), self.is_master};
+            if (rule.is_bad(seen) && rule.treatment == Treatment::refused) {
+                findings.add(describe_bad_value(rule, seen));
+            } else if (rule.is_bad(seen)) {
+                findings.warn(describe_bad_value(rule, seen));
+            }
         }
     }
 }
 
-void check_log_filters(Findings& findings)
+/// Only names: init_connect is a statement. Different versions have different defaults, which the
+/// notes of an upgrade tell.
+void compare_variables(Findings& findings, const PreflightHost& self, const PreflightHost& peer)
 {
-    for (const std::string_view variable : {"binlog_do_db", "binlog_ignore_db"}) {
-        if (!findings.variable(variable).empty()) {
-            findings.add(
-                cat(variable,
-                    " is \"",
-                    findings.variable(variable),
-                    "\": what the binary log leaves out is missing on all replicas, and stops them "
-                    "when it is needed; remove the filter from my.cnf"));
+    if (!self.is_master || !peer.is_master || !peer.settings ||
+        series_of(self) != series_of(peer)) {
+        return;
+    }
+    std::vector<std::string> names;
+    for (const auto& rule : variable_table()) {
+        for (const auto& name : split(rule.treatment == Treatment::compared ? rule.names : "")) {
+            const auto theirs = peer.settings->variables.find(name);
+            if (theirs != peer.settings->variables.end() &&
+                theirs->second != findings.variable(name)) {
+                names.push_back(name);
+            }
         }
     }
-}
-
-void check_binary_log(Findings& findings, const PreflightHost& self)
-{
-    check_log_filters(findings);
-    if (to_lower(findings.variable("binlog_storage_engine")) == "innodb") {
-        findings.add(
-            "binlog_storage_engine is innodb: such a log knows neither places for replicas "
-            "nor semi-synchronous replication; remove it from my.cnf");
-    }
-    const auto needed = findings.variable("slave_connections_needed_for_purge");
-    if (!self.is_master && !needed.empty() && needed != "0") {
-        findings.add(
-            cat("slave_connections_needed_for_purge is ",
-                needed,
-                ", and nobody replicates from a slave: its binary log never expires, and fills the "
-                "disk; set slave_connections_needed_for_purge=0 in my.cnf"));
+    if (!names.empty()) {
+        findings.warn(
+            cat("after a failover the application would meet other settings: ",
+                peer.name,
+                " has another ",
+                join(names, ", "),
+                "; give both masters the same"));
     }
 }
 
-void check_replication_settings(
+void check_password_length(
     Findings& findings, const PreflightHost& self, const PreflightSetup& setup)
 {
     constexpr std::size_t longest_password = 32;
-    constexpr long longest_silence = 10;
     if (self.facts && self.facts->family == ServerFamily::mysql &&
         setup.replication_password_length > longest_password) {
         findings.add(
@@ -199,18 +128,6 @@ void check_replication_settings(
                 longest_password,
                 " characters, which MySQL's replicas do not take (error 3056); choose a shorter "
                 "one"));
-    }
-    for (const std::string_view variable : {"slave_net_timeout", "replica_net_timeout"}) {
-        if (parse_number<long>(findings.variable(variable)).value_or(0) > longest_silence) {
-            findings.warn(
-                cat(variable,
-                    " is ",
-                    findings.variable(variable),
-                    ": for so many seconds a replica does not notice that its source is gone; set ",
-                    variable,
-                    "=4 in my.cnf"));
-            return; // MySQL has the same value under both names
-        }
     }
 }
 
@@ -267,19 +184,6 @@ void check_units(Findings& findings, const PreflightSetup& setup)
                 "), at a boot or when somebody connects, against the cluster's will; systemctl "
                 "disable --now ",
                 units));
-    }
-}
-
-/// The addresses of roles come and go while the server runs.
-void check_bind_address(Findings& findings)
-{
-    const auto bound = findings.variable("bind_address");
-    if (!bound.empty() && bound != "*" && bound != "0.0.0.0" && bound != "::") {
-        findings.warn(
-            cat("bind_address is \"",
-                bound,
-                "\": the server does not answer at the addresses of the roles that this host gets; "
-                "set bind_address=* in my.cnf"));
     }
 }
 
@@ -396,24 +300,6 @@ void check_copies(Findings& findings, const PreflightHost& self)
     }
 }
 
-/// Without GTID nothing but the replica's place says what it has executed.
-void check_place_after_crash(Findings& findings)
-{
-    if (findings.variable("gtid_mode") != "OFF") {
-        return;
-    }
-    if (findings.variable("relay_log_info_repository") == "FILE") {
-        findings.add(
-            "relay_log_info_repository is FILE, and there is no GTID: after a crash this replica "
-            "executes transactions a second time; set relay_log_info_repository=TABLE and "
-            "master_info_repository=TABLE in my.cnf");
-    }
-    check_switch(
-        findings,
-        {"relay_log_recovery",
-         "without GTID this replica stops at a relay log that a crash has torn (error 1594)"});
-}
-
 void check_unread(Findings& findings, const PreflightHost& self)
 {
     for (const auto& what : self.settings->unread) {
@@ -482,16 +368,14 @@ std::vector<Fault> preflight_faults(
 {
     Findings findings(self);
     if (self.settings) {
-        check_switches(findings, series_of(self));
-        check_values(findings);
-        check_filters(findings, self);
-        check_binary_log(findings, self);
-        check_replication_settings(findings, self, setup);
+        check_variables(findings, self, Rules::all);
+        check_password_length(findings, self, setup);
         check_memory_tables(findings, self);
         check_persisted(findings, self);
-        check_bind_address(findings);
         check_auto_increment(findings, self, peers);
-        check_place_after_crash(findings);
+        for (const auto& peer : peers) {
+            compare_variables(findings, self, peer);
+        }
         check_privileges(findings, self);
         check_copies(findings, self);
         check_unread(findings, self);
@@ -509,11 +393,9 @@ std::vector<Fault> preflight_faults(
 std::vector<Fault> promise_faults(const PreflightHost& self)
 {
     Findings findings(self);
-    check_switches(findings, series_of(self));
-    check_values(findings);
+    check_variables(findings, self, Rules::watched);
     check_memory_tables(findings, self);
     check_persisted(findings, self);
-    check_place_after_crash(findings);
     check_unread(findings, self);
     return std::move(findings).take();
 }

@@ -84,6 +84,12 @@ constexpr Need filter_need{
     for_ever,
     "performance_schema.replication_applier_global_filters"};
 
+constexpr std::string_view for_expiry = "when the passwords of the cluster's accounts expire";
+constexpr std::array<Need, 2> expiry_needs{{
+    {mariadb, "SELECT", for_expiry, always, for_ever, "mysql.global_priv"},
+    {mysql, "SELECT", for_expiry, {5, 7}, for_ever, "mysql.user"},
+}};
+
 /// Commits that wait for a replica keep their clients' connections. When these are all, the replica
 /// that would end the waiting must still get in.
 constexpr std::array<Need, 4> replication_needs{{
@@ -214,6 +220,9 @@ std::vector<Privilege> agent_privileges(const ServerSeries& series)
     if (applies(filter_need, series)) {
         privileges.push_back(privilege_of(filter_need));
     }
+    for (const auto& privilege : those_of(expiry_needs, series)) {
+        privileges.push_back(privilege);
+    }
     return privileges;
 }
 
@@ -261,7 +270,9 @@ std::vector<Privilege>
 missing_privileges(const ServerSeries& series, const std::vector<std::string>& granted)
 {
     auto privileges = not_granted(agent_privileges(series), granted);
-    std::erase_if(privileges, is_for_copies);
+    std::erase_if(privileges, [](const Privilege& privilege) {
+        return is_for_copies(privilege) || privilege.why == for_expiry;
+    });
     return privileges;
 }
 

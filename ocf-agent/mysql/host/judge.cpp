@@ -102,6 +102,7 @@ observe_host(const ocf::Call& call, const Settings& settings, const AgentState& 
     seen.quarantine = state.role.quarantine;
     seen.why_not_following = state.role.why_not_following;
     seen.is_refused = !state.refusal.empty() && state.role.writer.empty();
+    seen.refuses_logins = state.logins.is_refusing;
     seen.now = wall_clock();
     seen.uptime_ms = uptime_ms();
     seen.order = last_known_order(state);
@@ -315,7 +316,7 @@ void judge_stop(const ocf::Call& call, const Settings& settings, bool server_run
     // The other master may wait for this stop.
     log::failure(run_in_background("mmm-judge", {}, [=] {
         ::poll(nullptr, 0, static_cast<int>(clients_first.count()));
-        publish(call, settings);
+        publish_last_report(call, settings);
     }));
 }
 

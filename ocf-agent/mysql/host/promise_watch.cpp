@@ -12,6 +12,7 @@
 #include "lib/model/writer/writer_lease.h"
 #include "lib/node/agent_state.h"
 #include "lib/node/binlog_archive.h"
+#include "ocf-agent/mysql/host/login_watch.h"
 #include "ocf-agent/mysql/host/option_watch.h"
 #include "ocf-agent/mysql/host/report.h"
 #include "ocf-agent/mysql/server/budgets.h"
@@ -52,7 +53,7 @@ void look_at_variables(
         doubts.push_back(
             {cat("its replication leaves changes out (",
                  link->filter,
-                 "), so it cannot take over without a loss; remove the filter, then mmm_clone ",
+                 "), so it cannot take over without a loss; remove that setting, then mmm_clone ",
                  self.name),
              true});
     }
@@ -118,6 +119,7 @@ void look_at_promise(
         look_at_variables(resource, server, self);
     }
     look_at_option_files(call, settings);
+    try_logins(call, settings, *self.facts);
     // A finding is looked at more often, so that it ends soon after its cause.
     const auto interval_ms =
         last.host_doubts.empty() ? host_interval_ms : 2 * variables_interval_ms;

@@ -135,6 +135,28 @@ const AgentState& with_address(const ocf::Call& call, const Settings& settings)
     return read_agent_state(resource);
 }
 
+/// False when the cluster, or another process that publishes, was too slow.
+bool publish_in_time(const ocf::Call& call, const Settings& settings)
+{
+    const auto& resource = call.environment.resource;
+    if (changes_of(with_address(call, settings)).empty()) {
+        return true;
+    }
+    const auto lock = lock_publication(resource, call.deadline.within(tool_budget));
+    if (!lock) {
+        return false;
+    }
+    for (int round = 0; round < most_rounds; ++round) {
+        auto changes = changes_of(read_agent_state(resource));
+        if (changes.empty() || !write_changes(call, changes)) {
+            return std::ranges::none_of(changes, [](const Change& change) {
+                return !change.written && change.written.error().code == Errc::timeout;
+            });
+        }
+    }
+    return true;
+}
+
 /// Without dampening.
 Result<> write_score_at_once(const ocf::Call& call, int score)
 {
@@ -182,19 +204,16 @@ void want(const ocf::Call& call, const model::HostJudgement& judgement, AgentSta
 
 void publish(const ocf::Call& call, const Settings& settings)
 {
-    const auto& resource = call.environment.resource;
-    if (changes_of(with_address(call, settings)).empty()) {
-        return;
-    }
-    const auto lock = lock_publication(resource, call.deadline.within(tool_budget));
-    if (!lock) {
-        return; // whoever holds it, or the next look, writes the same
-    }
-    for (int round = 0; round < most_rounds; ++round) {
-        auto changes = changes_of(read_agent_state(resource));
-        if (changes.empty() || !write_changes(call, changes)) {
-            return;
-        }
+    static_cast<void>(publish_in_time(call, settings));
+}
+
+void publish_last_report(const ocf::Call& call, const Settings& settings)
+{
+    constexpr int most_tries = 20;
+    for (int tries = 1;
+         !publish_in_time(call, settings) && tries < most_tries && !call.deadline.passed();
+         ++tries) {
+        log::info("the cluster has not taken the host's last report in time: trying again");
     }
 }
 
@@ -243,6 +262,7 @@ void want_doubts(
         state.writer_watch.doubts,
         state.promise.variable_doubts,
         state.promise.host_doubts,
+        state.logins.doubts,
         state.site_doubts};
     std::erase(lists, std::string());
     want_if_any(model::attribute_name("doubts", resource), join(lists, ";"), state);

@@ -20,6 +20,10 @@ void want(const ocf::Call& call, const model::HostJudgement& judgement, AgentSta
 /// does not answer is logged, not an error: the next look tries again.
 void publish(const ocf::Call& call, const Settings& settings);
 
+/// After a stop there is no next look, and the host would stay ONLINE. So this tries again after a
+/// time-out, while the action's time lasts.
+void publish_last_report(const ocf::Call& call, const Settings& settings);
+
 /// Sets one attribute and publishes. Errors: the cluster has not taken the value.
 Result<> publish_for_sure(
     const ocf::Call& call,

@@ -216,6 +216,20 @@ class AMonitor(OneHost):
         wait_until(is_told, "it is told that the server is down")
         self.assertNotIn("ONLINE", "\n".join(calls).replace("HARD_OFFLINE", ""))
 
+    def test_after_a_stop_reports_again_when_the_cluster_was_too_slow(self):
+        self.do(self.host, "start")
+        self.monitor(self.host)
+        open(self.host.root("/run/slow-once"), "w", encoding="utf-8").close()
+        self.host.cluster_calls()
+        self.do(self.host, "stop")
+        calls = []
+
+        def is_told_twice():
+            calls.extend(call for call in self.host.cluster_calls() if "=HARD_OFFLINE" in call)
+            return len(calls) > 1
+
+        wait_until(is_told_twice, "a second report that the server is down")
+
     def test_closes_a_replica_that_somebody_opened(self):
         self.do(self.host, "start")
         self.host.sql("SET GLOBAL read_only=0")

@@ -41,7 +41,7 @@ class APreflight(MysqlTest):
         self.m1.sql("REVOKE READ_ONLY ADMIN, CONNECTION ADMIN ON *.* FROM mmm_agent@localhost",
                     "CHANGE MASTER TO MASTER_HOST='192.0.2.70', MASTER_USE_GTID=no")
         expected = ("server_id 2 is used by m2", 'log_slave_updates is "OFF"', 'gtid_strict_mode is "OFF"',
-                    "auto_increment_offset is 2 here and on m2", "binlog_format is STATEMENT", 'sync_binlog is "0"',
+                    "auto_increment_offset is 2 here and on m2", 'binlog_format is "STATEMENT"', 'sync_binlog is "0"',
                     'replicate_ignore_db is "tmp"', "lacks privileges: READ_ONLY ADMIN, CONNECTION ADMIN;",
                     "replicates from 192.0.2.70, which is no host's own address", "by file and position")
         outcome = self.do(self.m1, "validate-all", ARGS, *expected, level=10)

@@ -133,6 +133,12 @@ tests:
         values: "1x20"
       - series: 'mmm_host_doubts{resource="mysql",host="M2",kind="risk",instance="m1"}'
         values: "1x20"
+      - series: 'mmm_host_failed_logins{resource="mysql",host="slave1",instance="m1"}'
+        values: "1x20"
+      - series: 'mmm_host_expiry_timestamp_seconds{resource="mysql",host="M1",kind="certificate",name="server",instance="m1"}'
+        values: "1200000x20"
+      - series: 'mmm_host_expiry_timestamp_seconds{resource="mysql",host="M2",kind="certificate",name="server",instance="m1"}'
+        values: "1300000x20"
       - series: 'mmm_role_address_hosts{resource="mysql",role="reader",address="192.168.0.72",instance="m1"}'
         values: "0x20"
       - series: 'mmm_replication_lag_seconds{resource="mysql",host="slave1",source="M1",instance="m1"}'
@@ -165,6 +171,20 @@ tests:
             exp_annotations:
               summary: "A failover of mysql would be refused, or may lose writes, by a finding of M1"
               description: "mmm_control why tells the finding and what to do."
+      - eval_time: 3m
+        alertname: MmmLoginFails
+        exp_alerts:
+          - exp_labels: {severity: critical, resource: mysql, host: slave1}
+            exp_annotations:
+              summary: "slave1 cannot make a connection that a failover of mysql needs"
+              description: "Existing connections are not affected. mmm_control why names the account and the error."
+      - eval_time: 3m
+        alertname: MmmExpiresSoon
+        exp_alerts:
+          - exp_labels: {severity: warning, resource: mysql, host: M1, kind: certificate, name: server}
+            exp_annotations:
+              summary: "The certificate server on M1 expires within 14 days"
+              description: "mmm_control why has the date and the next step."
       - eval_time: 3m
         alertname: MmmRoleAddressDown
         exp_alerts:

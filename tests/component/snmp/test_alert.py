@@ -167,6 +167,13 @@ class Telling(AlertTest):
             self.attribute("alone", value)
         self.assertEqual([name for name, _ in self.received(2)], ["mmmWriterAlone", "mmmWriterNotAlone"])
 
+    def test_a_failed_login_and_an_expiry_are_told_once_each(self):
+        for value in ("risk=sync_binlog is 0", "login:M2=a login fails", "login:M2=a login fails;expiry=a password expires", "(null)"):
+            self.attribute("doubts", value)
+        told = self.received(2)
+        self.assertEqual([name for name, _ in told], ["mmmFailoverAtRisk"] * 2)
+        self.assertIn("a password expires", told[1][1])
+
     def test_a_quarantine_is_told_when_the_host_has_published_it(self):
         reason = "M2 has transactions that the writer M1 lacks: 0-2-7; it does not replicate"
         self.change_now("M2", "AWAITING_RECOVERY")

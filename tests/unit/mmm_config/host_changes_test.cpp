@@ -66,6 +66,15 @@ TEST_F(AChangedDescription, AddsAHostThatRunsNothingBeforeItHasData)
     EXPECT_THAT(plan().obstacles, ElementsAre(HasSubstr("first: mmm_control restart --all")));
 }
 
+TEST_F(AChangedDescription, LeavesMembersThatPcsKnowsTheirOwnPassword)
+{
+    hosts.slaves.push_back({"slave2", "192.168.0.68"});
+    running.known_hosts = R"({"known_hosts": {"M1": {}, "M2": {}, "slave1": {}, "slave2": {}}})";
+
+    EXPECT_EQ(
+        commands(plan().before).front(), "pcs host auth -u hacluster slave2 addr=192.168.0.68");
+}
+
 TEST_F(AChangedDescription, ChangesNoAddressThatWouldRestartAllServers)
 {
     running.not_reloading = {"M1"};

@@ -63,7 +63,7 @@ TEST(ANewHost, GetsAllInOrder)
             "leave the server's start to the cluster: disable mariadb.service mariadb.socket",
             "remove the distribution's example of a cluster",
             "set the password of the user hacluster, by which pcs gets to this host"));
-    const auto& statements = std::get<MakeAccounts>(steps.front()).statements;
+    const auto& statements = std::get<MakeAccounts>(steps.front()).change.statements;
     EXPECT_THAT(
         statements,
         AllOf(
@@ -164,7 +164,7 @@ TEST(AnUpgradedHost, LeavesTheLoginThatItsSeriesDoesNotLoad)
     host.has_outdated_login = true;
 
     EXPECT_THAT(
-        std::get<MakeAccounts>(plan_of_host(host).front()).statements,
+        std::get<MakeAccounts>(plan_of_host(host).front()).change.statements,
         HasSubstr("ALTER USER 'mmm_agent'@'localhost' IDENTIFIED WITH caching_sha2_password"));
 }
 
@@ -194,24 +194,24 @@ TEST(AHostOfMmm, KeepsItsAccountsAndItsServerId)
     const auto steps = plan_of_host(host);
 
     EXPECT_THAT(
-        std::get<MakeAccounts>(steps.front()).statements,
+        std::get<MakeAccounts>(steps.front()).change.statements,
         AllOf(
-            HasSubstr("\nCREATE USER IF NOT EXISTS 'mmm_replication'@'192.168.0.%' IDENTIFIED BY "
-                      "'secret-r';\nALTER USER 'mmm_replication'@'192.168.0.%' IDENTIFIED BY "
-                      "'secret-r';\n"),
+            HasSubstr("\nCREATE USER 'mmm_replication'@'192.168.0.%' IDENTIFIED BY 'secret-r' "
+                      "PASSWORD EXPIRE NEVER;\n"),
+            HasSubstr("\nALTER USER 'mmm_agent'@'192.168.0.%' IDENTIFIED BY 'secret-a';\n"),
             Not(HasSubstr("DROP USER"))));
     EXPECT_THAT(std::get<WriteSettings>(steps[2]).text, HasSubstr("\nserver_id = 17\n"));
 }
 
-TEST(AHostOfMmm, WithAnOldServerGetsItsAccountsAnew)
+TEST(AHostOfMmm, WithAnOldServerGetsItsPasswordsByGrant)
 {
     auto host = new_host();
     host.series = *model::parse_series("mysql-5.6");
     host.accounts = {"'mmm_agent'@'192.168.0.%'"};
 
     EXPECT_THAT(
-        std::get<MakeAccounts>(plan_of_host(host).front()).statements,
-        HasSubstr("\nDROP USER 'mmm_agent'@'192.168.0.%';\n"));
+        std::get<MakeAccounts>(plan_of_host(host).front()).change.statements,
+        HasSubstr("\nGRANT USAGE ON *.* TO 'mmm_agent'@'192.168.0.%' IDENTIFIED BY 'secret-a';\n"));
 }
 
 TEST(AReplica, IsToldTheNewPassword)
@@ -223,9 +223,63 @@ TEST(AReplica, IsToldTheNewPassword)
     const auto steps = plan_of_host(host);
 
     EXPECT_EQ(
-        std::get<TellReplica>(steps.at(1)).statements,
-        "SET sql_mode = '';\nSTOP SLAVE;\nCHANGE MASTER TO MASTER_PASSWORD = 'secret-r';\nSTART "
+        std::get<TellReplica>(steps.at(2)).statements,
+        "SET autocommit = 1;\nSET sql_mode = '';\nSTOP SLAVE;\nCHANGE MASTER TO MASTER_PASSWORD = "
+        "'secret-r';\nSTART "
         "SLAVE;\n");
+}
+
+TEST(ANewPassword, IsTriedFirstAndLeavesTheOtherAccountAlone)
+{
+    auto host = ready_host("mariadb-10.11");
+    host.credentials = "[mmm_agent]\npassword = secret-a\n[mmm_replication]\npassword = older\n";
+
+    const auto change = std::get<MakeAccounts>(plan_of_host(host).front()).change;
+
+    EXPECT_THAT(
+        change.trial,
+        HasSubstr("'mmm_trial'@'nowhere.invalid' IDENTIFIED BY 'secret-r';\nDROP USER"));
+    EXPECT_THAT(
+        change.statements,
+        AllOf(testing::EndsWith("IDENTIFIED BY 'secret-r';\n"), Not(HasSubstr("secret-a"))));
+    EXPECT_THAT(
+        change.undo,
+        HasSubstr("ALTER USER 'mmm_replication'@'192.168.0.%' IDENTIFIED BY 'older';"));
+}
+
+TEST(AccountsWithHostNames, AreFoundAmongOthers)
+{
+    const ServerInUse server{
+        {{"hostname", "DB1"}},
+        {"'a'@'%'",
+         "'a'@'10.0.%'",
+         "'a'@'10.0.0.0/255.0.0.0'",
+         "'a'@'fd00::1'",
+         "'a'@'localhost'",
+         "'root'@'db1'",
+         "'role'@''",
+         "'a'@'db1'",
+         "'a'@'%.example'"}};
+
+    EXPECT_THAT(accounts_with_host_names(server), ElementsAre("'a'@'db1'", "'a'@'%.example'"));
+}
+
+TEST(AnApplication, HearsOnlyOfSettingsThatChange)
+{
+    ServerInUse server{
+        {{"read_only", "OFF"},
+         {"sync_binlog", "1"},
+         {"log_bin", "ON"},
+         {"bind_address", ""},
+         {"auto_increment_increment", "1"}}};
+    const auto* settings = "[mysqld]\nbind_address = *\nlog_bin = binlog\nsync_binlog = "
+                           "1\nread_only = 1\nauto_increment_increment = 2\n";
+    EXPECT_THAT(effects_on_application(server, settings), IsEmpty());
+
+    server.has_own_schemas = true;
+    EXPECT_THAT(
+        effects_on_application(server, settings),
+        ElementsAre(HasSubstr("read_only = 1: "), HasSubstr("auto_increment_increment = 2: ")));
 }
 
 TEST(AHostInACluster, KeepsThePasswordOfPcs)

@@ -1,5 +1,6 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
+#include "mmm-compat/mmm_config/host_plan.h"
 #include "mmm-compat/mmm_config/prepare_host.h"
 #include "mmm-compat/mmm_config/server_places.h"
 #include "tests/unit/mmm_config/a_description.h"
@@ -105,6 +106,30 @@ TEST_F(Preparing, TellsEachFaultOfThePreflight)
     EXPECT_EQ(outcome.exit_status, exit_failed);
     EXPECT_THAT(outcome.messages, ElementsAre("M2: server_id is 0", "warning: M2: bind_address"));
     EXPECT_THAT(outcome.text, Not(HasSubstr("is ready")));
+}
+
+TEST_F(Preparing, TakesAChangeOfPasswordsBackThatFailsHalfWay)
+{
+    host.files[passwords_path] =
+        "[mmm_agent]\npassword = old-a\n[mmm_replication]\npassword = old-r\n";
+    const auto files = host.files;
+    host.answers.insert(
+        host.answers.begin(),
+        {"FROM mysql.user",
+         std::string("'mmm_agent'@'localhost'\n'mmm_agent'@'192.168.0.%'\n'mmm_replication'@'192."
+                     "168.0.%'\n")});
+    host.answers.insert(
+        host.answers.begin(),
+        {"'mmm_replication'@'192.168.0.%' IDENTIFIED BY 'secret-r'",
+         Error{Errc::tool_failed, "it was used before"}});
+
+    EXPECT_THAT(
+        prepare().messages,
+        ElementsAre(HasSubstr("it was used before; the old passwords still count")));
+    EXPECT_THAT(
+        host.ran.back().second,
+        HasSubstr("ALTER USER 'mmm_agent'@'localhost' IDENTIFIED BY 'old-a'"));
+    EXPECT_EQ(host.files, files);
 }
 
 TEST_F(Preparing, KnowsAHostOnlyByItsName)

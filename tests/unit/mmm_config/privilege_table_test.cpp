@@ -1,6 +1,7 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "lib/model/mmm_files/mmm_directives.h"
+#include "lib/model/server/variable_table.h"
 #include "mmm-compat/mmm_config/privilege_table.h"
 
 #include <gtest/gtest.h>
@@ -30,6 +31,8 @@ std::string documented(const std::string& file, const std::string& command)
 TEST(TheDocuments, HaveTheTablesOfTheProgram)
 {
     EXPECT_EQ(documented("/privileges.md", "mmm_config grants --table"), privilege_tables());
+    EXPECT_EQ(
+        documented("/server-variables.md", "mmm_config variables"), model::variable_table_text());
     EXPECT_EQ(
         documented("/differences-from-mmm.md", "mmm_config directives"),
         model::mmm_directive_table());

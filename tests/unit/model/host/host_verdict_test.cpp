@@ -16,6 +16,18 @@ namespace {
 using namespace happenings;
 using Kind = AdminOrder::Kind;
 
+TEST(AMasterThatRefusesLogins, IsALaterChoiceAndStaysOnline)
+{
+    WatchedHost host;
+    host.be_online();
+    host.seen().refuses_logins = true;
+
+    const auto judgement = host.look_at(1000);
+
+    EXPECT_EQ(judgement.state(), HostState::online);
+    EXPECT_EQ(judgement.score, score::refusing - 1);
+}
+
 // The network
 
 class WithoutPing : public testing::Test {

@@ -11,7 +11,8 @@ TEST(AChangeOfOneServer, StaysOutOfTheBinaryLog)
 {
     for (const auto* series : {"mariadb-11.8", "mysql-5.6"}) {
         EXPECT_EQ(
-            on_this_server_only(*parse_series(series), "DO 1;\n"), "SET sql_log_bin = 0;\nDO 1;\n");
+            on_this_server_only(*parse_series(series), "DO 1;\n"),
+            "SET autocommit = 1;\nSET sql_log_bin = 0;\nDO 1;\n");
     }
 }
 

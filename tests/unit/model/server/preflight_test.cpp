@@ -82,6 +82,38 @@ struct Set {
     }
 };
 
+TEST(AnApplierThatSkipsRows, IsAFaultOfAMasterAndAWarningOfASlave)
+{
+    Set set;
+    set.set("slave_skip_errors", "1050,1396");
+    EXPECT_TRUE(set.faults_of_m1().empty());
+
+    set.set("slave_skip_errors", "1032,1062");
+    set.s1.settings->variables["replica_exec_mode"] = "IDEMPOTENT";
+    const auto of_master = preflight_faults(set.m1, {});
+    const auto of_slave = preflight_faults(set.s1, {});
+
+    ASSERT_EQ(of_master.size(), 1U);
+    ASSERT_EQ(of_slave.size(), 1U);
+    EXPECT_TRUE(
+        of_master[0].text.starts_with("slave_skip_errors is \"1032,1062\": ") &&
+        !of_master[0].is_warning);
+    EXPECT_TRUE(of_slave[0].text.starts_with("replica_exec_mode is ") && of_slave[0].is_warning);
+}
+
+TEST(MastersThatDiffer, AreNamedWithoutTheValues)
+{
+    Set set;
+    set.set("init_connect", "SET @key = 'secret'");
+    set.m2.settings->variables["init_connect"] = "";
+    set.s1.settings->variables["init_connect"] = "";
+
+    EXPECT_EQ(
+        set.faults_of_m1(),
+        std::vector<std::string>{"after a failover the application would meet other settings: m2 "
+                                 "has another init_connect; give both masters the same"});
+}
+
 TEST(AGoodSet, HasNoFault)
 {
     const Set set;
@@ -141,11 +173,12 @@ INSTANTIATE_TEST_SUITE_P(
         Example{
             "server_id",
             [](Set& set) { set.set("server_id", "0"); },
-            "server_id is 0: replication needs a number; give each host its own"},
+            "server_id is \"0\": replication needs a number; give each host its own"},
         Example{
             "binlog_format",
             [](Set& set) { set.set("binlog_format", "STATEMENT"); },
-            "binlog_format is STATEMENT: statements may replay differently; set binlog_format=ROW "
+            "binlog_format is \"STATEMENT\": statements may replay differently; set "
+            "binlog_format=ROW "
             "(or MIXED) in my.cnf"},
         Example{
             "sync_binlog",
@@ -238,7 +271,7 @@ INSTANTIATE_TEST_SUITE_P(
         Example{
             "log_in_innodb",
             [](Set& set) { set.set("binlog_storage_engine", "InnoDB"); },
-            "binlog_storage_engine is innodb: such a log knows neither places for replicas nor "
+            "binlog_storage_engine is \"InnoDB\": such a log knows neither places for replicas nor "
             "semi-synchronous replication; remove it from my.cnf"}),
     [](const auto& example) { return example.param.name; });
 
@@ -280,7 +313,7 @@ TEST(AWarning, IsWhatGoesWrongOnlyLater)
 
     ASSERT_EQ(found.size(), 3U);
     EXPECT_TRUE(std::ranges::all_of(found, &Fault::is_warning));
-    EXPECT_TRUE(found[0].text.starts_with("slave_net_timeout is 60: ")) << found[0].text;
+    EXPECT_TRUE(found[0].text.starts_with("slave_net_timeout is \"60\": ")) << found[0].text;
     EXPECT_NE(found[1].text.find(": a.t, a.u, a.v, a.w, a.x and 2 more; "), std::string::npos);
     EXPECT_TRUE(found[2].text.ends_with("disable --now mariadb.service mariadb.socket"));
 }
@@ -473,7 +506,7 @@ TEST(AMysqlHost, HasNoParallelWorkersInTheOldestVersion)
     const auto faults = set.faults_of_m1();
 
     ASSERT_EQ(faults.size(), 1U);
-    EXPECT_TRUE(faults[0].starts_with("slave_parallel_workers is 4")) << faults[0];
+    EXPECT_TRUE(faults[0].starts_with("slave_parallel_workers is \"4\"")) << faults[0];
 }
 
 } // namespace

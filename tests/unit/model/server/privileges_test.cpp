@@ -64,19 +64,20 @@ TEST(TheAgent, NeedsWhatWasFoundByTrying)
         "REPLICATION CLIENT, REPLICATION SLAVE, PROCESS, RELOAD, EVENT, REPLICATION_SLAVE_ADMIN, "
         "SYSTEM_VARIABLES_ADMIN, CONNECTION_ADMIN, SYSTEM_USER, SET_ANY_DEFINER, "
         "ALLOW_NONEXISTENT_DEFINER, BACKUP_ADMIN, "
-        "SELECT ON performance_schema.replication_applier_global_filters");
+        "SELECT ON performance_schema.replication_applier_global_filters, SELECT ON mysql.user");
     EXPECT_EQ(
         names_of(agent_privileges(series("mysql-5.6"))),
         "REPLICATION CLIENT, REPLICATION SLAVE, PROCESS, RELOAD, EVENT, SUPER");
     EXPECT_EQ(
         names_of(agent_privileges(series("mariadb-10.11"))),
         "BINLOG MONITOR, SLAVE MONITOR, PROCESS, RELOAD, EVENT, REPLICATION SLAVE ADMIN, "
-        "REPLICATION MASTER ADMIN, READ_ONLY ADMIN, CONNECTION ADMIN, BINLOG ADMIN, SUPER");
+        "REPLICATION MASTER ADMIN, READ_ONLY ADMIN, CONNECTION ADMIN, BINLOG ADMIN, SUPER, SELECT "
+        "ON mysql.global_priv");
     EXPECT_EQ(
         names_of(agent_privileges(series("mariadb-11.8"))),
         "BINLOG MONITOR, SLAVE MONITOR, PROCESS, RELOAD, EVENT, REPLICATION SLAVE ADMIN, "
         "REPLICATION MASTER ADMIN, READ_ONLY ADMIN, CONNECTION ADMIN, BINLOG ADMIN, SET USER, "
-        "SUPER");
+        "SUPER, SELECT ON mysql.global_priv");
 }
 
 TEST(TheAgent, HasNoPrivilegeThatAVersionDoesNotKnow)
@@ -98,6 +99,8 @@ TEST(APrivilege, IsMissingWhenNothingGrantsIt)
     }
 
     EXPECT_EQ(names_of(missing_privileges(mysql, granted)), "");
+    granted.pop_back(); // an account of an older version cannot read the dates of expiry
+    EXPECT_EQ(names_of(missing_privileges(mysql, granted)), "");
     granted.pop_back();
     EXPECT_EQ(
         names_of(missing_privileges(mysql, granted)),
@@ -105,7 +108,7 @@ TEST(APrivilege, IsMissingWhenNothingGrantsIt)
     granted.emplace_back("SELECT ON performance_schema.*");
     EXPECT_EQ(names_of(missing_privileges(mysql, granted)), "");
     EXPECT_EQ(names_of(missing_privileges(mysql, {"ALL PRIVILEGES"})), "");
-    EXPECT_EQ(names_of(missing_privileges(mariadb, {})), names_of(agent_privileges(mariadb)));
+    EXPECT_EQ(missing_privileges(mariadb, {}).size(), agent_privileges(mariadb).size() - 1);
 }
 
 TEST(APrivilege, ThatOnlyCopiesNeedIsNotMissed)
@@ -135,16 +138,17 @@ TEST(Accounts, AreMadeByStatementsOfTheirSeries)
         "SET sql_log_bin = 0;\n"
         "CREATE USER 'mmm_agent'@'localhost' IDENTIFIED WITH caching_sha2_password BY <password of "
         "mmm_agent>, 'mmm_agent'@'192.168.0.%' IDENTIFIED WITH caching_sha2_password BY <password "
-        "of mmm_agent>;\n"
+        "of mmm_agent> PASSWORD EXPIRE NEVER;\n"
         "GRANT REPLICATION CLIENT, REPLICATION SLAVE, PROCESS, RELOAD, EVENT, "
         "REPLICATION_SLAVE_ADMIN, SYSTEM_VARIABLES_ADMIN, CONNECTION_ADMIN, SYSTEM_USER, "
         "SET_ANY_DEFINER, ALLOW_NONEXISTENT_DEFINER, BACKUP_ADMIN ON *.* TO "
         "'mmm_agent'@'localhost', "
         "'mmm_agent'@'192.168.0.%';\n"
+        "GRANT SELECT ON mysql.user TO 'mmm_agent'@'localhost', 'mmm_agent'@'192.168.0.%';\n"
         "GRANT SELECT ON performance_schema.replication_applier_global_filters TO "
         "'mmm_agent'@'localhost', 'mmm_agent'@'192.168.0.%';\n"
         "CREATE USER 'mmm_replication'@'192.168.0.%' IDENTIFIED WITH caching_sha2_password BY "
-        "<password of mmm_replication>;\n"
+        "<password of mmm_replication> PASSWORD EXPIRE NEVER;\n"
         "GRANT REPLICATION SLAVE, CONNECTION_ADMIN ON *.* TO 'mmm_replication'@'192.168.0.%';\n"
         "SET sql_log_bin = 1;\n");
     for (const auto* other : {"mysql-5.6", "mysql-5.7", "mariadb-10.11"}) {
@@ -193,7 +197,8 @@ TEST(TheMonitoringAccount, IsMadeOnlyWhenItIsWantedAndMayOnlyLook)
     names.monitor = "mmm_monitor";
     const auto with = *account_statements(series("mariadb-10.11"), names);
     EXPECT_NE(
-        with.find("CREATE USER 'mmm_monitor'@'%' IDENTIFIED BY <password of mmm_monitor>;\n"
+        with.find("CREATE USER 'mmm_monitor'@'%' IDENTIFIED BY <password of mmm_monitor> PASSWORD "
+                  "EXPIRE NEVER;\n"
                   "GRANT SLAVE MONITOR ON *.* TO 'mmm_monitor'@'%';\n"),
         std::string::npos);
     names.monitor = names.agent;

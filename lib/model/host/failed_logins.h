@@ -1,0 +1,51 @@
+// SPDX-FileCopyrightText: mmm-ha contributors
+// SPDX-License-Identifier: GPL-2.0-or-later
+// What follows when a host tries the logins that a failover would need, and one fails. Pure.
+#pragma once
+
+#include "lib/model/host/doubts.h"
+
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <vector>
+
+namespace mmm::model {
+
+enum class LoginFailure : std::uint8_t {
+    unanswered_once, ///< a host that is just failing does that, too
+    unanswered,
+    refused,
+    /// A wrong password, or a failed TLS handshake. Servers count these, and then lock the account
+    /// or block the host.
+    counted
+};
+
+struct FailedLogin {
+    std::string host;
+    std::string user;
+    LoginFailure failure = LoginFailure::refused;
+    std::string error;
+    /// When this host's files and that host's accounts had last changed, at the time of the login.
+    std::string changes;
+
+    bool operator==(const FailedLogin&) const = default;
+};
+
+/// By the error number of the server or the client library. `before` is the failure of the last
+/// try.
+LoginFailure failure_of_login(unsigned error_number, const FailedLogin* before);
+
+/// A counted login is not tried again until something has changed.
+bool may_try_again(const FailedLogin& before, std::string_view changes);
+
+/// `credentials` is the file with this host's passwords.
+std::vector<Doubt>
+doubts_of_logins(const std::vector<FailedLogin>& failed, std::string_view credentials);
+
+std::string encode_logins(const std::vector<FailedLogin>& failed);
+
+std::vector<FailedLogin> parse_logins(std::string_view text);
+
+} // namespace mmm::model

@@ -1,0 +1,148 @@
+// SPDX-FileCopyrightText: mmm-ha contributors
+// SPDX-License-Identifier: GPL-2.0-or-later
+#include "lib/model/server/server_text.h"
+
+#include "lib/base/cat.h"
+#include "lib/base/text.h"
+
+#include <algorithm>
+#include <array>
+
+namespace mmm::model {
+
+namespace {
+
+constexpr auto no_place = std::string_view::npos;
+
+bool is_digit_at(std::string_view text, std::size_t at)
+{
+    return at < text.size() && text[at] >= '0' && text[at] <= '9';
+}
+
+/// A letter, a digit, or another character of a name that needs no quotes.
+bool is_word_at(std::string_view text, std::size_t at)
+{
+    if (at >= text.size()) {
+        return false;
+    }
+    const auto letter = static_cast<unsigned char>(text[at]);
+    return is_digit_at(text, at) || (letter >= 'a' && letter <= 'z') ||
+           (letter >= 'A' && letter <= 'Z') || letter == '_' || letter == '$' || letter >= 0x80;
+}
+
+/// Behind these words a message quotes a name, not a value.
+bool announces_name(std::string_view before)
+{
+    constexpr std::array<std::string_view, 18> words{
+        "transaction ",
+        "table ",
+        "column ",
+        "database ",
+        "database: ",
+        "user ",
+        "failed for ",
+        "'@",
+        "channel ",
+        "from type ",
+        "to type ",
+        "record in ",
+        "key name ",
+        "key ",
+        "column name ",
+        "variable ",
+        "file ",
+        "plugin "};
+    const auto end =
+        to_lower(before.substr(before.size() - std::min<std::size_t>(before.size(), 16)));
+    return std::ranges::any_of(words, [&](auto word) { return end.ends_with(word); });
+}
+
+/// The length of the beginning of a message that has no value.
+std::size_t length_without_values(std::string_view message)
+{
+    const auto unquoted_value = message.find(" for value ");
+    bool is_in_inner_message = false;
+    for (std::size_t at = 0; at < std::min(message.size(), unquoted_value); ++at) {
+        const bool is_apostrophe =
+            at > 0 && is_word_at(message, at - 1) && is_word_at(message, at + 1);
+        if (message[at] == '"') {
+            return at;
+        }
+        if (message[at] != '\'' || is_apostrophe) {
+            continue;
+        }
+        const auto before = message.substr(0, at);
+        const auto end = message.find('\'', at + 1);
+        if (before.ends_with("entry ") || before.ends_with("Query: ")) {
+            return at; // whatever the value looks like
+        }
+        if (announces_name(before) && end != no_place) {
+            at = end;
+        } else if (
+            !is_in_inner_message &&
+            (before.ends_with("Error ") || before.ends_with(" row event: "))) {
+            is_in_inner_message = true; // Error 'MESSAGE' on query. Default database: ...
+        } else if (
+            !is_in_inner_message ||
+            (at + 1 < message.size() &&
+             !message.substr(at).starts_with("' on query. Default database: "))) {
+            return at;
+        }
+    }
+    return std::min(message.size(), unquoted_value);
+}
+
+/// " (binlog.000002, end_log_pos 1234)", from the end of the message of a row event; else empty.
+std::string binlog_position_in(std::string_view message)
+{
+    constexpr std::string_view label = ", end_log_pos ";
+    const auto at = message.rfind(label);
+    const auto file = message.rfind(" log ", at);
+    if (at == no_place || file == no_place || !message.starts_with("Could not execute ") ||
+        !parse_number<std::uint64_t>(message.substr(at + label.size()))) {
+        return {};
+    }
+    const auto position = message.substr(file + 5);
+    return split(position).size() == 3 ? cat(" (", position, ")") : std::string();
+}
+
+} // namespace
+
+std::string statement_without_values(std::string_view statement)
+{
+    constexpr std::size_t enough = 120;
+    std::string text;
+    std::size_t at = 0;
+    for (; at < statement.size() && text.size() < enough; ++at) {
+        const auto rest = statement.substr(at);
+        if (rest.starts_with("/*") && rest.find("*/") != no_place && !rest.starts_with("/*!") &&
+            !rest.starts_with("/*M!")) {
+            at += rest.find("*/") + 1;
+            continue;
+        }
+        const bool is_number =
+            is_digit_at(statement, at) && (at == 0 || !is_word_at(statement, at - 1));
+        if (is_number || rest.front() == '\'' || rest.front() == '"' || rest.front() == '#' ||
+            rest.starts_with("--") || rest.starts_with("/*") || rest.starts_with("$$")) {
+            break;
+        }
+        text += blanks.find(rest.front()) == no_place ? rest.front() : ' ';
+    }
+    return at < statement.size()
+               ? cat(text.substr(std::min(text.find_first_not_of(' '), text.size())), "...")
+               : std::string(trim(text));
+}
+
+std::string error_without_values(int number, std::string_view message)
+{
+    // A trigger or procedure chooses the text of its SIGNAL.
+    constexpr int first_signal = 1642;
+    constexpr int last_signal = 1644;
+    const bool is_signal = number >= first_signal && number <= last_signal;
+    const auto length = is_signal ? 0 : length_without_values(message);
+    return length == message.size()
+               ? std::string(message)
+               : cat(message.substr(0, length), "[removed]", binlog_position_in(message));
+}
+
+} // namespace mmm::model

@@ -1,0 +1,63 @@
+// SPDX-FileCopyrightText: mmm-ha contributors
+// SPDX-License-Identifier: GPL-2.0-or-later
+// The server variables that bear on replication, semi-sync, the logs, durability, read-only, logins
+// and the defaults of a session. The preflight, the monitor and docs/server-variables.md come from
+// this table; tests/component/dialects/test_variables.py fails when a server has one more. Pure.
+#pragma once
+
+#include "lib/model/server/privileges.h"
+
+#include <cstdint>
+#include <map>
+#include <optional>
+#include <span>
+#include <string>
+#include <string_view>
+#include <vector>
+
+namespace mmm::model {
+
+using ServerVariables = std::map<std::string, std::string, std::less<>>;
+
+enum class Treatment : std::uint8_t {
+    refused,  ///< a bad value is a fault of the preflight
+    warned,   ///< a bad value is a warning
+    compared, ///< a warning when two masters differ
+    set_by_agent,
+    harmless
+};
+
+/// One variable on one host.
+struct SeenVariable {
+    std::string_view name;
+    std::string_view value;
+    const ServerVariables& all;
+    std::optional<ServerSeries> series;
+    bool is_master = false;
+};
+
+struct VariableRule {
+    /// Separated by blanks. "slave" and "master" also stand for MySQL's "replica" and "source".
+    std::string_view names;
+    Treatment treatment = Treatment::harmless;
+    /// The harm of a bad value; else what the cluster does about the variable.
+    std::string_view reason;
+    /// Null when no value is bad, or when another check has the variable.
+    bool (*is_bad)(const SeenVariable&) = nullptr;
+    std::string_view bad_values = {}; ///< in words, for the manual
+    std::string_view remedy = {};     ///< "{}" stands for the variable's name
+    bool is_watched = false;          ///< the monitor reports a bad value, too
+};
+
+std::span<const VariableRule> variable_table();
+
+/// MySQL's name since 8.0.26; the same name if there is no other.
+std::string modern_name(std::string_view name);
+
+/// What the preflight has to read, under both names.
+std::vector<std::string> judged_variables();
+
+/// The table in Markdown.
+std::string variable_table_text();
+
+} // namespace mmm::model
