@@ -372,10 +372,13 @@ private:
         }
         add_watchdog_step(config_, host_, situation_.machine_steps);
         const auto shadow = split(host_.read("/etc/shadow").value_or(""), "\n");
-        situation_.is_hacluster_locked = std::ranges::any_of(shadow, [](const std::string& line) {
-            return line.starts_with("hacluster:!") || line.starts_with("hacluster:*") ||
-                   line.starts_with("hacluster::");
-        });
+        // A site that uses crmsh needs no password there.
+        situation_.is_hacluster_locked = host_.exists("/usr/sbin/pcs") &&
+                                         std::ranges::any_of(shadow, [](const std::string& line) {
+                                             return line.starts_with("hacluster:!") ||
+                                                    line.starts_with("hacluster:*") ||
+                                                    line.starts_with("hacluster::");
+                                         });
         if (config_.top.given("cluster_password") &&
             (!situation_.has_cluster || situation_.is_hacluster_locked)) {
             add_pcsd_step(host_, situation_.machine_steps);

@@ -15,16 +15,16 @@ class AServerInUse(FirstSteps):
     unit = "mariadb"
     policy = "INSTALL SONAME 'simple_password_check'"
 
-    def shop_logs_in(self):
-        return "shop@web1.example" in self.told("M2", "mysql", "--no-defaults", "-h", "192.168.0.65", "-u", "shop", "-pShop-1234", "-Ne",
-                                                "SELECT CURRENT_USER()")[1]
+    def assert_shop_logs_in(self):
+        self.assertIn("shop@web1.example", self.told("M2", "mysql", "--no-defaults", "-h", "192.168.0.65", "-u", "shop", "-pShop-1234", "-Ne",
+                                                     "SELECT CURRENT_USER()")[1])
 
     def test_keeps_its_application_and_its_policy(self):
         self.run_on("M1", "sh", "-ec", rf"""cd "$(dirname /etc/mysql/*/zz-mmm.cnf)"; rm zz-mmm.cnf /etc/mmm-ha/*.c*f
             printf '[mysqld]\nbind_address = *\ndefault_password_lifetime = 90\nautocommit = 0\n' >99-site.cnf
             sed -i 's/^192.168.0.66\b.*/192.168.0.66 web1.example M2/' /etc/hosts; systemctl start {self.unit}""", within=120)
         self.sql("M1", f"{ACCOUNTS}; {self.policy}; CREATE DATABASE shop; CREATE USER shop@'web1.example' IDENTIFIED BY 'Shop-1234'")
-        self.assertTrue(self.shop_logs_in())
+        self.assert_shop_logs_in()
         self.run_on("M1", *NEW)
 
         status, told = self.told("M1", "mmm_config", "host", "--yes")
@@ -36,7 +36,7 @@ class AServerInUse(FirstSteps):
         self.say(told)
         self.assertEqual(status, 0, told)
         self.assertIn("read_only = 1: the application cannot write", told)
-        self.assertTrue(self.shop_logs_in())
+        self.assert_shop_logs_in()
         self.assertIn("PASSWORD EXPIRE NEVER", self.sql("M1", "SHOW CREATE USER mmm_replication@'192.168.0.%'"))
         self.assertNotRegex(self.run_on("M1", "mmm_config", "host", "--dry-run"), "accounts|exempt|restart")
 

@@ -20,7 +20,8 @@ class ASite(ClusterTest):
                          ["/var/log/mysql/mysql-bin", "/var/log/mysql/mysql-relay-bin"])
         self.assertRegex(self.run_on(node, "sh", "-c", "cat /proc/$(pidof pacemaker-execd)/limits"), r"Max open files +1024 ")
         self.assertIn("Access denied", self.run_on(node, "sh", "-c", "HOME=/ mysql -e 'DO 1' 2>&1; true"))
-        self.assertIn("nothing to do", self.run_on(node, "mmm_config", "host", "--dry-run"))
+        steps = self.run_on(node, "mmm_config", "host", "--dry-run").splitlines()[1:]
+        self.assertEqual([step for step in steps if "pcs" not in step], [])  # the lab's cluster is made without pcs
         told = self.preflight(node)
         self.assertIn("returned 0 (ok)", told)
         self.assertNotIn("WARNING", told)

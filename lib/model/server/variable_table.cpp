@@ -185,6 +185,9 @@ constexpr auto variable_rules = std::to_array<VariableRule>({
      is_on, "ON", "encrypt the file system instead, or accept that"},
     {"binlog_transaction_compression", warned, "the agent cannot roll back a compressed transaction, so a crashed writer may be quarantined",
      is_on, "ON", "remove it from my.cnf, or accept that"},
+    {"innodb_api_enable_binlog", warned, "what the plugin memcached writes is missing on all replicas",
+     [](const SeenVariable& seen) { return is_off(seen) && seen.all.contains("daemon_memcached_option"); },
+     "OFF, with the plugin memcached", set_on, watched},
     {"skip_grant_tables", warned, "everybody can log in, and write in spite of read_only", is_on, "ON", remove_it, watched},
 
     {"autocommit completion_type sql_mode sql_select_limit sql_big_selects max_join_size sql_safe_updates "
@@ -241,7 +244,8 @@ constexpr auto variable_rules = std::to_array<VariableRule>({
     {"master_info_repository sync_master_info sync_relay_log_info", harmless, "a replica goes on by its GTIDs, or by relay_log_info_repository"},
     {"sync_relay_log", harmless, "the agent knows whether a power cut can have cost a relay log"},
     {"rpl_semi_sync_master_trace_level rpl_semi_sync_slave_trace_level rpl_semi_sync_slave_delay_master "
-     "rpl_semi_sync_slave_kill_conn_timeout report_host report_port report_user report_password server_id_bits",
+     "rpl_semi_sync_slave_kill_conn_timeout report_host report_port report_user report_password server_id_bits "
+     "session_track_gtids",
      harmless, "they change no acknowledgement"},
     {"innodb_doublewrite innodb_doublewrite_batch_size innodb_doublewrite_dir innodb_doublewrite_files innodb_doublewrite_pages "
      "innodb_fast_shutdown innodb_flush_log_at_timeout innodb_flush_neighbors innodb_flush_sync innodb_flushing_avg_loops "
@@ -308,7 +312,7 @@ std::string modern_name(std::string_view name)
 
 std::vector<std::string> judged_variables()
 {
-    std::vector<std::string> names{"read_only"};
+    std::vector<std::string> names{"read_only", "daemon_memcached_option"};
     for (const auto& rule : variable_rules) {
         if (rule.treatment == set_by_agent || rule.treatment == harmless) {
             continue;

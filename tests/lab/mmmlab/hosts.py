@@ -74,7 +74,10 @@ def make_ready(node, expects_faults):
     preflight then finds is no error where the lab was asked for it."""
     node.run(["systemctl", "unmask", mysqld.kind_of(node).unit])
     node.run(["systemctl", "start", mysqld.kind_of(node).unit], timeout=HOST_SECONDS)
+    # The lab's cluster is made by hand. With a locked hacluster the command would start pcsd, which few tests need.
+    node.run(["sed", "-i", "s/^hacluster:!:/hacluster:unusable:/", "/etc/shadow"])
     done = node.run([_mmm_config(node), "host", "--yes"], timeout=HOST_SECONDS, check=False)
+    node.run(["sed", "-i", "s/^hacluster:unusable:/hacluster:!:/", "/etc/shadow"])
     if done.returncode and not (expects_faults and done.stdout):
         faults = "\n".join(line for line in done.stderr.splitlines() if not line.startswith("mmm_config: warning: "))
         raise LabError(f"{node.name}: mmm_config host: exit {done.returncode}: {first_line(faults)}")
