@@ -21,7 +21,7 @@ class AServerInUse(FirstSteps):
 
     def test_keeps_its_application_and_its_policy(self):
         self.run_on("M1", "sh", "-ec", rf"""cd "$(dirname /etc/mysql/*/zz-mmm.cnf)"; rm zz-mmm.cnf /etc/mmm-ha/*.c*f
-            printf '[mysqld]\nbind_address = *\ndefault_password_lifetime = 90\nautocommit = 0\n' >99-site.cnf
+            printf '[mysqld]\nbind_address = *\ndefault_password_lifetime = 90\nautocommit = 0\n' >z-site.cnf
             sed -i 's/^192.168.0.66\b.*/192.168.0.66 web1.example M2/' /etc/hosts; systemctl start {self.unit}""", within=120)
         self.sql("M1", f"{ACCOUNTS}; {self.policy}; CREATE DATABASE shop; CREATE USER shop@'web1.example' IDENTIFIED BY 'Shop-1234'")
         self.assert_shop_logs_in()
@@ -62,7 +62,8 @@ class AClusterMadeByHand(ChoreTest):
             self.assertNotIn("lease=", told)
         self.describe(without_host(whole, "slave2", re.search(r"<host slave2>\s+ip\s+(\S+)", whole)[1]))
         self.run_on("M1", "mmm_config", "apply", "--yes", within=300)
-        self.assertEqual(list(self.hosts()), ["M1", "M2", "slave1"])
+        self.nodes = self.nodes[:3]
+        self.assertEqual(tuple(self.hosts()), self.nodes)
 
         self.describe(whole)
         told = self.run_on("slave2", "mmm_config", "host", "--yes", within=300)

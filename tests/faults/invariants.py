@@ -111,7 +111,8 @@ def check_left_behind(before, after):
         for element in sorted(before.configuration[section] - elements, key=str):
             broken.append(f"I8 missing in the {section}: {describe(element)}")
     for node, names in after.attributes.items():
-        for name in sorted(set(names) - set(before.attributes.get(node, ()))):
+        # A host reports its dates of expiry half a minute after its start.
+        for name in sorted(set(names) - {"mmm-expires-mysql", *before.attributes.get(node, ())}):
             broken.append(f"I8 left at {node}: {name}")
     return broken
 

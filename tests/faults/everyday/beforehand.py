@@ -85,7 +85,7 @@ def the_other_master_skips_errors(scene):
     only_on(scene, scene.other, "DELETE FROM app.stock WHERE id = 1")
     scene.sql(scene.writer_, "UPDATE app.stock SET n = 7")
     scene.note(scene.why_says(scene.other, "slave_exec_mode=IDEMPOTENT", "cannot take over without a loss"))
-    assert "slave_exec_mode" in scene.shell(scene.other, "crm_resource --resource mysql --validate=10 2>&1 || true")
+    assert "_exec_mode is" in scene.shell(scene.other, "crm_resource --resource mysql --validate=10 2>&1 || true")
     scene.kill(scene.writer_)
     scene.writes_go_on(120)
     assert scene.sql(scene.writer(), "SELECT GROUP_CONCAT(n) FROM app.stock") == "7,7"
