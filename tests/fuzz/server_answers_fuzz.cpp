@@ -55,7 +55,7 @@ void check_facts(std::string_view text)
     db::parse_privileges(status, "Grants");
     db::semi_sync_names(variables);
     if (!status.empty()) {
-        db::parse_filter(status, 0);
+        db::parse_filter(status, 0, variables);
         db::parse_tls(status, 0, "Master");
     }
     if (const auto found = db::parse_mysql_version(version)) {

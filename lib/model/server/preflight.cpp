@@ -64,6 +64,15 @@ std::string describe_bad_value(const VariableRule& rule, const SeenVariable& see
         seen.name, " is \"", seen.value, "\": ", rule.reason, remedy.empty() ? "" : "; ", remedy);
 }
 
+/// A server that does not show one of these is not taken to be fine.
+constexpr std::array<std::string_view, 6> essential_variables{
+    "log_bin",
+    "log_slave_updates",
+    "gtid_strict_mode",
+    "gtid_mode",
+    "sync_binlog",
+    "innodb_flush_log_at_trx_commit"};
+
 enum class Rules { all, watched };
 
 void check_variables(Findings& findings, const PreflightHost& self, Rules rules)
@@ -75,11 +84,16 @@ void check_variables(Findings& findings, const PreflightHost& self, Rules rules)
         }
         for (const auto& name : split(rule.names)) {
             const auto found = find_variable(all, name);
-            if (found == all.end()) {
+            const bool is_there = found != all.end();
+            if (!is_there && std::ranges::count(essential_variables, name) == 0) {
                 continue;
             }
             const SeenVariable seen{
-                found->first, found->second, all, series_of(self), self.is_master};
+                is_there ? found->first : name,
+                is_there ? std::string_view(found->second) : "",
+                all,
+                series_of(self),
+                self.is_master};
             if (rule.is_bad(seen) && rule.treatment == Treatment::refused) {
                 findings.add(describe_bad_value(rule, seen));
             } else if (rule.is_bad(seen)) {

@@ -86,7 +86,7 @@ constexpr auto variable_rules = std::to_array<VariableRule>({
     {"gtid_strict_mode", refused, "diverging transactions would go unnoticed",
      [](const SeenVariable& seen) { return is_off(seen) && !is_mysql_server(seen); }, "OFF", set_on, watched},
     {"gtid_mode", refused, "transactions with and without GTID mix",
-     [](const SeenVariable& seen) { return seen.value != "ON" && seen.value != "OFF"; },
+     [](const SeenVariable& seen) { return is_mysql_server(seen) && seen.value != "ON" && seen.value != "OFF"; },
      "neither ON nor OFF", "set it to ON on all hosts", watched},
     {"slave_parallel_workers", refused, "MySQL 5.6 may not be able to replicate any more after a crash",
      [](const SeenVariable& seen) { return seen.series == mysql_5_6 && is_not_zero(seen); },

@@ -47,7 +47,7 @@ class TheCommand(unittest.TestCase):
     def test_has_no_password_in_what_it_prints(self):
         for series in SERIES:
             printed = mmm_config("grants", "--server", series).stdout
-            self.assertEqual(set(re.findall(r"\bBY (\S+ \S+ [^,;]+)", printed)),
+            self.assertEqual(set(re.findall(r"\bBY (\S+ \S+ [^,; ]+)", printed)),
                              {"<password of mmm_agent>", "<password of mmm_replication>"})
 
 
