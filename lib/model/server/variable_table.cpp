@@ -211,6 +211,7 @@ constexpr auto variable_rules = std::to_array<VariableRule>({
     {"gtid_domain_id gtid_slave_pos", set_by_agent, "a read-only MariaDB has a GTID domain of its own"},
     {"binlog_commit_wait_count binlog_commit_wait_usec binlog_group_commit_sync_delay binlog_group_commit_sync_no_delay_count",
      set_by_agent, "for a moment in a switchover; the site's values come back"},
+    {"init_slave", set_by_agent, "MariaDB's applier gets autocommit=1, and then runs the site's statements"},
     {"max_connect_errors", set_by_agent, "raised on a server that resolves names, so that no host is blocked"},
     {"lock_wait_timeout sql_log_bin", set_by_agent, "in its own session, where a statement needs that"},
 
@@ -237,7 +238,7 @@ constexpr auto variable_rules = std::to_array<VariableRule>({
     {"slave_parallel_threads slave_parallel_mode slave_parallel_type slave_parallel_max_queued slave_domain_parallel_threads "
      "slave_pending_jobs_size_max slave_preserve_commit_order slave_checkpoint_group slave_checkpoint_period "
      "slave_allow_batching slave_rows_search_algorithms slave_transaction_retry_errors slave_transaction_retry_interval "
-     "slave_abort_blocking_timeout slave_compressed_protocol innodb_replication_delay rpl_stop_slave_timeout init_slave "
+     "slave_abort_blocking_timeout slave_compressed_protocol innodb_replication_delay rpl_stop_slave_timeout "
      "replica_allow_higher_version_source",
      harmless, "how replication goes about its work; a replica that lags or stops is reported"},
     {"slave_ddl_exec_mode rbr_exec_mode gtid_ignore_duplicates", harmless, "they skip no row that replication brings for the first time"},

@@ -29,15 +29,17 @@ constexpr std::chrono::milliseconds defaults_limit{3000};
 constexpr std::string_view first_statements_file = "mmm-ha.init.sql";
 
 /// One statement a line. MariaDB alone executes what is behind /*M!: its domain while it is closed,
-/// as lib/model/gtid/closed_domain.h has it. One statement opens all MEMORY tables, by definitions
-/// only where there are none. The last statement is for servers that resolve names: these count the
-/// connections that a host breaks off, as port probes do, and then turn that host's agent and
-/// replication away.
+/// as lib/model/gtid/closed_domain.h has it; and autocommit for its applier, which would otherwise
+/// keep mysql.gtid_slave_pos locked on the writer, so that read_only waits for ever. One statement
+/// opens all MEMORY tables, by definitions only where there are none. The last statement is for
+/// servers that resolve names: these count the connections that a host breaks off, as port probes
+/// do, and then turn that host's agent and replication away.
 constexpr std::string_view first_statements =
     "SET SESSION sql_log_bin=0, SESSION group_concat_max_len=1000000000"
     " /*M! , GLOBAL gtid_domain_id=IF(@@global.gtid_domain_id < 65536"
     " AND @@global.server_id < 4294901759,"
-    " @@global.gtid_domain_id ^ (4294967295 - @@global.server_id), @@global.gtid_domain_id) */;\n"
+    " @@global.gtid_domain_id ^ (4294967295 - @@global.server_id), @@global.gtid_domain_id),"
+    " GLOBAL init_slave=CONCAT_WS(';', 'SET autocommit=1', @@global.init_slave) */;\n"
     "SET @mmm_open=(SELECT GROUP_CONCAT(CONCAT('SELECT 1 FROM `', REPLACE(TABLE_SCHEMA, '`', '``'),"
     " '`.`', REPLACE(TABLE_NAME, '`', '``'), '` WHERE 0') SEPARATOR ' UNION ALL ')"
     " FROM information_schema.TABLES WHERE ENGINE='MEMORY'"

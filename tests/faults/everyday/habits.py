@@ -35,22 +35,29 @@ def on_all_hosts(scene, **settings):
         switch(scene, node, **{name: literal(value) for name, value in before[node].items()})
 
 
-def move_and_fail_over(scene, **settings):
+def switch_and_fail_over(scene, what):
+    with scene.work(f"a switchover with {what}"):
+        scene.move_to(scene.other)
+    with scene.work(f"a failover with {what}"):
+        scene.kill(scene.other)
+        scene.wait(f"writer={scene.writer_}")
+        scene.writes_go_on()
+        scene.wait_back(scene.other)
+        scene.rebuild_kept_apart()
+
+
+def try_habit(scene, **settings):
     with on_all_hosts(scene, **settings):
-        with scene.work(f"a switchover with {', '.join(settings)}"):
-            scene.move_to(scene.other)
-        with scene.work(f"a failover with {', '.join(settings)}"):
-            scene.kill(scene.other)
-            scene.wait(f"writer={scene.writer_}")
-            scene.writes_go_on()
-            scene.wait_back(scene.other)
-            scene.rebuild_kept_apart()
+        switch_and_fail_over(scene, ", ".join(settings))
 
 
 @scenario(moves=2, servers=(MARIADB,), longest=15)
 def autocommit_is_off(scene):
     """An application's vendor demands autocommit=0. The agent leaves no transaction open."""
-    move_and_fail_over(scene, autocommit=0)
+    with on_all_hosts(scene, autocommit=0):
+        scene.sql(scene.writer_, "STOP SLAVE; START SLAVE")  # the ring's applier gets the default, too
+        scene.writes_for(3)
+        switch_and_fail_over(scene, "autocommit")
     for node in scene.nodes:
         assert scene.sql(node, "SELECT COUNT(*) FROM information_schema.innodb_trx t JOIN information_schema.processlist p ON p.id = "
                                "t.trx_mysql_thread_id WHERE p.user LIKE 'mmm%' AND t.trx_started < NOW() - INTERVAL 5 SECOND") == "0", node
@@ -59,65 +66,65 @@ def autocommit_is_off(scene):
 @scenario(moves=2, servers=BOTH, longest=15)
 def sql_is_ansi(scene):
     """Double quotes are for names, and a backslash escapes nothing."""
-    move_and_fail_over(scene, sql_mode="ANSI,NO_BACKSLASH_ESCAPES")
+    try_habit(scene, sql_mode="ANSI,NO_BACKSLASH_ESCAPES")
 
 
 @scenario(moves=2, servers=(MARIADB,), longest=15)
 def sql_is_oracles(scene):
     """sql_mode=ORACLE has another grammar, and an empty string is NULL."""
-    move_and_fail_over(scene, sql_mode="ORACLE,EMPTY_STRING_IS_NULL")
+    try_habit(scene, sql_mode="ORACLE,EMPTY_STRING_IS_NULL")
 
 
 @scenario(moves=2, servers=BOTH, longest=15)
 def careless_queries_are_limited(scene):
     """What the client's --safe-updates sets is the default of all sessions."""
-    move_and_fail_over(scene, sql_select_limit=2, sql_safe_updates=1)
+    try_habit(scene, sql_select_limit=2, sql_safe_updates=1)
 
 
 @scenario(moves=2, servers=BOTH, longest=15)
 def statements_have_a_time_limit(scene):
     """The server ends each statement after half a second."""
-    move_and_fail_over(scene, **({"max_statement_time": 0.5} if scene.is_mariadb else {"max_execution_time": 500}))
+    try_habit(scene, **({"max_statement_time": 0.5} if scene.is_mariadb else {"max_execution_time": 500}))
 
 
 @scenario(moves=2, servers=BOTH, longest=15)
 def waits_are_short(scene):
     """The server ends a session that is idle for 2 s, and a wait for a lock after 1 s."""
-    move_and_fail_over(scene, wait_timeout=2, lock_wait_timeout=1)
+    try_habit(scene, wait_timeout=2, lock_wait_timeout=1)
 
 
 @scenario(moves=2, servers=BOTH, longest=15)
 def transactions_are_serializable_and_chained(scene):
     """Each read takes locks, and each COMMIT begins the next transaction."""
-    move_and_fail_over(scene, completion_type="CHAIN", **{"tx_isolation" if scene.is_mariadb else "transaction_isolation": "SERIALIZABLE"})
+    try_habit(scene, completion_type="CHAIN", **{"tx_isolation" if scene.is_mariadb else "transaction_isolation": "SERIALIZABLE"})
 
 
 @scenario(moves=2, servers=BOTH, longest=15)
 def replication_is_compressed(scene):
     """slave_compressed_protocol, together with semi-synchronous replication."""
-    move_and_fail_over(scene, slave_compressed_protocol=1)
+    try_habit(scene, slave_compressed_protocol=1)
 
 
 @scenario(moves=2, servers=BOTH, longest=15)
 def the_binary_log_is_kept_small(scene):
     """Minimal row images, in compressed events."""
     compressed = {"log_bin_compress": 1, "log_bin_compress_min_len": 10} if scene.is_mariadb else {"binlog_transaction_compression": 1}
-    move_and_fail_over(scene, binlog_row_image="MINIMAL", **compressed)
+    try_habit(scene, binlog_row_image="MINIMAL", **compressed)
 
 
 @scenario(moves=2, servers=(MYSQL,), longest=15)
 def two_replicas_shall_acknowledge(scene):
     """After a failover only one replica is left, so the agent lets one be enough."""
-    move_and_fail_over(scene, rpl_semi_sync_master_wait_for_slave_count=2)
+    try_habit(scene, rpl_semi_sync_master_wait_for_slave_count=2)
 
 
 @scenario(moves=2, servers=(MYSQL,), longest=15)
 def relay_logs_are_kept(scene):
     """relay_log_purge=0 is left from the days of MHA."""
-    move_and_fail_over(scene, relay_log_purge=0)
+    try_habit(scene, relay_log_purge=0)
 
 
 @scenario(moves=2, servers=(MARIADB,), longest=15)
 def messages_are_german(scene):
     """No decision depends on the words of an error."""
-    move_and_fail_over(scene, lc_messages="de_DE")
+    try_habit(scene, lc_messages="de_DE")
