@@ -124,7 +124,7 @@ class AReceiverThatDoesNotAcknowledge(Replication):
             self.monitor(host)
         wait_until(lambda: self.acknowledging() == 2, "both replicas acknowledge")
         outcome = self.monitor(self.m1, PROMOTED, role="Promoted")
-        self.assertIn("acknowledging it", outcome.log)
+        self.assertIn("has received already: acknowledged them", outcome.log)
         for commit in commits:
             commit.join(patient(5))
             self.assertFalse(commit.is_alive())
