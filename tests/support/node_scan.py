@@ -45,7 +45,7 @@ def main():
     print("looking", flush=True)
     while not select.select([sys.stdin], [], [], 0.02)[0]:
         found.update(processes(texts))
-    found.update(files(texts))
+    found.update(processes(texts), files(texts))
     print(json.dumps(sorted(found)))
 
 

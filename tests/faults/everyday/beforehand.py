@@ -5,7 +5,7 @@ import re
 
 from faults.everyday.accounts import REPLICATION
 from faults.everyday.settings import switch
-from faults.scenario import BOTH, MARIADB, MYSQL, scenario
+from faults.scenario import BOTH, LOSSLESS, MARIADB, MYSQL, scenario
 
 ACCOUNT = REPLICATION[0]
 
@@ -44,6 +44,21 @@ def the_replication_password_expires(scene):
     only_on(scene, scene.other, f"ALTER USER {ACCOUNT} PASSWORD EXPIRE NEVER")
     scene.move_to(scene.other)
     scene.why_is_silent_on("the password of")
+
+
+@scenario(moves=1, servers=(MARIADB,), lab=(*LOSSLESS, "--nodes", "M1,M2,M3,slave1", "--masters", "M1,M2,M3"), longest=15)
+def the_master_that_takes_logins_is_chosen(scene):
+    """Of two candidates the better one has a locked replication account. The other one takes over."""
+    writer = scene.writer()
+    first, second = (master for master in ("M1", "M2", "M3") if master != writer)
+    only_on(scene, first, f"ALTER USER {ACCOUNT} ACCOUNT LOCK")
+    scene.wait_for("a lower score", lambda: int(scene.attribute(first, "master-mysql")) <= 375, 120)
+    scene.kill(writer)
+    scene.wait(f"writer={second}")
+    scene.writes_go_on()
+    only_on(scene, first, f"ALTER USER {ACCOUNT} ACCOUNT UNLOCK")
+    scene.wait_back(writer)
+    scene.rebuild_kept_apart()
 
 
 @scenario(moves=0, servers=(MARIADB,), longest=5)
