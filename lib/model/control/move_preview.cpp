@@ -307,7 +307,7 @@ std::string render_preview(const MovePlan& plan, const MoveSituation& situation)
         return text +
                bullets("move_role would wait while writes go on, and may give up:", {*waits});
     }
-    return text + (versions.empty()
+    return text + (versions.empty() && situation.failed_logins.empty()
                        ? "nothing speaks against it\n"
                        : "nothing else speaks against it, and move_role would do it\n");
 }
