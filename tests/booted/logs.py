@@ -12,7 +12,7 @@ SLOWNESS = (r"WARNING: .*(did not end in time|Lost connection to server|Can't co
             r"WARNING: nobody told this host that \w+ is the writer", r"WARNING: not checked: ")
 WITHOUT_REPLICA = (r"commits of clients wait, because no replica is connected", r"commits of clients wait for a replica, and go on waiting",
                    r"commits of clients waited for what a replica has received already")
-RECOVERY = (r"crash recovery rolled back", r"which that host has left behind")
+RECOVERY = (r"crash recovery rolled back", r"which that host has left behind", r"a failover needs a new login to .*Can't connect")
 POWER = (r"has lost its power, and perhaps received transactions", r"could not read master.info or relay-log.info", *RECOVERY)
 # By event of a scenario, the lines that the event makes true.
 TRUE_AFTER = {

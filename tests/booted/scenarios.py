@@ -114,50 +114,6 @@ def a_backup_and_the_archive_by_its_timer(site, _writes, writer):
 
 
 @scenario()
-def the_writer_reboots(site, writes, writer):
-    writer.attempt("systemctl reboot")
-    expect_move(site, writes, writer, "planned")
-
-
-@scenario()
-def the_writer_is_shut_down(site, writes, writer):
-    writer.attempt("systemctl poweroff")
-    expect_move(site, writes, writer, "planned")
-    writer.wait_until_off(300)
-    writer.power_on()
-
-
-@scenario("lost")
-def the_writers_power_is_pulled(site, writes, writer):
-    """The cluster fences the machine by IPMI, which switches it on again."""
-    writer.pull_power()
-    expect_move(site, writes, writer, "failover")
-
-
-@scenario("lost")
-def the_writer_freezes_with_ipmi(site, writes, writer):
-    writer.freeze()
-    other = expect_move(site, writes, writer, "failover")
-    expect(re.search(rf"reboot of {writer.name} .*successful", site.type(other, "crm_mon -1 --fence-history=2 --include=none,fencing")),
-           "Pacemaker tells of no fencing")
-
-
-@scenario()
-def our_packages_are_upgraded(site, _writes, writer):
-    version = f"{packages.version()}+1"
-    with tempfile.TemporaryDirectory() as work, tempfile.TemporaryDirectory() as newer:
-        for deb in packages.debs().values():
-            os.rename(made := packages.repack(deb, work, version), os.path.join(newer, os.path.basename(made)))
-
-        def upgrade(host):
-            host.put(newer, "/srv/newer")
-            host.type("dpkg --install /srv/newer/*.deb", 900)
-        on_each([host for host in site.hosts if host is not writer], upgrade)
-        upgrade(writer)
-    expect(site.writer() is writer, "the upgrade has moved the writer")
-
-
-@scenario()
 def the_servers_packages_are_upgraded(site, writes, writer):
     """By the runbook, on the writer. Debian has no newer ones, so the same ones run the scripts of an upgrade."""
     site.type(writer, f"mmm_control restart --pause {writer.name} </dev/null")
@@ -217,6 +173,50 @@ def the_power_of_all_is_pulled_and_the_writer_stays_away(site, writes, writer):
                300, f"a verdict on {writer.name}", 5)
     if not re.search(rf"{writer.name}\(.*/ONLINE", other.type("mmm_control show")):
         site.type(other, f"mmm_clone {writer.name}")
+
+
+@scenario()
+def the_writer_reboots(site, writes, writer):
+    writer.attempt("systemctl reboot")
+    expect_move(site, writes, writer, "planned")
+
+
+@scenario()
+def the_writer_is_shut_down(site, writes, writer):
+    writer.attempt("systemctl poweroff")
+    expect_move(site, writes, writer, "planned")
+    writer.wait_until_off(300)
+    writer.power_on()
+
+
+@scenario("lost")
+def the_writers_power_is_pulled(site, writes, writer):
+    """The cluster fences the machine by IPMI, which switches it on again."""
+    writer.pull_power()
+    expect_move(site, writes, writer, "failover")
+
+
+@scenario("lost")
+def the_writer_freezes_with_ipmi(site, writes, writer):
+    writer.freeze()
+    other = expect_move(site, writes, writer, "failover")
+    expect(re.search(rf"reboot of {writer.name} .*successful", site.type(other, "crm_mon -1 --fence-history=2 --include=none,fencing")),
+           "Pacemaker tells of no fencing")
+
+
+@scenario()
+def our_packages_are_upgraded(site, _writes, writer):
+    version = f"{packages.version()}+1"
+    with tempfile.TemporaryDirectory() as work, tempfile.TemporaryDirectory() as newer:
+        for deb in packages.debs().values():
+            os.rename(made := packages.repack(deb, work, version), os.path.join(newer, os.path.basename(made)))
+
+        def upgrade(host):
+            host.put(newer, "/srv/newer")
+            host.type("dpkg --install /srv/newer/*.deb", 900)
+        on_each([host for host in site.hosts if host is not writer], upgrade)
+        upgrade(writer)
+    expect(site.writer() is writer, "the upgrade has moved the writer")
 
 
 @scenario("killed")
