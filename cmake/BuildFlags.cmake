@@ -31,3 +31,9 @@ function(mmm_library name)
     add_library(${name} STATIC ${ARGN})
     target_link_libraries(${name} PUBLIC mmm_build_flags)
 endfunction()
+
+# For the code of this folder and those below: it mostly waits for servers and disks, so a preset may optimise it less.
+set(MMM_TOOL_FLAGS "" CACHE STRING "Compiler options for the tools, which follow those of the build type")
+macro(mmm_tool_code)
+    add_compile_options(${MMM_TOOL_FLAGS})
+endmacro()

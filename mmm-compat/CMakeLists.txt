@@ -1,4 +1,6 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
+mmm_tool_code()
+
 add_subdirectory(mmm_control)
 add_dependencies(programs mmm_control)
 add_subdirectory(mmm_config)

@@ -1,7 +1,9 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
-# What tells monitoring systems of a cluster.
+# The programs that report a cluster to monitoring systems.
+mmm_tool_code()
+
 mmm_library(mmm_snapshots snapshot_reader.cpp writer_forecast.cpp)
-target_link_libraries(mmm_snapshots PUBLIC mmm_model mmm_cluster_view mmm_config mmm_db Threads::Threads)
+target_link_libraries(mmm_snapshots PUBLIC mmm_tool_adapters Threads::Threads)
 
 mmm_library(mmm_metrics_parts metrics_command_line.cpp)
 target_link_libraries(mmm_metrics_parts PUBLIC mmm_snapshots mmm_http)
@@ -23,7 +25,7 @@ install(TARGETS mmm_agentx DESTINATION ${CMAKE_INSTALL_SBINDIR})
 add_dependencies(programs mmm_agentx)
 
 mmm_library(mmm_alert_parts alert_hook.cpp alert_run.cpp alert_settings.cpp trap_sender.cpp)
-target_link_libraries(mmm_alert_parts PUBLIC mmm_cluster_view mmm_config PRIVATE PkgConfig::NETSNMP)
+target_link_libraries(mmm_alert_parts PUBLIC mmm_tool_adapters PRIVATE PkgConfig::NETSNMP)
 add_executable(mmm_alert mmm_alert.cpp)
 target_link_libraries(mmm_alert PRIVATE mmm_alert_parts)
 target_compile_definitions(mmm_alert PRIVATE MMM_VERSION="${PROJECT_VERSION}")

@@ -4,7 +4,7 @@
 #pragma once
 
 #include "lib/base/result.h"
-#include "lib/model/monitoring/mib_values.h"
+#include "lib/tools/model/monitoring/mib_values.h"
 
 #include <chrono>
 #include <functional>

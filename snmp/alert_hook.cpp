@@ -6,7 +6,7 @@
 #include "lib/base/clock.h"
 #include "lib/base/subprocess.h"
 #include "lib/base/text.h"
-#include "lib/model/monitoring/hook_event.h"
+#include "lib/tools/model/monitoring/hook_event.h"
 
 #include <sys/resource.h>
 

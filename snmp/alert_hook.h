@@ -6,7 +6,7 @@
 #include "lib/base/deadline.h"
 #include "lib/base/result.h"
 #include "lib/config/option_file.h"
-#include "lib/model/monitoring/alert_event.h"
+#include "lib/tools/model/monitoring/alert_event.h"
 
 #include <chrono>
 #include <string>

@@ -10,11 +10,11 @@
 #include "lib/cluster/read_cluster_view.h"
 #include "lib/config/history_file.h"
 #include "lib/model/cluster/without_replica.h"
-#include "lib/model/control/prospects.h"
 #include "lib/model/host/commit_wait.h"
 #include "lib/model/host/host_reason.h"
 #include "lib/model/host/promotion_score.h"
-#include "lib/model/monitoring/cluster_snapshot.h"
+#include "lib/tools/model/control/prospects.h"
+#include "lib/tools/model/monitoring/cluster_snapshot.h"
 #include "snmp/public_file.h"
 
 #include <poll.h>

@@ -3,7 +3,7 @@
 // One call of the alert agent: what happened, completed by a look at the cluster.
 #pragma once
 
-#include "lib/model/monitoring/alert_event.h"
+#include "lib/tools/model/monitoring/alert_event.h"
 
 #include <string>
 #include <vector>

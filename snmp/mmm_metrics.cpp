@@ -4,7 +4,7 @@
 #include "lib/base/cat.h"
 #include "lib/base/log.h"
 #include "lib/http/http_server.h"
-#include "lib/model/monitoring/metric_text.h"
+#include "lib/tools/model/monitoring/metric_text.h"
 #include "snmp/metrics_command_line.h"
 #include "snmp/public_file.h"
 #include "snmp/snapshot_reader.h"

@@ -7,10 +7,10 @@
 #include "lib/base/log.h"
 #include "lib/base/text.h"
 #include "lib/cluster/read_cluster_view.h"
-#include "lib/config/backup_times_file.h"
 #include "lib/config/history_file.h"
 #include "lib/config/option_file.h"
 #include "lib/db/server.h"
+#include "lib/tools/adapters/backup_times_file.h"
 
 #include <unistd.h>
 

@@ -4,7 +4,7 @@
 #pragma once
 
 #include "lib/db/connection.h"
-#include "lib/model/monitoring/cluster_snapshot.h"
+#include "lib/tools/model/monitoring/cluster_snapshot.h"
 #include "snmp/writer_forecast.h"
 
 #include <chrono>

@@ -4,7 +4,7 @@
 #pragma once
 
 #include "lib/base/result.h"
-#include "lib/model/monitoring/alert_event.h"
+#include "lib/tools/model/monitoring/alert_event.h"
 #include "snmp/alert_settings.h"
 
 #include <string>

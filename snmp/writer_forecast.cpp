@@ -6,8 +6,8 @@
 #include "lib/base/clock.h"
 #include "lib/base/whole_file.h"
 #include "lib/cluster/cib_tools.h"
-#include "lib/cluster/corosync_tools.h"
-#include "lib/cluster/scheduler.h"
+#include "lib/tools/adapters/corosync_tools.h"
+#include "lib/tools/adapters/scheduler.h"
 #include "snmp/public_file.h"
 
 #include <utility>

@@ -5,8 +5,8 @@
 #pragma once
 
 #include "lib/base/deadline.h"
-#include "lib/model/forecast/loss_forecast.h"
-#include "lib/model/monitoring/cluster_snapshot.h"
+#include "lib/tools/model/forecast/loss_forecast.h"
+#include "lib/tools/model/monitoring/cluster_snapshot.h"
 
 #include <string>
 #include <utility>

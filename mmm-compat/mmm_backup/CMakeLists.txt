@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 mmm_library(mmm_backup_commands backup_command_line.cpp run_archiving.cpp run_backup.cpp)
-target_link_libraries(mmm_backup_commands PUBLIC mmm_own_database PRIVATE CLI11::CLI11)
+target_link_libraries(mmm_backup_commands PUBLIC mmm_copies PRIVATE CLI11::CLI11)
 
 add_executable(mmm_backup main.cpp)
 target_link_libraries(mmm_backup PRIVATE mmm_backup_commands)

@@ -3,7 +3,7 @@
 #include "mmm-compat/mmm_backup/backup_command_line.h"
 
 #include "lib/base/cat.h"
-#include "lib/copies/command_options.h"
+#include "lib/tools/copies/command_options.h"
 
 namespace mmm::backup {
 

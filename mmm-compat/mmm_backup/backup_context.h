@@ -3,9 +3,9 @@
 // Everything that a command of mmm_backup works with.
 #pragma once
 
-#include "lib/config/backup_times_file.h"
-#include "lib/copies/own_database.h"
-#include "lib/copies/store.h"
+#include "lib/tools/adapters/backup_times_file.h"
+#include "lib/tools/copies/own_database.h"
+#include "lib/tools/copies/store.h"
 #include "mmm-compat/mmm_backup/run_backup.h"
 
 #include <functional>

@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 // mmm_backup: copies the data of this host's server.
 #include "lib/base/cat.h"
-#include "lib/copies/program_signals.h"
+#include "lib/tools/copies/program_signals.h"
 #include "mmm-compat/mmm_backup/run_backup.h"
 
 #include <cstdio>

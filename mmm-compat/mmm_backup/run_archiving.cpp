@@ -5,12 +5,12 @@
 #include "lib/base/file_lock.h"
 #include "lib/base/json_text.h"
 #include "lib/base/text.h"
-#include "lib/copies/archive_files.h"
-#include "lib/copies/archive_logs.h"
-#include "lib/copies/backup_folder.h"
-#include "lib/copies/cluster_marks.h"
-#include "lib/copies/local_time.h"
-#include "lib/model/copies/restore_plan.h"
+#include "lib/tools/copies/archive_files.h"
+#include "lib/tools/copies/archive_logs.h"
+#include "lib/tools/copies/backup_folder.h"
+#include "lib/tools/copies/cluster_marks.h"
+#include "lib/tools/copies/local_time.h"
+#include "lib/tools/model/copies/restore_plan.h"
 #include "mmm-compat/mmm_backup/backup_context.h"
 
 namespace mmm::backup {

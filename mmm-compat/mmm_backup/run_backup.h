@@ -3,7 +3,7 @@
 // What mmm_backup does, from the command to what it says.
 #pragma once
 
-#include "lib/copies/local_server.h"
+#include "lib/tools/copies/local_server.h"
 #include "mmm-compat/mmm_backup/backup_command_line.h"
 
 #include <string>

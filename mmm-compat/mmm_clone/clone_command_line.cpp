@@ -4,7 +4,7 @@
 
 #include "lib/base/cat.h"
 #include "lib/base/text.h"
-#include "lib/copies/command_options.h"
+#include "lib/tools/copies/command_options.h"
 
 #include <algorithm>
 #include <optional>

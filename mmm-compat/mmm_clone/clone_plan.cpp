@@ -5,9 +5,9 @@
 #include "lib/base/cat.h"
 #include "lib/base/json_text.h"
 #include "lib/base/text.h"
-#include "lib/model/copies/cluster_restore_plan.h"
-#include "lib/model/copies/copy_way.h"
-#include "lib/model/copies/transfer_state.h"
+#include "lib/tools/model/copies/cluster_restore_plan.h"
+#include "lib/tools/model/copies/copy_way.h"
+#include "lib/tools/model/copies/transfer_state.h"
 
 #include <algorithm>
 #include <iterator>

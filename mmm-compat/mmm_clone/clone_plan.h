@@ -6,7 +6,7 @@
 #include "lib/base/result.h"
 #include "lib/model/cluster/cluster_view.h"
 #include "lib/model/cluster/mmm_view.h"
-#include "lib/model/copies/transfer_look.h"
+#include "lib/tools/model/copies/transfer_look.h"
 
 #include <cstdint>
 #include <map>

@@ -5,8 +5,8 @@
 #include "lib/base/cat.h"
 #include "lib/base/growing_pause.h"
 #include "lib/base/json_text.h"
-#include "lib/model/copies/copy_way.h"
-#include "lib/model/copies/transfer_state.h"
+#include "lib/tools/model/copies/copy_way.h"
+#include "lib/tools/model/copies/transfer_state.h"
 
 #include <algorithm>
 #include <optional>

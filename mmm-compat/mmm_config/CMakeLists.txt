@@ -4,7 +4,7 @@ mmm_library(mmm_config_commands
     host_changes.cpp host_plan.cpp make_cluster.cpp mmm_files.cpp new_description.cpp prepare_host.cpp privilege_table.cpp
     replace_file.cpp run_command.cpp server_places.cpp server_settings.cpp this_host.cpp machine_look.cpp prepare_third_vote.cpp time_out_look.cpp)
 target_link_libraries(mmm_config_commands
-    PUBLIC mmm_model PRIVATE mmm_config mmm_cluster_view CLI11::CLI11)
+    PUBLIC mmm_tool_adapters PRIVATE CLI11::CLI11)
 
 # The target mmm_config is the library of configuration files.
 add_executable(mmm_config_program agent_preflight.cpp main.cpp)

@@ -4,8 +4,8 @@
 #pragma once
 
 #include "lib/base/result.h"
-#include "lib/model/mmm_files/haproxy_text.h"
 #include "lib/model/server/account_statements.h"
+#include "lib/tools/model/mmm_files/haproxy_text.h"
 #include "mmm-compat/mmm_config/new_description.h"
 
 #include <cstdint>

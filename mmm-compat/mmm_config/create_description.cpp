@@ -4,9 +4,9 @@
 
 #include "lib/base/cat.h"
 #include "lib/base/random_word.h"
-#include "lib/config/mmm_config_file.h"
-#include "lib/model/mmm_files/mmm_accounts.h"
-#include "lib/model/mmm_files/votes_and_fencing.h"
+#include "lib/tools/adapters/mmm_config_file.h"
+#include "lib/tools/model/mmm_files/mmm_accounts.h"
+#include "lib/tools/model/mmm_files/votes_and_fencing.h"
 #include "mmm-compat/mmm_config/server_places.h"
 
 namespace mmm::config_tool {

@@ -4,7 +4,7 @@
 #pragma once
 
 #include "lib/base/result.h"
-#include "lib/model/mmm_files/mmm_accounts.h"
+#include "lib/tools/model/mmm_files/mmm_accounts.h"
 
 #include <string>
 #include <vector>

@@ -5,7 +5,7 @@
 #include "lib/base/cat.h"
 #include "lib/base/text.h"
 #include "lib/model/cluster/watchdog.h"
-#include "lib/model/mmm_files/votes_and_fencing.h"
+#include "lib/tools/model/mmm_files/votes_and_fencing.h"
 
 #include <algorithm>
 

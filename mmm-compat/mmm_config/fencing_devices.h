@@ -5,7 +5,7 @@
 
 #include "lib/model/cluster/cluster_view.h"
 #include "lib/model/configuration/cluster_description.h"
-#include "lib/model/mmm_files/mmm_config.h"
+#include "lib/tools/model/mmm_files/mmm_config.h"
 
 #include <string>
 #include <string_view>

@@ -4,7 +4,7 @@
 
 #include "lib/base/cat.h"
 #include "lib/base/text.h"
-#include "lib/model/mmm_files/mmm_cluster_plan.h"
+#include "lib/tools/model/mmm_files/mmm_cluster_plan.h"
 #include "mmm-compat/mmm_config/fencing_devices.h"
 #include "mmm-compat/mmm_config/machine_look.h"
 

@@ -5,7 +5,7 @@
 #pragma once
 
 #include "lib/model/configuration/cluster_description.h"
-#include "lib/model/mmm_files/votes_and_fencing.h"
+#include "lib/tools/model/mmm_files/votes_and_fencing.h"
 #include "mmm-compat/mmm_config/make_cluster.h"
 
 #include <string>

@@ -4,9 +4,9 @@
 #pragma once
 
 #include "lib/base/result.h"
-#include "lib/model/mmm_files/mmm_accounts.h"
-#include "lib/model/mmm_files/mmm_config.h"
 #include "lib/model/server/privileges.h"
+#include "lib/tools/model/mmm_files/mmm_accounts.h"
+#include "lib/tools/model/mmm_files/mmm_config.h"
 #include "mmm-compat/mmm_config/account_change.h"
 #include "mmm-compat/mmm_config/application_effects.h"
 #include "mmm-compat/mmm_config/machine_look.h"

@@ -4,7 +4,7 @@
 #pragma once
 
 #include "lib/base/result.h"
-#include "lib/model/mmm_files/mmm_config.h"
+#include "lib/tools/model/mmm_files/mmm_config.h"
 #include "mmm-compat/mmm_config/this_host.h"
 
 #include <string>

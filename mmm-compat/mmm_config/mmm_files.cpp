@@ -3,7 +3,7 @@
 #include "mmm-compat/mmm_config/mmm_files.h"
 
 #include "lib/base/cat.h"
-#include "lib/config/mmm_config_file.h"
+#include "lib/tools/adapters/mmm_config_file.h"
 
 #include <algorithm>
 #include <filesystem>

@@ -3,7 +3,7 @@
 // MMM's files on this host as one configuration, with all that is wrong with them.
 #pragma once
 
-#include "lib/model/mmm_files/mmm_config.h"
+#include "lib/tools/model/mmm_files/mmm_config.h"
 #include "mmm-compat/mmm_config/config_command_line.h"
 
 #include <functional>

@@ -3,7 +3,7 @@
 #include "mmm-compat/mmm_config/prepare_third_vote.h"
 
 #include "lib/base/cat.h"
-#include "lib/model/mmm_files/votes_and_fencing.h"
+#include "lib/tools/model/mmm_files/votes_and_fencing.h"
 #include "mmm-compat/mmm_config/host_plan.h"
 #include "mmm-compat/mmm_config/machine_look.h"
 

@@ -3,7 +3,7 @@
 // Makes the machine ready that has a vote and no database.
 #pragma once
 
-#include "lib/model/mmm_files/mmm_config.h"
+#include "lib/tools/model/mmm_files/mmm_config.h"
 #include "mmm-compat/mmm_config/apply.h"
 #include "mmm-compat/mmm_config/prepare_host.h"
 #include "mmm-compat/mmm_config/this_host.h"

@@ -3,7 +3,7 @@
 // Where the distribution or the site has put the database server's files on this host.
 #pragma once
 
-#include "lib/model/mmm_files/mmm_config.h"
+#include "lib/tools/model/mmm_files/mmm_config.h"
 #include "mmm-compat/mmm_config/this_host.h"
 
 #include <string>

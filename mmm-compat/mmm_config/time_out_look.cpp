@@ -5,9 +5,9 @@
 #include "lib/base/cat.h"
 #include "lib/base/text.h"
 #include "lib/model/cluster/watchdog.h"
-#include "lib/model/mmm_files/mmm_cluster_plan.h"
-#include "lib/model/mmm_files/votes_and_fencing.h"
 #include "lib/model/writer/writer_lease.h"
+#include "lib/tools/model/mmm_files/mmm_cluster_plan.h"
+#include "lib/tools/model/mmm_files/votes_and_fencing.h"
 #include "mmm-compat/mmm_config/fencing_devices.h"
 
 #include <chrono>

@@ -3,7 +3,7 @@
 #include "mmm-compat/mmm_control/accept_loss.h"
 
 #include "lib/base/cat.h"
-#include "lib/model/control/forced_promotion.h"
+#include "lib/tools/model/control/forced_promotion.h"
 
 #include <utility>
 #include <variant>

@@ -3,7 +3,7 @@
 #include "mmm-compat/mmm_control/admin.h"
 
 #include "lib/base/cat.h"
-#include "lib/model/control/admin_plan.h"
+#include "lib/tools/model/control/admin_plan.h"
 #include "mmm-compat/mmm_control/watch.h"
 
 #include <utility>

@@ -3,9 +3,9 @@
 #include "mmm-compat/mmm_control/agent_servers.h"
 
 #include "lib/base/cat.h"
-#include "lib/model/control/remembered_rules.h"
 #include "lib/node/configured_settings.h"
 #include "lib/node/observe.h"
+#include "lib/tools/model/control/remembered_rules.h"
 
 #include <algorithm>
 #include <utility>

@@ -7,7 +7,7 @@
 #include "lib/base/json_text.h"
 #include "lib/base/subprocess.h"
 #include "lib/base/text.h"
-#include "lib/copies/file_moves.h"
+#include "lib/tools/copies/file_moves.h"
 #include "mmm-compat/mmm_control/report_sources.h"
 #include "mmm-compat/mmm_control/watch.h"
 

@@ -4,9 +4,9 @@
 
 #include "lib/base/cat.h"
 #include "lib/base/text.h"
-#include "lib/model/control/explanation.h"
-#include "lib/model/control/transfer_findings.h"
 #include "lib/model/host/attribute_names.h"
+#include "lib/tools/model/control/explanation.h"
+#include "lib/tools/model/control/transfer_findings.h"
 #include "mmm-compat/mmm_control/accept_loss.h"
 #include "mmm-compat/mmm_control/admin.h"
 #include "mmm-compat/mmm_control/drill.h"

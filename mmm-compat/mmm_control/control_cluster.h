@@ -7,8 +7,8 @@
 #include "lib/base/deadline.h"
 #include "lib/base/result.h"
 #include "lib/model/cluster/cluster_view.h"
-#include "lib/model/control/move_plan.h"
 #include "lib/model/host/operator_request.h"
+#include "lib/tools/model/control/move_plan.h"
 
 #include <chrono>
 #include <cstdint>

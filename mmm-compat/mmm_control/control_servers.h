@@ -7,7 +7,7 @@
 #include "lib/base/result.h"
 #include "lib/model/cluster/cluster_view.h"
 #include "lib/model/cluster/mmm_view.h"
-#include "lib/model/control/move_preview.h"
+#include "lib/tools/model/control/move_preview.h"
 
 namespace mmm::control {
 

@@ -4,7 +4,7 @@
 
 #include "lib/base/cat.h"
 #include "lib/base/text.h"
-#include "lib/model/control/move_plan.h"
+#include "lib/tools/model/control/move_plan.h"
 #include "mmm-compat/mmm_control/move_role.h"
 #include "mmm-compat/mmm_control/plan_lose.h"
 #include "mmm-compat/mmm_control/rehearsal.h"

@@ -9,11 +9,11 @@
 #include "lib/base/subprocess.h"
 #include "lib/base/text.h"
 #include "lib/cluster/cib_tools.h"
-#include "lib/cluster/corosync_tools.h"
-#include "lib/cluster/scheduler.h"
 #include "lib/node/catch_up_watch.h"
 #include "lib/node/configured_settings.h"
 #include "lib/node/observe.h"
+#include "lib/tools/adapters/corosync_tools.h"
+#include "lib/tools/adapters/scheduler.h"
 #include "mmm-compat/mmm_control/table_probe.h"
 
 #include <sys/socket.h>

@@ -3,8 +3,8 @@
 #include "mmm-compat/mmm_control/modes.h"
 
 #include "lib/base/cat.h"
-#include "lib/model/control/mode_plan.h"
 #include "lib/model/host/admin_order.h"
+#include "lib/tools/model/control/mode_plan.h"
 #include "mmm-compat/mmm_control/move_role.h"
 #include "mmm-compat/mmm_control/watch.h"
 

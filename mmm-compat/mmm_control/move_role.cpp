@@ -4,8 +4,8 @@
 
 #include "lib/base/cat.h"
 #include "lib/base/text.h"
-#include "lib/model/control/move_preview.h"
 #include "lib/model/host/attribute_names.h"
+#include "lib/tools/model/control/move_preview.h"
 #include "mmm-compat/mmm_control/watch.h"
 
 #include <algorithm>

@@ -6,8 +6,8 @@
 #include "lib/base/clock.h"
 #include "lib/cluster/constraint_xml.h"
 #include "lib/cluster/read_cluster_view.h"
-#include "lib/model/control/transfer_findings.h"
-#include "lib/model/copies/transfer_state.h"
+#include "lib/tools/model/control/transfer_findings.h"
+#include "lib/tools/model/copies/transfer_state.h"
 
 #include <netdb.h>
 #include <pwd.h>

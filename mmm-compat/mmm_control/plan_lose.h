@@ -3,7 +3,7 @@
 // Carries out "plan lose [<host> [<host>]]".
 #pragma once
 
-#include "lib/model/forecast/loss_forecast.h"
+#include "lib/tools/model/forecast/loss_forecast.h"
 #include "mmm-compat/mmm_control/commands.h"
 
 namespace mmm::control {

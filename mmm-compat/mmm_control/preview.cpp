@@ -3,7 +3,7 @@
 #include "mmm-compat/mmm_control/preview.h"
 
 #include "lib/base/cat.h"
-#include "lib/model/control/move_preview.h"
+#include "lib/tools/model/control/move_preview.h"
 
 #include <utility>
 #include <variant>

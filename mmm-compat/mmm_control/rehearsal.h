@@ -5,7 +5,7 @@
 
 #include "lib/base/deadline.h"
 #include "lib/base/result.h"
-#include "lib/model/forecast/drill_plan.h"
+#include "lib/tools/model/forecast/drill_plan.h"
 
 #include <cstdint>
 #include <memory>

@@ -3,7 +3,7 @@
 // What "plan lose" and "drill" print, for people and for programs.
 #pragma once
 
-#include "lib/model/forecast/drill_plan.h"
+#include "lib/tools/model/forecast/drill_plan.h"
 
 #include <string>
 #include <vector>

@@ -4,7 +4,7 @@
 
 #include "lib/base/cat.h"
 #include "lib/base/text.h"
-#include "lib/model/control/explanation.h"
+#include "lib/tools/model/control/explanation.h"
 #include "mmm-compat/mmm_control/command_line.h"
 
 #include <algorithm>

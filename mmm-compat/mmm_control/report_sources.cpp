@@ -9,11 +9,11 @@
 #include "lib/base/subprocess.h"
 #include "lib/base/text.h"
 #include "lib/config/option_file.h"
-#include "lib/model/report/log_hours.h"
 #include "lib/model/server/error_log.h"
 #include "lib/model/server/waiting_settings.h"
 #include "lib/node/configured_settings.h"
 #include "lib/node/observe.h"
+#include "lib/tools/model/report/log_hours.h"
 
 #include <fcntl.h>
 #include <sys/stat.h>

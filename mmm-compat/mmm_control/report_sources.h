@@ -3,7 +3,7 @@
 // Gathers what a bug report is made of. Changes nothing.
 #pragma once
 
-#include "lib/model/report/redaction.h"
+#include "lib/tools/model/report/redaction.h"
 #include "mmm-compat/mmm_control/commands.h"
 
 #include <string>

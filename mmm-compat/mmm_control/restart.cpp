@@ -5,9 +5,9 @@
 #include "lib/base/cat.h"
 #include "lib/base/json_text.h"
 #include "lib/base/text.h"
-#include "lib/model/control/explanation.h"
-#include "lib/model/control/restart_plan.h"
-#include "lib/model/control/transfer_findings.h"
+#include "lib/tools/model/control/explanation.h"
+#include "lib/tools/model/control/restart_plan.h"
+#include "lib/tools/model/control/transfer_findings.h"
 #include "mmm-compat/mmm_control/move_role.h"
 #include "mmm-compat/mmm_control/watch.h"
 

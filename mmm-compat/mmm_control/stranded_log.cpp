@@ -4,7 +4,7 @@
 
 #include "lib/base/cat.h"
 #include "lib/base/guarded_path.h"
-#include "lib/copies/transaction_reader.h"
+#include "lib/tools/copies/transaction_reader.h"
 
 #include <fcntl.h>
 #include <unistd.h>

@@ -3,8 +3,8 @@
 // Finds in this host's binary log the transactions that the writer lacks.
 #pragma once
 
-#include "lib/copies/own_binary_log.h"
-#include "lib/model/stranded/stranded_text.h"
+#include "lib/tools/copies/own_binary_log.h"
+#include "lib/tools/model/stranded/stranded_text.h"
 
 namespace mmm::control {
 

@@ -4,7 +4,7 @@
 #pragma once
 
 #include "lib/db/connection.h"
-#include "lib/model/stranded/row_statements.h"
+#include "lib/tools/model/stranded/row_statements.h"
 
 namespace mmm::control {
 

@@ -3,9 +3,9 @@
 #include "mmm-compat/mmm_control/why.h"
 
 #include "lib/base/cat.h"
-#include "lib/model/control/explanation.h"
-#include "lib/model/control/restart_plan.h"
-#include "lib/model/control/transfer_findings.h"
+#include "lib/tools/model/control/explanation.h"
+#include "lib/tools/model/control/restart_plan.h"
+#include "lib/tools/model/control/transfer_findings.h"
 
 #include <algorithm>
 #include <iterator>

@@ -10,10 +10,10 @@
 #include "lib/cluster/constraint_xml.h"
 #include "lib/cluster/pacemaker_tools.h"
 #include "lib/cluster/temporary_resources.h"
-#include "lib/copies/cluster_marks.h"
-#include "lib/copies/steps.h"
-#include "lib/model/copies/cluster_restore_plan.h"
-#include "lib/model/copies/transfer_state.h"
+#include "lib/tools/copies/cluster_marks.h"
+#include "lib/tools/copies/steps.h"
+#include "lib/tools/model/copies/cluster_restore_plan.h"
+#include "lib/tools/model/copies/transfer_state.h"
 #include "mmm-compat/mmm_restore/restore_context.h"
 
 #include <algorithm>

@@ -4,11 +4,11 @@
 #include "lib/base/cat.h"
 #include "lib/base/clock.h"
 #include "lib/base/json_text.h"
-#include "lib/copies/cluster_marks.h"
-#include "lib/copies/copy.h"
-#include "lib/copies/file_moves.h"
-#include "lib/copies/replaced_data.h"
-#include "lib/copies/steps.h"
+#include "lib/tools/copies/cluster_marks.h"
+#include "lib/tools/copies/copy.h"
+#include "lib/tools/copies/file_moves.h"
+#include "lib/tools/copies/replaced_data.h"
+#include "lib/tools/copies/steps.h"
 #include "mmm-compat/mmm_restore/restore_context.h"
 
 #include <optional>

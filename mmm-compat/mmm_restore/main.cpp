@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 // mmm_restore: brings data back from a backup.
 #include "lib/base/cat.h"
-#include "lib/copies/program_signals.h"
+#include "lib/tools/copies/program_signals.h"
 #include "mmm-compat/mmm_restore/run_restore.h"
 
 #include <cstdio>

@@ -3,9 +3,9 @@
 #include "mmm-compat/mmm_restore/restore_command_line.h"
 
 #include "lib/base/cat.h"
-#include "lib/copies/command_options.h"
-#include "lib/copies/local_time.h"
-#include "lib/copies/steps.h"
+#include "lib/tools/copies/command_options.h"
+#include "lib/tools/copies/local_time.h"
+#include "lib/tools/copies/steps.h"
 
 #include <algorithm>
 #include <array>

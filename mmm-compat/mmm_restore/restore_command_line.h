@@ -4,7 +4,7 @@
 #pragma once
 
 #include "lib/base/result.h"
-#include "lib/copies/restored_data.h"
+#include "lib/tools/copies/restored_data.h"
 
 #include <string>
 #include <vector>

@@ -4,9 +4,9 @@
 
 #include "lib/base/cat.h"
 #include "lib/base/json_text.h"
-#include "lib/copies/cluster_marks.h"
-#include "lib/copies/local_time.h"
-#include "lib/model/copies/cluster_restore_plan.h"
+#include "lib/tools/copies/cluster_marks.h"
+#include "lib/tools/copies/local_time.h"
+#include "lib/tools/model/copies/cluster_restore_plan.h"
 
 #include <poll.h>
 

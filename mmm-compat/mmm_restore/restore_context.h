@@ -3,9 +3,9 @@
 // Everything that a command of mmm_restore works with, and the three things that it may restore.
 #pragma once
 
-#include "lib/copies/data_places.h"
-#include "lib/copies/own_database.h"
-#include "lib/copies/restored_data.h"
+#include "lib/tools/copies/data_places.h"
+#include "lib/tools/copies/own_database.h"
+#include "lib/tools/copies/restored_data.h"
 #include "mmm-compat/mmm_restore/run_restore.h"
 
 #include <chrono>

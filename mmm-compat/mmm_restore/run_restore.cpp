@@ -4,12 +4,12 @@
 
 #include "lib/base/cat.h"
 #include "lib/base/file_lock.h"
-#include "lib/copies/backup_folder.h"
-#include "lib/copies/data_mounts.h"
-#include "lib/copies/file_moves.h"
-#include "lib/copies/mmm_tools_file.h"
-#include "lib/copies/steps.h"
 #include "lib/node/half_exchange.h"
+#include "lib/tools/copies/backup_folder.h"
+#include "lib/tools/copies/data_mounts.h"
+#include "lib/tools/copies/file_moves.h"
+#include "lib/tools/copies/mmm_tools_file.h"
+#include "lib/tools/copies/steps.h"
 #include "mmm-compat/mmm_restore/restore_context.h"
 
 #include <sys/un.h>

@@ -3,7 +3,7 @@
 // What mmm_restore does, from the command to what it says.
 #pragma once
 
-#include "lib/copies/local_server.h"
+#include "lib/tools/copies/local_server.h"
 #include "mmm-compat/mmm_restore/restore_command_line.h"
 
 #include <string>

@@ -3,8 +3,8 @@
 // Replaces this host's data by a dump of the source, while its server runs.
 #pragma once
 
-#include "lib/db/dump_questions.h"
 #include "lib/model/server/privileges.h"
+#include "lib/tools/adapters/dump_questions.h"
 #include "mmm-compat/mmm_site/this_site.h"
 
 #include <string>

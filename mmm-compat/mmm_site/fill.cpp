@@ -2,11 +2,11 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "lib/base/cat.h"
 #include "lib/base/text.h"
-#include "lib/copies/child_program.h"
-#include "lib/copies/program_signals.h"
 #include "lib/db/site_statements.h"
 #include "lib/model/following/follow_source.h"
 #include "lib/node/site_store.h"
+#include "lib/tools/copies/child_program.h"
+#include "lib/tools/copies/program_signals.h"
 #include "mmm-compat/mmm_site/dump_transfer.h"
 #include "mmm-compat/mmm_site/site_commands.h"
 #include "mmm-compat/mmm_site/site_steps.h"

@@ -3,8 +3,8 @@
 // The statements with which root turns a server into a copy of the source. Pure.
 #pragma once
 
-#include "lib/db/dump_questions.h"
 #include "lib/model/server/privileges.h"
+#include "lib/tools/adapters/dump_questions.h"
 
 #include <string>
 #include <vector>

@@ -3,11 +3,11 @@
 #include "lib/base/cat.h"
 #include "lib/base/clock.h"
 #include "lib/cluster/pacemaker_tools.h"
-#include "lib/copies/steps.h"
 #include "lib/model/term/site_terms.h"
 #include "lib/node/observe.h"
 #include "lib/node/site_store.h"
 #include "lib/node/term_store.h"
+#include "lib/tools/copies/steps.h"
 #include "mmm-compat/mmm_site/site_commands.h"
 #include "mmm-compat/mmm_site/site_steps.h"
 

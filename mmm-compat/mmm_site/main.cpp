@@ -2,11 +2,11 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 // mmm_site: a cluster that follows a source outside, and the cut-over between the two.
 #include "lib/base/cat.h"
-#include "lib/copies/backup_tool.h"
-#include "lib/copies/command_options.h"
-#include "lib/copies/program_signals.h"
 #include "lib/model/server/account_statements.h"
 #include "lib/node/host_address.h"
+#include "lib/tools/copies/backup_tool.h"
+#include "lib/tools/copies/command_options.h"
+#include "lib/tools/copies/program_signals.h"
 #include "mmm-compat/mmm_site/site_commands.h"
 
 #include <cstdio>

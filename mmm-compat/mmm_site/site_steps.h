@@ -3,7 +3,7 @@
 // Steps that the cut-overs in both directions have in common.
 #pragma once
 
-#include "lib/model/control/cut_over.h"
+#include "lib/tools/model/control/cut_over.h"
 #include "mmm-compat/mmm_site/this_site.h"
 
 #include <string>

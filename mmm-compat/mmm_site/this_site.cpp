@@ -4,10 +4,10 @@
 
 #include "lib/base/cat.h"
 #include "lib/base/text.h"
-#include "lib/copies/program_signals.h"
 #include "lib/node/configured_settings.h"
 #include "lib/node/observe.h"
 #include "lib/node/term_store.h"
+#include "lib/tools/copies/program_signals.h"
 
 #include <poll.h>
 #include <unistd.h>

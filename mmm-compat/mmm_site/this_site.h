@@ -5,10 +5,10 @@
 
 #include "lib/base/deadline.h"
 #include "lib/base/result.h"
-#include "lib/copies/own_database.h"
 #include "lib/model/term/writer_record.h"
 #include "lib/model/writer/host_facts.h"
 #include "lib/node/settings.h"
+#include "lib/tools/copies/own_database.h"
 
 #include <chrono>
 #include <functional>

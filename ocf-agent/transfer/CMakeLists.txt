@@ -1,6 +1,8 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
+mmm_tool_code()
+
 mmm_agent(transfer
     SOURCES
         actions.cpp facts.cpp frames.cpp host_data.cpp joining.cpp metadata.cpp notes.cpp order.cpp progress.cpp
         pump.cpp receiver.cpp replacement.cpp restoring.cpp sender.cpp server_there.cpp transfer_cluster.cpp worker.cpp
-    LIBRARIES ocf_mysql_actions mmm_copies mmm_own_database mmm_tls mmm_cluster_view Threads::Threads)
+    LIBRARIES mmm_copies mmm_tls mmm_cluster_view Threads::Threads)

@@ -5,7 +5,7 @@
 #include "lib/base/cat.h"
 #include "lib/base/log.h"
 #include "lib/cluster/pacemaker_tools.h"
-#include "lib/model/copies/transfer_look.h"
+#include "lib/tools/model/copies/transfer_look.h"
 #include "ocf-agent/transfer/host_data.h"
 #include "ocf-agent/transfer/notes.h"
 #include "ocf-agent/transfer/order.h"

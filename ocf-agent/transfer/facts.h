@@ -4,8 +4,8 @@
 #pragma once
 
 #include "lib/base/result.h"
-#include "lib/model/copies/copy_way.h"
 #include "lib/tls/stream.h"
+#include "lib/tools/model/copies/copy_way.h"
 
 #include <string>
 #include <string_view>

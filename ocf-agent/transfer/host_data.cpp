@@ -4,12 +4,12 @@
 
 #include "lib/base/cat.h"
 #include "lib/base/text.h"
-#include "lib/copies/backup_tool.h"
-#include "lib/copies/copy.h"
-#include "lib/model/copies/copy_way.h"
 #include "lib/model/server/privileges.h"
 #include "lib/node/host_address.h"
 #include "lib/node/observe.h"
+#include "lib/tools/copies/backup_tool.h"
+#include "lib/tools/copies/copy.h"
+#include "lib/tools/model/copies/copy_way.h"
 
 #include <sys/statvfs.h>
 

@@ -5,9 +5,9 @@
 
 #include "lib/base/ip_address.h"
 #include "lib/base/result.h"
-#include "lib/copies/local_server.h"
-#include "lib/model/copies/transfer_look.h"
 #include "lib/model/server/server_facts.h"
+#include "lib/tools/copies/local_server.h"
+#include "lib/tools/model/copies/transfer_look.h"
 #include "ocf-agent/transfer/order.h"
 
 #include <cstdint>

@@ -3,7 +3,7 @@
 #include "ocf-agent/transfer/order.h"
 
 #include "lib/base/text.h"
-#include "ocf-agent/mysql/actions.h"
+#include "lib/node/settings.h"
 
 namespace mmm::transfer {
 
@@ -49,7 +49,7 @@ Order order_of(const ocf::Call& call)
         .backups = given.text("backups"),
         .backup_settings = given.text("backup_settings"),
         .database = mysql::settings_of(
-            ocf::Parameters::read(mysql::agent().parameters, ocf::process_variables()))};
+            ocf::Parameters::read(mysql::parameter_table(), ocf::process_variables()))};
     order.database.resource = given.text("database");
     if (given.text("work") == "restore" || given.text("work") == "exchange") {
         order.restore_step = given.text("work") == "restore" ? model::RestoreStep::prepare

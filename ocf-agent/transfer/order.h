@@ -3,9 +3,9 @@
 // What a transfer was ordered to do: the parameters of ocf:mmm:transfer as values.
 #pragma once
 
-#include "lib/copies/restored_data.h"
-#include "lib/model/copies/cluster_restore_plan.h"
 #include "lib/node/settings.h"
+#include "lib/tools/copies/restored_data.h"
+#include "lib/tools/model/copies/cluster_restore_plan.h"
 #include "ocf-agent/runtime/agent.h"
 
 #include <cstdint>

@@ -3,7 +3,7 @@
 // How far the host that gets the data has got, as it tells the cluster.
 #pragma once
 
-#include "lib/model/copies/transfer_state.h"
+#include "lib/tools/model/copies/transfer_state.h"
 #include "ocf-agent/transfer/transfer_cluster.h"
 
 #include <chrono>

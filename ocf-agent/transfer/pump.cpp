@@ -5,7 +5,7 @@
 #include "lib/base/cat.h"
 #include "lib/base/errno_text.h"
 #include "lib/base/fd.h"
-#include "lib/copies/piped_program.h"
+#include "lib/tools/copies/piped_program.h"
 #include "ocf-agent/transfer/frames.h"
 
 #include <poll.h>

@@ -4,8 +4,8 @@
 #pragma once
 
 #include "lib/base/result.h"
-#include "lib/copies/local_server.h"
 #include "lib/tls/stream.h"
+#include "lib/tools/copies/local_server.h"
 
 #include <chrono>
 #include <cstdint>

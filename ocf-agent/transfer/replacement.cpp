@@ -4,8 +4,8 @@
 
 #include "lib/base/cat.h"
 #include "lib/base/log.h"
-#include "lib/copies/replaced_data.h"
 #include "lib/node/binlog_archive.h"
+#include "lib/tools/copies/replaced_data.h"
 #include "ocf-agent/transfer/host_data.h"
 #include "ocf-agent/transfer/joining.h"
 

@@ -5,8 +5,8 @@
 #pragma once
 
 #include "lib/base/result.h"
-#include "lib/copies/data_places.h"
-#include "lib/copies/local_server.h"
+#include "lib/tools/copies/data_places.h"
+#include "lib/tools/copies/local_server.h"
 #include "ocf-agent/transfer/notes.h"
 #include "ocf-agent/transfer/order.h"
 #include "ocf-agent/transfer/progress.h"

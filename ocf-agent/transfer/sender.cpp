@@ -5,15 +5,14 @@
 #include "lib/base/cat.h"
 #include "lib/base/clock.h"
 #include "lib/base/log.h"
-#include "lib/copies/copy.h"
-#include "lib/copies/table_inventory.h"
-#include "lib/model/copies/copy_way.h"
 #include "lib/net/tcp_link.h"
 #include "lib/node/agent_state.h"
 #include "lib/node/note_store.h"
 #include "lib/node/observe.h"
 #include "lib/tls/stream.h"
-#include "ocf-agent/mysql/replication/own_log.h"
+#include "lib/tools/copies/copy.h"
+#include "lib/tools/copies/table_inventory.h"
+#include "lib/tools/model/copies/copy_way.h"
 #include "ocf-agent/transfer/facts.h"
 #include "ocf-agent/transfer/frames.h"
 #include "ocf-agent/transfer/host_data.h"
@@ -148,7 +147,7 @@ check_own_writes(const Order& order, const copies::LocalServer& server, const St
         }
         const auto facts = read_local_facts(server);
         const auto notes = mysql::read_host_notes(database);
-        if (facts && notes && !mysql::has_new_own_writes(*notes, *facts)) {
+        if (facts && notes && !notes->has_new_own_writes(*facts)) {
             return {};
         }
         if (deadline.passed() || stopped()) {

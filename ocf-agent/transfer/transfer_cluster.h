@@ -6,8 +6,8 @@
 #include "lib/base/deadline.h"
 #include "lib/base/result.h"
 #include "lib/cluster/pacemaker_tools.h"
-#include "lib/copies/local_server.h"
-#include "lib/model/copies/transfer_state.h"
+#include "lib/tools/copies/local_server.h"
+#include "lib/tools/model/copies/transfer_state.h"
 #include "ocf-agent/transfer/order.h"
 #include "ocf-agent/transfer/server_there.h"
 

@@ -3,12 +3,12 @@
 // Pacemaker's XML, whatever its bytes: reading ends, the hosts of whatever it holds can be listed
 // and explained, and a CIB that is written back without a change still says the same.
 #include "lib/cluster/cib_description.h"
-#include "lib/cluster/corosync_tools.h"
 #include "lib/cluster/crm_mon_xml.h"
-#include "lib/cluster/scheduler.h"
 #include "lib/cluster/tool_time.h"
 #include "lib/model/cluster/host_list.h"
 #include "lib/model/configuration/cluster_difference.h"
+#include "lib/tools/adapters/corosync_tools.h"
+#include "lib/tools/adapters/scheduler.h"
 #include "tests/fuzz/fuzz_input.h"
 
 namespace {

@@ -5,7 +5,6 @@
 // reads back.
 #include "lib/base/text.h"
 #include "lib/cluster/broker_message.h"
-#include "lib/model/control/prospects.h"
 #include "lib/model/history/move_history.h"
 #include "lib/model/host/admin_order.h"
 #include "lib/model/host/doubts.h"
@@ -20,6 +19,7 @@
 #include "lib/node/agent_state_file.h"
 #include "lib/node/host_memory.h"
 #include "lib/node/note_store.h"
+#include "lib/tools/model/control/prospects.h"
 #include "ocf-agent/mysql/memory/cluster_memory.h"
 #include "tests/fuzz/fuzz_input.h"
 

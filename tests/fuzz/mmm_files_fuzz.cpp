@@ -3,9 +3,9 @@
 // A configuration file of MySQL-MMM, whatever its bytes: reading ends, each message is one
 // printable line, and what nobody objects to becomes a cluster without odd characters in it.
 #include "lib/base/cat.h"
-#include "lib/config/mmm_config_file.h"
-#include "lib/model/mmm_files/mmm_accounts.h"
-#include "lib/model/mmm_files/mmm_cluster_plan.h"
+#include "lib/tools/adapters/mmm_config_file.h"
+#include "lib/tools/model/mmm_files/mmm_accounts.h"
+#include "lib/tools/model/mmm_files/mmm_cluster_plan.h"
 #include "tests/fuzz/fuzz_input.h"
 
 #include <algorithm>

@@ -3,10 +3,10 @@
 // Logs, option files and what a server prints of them: a known secret is in no result, and the last
 // hours of a log are its end.
 #include "lib/base/cat.h"
-#include "lib/model/control/restart_plan.h"
-#include "lib/model/report/log_hours.h"
-#include "lib/model/report/redaction.h"
 #include "lib/model/server/waiting_settings.h"
+#include "lib/tools/model/control/restart_plan.h"
+#include "lib/tools/model/report/log_hours.h"
+#include "lib/tools/model/report/redaction.h"
 #include "tests/fuzz/fuzz_input.h"
 
 extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size)

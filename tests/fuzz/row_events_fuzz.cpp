@@ -3,8 +3,8 @@
 // The events of a transaction, and MySQL's binary JSON: whatever they are, they are read to an end,
 // and no value leaves its quotes in the SQL that is made of them.
 #include "lib/base/cat.h"
-#include "lib/model/stranded/binary_json.h"
-#include "lib/model/stranded/stranded_text.h"
+#include "lib/tools/model/stranded/binary_json.h"
+#include "lib/tools/model/stranded/stranded_text.h"
 #include "tests/fuzz/fuzz_input.h"
 
 #include <algorithm>

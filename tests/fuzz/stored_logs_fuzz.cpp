@@ -1,8 +1,8 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
 // What comes back from the store of backups: the events of a binary log, and the archive's index.
-#include "lib/model/copies/logged_transaction.h"
-#include "lib/model/copies/restore_plan.h"
+#include "lib/tools/model/copies/logged_transaction.h"
+#include "lib/tools/model/copies/restore_plan.h"
 #include "tests/fuzz/fuzz_input.h"
 
 namespace {

@@ -2,10 +2,10 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 // What the hosts of a transfer tell each other, and what a backup says of itself: a frame stays
 // within its limit, and what was read prints and reads back.
-#include "lib/model/copies/archive_index.h"
-#include "lib/model/copies/copy_position.h"
-#include "lib/model/copies/transfer_look.h"
-#include "lib/model/copies/transfer_state.h"
+#include "lib/tools/model/copies/archive_index.h"
+#include "lib/tools/model/copies/copy_position.h"
+#include "lib/tools/model/copies/transfer_look.h"
+#include "lib/tools/model/copies/transfer_state.h"
 #include "ocf-agent/transfer/frames.h"
 #include "tests/fuzz/fuzz_input.h"
 

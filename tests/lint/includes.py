@@ -1,12 +1,35 @@
 # SPDX-FileCopyrightText: mmm-ha contributors
 # SPDX-License-Identifier: GPL-2.0-or-later
-"""Who may include whom: base <- model <- adapters <- node <- copies <- programs (docs/architecture.md).
+"""Which folder may include which (docs/architecture.md).
 
-Nothing else keeps a decision free of the world it decides about, or a C library in its one place.
+This keeps the decisions free of I/O, the core free of the tools, and each C library in one place.
 """
 import re
 
-ADAPTERS = {"config", "db", "cluster", "net", "tls", "http"}
+ADAPTERS = {f"lib/{name}/" for name in ("config", "db", "cluster", "net", "tls", "http")}
+CORE = {"lib/base/", "lib/model/", *ADAPTERS, "lib/node/"}
+TOOLS = {f"lib/tools/{name}/" for name in ("model", "adapters", "copies", "replace")}
+AGENT = {*CORE, "lib/command/", "ocf-agent/runtime/"}
+COMMAND = {*CORE, *TOOLS, "lib/command/"}
+# Each folder, and the other folders that it may include.
+FOLDERS = {
+    "lib/base/": set(),
+    "lib/command/": {"lib/base/"},
+    "lib/model/": {"lib/base/"},
+    **{adapter: {"lib/base/", "lib/model/"} for adapter in ADAPTERS},
+    "lib/node/": CORE,
+    "lib/tools/model/": {"lib/base/", "lib/model/"},
+    "lib/tools/adapters/": {"lib/base/", "lib/model/", *ADAPTERS, "lib/tools/model/"},
+    "lib/tools/copies/": {*CORE, "lib/tools/model/", "lib/tools/adapters/"},
+    "lib/tools/replace/": {*CORE, *TOOLS},
+    **{f"ocf-agent/{name}/": AGENT for name in ("runtime", "mysql", "vip", "health", "broker")},
+    "ocf-agent/mond/": {*AGENT, "ocf-agent/mysql/"},
+    "ocf-agent/transfer/": {*AGENT, *TOOLS},
+    **{f"mmm-compat/mmm_{name}/": COMMAND for name in ("control", "config", "clone", "backup", "restore", "site")},
+    "snmp/": {*CORE, "lib/command/", "lib/tools/model/", "lib/tools/adapters/"},
+    "stonith/": {"lib/base/", "lib/net/"},
+}
+PURE = ("lib/model/", "lib/tools/model/")
 # What of lib/base neither waits, reads, writes nor logs.
 PURE_BASE = {"lib/base/" + name for name in (
     "byte_cursor.h", "cat.h", "encoded_field.h", "ip_address.h", "json_text.h", "percent_text.h", "result.h", "text.h",
@@ -28,13 +51,15 @@ ROOMS = {
         "promotion": {"following", "host", "notes", "term", "writer"},
         "cluster": {"host", "server", "term"},
         "configuration": {"cluster", "server"},
-        "mmm_files": {"cluster", "configuration", "host", "server"},
-        "stranded": {"copies"},
+    },
+    "lib/tools/model/": {
+        "copies": set(),
+        "mmm_files": set(),
         "report": set(),
-        "copies": {"cluster", "gtid", "server"},
-        "control": {"cluster", "copies", "host", "promotion", "server", "term", "writer"},
-        "forecast": {"cluster", "control", "following", "host", "promotion", "server", "writer"},
-        "monitoring": {"cluster", "control", "forecast", "history", "host", "server"},
+        "stranded": {"copies"},
+        "control": {"copies"},
+        "forecast": {"control"},
+        "monitoring": {"control", "forecast"},
     },
     # The actions themselves stand before the rooms, and know all of them.
     "ocf-agent/mysql/": {
@@ -57,7 +82,7 @@ LIBRARIES = {
     r"net-snmp/": r"snmp/.*\.cpp",
     r"openssl/": r"lib/tls/.*\.cpp",
     r"microhttpd\.h": r"lib/http/.*\.cpp",
-    r"CLI/": r"mmm-compat/mmm_config/.*\.cpp|lib/copies/command_options\.h",
+    r"CLI/": r"mmm-compat/mmm_config/.*\.cpp|lib/tools/copies/command_options\.h",
 }
 AGENT_EYES = {"ocf-agent/mysql/" + name for name in ("actions.h", "host_setup.h", "server/check_settings.h")} | {
     "ocf-agent/vip/actions.h"}
@@ -74,7 +99,7 @@ def check(tree):
             why = _quoted(path, quoted, tree) if quoted else _system(path, system)
             if why:
                 findings.append(f"{path}: includes {quoted or system}: {why}")
-        if path.startswith("lib/model/") and re.search(r"\b(now|time|getenv)\(", text):
+        if path.startswith(PURE) and re.search(r"\b(now|time|getenv)\(", text):
             findings.append(f"{path}: a decision asks the clock or the environment; hand the value in")
     return findings
 
@@ -84,52 +109,26 @@ def _quoted(path, included, tree):
         return "not a path from the root of the repository"
     if included.split("/")[0] == "tests":
         return "a program must not need its tests"
-    if _own_folder(path) == _own_folder(included):
-        return _between_rooms(path, included)
-    if included.startswith("lib/"):
-        return _from_lib(path, included)
-    if (path.startswith(_own_folder(included)) or _is_runtime(path, included) or _validates_a_host(path, included)
-            or _serves_the_agent(path, included)):
-        return None
-    return "programs know nothing of each other"
+    own, other = _folder_of(path), _folder_of(included)
+    if own is None:
+        return "its folder is not in FOLDERS of tests/lint/includes.py"
+    if own == other:
+        return _between_rooms(own, path, included)
+    if own in PURE and other not in PURE and included not in PURE_BASE:
+        return "the model takes only the pure headers of lib/base"
+    return None if other in FOLDERS[own] or _validates_a_host(path, included) else f"{own} may not include {other}"
 
 
-def _between_rooms(path, included):
-    """Both are in one folder of the second level."""
-    known = ROOMS.get(_own_folder(path))
-    if not known:
-        return None
-    own, other = path.split("/")[2], included.split("/")[2]
+def _between_rooms(folder, path, included):
+    known = ROOMS.get(folder, {})
+    own, other = (each.removeprefix(folder).split("/")[0] for each in (path, included))
     if own == other or own not in known:
         return None
     return None if other in known[own] else f"{own} does not know {other}"
 
 
-def _from_lib(path, included):
-    own, other = _own_folder(path), _own_folder(included)
-    if not path.startswith("lib/"):
-        return None
-    if own == "lib/base/":
-        return "lib/base knows nobody"
-    if own == "lib/model/":
-        return None if included in PURE_BASE else "lib/model takes only the pure headers of lib/base"
-    if own == "lib/copies/":
-        return None
-    if other == "lib/copies/" or (other == "lib/node/" and own != other):
-        return "adapters <- node <- copies: no arrow points back"
-    if own != "lib/node/" and other.split("/")[1] in ADAPTERS:
-        return "adapters know nothing of each other"
-    return None
-
-
-def _own_folder(path):
-    """The first two folders: lib/db/, ocf-agent/vip/; one for programs with one folder only."""
-    folders = path.split("/")[:-1]
-    return "/".join(folders[:2]) + "/"
-
-
-def _is_runtime(path, included):
-    return path.startswith("ocf-agent/") and included.startswith("ocf-agent/runtime/")
+def _folder_of(path):
+    return next((folder for folder in FOLDERS if path.startswith(folder)), None)
 
 
 def _validates_a_host(path, included):
@@ -137,15 +136,10 @@ def _validates_a_host(path, included):
     return path == "mmm-compat/mmm_config/agent_preflight.cpp" and included in AGENT_EYES
 
 
-def _serves_the_agent(path, included):
-    """mmm_mond and the transfer judge, start and stop the server as the mysql agent does."""
-    return path.startswith(("ocf-agent/mond/", "ocf-agent/transfer/")) and included.startswith("ocf-agent/mysql/")
-
-
 def _system(path, header):
     for prefix, allowed in LIBRARIES.items():
         if re.match(prefix, header) and not re.fullmatch(allowed, path):
             return f"only {allowed} may see this library"
-    if path.startswith("lib/model/") and (header.endswith(".h") or header in IMPURE_STANDARD):
-        return "lib/model is pure: no system, no file, no clock"
+    if path.startswith(PURE) and (header.endswith(".h") or header in IMPURE_STANDARD):
+        return "the model is pure: no system, no file, no clock"
     return None

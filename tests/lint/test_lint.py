@@ -1,6 +1,7 @@
 # SPDX-FileCopyrightText: mmm-ha contributors
 # SPDX-License-Identifier: GPL-2.0-or-later
 """Each check can fail: every test breaks one rule in a made-up tree, or keeps it."""
+import graphlib
 import os
 import shutil
 import sys
@@ -75,7 +76,7 @@ class Includes(unittest.TestCase):
         self.assertEqual(includes.check(tree_with(path, f"#include {included}\n", included.strip('"<>'))), [])
 
     def test_base_knows_nobody(self):
-        self.assert_refused("lib/base/log.cpp", '"lib/model/writer/plan.h"', "knows nobody")
+        self.assert_refused("lib/base/log.cpp", '"lib/model/writer/plan.h"', "may not include")
         self.assert_accepted("lib/base/log.cpp", '"lib/base/cat.h"')
 
     def test_the_model_is_pure(self):
@@ -97,15 +98,26 @@ class Includes(unittest.TestCase):
         self.assert_accepted("ocf-agent/mysql/start.cpp", '"lib/node/observe.h"')
 
     def test_adapters_do_not_meet(self):
-        self.assert_refused("lib/db/server.h", '"lib/net/netlink.h"', "each other")
+        self.assert_refused("lib/db/server.h", '"lib/net/netlink.h"', "may not include")
         self.assert_accepted("lib/db/server.h", '"lib/model/writer/plan.h"')
 
+    def test_the_core_does_not_know_the_tools(self):
+        for path in ("lib/model/writer/plan.h", "lib/node/settings.h", "ocf-agent/mysql/promote.cpp", "ocf-agent/mond/daemon.cpp"):
+            self.assert_refused(path, '"lib/tools/model/control/move_plan.h"', "may not include lib/tools/model/")
+        self.assert_refused("lib/tools/model/control/move_plan.h", '"lib/db/server.h"', "pure headers")
+        self.assert_accepted("ocf-agent/transfer/sender.cpp", '"lib/tools/copies/copy.h"')
+
+    def test_no_folders_include_each_other_in_a_circle(self):
+        for graph in (includes.FOLDERS, *includes.ROOMS.values()):
+            order = graphlib.TopologicalSorter({name: known - {name} for name, known in graph.items()}).static_order()
+            self.assertEqual(sorted(order), sorted(graph))
+
     def test_libraries_do_not_know_programs(self):
-        self.assert_refused("lib/db/server.h", '"ocf-agent/mysql/actions.h"', "each other")
+        self.assert_refused("lib/db/server.h", '"ocf-agent/mysql/actions.h"', "may not include")
 
     def test_programs_do_not_meet(self):
-        self.assert_refused("ocf-agent/vip/start.cpp", '"ocf-agent/mysql/actions.h"', "each other")
-        self.assert_refused("mmm-compat/mmm_control/show.cpp", '"ocf-agent/runtime/agent.h"', "each other")
+        self.assert_refused("ocf-agent/vip/start.cpp", '"ocf-agent/mysql/actions.h"', "may not include")
+        self.assert_refused("mmm-compat/mmm_control/show.cpp", '"ocf-agent/runtime/agent.h"', "may not include")
         self.assert_accepted("ocf-agent/vip/start.cpp", '"ocf-agent/runtime/agent.h"')
         self.assert_accepted("ocf-agent/vip/start.cpp", '"lib/net/netlink.h"')
 

@@ -106,6 +106,12 @@ std::uint64_t HostNotes::term_without_loss(const std::string& data) const
     return !data.empty() && mark == data ? term.move : 0;
 }
 
+bool HostNotes::has_new_own_writes(const ServerFacts& facts) const
+{
+    return facts.uses_gtid && facts.read_only &&
+           facts.executed.written_by(facts.identity).to_text() != harmless.compared;
+}
+
 bool HostNotes::must_leave_gap(const Transactions& executed) const
 {
     // A server that is restarted before it has written behind its gap has forgotten the gap.

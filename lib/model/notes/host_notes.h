@@ -3,6 +3,7 @@
 // What a host remembers of its own data, durably, and the events that change it. Pure.
 #pragma once
 
+#include "lib/model/server/server_facts.h"
 #include "lib/model/term/writer_record.h"
 
 #include <cstdint>
@@ -143,6 +144,10 @@ struct HostNotes {
     [[nodiscard]] bool has_all_written_in(std::uint64_t move, const std::string& data) const;
     /// The host's last term, if nothing that the host wrote in the term is lost; else 0.
     [[nodiscard]] std::uint64_t term_without_loss(const std::string& data) const;
+    /// True if the read-only server has logged transactions of its own that the agent has not
+    /// compared with the writer's yet.
+    [[nodiscard]] bool has_new_own_writes(const ServerFacts& facts) const;
+
     /// A promotion must leave out numbers, or it would reuse the GTIDs of lost transactions.
     [[nodiscard]] bool must_leave_gap(const Transactions& executed) const;
 

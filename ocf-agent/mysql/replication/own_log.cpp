@@ -304,15 +304,6 @@ bool pass_over_harmless_writes(
     return !harmless.empty();
 }
 
-bool has_new_own_writes(const model::HostNotes& notes, const model::ServerFacts& facts)
-{
-    if (!facts.uses_gtid || !facts.read_only) {
-        return false;
-    }
-    const auto own = facts.executed.written_by(facts.identity).to_text();
-    return own != notes.harmless.compared;
-}
-
 Result<std::vector<model::OwnWrite>> settle_own_writes(
     const ocf::Call& call,
     const Settings& settings,

@@ -17,9 +17,6 @@
 
 namespace mmm::mysql {
 
-/// There is something that the host has not compared with the writer yet (follow_writer() does).
-bool has_new_own_writes(const model::HostNotes& notes, const model::ServerFacts& facts);
-
 /// Looks at what `self` wrote by itself and the writer lacks. What changed no data, or on a slave
 /// only its own accounts and the like, counts as known to the writer from now on, also in its facts
 /// here. Gives the rest: what sets the host apart. Errors: the log could not be read in time, or

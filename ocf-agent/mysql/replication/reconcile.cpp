@@ -231,7 +231,7 @@ model::ReplicaSituation situation_of(
     return {
         .role = state.role,
         .self = self,
-        .has_new_own_writes = has_new_own_writes(notes, *self.facts),
+        .has_new_own_writes = notes.has_new_own_writes(*self.facts),
         .is_unproven = notes.unproven.has_value(),
         .needs_goal = notes.unproven && !notes.unproven->goal,
         .own_term = notes.term.record,

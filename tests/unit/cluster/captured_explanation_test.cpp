@@ -4,7 +4,7 @@
 #include "lib/base/cat.h"
 #include "lib/cluster/cib_description.h"
 #include "lib/cluster/crm_mon_xml.h"
-#include "lib/model/control/explanation.h"
+#include "lib/tools/model/control/explanation.h"
 #include "tests/unit/cluster/captured.h"
 
 #include <gtest/gtest.h>

@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
-#include "lib/model/copies/transfer_state.h"
+#include "lib/tools/model/copies/transfer_state.h"
 #include "mmm-compat/mmm_clone/run_clone.h"
 #include "tests/unit/mmm_clone/looks.h"
 #include "tests/unit/model/cluster/a_cluster.h"

@@ -3,7 +3,7 @@
 // The description of M1, M2 and slave1, as "mmm_config new" writes it.
 #pragma once
 
-#include "lib/config/mmm_config_file.h"
+#include "lib/tools/adapters/mmm_config_file.h"
 #include "mmm-compat/mmm_config/apply.h"
 #include "mmm-compat/mmm_config/new_description.h"
 

@@ -2,10 +2,10 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 // What mmm_config writes of the agents is what the agents say of themselves.
 #include "lib/base/cat.h"
-#include "lib/model/mmm_files/mmm_cluster_plan.h"
+#include "lib/tools/model/mmm_files/mmm_cluster_plan.h"
 #include "ocf-agent/mysql/actions.h"
 #include "ocf-agent/vip/actions.h"
-#include "tests/unit/model/mmm_files/mmm_lines.h"
+#include "tests/unit/tools/model/mmm_files/mmm_lines.h"
 
 #include <gmock/gmock.h>
 

@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
-#include "lib/model/mmm_files/mmm_directives.h"
 #include "lib/model/server/variable_table.h"
+#include "lib/tools/model/mmm_files/mmm_directives.h"
 #include "mmm-compat/mmm_config/privilege_table.h"
 
 #include <gtest/gtest.h>

@@ -3,7 +3,7 @@
 #include "lib/base/cat.h"
 #include "lib/base/text.h"
 #include "lib/model/configuration/cluster_difference.h"
-#include "lib/model/mmm_files/haproxy_text.h"
+#include "lib/tools/model/mmm_files/haproxy_text.h"
 #include "mmm-compat/mmm_config/config_command_line.h"
 #include "mmm-compat/mmm_config/fencing_devices.h"
 #include "mmm-compat/mmm_config/machine_look.h"

@@ -6,7 +6,7 @@
 #include "mmm-compat/mmm_control/rehearsal.h"
 #include "tests/unit/mmm_control/a_fake_cluster.h"
 #include "tests/unit/mmm_control/some_fake_servers.h"
-#include "tests/unit/model/forecast/a_loss_situation.h"
+#include "tests/unit/tools/model/forecast/a_loss_situation.h"
 
 #include <gmock/gmock.h>
 

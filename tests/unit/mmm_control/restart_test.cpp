@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
-#include "lib/model/control/restart_plan.h"
-#include "lib/model/copies/transfer_state.h"
+#include "lib/tools/model/control/restart_plan.h"
+#include "lib/tools/model/copies/transfer_state.h"
 #include "mmm-compat/mmm_control/commands.h"
 #include "tests/unit/mmm_control/a_fake_cluster.h"
 #include "tests/unit/mmm_control/some_fake_servers.h"

@@ -4,7 +4,7 @@
 #pragma once
 
 #include "mmm-compat/mmm_control/control_servers.h"
-#include "tests/unit/model/control/a_move_situation.h"
+#include "tests/unit/tools/model/control/a_move_situation.h"
 
 #include <optional>
 

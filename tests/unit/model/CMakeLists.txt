@@ -6,7 +6,7 @@ mmm_unit_test(model_gtid_test
     LIBRARIES mmm_model)
 mmm_unit_test(model_server_test
     SOURCES server/filters_test.cpp server/preflight_data_test.cpp server/preflight_test.cpp
-        server/local_changes_test.cpp server/privileges_test.cpp server/server_text_test.cpp
+        server/local_changes_test.cpp server/privileges_test.cpp server/server_text_test.cpp server/waiting_settings_test.cpp
     ALONE server/error_log_test.cpp server/version_rule_test.cpp
     LIBRARIES mmm_model)
 mmm_unit_test(model_history_test
@@ -48,31 +48,4 @@ mmm_unit_test(model_cluster_test
     LIBRARIES mmm_model)
 mmm_unit_test(model_configuration_test
     SOURCES configuration/cluster_description_test.cpp configuration/cluster_difference_test.cpp
-    LIBRARIES mmm_model)
-mmm_unit_test(model_mmm_files_test
-    SOURCES mmm_files/mmm_cluster_plan_test.cpp
-    ALONE mmm_files/mmm_config_test.cpp
-    LIBRARIES mmm_model)
-mmm_unit_test(model_control_test
-    SOURCES control/admin_plan_test.cpp control/explanation_test.cpp control/forced_move_test.cpp
-        control/forced_promotion_test.cpp control/mode_plan_test.cpp control/move_preview_test.cpp
-        control/reader_findings_test.cpp control/transfer_findings_test.cpp
-    ALONE control/one_copy_test.cpp control/left_behind_test.cpp control/move_plan_test.cpp control/writer_without_address_test.cpp
-    LIBRARIES mmm_model)
-mmm_unit_test(model_cut_over_test
-    SOURCES control/cut_over_test.cpp
-    LIBRARIES mmm_model)
-mmm_unit_test(model_forecast_test
-    SOURCES forecast/loss_forecast_test.cpp
-    LIBRARIES mmm_model)
-mmm_unit_test(model_copies_test
-    SOURCES copies/backup_set_test.cpp copies/copy_position_test.cpp copies/copy_way_test.cpp
-        copies/restore_plan_test.cpp copies/transfer_state_test.cpp
-    LIBRARIES mmm_model)
-mmm_unit_test(model_chores_test
-    SOURCES control/quarantine_end_test.cpp report/redaction_test.cpp server/waiting_settings_test.cpp stranded/stranded_test.cpp
-    LIBRARIES mmm_stranded mmm_report)
-mmm_unit_test(model_monitoring_test
-    SOURCES monitoring/alert_event_test.cpp monitoring/metric_text_test.cpp
-    ALONE monitoring/cluster_snapshot_test.cpp monitoring/mib_values_test.cpp
-    LIBRARIES mmm_model)
+    LIBRARIES mmm_tools_model)

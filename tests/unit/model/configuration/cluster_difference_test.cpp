@@ -1,8 +1,8 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "lib/model/configuration/cluster_difference.h"
-#include "lib/model/mmm_files/mmm_cluster_plan.h"
-#include "tests/unit/model/mmm_files/mmm_lines.h"
+#include "lib/tools/model/mmm_files/mmm_cluster_plan.h"
+#include "tests/unit/tools/model/mmm_files/mmm_lines.h"
 
 #include <gmock/gmock.h>
 

@@ -1,0 +1,74 @@
+// SPDX-FileCopyrightText: mmm-ha contributors
+// SPDX-License-Identifier: GPL-2.0-or-later
+#include "lib/tools/adapters/backup_times_file.h"
+
+#include "lib/base/cat.h"
+#include "lib/base/errno_text.h"
+#include "lib/base/file_lock.h"
+#include "lib/base/state_file.h"
+
+#include <sys/stat.h>
+
+#include <array>
+#include <cstdio>
+#include <utility>
+
+namespace mmm::config {
+
+namespace {
+
+using BackupTime = std::optional<std::int64_t> model::BackupTimes::*;
+
+constexpr std::array<std::pair<const char*, BackupTime>, 4> backup_time_names{{
+    {"backed_up_at", &model::BackupTimes::backed_up_at},
+    {"verified_at", &model::BackupTimes::verified_at},
+    {"restorable_until", &model::BackupTimes::restorable_until},
+    {"chain_checked_at", &model::BackupTimes::chain_checked_at},
+}};
+
+std::string backup_times_path(const std::string& resource, const std::string& directory)
+{
+    return cat(directory, "/mysql-", resource, ".backups");
+}
+
+} // namespace
+
+model::BackupTimes read_backup_times(const std::string& resource, const std::string& directory)
+{
+    const auto values = read_state_file(backup_times_path(resource, directory));
+    model::BackupTimes times;
+    for (const auto& [name, time] : backup_time_names) {
+        times.*time = known_number_of(values, name);
+    }
+    return times;
+}
+
+Result<> change_backup_times(
+    const std::string& resource,
+    const std::function<void(model::BackupTimes&)>& change,
+    const std::string& directory)
+{
+    const auto path = backup_times_path(resource, directory);
+    const auto lock = FileLock::take(cat(path, ".lock"), Deadline::after(std::chrono::seconds(10)));
+    if (!lock) {
+        return lock.error();
+    }
+    auto times = read_backup_times(resource, directory);
+    change(times);
+    StateValues values;
+    for (const auto& [name, time] : backup_time_names) {
+        if (const auto& known = times.*time) {
+            values[name] = cat(*known);
+        }
+    }
+    // A state file is for root alone at first, and no reader shall meet it so.
+    const auto closed = cat(path, ".new");
+    if (auto written = write_state_file(closed, values, Lasting::durable); !written) {
+        return written;
+    }
+    return ::chmod(closed.c_str(), 0644) == 0 && std::rename(closed.c_str(), path.c_str()) == 0
+               ? Result<>()
+               : system_error(cat("write \"", path, "\""));
+}
+
+} // namespace mmm::config

@@ -1,0 +1,132 @@
+// SPDX-FileCopyrightText: mmm-ha contributors
+// SPDX-License-Identifier: GPL-2.0-or-later
+#include "lib/tools/adapters/dump_questions.h"
+
+#include "lib/base/cat.h"
+#include "lib/base/text.h"
+#include "lib/model/server/privileges.h"
+
+namespace mmm::db {
+
+namespace {
+
+constexpr std::string_view servers_own_schemas =
+    "('mysql', 'sys', 'information_schema', 'performance_schema')";
+
+Result<std::vector<std::string>> column_of(Connection& connection, const std::string& statement)
+{
+    const auto rows = connection.query(statement);
+    if (!rows) {
+        return rows.error();
+    }
+    std::vector<std::string> values;
+    for (std::size_t row = 0; row < rows->size(); ++row) {
+        values.push_back(rows->first_text(row));
+    }
+    return values;
+}
+
+/// MySQL 5.6 has no SHOW CREATE USER: there the first grant has the password.
+Result<>
+describe_account(Connection& connection, const model::ServerSeries& series, CopiedAccount& account)
+{
+    const auto user = connection.quoted(account.user);
+    const auto name = account.is_role ? user : cat(user, "@", connection.quoted(account.host));
+    const bool shows_creation =
+        !account.is_role && series != model::ServerSeries{model::ServerFamily::mysql, 5, 6};
+    const auto creation =
+        shows_creation ? column_of(connection, cat("SHOW CREATE USER ", name))
+                       : std::vector{cat(account.is_role ? "CREATE ROLE " : "CREATE USER ", name)};
+    auto grants = creation ? column_of(connection, cat("SHOW GRANTS FOR ", name)) : creation;
+    if (!grants) {
+        return std::move(grants).error().during(cat("reading the account ", name));
+    }
+    account.creation = join(*creation, "");
+    account.grants = *std::move(grants);
+    return {};
+}
+
+} // namespace
+
+Result<std::vector<std::string>> read_schemas(Connection& connection)
+{
+    // The data directory of a file system of its own shows its lost+found as a schema.
+    return column_of(
+        connection,
+        cat("SELECT SCHEMA_NAME FROM information_schema.SCHEMATA WHERE SCHEMA_NAME NOT IN ",
+            servers_own_schemas,
+            " AND SCHEMA_NAME NOT LIKE '#mysql50#%' ORDER BY 1"));
+}
+
+Result<std::vector<std::string>> read_tables_without_snapshot(Connection& connection)
+{
+    return column_of(
+        connection,
+        cat("SELECT CONCAT(TABLE_SCHEMA, '.', TABLE_NAME) FROM information_schema.TABLES WHERE "
+            "TABLE_TYPE = 'BASE TABLE'"
+            " AND ENGINE NOT IN ('InnoDB', 'BLACKHOLE') AND TABLE_SCHEMA NOT IN ",
+            servers_own_schemas,
+            " LIMIT 10"));
+}
+
+Result<std::vector<CopiedAccount>>
+read_accounts_to_copy(Connection& connection, const std::vector<std::string>& left_out)
+{
+    const auto series =
+        model::series_of_version(connection.server_version()).value_or(model::ServerSeries{});
+    const bool is_mariadb = series.family == model::ServerFamily::mariadb;
+    const bool has_mysql_roles = !is_mariadb && series.major >= 8;
+    if (has_mysql_roles) { // the hash of a password has any bytes
+        if (auto set = connection.execute("SET SESSION print_identified_with_as_hex = ON"); !set) {
+            return std::move(set).error();
+        }
+    }
+    const auto rows = connection.query(cat(
+        "SELECT User AS user, Host AS host, ",
+        is_mariadb ? "is_role = 'Y'" : "0",
+        " AS is_role FROM mysql.user WHERE User NOT IN ('', 'PUBLIC', 'debian-sys-maint', "
+        "'mariadb.sys',"
+        " 'mysql.sys', 'mysql.session', 'mysql.infoschema') AND NOT (User IN ('root', 'mysql') AND"
+        " Host IN ('localhost', '127.0.0.1', '::1', LOWER(@@hostname))) ORDER BY 3 DESC, ",
+        has_mysql_roles ? "account_locked DESC, " : "",
+        "1, 2"));
+    if (!rows) {
+        return Error(rows.error()).during("listing the accounts");
+    }
+    std::vector<CopiedAccount> accounts;
+    for (std::size_t row = 0; row < rows->size(); ++row) {
+        CopiedAccount account{
+            rows->text(row, "user"),
+            rows->text(row, "host"),
+            {},
+            {},
+            rows->text(row, "is_role") == "1"};
+        if (contains(left_out, account.user)) {
+            continue;
+        }
+        if (auto described = describe_account(connection, series, account); !described) {
+            return std::move(described).error();
+        }
+        accounts.push_back(std::move(account));
+    }
+    return accounts;
+}
+
+Result<std::string> read_gtids_at(Connection& connection, const model::LogPlace& place)
+{
+    const auto rows = connection.query(
+        cat("SELECT BINLOG_GTID_POS(",
+            connection.quoted(place.file),
+            ", ",
+            place.position,
+            ") AS gtids"));
+    const auto gtids = rows ? rows->value(0, "gtids") : std::nullopt;
+    if (!gtids) {
+        return rows
+                   ? Error{Errc::conflict, cat("the source has purged its binary log at ", place.to_text())}
+                   : rows.error();
+    }
+    return *gtids;
+}
+
+} // namespace mmm::db

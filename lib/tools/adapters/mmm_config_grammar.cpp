@@ -1,0 +1,368 @@
+// SPDX-FileCopyrightText: mmm-ha contributors
+// SPDX-License-Identifier: GPL-2.0-or-later
+#include "lib/base/cat.h"
+#include "lib/base/saved_text.h"
+#include "lib/base/text.h"
+#include "lib/tools/adapters/mmm_config_file.h"
+
+#include <algorithm>
+#include <optional>
+#include <utility>
+
+namespace mmm::config {
+
+namespace {
+
+using model::mmm_blanks;
+using model::MmmSection;
+
+bool is_name(std::string_view text)
+{
+    constexpr std::string_view letters =
+        "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789_-";
+    return !text.empty() && text.find_first_not_of(letters) == std::string_view::npos;
+}
+
+/// Nodes are often named with their domain. MMM takes no such name, so its own files have none.
+bool is_name_with_domain(std::string_view text, std::string_view file)
+{
+    const bool is_of_mmm = file.substr(file.rfind('/') + 1).starts_with("mmm_");
+    const auto labels = split(text, ".");
+    return !is_of_mmm && join(labels, ".") == text && std::ranges::all_of(labels, is_name);
+}
+
+using model::shown;
+
+/// "<host db1>", "<check mysql/>" or "</host>".
+struct Tag {
+    std::string_view word;
+    std::string_view name;
+    bool closing = false;
+    bool empty = false;
+};
+
+/// Why a directive's value is hardly what its author means; empty when nothing looks like it. MMM
+/// takes all of the line.
+std::string_view what_is_odd(std::string_view value)
+{
+    for (auto hash = value.find('#'); hash != std::string_view::npos;
+         hash = value.find('#', hash + 1)) {
+        if (hash > 0 && mmm_blanks.find(value[hash - 1]) != std::string_view::npos) {
+            return "a comment behind it";
+        }
+    }
+    if (const auto look_alike = find_look_alike(value); !look_alike.empty()) {
+        return look_alike;
+    }
+    if (value.starts_with("= ")) {
+        return "a \"=\" in front of it";
+    }
+    if (value.size() > 1 && value.front() == value.back() &&
+        (value.front() == '"' || value.front() == '\'')) {
+        return "quotes around it";
+    }
+    return {};
+}
+
+/// Why a line that is no directive looks like one.
+std::string_view why_no_directive(std::string_view name, bool has_value)
+{
+    if (!is_name(name)) {
+        const auto look_alike = find_look_alike(name);
+        return !look_alike.empty()                        ? look_alike
+               : name.find('=') != std::string_view::npos ? "a \"=\" in place of a blank"
+                                                          : std::string_view{};
+    }
+    return has_value ? std::string_view{} : "no value";
+}
+
+std::optional<Tag> parse_tag(std::string_view line, std::string_view file)
+{
+    if (line.size() < 3 || line.front() != '<' || line.back() != '>') {
+        return std::nullopt;
+    }
+    auto inner = line.substr(1, line.size() - 2);
+    Tag tag;
+    if (inner.front() == '/') {
+        tag.closing = true;
+        tag.word = trim(inner.substr(1));
+        return is_name(tag.word) ? std::optional(tag) : std::nullopt;
+    }
+    if (inner.back() == '/') {
+        tag.empty = true;
+        inner.remove_suffix(1);
+    }
+    inner = trim(inner);
+    const auto blank = std::min(inner.find_first_of(mmm_blanks), inner.size());
+    tag.word = inner.substr(0, blank);
+    tag.name = trim(inner.substr(blank));
+    const bool is_named_well = tag.name.empty() || is_name(tag.name) ||
+                               (tag.word == "host" && is_name_with_domain(tag.name, file));
+    return is_name(tag.word) && is_named_well ? std::optional(tag) : std::nullopt;
+}
+
+class Parser {
+public:
+    Parser(const std::string& file, const MmmInclude& include, MmmFileContents& into)
+        : file_(file)
+        , include_(include)
+        , into_(into)
+    {
+    }
+
+    void parse(std::string_view text)
+    {
+        while (!text.empty() && !ended_) {
+            const auto end = std::min(text.find('\n'), text.size());
+            ++line_;
+            const auto line = text.substr(0, end);
+            read_line(line);
+            if (!std::exchange(included_, false) && !ended_) {
+                into_.text += cat(line, "\n");
+            }
+            text.remove_prefix(std::min(end + 1, text.size()));
+        }
+        if (in_section_ && !ended_) {
+            into_.text += cat("</", word_, ">\n");
+            into_.warnings.push_back(
+                cat("the section that begins on line ",
+                    opened_,
+                    " of '",
+                    file_,
+                    "' is not closed; all that follows was taken for a part of it"));
+        }
+    }
+
+private:
+    [[nodiscard]] std::string place_without_mark() const
+    {
+        return cat("in '", file_, "' on line ", line_);
+    }
+
+    [[nodiscard]] std::string place() const { return cat(place_without_mark(), "!"); }
+
+    void wrong_line(std::string_view cause)
+    {
+        into_.errors.push_back(
+            cat("Invalid config line in file '",
+                file_,
+                "' on line ",
+                line_,
+                "!",
+                cause.empty() ? "" : cat(" It has ", cause)));
+    }
+
+    void read_line(std::string_view whole)
+    {
+        const auto line = trim(whole, mmm_blanks);
+        if (line.empty() || line.front() == '#') {
+            return;
+        }
+        if (line.front() == '<') {
+            read_tag(line);
+        } else {
+            // A name with a blank behind it has an empty value.
+            const bool has_value = mmm_blanks.find(whole.back()) != std::string_view::npos ||
+                                   line.find_first_of(mmm_blanks) != std::string_view::npos;
+            read_directive(line, has_value);
+        }
+    }
+
+    /// What follows belongs to the section all the same, and needs no message of its own.
+    void wrong_tag(std::string_view line)
+    {
+        const auto end = line.find('>');
+        const auto inner = trim(line.substr(1, std::min(end, line.size()) - 1), mmm_blanks);
+        const auto word = inner.substr(0, inner.find_first_of(mmm_blanks));
+        const auto* kind = model::find_mmm_section(word);
+        const bool opens = kind != nullptr && !in_section_ && !inner.ends_with('/');
+        const auto look_alike = find_look_alike(line);
+        if (!look_alike.empty()) {
+            wrong_line(look_alike);
+        } else if (end != std::string_view::npos && trim(line.substr(end + 1)).starts_with('#')) {
+            wrong_line("a comment behind the tag");
+        } else if (opens && kind->named && end == line.size() - 1) {
+            wrong_line("a name of other characters than letters, digits, \"_\" and \"-\"");
+        } else {
+            wrong_line({});
+        }
+        if (opens) {
+            in_section_ = true;
+            known_ = false;
+            opened_ = line_;
+        }
+    }
+
+    void read_tag(std::string_view line)
+    {
+        const auto tag = parse_tag(line, file_);
+        if (!tag) {
+            wrong_tag(line);
+        } else if (tag->closing) {
+            close();
+        } else if (in_section_) {
+            into_.errors.push_back(cat("Invalid section ", shown(tag->word), " ", place()));
+            nested_ += tag->empty ? 0 : 1;
+        } else {
+            open(*tag);
+        }
+    }
+
+    void close()
+    {
+        if (nested_ > 0) {
+            --nested_;
+        } else if (in_section_) {
+            in_section_ = false;
+        } else {
+            // MMM stops reading here without a word.
+            ended_ = true;
+            into_.warnings.push_back(
+                cat("what follows line ",
+                    line_,
+                    " of '",
+                    file_,
+                    "' is ignored, as MMM did: the end of a section that none had begun"));
+        }
+    }
+
+    void open(const Tag& tag)
+    {
+        const auto* kind = model::find_mmm_section(tag.word);
+        known_ = kind != nullptr && kind->named == !tag.name.empty();
+        if (kind == nullptr) {
+            into_.errors.push_back(cat("Invalid section ", shown(tag.word), " ", place()));
+        } else if (!known_) {
+            const auto* fault = kind->named ? "No section name specified for named section "
+                                            : "Section name specified for unique section ";
+            into_.errors.push_back(cat(fault, kind->word, " ", place()));
+        } else {
+            section_ = kind->section;
+            word_ = std::string(tag.word);
+            name_ = std::string(tag.name);
+            add({}, {});
+        }
+        in_section_ = !tag.empty;
+        told_stray_ = false;
+        opened_ = line_;
+    }
+
+    void read_directive(std::string_view line, bool has_value)
+    {
+        const auto end = std::min(line.find_first_of(mmm_blanks), line.size());
+        const auto name = line.substr(0, end);
+        const auto value = trim(line.substr(end), mmm_blanks);
+        const auto section = in_section_ ? section_ : MmmSection::top;
+        if (!is_name(name) || !has_value) {
+            wrong_line(why_no_directive(name, has_value));
+        } else if (!in_section_ && name == "include") {
+            const auto odd = what_is_odd(value);
+            if (odd.empty()) {
+                included_ = true;
+                include_(value, file_, line_, into_);
+            } else {
+                into_.errors.push_back(cat(odd_value(name, odd), place()));
+            }
+        } else if (!in_section_ && model::find_mmm_section(name) != nullptr) {
+            tell_bare_section(name, value);
+        } else if (in_section_ && (!known_ || nested_ > 0)) {
+            return; // its section has been told already
+        } else if (const auto* row = model::find_mmm_directive(section, name); row == nullptr) {
+            tell_unknown(name);
+        } else {
+            read_value(*row, value);
+        }
+    }
+
+    /// Where the tag in front of a section is missing, all of its lines are wrong: one tells.
+    void tell_unknown(std::string_view name)
+    {
+        const bool is_stray =
+            !in_section_ &&
+            std::ranges::any_of(model::mmm_directives(), [name](const model::MmmDirective& row) {
+                return row.name == name;
+            });
+        if (!is_stray || !told_stray_) {
+            into_.errors.push_back(
+                cat("Unknown variable ",
+                    shown(name),
+                    " ",
+                    place(),
+                    is_stray ? " It belongs into a section, and none is open there" : ""));
+        }
+        told_stray_ = told_stray_ || is_stray;
+    }
+
+    /// "host db1" without brackets is how MMM 1 wrote sections.
+    void tell_bare_section(std::string_view word, std::string_view name)
+    {
+        if (model::find_mmm_section(word)->named && is_name(name)) {
+            into_.mmm1 = into_.mmm1.line == 0 ? model::MmmPlace{file_, line_} : into_.mmm1;
+        }
+        into_.errors.push_back(
+            cat("'", word, "' should be a section instead of a variable ", place()));
+    }
+
+    static std::string odd_value(std::string_view name, std::string_view odd)
+    {
+        return cat("The value of ", name, " has ", odd, ", which MMM takes for a part of it, ");
+    }
+
+    void read_value(const model::MmmDirective& row, std::string_view value)
+    {
+        const auto odd = row.taken_over ? what_is_odd(value) : std::string_view{};
+        if (odd.empty()) {
+            add(row.name, value);
+        } else if (model::is_mmm_secret(row.name)) {
+            into_.warnings.push_back(cat(odd_value(row.name, odd), place_without_mark()));
+            add(row.name, value);
+        } else {
+            into_.errors.push_back(cat(odd_value(row.name, odd), place()));
+        }
+    }
+
+    void add(std::string_view directive, std::string_view value)
+    {
+        const bool top = !in_section_ && !directive.empty();
+        into_.assignments.push_back(
+            {.section = top ? MmmSection::top : section_,
+             .section_name = top ? std::string{} : name_,
+             .directive = std::string(directive),
+             .value = std::string(value),
+             .file = file_,
+             .line = line_});
+    }
+
+    const std::string& file_;
+    const MmmInclude& include_;
+    MmmFileContents& into_;
+    int line_ = 0;
+    int opened_ = 0; ///< line of the section's beginning
+    int nested_ = 0; ///< sections inside the section, which MMM does not know
+    bool in_section_ = false;
+    bool known_ = true; ///< the section may be there
+    bool ended_ = false;
+    bool included_ = false;   ///< another file stands for the line
+    bool told_stray_ = false; ///< a line of a section whose beginning is missing
+    MmmSection section_ = MmmSection::top;
+    std::string word_; ///< of the section's tag
+    std::string name_;
+};
+
+} // namespace
+
+void parse_mmm_config(
+    std::string_view text,
+    const std::string& file,
+    const MmmInclude& include,
+    MmmFileContents& into)
+{
+    const auto plain = plain_text(text);
+    if (!plain) {
+        into.errors.push_back(cat("could not read '", file, "': ", plain.error().message));
+        return;
+    }
+    Parser(file, include, into).parse(*plain);
+}
+
+} // namespace mmm::config

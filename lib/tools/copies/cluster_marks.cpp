@@ -1,0 +1,118 @@
+// SPDX-FileCopyrightText: mmm-ha contributors
+// SPDX-License-Identifier: GPL-2.0-or-later
+#include "lib/tools/copies/cluster_marks.h"
+
+#include "lib/base/cat.h"
+#include "lib/base/random_word.h"
+#include "lib/cluster/pacemaker_tools.h"
+#include "lib/tools/copies/steps.h"
+#include "lib/model/host/attribute_names.h"
+#include "lib/node/term_store.h"
+
+#include <array>
+#include <set>
+
+namespace mmm::copies {
+
+namespace {
+
+Deadline for_a_tool()
+{
+    return Deadline::after(std::chrono::seconds(30));
+}
+
+std::vector<std::string> values_on_nodes(const ThisHost& host, std::string_view what)
+{
+    std::set<std::string> values;
+    for (const auto& [node, attributes] : host.view.configuration.permanent_attributes) {
+        values.insert(
+            model::value_of(attributes, model::attribute_name(what, host.roles.database)));
+    }
+    values.erase("");
+    return {values.begin(), values.end()};
+}
+
+/// On each, so that it outlasts the removal of any.
+Result<> set_on_nodes(const ThisHost& host, std::string_view what, const std::string& value)
+{
+    return for_each_step(host.roles.hosts, [&](const model::Host& each) {
+        return cluster::PacemakerTools().set_permanent_attribute(
+            model::attribute_name(what, host.roles.database), value, each.name, for_a_tool());
+    });
+}
+
+} // namespace
+
+std::vector<std::string> marks_of_cluster(const ThisHost& host)
+{
+    return values_on_nodes(host, "backups");
+}
+
+Result<std::string> own_mark(const ThisHost& host)
+{
+    if (const auto marks = marks_of_cluster(host); !marks.empty()) {
+        return marks.front();
+    }
+    auto mark = random_word(12);
+    const auto set = set_on_nodes(host, "backups", mark);
+    return set ? Result<std::string>(std::move(mark)) : set.error();
+}
+
+std::string adoption_command(const ThisHost& host, const std::string& mark)
+{
+    std::vector<std::string> commands;
+    for (const auto& each : host.roles.hosts) {
+        commands.push_back(
+            cat("pcs node attribute ",
+                each.name,
+                " ",
+                model::attribute_name("backups", host.roles.database),
+                "=",
+                mark));
+    }
+    return join(commands, "; ");
+}
+
+std::optional<model::RestoreNote> last_restore(const ThisHost& host)
+{
+    std::optional<model::RestoreNote> last;
+    for (const auto& text : values_on_nodes(host, "restored")) {
+        const auto note = model::RestoreNote::parse(text);
+        if (note && (!last || last->at < note->at)) {
+            last = *note;
+        }
+    }
+    return last;
+}
+
+Result<> note_restore(const ThisHost& host, const model::RestoreNote& note)
+{
+    return set_on_nodes(host, "restored", note.to_text());
+}
+
+Result<> forget_writers(const ThisHost& host)
+{
+    const cluster::PacemakerTools tools;
+    const auto name = [&](std::string_view what) {
+        return model::attribute_name(what, host.roles.database);
+    };
+    mysql::Settings settings;
+    settings.resource = host.roles.database;
+    return for_each_step(host.roles.hosts, [&](const model::Host& each) {
+        if (auto terms = mysql::TermStore(settings).forget(each.name, each.reachable, for_a_tool());
+            !terms) {
+            return terms;
+        }
+        auto lasting = for_each_step(std::array{"gone", "back"}, [&](const char* what) {
+            return tools.delete_permanent_attribute(name(what), each.name, for_a_tool());
+        });
+        if (!lasting || !each.reachable) {
+            return lasting;
+        }
+        return for_each_step(std::array{"closed", "move"}, [&](const char* what) {
+            return tools.set_private_attribute(name(what), "", for_a_tool(), each.name);
+        });
+    });
+}
+
+} // namespace mmm::copies

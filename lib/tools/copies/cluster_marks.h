@@ -1,0 +1,35 @@
+// SPDX-FileCopyrightText: mmm-ha contributors
+// SPDX-License-Identifier: GPL-2.0-or-later
+// What backups and restores keep in the cluster's configuration, as attributes of its nodes:
+//     mmm-backups-RESOURCE    a random word that tells this cluster's backups from those of others
+//     mmm-restored-RESOURCE   the last restore of the whole cluster (model::RestoreNote)
+#pragma once
+
+#include "lib/base/result.h"
+#include "lib/tools/copies/own_database.h"
+#include "lib/tools/model/copies/archive_index.h"
+
+#include <optional>
+#include <string>
+#include <vector>
+
+namespace mmm::copies {
+
+/// Sorted; none before the first backup.
+std::vector<std::string> marks_of_cluster(const ThisHost& host);
+
+/// The first of these, which is made when there is none. Errors: those of the tools.
+Result<std::string> own_mark(const ThisHost& host);
+
+/// The command by which an operator says that this cluster is the one with that mark.
+std::string adoption_command(const ThisHost& host, const std::string& mark);
+
+std::optional<model::RestoreNote> last_restore(const ThisHost& host);
+
+Result<> note_restore(const ThisHost& host, const model::RestoreNote& note);
+
+/// After all hosts have gone back to an earlier time, and before any server starts: what the
+/// cluster remembers of its writers would keep each host from being promoted.
+Result<> forget_writers(const ThisHost& host);
+
+} // namespace mmm::copies

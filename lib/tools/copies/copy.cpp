@@ -1,0 +1,281 @@
+// SPDX-FileCopyrightText: mmm-ha contributors
+// SPDX-License-Identifier: GPL-2.0-or-later
+#include "lib/tools/copies/copy.h"
+
+#include "lib/base/cat.h"
+#include "lib/base/guarded_path.h"
+#include "lib/base/text.h"
+#include "lib/tools/copies/backup_tool.h"
+#include "lib/tools/copies/child_program.h"
+#include "lib/tools/copies/data_places.h"
+#include "lib/tools/copies/early_writing.h"
+#include "lib/tools/copies/file_moves.h"
+#include "lib/tools/copies/host_files.h"
+#include "lib/tools/copies/packed_clone.h"
+#include "lib/tools/copies/secret_options.h"
+#include "lib/tools/copies/steps.h"
+
+#include <chrono>
+#include <filesystem>
+
+namespace mmm::copies {
+
+namespace {
+
+using model::CopyWay;
+
+constexpr auto tar = "/usr/bin/tar";
+constexpr std::string_view own_info = "mmm_binlog_info";
+
+/// mariadb-backup of 10.5 refuses --slave-info for a server with parallel appliers that has never
+/// replicated anything, such as the first writer. Such a server has no place in a source to note.
+Result<bool> can_note_its_source(const LocalServer& server, CopyWay way)
+{
+    if (way != CopyWay::mariadb_backup) {
+        return true;
+    }
+    constexpr std::chrono::seconds answer_limit{30};
+    auto connection = server.connect(Deadline::after(answer_limit));
+    const auto rows = !connection ? connection.error()
+                                  : connection->query("SELECT @@global.gtid_slave_pos <> '' OR "
+                                                      "@@global.slave_parallel_threads = 0 AS can");
+    return rows ? Result<bool>(rows->text(0, "can") == "1") : rows.error();
+}
+
+/// The tools log in by the socket, and read from the option file where the server's files are.
+Result<> take_by_tool(
+    const LocalServer& server,
+    CopyWay way,
+    int output,
+    const Stopped& stopped,
+    const TakeOptions& wishes)
+{
+    const auto tool = find_backup_tool(server, way);
+    if (!tool) {
+        return tool.error();
+    }
+    const auto group = way == CopyWay::mariadb_backup ? "mariadb-backup" : "xtrabackup";
+    const auto options = secret_file(secret_options(server.config, group, server.account));
+    if (!options) {
+        return options.error();
+    }
+    const auto notes_source = can_note_its_source(server, way);
+    if (!notes_source) {
+        return notes_source.error();
+    }
+    std::vector<std::string> argv{
+        tool->backup,
+        cat("--defaults-file=", child_options),
+        "--backup",
+        cat("--stream=", tool->format),
+        cat("--datadir=", server.datadir),
+        cat("--socket=", server.socket)};
+    if (*notes_source) {
+        argv.emplace_back("--slave-info");
+    }
+    if (!wishes.after_lsn.empty()) {
+        argv.push_back(cat("--incremental-lsn=", wishes.after_lsn));
+    }
+    if (!wishes.notes.empty()) {
+        argv.push_back(cat("--extra-lsndir=", wishes.notes));
+    }
+    return run_to_end(
+        {.argv = std::move(argv), .output = output, .options = options->get()}, stopped);
+}
+
+/// What makes a server this very one, and what is of its process, stays behind.
+Result<> pack(
+    const std::string& directory,
+    const std::vector<std::string>& left_out,
+    int output,
+    const Stopped& stopped)
+{
+    std::vector<std::string> argv{
+        tar,
+        "--create",
+        "--file=-",
+        cat("--directory=", directory),
+        "--exclude=./auto.cnf",
+        "--exclude=.mmm-*",
+        "--exclude=lost+found",
+        "--exclude=./*.pid",
+        "--exclude=./*.pem",
+        "--no-wildcards"};
+    for (const auto& file : left_out) {
+        argv.push_back(cat("--exclude=./", file));
+    }
+    argv.emplace_back(".");
+    return run_to_end({.argv = std::move(argv), .output = output}, stopped);
+}
+
+/// MySQL tells the position of a clone when a server has started on it.
+Result<>
+take_clone(const LocalServer& server, int output, const Stopped& stopped, const TakeOptions& wishes)
+{
+    const auto places = places_of(server);
+    if (!places) {
+        return places.error();
+    }
+    const auto directory = cat(places->incoming, "-backup");
+    auto done = run_steps(
+        {[&] { return remove_tree(directory); },
+         [&] {
+             const auto position = make_whole_clone(server, directory, stopped);
+             if (!position) {
+                 return Result<>(position.error());
+             }
+             auto noted = note_position(directory, *position);
+             return !noted || wishes.notes.empty() ? noted : note_position(wishes.notes, *position);
+         },
+         // No key shall lie beside the data that it protects.
+         [&] { return pack(directory, places->keys, output, stopped); }});
+    const auto removed = remove_tree(directory);
+    remove_if_empty(std::filesystem::path(directory).parent_path().string());
+    return done ? removed : done;
+}
+
+/// As the server's account, and in a sandbox: the stream and the files say where the program
+/// writes.
+Result<> run_on_copy(
+    const LocalServer& server,
+    const std::string& directory,
+    ChildCommand command,
+    const Stopped& stopped)
+{
+    auto sandbox = sandbox_for(server, directory);
+    if (!sandbox) {
+        return std::move(sandbox).error();
+    }
+    command.user = server.user;
+    command.sandbox = std::move(*sandbox);
+    return run_to_end(command, stopped);
+}
+
+std::string first_present(const std::string& directory, const std::vector<std::string_view>& names)
+{
+    for (const auto name : names) {
+        if (auto text = read_guarded(cat(directory, "/", name)); !text.empty()) {
+            return text;
+        }
+    }
+    return {};
+}
+
+} // namespace
+
+Result<> take_copy(
+    const LocalServer& server,
+    CopyWay way,
+    int output,
+    const Stopped& stopped,
+    const TakeOptions& options)
+{
+    if (has_tool(way)) {
+        return take_by_tool(server, way, output, stopped, options);
+    }
+    return way == CopyWay::files ? pack(server.datadir, {}, output, stopped)
+                                 : take_clone(server, output, stopped, options);
+}
+
+Result<CopyNotes> read_notes(const std::string& directory)
+{
+    const auto own = read_guarded(cat(directory, "/", own_info));
+    auto position = own.empty() ? model::parse_backup_info(first_present(
+                                      directory, {"mariadb_backup_info", "xtrabackup_info"}))
+                                : model::parse_binlog_info(own);
+    if (!position) {
+        return std::move(position).error();
+    }
+    CopyNotes notes{std::move(*position), {}};
+    const auto points =
+        first_present(directory, {"mariadb_backup_checkpoints", "xtrabackup_checkpoints"});
+    const auto words = split(points);
+    for (std::size_t i = 0; i + 2 < words.size(); ++i) {
+        if (words[i] == "to_lsn") {
+            notes.lsn = words[i + 2];
+        }
+    }
+    return notes;
+}
+
+Result<> unpack_copy(
+    const LocalServer& server,
+    CopyWay way,
+    int input,
+    const std::string& directory,
+    const Stopped& stopped)
+{
+    if (auto made = make_directory_of(server.user, directory); !made) {
+        return made;
+    }
+    const EarlyWriting writes(directory);
+    const auto place = place_in_sandbox(server, directory);
+    const auto tool = has_tool(way) ? find_backup_tool(server, way) : BackupTool();
+    if (!tool) {
+        return tool.error();
+    }
+    auto argv =
+        has_tool(way)
+            ? std::vector<std::string>{tool->stream, "-x", "-C", place}
+            : std::vector<std::string>{tar, "--extract", "--file=-", cat("--directory=", place)};
+    return run_on_copy(server, directory, {.argv = std::move(argv), .input = input}, stopped);
+}
+
+Result<> prepare_copy(
+    const LocalServer& server,
+    CopyWay way,
+    const std::string& directory,
+    const Stopped& stopped,
+    const std::vector<std::string>& increments)
+{
+    if (!has_tool(way)) {
+        return {};
+    }
+    const auto tool = find_backup_tool(server, way);
+    if (!tool) {
+        return tool.error();
+    }
+    const auto place = place_in_sandbox(server, directory);
+    const std::vector<std::string> prepare{
+        tool->backup, "--prepare", cat("--target-dir=", place), cat("--tmpdir=", place)};
+    // XtraBackup must not roll back before the last increment.
+    const bool goes_on = way == CopyWay::xtrabackup && !increments.empty();
+    auto first = prepare;
+    if (goes_on) {
+        first.emplace_back("--apply-log-only");
+    }
+    auto done = lend_host_files(server, directory);
+    done = done ? run_on_copy(server, directory, {.argv = std::move(first)}, stopped) : done;
+    for (std::size_t i = 0; done && i < increments.size(); ++i) {
+        auto next = prepare;
+        next.push_back(cat("--incremental-dir=", place, "/", increments[i]));
+        if (goes_on && i + 1 < increments.size()) {
+            next.emplace_back("--apply-log-only");
+        }
+        done = run_on_copy(server, directory, {.argv = std::move(next)}, stopped);
+    }
+    return done;
+}
+
+Result<> note_position(const std::string& directory, const model::CopyPosition& position)
+{
+    return write_file(cat(directory, "/", own_info), model::print_binlog_info(position));
+}
+
+Result<model::CopyPosition> read_copy_position(const std::string& directory)
+{
+    auto position = model::parse_binlog_info(first_present(
+        directory, {own_info, "mariadb_backup_binlog_info", "xtrabackup_binlog_info"}));
+    if (!position) {
+        return position;
+    }
+    auto place = model::parse_slave_info(
+        first_present(directory, {"mariadb_backup_slave_info", "xtrabackup_slave_info"}));
+    if (!place) {
+        return std::move(place).error();
+    }
+    position->source_log = std::move(*place);
+    return position;
+}
+
+} // namespace mmm::copies

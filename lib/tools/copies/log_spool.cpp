@@ -1,0 +1,268 @@
+// SPDX-FileCopyrightText: mmm-ha contributors
+// SPDX-License-Identifier: GPL-2.0-or-later
+#include "lib/tools/copies/log_spool.h"
+
+#include "lib/base/cat.h"
+#include "lib/tools/copies/file_moves.h"
+#include "lib/tools/copies/steps.h"
+#include "lib/tools/copies/stored_stream.h"
+#include "lib/tools/copies/transaction_reader.h"
+#include "lib/tools/model/copies/data_files.h"
+#include "lib/tools/model/copies/replay_course.h"
+
+#include <algorithm>
+#include <filesystem>
+#include <fstream>
+#include <utility>
+
+namespace mmm::copies {
+
+namespace {
+
+using model::LoggedTransaction;
+using model::ReplayCourse;
+
+/// Nothing ends the reading of the file.
+using Choice = std::function<Result<std::optional<bool>>(LoggedTransaction&)>;
+
+/// Files of the spool. Each has transactions of one file of a server, whose first event says how
+/// these are to be read.
+class SpoolWriter {
+public:
+    explicit SpoolWriter(std::string directory)
+        : directory_(std::move(directory))
+    {
+    }
+
+    Result<> add(TransactionReader& reader, const Choice& choose, const Stopped& stopped)
+    {
+        std::uint64_t begin = 0;
+        std::uint64_t end = 0;
+        for (;;) {
+            auto next = stopped && stopped() ? was_stopped() : reader.next();
+            if (!next) {
+                return std::move(next).error();
+            }
+            const auto is_taken = *next ? choose(**next) : std::optional<bool>();
+            if (!is_taken || !*is_taken) {
+                return is_taken ? write(reader, begin, end) : is_taken.error();
+            }
+            if (**is_taken && (*next)->begin != end) {
+                if (auto written = write(reader, std::exchange(begin, (*next)->begin), end);
+                    !written) {
+                    return written;
+                }
+            }
+            end = **is_taken ? (*next)->end : end;
+        }
+    }
+
+    [[nodiscard]] const std::vector<std::string>& files() const { return files_; }
+
+private:
+    Result<> write(TransactionReader& reader, std::uint64_t begin, std::uint64_t end)
+    {
+        if (begin == end) {
+            return {};
+        }
+        if (reader.beginning() != beginning_) {
+            beginning_ = reader.beginning();
+            files_.push_back(cat(directory_, "/", files_.size() + 1));
+            auto file = create_file(files_.back());
+            if (!file) {
+                return std::move(file).error();
+            }
+            file_ = std::move(*file);
+            if (auto begun = write_all(file_.get(), beginning_); !begun) {
+                return std::move(begun).error().during(files_.back());
+            }
+        }
+        auto copied = reader.copy(begin, end, file_.get());
+        return copied ? copied : std::move(copied).error().during(files_.back());
+    }
+
+    std::string directory_;
+    std::vector<std::string> files_;
+    std::string beginning_;
+    Fd file_;
+};
+
+Result<std::optional<bool>> choice_of(ReplayCourse& course, const LoggedTransaction& transaction)
+{
+    if (course.has_arrived()) {
+        return std::optional<bool>();
+    }
+    const auto takes = course.takes(transaction);
+    return takes ? Result<std::optional<bool>>(std::optional(*takes)) : takes.error();
+}
+
+Result<LogSpool>
+spool_of(const ReplayCourse& course, const SpoolWriter& writer, std::uint64_t last_piece)
+{
+    const auto whole = course.check_end();
+    return whole ? Result<LogSpool>(LogSpool{
+                       writer.files(),
+                       course.count(),
+                       course.position(),
+                       course.last_time(),
+                       last_piece})
+                 : whole.error();
+}
+
+Result<TransactionReader>
+fetch_piece(const Store& store, const model::Piece& piece, const std::string& directory)
+{
+    const auto path = cat(directory, "/piece");
+    auto file = create_file(path);
+    if (!file) {
+        return std::move(file).error();
+    }
+    const auto got = run_steps(
+        {[&] { return remove_tree(path); },
+         [&] {
+             return read_stored(store, piece.file, [&](int input) {
+                 return read_to_end(input, store.stopped(), [&](std::string_view bytes) {
+                     return write_all(file->get(), bytes);
+                 });
+             });
+         }});
+    return got ? TransactionReader::open(std::move(*file), store.where(piece.file.name))
+               : got.error();
+}
+
+/// A name says enough only of a file that is too short to say it itself.
+bool is_binary_log(const std::string& path)
+{
+    std::string first(model::log_magic.size(), '\0');
+    std::error_code failed;
+    if (!std::filesystem::is_regular_file(path, failed)) {
+        return false;
+    }
+    std::ifstream(path, std::ios::binary)
+        .read(first.data(), static_cast<std::streamsize>(first.size()));
+    return first == model::log_magic ||
+           model::is_numbered_log(std::filesystem::path(path).filename().string());
+}
+
+} // namespace
+
+Result<std::vector<std::string>> logs_in(const std::string& directory)
+{
+    std::vector<std::string> logs;
+    for (const auto& name : names_in(directory).value_or({})) {
+        // A relay log is of the same kind, and has the same transactions.
+        if (name.find("relay") == std::string::npos && is_binary_log(cat(directory, "/", name))) {
+            logs.push_back(cat(directory, "/", name));
+        }
+    }
+    if (logs.empty()) {
+        return Error{Errc::bad_on_this_host, cat("there is no binary log in \"", directory, "\"")};
+    }
+    // "binlog.1000000" comes after "binlog.999999".
+    std::ranges::stable_sort(logs, {}, [](const std::string& path) {
+        return std::pair(path.substr(0, path.rfind('.')), path.size());
+    });
+    return logs;
+}
+
+Result<LogSpool> spool_archive(
+    const Store& store,
+    const model::RestorePlan& plan,
+    const model::RestoreEnd& end,
+    const std::string& directory)
+{
+    ReplayCourse course(plan.chain.back(), end, ReplayCourse::Logs::archived);
+    SpoolWriter writer(directory);
+    std::uint64_t last_piece = 0;
+    const auto add = [&](const model::PlannedPiece& planned) -> Result<> {
+        if (course.has_arrived()) {
+            return {};
+        }
+        const auto& piece = planned.piece;
+        const auto check = [&](const model::Transactions& position) {
+            auto passed = course.has_arrived() || !planned.withdrawals.leave(position)
+                              ? Result<>()
+                              : course.check_passed(position);
+            return passed ? passed : std::move(passed).error().during(store.where(piece.file.name));
+        };
+        const auto choose = [&](LoggedTransaction& transaction) {
+            // A session can give its statements any time.
+            transaction.time = std::min(transaction.time, piece.until);
+            return planned.withdrawals.leave(transaction.gtid) ? choice_of(course, transaction)
+                                                               : std::optional(false);
+        };
+        last_piece = piece.number;
+        auto reader = fetch_piece(store, piece, directory);
+        return !reader ? reader.error()
+                       : run_steps(
+                             {[&] { return check(piece.before); },
+                              [&] { return writer.add(*reader, choose, store.stopped()); },
+                              [&] { return check(piece.after); }});
+    };
+    const auto added = for_each_step(plan.pieces, add);
+    return added ? spool_of(course, writer, last_piece) : added.error();
+}
+
+Result<LogSpool> spool_logs(
+    const std::vector<std::string>& logs,
+    const model::Backup& backup,
+    const model::RestoreEnd& end,
+    const std::string& directory,
+    const Stopped& stopped)
+{
+    ReplayCourse course(backup, end, ReplayCourse::Logs::loose);
+    SpoolWriter writer(directory);
+    const auto added = for_each_step(logs, [&](const std::string& path) -> Result<> {
+        if (course.has_arrived()) {
+            return {};
+        }
+        auto reader = TransactionReader::open(path);
+        if (!reader) {
+            return std::move(reader).error();
+        }
+        if (auto passed = course.check_passed(reader->before()); !passed) {
+            return std::move(passed).error().during(cat("before ", path));
+        }
+        auto read = writer.add(
+            *reader,
+            [&](LoggedTransaction& transaction) {
+                auto choice = choice_of(course, transaction);
+                return choice ? choice : std::move(choice).error().during(path);
+            },
+            stopped);
+        // Of any other file the next one tells whether something is missing.
+        if (read && !course.has_arrived() && path == logs.back() && reader->is_cut_short()) {
+            return Error{
+                Errc::malformed_input,
+                cat(path,
+                    " is cut short behind ",
+                    course.position().to_text(),
+                    "; --to-gtid restores up to there")};
+        }
+        return read;
+    });
+    return added ? spool_of(course, writer, 0) : added.error();
+}
+
+Result<LogSpool>
+spool_again(const LogSpool& spool, const model::Transactions& had, const std::string& directory)
+{
+    auto again = spool;
+    again.transactions = 0;
+    again.end = spool.end.merged_with(had);
+    SpoolWriter writer(directory);
+    const auto choose = [&](LoggedTransaction& transaction) {
+        const bool is_new = !had.covers(transaction.gtid);
+        again.transactions += is_new ? 1 : 0;
+        return Result<std::optional<bool>>(std::optional(is_new));
+    };
+    const auto added = for_each_step(spool.files, [&](const std::string& path) {
+        auto reader = TransactionReader::open(path);
+        const auto read = reader ? writer.add(*reader, choose, {}) : reader.error();
+        return read ? remove_tree(path) : read;
+    });
+    again.files = writer.files();
+    return added ? Result<LogSpool>(std::move(again)) : added.error();
+}
+
+} // namespace mmm::copies

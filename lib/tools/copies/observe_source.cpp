@@ -1,0 +1,108 @@
+// SPDX-FileCopyrightText: mmm-ha contributors
+// SPDX-License-Identifier: GPL-2.0-or-later
+#include "lib/base/cat.h"
+#include "lib/base/text.h"
+#include "lib/tools/copies/backup_tool.h"
+#include "lib/tools/copies/copy.h"
+#include "lib/tools/copies/mysql_clone.h"
+#include "lib/tools/copies/server_files.h"
+#include "lib/tools/copies/table_inventory.h"
+#include "lib/db/server.h"
+
+#include <filesystem>
+
+namespace mmm::copies {
+
+namespace {
+
+/// InnoDB of MySQL 8 notes the place of a table nowhere in the data directory.
+Result<>
+add_tablespaces_elsewhere(const LocalServer& server, model::CopySource& source, Deadline deadline)
+{
+    if (is_mariadb(source.version) || source.version.starts_with("5.")) {
+        return {};
+    }
+    auto connection = server.connect(deadline);
+    const auto rows =
+        !connection
+            ? connection.error()
+            : connection->query("SELECT NAME, PATH FROM information_schema.INNODB_TABLESPACES_BRIEF"
+                                " WHERE PATH LIKE '/%' AND PATH LIKE '%.ibd'");
+    for (std::size_t row = 0; rows && row < rows->size(); ++row) {
+        if (within_datadir(rows->text(row, "PATH"), server.datadir).starts_with('/')) {
+            source.elsewhere.insert(cat(rows->text(row, "NAME"), ".ibd"));
+        }
+    }
+    return rows ? Result<>() : rows.error();
+}
+
+} // namespace
+
+std::uint64_t data_bytes(const std::string& directory)
+{
+    std::uint64_t bytes = 0;
+    std::error_code failed;
+    std::filesystem::recursive_directory_iterator entry(
+        directory, std::filesystem::directory_options::skip_permission_denied, failed);
+    for (; !failed && entry != std::filesystem::recursive_directory_iterator();
+         entry.increment(failed)) {
+        const auto name = entry->path().filename().string();
+        if (name.starts_with(".mmm-")) { // of an exchange of data
+            entry.disable_recursion_pending();
+            continue;
+        }
+        std::error_code gone; // a table may be dropped meanwhile
+        const auto size = entry->is_regular_file(gone) ? entry->file_size(gone) : 0;
+        if (!gone && !model::is_numbered_log(name) && !name.ends_with(".index")) {
+            bytes += size;
+        }
+    }
+    return bytes;
+}
+
+Result<model::ServerFacts> read_local_facts(const LocalServer& server, Deadline deadline)
+{
+    db::Endpoint endpoint;
+    endpoint.socket = server.socket;
+    const auto connected = db::connect_server(endpoint, server.account, deadline);
+    return connected ? (*connected)->read_facts() : connected.error();
+}
+
+Result<model::CopySource>
+observe_source(const LocalServer& server, const std::string& host, Deadline deadline)
+{
+    const auto facts = read_local_facts(server, deadline);
+    const auto inventory = facts ? read_inventory(server.datadir) : facts.error();
+    if (!inventory) {
+        return inventory.error();
+    }
+    model::CopySource source{
+        .host = host,
+        .version = facts->version,
+        .uses_gtid = facts->uses_gtid,
+        .bytes = data_bytes(server.datadir),
+        .mariadb_backup = version_of_tool(server, model::CopyWay::mariadb_backup),
+        .xtrabackup = version_of_tool(server, model::CopyWay::xtrabackup),
+        .not_innodb = inventory->not_innodb()};
+    for (const auto& [file, place] : inventory->elsewhere) {
+        std::error_code gone;
+        const auto bytes = std::filesystem::file_size(place, gone);
+        source.bytes += gone || !file.ends_with(".ibd") ? 0 : bytes;
+        source.elsewhere.insert(file);
+    }
+    const auto added = add_tablespaces_elsewhere(server, source, deadline);
+    return added ? Result<model::CopySource>(std::move(source)) : added.error();
+}
+
+Result<model::CopyChoice>
+choose_way(const LocalServer& server, const model::CopySource& source, Deadline deadline)
+{
+    auto choice = model::choose_copy_way(source);
+    if (!choice || has_tool(choice->way) || choice->way == model::CopyWay::files) {
+        return choice;
+    }
+    auto able = check_clone_donor(server, deadline);
+    return able ? choice : Result<model::CopyChoice>(std::move(able).error());
+}
+
+} // namespace mmm::copies

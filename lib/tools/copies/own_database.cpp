@@ -1,0 +1,176 @@
+// SPDX-FileCopyrightText: mmm-ha contributors
+// SPDX-License-Identifier: GPL-2.0-or-later
+#include "lib/tools/copies/own_database.h"
+
+#include "lib/base/cat.h"
+#include "lib/base/errno_text.h"
+#include "lib/base/text.h"
+#include "lib/cluster/read_cluster_view.h"
+#include "lib/node/configured_settings.h"
+#include "lib/node/observe.h"
+
+#include <poll.h>
+#include <sys/utsname.h>
+
+#include <algorithm>
+#include <optional>
+
+namespace mmm::copies {
+
+namespace {
+
+constexpr std::chrono::milliseconds cluster_interval{300};
+
+/// Nodes are called as uname(2) says, or as its first part.
+const model::Host* find_self(const model::MmmView& roles)
+{
+    utsname system{};
+    if (::uname(&system) != 0) {
+        return nullptr;
+    }
+    const std::string_view whole = system.nodename;
+    for (const auto name : {whole, whole.substr(0, whole.find('.'))}) {
+        if (const auto* host = roles.find_host(name)) {
+            return host;
+        }
+    }
+    return nullptr;
+}
+
+/// A transfer is a resource for as long as it takes (mmm_clone).
+bool gets_transfer(
+    const model::ClusterConfiguration& configuration,
+    const std::string& database,
+    const std::string& host)
+{
+    return std::ranges::any_of(configuration.resources, [&](const auto& resource) {
+        return resource.agent == "transfer" &&
+               model::value_of(resource.parameters, "database") == database &&
+               (model::value_of(resource.parameters, "to") == host ||
+                model::value_of(resource.parameters, "work") == "restore");
+    });
+}
+
+const model::ResourceDefinition*
+find_resource(const model::ClusterConfiguration& configuration, const std::string& id)
+{
+    const auto& all = configuration.resources;
+    const auto found = std::ranges::find(all, id, &model::ResourceDefinition::id);
+    return found == all.end() ? nullptr : &*found;
+}
+
+Result<model::ClusterView> read_view(Deadline deadline)
+{
+    const cluster::PacemakerTools tools;
+    auto configuration = cluster::read_cluster_configuration(tools, deadline);
+    auto status = cluster::read_cluster_status(tools, deadline);
+    if (!configuration || !status) {
+        return configuration ? std::move(status).error() : std::move(configuration).error();
+    }
+    return model::ClusterView{std::move(*status), std::move(*configuration)};
+}
+
+cluster::Location here(const ThisHost& host)
+{
+    return {
+        .resource = host.roles.database_clone,
+        .node = host.name,
+        .lifetime = std::chrono::hours(1)};
+}
+
+} // namespace
+
+Result<ThisHost> read_this_host(const std::string& database, Deadline deadline)
+{
+    const auto view = read_view(deadline);
+    if (!view) {
+        return view.error();
+    }
+    auto roles = model::view_roles(*view, database);
+    if (!roles) {
+        return std::move(roles).error();
+    }
+    const auto* self = find_self(*roles);
+    const auto* resource = find_resource(view->configuration, roles->database);
+    if (self == nullptr || resource == nullptr) {
+        return Error{
+            Errc::bad_on_this_host,
+            cat("this is no host of the database \"", roles->database, "\"")};
+    }
+    const auto settings = mysql::configured_settings(*resource);
+    auto accounts = mysql::read_accounts(settings);
+    if (!accounts) {
+        return std::move(accounts).error();
+    }
+    return ThisHost{
+        self->name,
+        {.binary = settings.binary,
+         .config = settings.config,
+         .datadir = settings.datadir,
+         .socket = settings.socket,
+         .pid_file = settings.pid_file,
+         .user = settings.user,
+         .additional_parameters = settings.additional_parameters,
+         .account = std::move(accounts->agent),
+         .address = self->address.empty() ? self->name : self->address,
+         .port = settings.port},
+        model::value_of(resource->meta, "target-role") != "Stopped",
+        gets_transfer(view->configuration, roles->database, self->name),
+        std::move(*roles),
+        *view};
+}
+
+std::optional<model::Transactions> transactions_of_writer(const ThisHost& host, Deadline deadline)
+{
+    const auto configuration =
+        cluster::read_cluster_configuration(cluster::PacemakerTools(), deadline);
+    const auto* database =
+        configuration ? find_resource(*configuration, host.roles.database) : nullptr;
+    return database == nullptr
+               ? std::nullopt
+               : mysql::transactions_of_writer(mysql::configured_settings(*database), deadline);
+}
+
+bool runs_anywhere(const ThisHost& host)
+{
+    return std::ranges::any_of(host.view.status.instances, [&](const auto& instance) {
+        return instance.id == host.roles.database && !instance.nodes.empty();
+    });
+}
+
+Result<> take_server_away(const ThisHost& host, Deadline deadline)
+{
+    const cluster::PacemakerTools tools;
+    if (auto banned = tools.ban_resource(here(host), deadline); !banned) {
+        return banned;
+    }
+    for (;;) {
+        const auto status = cluster::read_cluster_status(tools, deadline);
+        if (!status) {
+            return status.error();
+        }
+        const bool runs = std::ranges::any_of(status->instances, [&](const auto& instance) {
+            return instance.id == host.roles.database &&
+                   std::ranges::find(instance.nodes, host.name) != instance.nodes.end();
+        });
+        if (!runs) {
+            return {};
+        }
+        if (deadline.passed()) {
+            return Error{
+                Errc::timeout, cat("the cluster has not stopped the server of ", host.name)};
+        }
+        ::poll(nullptr, 0, static_cast<int>(cluster_interval.count()));
+    }
+}
+
+Result<> let_server_back(const ThisHost& host, Deadline deadline)
+{
+    const cluster::PacemakerTools tools;
+    if (auto cleared = tools.clear_resource(here(host), deadline); !cleared) {
+        return cleared;
+    }
+    return tools.clean_up_resource({.resource = host.roles.database, .node = host.name}, deadline);
+}
+
+} // namespace mmm::copies

@@ -1,0 +1,323 @@
+// SPDX-FileCopyrightText: mmm-ha contributors
+// SPDX-License-Identifier: GPL-2.0-or-later
+#include "lib/tools/copies/restored_data.h"
+
+#include "lib/base/cat.h"
+#include "lib/base/guarded_path.h"
+#include "lib/base/text.h"
+#include "lib/tools/copies/archive_files.h"
+#include "lib/tools/copies/backup_folder.h"
+#include "lib/tools/copies/backup_tool.h"
+#include "lib/tools/copies/copy.h"
+#include "lib/tools/copies/file_moves.h"
+#include "lib/tools/copies/finish_copy.h"
+#include "lib/tools/copies/local_time.h"
+#include "lib/tools/copies/packed_clone.h"
+#include "lib/tools/copies/replay.h"
+#include "lib/tools/copies/server_files.h"
+#include "lib/tools/copies/steps.h"
+#include "lib/tools/copies/stored_stream.h"
+#include "lib/tools/copies/table_inventory.h"
+#include "lib/tools/model/copies/transfer_state.h"
+
+#include <array>
+#include <filesystem>
+#include <utility>
+
+namespace mmm::copies {
+
+namespace {
+
+std::string spool_folder(const std::string& directory)
+{
+    return cat(directory, "/.mmm-logs");
+}
+
+/// The tools leave the position of the full backup when they have applied an incremental one.
+Result<> take_position(const std::string& increment, const std::string& directory)
+{
+    return move_entries(increment, directory, [](std::string_view name) {
+        return name.ends_with("_binlog_info") || name.ends_with("_slave_info");
+    });
+}
+
+} // namespace
+
+Restoration::Restoration(LocalServer server, Store store, RestoreOrder order)
+    : server_(std::move(server))
+    , store_(std::move(store))
+    , order_(std::move(order))
+{
+}
+
+Result<Restoration>
+Restoration::plan(const LocalServer& server, const Store& store, RestoreOrder order)
+{
+    Restoration made(server, store, std::move(order));
+    const auto is_there_whole = [&](const model::Backup& backup) {
+        return check_stored(store, backup.data);
+    };
+    auto possible = run_steps(
+        {[&] { return made.choose(); },
+         [&] { return made.check_host(); },
+         [&] { return for_each_step(made.plan_.chain, is_there_whole); }});
+    return possible ? Result<Restoration>(std::move(made)) : std::move(possible).error();
+}
+
+Result<> Restoration::choose()
+{
+    const auto& wish = order_.wish;
+    const auto list = list_backups(store_);
+    if (!list) {
+        return list.error();
+    }
+    const bool has_end = wish.end.time || wish.end.transactions;
+    const bool reads_archive = order_.logs.empty() && (has_end || wish.backup.empty());
+    const auto archive = reads_archive ? read_archive(store_) : Archive();
+    const auto logs = order_.logs.empty() ? std::vector<std::string>() : logs_in(order_.logs);
+    if (!archive || !logs) {
+        return archive ? logs.error() : archive.error();
+    }
+    logs_ = *logs;
+    for (const auto& [name, damage] : list->damaged) {
+        warnings_.push_back(damage);
+    }
+    if (!archive->damage.empty()) {
+        warnings_.push_back(archive->damage);
+    }
+    auto plan = logs_.empty()
+                    ? model::plan_restore(list->backups, archive->index, wish, local_time_text)
+                    : model::plan_restore_with_logs(list->backups, wish);
+    if (!plan) {
+        warnings_.push_back(plan.error().message);
+        return Error{plan.error().code, join(warnings_, "; ")};
+    }
+    plan_ = std::move(*plan);
+    // With logs an older backup leads to the same data; without, it does not.
+    const auto later = list->damaged.upper_bound(backup().name);
+    if (later != list->damaged.end() && wish.backup.empty() && !has_end && plan_.pieces.empty()) {
+        return Error{
+            Errc::malformed_input,
+            cat(later->second, "; --version ", backup().name, " restores the backup before it")};
+    }
+    return {};
+}
+
+Result<> Restoration::check_host() const
+{
+    const auto& taken = backup();
+    const auto version = installed_version(server_.binary);
+    if (!version) {
+        return version.error();
+    }
+    const auto obstacle = model::copy_obstacle(
+        {.host = cat("the backup ", taken.name), .version = taken.version},
+        model::CopyWay::files,
+        *version);
+    if (!obstacle.empty()) {
+        return Error{Errc::refused, obstacle};
+    }
+    if (!logs_.empty() && !is_mariadb(taken.version) && taken.version.starts_with("5.6.")) {
+        return Error{Errc::unsupported, "logs are replayed from MySQL 5.7 on"};
+    }
+    const auto tool = has_tool(taken.way) ? find_backup_tool(server_, taken.way) : BackupTool();
+    return tool ? Result<>() : tool.error();
+}
+
+Result<> Restoration::check_places(const DataPlaces& places, bool discards) const
+{
+    std::error_code failed;
+    const auto kept =
+        std::filesystem::weakly_canonical(store_.settings().directory, failed).string();
+    if (!kept.empty() && !within_datadir(kept, places.datadir).starts_with('/')) {
+        return Error{
+            Errc::refused,
+            cat("the backups are in ",
+                places.datadir,
+                ", and would go with the old data; move them away")};
+    }
+    auto needed = backup().data_bytes;
+    for (const auto& planned : plan_.pieces) {
+        needed += planned.piece.file.bytes;
+    }
+    const auto free = std::filesystem::space(places.datadir, failed).available;
+    if (failed || discards || free >= needed) {
+        return {};
+    }
+    return Error{
+        Errc::refused,
+        cat("the data has ",
+            model::size_text(needed),
+            ", and ",
+            model::size_text(free),
+            " are free beside the old data; with mmm_restore --discard the old data goes first")};
+}
+
+std::string Restoration::logs_text() const
+{
+    if (!logs_.empty()) {
+        return cat("and the ", logs_.size(), " binary logs in ", order_.logs);
+    }
+    return plan_.pieces.empty()
+               ? ""
+               : cat("and ", plan_.pieces.size(), " archived pieces of the binary log");
+}
+
+Result<> Restoration::gather_logs(const std::string& directory)
+{
+    const auto folder = spool_folder(directory);
+    auto made = for_each_step(std::array{directory, folder}, [&](const std::string& path) {
+        return make_directory_of(server_.user, path);
+    });
+    if (!made) {
+        return made;
+    }
+    auto spool = logs_.empty()
+                     ? spool_archive(store_, plan_, order_.wish.end, folder)
+                     : spool_logs(logs_, backup(), order_.wish.end, folder, store_.stopped());
+    spool_ = spool.value_or({});
+    return spool ? Result<>() : std::move(spool).error();
+}
+
+Result<> Restoration::read_backup() const
+{
+    return for_each_step(plan_.chain, [&](const model::Backup& each) {
+        return read_stored(store_, each.data, [&](int input) {
+            return read_to_end(
+                input, store_.stopped(), [](std::string_view) { return Result<>(); });
+        });
+    });
+}
+
+Result<> Restoration::unpack(const std::string& directory) const
+{
+    const auto& stopped = store_.stopped();
+    std::vector<std::string> increments;
+    const auto unpack_one = [&](const model::Backup& each) {
+        if (each.is_incremental()) {
+            increments.push_back(cat(".mmm-increment-", increments.size() + 1));
+        }
+        const auto place =
+            each.is_incremental() ? cat(directory, "/", increments.back()) : directory;
+        return read_stored(store_, each.data, [&](int input) {
+            return unpack_copy(server_, each.way, input, place, stopped);
+        });
+    };
+    auto done = run_steps(
+        {[&] { return for_each_step(plan_.chain, unpack_one); },
+         [&] { return prepare_copy(server_, backup().way, directory, stopped, increments); }});
+    if (!done || increments.empty()) {
+        return done;
+    }
+    return run_steps(
+        {[&] { return take_position(cat(directory, "/", increments.back()), directory); },
+         [&] { return note_position(directory, backup().position); },
+         [&] {
+             return for_each_step(increments, [&](const std::string& name) {
+                 return remove_tree(cat(directory, "/", name));
+             });
+         }});
+}
+
+Result<> Restoration::compare_tables(const std::string& directory) const
+{
+    if (backup().inventory.name.empty()) {
+        const bool may_lack =
+            backup().way == model::CopyWay::mysql_clone && !order_.allows_empty_tables;
+        auto whole = may_lack ? check_clone_is_whole(directory) : Result<>();
+        return whole
+                   ? whole
+                   : Error{
+                         whole.error().code,
+                         cat(whole.error().message, "; --allow-empty-tables restores all others")};
+    }
+    std::string text;
+    const auto read = read_stored(store_, backup().inventory, [&](int input) {
+        return read_to_end(input, store_.stopped(), [&](std::string_view bytes) {
+            text += bytes;
+            return Result<>();
+        });
+    });
+    const auto files = split(text, "\n");
+    return read ? compare_with_source({files.begin(), files.end()}, directory) : read;
+}
+
+/// The data of a replica may have a few transactions more than the copying tool was told.
+Result<> Restoration::leave_out(const model::Transactions& had, const std::string& directory)
+{
+    const auto& told = backup().position.transactions;
+    const auto& end = order_.wish.end;
+    const bool has_end = end.time || end.transactions;
+    if (!had.covers(told.of_writers()) || (has_end && !spool_.end.covers(had.of_writers()))) {
+        return Error{
+            Errc::tool_failed,
+            cat("the data of ",
+                backup().name,
+                " ends at ",
+                had.to_text(),
+                ", and it says ",
+                told.to_text(),
+                "; name an older backup with --version")};
+    }
+    if (told.covers(had)) {
+        return {};
+    }
+    const auto folder = cat(spool_folder(directory), "/again");
+    const auto made = make_directory_of(server_.user, folder);
+    auto again = made ? spool_again(spool_, had, folder) : made.error();
+    spool_ = again.value_or({});
+    return again ? Result<>() : std::move(again).error();
+}
+
+Result<RestoredData> Restoration::make_data(
+    const std::string& directory,
+    const std::optional<model::Transactions>& at_writer,
+    const Tell& tell)
+{
+    tell(cat("unpacking ", backup().name));
+    auto done =
+        run_steps({[&] { return unpack(directory); }, [&] { return compare_tables(directory); }});
+    if (!done) {
+        return std::move(done).error();
+    }
+    tell("checking the data");
+    const bool goes_on = spool_.transactions > 0;
+    auto position = finish_copy(
+        server_, backup().way, directory, goes_on ? std::nullopt : at_writer, store_.stopped());
+    done = position ? leave_out(position->transactions, directory) : position.error();
+    if (done && spool_.transactions > 0) {
+        tell(cat("replaying ", spool_.transactions, " transactions"));
+        const auto end = replay_logs(server_, directory, spool_, at_writer, store_.stopped());
+        position->transactions = end.value_or({});
+        done = end ? note_position(directory, *position) : end.error();
+    }
+    done = done ? remove_tree(spool_folder(directory)) : done;
+    if (!done) {
+        return std::move(done).error();
+    }
+    return RestoredData{
+        std::move(*position), spool_.transactions, spool_.last_time, spool_.last_piece};
+}
+
+Result<TableCheck> prove_backup(
+    const LocalServer& server,
+    Restoration& restoration,
+    const std::string& directory,
+    const Stopped& stopped)
+{
+    const auto check = [&]() -> Result<TableCheck> {
+        const auto gathered = run_steps(
+            {[&] { return remove_tree(directory); },
+             [&] { return restoration.gather_logs(directory); }});
+        const auto data = gathered ? restoration.make_data(directory, {}, [](const std::string&) {})
+                                   : gathered.error();
+        const auto scratch =
+            data ? ScratchServer::start_with_engines(server, directory, stopped) : data.error();
+        return scratch ? check_tables(*scratch, CheckDepth::all_rows, stopped) : scratch.error();
+    };
+    auto checked = check();
+    const auto removed = remove_tree(directory);
+    return checked && !removed ? removed.error() : std::move(checked);
+}
+
+} // namespace mmm::copies

@@ -1,0 +1,171 @@
+// SPDX-FileCopyrightText: mmm-ha contributors
+// SPDX-License-Identifier: GPL-2.0-or-later
+#include "lib/tools/copies/server_files.h"
+
+#include "lib/base/cat.h"
+#include "lib/base/subprocess.h"
+#include "lib/base/text.h"
+
+#include <algorithm>
+#include <array>
+#include <filesystem>
+
+namespace mmm::copies {
+
+namespace {
+
+constexpr std::chrono::milliseconds defaults_limit{10000};
+
+constexpr std::array<std::string_view, 4> data_options{
+    "innodb_data_home_dir",
+    "innodb_log_group_home_dir",
+    "innodb_undo_directory",
+    "aria_log_dir_path"};
+
+/// Where the program has its own files, and what is fixed for good when data is made.
+constexpr std::array<std::string_view, 7> options_for_good{
+    "basedir",
+    "lc_messages_dir",
+    "character_sets_dir",
+    "plugin_dir",
+    "innodb_page_size",
+    "innodb_data_file_path",
+    "lower_case_table_names"};
+
+struct Option {
+    std::string name; ///< with "_" throughout, as servers read "-" and "_" alike
+    std::string value;
+};
+
+Option option_in(std::string_view argument)
+{
+    argument.remove_prefix(std::min(argument.find_first_not_of('-'), argument.size()));
+    const auto equals = argument.find('=');
+    Option option{std::string(argument.substr(0, equals)), {}};
+    std::ranges::replace(option.name, '-', '_');
+    if (option.name.starts_with("loose_")) {
+        option.name.erase(0, 6);
+    }
+    if (equals != std::string_view::npos) {
+        option.value = argument.substr(equals + 1);
+    }
+    return option;
+}
+
+bool names_a_key(std::string_view option)
+{
+    return option.find("key") != std::string_view::npos ||
+           option.find("ssl_") != std::string_view::npos;
+}
+
+/// A server puts the number of a file in place of the ending: "mysql-bin.log", "mysql-bin.000001".
+std::string without_ending(const std::string& path)
+{
+    return std::filesystem::path(path).replace_extension().string();
+}
+
+/// A server that is not told the name takes that of its pid file.
+std::string default_log(const std::string& pid_file)
+{
+    return cat(std::filesystem::path(pid_file).stem().string(), "-bin");
+}
+
+Result<std::string> read_defaults(const LocalServer& server)
+{
+    const auto defaults = run_program(
+        {server.binary, cat("--defaults-file=", server.config), "--print-defaults"},
+        Deadline::after(defaults_limit));
+    if (!defaults) {
+        return defaults.error();
+    }
+    if (defaults->exit_status != 0) {
+        return Error{
+            Errc::tool_failed,
+            cat("could not read \"", server.config, "\": ", trim(defaults->standard_error))};
+    }
+    return defaults->standard_output;
+}
+
+} // namespace
+
+std::string within_datadir(std::string_view path, std::string_view datadir)
+{
+    while (datadir.ends_with('/')) {
+        datadir.remove_suffix(1);
+    }
+    if (path.starts_with(datadir) && path.substr(datadir.size()).starts_with('/')) {
+        path.remove_prefix(datadir.size());
+        path.remove_prefix(std::min(path.find_first_not_of('/'), path.size()));
+    } else if (path == datadir) {
+        path = {};
+    }
+    while (path.starts_with("./")) {
+        path.remove_prefix(2);
+    }
+    return std::string(path);
+}
+
+ServerFiles server_files_in(std::string_view defaults, const LocalServer& server)
+{
+    auto arguments = split(defaults);
+    const auto& more = server.additional_parameters;
+    arguments.insert(arguments.end(), more.begin(), more.end());
+    ServerFiles files;
+    for (const auto& argument : arguments) {
+        const auto [name, value] = option_in(argument);
+        const auto path = within_datadir(value, server.datadir);
+        if (name == "log_bin") {
+            files.binary_log = path.empty() ? default_log(server.pid_file) : without_ending(path);
+        } else if (name == "skip_log_bin") {
+            files.binary_log.clear();
+        } else if (name == "relay_log") {
+            files.relay_log = without_ending(path);
+        } else if (name == "log_bin_index") {
+            files.binary_index = without_ending(path);
+        } else if (name == "relay_log_index") {
+            files.relay_index = without_ending(path);
+        } else if (name == "plugin_dir") {
+            files.plugin_directory = value;
+        } else if (name == "tmpdir") {
+            files.temporary_directory = path;
+        } else if (name == "keyring_file_data" || name == "keyring_encrypted_file_data") {
+            files.keyrings.push_back(path);
+        } else if (names_a_key(name)) {
+            constexpr std::string_view of_a_file = "FILE:"; // file_key_management_filekey
+            files.keys.push_back(within_datadir(
+                value.substr(value.starts_with(of_a_file) ? of_a_file.size() : 0), server.datadir));
+        } else if (
+            std::ranges::find(data_options, name) != data_options.end() && path.starts_with('/')) {
+            files.data_elsewhere.push_back(cat(name, "=", value));
+        }
+    }
+    return files;
+}
+
+std::vector<std::string> options_of_empty_server(std::string_view defaults)
+{
+    std::vector<std::string> options;
+    for (const auto& argument : split(defaults)) {
+        const auto [name, value] = option_in(argument);
+        if (std::ranges::find(options_for_good, name) != options_for_good.end()) {
+            options.push_back(cat("--", name, "=", value));
+        }
+    }
+    return options;
+}
+
+Result<ServerFiles> read_server_files(const LocalServer& server)
+{
+    const auto defaults = read_defaults(server);
+    return defaults ? Result<ServerFiles>(server_files_in(*defaults, server))
+                    : Result<ServerFiles>(defaults.error());
+}
+
+Result<std::vector<std::string>> read_options_of_empty_server(const LocalServer& server)
+{
+    const auto defaults = read_defaults(server);
+    return defaults ? Result<std::vector<std::string>>(options_of_empty_server(*defaults))
+                    : Result<std::vector<std::string>>(defaults.error());
+}
+
+} // namespace mmm::copies

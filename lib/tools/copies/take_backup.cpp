@@ -1,0 +1,163 @@
+// SPDX-FileCopyrightText: mmm-ha contributors
+// SPDX-License-Identifier: GPL-2.0-or-later
+#include "lib/tools/copies/take_backup.h"
+
+#include "lib/base/cat.h"
+#include "lib/base/clock.h"
+#include "lib/base/random_word.h"
+#include "lib/tools/copies/backup_folder.h"
+#include "lib/tools/copies/copy.h"
+#include "lib/tools/copies/file_moves.h"
+#include "lib/tools/copies/stored_stream.h"
+#include "lib/tools/copies/table_inventory.h"
+#include "lib/tools/model/copies/transfer_state.h"
+#include "lib/node/log_files.h"
+
+#include <algorithm>
+#include <filesystem>
+
+namespace mmm::copies {
+
+namespace {
+
+using model::Backup;
+using model::size_text;
+
+constexpr std::chrono::milliseconds observe_limit{60000};
+
+Result<> check_room(const Store& store, const BackupPlan& plan, const BackupWish& wish)
+{
+    // What is compressed, or only a part, may be small: the disk will tell.
+    std::error_code failed;
+    const auto room = std::filesystem::space(store.settings().directory, failed);
+    if (failed || !wish.compression.empty() || !plan.base.empty() ||
+        room.available >= plan.source.bytes) {
+        return {};
+    }
+    return Error{
+        Errc::refused,
+        cat("the data has ",
+            size_text(plan.source.bytes),
+            ", and ",
+            store.where(),
+            " has room for ",
+            size_text(room.available),
+            "; give it more, or compress (--compress)")};
+}
+
+/// The stream, and what the tool says of it.
+Result<>
+write_data(const LocalServer& server, const Store& store, const BackupPlan& plan, Backup& backup)
+{
+    const auto folder = cat("/run/mmm-ha/backup-notes-", random_word(8));
+    if (auto made = make_directory(folder); !made) {
+        return made;
+    }
+    auto data =
+        write_stored(store, cat(backup.name, "/data"), backup.data.compression, [&](int output) {
+            return take_copy(
+                server,
+                backup.way,
+                output,
+                store.stopped(),
+                {.after_lsn = plan.after_lsn, .notes = folder});
+        });
+    auto notes = data ? read_notes(folder) : data.error();
+    auto removed = remove_tree(folder);
+    if (!notes) {
+        return std::move(notes).error();
+    }
+    backup.taken_at = wall_clock();
+    backup.data = std::move(*data);
+    backup.position = std::move(notes->position);
+    backup.lsn = std::move(notes->lsn);
+    if (plan.facts.read_only) {
+        backup.own = backup.position.transactions.written_by(plan.facts.identity);
+    }
+    return removed;
+}
+
+Result<>
+write_backup(const LocalServer& server, const Store& store, const BackupPlan& plan, Backup& backup)
+{
+    const auto before = read_inventory(server.datadir);
+    auto written = before ? write_data(server, store, plan, backup) : before.error();
+    const auto after = written ? read_inventory(server.datadir) : written.error();
+    if (!after) {
+        return after.error();
+    }
+    auto inventory = write_stored(store, cat(backup.name, "/tables"), "", [&](int output) {
+        return write_all(output, cat(join(before->lasting_until(*after), "\n"), "\n"));
+    });
+    if (!inventory) {
+        return std::move(inventory).error();
+    }
+    backup.inventory = std::move(*inventory);
+    return complete_backup(store, backup);
+}
+
+} // namespace
+
+Result<BackupPlan>
+plan_backup(const LocalServer& server, const Store& store, const BackupWish& wish)
+{
+    auto facts = read_local_facts(server, Deadline::after(observe_limit));
+    auto source =
+        facts ? observe_source(server, wish.host, Deadline::after(observe_limit)) : facts.error();
+    if (!source) {
+        return std::move(source).error();
+    }
+    auto choice = choose_way(server, *source, Deadline::after(observe_limit));
+    if (!choice) {
+        return std::move(choice).error();
+    }
+    if (choice->stops_server) {
+        return Error{Errc::refused, choice->reasons.front()};
+    }
+    BackupPlan plan{std::move(*source), std::move(*choice), {}, {}, std::move(*facts)};
+    auto earlier =
+        wish.incremental ? list_backups(store).value_or({}).backups : std::vector<Backup>();
+    // The pages of other data have numbers of their own: this host may have been given such.
+    const auto data = mysql::mark_of_data(server.datadir);
+    std::erase_if(earlier, [&](const Backup& backup) {
+        return backup.host == wish.host && backup.data_mark != data;
+    });
+    if (const auto* base = model::base_for(earlier, wish.host, plan.source.version)) {
+        plan.base = base->name;
+        plan.after_lsn = base->lsn;
+    }
+    auto room = check_room(store, plan, wish);
+    return room ? Result<BackupPlan>(std::move(plan)) : Result<BackupPlan>(std::move(room).error());
+}
+
+Result<Backup> take_backup(
+    const LocalServer& server, const Store& store, const BackupWish& wish, const BackupPlan& plan)
+{
+    const auto lock = lock_backups(store);
+    const auto name = lock ? begin_backup(store, wish.host) : lock.error();
+    if (!name) {
+        return name.error();
+    }
+    Backup backup;
+    backup.name = *name;
+    backup.host = wish.host;
+    backup.version = plan.source.version;
+    // A backup by CLONE is always packed.
+    backup.way = plan.choice.way == model::CopyWay::packed_clone ? model::CopyWay::mysql_clone
+                                                                 : plan.choice.way;
+    backup.base = plan.base;
+    backup.data.compression = wish.compression;
+    backup.data_bytes = plan.source.bytes;
+    backup.data_mark = mysql::mark_of_data(server.datadir);
+    backup.cluster = wish.cluster;
+    backup.is_apart = wish.is_apart;
+    auto written = write_backup(server, store, plan, backup);
+    if (!written) {
+        static_cast<void>(
+            remove_backup(Store(store.settings()), *name)); // also when it was stopped
+        return std::move(written).error();
+    }
+    return backup;
+}
+
+} // namespace mmm::copies

@@ -1,0 +1,182 @@
+// SPDX-FileCopyrightText: mmm-ha contributors
+// SPDX-License-Identifier: GPL-2.0-or-later
+#include "lib/tools/model/control/cut_over.h"
+
+#include "lib/base/cat.h"
+#include "lib/base/text.h"
+#include "lib/model/server/version_rule.h"
+
+#include <algorithm>
+
+namespace mmm::model {
+
+namespace {
+
+using SourceClosing = CutOverPlan::Closing;
+
+Error no_cut_over(std::string reason)
+{
+    return Error{Errc::refused, std::move(reason)};
+}
+
+/// A source that is gone leaves links broken, and its hosts are as good as they can get.
+bool can_take_part(const HostFacts& host, const HostFacts& source)
+{
+    if (!host.facts || host.quarantined) {
+        return false;
+    }
+    return !source.facts || (host.replicates_from(source) && host.facts->link->running());
+}
+
+Result<SourceClosing> closing_of_silent(const CutOverSituation& at)
+{
+    const auto& source = at.source;
+    if (source.denied) {
+        return no_cut_over(
+            cat("the source ",
+                source.name,
+                " lives and does not let this cluster look (",
+                source.error,
+                "); type the statements of \"mmm_site grants\" there, or stop its server"));
+    }
+    if (!at.accepts_loss) {
+        return no_cut_over(cat(
+            "the source ",
+            source.name,
+            " does not answer (",
+            source.error,
+            "), so that it is unknown what it has and whether it is open; make sure that no client "
+            "writes there, then give up what only it has: mmm_site promote --accept-loss"));
+    }
+    return SourceClosing::unknown;
+}
+
+Result<SourceClosing> closing_of(const CutOverSituation& at)
+{
+    const auto& source = at.source;
+    if (!source.facts) {
+        return closing_of_silent(at);
+    }
+    if (at.accepts_loss) {
+        return no_cut_over(
+            cat("the source ",
+                source.name,
+                " answers, so that nothing need be lost; leave out --accept-loss"));
+    }
+    if (const auto& above = at.upstream;
+        above && !at.is_of_cluster && !(above->facts && above->facts->read_only)) {
+        return no_cut_over(
+            cat("the source ",
+                source.name,
+                " replicates from ",
+                above->name,
+                ", which ",
+                above->facts ? "is open for writes" : cat("cannot be asked (", above->error, ")"),
+                "; close that server, let the source catch up, and stop the source's replication"));
+    }
+    if (!source.facts->read_only) {
+        if (!at.may_close_source) {
+            return no_cut_over(
+                cat("the source ",
+                    source.name,
+                    " is open for writes; to close it: mmm_site promote --close-source"));
+        }
+        return at.is_of_cluster ? SourceClosing::by_its_cluster : SourceClosing::by_statement;
+    }
+    if (at.is_of_cluster && !at.has_handover) {
+        return no_cut_over(
+            cat("the source ",
+                source.name,
+                " is closed, and its cluster may open it again at any "
+                "moment; when it has a writer: mmm_site promote --close-source"));
+    }
+    return SourceClosing::is_closed;
+}
+
+std::string closing_step(SourceClosing closing, const std::string& source)
+{
+    switch (closing) {
+    case SourceClosing::by_its_cluster:
+        return cat("ask the cluster at ", source, " to close, and to stay closed");
+    case SourceClosing::by_statement:
+        return cat(
+            "close ",
+            source,
+            " for writes, stop its scheduled events, and end its clients' sessions");
+    case SourceClosing::unknown:
+        return cat("give up what only ", source, " has; nothing here keeps it closed");
+    case SourceClosing::is_closed:
+        break;
+    }
+    return cat(source, " is closed already");
+}
+
+std::string way_back_step(const CutOverSituation& at, const ServerFacts& master)
+{
+    const auto& source = at.source;
+    if (const auto why = why_no_way_back(*source.facts, master); !why.empty()) {
+        return cat("no way back: ", why);
+    }
+    return at.is_of_cluster ? cat("the cluster at ", source.name, " then follows this one")
+                            : cat("make ", source.name, " follow this cluster");
+}
+
+} // namespace
+
+std::string why_no_way_back(const ServerFacts& source, const ServerFacts& host)
+{
+    const auto old = series_of_version(source.version);
+    const auto ours = series_of_version(host.version);
+    return can_follow(old, ours) == CanFollow::yes ? std::string()
+                                                   : cat(old ? display_name(*old) : source.version,
+                                                         " cannot follow ",
+                                                         ours ? display_name(*ours) : host.version);
+}
+
+Result<CutOverPlan> plan_cut_over(const CutOverSituation& situation)
+{
+    const auto closing = closing_of(situation);
+    if (!closing) {
+        return closing.error();
+    }
+    const auto& source = situation.source;
+    CutOverPlan plan{*closing};
+    const ServerFacts* master = nullptr;
+    std::size_t ready = 0;
+    for (const auto& host : situation.hosts) {
+        if (!can_take_part(host, source)) {
+            continue;
+        }
+        if (host.is_master) {
+            plan.masters.push_back(host.name);
+            master = &*host.facts;
+        }
+        if (host.is_master || (host.bystander.empty() && why_no_source(*host.facts).empty())) {
+            ++ready;
+        }
+    }
+    if (master == nullptr) {
+        return no_cut_over(
+            cat("no master follows the source ", source.name, "; see mmm_control why"));
+    }
+    if (ready < 2 && situation.durability == Durability::lossless) {
+        return no_cut_over("no second host follows the source, and with durability=lossless "
+                           "commits would wait for one; see mmm_control why");
+    }
+    if (source.facts && !source.facts->read_only) {
+        plan.steps.push_back(
+            cat("let ", join(plan.masters, " and "), " catch up, while writes go on"));
+    }
+    plan.steps.push_back(closing_step(*closing, source.name));
+    plan.steps.push_back(
+        cat("promote ",
+            join(plan.masters, " or "),
+            source.facts ? ", which proves that it has all that the source has"
+                         : " with all that any host has"));
+    if (source.facts) {
+        plan.steps.push_back(way_back_step(situation, *master));
+    }
+    return plan;
+}
+
+} // namespace mmm::model

@@ -1,0 +1,304 @@
+// SPDX-FileCopyrightText: mmm-ha contributors
+// SPDX-License-Identifier: GPL-2.0-or-later
+#include "lib/tools/model/control/restart_plan.h"
+
+#include "lib/base/cat.h"
+#include "lib/base/text.h"
+#include "lib/tools/model/control/transfer_findings.h"
+#include "lib/model/host/attribute_names.h"
+#include "lib/model/server/waiting_settings.h"
+
+#include <algorithm>
+#include <array>
+
+namespace mmm::model {
+
+namespace {
+
+constexpr std::array<std::string_view, 3> restart_phases{"stopping", "starting", "done"};
+constexpr std::int64_t restart_mark_seconds = 86400;
+
+bool is_half_way(const std::optional<RestartMark>& mark)
+{
+    return mark && mark->phase != RestartMark::Phase::done;
+}
+
+/// One part of a host's report, as the host has written it last.
+std::string reported(
+    const ClusterView& view, const MmmView& roles, std::string_view host, std::string_view what)
+{
+    const auto node = std::ranges::find(view.status.nodes, host, &ClusterNode::name);
+    return node == view.status.nodes.end()
+               ? std::string()
+               : value_of(node->attributes, attribute_name(what, roles.database));
+}
+
+WaitingSettings waiting_on(const ClusterView& view, const MmmView& roles, const Host& host)
+{
+    return host.running ? parse_waiting_settings(reported(view, roles, host.name, "settings"))
+                        : WaitingSettings();
+}
+
+/// The writer cannot move to a master whose score has not arrived beside its state.
+bool is_back(const Host& host)
+{
+    return host.state == HostState::online &&
+           (host.mode != HostMode::master || host.promotion_score.has_value());
+}
+
+std::string database_parameter(const RestartScene& scene, std::string_view name)
+{
+    const auto& all = scene.view.configuration.resources;
+    const auto found = std::ranges::find(all, scene.roles.database, &ResourceDefinition::id);
+    return found == all.end() ? "" : value_of(found->parameters, name);
+}
+
+std::optional<std::string> cluster_against_restart(const RestartScene& scene)
+{
+    if (!scene.view.status.quorate) {
+        return "this part of the cluster has no quorum";
+    }
+    if (scene.roles.mode == MonitorMode::passive) {
+        return "the cluster is in PASSIVE mode, and stops and starts nothing. Next: mmm_control "
+               "set_active";
+    }
+    if (const auto busy = hosts_in_transfer(scene.view.status); !busy.empty()) {
+        return cat("data is transferred on ", join(busy, " and "), ". Next: wait for mmm_clone");
+    }
+    if (scene.roles.standby_of().empty() &&
+        std::ranges::none_of(
+            scene.roles.hosts, [](const Host& each) { return each.promoted && each.reachable; })) {
+        return "there is no writer. Next: mmm_control why";
+    }
+    return std::nullopt;
+}
+
+std::optional<std::string> host_against_restart(const RestartScene& scene, const Host& host)
+{
+    if (host.maintenance) {
+        return cat("it is in maintenance. Next: pcs node unmaintenance ", host.name);
+    }
+    const bool serves = host.state == HostState::online ||
+                        host.state == HostState::replication_delay ||
+                        host.state == HostState::replication_fail;
+    if (!serves) {
+        return cat("it is ", to_text(host.state), ". Next: mmm_control why ", host.name);
+    }
+    if (const auto waiting = waiting_on(scene.view, scene.roles, host); waiting.is_unreadable) {
+        return cat(describe(waiting), ", so it would not start again. Next: mend them");
+    }
+    // A standby stops all that runs on the node.
+    for (const auto& other : scene.view.status.instances) {
+        if (other.id != scene.roles.database && other.role == InstanceRole::promoted &&
+            contains(other.nodes, host.name)) {
+            return cat("resource ", other.id, " is promoted there. Next: move that away");
+        }
+    }
+    return std::nullopt;
+}
+
+} // namespace
+
+std::string restart_attribute(std::string_view database)
+{
+    return attribute_name("restart", database);
+}
+
+std::string to_text(const RestartMark& mark)
+{
+    return cat(restart_phases.at(static_cast<std::size_t>(mark.phase)), "-", mark.at);
+}
+
+std::optional<RestartMark> parse_restart_mark(std::string_view text)
+{
+    const auto dash = std::min(text.find('-'), text.size());
+    const auto* const phase = std::ranges::find(restart_phases, text.substr(0, dash));
+    const auto at = parse_number<std::int64_t>(text.substr(std::min(dash + 1, text.size())));
+    if (phase == restart_phases.end() || at.value_or(-1) < 0) {
+        return std::nullopt;
+    }
+    return RestartMark{static_cast<RestartMark::Phase>(phase - restart_phases.begin()), *at};
+}
+
+std::optional<RestartMark>
+restart_mark_of(const ClusterView& view, const MmmView& roles, std::string_view host)
+{
+    const auto& all = view.configuration.permanent_attributes;
+    const auto found = all.find(host);
+    return found == all.end()
+               ? std::nullopt
+               : parse_restart_mark(value_of(found->second, restart_attribute(roles.database)));
+}
+
+std::optional<RestartMark> standing_mark(const RestartScene& scene, const Host& host)
+{
+    const auto mark = restart_mark_of(scene.view, scene.roles, host.name);
+    if (!mark || (is_half_way(mark) && (host.standby || !host.running))) {
+        return mark;
+    }
+    // Until a host is back, its report may name the settings that waited for this very restart.
+    const bool is_on_its_way = is_half_way(mark) && !is_back(host);
+    const bool is_outdated = scene.now - mark->at > restart_mark_seconds ||
+                             (!is_on_its_way && !waiting_on(scene.view, scene.roles, host).empty());
+    return is_outdated ? std::nullopt : mark;
+}
+
+std::string next_to_restart(const RestartScene& scene, const std::vector<std::string>& left)
+{
+    return *std::ranges::min_element(left, {}, [&](const std::string& name) {
+        const auto* host = scene.roles.find_host(name);
+        if (host == nullptr || is_half_way(standing_mark(scene, *host))) {
+            return 0;
+        }
+        return host->promoted ? 3 : (host->mode == HostMode::master ? 2 : 1);
+    });
+}
+
+Result<std::string> successor_for_restart(const RestartScene& scene, const Host& writer)
+{
+    const auto role = std::ranges::find_if(scene.roles.roles, &ClusterRole::follows_promoted);
+    if (role == scene.roles.roles.end()) {
+        return Error{Errc::refused, "no role follows the writer. Next: mmm_control why"};
+    }
+    if (scene.roles.mode == MonitorMode::active && role->preferred_host == writer.name) {
+        return Error{
+            Errc::refused,
+            "it is the writer's preferred host. Next: mmm_control set_manual, and set_active after "
+            "the restart"};
+    }
+    const Host* best = nullptr;
+    for (const auto& host : scene.roles.hosts) {
+        const bool can = std::holds_alternative<MovePlan>(
+            plan_move(scene.view.status, scene.roles, role->name, host.name));
+        if (can && (best == nullptr || host.promotion_score > best->promotion_score)) {
+            best = &host;
+        }
+    }
+    if (best == nullptr) {
+        return Error{
+            Errc::refused,
+            "it is the writer, and no other master can take over. Next: mmm_control why"};
+    }
+    return best->name;
+}
+
+std::optional<std::string> obstacle_to_restart(const RestartScene& scene, const Host& host)
+{
+    if (auto obstacle = cluster_against_restart(scene)) {
+        return obstacle;
+    }
+    int able = 0; // to be the writer, or to acknowledge its commits
+    for (const auto& other : scene.roles.hosts) {
+        if (other.name == host.name) {
+            continue;
+        }
+        if (is_half_way(standing_mark(scene, other))) {
+            return cat(
+                "the restart of '",
+                other.name,
+                "' is not finished. Next: mmm_control restart ",
+                other.name);
+        }
+        able += other.state == HostState::online && other.bystander.empty() ? 1 : 0;
+    }
+    if (auto obstacle = host_against_restart(scene, host)) {
+        return obstacle;
+    }
+    if (host.promoted) {
+        if (const auto successor = successor_for_restart(scene, host); !successor) {
+            return successor.error().message;
+        }
+    }
+    if (able < 2 && scene.roles.standby_of().empty() &&
+        database_parameter(scene, "durability") == "lossless" &&
+        !scene.roles.without_replica.continues()) {
+        return cat(
+            "with durability=lossless writes would wait meanwhile, since no other replica "
+            "acknowledges them. Next: bring one back, or for this time: pcs resource update ",
+            scene.roles.database,
+            " durability=available");
+    }
+    return std::nullopt;
+}
+
+bool is_stopped(const RestartScene& scene, std::string_view host)
+{
+    if (reported(scene.view, scene.roles, host, "state") == to_text(HostState::online)) {
+        return false;
+    }
+    return std::ranges::none_of(scene.view.status.instances, [&](const ResourceInstance& each) {
+        return each.id == scene.roles.database && contains(each.nodes, host);
+    });
+}
+
+Comeback
+judge_comeback(const RestartScene& scene, const Host& host, const std::vector<FailedAction>& known)
+{
+    using enum Comeback::State;
+    if (host.state == HostState::online) {
+        return is_back(host) ? Comeback{online} : Comeback{waiting, "it has no promotion score"};
+    }
+    for (const auto& failure : scene.view.status.failures) {
+        const bool is_new = std::ranges::none_of(known, [&](const FailedAction& old) {
+            return old.node == failure.node && old.task == failure.task && old.mark == failure.mark;
+        });
+        if (is_new && failure.resource == scene.roles.database && failure.node == host.name &&
+            failure.task == "start") {
+            return {failed, failure.reason};
+        }
+    }
+    const auto why = host.running ? host.why() : HostReason::none;
+    const auto state =
+        cat("it is ", to_text(host.state), host.reason.empty() ? "" : ": ", host.reason);
+    if (why == HostReason::quarantine || why == HostReason::failed_applier ||
+        host.order.kind == AdminOrder::Kind::offline) {
+        return {failed, state};
+    }
+    // It was in service before, and the operator has asked for this absence.
+    const bool waits_for_operator = why == HostReason::recovery && host.state_since &&
+                                    database_parameter(scene, "auto_set_online") == "0";
+    const bool is_ordered =
+        host.order.kind == AdminOrder::Kind::online && host.order.since == host.state_since;
+    return {waits_for_operator && !is_ordered ? needs_order : waiting, state};
+}
+
+std::string missing_catch_up(const MoveSituation& seen)
+{
+    const auto& facts = seen.candidate.facts;
+    if (!facts) {
+        return cat("its server does not answer: ", seen.candidate.error);
+    }
+    if (!facts->link || !facts->link->running()) {
+        return "it does not replicate";
+    }
+    if (!seen.catch_up) {
+        return cat(
+            "it could not be compared with a writer",
+            seen.catch_up_error.empty() ? "" : ": ",
+            seen.catch_up_error);
+    }
+    return reason_to_wait(seen).value_or("");
+}
+
+std::vector<Finding> explain_restarts(const ClusterView& view, const MmmView& roles)
+{
+    std::vector<Finding> findings;
+    for (const auto& host : roles.hosts) {
+        const auto again = cat("mmm_control restart ", host.name);
+        if (is_half_way(restart_mark_of(view, roles, host.name))) {
+            findings.push_back(
+                {host.name,
+                 "its restart has begun and is not finished",
+                 cat("unless that command still runs, type it again, or ", again)});
+        }
+        if (const auto waiting = waiting_on(view, roles, host); !waiting.empty()) {
+            findings.push_back(
+                {host.name,
+                 describe(waiting),
+                 waiting.is_unreadable ? "mend them: the server would not start again" : again});
+        }
+    }
+    return findings;
+}
+
+} // namespace mmm::model

@@ -1,0 +1,88 @@
+// SPDX-FileCopyrightText: mmm-ha contributors
+// SPDX-License-Identifier: GPL-2.0-or-later
+// Decides on "restart": which host is next, whether the cluster can do without it, and whether it
+// is back. Pure.
+#pragma once
+
+#include "lib/tools/model/control/explanation.h"
+#include "lib/tools/model/control/move_preview.h"
+
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <vector>
+
+namespace mmm::model {
+
+/// How far the restart of a host has got. It stands in a permanent attribute, so that the command
+/// can be typed again on any node, and so that our standby is told from an operator's.
+struct RestartMark {
+    enum class Phase { stopping, starting, done };
+
+    Phase phase = Phase::stopping;
+    std::int64_t at = 0; ///< seconds since the epoch
+
+    bool operator==(const RestartMark&) const = default;
+};
+
+/// "mmm-restart-RESOURCE"
+std::string restart_attribute(std::string_view database);
+
+/// "stopping-1763760000"
+std::string to_text(const RestartMark& mark);
+std::optional<RestartMark> parse_restart_mark(std::string_view text);
+
+/// What the cluster's configuration has of the host, whether it still counts or not.
+std::optional<RestartMark>
+restart_mark_of(const ClusterView& view, const MmmView& roles, std::string_view host);
+
+/// The cluster at one moment.
+struct RestartScene {
+    const ClusterView& view;
+    const MmmView& roles;
+    std::int64_t now = 0; ///< seconds since the epoch
+};
+
+/// The mark that a command goes on from. One of a server that runs is forgotten after a day, and
+/// when a setting waits: that server needs a restart of its own.
+std::optional<RestartMark> standing_mark(const RestartScene& scene, const Host& host);
+
+/// Of the hosts that are left, the one to restart now: one that is half-way, else a slave, else a
+/// master, and the writer last. `left` is not empty.
+std::string next_to_restart(const RestartScene& scene, const std::vector<std::string>& left);
+
+/// The master that gets the role before the writer is restarted. Errors: refused, with the reason.
+Result<std::string> successor_for_restart(const RestartScene& scene, const Host& writer);
+
+/// Why the server of the host must not be stopped now, with the next step.
+std::optional<std::string> obstacle_to_restart(const RestartScene& scene, const Host& host);
+
+/// Neither does the server run, nor does it start or stop, and the host has reported that. A report
+/// takes a second or two: after a quicker restart the ONLINE from before would pass for the new
+/// one.
+bool is_stopped(const RestartScene& scene, std::string_view host);
+
+struct Comeback {
+    enum class State {
+        waiting,
+        needs_order, ///< it stays AWAITING_RECOVERY until somebody sets it online
+        online,
+        failed
+    };
+
+    State state = State::waiting;
+    std::string reason = {};
+};
+
+/// `known` are the failed actions from before the start, which do not count.
+Comeback
+judge_comeback(const RestartScene& scene, const Host& host, const std::vector<FailedAction>& known);
+
+/// What the candidate lacks before it can stand in for the next host; empty when it has caught up.
+std::string missing_catch_up(const MoveSituation& seen);
+
+/// Settings that wait for a restart, and restarts that were not finished.
+std::vector<Finding> explain_restarts(const ClusterView& view, const MmmView& roles);
+
+} // namespace mmm::model

@@ -1,0 +1,57 @@
+// SPDX-FileCopyrightText: mmm-ha contributors
+// SPDX-License-Identifier: GPL-2.0-or-later
+#include "lib/base/cat.h"
+#include "lib/tools/model/control/situation.h"
+#include "lib/model/server/outside_source.h"
+
+#include <algorithm>
+
+namespace mmm::model {
+
+std::string lag_behind_source(const Host& host)
+{
+    return host.source_lag ? cat(*host.source_lag, " s behind") : "not following";
+}
+
+bool explain_site(Situation& at)
+{
+    const auto name = site_ticket(at.roles.database);
+    const auto ticket = at.view.status.tickets.find(name);
+    if (ticket == at.view.status.tickets.end() || ticket->second ||
+        std::ranges::any_of(at.roles.hosts, &Host::promoted)) {
+        return false;
+    }
+    const auto source = at.roles.standby_of();
+    if (source.empty()) {
+        at.add(
+            "writer",
+            cat("no host is promoted, since the cluster does not have the ticket ",
+                name,
+                " (a restart of all nodes loses it), and it follows no other site"),
+            "wait until the other site is reached; if that site has not been promoted: mmm_site "
+            "reopen");
+    } else {
+        const bool has_data = std::ranges::any_of(at.roles.hosts, [](const Host& host) {
+            return host.running && host.why() != HostReason::quarantine;
+        });
+        at.add(
+            "writer",
+            cat("none, as it should be: the cluster is a standby of ", source),
+            has_data ? "" : "no host can give its data to the others: mmm_site fill");
+    }
+    for (const auto& host : at.roles.hosts) {
+        if (!at.is_wanted(host.name)) {
+            continue;
+        }
+        if (host.state != HostState::online) {
+            at.add(
+                host.name,
+                cat("is ", to_text(host.state), host.reason.empty() ? "" : ": ", host.reason));
+        } else if (!source.empty()) {
+            at.add(host.name, cat("is ", lag_behind_source(host)));
+        }
+    }
+    return true;
+}
+
+} // namespace mmm::model

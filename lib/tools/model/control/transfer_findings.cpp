@@ -1,0 +1,112 @@
+// SPDX-FileCopyrightText: mmm-ha contributors
+// SPDX-License-Identifier: GPL-2.0-or-later
+#include "lib/tools/model/control/transfer_findings.h"
+
+#include "lib/base/cat.h"
+#include "lib/tools/model/copies/transfer_state.h"
+
+#include <algorithm>
+#include <optional>
+#include <utility>
+
+namespace mmm::model {
+
+namespace {
+
+constexpr std::string_view transfer_agent = "ocf:mmm:transfer";
+
+bool has_transfer_resource(const ClusterStatus& status, const std::string& host)
+{
+    const TransferResources names(host);
+    return std::ranges::any_of(status.instances, [&](const ResourceInstance& each) {
+        return each.agent == transfer_agent && each.id == names.to;
+    });
+}
+
+/// The server of the host that gives its data may have to stand still.
+bool gives_data(const ClusterStatus& status, const std::string& host)
+{
+    return std::ranges::any_of(status.instances, [&](const ResourceInstance& each) {
+        return each.agent == transfer_agent && std::ranges::count(each.nodes, host) > 0;
+    });
+}
+
+bool has_transfer_ban(const ClusterStatus& status, const std::string& host)
+{
+    return std::ranges::count(status.bans, transfer_ban(host), &Ban::constraint) > 0;
+}
+
+std::optional<TransferState> told_by(const ClusterNode& node)
+{
+    const auto state =
+        TransferState::parse(value_of(node.attributes, transfer_attribute(node.name)));
+    return state ? std::optional(*state) : std::nullopt;
+}
+
+Finding explain_transfer(const ClusterStatus& status, const ClusterNode& node)
+{
+    const auto& host = node.name;
+    const auto state = told_by(node);
+    const auto again = cat("mmm_clone ", host);
+    if (!has_transfer_resource(status, host) && gives_data(status, host)) {
+        return {
+            host,
+            "its server stands still while its data is copied for another host",
+            "wait; it comes back by itself"};
+    }
+    if (!has_transfer_resource(status, host)) {
+        return {
+            host,
+            state && state->phase == TransferPhase::failed
+                ? describe(*state)
+                : "its server is kept away by a transfer that has ended",
+            cat(again,
+                "; or, if its data is as it shall be, pcs constraint delete ",
+                transfer_ban(host))};
+    }
+    if (!node.online) {
+        return {
+            host,
+            "was lost while it got the data of another host",
+            "bring it back: it takes back what is not complete, or goes on"};
+    }
+    return {
+        host,
+        state ? describe(*state) : "is about to get the data of another host",
+        cat(again, " shows how it goes on, and Ctrl-C there ends it")};
+}
+
+} // namespace
+
+std::vector<std::string> hosts_in_transfer(const ClusterStatus& status)
+{
+    std::vector<std::string> hosts;
+    for (const auto& node : status.nodes) {
+        if (has_transfer_resource(status, node.name) || has_transfer_ban(status, node.name)) {
+            hosts.push_back(node.name);
+        }
+    }
+    return hosts;
+}
+
+bool is_transfer_ending(const ClusterStatus& status)
+{
+    return std::ranges::any_of(status.nodes, [&](const ClusterNode& node) {
+        const auto state = told_by(node);
+        return node.online && has_transfer_resource(status, node.name) && state && state->ended();
+    });
+}
+
+std::vector<Finding> explain_transfers(const ClusterStatus& status)
+{
+    std::vector<Finding> findings;
+    const auto hosts = hosts_in_transfer(status);
+    for (const auto& node : status.nodes) {
+        if (std::ranges::count(hosts, node.name) > 0) {
+            findings.push_back(explain_transfer(status, node));
+        }
+    }
+    return findings;
+}
+
+} // namespace mmm::model

@@ -1,0 +1,35 @@
+// SPDX-FileCopyrightText: mmm-ha contributors
+// SPDX-License-Identifier: GPL-2.0-or-later
+#include "lib/base/cat.h"
+#include "lib/tools/model/control/left_behind.h"
+#include "lib/tools/model/control/situation.h"
+
+namespace mmm::model {
+
+void explain_mixed_versions(Situation& at)
+{
+    const auto hosts = series_of_hosts(at.roles);
+    if (are_mixed(hosts)) {
+        at.add(
+            "cluster",
+            cat("the servers have different versions: ",
+                list_with_versions(hosts),
+                "; at a failover the oldest of equally fit masters is preferred"),
+            "finish the upgrade: the slaves first, the writer last");
+    }
+}
+
+void explain_left_behind(Situation& at, const Host& host)
+{
+    const auto followers = sort_followers(series_of_hosts(at.roles), host.name);
+    if (!followers.left_behind.empty()) {
+        at.add(
+            "writer",
+            cat(list_with_versions({followers.writer}),
+                host.promoted ? " leaves " : " would leave ",
+                list_with_versions(followers.left_behind),
+                " behind: replication to an older version may stop at any transaction"));
+    }
+}
+
+} // namespace mmm::model

@@ -1,0 +1,81 @@
+// SPDX-FileCopyrightText: mmm-ha contributors
+// SPDX-License-Identifier: GPL-2.0-or-later
+// The backups in one directory: which of them build on each other, which are kept, and whose host
+// is copied. Pure.
+#pragma once
+
+#include "lib/base/result.h"
+#include "lib/model/cluster/mmm_view.h"
+#include "lib/tools/model/copies/copy_position.h"
+#include "lib/tools/model/copies/copy_way.h"
+#include "lib/tools/model/copies/stored_file.h"
+#include "lib/model/gtid/transactions.h"
+
+#include <cstddef>
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <vector>
+
+namespace mmm::model {
+
+/// What a backup says of itself.
+struct Backup {
+    std::string name; ///< of its directory; names are in the order of time
+    std::string host;
+    std::string version; ///< of the server
+    CopyWay way = CopyWay::mariadb_backup;
+    CopyPosition position;
+    std::string base; ///< the backup that an incremental one builds on; empty for a full one
+    std::string lsn;  ///< for one that builds on this; may be empty
+    StoredFile data;
+    /// The list of the server's tables; without a name in the backups of version 0.1.
+    StoredFile inventory;
+    std::uint64_t data_bytes = 0; ///< of the server's data
+    std::int64_t taken_at = 0;    ///< when the copy was complete, in seconds since the epoch
+    std::string data_mark;        ///< tells the host's data from data that has replaced it since
+    std::string cluster;          ///< the mark of its cluster; empty in the backups of version 0.1
+    /// What the server wrote by itself, if it was closed: the writer may not have that.
+    Transactions own;
+    bool is_apart = false; ///< its host was quarantined
+
+    /// What the writer had of its position, too.
+    [[nodiscard]] Transactions shared() const
+    {
+        return position.transactions.of_writers().ahead_of(own);
+    }
+
+    [[nodiscard]] bool is_incremental() const { return !base.empty(); }
+};
+
+/// The backup with all that it builds on, the full one first. `name` empty: the last one. Errors:
+/// bad_parameter for an unknown name, conflict when one of them is missing.
+Result<std::vector<Backup>> chain_of(const std::vector<Backup>& backups, std::string_view name);
+
+/// Where a restore shall end: at a time in seconds since the epoch, or at the last transactions.
+struct RestoreEnd {
+    std::optional<std::int64_t> time = std::nullopt;
+    std::optional<Transactions> transactions = std::nullopt;
+};
+
+/// Those that have nothing from beyond that end, so that logs can go on from them to there.
+std::vector<Backup> backups_before(std::vector<Backup> backups, const RestoreEnd& end);
+
+/// The names of those that go when the last `keep` stay, with all that these build on.
+std::vector<std::string> backups_to_remove(const std::vector<Backup>& backups, std::size_t keep);
+
+/// The last backup of this host that an incremental one can build on; a null pointer for none.
+const Backup*
+base_for(const std::vector<Backup>& backups, std::string_view host, std::string_view version);
+
+/// Why this host's data should not be copied now: it is the writer, lacks transactions, or another
+/// host can be spared more easily. Empty when it is the one.
+struct SpareChoice {
+    std::string host;   ///< that can best be spared; empty for none
+    std::string reason; ///< why it is not this one
+};
+
+SpareChoice choose_spare_host(const MmmView& roles, std::string_view self);
+
+} // namespace mmm::model

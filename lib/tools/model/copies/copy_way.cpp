@@ -1,0 +1,192 @@
+// SPDX-FileCopyrightText: mmm-ha contributors
+// SPDX-License-Identifier: GPL-2.0-or-later
+#include "lib/tools/model/copies/copy_way.h"
+
+#include "lib/base/cat.h"
+#include "lib/base/text.h"
+
+#include <algorithm>
+#include <array>
+#include <tuple>
+#include <utility>
+
+namespace mmm::model {
+
+namespace {
+
+constexpr std::array<std::pair<CopyWay, std::string_view>, 5> names{{
+    {CopyWay::mariadb_backup, "mariadb-backup"},
+    {CopyWay::mysql_clone, "clone"},
+    {CopyWay::packed_clone, "packed-clone"},
+    {CopyWay::xtrabackup, "xtrabackup"},
+    {CopyWay::files, "files"},
+}};
+
+using Release = std::tuple<int, int, int>;
+
+constexpr Release first_with_clone{8, 0, 17};
+constexpr Release first_that_takes_later_data{8, 0, 35};
+constexpr Release first_that_clones_other_releases{8, 0, 37};
+
+Release release_of(std::string_view version)
+{
+    const auto numbers = split(version.substr(0, version.find_first_not_of("0123456789.")), ".");
+    const auto number = [&](std::size_t i) {
+        return i < numbers.size() ? parse_number<int>(numbers[i]).value_or(0) : 0;
+    };
+    return {number(0), number(1), number(2)};
+}
+
+bool is_mariadb(std::string_view version)
+{
+    return version.find("MariaDB") != std::string_view::npos;
+}
+
+std::pair<int, int> series(std::string_view version)
+{
+    const auto [major, minor, patch] = release_of(version);
+    return {major, minor};
+}
+
+std::string series_text(std::string_view version)
+{
+    const auto [major, minor] = series(version);
+    return cat(major, ".", minor);
+}
+
+/// XtraBackup 2.4 is for MySQL 5.6 and 5.7, later ones for the server's own series.
+bool xtrabackup_fits(std::string_view tool, std::string_view server)
+{
+    return std::get<0>(release_of(server)) < 8 ? series(tool) == std::pair{2, 4}
+                                               : series(tool) == series(server);
+}
+
+Result<CopyChoice> choose_for_mariadb(const CopySource& source)
+{
+    if (!source.mariadb_backup) {
+        return Error{
+            Errc::missing_software,
+            cat("mariadb-backup is not installed on ",
+                source.host,
+                "; install it (apt-get install mariadb-backup)")};
+    }
+    if (series(*source.mariadb_backup) != series(source.version)) {
+        return Error{
+            Errc::unsupported,
+            cat("mariadb-backup ",
+                series_text(*source.mariadb_backup),
+                " cannot copy the server of ",
+                source.host,
+                ", which is MariaDB ",
+                series_text(source.version),
+                "; install the one of the server's series")};
+    }
+    return CopyChoice{
+        CopyWay::mariadb_backup,
+        {cat("mariadb-backup copies the data while the server of ", source.host, " goes on")}};
+}
+
+CopyChoice choose_for_mysql(const CopySource& source)
+{
+    if (release_of(source.version) >= first_with_clone && !source.not_innodb.empty()) {
+        return {
+            .way = CopyWay::packed_clone,
+            .reasons = {cat(
+                "MySQL's CLONE leaves out tables that are not InnoDB's (",
+                tables_text(source.not_innodb),
+                "): so ",
+                source.host,
+                " first makes a whole copy on its own disk, and commits nothing meanwhile")},
+            .holds_commits = true};
+    }
+    if (release_of(source.version) >= first_with_clone) {
+        return {
+            CopyWay::mysql_clone,
+            {cat("MySQL's CLONE fetches the data while the server of ", source.host, " goes on")}};
+    }
+    if (source.xtrabackup && xtrabackup_fits(*source.xtrabackup, source.version)) {
+        return {
+            CopyWay::xtrabackup,
+            {cat("xtrabackup copies the data while the server of ", source.host, " goes on")}};
+    }
+    return {
+        CopyWay::files,
+        {cat(
+            "MySQL ",
+            series_text(source.version),
+            " has no CLONE, and ",
+            source.host,
+            source.xtrabackup ? cat(" has XtraBackup ", *source.xtrabackup, ", which is not for it")
+                              : " has no XtraBackup",
+            ": its server is stopped while its files are copied")},
+        true};
+}
+
+} // namespace
+
+std::string_view to_text(CopyWay way)
+{
+    return std::ranges::find(names, way, &std::pair<CopyWay, std::string_view>::first)->second;
+}
+
+std::optional<CopyWay> parse_copy_way(std::string_view name)
+{
+    const auto found =
+        std::ranges::find(names, name, &std::pair<CopyWay, std::string_view>::second);
+    return found == names.end() ? std::nullopt : std::optional(found->first);
+}
+
+Result<CopyChoice> choose_copy_way(const CopySource& source)
+{
+    if (is_mariadb(source.version)) {
+        return choose_for_mariadb(source);
+    }
+    auto choice = choose_for_mysql(source);
+    if (choice.way != CopyWay::xtrabackup && !source.elsewhere.empty()) {
+        return Error{
+            Errc::refused,
+            cat(source.host,
+                " has tables outside of its data directory (",
+                tables_text(source.elsewhere),
+                "), which MySQL's copy would not bring along; first put the rows of each into a "
+                "new "
+                "table there: CREATE TABLE ... LIKE, INSERT ... SELECT, RENAME TABLE")};
+    }
+    return choice;
+}
+
+bool can_fetch_clone(std::string_view donor, std::string_view recipient)
+{
+    return release_of(donor) == release_of(recipient) ||
+           (series(donor) == series(recipient) &&
+            std::min(release_of(donor), release_of(recipient)) >= first_that_clones_other_releases);
+}
+
+std::string copy_obstacle(const CopySource& source, CopyWay way, std::string_view version)
+{
+    if (is_mariadb(source.version) != is_mariadb(version)) {
+        return cat("the data of ", source.version, " is nothing for a server of version ", version);
+    }
+    // A newer server upgrades the data when it starts on it, but CLONE wants its own series.
+    const bool same = series(source.version) == series(version);
+    const bool is_too_new = !is_mariadb(version) && release_of(version) >= first_with_clone &&
+                            release_of(version) < first_that_takes_later_data &&
+                            release_of(version) < release_of(source.version);
+    const bool fits = way == CopyWay::mysql_clone
+                          ? can_fetch_clone(source.version, version)
+                          : !is_too_new && series(source.version) <= series(version);
+    if (fits) {
+        return {};
+    }
+    return cat(
+        source.host,
+        " has a server of version ",
+        source.version,
+        ", this host one of ",
+        version,
+        way != CopyWay::mysql_clone ? "; data cannot go to an older server"
+        : same ? "; before 8.0.37 CLONE works between servers of one release only"
+               : "; CLONE works within one series only");
+}
+
+} // namespace mmm::model

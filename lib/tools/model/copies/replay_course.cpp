@@ -1,0 +1,129 @@
+// SPDX-FileCopyrightText: mmm-ha contributors
+// SPDX-License-Identifier: GPL-2.0-or-later
+#include "lib/tools/model/copies/replay_course.h"
+
+#include "lib/base/cat.h"
+#include "lib/tools/model/copies/archive_line.h"
+#include "lib/model/gtid/closed_domain.h"
+#include "lib/model/gtid/number_gap.h"
+
+#include <algorithm>
+#include <utility>
+
+namespace mmm::model {
+
+namespace {
+
+Error hole_between(const Transactions& passed, const Transactions& next)
+{
+    const bool has_order = !last_of_domains(next).empty();
+    return Error{
+        Errc::refused,
+        has_order ? cat("transactions are missing: those after ",
+                        passed.empty() ? "the beginning" : passed.of_writers().to_text(),
+                        " up to ",
+                        next.ahead_of(passed).to_text())
+                  : cat("transactions are missing: ", next.ahead_of(passed).to_text())};
+}
+
+} // namespace
+
+ReplayCourse::ReplayCourse(const Backup& backup, RestoreEnd end, Logs logs)
+    : backed_up_(backup.shared())
+    , end_(std::move(end))
+    , last_wanted_(last_of_domains(end_.transactions.value_or(Transactions())))
+    , logs_(logs)
+    , position_(backup.position.transactions)
+    , passed_(position_)
+    , has_arrived_(end_.transactions && position_.covers(*end_.transactions))
+{
+}
+
+Result<> ReplayCourse::check_passed(const Transactions& position) const
+{
+    return passed_.covers(position.of_writers()) ? Result<>()
+                                                 : hole_between(passed_, position.of_writers());
+}
+
+Result<bool> ReplayCourse::takes(const LoggedTransaction& transaction)
+{
+    if (end_.time && transaction.time >= *end_.time) {
+        has_arrived_ = true;
+        if (backed_up_.covers(transaction.gtid)) {
+            return Error{
+                Errc::refused,
+                cat("the backup has ",
+                    transaction.gtid.to_text(),
+                    ", which is from after that time; name an older one with --version")};
+        }
+        return false;
+    }
+    if (passed_.covers(transaction.gtid)) {
+        return false;
+    }
+    if (logs_ == Logs::loose && transaction.numbers) {
+        if (auto follows = check_number(*transaction.numbers); !follows) {
+            return std::move(follows).error();
+        }
+    }
+    passed_ = passed_.merged_with(transaction.gtid);
+    if (!is_wanted(transaction)) {
+        return false;
+    }
+    if (logs_ == Logs::loose && !passed_.covers(transaction.predecessor)) {
+        awaited_ = awaited_.ahead_of(passed_).merged_with(transaction.predecessor);
+    }
+    position_ = position_.merged_with(transaction.gtid);
+    ++count_;
+    last_time_ = transaction.time;
+    has_arrived_ = end_.transactions && position_.covers(*end_.transactions);
+    return true;
+}
+
+/// A writer leaves numbers out only up to the end of a gap (number_gap.h).
+Result<> ReplayCourse::check_number(const GtidRange& one) const
+{
+    if (is_closed_domain(one.domain, one.server) || one.first % numbers_between_gaps == 0) {
+        return {};
+    }
+    const auto before =
+        Transactions::up_to(to_position({one.domain, one.server, one.first - 1, one.first - 1}));
+    return passed_.covers(before) ? Result<>() : hole_between(passed_, before);
+}
+
+bool ReplayCourse::is_wanted(const LoggedTransaction& transaction) const
+{
+    return !end_.transactions || end_.transactions->covers(transaction.gtid) ||
+           (transaction.numbers &&
+            std::ranges::count(last_wanted_, transaction.numbers->domain, &GtidRange::domain) == 0);
+}
+
+Result<> ReplayCourse::check_end() const
+{
+    if (const auto lacking = awaited_.ahead_of(passed_); !lacking.empty()) {
+        return Error{
+            Errc::refused, cat("transactions are missing in the logs, up to ", lacking.to_text())};
+    }
+    const auto reached = last_of_domains(position_);
+    const bool is_there = std::ranges::all_of(
+        last_wanted_, [&](const GtidRange& last) { return std::ranges::count(reached, last) > 0; });
+    if (end_.transactions && !(has_arrived_ && is_there)) {
+        return Error{
+            Errc::refused,
+            cat("the logs do not have ",
+                end_.transactions->to_text(),
+                "; they lead to ",
+                position_.to_text())};
+    }
+    if (end_.time && !has_arrived_ && logs_ == Logs::loose) {
+        return Error{
+            Errc::refused,
+            cat("the logs end at ",
+                passed_.to_text(),
+                ", before that time, and later ones may be missing; without --to-time the restore "
+                "goes to their end")};
+    }
+    return {};
+}
+
+} // namespace mmm::model

@@ -1,0 +1,203 @@
+// SPDX-FileCopyrightText: mmm-ha contributors
+// SPDX-License-Identifier: GPL-2.0-or-later
+#include "lib/tools/model/copies/transfer_state.h"
+
+#include "lib/base/cat.h"
+#include "lib/base/encoded_field.h"
+#include "lib/base/text.h"
+#include "lib/base/text_fields.h"
+
+#include <algorithm>
+#include <array>
+#include <utility>
+
+namespace mmm::model {
+
+namespace {
+
+constexpr std::string_view ban_prefix = "cli-ban-mmm-clone-";
+
+constexpr std::array<std::pair<TransferPhase, std::string_view>, 7> phase_words{{
+    {TransferPhase::waiting, "waiting"},
+    {TransferPhase::copying, "copying"},
+    {TransferPhase::preparing, "preparing"},
+    {TransferPhase::replacing, "replacing"},
+    {TransferPhase::joining, "joining"},
+    {TransferPhase::done, "done"},
+    {TransferPhase::failed, "failed"},
+}};
+
+std::string_view word_of(TransferPhase phase)
+{
+    const auto* found =
+        std::ranges::find(phase_words, phase, &decltype(phase_words)::value_type::first);
+    return found->second;
+}
+
+std::optional<TransferPhase> phase_of(std::string_view word)
+{
+    const auto* found =
+        std::ranges::find(phase_words, word, &decltype(phase_words)::value_type::second);
+    return found == phase_words.end() ? std::nullopt : std::optional(found->first);
+}
+
+template<typename Number>
+Number number(const Fields& fields, std::string_view name)
+{
+    return parse_number<Number>(field(fields, name)).value_or(0);
+}
+
+/// "12.4" of a number of tenths.
+std::string tenths_text(std::uint64_t tenths)
+{
+    return cat(tenths / 10, ".", tenths % 10);
+}
+
+std::string copying_text(const TransferState& state)
+{
+    if (state.expected == 0) {
+        return cat(": ", size_text(state.copied));
+    }
+    // More than was expected can come: the writer goes on while its data is copied.
+    const auto share = std::min<std::uint64_t>(99, state.copied * 100 / state.expected);
+    auto text = cat(": ", share, " % of ", size_text(state.expected));
+    if (state.rate > 0) {
+        const auto left = state.expected - std::min(state.expected, state.copied);
+        text += cat(", ", size_text(state.rate), "/s, ", duration_text(left / state.rate), " left");
+    }
+    return text;
+}
+
+} // namespace
+
+std::string TransferState::to_text() const
+{
+    return cat(
+        "transfer=",
+        transfer,
+        ";phase=",
+        word_of(phase),
+        ";from=",
+        from,
+        ";since=",
+        since,
+        ";copied=",
+        copied,
+        ";expected=",
+        expected,
+        ";rate=",
+        rate,
+        ";address=",
+        address,
+        ";port=",
+        port,
+        ";fingerprint=",
+        fingerprint,
+        ";message=",
+        encode_field(message));
+}
+
+Result<TransferState> TransferState::parse(std::string_view text)
+{
+    const auto fields = fields_in(text);
+    const auto phase = phase_of(field(fields, "phase"));
+    if (!phase || field(fields, "transfer").empty()) {
+        return Error{Errc::malformed_input, cat("\"", text, "\" tells nothing of a transfer")};
+    }
+    TransferState state;
+    state.transfer = field(fields, "transfer");
+    state.phase = *phase;
+    state.from = field(fields, "from");
+    state.since = number<std::int64_t>(fields, "since");
+    state.copied = number<std::uint64_t>(fields, "copied");
+    state.expected = number<std::uint64_t>(fields, "expected");
+    state.rate = number<std::uint64_t>(fields, "rate");
+    state.address = field(fields, "address");
+    state.port = number<unsigned>(fields, "port");
+    state.fingerprint = field(fields, "fingerprint");
+    state.message = decode_field(field(fields, "message"));
+    return state;
+}
+
+std::string transfer_attribute(std::string_view host)
+{
+    return cat("mmm-transfer-", host);
+}
+
+TransferResources::TransferResources(std::string_view host)
+    : look(cat("mmm-clone-", host, "-look"))
+    , to(cat("mmm-clone-", host, "-to"))
+    , from(cat("mmm-clone-", host, "-from"))
+{
+}
+
+std::vector<std::string> transfer_resources(std::string_view host)
+{
+    const TransferResources all(host);
+    return {all.look, all.to, all.from};
+}
+
+std::string transfer_ban(std::string_view host)
+{
+    return cat(ban_prefix, host);
+}
+
+std::optional<std::string> host_of_transfer_ban(std::string_view constraint)
+{
+    return constraint.starts_with(ban_prefix)
+               ? std::optional(std::string(constraint.substr(ban_prefix.size())))
+               : std::nullopt;
+}
+
+std::string describe(const TransferState& state)
+{
+    switch (state.phase) {
+    case TransferPhase::waiting:
+        return cat("is about to get the data of ", state.from);
+    case TransferPhase::copying:
+        return cat(
+            "gets the data of ",
+            state.from,
+            copying_text(state),
+            state.message.empty() ? "" : cat(" (", state.message, ")"));
+    case TransferPhase::preparing:
+        return cat("has the data of ", state.from, ", and makes it consistent");
+    case TransferPhase::replacing:
+        return cat("puts the data of ", state.from, " in the place of its own");
+    case TransferPhase::joining:
+        return cat("starts with the data of ", state.from);
+    case TransferPhase::done:
+        return cat("has got the data of ", state.from);
+    case TransferPhase::failed:
+        return cat("did not get the data of ", state.from, ": ", state.message);
+    }
+    return {};
+}
+
+std::string size_text(std::uint64_t bytes)
+{
+    constexpr std::array<std::string_view, 5> units{"KiB", "MiB", "GiB", "TiB", "PiB"};
+    constexpr std::uint64_t step = 1024;
+    std::size_t unit = 0;
+    std::uint64_t tenths = bytes * 10 / step;
+    while (tenths >= step * 10 && unit + 1 < units.size()) {
+        tenths /= step;
+        ++unit;
+    }
+    return cat(tenths_text(tenths), " ", units.at(unit));
+}
+
+std::string duration_text(std::uint64_t seconds)
+{
+    constexpr std::uint64_t minute = 60;
+    constexpr std::uint64_t hour = 60 * minute;
+    if (seconds < 2 * minute) {
+        return cat(seconds, " s");
+    }
+    if (seconds < 2 * hour) {
+        return cat((seconds + minute / 2) / minute, " min");
+    }
+    return cat(seconds / hour, " h ", seconds % hour / minute, " min");
+}
+
+} // namespace mmm::model

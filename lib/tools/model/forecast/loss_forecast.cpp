@@ -1,0 +1,351 @@
+// SPDX-FileCopyrightText: mmm-ha contributors
+// SPDX-License-Identifier: GPL-2.0-or-later
+#include "lib/tools/model/forecast/loss_forecast.h"
+
+#include "lib/base/cat.h"
+#include "lib/model/cluster/cluster_fencing.h"
+#include "lib/tools/model/control/prospects.h"
+#include "lib/tools/model/control/remembered_rules.h"
+#include "lib/tools/model/forecast/loss_case.h"
+#include "lib/model/host/voters.h"
+
+#include <functional>
+
+namespace mmm::model {
+
+namespace {
+
+std::string parameter_of_database(const LossSituation& now, std::string_view name)
+{
+    const auto& all = now.cluster.configuration.resources;
+    const auto found = std::ranges::find(all, now.roles.database, &ResourceDefinition::id);
+    return found == all.end() ? std::string() : value_of(found->parameters, name);
+}
+
+/// As the agent counts them: a node that is not named as a voter may have acknowledged.
+std::vector<std::string> witnesses_among_nodes(const LossSituation& now)
+{
+    constexpr std::string_view separators = ", \t\r\n";
+    std::vector<std::string> nodes;
+    std::vector<std::string> active;
+    for (const auto& node : now.cluster.status.nodes) {
+        const auto* host = now.roles.find_host(node.name);
+        if (node.member) {
+            nodes.push_back(node.name);
+        }
+        if (host != nullptr && host->running) {
+            active.push_back(node.name);
+        }
+    }
+    return hosts_without_voters(
+        std::move(nodes),
+        split(parameter_of_database(now, "voters"), separators),
+        split(parameter_of_database(now, "masters"), separators),
+        active);
+}
+
+void recall_for_case(LossCase& at)
+{
+    const auto durability = parse_durability(parameter_of_database(at.now, "durability"));
+    auto remembered = remembered_rules(
+        at.now.cluster,
+        at.now.roles,
+        durability.value_or(Durability::available),
+        at.forecast.writer);
+    at.rules = std::move(remembered.rules);
+    at.rules.hosts = witnesses_among_nodes(at.now);
+    for (auto& unread : at.is_takeover() ? remembered.unread : std::vector<std::string>()) {
+        at.object(Outcome::unknown, "cluster", std::move(unread), "pcs node attribute");
+    }
+    at.servers = at.now.servers;
+    add_reports(at.now.roles, at.servers);
+}
+
+/// Where the resource is active in the end, but for the lost hosts: one that is not fenced seems
+/// to go on.
+std::vector<std::string>
+places_after_loss(const LossCase& at, const std::function<bool(const ResourceInstance&)>& is_meant)
+{
+    std::vector<std::string> nodes;
+    for (const auto& instance : at.schedule.instances) {
+        if (is_meant(instance)) {
+            nodes.insert(nodes.end(), instance.nodes.begin(), instance.nodes.end());
+        }
+    }
+    std::erase_if(nodes, [&](const std::string& node) { return at.is_lost(node); });
+    return nodes;
+}
+
+std::string writer_after_loss(const LossCase& at)
+{
+    const auto promoted = places_after_loss(at, [&](const ResourceInstance& each) {
+        return each.id == at.now.roles.database && each.role == InstanceRole::promoted;
+    });
+    return promoted.empty() ? std::string() : promoted.front();
+}
+
+void foresee_quorum(LossCase& at)
+{
+    const auto& votes = at.now.votes;
+    const auto count = votes ? votes_without(*votes, at.forecast.lost) : votes.error();
+    if (!count) {
+        at.object(
+            Outcome::unknown,
+            "cluster",
+            cat("quorum is not known: ", count.error().message),
+            "corosync-quorumtool, as root");
+        return;
+    }
+    at.forecast.votes = *count;
+    if (count->is_quorum()) {
+        return;
+    }
+    const auto policy = value_of(at.now.cluster.configuration.properties, "no-quorum-policy");
+    auto cause = cat(
+        "would have no quorum: ", count->left, " of the ", count->needed, " votes that it needs");
+    if (!at.forecast.writer.empty() && (policy == "ignore" || policy == "freeze")) {
+        at.warn("cluster", cat(cause, ", and goes on by no-quorum-policy=", policy));
+        return;
+    }
+    // A writer that Pacemaker leaves alone may still be closed by its lease.
+    at.object(
+        at.forecast.writer.empty() ? Outcome::stops : Outcome::unknown,
+        "cluster",
+        std::move(cause),
+        "bring back the nodes or the quorum device that are away, or add a vote");
+}
+
+/// With only those of the devices that `counts`.
+bool can_fence_with(
+    const LossCase& at,
+    const std::string& node,
+    const std::function<bool(const ResourceDefinition&)>& counts)
+{
+    auto view = at.now.cluster;
+    std::erase_if(view.configuration.resources, std::not_fn(counts));
+    const auto fencing = view_fencing(view);
+    return fencing.configured && !contains(fencing.uncovered, node);
+}
+
+/// The scheduler takes it for granted that fencing succeeds.
+void foresee_fencing_of(LossCase& at, const std::string& node)
+{
+    const auto is_enabled = [](const ResourceDefinition& device) {
+        return to_lower(value_of(device.meta, "target-role")) != "stopped";
+    };
+    const auto will_run = [&](const ResourceDefinition& device) {
+        return !places_after_loss(at, [&](const auto& each) {
+                    return each.id == device.id;
+                }).empty();
+    };
+    const auto tell = [&](Outcome outcome, std::string cause, std::string next) {
+        if (at.is_takeover()) {
+            at.object(outcome, node, std::move(cause), std::move(next));
+        } else {
+            at.warn(node, std::move(cause), std::move(next));
+        }
+    };
+    if (!can_fence_with(at, node, is_enabled)) {
+        tell(
+            Outcome::stops,
+            "no enabled device can fence it, and the cluster would wait for that",
+            "pcs stonith config");
+    } else if (!can_fence_with(at, node, will_run)) {
+        tell(
+            Outcome::unknown,
+            "its fencing device would run on no other host",
+            "pcs stonith status");
+    } else if (contains(view_fencing(at.now.cluster).failed, node)) {
+        tell(
+            Outcome::unknown,
+            "could not be fenced when that was last tried",
+            cat("mend the device, then pcs stonith history cleanup ", node));
+    }
+}
+
+void foresee_fencing(LossCase& at)
+{
+    if (!at.now.cluster.status.stonith_enabled) {
+        at.warn(
+            "cluster",
+            "fencing is off (stonith-enabled=false): a host that only seems dead may go on writing",
+            "configure fencing");
+    }
+    for (const auto& node : at.schedule.fenced) {
+        foresee_fencing_of(at, node);
+    }
+}
+
+void explain_no_writer(LossCase& at)
+{
+    const auto& roles = at.now.roles;
+    if (at.forecast.outcome == Outcome::stops) {
+        return;
+    }
+    if (roles.mode == MonitorMode::passive) {
+        at.object(
+            Outcome::stops,
+            "cluster",
+            cat("is PASSIVE (", roles.cause, ")"),
+            "mmm_control set_active");
+        return;
+    }
+    bool has_master = false;
+    for (const auto& host : roles.hosts) {
+        if (host.mode != HostMode::master || at.is_lost(host.name)) {
+            continue;
+        }
+        has_master = true;
+        auto prospect = judge_prospect(at.now.cluster, roles, host, at.local_time);
+        at.object(
+            Outcome::stops,
+            host.name,
+            prospect.possible ? "the scheduler would not promote it" : std::move(prospect.cause),
+            prospect.possible ? "mmm_control why; pcs constraint" : std::move(prospect.next));
+    }
+    if (!has_master) {
+        at.object(
+            Outcome::stops,
+            "cluster",
+            "no master would be left",
+            "name a further host in the parameter masters");
+    }
+}
+
+/// Clients need the writer's address, and whatever else goes where the writer is.
+void foresee_addresses(LossCase& at)
+{
+    for (const auto& role : at.now.roles.roles) {
+        for (const auto& address : role.addresses) {
+            const auto& id = address.is_resource ? address.address : role.name;
+            const auto places =
+                places_after_loss(at, [&](const ResourceInstance& each) { return each.id == id; });
+            if (role.follows_promoted && !contains(places, at.forecast.writer)) {
+                at.object(
+                    Outcome::stops,
+                    at.forecast.writer,
+                    cat("would be the writer without the resource ", id),
+                    "mmm_control why; pcs constraint");
+            }
+        }
+    }
+}
+
+/// Of such a server nobody knows yet what it holds.
+void foresee_starts(LossCase& at)
+{
+    const auto running = places_after_loss(
+        at, [&](const ResourceInstance& each) { return each.id == at.now.roles.database; });
+    for (const auto& host : at.now.roles.hosts) {
+        if (!host.running && contains(running, host.name)) {
+            at.object(Outcome::unknown, host.name, "its server is being started", "wait a moment");
+        }
+    }
+}
+
+void foresee_writes(LossCase& at)
+{
+    foresee_addresses(at);
+    TimeAway away;
+    if (at.is_takeover()) {
+        foresee_starts(at);
+        foresee_promotion(at);
+        away = foresee_takeover_time(at);
+    }
+    const auto waits = foresee_acknowledgement(at);
+    away.about += waits.about;
+    away.parts.insert(away.parts.end(), waits.parts.begin(), waits.parts.end());
+    away.unmeasured.insert(away.unmeasured.end(), waits.unmeasured.begin(), waits.unmeasured.end());
+    at.forecast.away = std::move(away);
+}
+
+} // namespace
+
+void LossCase::miss(const std::string& host)
+{
+    const auto asked = std::ranges::find(servers, host, &HostFacts::name);
+    if (asked == servers.end() && !now.not_asked.empty()) {
+        object(
+            Outcome::unknown,
+            "cluster",
+            cat("the servers were not asked: ", now.not_asked),
+            now.way_to_ask);
+        return;
+    }
+    object(
+        Outcome::unknown,
+        host,
+        cat("its server has not answered", asked == servers.end() ? "" : cat(": ", asked->error)),
+        cat("mmm_control checks ", host));
+}
+
+bool LossCase::keeps_up(const HostFacts& replica) const
+{
+    const auto* writer = answer_of(forecast.writer_before);
+    return writer != nullptr && replica.facts && has_received(*replica.facts, *writer->facts);
+}
+
+bool has_received(const ServerFacts& replica, const ServerFacts& writer)
+{
+    return writer.uses_gtid ? replica.held().covers(writer.executed.of_writers())
+                            : replica.link && replica.link->received_place >= writer.binlog_place;
+}
+
+std::string present_writer(const MmmView& roles)
+{
+    const auto found = std::ranges::find_if(roles.hosts, &Host::promoted);
+    return found == roles.hosts.end() ? std::string() : found->name;
+}
+
+LossQuestion question_of_loss(const LossSituation& now, const std::vector<std::string>& lost)
+{
+    LossQuestion question;
+    for (const auto& node : now.cluster.status.nodes) {
+        if (contains(lost, node.name) && (node.online || node.pending)) {
+            question.failing.push_back(node.name);
+        }
+    }
+    const auto count = now.votes ? votes_without(*now.votes, lost) : now.votes.error();
+    question.quorate = count ? count->is_quorum() : now.cluster.status.quorate;
+    return question;
+}
+
+LossForecast forecast_loss(
+    const LossSituation& now,
+    const std::vector<std::string>& lost,
+    const Result<Schedule>& schedule,
+    LocalTime local_time)
+{
+    const auto scheduled = schedule.value_or({});
+    LossCase at{now, scheduled, local_time, {}};
+    auto& forecast = at.forecast;
+    forecast.lost = lost;
+    forecast.writer_before = present_writer(now.roles);
+    if (!schedule) {
+        forecast.proof = ProofForecast::unknown;
+        at.object(
+            Outcome::unknown,
+            "cluster",
+            schedule.error().message,
+            "crm_simulate --live-check, as root");
+        return std::move(forecast);
+    }
+    forecast.is_scheduled = true;
+    forecast.fenced = scheduled.fenced;
+    forecast.writer = writer_after_loss(at);
+    recall_for_case(at);
+    foresee_quorum(at);
+    foresee_fencing(at);
+    if (forecast.writer.empty()) {
+        explain_no_writer(at);
+    } else {
+        foresee_writes(at);
+    }
+    foresee_missing_writes(at);
+    if (forecast.outcome >= Outcome::unknown) {
+        forecast.away.reset();
+    }
+    return std::move(forecast);
+}
+
+} // namespace mmm::model

@@ -1,0 +1,113 @@
+// SPDX-FileCopyrightText: mmm-ha contributors
+// SPDX-License-Identifier: GPL-2.0-or-later
+#include "lib/tools/model/mmm_files/haproxy_text.h"
+
+#include "lib/base/cat.h"
+#include "lib/base/text.h"
+
+#include <algorithm>
+#include <string_view>
+#include <vector>
+
+namespace mmm::model {
+
+namespace {
+
+constexpr std::string_view haproxy_head =
+    R"(# Made by "mmm_config haproxy". Each database host runs mmm-health.service.
+
+global
+    log stderr format short daemon notice
+    user haproxy
+    group haproxy
+    maxconn 4000
+
+defaults
+    mode tcp
+    log global
+    retries 2
+    option redispatch 1
+    option tcpka
+    timeout connect 1s
+    timeout check 1s
+    # As long as the servers' wait_timeout.
+    timeout client 8h
+    timeout server 8h
+)";
+
+std::string with_port(const std::string& address, std::string_view port)
+{
+    const bool is_ipv6 = address.find(':') != std::string::npos;
+    return is_ipv6 ? cat("[", address, "]:", port) : cat(address, ":", port);
+}
+
+std::string bind_line(const MmmConfig& config, const HaproxyPorts& ports, std::uint16_t port)
+{
+    if (ports.address) {
+        return cat("    bind ", with_port(net::to_text(*ports.address), cat(port)), "\n");
+    }
+    const bool uses_ipv6 = std::ranges::any_of(config.hosts, [](const MmmValues& host) {
+        return host.text("ip").find(':') != std::string::npos;
+    });
+    return uses_ipv6 ? cat("    bind [::]:", port, " v4v6\n") : cat("    bind :", port, "\n");
+}
+
+std::string server_lines(const MmmConfig& config, const std::vector<std::string>& names)
+{
+    std::string lines;
+    for (const auto& host : config.hosts) {
+        if (contains(names, host.name())) {
+            const auto place = with_port(host.text("ip"), host.text("mysql_port"));
+            lines += cat("    server ", host.name(), " ", place, "\n");
+        }
+    }
+    return lines;
+}
+
+/// Those of the balanced roles; all hosts where there is no such role.
+std::vector<std::string> reading_hosts(const MmmConfig& config)
+{
+    std::vector<std::string> names;
+    for (const auto& role : config.roles) {
+        if (role.text("mode") == "balanced") {
+            const auto hosts = role.list("hosts");
+            names.insert(names.end(), hosts.begin(), hosts.end());
+        }
+    }
+    if (names.empty()) {
+        for (const auto& host : config.hosts) {
+            names.push_back(host.name());
+        }
+    }
+    return names;
+}
+
+} // namespace
+
+std::string haproxy_text(const MmmConfig& config, const HaproxyPorts& ports)
+{
+    const auto* writer = config.role(config.top.text("active_master_role"));
+    return cat(
+        haproxy_head,
+        "\nlisten mmm-writer\n",
+        bind_line(config, ports, ports.writer),
+        "    option httpchk GET /primary\n"
+        "    # Clients wait for the first 200 of a new writer, so a host that is down is asked "
+        "often.\n"
+        "    default-server check port ",
+        ports.health,
+        " inter 200ms fastinter 50ms downinter 50ms fall 3 rise 1 on-marked-down "
+        "shutdown-sessions\n",
+        server_lines(
+            config, writer == nullptr ? std::vector<std::string>() : writer->list("hosts")),
+        "\nlisten mmm-readers\n",
+        bind_line(config, ports, ports.reader),
+        "    balance leastconn\n"
+        "    option httpchk GET /read-only\n"
+        "    default-server check port ",
+        ports.health,
+        " inter 1s fastinter 500ms fall 3 rise 2 on-marked-down shutdown-sessions\n",
+        server_lines(config, reading_hosts(config)));
+}
+
+} // namespace mmm::model

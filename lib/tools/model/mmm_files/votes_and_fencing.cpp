@@ -1,0 +1,177 @@
+// SPDX-FileCopyrightText: mmm-ha contributors
+// SPDX-License-Identifier: GPL-2.0-or-later
+#include "lib/tools/model/mmm_files/votes_and_fencing.h"
+
+#include "lib/base/cat.h"
+#include "lib/base/ip_address.h"
+#include "lib/base/text.h"
+
+#include <algorithm>
+#include <cstdint>
+#include <string_view>
+#include <utility>
+
+namespace mmm::model {
+
+namespace {
+
+using VoteKind = ThirdVote::Kind;
+
+/// The default of sbd, and the least that leaves a busy host time to feed its watchdog.
+constexpr std::chrono::seconds usual_watchdog_timeout{5};
+constexpr std::chrono::seconds longest_watchdog_timeout{600};
+
+constexpr std::string_view name_characters =
+    "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789_.-";
+
+std::string_view directive_of(VoteKind kind)
+{
+    return kind == VoteKind::voter ? "voter" : "quorum_device";
+}
+
+std::optional<ThirdVote> read_vote(const MmmConfig& config, VoteKind kind)
+{
+    const auto text = config.top.text(directive_of(kind));
+    const auto sign = text.find('=');
+    if (sign == std::string::npos) {
+        return std::nullopt;
+    }
+    const std::string name(trim(std::string_view(text).substr(0, sign)));
+    const auto address = net::parse_ip_address(trim(std::string_view(text).substr(sign + 1)));
+    const bool is_name = !name.empty() && !name.starts_with('-') &&
+                         name.find_first_not_of(name_characters) == std::string::npos;
+    return is_name && address ? std::optional(ThirdVote{kind, name, net::to_text(*address)})
+                              : std::nullopt;
+}
+
+bool has_quorum_device(const MmmConfig& config)
+{
+    return config.top.given(directive_of(VoteKind::quorum_device));
+}
+
+bool is_taken(const MmmConfig& config, const ThirdVote& vote)
+{
+    const auto is_its = [address = net::parse_ip_address(vote.address)](const std::string& text) {
+        return net::parse_ip_address(text) == address;
+    };
+    return std::ranges::any_of(
+               config.hosts,
+               [&](const MmmValues& host) {
+                   return to_lower(host.name()) == to_lower(vote.name) || is_its(host.text("ip"));
+               }) ||
+           std::ranges::any_of(config.roles, [&](const MmmValues& role) {
+               return std::ranges::any_of(role.list("ips"), is_its);
+           });
+}
+
+/// Empty when nothing is wrong.
+std::string fault_of_vote(const MmmConfig& config, VoteKind kind)
+{
+    const auto vote = read_vote(config, kind);
+    if (!vote) {
+        return cat(
+            "'",
+            shown(config.top.text(directive_of(kind))),
+            "' is no name with an IP address; write it like arbiter=192.168.0.60");
+    }
+    if (kind == VoteKind::voter && has_quorum_device(config)) {
+        return "there is a quorum_device as well; choose one of the two";
+    }
+    if (is_taken(config, *vote)) {
+        return "its name or address is in use; the third vote needs a machine of its own";
+    }
+    if (config.hosts.size() % 2 != 0) {
+        return cat(
+            "an odd number of hosts (", config.hosts.size(), ") has no tie to break; leave it out");
+    }
+    return {};
+}
+
+std::string fault_of_watchdog(const MmmConfig& config)
+{
+    const auto device = config.top.text("watchdog");
+    if (!device.starts_with('/') ||
+        device.find_first_not_of(cat(name_characters, "/")) != std::string::npos) {
+        return cat("'", shown(device), "' is no path of a device; usually it is /dev/watchdog");
+    }
+    if (config.hosts.size() < 3 && !has_quorum_device(config) && !config.top.given("voter")) {
+        return "sbd without a disk needs three votes; add a slave, a quorum_device or a voter";
+    }
+    return {};
+}
+
+std::string fault_of_watchdog_timeout(const MmmConfig& config)
+{
+    const auto wish = watchdog_of(config);
+    if (!wish) {
+        return "there is no watchdog";
+    }
+    if (wish->timeout < usual_watchdog_timeout || wish->timeout > longest_watchdog_timeout) {
+        return cat(
+            "it is from ",
+            usual_watchdog_timeout.count(),
+            " to ",
+            longest_watchdog_timeout.count(),
+            " seconds");
+    }
+    if (has_quorum_device(config) && wish->timeout <= quorum_device_sync_timeout) {
+        return cat(
+            "it must be longer than the ",
+            quorum_device_sync_timeout.count() / 1000,
+            " s that Corosync may wait for the quorum device");
+    }
+    return {};
+}
+
+} // namespace
+
+std::optional<ThirdVote> third_vote_of(const MmmConfig& config)
+{
+    return read_vote(config, has_quorum_device(config) ? VoteKind::quorum_device : VoteKind::voter);
+}
+
+std::vector<NamedNode> nodes_of(const MmmConfig& config)
+{
+    std::vector<NamedNode> nodes;
+    for (const auto& host : config.hosts) {
+        nodes.push_back({host.name(), host.text("ip")});
+    }
+    if (const auto vote = third_vote_of(config); vote && vote->kind == VoteKind::voter) {
+        nodes.push_back({vote->name, vote->address});
+    }
+    return nodes;
+}
+
+std::optional<WatchdogWish> watchdog_of(const MmmConfig& config)
+{
+    if (!config.top.given("watchdog")) {
+        return std::nullopt;
+    }
+    const auto usual =
+        usual_watchdog_timeout +
+        (has_quorum_device(config)
+             ? std::chrono::duration_cast<std::chrono::seconds>(quorum_device_sync_timeout)
+             : std::chrono::seconds{0});
+    const auto given = parse_number<std::int32_t>(config.top.text("watchdog_timeout"));
+    return WatchdogWish{config.top.text("watchdog"), given ? std::chrono::seconds(*given) : usual};
+}
+
+std::vector<std::string> vote_and_fencing_faults(const MmmConfig& config)
+{
+    std::vector<std::string> faults;
+    const auto check = [&](std::string_view directive, const auto& fault_of) {
+        const auto why = config.top.given(directive) ? fault_of(config) : std::string();
+        if (!why.empty()) {
+            faults.push_back(cat(
+                "Config entry '", directive, "': ", why, config.top.place(directive).to_text()));
+        }
+    };
+    for (const auto kind : {VoteKind::quorum_device, VoteKind::voter}) {
+        check(directive_of(kind), [kind](const auto& all) { return fault_of_vote(all, kind); });
+    }
+    check("watchdog", fault_of_watchdog);
+    check("watchdog_timeout", fault_of_watchdog_timeout);
+    return faults;
+}
+
+} // namespace mmm::model

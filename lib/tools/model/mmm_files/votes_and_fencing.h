@@ -1,0 +1,57 @@
+// SPDX-FileCopyrightText: mmm-ha contributors
+// SPDX-License-Identifier: GPL-2.0-or-later
+// What a description says of a third vote and of fencing by watchdog, and what is wrong with that.
+// Pure.
+#pragma once
+
+#include "lib/tools/model/mmm_files/mmm_config.h"
+
+#include <chrono>
+#include <optional>
+#include <string>
+#include <vector>
+
+namespace mmm::model {
+
+/// How long corosync-qnetd waits for a silent host. The vote for the other one comes no sooner, and
+/// with the default of 10 s the writer's lease would end meanwhile.
+constexpr std::chrono::milliseconds quorum_device_timeout{3000};
+/// How long Corosync waits for the device's vote after a host has come or gone.
+constexpr std::chrono::milliseconds quorum_device_sync_timeout{10000};
+
+/// A machine that has a vote and no database.
+struct ThirdVote {
+    enum class Kind {
+        quorum_device, ///< runs corosync-qnetd, and is no node
+        voter          ///< a node of the cluster
+    };
+
+    Kind kind = Kind::quorum_device;
+    std::string name;
+    std::string address;
+};
+
+/// Nothing also for a directive that is wrong.
+std::optional<ThirdVote> third_vote_of(const MmmConfig& config);
+
+struct NamedNode {
+    std::string name;
+    std::string address;
+};
+
+/// The hosts, and behind them a voter.
+std::vector<NamedNode> nodes_of(const MmmConfig& config);
+
+struct WatchdogWish {
+    std::string device;
+    std::chrono::seconds timeout;
+
+    /// How long the cluster waits before it takes a lost host for reset, as sbd(8) advises.
+    [[nodiscard]] std::chrono::seconds wait() const { return 2 * timeout; }
+};
+
+std::optional<WatchdogWish> watchdog_of(const MmmConfig& config);
+
+std::vector<std::string> vote_and_fencing_faults(const MmmConfig& config);
+
+} // namespace mmm::model

@@ -1,0 +1,113 @@
+// SPDX-FileCopyrightText: mmm-ha contributors
+// SPDX-License-Identifier: GPL-2.0-or-later
+#include "lib/tools/model/monitoring/cluster_snapshot.h"
+
+#include "lib/model/cluster/cluster_fencing.h"
+#include "lib/tools/model/control/explanation.h"
+#include "lib/model/host/host_state.h"
+
+#include <algorithm>
+#include <utility>
+
+namespace mmm::model {
+
+namespace {
+
+std::string name_of_source(const MmmView& roles, const ReplicationLink& link)
+{
+    const auto found = std::ranges::find(roles.hosts, link.source_host, &Host::address);
+    return found == roles.hosts.end() ? link.source_host : found->name;
+}
+
+void add_host(
+    ClusterSnapshot& snapshot, const MmmView& roles, const ServersSeen& servers, const Host& host)
+{
+    SnapshotHost seen{
+        .host = host,
+        .quarantined = host.why() == HostReason::quarantine,
+        .answers = std::nullopt,
+        .server = std::nullopt};
+    if (const auto asked = servers.find(host.name); asked != servers.end()) {
+        seen.answers = asked->second.has_value();
+        seen.server = asked->second;
+    }
+    if (seen.server && seen.server->link) {
+        const auto& link = *seen.server->link;
+        snapshot.links.push_back({host.name, name_of_source(roles, link), link});
+    }
+    for (const auto& [name, check] : shown_checks(host)) {
+        snapshot.checks.push_back({host.name, name, check});
+    }
+    if (host.promoted) {
+        snapshot.writer = host.name;
+        if (seen.answers != false && host.why() != HostReason::kept_out) {
+            snapshot.commit_wait_seconds = snapshot.commit_wait_seconds.value_or(0);
+        }
+    }
+    if (host.commit_wait) { // at least one second, whatever the two hosts' clocks say
+        snapshot.commit_wait_seconds =
+            std::max<std::int64_t>(snapshot.taken_at - host.commit_wait->since, 1);
+        snapshot.commit_wait_cause =
+            reason_text(HostReason::stuck_commits, describe(host.commit_wait->cause));
+    }
+    snapshot.hosts.push_back(std::move(seen));
+}
+
+void add_history(ClusterSnapshot& snapshot, const std::vector<HistoryEntry>& history)
+{
+    auto& totals = snapshot.totals;
+    for (const auto& entry : history) {
+        if (const auto* move = std::get_if<MoveEntry>(&entry)) {
+            totals.moves = std::max(totals.moves, move->number);
+            snapshot.moves.push_back(*move);
+        } else if (const auto* loss = std::get_if<LossEntry>(&entry)) {
+            const bool back = loss->fate == LossEntry::Fate::rolled_back;
+            (back ? totals.rolled_back : totals.quarantined) += loss->count;
+        }
+    }
+}
+
+} // namespace
+
+ClusterSnapshot make_snapshot(
+    const ClusterView& view,
+    const MmmView& roles,
+    const ServersSeen& servers,
+    const std::vector<HistoryEntry>& history,
+    std::int64_t now)
+{
+    ClusterSnapshot snapshot;
+    snapshot.taken_at = now;
+    snapshot.reachable = true;
+    snapshot.resource = roles.database;
+    snapshot.coordinator = view.status.dc;
+    snapshot.quorate = view.status.quorate;
+    snapshot.mode = roles.mode;
+    snapshot.cause = roles.cause;
+    snapshot.next_writer = next_writer(view, roles);
+    snapshot.standby_of = roles.standby_of();
+    snapshot.fencing_works = view_fencing(view).works();
+    snapshot.roles = roles.roles;
+    snapshot.has_one_copy = !roles.without_replica.alone.empty();
+    for (const auto& host : roles.hosts) {
+        add_host(snapshot, roles, servers, host);
+    }
+    add_history(snapshot, history);
+    return snapshot;
+}
+
+ClusterSnapshot unreachable_snapshot(
+    const std::string& resource,
+    const std::string& error,
+    const std::vector<HistoryEntry>& history,
+    std::int64_t now)
+{
+    ClusterSnapshot snapshot;
+    snapshot.taken_at = now;
+    snapshot.resource = resource;
+    snapshot.error = error;
+    add_history(snapshot, history);
+    return snapshot;
+}
+
+} // namespace mmm::model

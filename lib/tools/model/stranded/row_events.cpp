@@ -1,0 +1,185 @@
+// SPDX-FileCopyrightText: mmm-ha contributors
+// SPDX-License-Identifier: GPL-2.0-or-later
+#include "lib/tools/model/stranded/row_events.h"
+
+#include "lib/base/cat.h"
+#include "lib/tools/model/copies/logged_transaction.h"
+
+#include <algorithm>
+#include <array>
+#include <map>
+
+namespace mmm::model {
+
+namespace {
+
+constexpr std::size_t event_checksum_size = 4;
+constexpr std::string_view damaged_changes = "its log is damaged";
+
+bool has_bit(std::string_view bitmap, std::size_t index)
+{
+    return index / 8 < bitmap.size() &&
+           (unsigned{static_cast<unsigned char>(bitmap[index / 8])} >> index % 8 & 1U) != 0;
+}
+
+class ChangeReader {
+public:
+    void add(unsigned type, ByteCursor body)
+    {
+        constexpr unsigned query = 2;
+        constexpr unsigned table_map = 19;
+        constexpr unsigned first_rows = 23;
+        constexpr unsigned first_newer_rows = 30;
+        // GTIDs, the commit, what accompanies a statement, and a statement as a comment to its
+        // rows.
+        constexpr std::array<unsigned, 9> without_changes{5, 13, 14, 16, 29, 33, 42, 160, 162};
+        if (type == query) {
+            add_statement(body);
+        } else if (type == table_map) {
+            add_table(body);
+        } else if (type >= first_rows && type < first_rows + 3) {
+            add_rows(static_cast<Rows>(type - first_rows), false, body);
+        } else if (type >= first_newer_rows && type < first_newer_rows + 3) {
+            add_rows(static_cast<Rows>(type - first_newer_rows), true, body);
+        } else if (std::ranges::find(without_changes, type) == without_changes.end()) {
+            changes.unread =
+                cat("events of type ", type, " are not read (compressed, partial, XA)");
+        }
+        if (body.has_failed()) {
+            changes.unread = damaged_changes;
+        }
+    }
+
+    LoggedChanges changes;
+
+private:
+    enum class Rows { written, updated, deleted };
+
+    struct Table {
+        TableName name;
+        std::vector<LoggedColumn> columns;
+    };
+
+    void add_statement(ByteCursor& body)
+    {
+        body.bytes(8);
+        const auto schema_size = body.little(1);
+        body.bytes(2);
+        body.bytes(body.little(2) + schema_size + 1);
+        const auto text = body.bytes(body.left());
+        if (text != "BEGIN" && text != "COMMIT" && !text.starts_with("SAVEPOINT ")) {
+            changes.statements.emplace_back(text);
+        }
+    }
+
+    void add_table(ByteCursor& body)
+    {
+        auto& table = tables_[body.little(6)];
+        body.bytes(2);
+        for (auto* part : {&table.name.schema, &table.name.name}) {
+            *part = body.bytes(body.little(1));
+            body.bytes(1);
+        }
+        const auto types = body.bytes(body.packed());
+        ByteCursor details(body.bytes(body.packed()));
+        table.columns.clear();
+        for (const char byte : types) {
+            const unsigned type = static_cast<unsigned char>(byte);
+            table.columns.push_back(
+                {type, static_cast<unsigned>(details.little(detail_size(type)))});
+        }
+    }
+
+    void add_rows(Rows kind, bool has_extra, ByteCursor& body)
+    {
+        const auto table = tables_.find(body.little(6));
+        body.bytes(2);
+        body.bytes(has_extra ? body.little(2) - 2 : 0);
+        const auto count = body.packed();
+        if (table == tables_.end() || count != table->second.columns.size() || count == 0) {
+            changes.unread = damaged_changes;
+            return;
+        }
+        const auto first = body.bytes((count + 7) / 8);
+        const auto second = kind == Rows::updated ? body.bytes((count + 7) / 8) : first;
+        while (body.left() > 0 && changes.unread.empty()) {
+            const auto left = body.left();
+            RowChange change{table->second.name, {}, {}};
+            if (kind != Rows::written) {
+                change.before = read_image(table->second, first, body);
+            }
+            if (kind != Rows::deleted) {
+                change.after = read_image(table->second, second, body);
+            }
+            if (body.has_failed() || body.left() == left) {
+                changes.unread = damaged_changes;
+            } else {
+                changes.rows.push_back(std::move(change));
+            }
+        }
+    }
+
+    /// What stands before a value that cannot be read is kept: mostly that is the key.
+    RowImage read_image(const Table& table, std::string_view present, ByteCursor& body)
+    {
+        // A NULL takes a bit in the log, and many bytes here.
+        constexpr std::size_t most_cells = 2'000'000;
+        RowImage image(table.columns.size());
+        cells_ += image.size();
+        if (cells_ > most_cells) {
+            changes.unread = "it has too many rows";
+        }
+        std::size_t count = 0;
+        for (std::size_t i = 0; i < image.size(); ++i) {
+            count += has_bit(present, i) ? 1U : 0U;
+        }
+        const auto nulls = body.bytes((count + 7) / 8);
+        for (std::size_t i = 0, seen = 0; i < image.size() && changes.unread.empty(); ++i) {
+            if (!has_bit(present, i)) {
+                continue;
+            }
+            if (has_bit(nulls, seen++)) {
+                image[i].kind = Cell::Kind::null;
+            } else if (auto cell = read_cell(table.columns[i], body)) {
+                image[i] = std::move(*cell);
+            } else {
+                changes.unread =
+                    cat("column ", i + 1, " of ", table.name.name, " has a value that is not read");
+            }
+        }
+        return image;
+    }
+
+    std::map<std::uint64_t, Table> tables_;
+    std::size_t cells_ = 0;
+};
+
+} // namespace
+
+bool events_have_checksums(std::string_view beginning)
+{
+    ByteCursor file(beginning);
+    file.bytes(log_magic.size());
+    const auto events = file.bytes(file.left());
+    const auto head = head_of_event(events);
+    // The first event names the algorithm in front of its own checksum.
+    return head && head->size <= events.size() && events[head->size - event_checksum_size - 1] == 1;
+}
+
+LoggedChanges read_changes(std::string_view events, bool have_checksums)
+{
+    const auto frame = event_head_size + (have_checksums ? event_checksum_size : 0);
+    ChangeReader reader;
+    while (!events.empty() && reader.changes.unread.empty()) {
+        const auto head = head_of_event(events);
+        if (!head || head->size > events.size() || head->size < frame) {
+            reader.changes.unread = damaged_changes;
+            break;
+        }
+        reader.add(head->type, ByteCursor(events.substr(event_head_size, head->size - frame)));
+        events.remove_prefix(head->size);
+    }
+    return std::move(reader.changes);
+}
+
+} // namespace mmm::model

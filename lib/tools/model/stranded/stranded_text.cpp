@@ -1,0 +1,204 @@
+// SPDX-FileCopyrightText: mmm-ha contributors
+// SPDX-License-Identifier: GPL-2.0-or-later
+#include "lib/tools/model/stranded/stranded_text.h"
+
+#include "lib/base/cat.h"
+#include "lib/base/json_text.h"
+
+#include <algorithm>
+
+namespace mmm::model {
+
+namespace {
+
+/// Names and statements are clients' text: it must neither end a comment nor steer a terminal.
+std::string on_one_line(std::string text)
+{
+    constexpr std::size_t longest = 300;
+    std::ranges::replace_if(
+        text, [](char c) { return static_cast<unsigned char>(c) < ' ' || c == '\x7f'; }, ' ');
+    if (text.size() > longest) {
+        auto end = longest;
+        while (end > 0 && (static_cast<unsigned char>(text[end]) & 0xc0U) == 0x80) {
+            --end; // not within a character
+        }
+        text = cat(text.substr(0, end), "...");
+    }
+    return text;
+}
+
+std::string_view verb_of(const RowChange& change)
+{
+    return change.before.empty() ? "insert" : (change.after.empty() ? "delete" : "update");
+}
+
+std::string headline_of(const StrandedReview& review, std::size_t index, TimeText time_text)
+{
+    const auto& transaction = review.transactions[index];
+    const auto& verdict = review.verdicts.at(index);
+    return cat(
+        transaction.gtid,
+        "  ",
+        time_text(transaction.time),
+        "  ",
+        to_text(verdict.fit),
+        verdict.reason.empty() ? "" : ": ",
+        on_one_line(verdict.reason));
+}
+
+auto count_of(const StrandedReview& review, RowFit fit)
+{
+    return std::ranges::count(review.verdicts, fit, &FitVerdict::fit);
+}
+
+std::string summary_of(const StrandedReview& review)
+{
+    std::vector<std::string> counts;
+    for (const auto fit : {RowFit::free, RowFit::same, RowFit::conflict, RowFit::unknown}) {
+        counts.push_back(cat(count_of(review, fit), " ", to_text(fit)));
+    }
+    return cat(
+        "Transactions of ",
+        review.host,
+        " that the writer ",
+        review.writer,
+        " lacks: ",
+        join(counts, ", "));
+}
+
+/// A statement may be in any character set, and JSON is UTF-8.
+std::string ascii_of(std::string text)
+{
+    std::ranges::replace_if(
+        text, [](char c) { return static_cast<unsigned char>(c) > 0x7f; }, '?');
+    return text;
+}
+
+} // namespace
+
+std::string stranded_listing(const StrandedReview& review, TimeText time_text)
+{
+    constexpr std::size_t most_rows = 20;
+    std::string text;
+    for (std::size_t i = 0; i < review.transactions.size(); ++i) {
+        const auto& changes = review.transactions[i].changes;
+        text += cat(headline_of(review, i, time_text), "\n");
+        for (std::size_t row = 0; row < std::min(changes.rows.size(), most_rows); ++row) {
+            const auto& change = changes.rows[row];
+            const auto& [schema, name] = change.table;
+            text +=
+                cat("    ",
+                    verb_of(change),
+                    " ",
+                    on_one_line(cat(schema, ".", name, " ", key_text(review.tables, change))),
+                    "\n");
+        }
+        if (changes.rows.size() > most_rows) {
+            text +=
+                cat("    and ", changes.rows.size() - most_rows, " more rows; --json has all\n");
+        }
+        for (const auto& statement : changes.statements) {
+            text += cat("    ", on_one_line(statement), "\n");
+        }
+    }
+    for (const auto& gap : review.gaps) {
+        text += cat("# Warning: ", on_one_line(gap), "\n");
+    }
+    return cat(
+        text,
+        summary_of(review),
+        "\nNext: carry over what counts",
+        count_of(review, RowFit::free) == 0 ? "" : " (--sql prints the free ones)",
+        ", then mmm_clone ",
+        review.host);
+}
+
+std::string stranded_json(const StrandedReview& review)
+{
+    const auto list = [](const auto& all, const auto& to_json) {
+        std::vector<std::string> parts;
+        parts.reserve(all.size());
+        for (const auto& each : all) {
+            parts.push_back(to_json(each));
+        }
+        return cat("[", join(parts, ","), "]");
+    };
+    auto verdict = review.verdicts.begin();
+    const auto transactions = list(review.transactions, [&](const StrandedTransaction& each) {
+        const auto& [fit, reason] = *verdict++;
+        const auto rows =
+            list(each.changes.rows, [&, is_free = fit == RowFit::free](const RowChange& row) {
+                return cat(
+                    "{\"change\":",
+                    json_text(verb_of(row)),
+                    ",\"schema\":",
+                    json_text(row.table.schema),
+                    ",\"table\":",
+                    json_text(row.table.name),
+                    ",\"key\":",
+                    json_text(key_text(review.tables, row)),
+                    ",\"sql\":",
+                    is_free ? json_text(change_statement(review.tables.at(row.table), row))
+                            : "null",
+                    "}");
+            });
+        return cat(
+            "{\"gtid\":",
+            json_text(each.gtid),
+            ",\"time\":",
+            each.time,
+            ",\"verdict\":",
+            json_text(to_text(fit)),
+            ",\"reason\":",
+            reason.empty() ? "null" : json_text(reason),
+            ",\"rows\":",
+            rows,
+            ",\"statements\":",
+            list(
+                each.changes.statements,
+                [](const std::string& text) { return json_text(ascii_of(text)); }),
+            "}");
+    });
+    return cat(
+        "{\"host\":",
+        json_text(review.host),
+        ",\"writer\":",
+        json_text(review.writer),
+        ",\"session\":",
+        json_text(row_session),
+        ",\"warnings\":",
+        list(review.gaps, json_text),
+        ",\"transactions\":",
+        transactions,
+        "}");
+}
+
+std::string stranded_sql(const StrandedReview& review, TimeText time_text)
+{
+    auto text = cat(
+        "-- ",
+        summary_of(review),
+        "\n-- For the writer, in a client that ends at the first error. \"Subquery returns more "
+        "than 1 row\"\n-- means that a row has changed since this was printed.\n");
+    for (const auto& gap : review.gaps) {
+        text += cat("-- Warning: ", on_one_line(gap), "\n");
+    }
+    text += cat(row_session, ";");
+    for (std::size_t i = 0; i < review.transactions.size(); ++i) {
+        text += cat("\n\n-- ", headline_of(review, i, time_text));
+        if (review.verdicts[i].fit != RowFit::free) {
+            continue;
+        }
+        text += "\nBEGIN;\n";
+        for (const auto& change : review.transactions[i].changes.rows) {
+            text += cat(change_statement(review.tables.at(change.table), change), ";\n");
+            if (!change.before.empty() && change.before != change.after) {
+                text += cat(one_row_guard, ";\n");
+            }
+        }
+        text += "COMMIT;";
+    }
+    return text;
+}
+
+} // namespace mmm::model

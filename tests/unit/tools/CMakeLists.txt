@@ -1,0 +1,36 @@
+# SPDX-License-Identifier: GPL-2.0-or-later
+mmm_unit_test(model_mmm_files_test
+    SOURCES model/mmm_files/mmm_cluster_plan_test.cpp
+    ALONE model/mmm_files/mmm_config_test.cpp
+    LIBRARIES mmm_tools_model)
+mmm_unit_test(model_control_test
+    SOURCES model/control/admin_plan_test.cpp model/control/explanation_test.cpp model/control/forced_move_test.cpp
+        model/control/forced_promotion_test.cpp model/control/mode_plan_test.cpp model/control/move_preview_test.cpp
+        model/control/reader_findings_test.cpp model/control/transfer_findings_test.cpp
+    ALONE model/control/one_copy_test.cpp model/control/left_behind_test.cpp model/control/move_plan_test.cpp model/control/writer_without_address_test.cpp
+    LIBRARIES mmm_tools_model)
+mmm_unit_test(model_cut_over_test
+    SOURCES model/control/cut_over_test.cpp
+    LIBRARIES mmm_tools_model)
+mmm_unit_test(model_forecast_test
+    SOURCES model/forecast/loss_forecast_test.cpp
+    LIBRARIES mmm_tools_model)
+mmm_unit_test(model_copies_test
+    SOURCES model/copies/backup_set_test.cpp model/copies/copy_position_test.cpp model/copies/copy_way_test.cpp
+        model/copies/restore_plan_test.cpp model/copies/transfer_state_test.cpp
+    LIBRARIES mmm_tools_model)
+mmm_unit_test(model_chores_test
+    SOURCES model/control/quarantine_end_test.cpp model/report/redaction_test.cpp model/stranded/stranded_test.cpp
+    LIBRARIES mmm_tools_model)
+mmm_unit_test(model_monitoring_test
+    SOURCES model/monitoring/alert_event_test.cpp model/monitoring/metric_text_test.cpp
+    ALONE model/monitoring/cluster_snapshot_test.cpp model/monitoring/mib_values_test.cpp
+    LIBRARIES mmm_tools_model)
+mmm_unit_test(tool_adapters_test
+    SOURCES adapters/mmm_config_file_test.cpp adapters/scheduler_test.cpp
+    LIBRARIES mmm_tool_adapters)
+target_compile_definitions(tool_adapters_test PRIVATE MMM_TEST_DATA="${PROJECT_SOURCE_DIR}/tests/data")
+mmm_unit_test(copies_test
+    SOURCES copies/backup_settings_test.cpp copies/half_exchange_test.cpp copies/mmm_arguments_test.cpp copies/server_files_test.cpp
+        copies/tools_test.cpp
+    LIBRARIES mmm_copies mmm_backup_commands mmm_restore_commands)

@@ -1,0 +1,82 @@
+// SPDX-FileCopyrightText: mmm-ha contributors
+// SPDX-License-Identifier: GPL-2.0-or-later
+#include "lib/tools/copies/server_files.h"
+
+#include <gmock/gmock.h>
+
+namespace {
+
+using namespace mmm::copies;
+using testing::ElementsAre;
+using testing::IsEmpty;
+
+LocalServer server(std::vector<std::string> parameters = {})
+{
+    LocalServer made;
+    made.datadir = "/var/lib/mysql";
+    made.pid_file = "/run/mysqld/mysqld.pid";
+    made.additional_parameters = std::move(parameters);
+    return made;
+}
+
+TEST(ABinaryLog, IsNamedByTheOptionFile)
+{
+    EXPECT_EQ(server_files_in("--log-bin=binlog --port=3306", server()).binary_log, "binlog");
+    EXPECT_EQ(
+        server_files_in("--log_bin=/var/log/mysql/mysql-bin", server()).binary_log,
+        "/var/log/mysql/mysql-bin");
+}
+
+TEST(ABinaryLog, HasNotTheEndingOfItsOption)
+{
+    const auto files = server_files_in(
+        "--log_bin=/var/log/my.sql/mysql-bin.log --log-bin-index=/var/log/bin.index "
+        "--relay-log=relay.log",
+        server());
+    EXPECT_EQ(files.binary_log, "/var/log/my.sql/mysql-bin");
+    EXPECT_EQ(files.binary_index, "/var/log/bin");
+    EXPECT_EQ(files.relay_log, "relay");
+}
+
+TEST(ABinaryLog, InTheDataDirectoryIsNamedRelativeToIt)
+{
+    EXPECT_EQ(
+        server_files_in("--log-bin=/var/lib/mysql/logs/bin", server()).binary_log, "logs/bin");
+    EXPECT_EQ(server_files_in("--log-bin=./bin", server()).binary_log, "bin");
+    EXPECT_EQ(
+        server_files_in("--log-bin=/var/lib/mysql2/bin", server()).binary_log,
+        "/var/lib/mysql2/bin");
+}
+
+TEST(ABinaryLog, WithoutANameHasThatOfThePidFile)
+{
+    EXPECT_EQ(server_files_in("--log-bin", server()).binary_log, "mysqld-bin");
+}
+
+TEST(ABinaryLog, MayBeMissingOrNamedByTheCluster)
+{
+    EXPECT_THAT(server_files_in("--port=3306", server()).binary_log, IsEmpty());
+    EXPECT_EQ(server_files_in("--log-bin=one", server({"--log-bin=other"})).binary_log, "other");
+}
+
+TEST(DataElsewhere, IsFound)
+{
+    const auto files = server_files_in(
+        "--innodb_log_group_home_dir=/fast/redo --loose-innodb-undo-directory=/fast/undo "
+        "--innodb-data-home-dir=/var/lib/mysql/ --relay-log=relay",
+        server());
+    EXPECT_THAT(
+        files.data_elsewhere,
+        ElementsAre("innodb_log_group_home_dir=/fast/redo", "innodb_undo_directory=/fast/undo"));
+    EXPECT_EQ(files.relay_log, "relay");
+}
+
+TEST(AnEmptyServer, HasWhatCannotBeChangedLater)
+{
+    EXPECT_THAT(
+        options_of_empty_server("--innodb-page-size=8k --loose-rpl_semi_sync_replica_enabled=1 "
+                                "--lower_case_table_names=1 --port=3306"),
+        ElementsAre("--innodb_page_size=8k", "--lower_case_table_names=1"));
+}
+
+} // namespace

@@ -1,0 +1,133 @@
+// SPDX-FileCopyrightText: mmm-ha contributors
+// SPDX-License-Identifier: GPL-2.0-or-later
+// What "plan move_role" and "why" say of versions.
+#include "lib/tools/model/control/explanation.h"
+#include "lib/tools/model/control/move_preview.h"
+#include "tests/unit/model/cluster/a_cluster.h"
+#include "tests/unit/tools/model/control/a_move_situation.h"
+
+#include <gmock/gmock.h>
+#include <gtest/gtest.h>
+
+namespace mmm::model {
+namespace {
+
+using ::testing::Contains;
+using ::testing::Each;
+using ::testing::ElementsAre;
+using ::testing::EndsWith;
+using ::testing::HasSubstr;
+using ::testing::IsEmpty;
+using ::testing::Not;
+
+std::string preview(const AMoveSituation& situation)
+{
+    return render_preview(
+        {.role = "writer", .resource = "mysql-clone", .from = "M1", .host = "M2"}, situation.now);
+}
+
+AMoveSituation lossless()
+{
+    AMoveSituation situation;
+    situation.now.rules.durability = Durability::lossless;
+    situation.now.rules.hosts = {"M1", "M2", "slave1"};
+    situation.now.candidate.facts->semi_sync.available = true;
+    return situation;
+}
+
+TEST(AMoveThatAllCanFollow, SaysNothingOfVersions)
+{
+    EXPECT_THAT(
+        preview(lossless().versions("8.0.33", "5.7.20", "8.0.33")),
+        EndsWith("way\nnothing speaks against it\n"));
+    EXPECT_THAT(
+        preview(lossless().versions("8.0.11", "8.0.33", "8.0.11").silent("slave1", "down")),
+        Not(HasSubstr("versions")));
+}
+
+TEST(TheLastMoveOfAnUpgrade, NamesTheOldWriterAndIsAllowed)
+{
+    EXPECT_THAT(
+        preview(lossless().versions("5.7.20-log", "8.0.33", "8.0.33")),
+        EndsWith("versions:\n  M2 (MySQL 8.0) leaves M1 (MySQL 5.7) behind: replication to an "
+                 "older version may stop at any transaction. Next: upgrade M1\n"
+                 "nothing else speaks against it, and move_role would do it\n"));
+}
+
+TEST(TheLastMoveOfAnUpgrade, IsAllowedWithTwoHosts)
+{
+    auto situation = lossless().versions("5.7.20", "8.0.33", "");
+    situation.now.others.erase(situation.now.others.begin());
+    situation.now.rules.hosts.pop_back();
+
+    EXPECT_THAT(find_objections(situation.now), IsEmpty());
+}
+
+TEST(AMoveThatLeavesAllBehind, IsRefusedOnlyWithLossless)
+{
+    auto situation = lossless().versions("5.7.20", "8.0.33", "5.7.20");
+    EXPECT_THAT(
+        find_objections(situation.now), ElementsAre(EndsWith("first upgrade slave1 (MySQL 5.7)")));
+
+    situation.now.rules.durability = Durability::available;
+    EXPECT_THAT(find_objections(situation.now), IsEmpty());
+    EXPECT_THAT(preview(situation), HasSubstr("leaves M1 (MySQL 5.7), slave1 (MySQL 5.7) behind"));
+}
+
+TEST(AHostThatIsDown, IsNotTakenToFollow)
+{
+    auto situation = lossless().versions("5.7.20", "8.0.33", "");
+    situation.now.others.erase(situation.now.others.begin());
+
+    EXPECT_THAT(
+        preview(situation),
+        HasSubstr("it is not known whether slave1 (version unknown) can follow M2 (MySQL 8.0)"));
+}
+
+std::vector<std::string> why(const ACluster& cluster)
+{
+    std::vector<std::string> lines;
+    for (const auto& finding :
+         explain(cluster.view, *view_roles(cluster.view, {}), {}, [](std::int64_t) {
+             return std::string();
+         })) {
+        lines.push_back(to_text(finding));
+    }
+    return lines;
+}
+
+TEST(Why, SaysNothingOfPatchReleasesOrOfAHostWithAnOlderAgent)
+{
+    EXPECT_THAT(
+        why(ACluster().runs("M1", "8.0.33").runs("M2", "8.0.11")), Each(Not(HasSubstr("version"))));
+}
+
+TEST(Why, NamesMixedVersionsAndWhomTheNextWriterWouldLeaveBehind)
+{
+    const auto lines = why(ACluster().runs("M1", "5.7.20").runs("M2", "8.0.33"));
+
+    EXPECT_THAT(
+        lines,
+        Contains(HasSubstr("cluster: the servers have different versions: M1 (MySQL 5.7), M2 "
+                           "(MySQL 8.0), slave1 (version unknown)")));
+    EXPECT_THAT(
+        lines, Contains(HasSubstr("writer: M2 (MySQL 8.0) would leave M1 (MySQL 5.7) behind")));
+}
+
+TEST(Why, NamesTheVersionAsTheCauseOnlyOfAReplicaThatIsOlderThanTheWriter)
+{
+    ACluster cluster;
+    cluster.runs("M1", "8.0.33").runs("slave1", "5.7.20").says("slave1", "REPLICATION_FAIL");
+    cluster.node("slave1").attributes["mmm-checks-mysql"] = "rep_threads=0,1763719200,ERROR";
+    cluster.node("slave1").attributes["mmm-reason-mysql"] = "error 22";
+
+    EXPECT_THAT(
+        why(cluster),
+        Contains(
+            "slave1: does not replicate, and its MySQL 5.7 cannot follow the MySQL 8.0 of the "
+            "writer M1 (error 22). Next: upgrade slave1; it then goes on where it has stopped"));
+    EXPECT_THAT(why(cluster.runs("slave1", "8.0.11")), Each(Not(HasSubstr("upgrade"))));
+}
+
+} // namespace
+} // namespace mmm::model

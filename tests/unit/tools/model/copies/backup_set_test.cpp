@@ -1,0 +1,144 @@
+// SPDX-FileCopyrightText: mmm-ha contributors
+// SPDX-License-Identifier: GPL-2.0-or-later
+#include "lib/tools/model/copies/backup_set.h"
+
+#include <gmock/gmock.h>
+
+namespace {
+
+using namespace mmm::model;
+using testing::ElementsAre;
+using testing::HasSubstr;
+using testing::IsEmpty;
+using testing::UnorderedElementsAre;
+
+Backup backup(const std::string& name, const std::string& base = "")
+{
+    Backup made;
+    made.name = name;
+    made.host = "slave1";
+    made.version = "10.11.6-MariaDB";
+    made.base = base;
+    made.lsn = "1";
+    return made;
+}
+
+const std::vector<Backup> week{
+    backup("1"), backup("2", "1"), backup("3", "2"), backup("4"), backup("5", "4")};
+
+std::vector<std::string> names_of(const std::vector<Backup>& backups)
+{
+    std::vector<std::string> names;
+    for (const auto& each : backups) {
+        names.push_back(each.name);
+    }
+    return names;
+}
+
+TEST(ABackup, ComesWithAllThatItBuildsOn)
+{
+    EXPECT_THAT(names_of(*chain_of(week, "3")), ElementsAre("1", "2", "3"));
+    EXPECT_THAT(names_of(*chain_of(week, "4")), ElementsAre("4"));
+}
+
+TEST(ABackup, IsTheLastOneWhenNoneIsNamed)
+{
+    EXPECT_THAT(names_of(*chain_of(week, "")), ElementsAre("4", "5"));
+}
+
+TEST(ABackup, IsOfNoUseWithoutItsBase)
+{
+    const auto chain = chain_of({backup("2", "1")}, "2");
+    ASSERT_FALSE(chain);
+    EXPECT_THAT(chain.error().message, HasSubstr("not there any more"));
+    EXPECT_FALSE(chain_of({}, ""));
+    EXPECT_FALSE(chain_of(week, "9"));
+}
+
+TEST(ABackup, MustBeOlderThanWhatIsWanted)
+{
+    auto monday = backup("1");
+    monday.taken_at = 100;
+    monday.position.transactions = *Transactions::parse("0-1-50");
+    auto tuesday = backup("2");
+    tuesday.taken_at = 200;
+    tuesday.position.transactions = *Transactions::parse("0-1-90");
+    const std::vector both{monday, tuesday};
+    EXPECT_THAT(names_of(backups_before(both, {.time = 150})), ElementsAre("1"));
+    EXPECT_THAT(
+        names_of(backups_before(both, {.transactions = *Transactions::parse("0-1-89")})),
+        ElementsAre("1"));
+    EXPECT_THAT(
+        names_of(backups_before(both, {.transactions = *Transactions::parse("0-1-90")})),
+        ElementsAre("1", "2"));
+    EXPECT_THAT(names_of(backups_before(both, {})), ElementsAre("1", "2"));
+}
+
+TEST(ABackup, ThatBuildsOnItselfIsNone)
+{
+    EXPECT_FALSE(chain_of({backup("1", "2"), backup("2", "1")}, "1"));
+}
+
+TEST(OldBackups, GoUnlessNewOnesBuildOnThem)
+{
+    EXPECT_THAT(backups_to_remove(week, 1), UnorderedElementsAre("1", "2", "3"));
+    EXPECT_THAT(backups_to_remove(week, 3), IsEmpty());
+    EXPECT_THAT(backups_to_remove(week, 9), IsEmpty());
+}
+
+TEST(AnIncrementalBackup, BuildsOnTheLastOneOfTheSameHostAndServer)
+{
+    EXPECT_EQ(base_for(week, "slave1", "10.11.6-MariaDB")->name, "5");
+    EXPECT_EQ(base_for(week, "M2", "10.11.6-MariaDB"), nullptr);
+    EXPECT_EQ(base_for(week, "slave1", "10.11.7-MariaDB"), nullptr);
+    EXPECT_EQ(base_for({backup("2", "1")}, "slave1", "10.11.6-MariaDB"), nullptr);
+}
+
+Host host(const std::string& name, HostMode mode, HostState state)
+{
+    Host made;
+    made.name = name;
+    made.mode = mode;
+    made.state = state;
+    made.reachable = true;
+    made.running = true;
+    return made;
+}
+
+MmmView three_hosts()
+{
+    MmmView roles;
+    roles.hosts = {
+        host("M1", HostMode::master, HostState::online),
+        host("M2", HostMode::master, HostState::online),
+        host("slave1", HostMode::slave, HostState::online)};
+    roles.hosts[0].promoted = true;
+    return roles;
+}
+
+TEST(TheHostThatCanBeSpared, IsASlave)
+{
+    EXPECT_THAT(choose_spare_host(three_hosts(), "slave1").reason, IsEmpty());
+    const auto other = choose_spare_host(three_hosts(), "M2");
+    EXPECT_EQ(other.host, "slave1");
+    EXPECT_THAT(other.reason, HasSubstr("slave1 can be spared more easily"));
+}
+
+TEST(TheHostThatCanBeSpared, IsTheOtherMasterWithoutAGoodSlave)
+{
+    auto roles = three_hosts();
+    roles.hosts[2].state = HostState::replication_fail;
+    EXPECT_THAT(choose_spare_host(roles, "M2").reason, IsEmpty());
+    EXPECT_EQ(choose_spare_host(roles, "M1").host, "M2");
+}
+
+TEST(TheHostThatCanBeSpared, IsNeverTheWriter)
+{
+    auto roles = three_hosts();
+    roles.hosts.resize(1);
+    const auto choice = choose_spare_host(roles, "M1");
+    EXPECT_THAT(choice.host, IsEmpty());
+    EXPECT_THAT(choice.reason, HasSubstr("M1 is the writer"));
+}
+
+} // namespace

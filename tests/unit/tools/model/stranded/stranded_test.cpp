@@ -1,0 +1,149 @@
+// SPDX-FileCopyrightText: mmm-ha contributors
+// SPDX-License-Identifier: GPL-2.0-or-later
+// The values of real logs are compared in tests/cluster/test_quarantine.py.
+#include "lib/base/cat.h"
+#include "lib/tools/model/stranded/binary_json.h"
+#include "lib/tools/model/stranded/stranded_text.h"
+
+#include <gmock/gmock.h>
+
+#include <set>
+
+namespace mmm::model {
+namespace {
+
+using namespace std::string_literals;
+using testing::ElementsAre;
+using testing::HasSubstr;
+
+std::string logged_event(char type, const std::string& body)
+{
+    return cat(
+        "\0\0\0\0"s,
+        type,
+        "\1\0\0\0"s,
+        static_cast<char>(19 + body.size()),
+        std::string(9, '\0'),
+        body);
+}
+
+TEST(ARowEvent, GivesItsTableAndItsImages)
+{
+    const auto events =
+        cat(logged_event(19, "\7\0\0\0\0\0\0\0\3app\0\1t\0\2\3\x0f\2\x0a\0\2"s),
+            logged_event(24, "\7\0\0\0\0\0\0\0\2\3\3\2\xff\xff\xff\xff\0\1\0\0\0\2hi"s));
+    const auto changes = read_changes(events, false);
+    ASSERT_EQ(changes.rows.size(), 1U);
+    const auto& row = changes.rows.front();
+    EXPECT_EQ(changes.unread, "");
+    EXPECT_EQ(row.table, (TableName{"app", "t"}));
+    EXPECT_EQ(sql_value({"id", "int"}, row.before[0]), "-1");
+    EXPECT_EQ(sql_value({"id", "int", true}, row.before[0]), "4294967295");
+    EXPECT_EQ(row.before[1].kind, Cell::Kind::null);
+    EXPECT_EQ(sql_value({"v", "varchar"}, row.after[1]), "'hi'");
+    EXPECT_EQ(sql_value({"v", "uuid"}, row.after[1]), std::nullopt);
+    EXPECT_THAT(
+        read_changes(events.substr(0, events.size() - 1), false).unread, HasSubstr("damaged"));
+    EXPECT_THAT(read_changes(logged_event(40, ""), false).unread, HasSubstr("type 40"));
+}
+
+TEST(BinaryJson, ThatContainsItselfIsNotRead)
+{
+    EXPECT_EQ(binary_json_text("\2\1\0\7\0\5\xff\xff"s), "[-1]");
+    EXPECT_EQ(binary_json_text("\2\1\0\7\0\2\0\0"s), std::nullopt);
+}
+
+class StrandedRows : public testing::Test {
+protected:
+    static RowImage row(int id, int value)
+    {
+        return {{Cell::Kind::literal, cat(id)}, {Cell::Kind::literal, cat(value)}};
+    }
+
+    void logged(RowImage before, RowImage after)
+    {
+        review.transactions.push_back(
+            {cat("0-1-", review.transactions.size() + 1),
+             0,
+             {.rows = {{name, std::move(before), std::move(after)}}}});
+    }
+
+    std::vector<std::string> judge()
+    {
+        const WritersRows writer{
+            [&](const TableName&) { return Result(table); },
+            [&](const TableName&, const std::string& condition) {
+                return is_silent ? Result<bool>(Error{Errc::timeout, "no answer"})
+                                 : Result(true_of_writer.contains(condition));
+            }};
+        review.tables = {{name, table}};
+        review.verdicts = judge_stranded(review.transactions, review.tables, writer);
+        std::vector<std::string> words;
+        for (const auto& verdict : review.verdicts) {
+            words.emplace_back(to_text(verdict.fit));
+        }
+        return words;
+    }
+
+    void writer_has(int id, int value)
+    {
+        const auto key = cat("`id` = ", id);
+        true_of_writer.insert(
+            {key,
+             cat(key, " AND NOT (FALSE)"),
+             cat(key, " AND ", image_condition(table, row(id, value)))});
+    }
+
+    TableName name{"app", "t`\nDROP"};
+    TableDefinition table{.columns = {{"id", "int"}, {"v", "int"}}, .unique_keys = {{{0}}}};
+    StrandedReview review{"M1", "M2"};
+    std::set<std::string> true_of_writer;
+    bool is_silent = false;
+};
+
+TEST_F(StrandedRows, AreJudgedAsIfTheFreeOnesWereRepeated)
+{
+    writer_has(1, 10);
+    logged(row(1, 10), row(1, 11));
+    logged(row(1, 11), {});
+    logged({}, row(1, 12));
+    EXPECT_THAT(judge(), ElementsAre("free", "free", "free"));
+}
+
+TEST_F(StrandedRows, ConflictWhenTheyBuildOnAConflict)
+{
+    writer_has(1, 11);
+    logged(row(1, 10), row(1, 9));
+    logged(row(1, 9), row(1, 11));
+    logged(row(1, 11), row(1, 12));
+    EXPECT_THAT(judge(), ElementsAre("conflict", "same", "conflict"));
+    EXPECT_THAT(review.verdicts.back().reason, HasSubstr("it builds on 0-1-1"));
+}
+
+TEST_F(StrandedRows, AreUnknownWhenTheWriterDoesNotAnswerOrTheLogLacksAColumn)
+{
+    logged({}, {{Cell::Kind::literal, "2"}, {}});
+    EXPECT_THAT(judge(), ElementsAre("unknown"));
+    is_silent = true;
+    logged({}, row(1, 1));
+    EXPECT_THAT(judge(), ElementsAre("unknown", "unknown"));
+}
+
+TEST_F(StrandedRows, BecomeSqlOnlyWhenFreeAndNamesStayNames)
+{
+    writer_has(1, 10);
+    logged(row(1, 10), {});
+    logged(row(2, 20), row(2, 21));
+    judge();
+    EXPECT_THAT(
+        stranded_sql(review, [](std::int64_t) { return "then"s; }),
+        testing::EndsWith(
+            cat("-- 0-1-1  then  free\nBEGIN;\nDELETE FROM `app`.`t``\nDROP`\n  WHERE `id` = 1 AND "
+                "`id` <=> 1 AND `v` <=> 10;\n",
+                one_row_guard,
+                ";\nCOMMIT;\n\n-- 0-1-2  then  conflict: app.t` DROP id=2: the writer does not "
+                "have the row")));
+}
+
+} // namespace
+} // namespace mmm::model
