@@ -25,11 +25,36 @@ if(MMM_SANITIZER_REPORTS)
     target_sources(mmm_build_flags INTERFACE $<$<STREQUAL:$<TARGET_PROPERTY:TYPE>,EXECUTABLE>:${options}>)
 endif()
 
+# Headers that nearly every source includes are compiled once. Only in a unity build: the others show a missing include.
+if(CMAKE_UNITY_BUILD)
+    add_library(mmm_common_headers OBJECT ${PROJECT_SOURCE_DIR}/cmake/common_headers.cpp)
+    target_link_libraries(mmm_common_headers PRIVATE mmm_build_flags)
+    target_precompile_headers(mmm_common_headers PRIVATE
+        <algorithm> <array> <chrono> <filesystem> <functional> <map> <memory> <optional> <set> <span> <string> <vector>
+        ${PROJECT_SOURCE_DIR}/lib/base/cat.h ${PROJECT_SOURCE_DIR}/lib/base/result.h)
+endif()
+
+function(mmm_use_common_headers name)
+    if(TARGET mmm_common_headers)
+        target_precompile_headers(${name} REUSE_FROM mmm_common_headers)
+    endif()
+endfunction()
+
 # One internal library: static, never installed, so that a package upgrade under a running cluster
 # replaces each program at once and no agent can meet an older library.
 function(mmm_library name)
     add_library(${name} STATIC ${ARGN})
     target_link_libraries(${name} PUBLIC mmm_build_flags)
+    mmm_use_common_headers(${name})
+endfunction()
+
+# One program of the product, which the target "programs" builds.
+function(mmm_program name)
+    add_executable(${name} ${ARGN})
+    target_link_libraries(${name} PRIVATE mmm_build_flags)
+    target_compile_definitions(${name} PRIVATE MMM_VERSION="${PROJECT_VERSION}")
+    mmm_use_common_headers(${name})
+    add_dependencies(programs ${name})
 endfunction()
 
 # For the code of this folder and those below: it mostly waits for servers and disks, so a preset may optimise it less.

@@ -2,9 +2,7 @@
 # The program links what a sick machine has: no database client, no command-line library.
 mmm_library(fence_mmm_actions evidence.cpp fence_actions.cpp metadata.cpp options.cpp probes.cpp)
 target_link_libraries(fence_mmm_actions PUBLIC mmm_base mmm_icmp)
-add_executable(fence_mmm main.cpp)
+mmm_program(fence_mmm main.cpp)
 target_link_libraries(fence_mmm PRIVATE fence_mmm_actions)
 target_link_options(fence_mmm PRIVATE -static-libstdc++ -static-libgcc)
-target_compile_definitions(fence_mmm PRIVATE MMM_VERSION="${PROJECT_VERSION}")
 install(TARGETS fence_mmm DESTINATION ${CMAKE_INSTALL_SBINDIR})
-add_dependencies(programs fence_mmm)

@@ -4,48 +4,51 @@
 #pragma once
 
 #include <concepts>
-#include <cstddef>
+#include <cstdint>
+#include <initializer_list>
 #include <string>
 #include <string_view>
+#include <type_traits>
 
 namespace mmm {
 
-inline void append_part(std::string& out, std::string_view part)
-{
-    out += part;
-}
+/// One argument of cat(). It refers to the caller's text, so it must not outlive the call.
+class TextPart {
+public:
+    explicit TextPart(std::string_view text)
+        : text_(text)
+    {
+    }
 
-inline void append_part(std::string& out, char part)
-{
-    out += part;
-}
+    explicit TextPart(const char& letter)
+        : text_(&letter, 1)
+    {
+    }
 
-template<std::integral Number>
-void append_part(std::string& out, Number part)
-{
-    out += std::to_string(part);
-}
+    template<std::integral Number>
 
-/// How much room a part takes at least.
-inline std::size_t size_of_part(std::string_view part)
-{
-    return part.size();
-}
+    requires(!std::same_as<Number, char>) explicit TextPart(Number number)
+        : number_(static_cast<std::uint64_t>(number))
+        , kind_(std::is_signed_v<Number> ? Kind::signed_number : Kind::unsigned_number)
+    {
+    }
 
-template<std::integral Number>
-std::size_t size_of_part(Number /*part*/)
-{
-    return 1;
-}
+    /// Not a template and not inline, because thousands of messages call it.
+    static std::string concatenate(std::initializer_list<TextPart> parts);
+
+private:
+    enum class Kind { text, signed_number, unsigned_number };
+
+    std::string_view text_;
+    std::uint64_t number_ = 0;
+    Kind kind_ = Kind::text;
+};
 
 /// Joins strings, characters and integers into one string.
 template<typename... Parts>
 std::string cat(const Parts&... parts)
 {
-    std::string out;
-    out.reserve((size_of_part(parts) + ... + 0));
-    (append_part(out, parts), ...);
-    return out;
+    return TextPart::concatenate({TextPart(parts)...});
 }
 
 /// Joins a range of strings with a separator between them.

@@ -2,9 +2,8 @@
 mmm_library(mmm_backup_commands backup_command_line.cpp run_archiving.cpp run_backup.cpp)
 target_link_libraries(mmm_backup_commands PUBLIC mmm_copies PRIVATE CLI11::CLI11)
 
-add_executable(mmm_backup main.cpp)
+mmm_program(mmm_backup main.cpp)
 target_link_libraries(mmm_backup PRIVATE mmm_backup_commands)
-target_compile_definitions(mmm_backup PRIVATE MMM_VERSION="${PROJECT_VERSION}")
 install(TARGETS mmm_backup DESTINATION ${CMAKE_INSTALL_SBINDIR})
 install(FILES completion.bash DESTINATION ${CMAKE_INSTALL_DATADIR}/bash-completion/completions RENAME mmm_backup)
 install(FILES mmm-archive-logs.service mmm-archive-logs.timer DESTINATION ${MMM_SYSTEMD_DIR})

@@ -2,8 +2,7 @@
 mmm_library(mmm_clone_commands clone_command_line.cpp clone_plan.cpp mmm_arguments.cpp run_clone.cpp)
 target_link_libraries(mmm_clone_commands PUBLIC mmm_tools_model mmm_cluster_view PRIVATE CLI11::CLI11)
 
-add_executable(mmm_clone main.cpp running_cluster.cpp)
+mmm_program(mmm_clone main.cpp running_cluster.cpp)
 target_link_libraries(mmm_clone PRIVATE mmm_clone_commands)
-target_compile_definitions(mmm_clone PRIVATE MMM_VERSION="${PROJECT_VERSION}")
 install(TARGETS mmm_clone DESTINATION ${CMAKE_INSTALL_SBINDIR})
 install(FILES completion.bash DESTINATION ${CMAKE_INSTALL_DATADIR}/bash-completion/completions RENAME mmm_clone)

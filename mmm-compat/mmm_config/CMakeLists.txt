@@ -7,9 +7,8 @@ target_link_libraries(mmm_config_commands
     PUBLIC mmm_tool_adapters PRIVATE CLI11::CLI11)
 
 # The target mmm_config is the library of configuration files.
-add_executable(mmm_config_program agent_preflight.cpp main.cpp)
+mmm_program(mmm_config_program agent_preflight.cpp main.cpp)
 set_target_properties(mmm_config_program PROPERTIES OUTPUT_NAME mmm_config)
 target_link_libraries(mmm_config_program PRIVATE mmm_config_commands mmm_cluster_view ocf_mysql_actions ocf_vip_actions)
-target_compile_definitions(mmm_config_program PRIVATE MMM_VERSION="${PROJECT_VERSION}")
 install(TARGETS mmm_config_program DESTINATION ${CMAKE_INSTALL_SBINDIR})
 install(FILES completion.bash DESTINATION ${CMAKE_INSTALL_DATADIR}/bash-completion/completions RENAME mmm_config)

@@ -6,11 +6,10 @@ mmm_library(mmm_control_commands
 target_link_libraries(mmm_control_commands PUBLIC mmm_tool_adapters)
 
 # It asks the servers with the code, and the settings, of the agent.
-add_executable(mmm_control main.cpp agent_servers.cpp live_rehearsal.cpp table_probe.cpp)
+mmm_program(mmm_control main.cpp agent_servers.cpp live_rehearsal.cpp table_probe.cpp)
 target_link_libraries(mmm_control PRIVATE mmm_control_commands mmm_node)
 # What works on this host's own files.
 target_sources(mmm_control PRIVATE bug_report.cpp quarantine.cpp report_sources.cpp stranded_log.cpp table_queries.cpp)
 target_link_libraries(mmm_control PRIVATE mmm_copies)
-target_compile_definitions(mmm_control PRIVATE MMM_VERSION="${PROJECT_VERSION}")
 install(TARGETS mmm_control DESTINATION ${CMAKE_INSTALL_SBINDIR})
 install(FILES completion.bash DESTINATION ${CMAKE_INSTALL_DATADIR}/bash-completion/completions RENAME mmm_control)

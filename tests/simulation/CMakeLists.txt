@@ -6,6 +6,7 @@ function(mmm_simulated name folder)
     add_library(${name} OBJECT EXCLUDE_FROM_ALL ${ARGN})
     target_include_directories(${name} BEFORE PRIVATE ${CMAKE_CURRENT_SOURCE_DIR}/instead)
     target_link_libraries(${name} PRIVATE mmm_build_flags)
+    mmm_use_common_headers(${name})
 endfunction()
 
 mmm_simulated(simulated_agent ocf-agent/mysql
@@ -44,7 +45,7 @@ set_source_files_properties(${PROJECT_SOURCE_DIR}/ocf-agent/runtime/run_agent.cp
     COMPILE_DEFINITIONS read_environment=known_environment)
 
 mmm_simulated(simulated_adapters lib
-    base/ip_address.cpp cluster/pacemaker_tools.cpp
+    base/cat.cpp base/ip_address.cpp cluster/pacemaker_tools.cpp
     db/binlog_file.cpp db/grants.cpp db/held_commits.cpp db/hold_ups.cpp db/link_options.cpp db/log_events.cpp db/mariadb_answers.cpp db/mariadb_domain.cpp
     db/mariadb_position.cpp db/named_connections.cpp db/mariadb_server.cpp db/mariadb_source.cpp db/mysql_answers.cpp db/mysql_dialect.cpp db/mysql_relay_log.cpp
     db/mysql_cut_transaction.cpp db/mysql_semi_sync.cpp db/mysql_server.cpp db/mysql_source.cpp db/mysql_wait.cpp db/preflight_queries.cpp
@@ -60,6 +61,7 @@ set_target_properties(simulation PROPERTIES UNITY_BUILD_BATCH_SIZE 10)
 # Its functions have the same names as those for MariaDB.
 set_source_files_properties(mysql_statements.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
 target_include_directories(simulation BEFORE PRIVATE ${CMAKE_CURRENT_SOURCE_DIR}/instead)
+mmm_use_common_headers(simulation)
 add_dependencies(simulation mmm_model)
 target_link_libraries(simulation PRIVATE
     mmm_build_flags simulated_agent simulated_node simulated_mond simulated_runtime simulated_adapters $<TARGET_FILE:mmm_model>)

@@ -23,6 +23,7 @@
 #include <poll.h>
 
 #include <algorithm>
+#include <filesystem>
 #include <utility>
 
 namespace simulation {

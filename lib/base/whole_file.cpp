@@ -1,0 +1,16 @@
+// SPDX-FileCopyrightText: mmm-ha contributors
+// SPDX-License-Identifier: GPL-2.0-or-later
+#include "lib/base/whole_file.h"
+
+#include <fstream>
+#include <iterator>
+
+namespace mmm {
+
+std::string read_whole_file(const std::string& path)
+{
+    std::ifstream file(path);
+    return {std::istreambuf_iterator<char>(file), {}};
+}
+
+} // namespace mmm
