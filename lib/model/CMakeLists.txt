@@ -10,6 +10,7 @@ mmm_library(mmm_model
     host/host_checks.cpp host/host_progress.cpp host/host_reason.cpp host/host_report.cpp host/host_state.cpp
     host/host_verdict.cpp host/operator_request.cpp host/unreached_server.cpp host/version_standing.cpp
     log/event_groups.cpp log/log_relocation.cpp log/own_writes.cpp log/placed_events.cpp
+    binlog/binlog_event.cpp binlog/binlog_file.cpp
     term/site_terms.cpp term/terms.cpp term/writer_record.cpp
     notes/host_notes.cpp notes/power_loss.cpp
     recovery/crashed_start.cpp

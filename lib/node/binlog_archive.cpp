@@ -5,7 +5,7 @@
 #include "lib/base/cat.h"
 #include "lib/base/clock.h"
 #include "lib/base/log.h"
-#include "lib/db/binlog_file.h"
+#include "lib/model/binlog/binlog_file.h"
 #include "lib/node/log_files.h"
 
 #include <algorithm>
@@ -31,10 +31,10 @@ bool is_copied(const CrashedLog& log, const fs::path& file)
 
 /// Of the bytes of the copy those that the log has lost and the server had committed.
 std::string_view
-lost_part(const CrashedLog& log, const db::LogBytes& copy, const model::Transactions& committed)
+lost_part(const CrashedLog& log, const model::LogBytes& copy, const model::Transactions& committed)
 {
     const auto size = size_of(log.original);
-    const auto end = db::end_to_roll_back(copy, committed).value_or(copy.size());
+    const auto end = model::end_to_roll_back(copy, committed).value_or(copy.size());
     return size && *size < end ? copy.substr(static_cast<std::size_t>(*size), end - *size)
                                : std::string_view();
 }
@@ -46,7 +46,7 @@ std::optional<std::string> crashed_log_file(const std::string& resource)
     const auto term = read_host_notes(resource).value_or({}).term;
     const auto files =
         term.is_last && term.can_roll_back ? files_of(term.log) : std::vector<fs::path>{};
-    return files.empty() || !db::is_in_use(beginning_of(files.back()))
+    return files.empty() || !model::is_in_use(beginning_of(files.back()))
                ? std::nullopt
                : std::optional(files.back().string());
 }
@@ -54,7 +54,7 @@ std::optional<std::string> crashed_log_file(const std::string& resource)
 bool is_log_of_mysql(const std::string& file)
 {
     bool is_mysql = false;
-    look_into(file, [&](const db::LogBytes& bytes) { is_mysql = db::is_of_mysql(bytes); });
+    look_into(file, [&](const model::LogBytes& bytes) { is_mysql = model::is_of_mysql(bytes); });
     return is_mysql;
 }
 
@@ -63,8 +63,9 @@ end_to_roll_back(const std::string& file, const std::optional<model::Transaction
 {
     std::optional<std::uintmax_t> end;
     if (writers) {
-        look_into(
-            file, [&](const db::LogBytes& bytes) { end = db::end_to_roll_back(bytes, *writers); });
+        look_into(file, [&](const model::LogBytes& bytes) {
+            end = model::end_to_roll_back(bytes, *writers);
+        });
     }
     return end;
 }
@@ -85,11 +86,12 @@ keep_crashed_log(const std::string& resource, const WritersTransactions& writers
         return std::move(directory).error();
     }
     const auto target = *directory / file.filename();
-    std::optional<db::LogGap> needless;
-    if (size_of(file).value_or(0) > db::least_kept_end) {
+    std::optional<model::LogGap> needless;
+    if (size_of(file).value_or(0) > model::least_kept_end) {
         const auto theirs = writers().value_or(model::Transactions());
-        look_into(
-            file, [&](const db::LogBytes& bytes) { needless = db::needless_part(bytes, theirs); });
+        look_into(file, [&](const model::LogBytes& bytes) {
+            needless = model::needless_part(bytes, theirs);
+        });
     }
     if (auto copied = copy_log(file, target, needless); !copied) {
         remove_archive(*directory);
@@ -112,15 +114,15 @@ std::optional<CrashedLog> untold_crashed_log(const std::string& resource)
 bool is_as_crashed(const CrashedLog& log)
 {
     const auto size = size_of(log.original);
-    return size && size == size_of(log.copy) && db::is_in_use(beginning_of(log.original));
+    return size && size == size_of(log.copy) && model::is_in_use(beginning_of(log.original));
 }
 
 void forget_crashed_log(const std::string& resource, const CrashedLog& log)
 {
     const auto forgotten =
         change_notes(resource, [](model::HostNotes& notes) { notes.crashed_log.reset(); });
-    std::optional<db::LogGap> gap;
-    look_into(log.copy, [&](const db::LogBytes& bytes) { gap = db::gap_in(bytes); });
+    std::optional<model::LogGap> gap;
+    look_into(log.copy, [&](const model::LogBytes& bytes) { gap = model::gap_in(bytes); });
     // No offset in the copy matters any more.
     log::failure(forgotten && gap ? close_gap(log.copy, *gap) : forgotten);
 }
@@ -148,19 +150,23 @@ Result<std::vector<std::string>> cut_off_since(const CrashedLog& log)
         return std::vector<std::string>();
     }
     Result<std::vector<std::string>> cut;
-    look_into(log.copy, [&](const db::LogBytes& bytes) {
-        const auto gap = db::gap_in(bytes);
-        if (!db::is_encrypted(bytes) && (!gap || gap->end <= *size)) {
-            cut = db::transactions_from(bytes, static_cast<std::size_t>(*size));
+    look_into(log.copy, [&](const model::LogBytes& bytes) {
+        const auto gap = model::gap_in(bytes);
+        const bool is_copied_part = !gap || gap->end <= *size;
+        cut = model::transactions_from(bytes, static_cast<std::size_t>(*size));
+        if (cut && is_copied_part) {
             return;
+        }
+        std::string why = "they begin before the part of the binary log that was copied";
+        if (!cut) {
+            why = model::is_encrypted(bytes) ? "the binary log is encrypted" : cut.error().message;
         }
         cut = Error{
             Errc::unsupported,
             cat("crash recovery rolled back transactions, and nobody can tell which: ",
-                gap ? "they begin before the part of the binary log that was copied"
-                    : "the binary log is encrypted",
+                why,
                 "; its last ",
-                *before - (gap ? gap->end : *size),
+                *before - (is_copied_part ? *size : gap->end),
                 " bytes are kept in ",
                 log.copy)};
     });
@@ -169,8 +175,8 @@ Result<std::vector<std::string>> cut_off_since(const CrashedLog& log)
 
 Result<> cut_off(const CrashedLog& log, std::uintmax_t size)
 {
-    std::optional<db::LogGap> gap;
-    look_into(log.copy, [&](const db::LogBytes& bytes) { gap = db::gap_in(bytes); });
+    std::optional<model::LogGap> gap;
+    look_into(log.copy, [&](const model::LogBytes& bytes) { gap = model::gap_in(bytes); });
     if (gap && size < gap->end) { // an earlier start made the copy, by another answer of the writer
         return Error{
             Errc::conflict,
@@ -182,7 +188,7 @@ Result<> cut_off(const CrashedLog& log, std::uintmax_t size)
 bool lacks_committed(const CrashedLog& log, const model::Transactions& committed)
 {
     bool lacks = false;
-    look_into(log.copy, [&](const db::LogBytes& copy) {
+    look_into(log.copy, [&](const model::LogBytes& copy) {
         lacks = !lost_part(log, copy, committed).empty();
     });
     return lacks;
@@ -191,7 +197,7 @@ bool lacks_committed(const CrashedLog& log, const model::Transactions& committed
 Result<> put_back(const CrashedLog& log, const model::Transactions& committed)
 {
     Result<> done;
-    look_into(log.copy, [&](const db::LogBytes& copy) {
+    look_into(log.copy, [&](const model::LogBytes& copy) {
         const auto part = lost_part(log, copy, committed);
         if (!part.empty()) {
             done = change_end(log.original, size_of(log.original).value_or(0), part);
@@ -200,7 +206,7 @@ Result<> put_back(const CrashedLog& log, const model::Transactions& committed)
     return done;
 }
 
-Result<> go_on_behind(const CrashedLog& log, std::uint32_t server_id)
+Result<> go_on_behind(const CrashedLog& log)
 {
     const fs::path file = log.original;
     const auto files = files_of(fs::path(file).replace_extension().string());
@@ -209,11 +215,11 @@ Result<> go_on_behind(const CrashedLog& log, std::uint32_t server_id)
     }
     for (auto one = files.rbegin(); one != files.rend() && *one != file; ++one) {
         bool is_empty = false;
-        look_into(*one, [&](const db::LogBytes& bytes) {
-            // The second list also has those with a tag, and there is none of an encrypted file.
-            const auto own = db::transactions_of(bytes, {server_id, ""});
-            is_empty = db::transactions_from(bytes, 0).empty() && own && own->empty();
+        look_into(*one, [&](const model::LogBytes& bytes) {
+            const auto gtids = model::transactions_from(bytes, 0);
+            is_empty = gtids && gtids->empty();
         });
+
         if (!is_empty) {
             return Error{Errc::refused, cat("\"", one->string(), "\" may have transactions")};
         }

@@ -23,7 +23,7 @@ std::optional<std::string> crashed_log_file(const std::string& resource);
 
 bool is_log_of_mysql(const std::string& file);
 
-/// db::end_to_roll_back() of a file; nothing when nobody can say what the writer has.
+/// model::end_to_roll_back() of a file; nothing when nobody can say what the writer has.
 std::optional<std::uintmax_t>
 end_to_roll_back(const std::string& file, const std::optional<model::Transactions>& writers);
 
@@ -33,8 +33,8 @@ using model::CrashedLog;
 using WritersTransactions = std::function<std::optional<model::Transactions>()>;
 
 /// Copies crashed_log_file() below /var/lib/mmm-ha/archive, if there is one; once, however often a
-/// start is tried. The copy of a large log lacks db::needless_part(). Errors: no room, or what the
-/// system says.
+/// start is tried. The copy of a large log lacks model::needless_part(). Errors: no room, or what
+/// the system says.
 Result<std::optional<CrashedLog>>
 keep_crashed_log(const std::string& resource, const WritersTransactions& writers);
 
@@ -67,7 +67,7 @@ Result<> put_back(const CrashedLog& log, const model::Transactions& committed);
 
 /// Makes the log go on behind this file, whose server does not run. Errors: refused when there may
 /// be transactions in later files, or what the system says.
-Result<> go_on_behind(const CrashedLog& log, std::uint32_t server_id);
+Result<> go_on_behind(const CrashedLog& log);
 
 /// Removes a copy that holds nothing that others lack.
 void drop_copy(const CrashedLog& log);

@@ -91,7 +91,7 @@ bool send_part(const Fd& log, std::size_t begin, std::size_t end, const Fd& copy
 
 /// With `keeps_offsets` a hole stands in the place of the gap.
 bool copy_guarded(
-    const fs::path& from, const fs::path& to, const db::LogGap& gap, bool keeps_offsets)
+    const fs::path& from, const fs::path& to, const model::LogGap& gap, bool keeps_offsets)
 {
     const auto log = open_guarded(from, O_RDONLY);
     const auto size = log.valid() ? ::lseek(log.get(), 0, SEEK_END) : -1;
@@ -103,7 +103,7 @@ bool copy_guarded(
         return false;
     }
     if (keeps_offsets && gap.end > gap.begin) {
-        const auto filler = db::filler_of(gap);
+        const auto filler = model::filler_of(gap);
         if (::write(copy.get(), filler.data(), filler.size()) != std::ssize(filler) ||
             ::lseek(copy.get(), static_cast<off_t>(gap.end), SEEK_SET) < 0) {
             return false;
@@ -179,7 +179,7 @@ Result<> write_back(const std::string& directory)
                 : system_error(cat("write what is in \"", directory, "\" to the disk"));
 }
 
-void look_into(const fs::path& path, const std::function<void(const db::LogBytes&)>& look)
+void look_into(const fs::path& path, const std::function<void(const model::LogBytes&)>& look)
 {
     const int file = open_guarded(path, O_RDONLY).release();
     const auto size = static_cast<std::size_t>(size_of(path).value_or(0));
@@ -235,10 +235,10 @@ Result<fs::path> make_archive(const std::string& name)
 }
 
 Result<>
-copy_log(const fs::path& from, const fs::path& to, const std::optional<db::LogGap>& left_out)
+copy_log(const fs::path& from, const fs::path& to, const std::optional<model::LogGap>& left_out)
 {
     constexpr std::uintmax_t most_reserve = 64U << 20U;
-    const auto gap = left_out.value_or(db::LogGap{});
+    const auto gap = left_out.value_or(model::LogGap{});
     std::error_code failed;
     const auto size = fs::file_size(from, failed);
     const auto space = failed ? fs::space_info{} : fs::space(to.parent_path(), failed);
@@ -261,7 +261,7 @@ copy_log(const fs::path& from, const fs::path& to, const std::optional<db::LogGa
                : file_error("copy", from, {errno, std::generic_category()});
 }
 
-Result<> close_gap(const fs::path& copy, const db::LogGap& gap)
+Result<> close_gap(const fs::path& copy, const model::LogGap& gap)
 {
     const fs::path closed = cat(copy.string(), ".new");
     if (!copy_guarded(copy, closed, gap, false) || !sync(closed) ||

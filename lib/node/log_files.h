@@ -6,7 +6,7 @@
 
 #include "lib/base/fd.h"
 #include "lib/base/result.h"
-#include "lib/db/binlog_file.h"
+#include "lib/model/binlog/binlog_file.h"
 
 #include <chrono>
 #include <cstdint>
@@ -51,7 +51,7 @@ std::string beginning_of(const std::filesystem::path& file);
 
 /// Shows a function the bytes of a log without taking memory for them; none when it cannot be read.
 void look_into(
-    const std::filesystem::path& path, const std::function<void(const db::LogBytes&)>& look);
+    const std::filesystem::path& path, const std::function<void(const model::LogBytes&)>& look);
 
 /// A directory of that name for copies, which only root can read. Errors: what the system says.
 Result<std::filesystem::path> make_archive(const std::string& name);
@@ -65,10 +65,10 @@ std::vector<std::string> remove_archives_older_than(std::chrono::hours age);
 Result<> copy_log(
     const std::filesystem::path& from,
     const std::filesystem::path& to,
-    const std::optional<db::LogGap>& left_out = std::nullopt);
+    const std::optional<model::LogGap>& left_out = std::nullopt);
 
 /// Takes the gap out of such a copy, so that mysqlbinlog reads it. Errors: what the system says.
-Result<> close_gap(const std::filesystem::path& copy, const db::LogGap& gap);
+Result<> close_gap(const std::filesystem::path& copy, const model::LogGap& gap);
 
 /// A whole copy that takes no room where that is possible. Does nothing when it is there.
 Result<> link_log(const std::filesystem::path& from, const std::filesystem::path& to);

@@ -5,7 +5,7 @@
 #include "lib/base/clock.h"
 #include "lib/base/log.h"
 #include "lib/base/text.h"
-#include "lib/db/binlog_file.h"
+#include "lib/model/binlog/binlog_file.h"
 #include "lib/node/log_files.h"
 #include "lib/node/note_store.h"
 #include "lib/node/observe.h"
@@ -87,14 +87,16 @@ void record_shutdown(const ocf::Call& call, const Settings& settings, bool has_s
     const auto files = files_of(own.log);
     if (!read_agent_state(settings.resource).role.is_closing || !own.record ||
         own.record->identity.uuid.empty() || settings.durability != model::Durability::lossless ||
-        files.empty() || (!has_seen_it && !db::was_closed(beginning_of(files.back())))) {
+        files.empty() || (!has_seen_it && !model::was_closed(beginning_of(files.back())))) {
         return;
     }
     model::Transactions last;
     bool tells = false;
-    look_into(files.back(), [&](const db::LogBytes& bytes) {
-        last = model::Transactions::parse(db::last_transaction(bytes)).value_or({});
-        tells = !last.empty() || (db::is_of_mysql(bytes) && !own.record->opened.empty());
+    look_into(files.back(), [&](const model::LogBytes& bytes) {
+        const auto found = model::last_transaction(bytes);
+        last = found.value_or({});
+        tells =
+            found && (!last.empty() || (model::is_of_mysql(bytes) && !own.record->opened.empty()));
     });
     log::warning("the writer's server was shut down outside the cluster; let the cluster stop it "
                  "(pcs node standby)");

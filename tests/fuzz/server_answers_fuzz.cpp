@@ -3,7 +3,6 @@
 // Answers of a database server as rows, and its binary log as a file, whatever is in them: reading
 // ends, and what was received covers what is left to apply.
 #include "lib/base/text.h"
-#include "lib/db/binlog_file.h"
 #include "lib/db/grants.h"
 #include "lib/db/held_commits.h"
 #include "lib/db/link_options.h"
@@ -12,6 +11,7 @@
 #include "lib/db/mysql_dialect.h"
 #include "lib/db/mysql_relay_log.h"
 #include "lib/db/relay_log_scan.h"
+#include "lib/model/binlog/binlog_file.h"
 #include "lib/model/log/event_groups.h"
 #include "tests/fuzz/fuzz_input.h"
 
@@ -116,15 +116,15 @@ void check_groups(std::string_view text)
 
 void check_binary_log(std::string_view bytes)
 {
-    db::is_in_use(bytes);
-    for (const auto& gtid : db::transactions_from(bytes, bytes.size() / 4)) {
+    model::is_in_use(bytes);
+    for (const auto& gtid : model::transactions_from(bytes, bytes.size() / 4).value_or({})) {
         require(model::Transactions::parse(gtid).has_value());
     }
-    require(db::gap_in(bytes).value_or(db::LogGap{}).end <= bytes.size());
+    require(model::gap_in(bytes).value_or(model::LogGap{}).end <= bytes.size());
     require(db::short_transactions_in(bytes).unfinished <= bytes.size());
-    require(db::end_to_roll_back(bytes, {}).value_or(0) <= bytes.size());
+    require(model::end_to_roll_back(bytes, {}).value_or(0) <= bytes.size());
     for (const auto offset :
-         db::transactions_of(bytes, {1, ""}).value_or(std::vector<std::uint64_t>())) {
+         model::transactions_of(bytes, {1, ""}).value_or(std::vector<std::uint64_t>())) {
         require(offset < bytes.size());
     }
 }

@@ -372,7 +372,7 @@ static std::string bytes_of(const fs::path& file)
                : std::string();
 }
 
-void look_into(const fs::path& file, const std::function<void(const db::LogBytes&)>& look)
+void look_into(const fs::path& file, const std::function<void(const model::LogBytes&)>& look)
 {
     look(bytes_of(file));
 }
@@ -401,13 +401,13 @@ std::vector<std::string> remove_archives_older_than(std::chrono::hours /*age*/)
     return {};
 }
 
-Result<> close_gap(const fs::path& /*copy*/, const db::LogGap& /*gap*/)
+Result<> close_gap(const fs::path& /*copy*/, const model::LogGap& /*gap*/)
 {
     return {};
 }
 
 Result<>
-copy_log(const fs::path& from, const fs::path& to, const std::optional<db::LogGap>& /*left_out*/)
+copy_log(const fs::path& from, const fs::path& to, const std::optional<model::LogGap>& /*left_out*/)
 {
     auto& here = world().here();
     const auto& log = here.database.log;

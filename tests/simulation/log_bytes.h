@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
 // Files of the binary log as the disk has them, as far as the agent reads them
-// (lib/db/binlog_file.h): each transaction begins with its GTID, and takes the same room.
+// (lib/model/binlog/binlog_file.h): each transaction begins with its GTID, and takes the same room.
 #pragma once
 
 #include "tests/simulation/binary_log.h"

@@ -39,8 +39,8 @@ public:
     void take_new_uuid() { ++new_uuids_; }
 
 private:
-    /// Only transactions of InnoDB (end_to_roll_back() of lib/db/binlog_file.h), and all or
-    /// nothing.
+    /// Only transactions of InnoDB (end_to_roll_back() of lib/model/binlog/binlog_file.h), and all
+    /// or nothing.
     [[nodiscard]] bool can_take_back(Transaction::Kind kind) const override
     {
         return kind == Transaction::Kind::client || kind == Transaction::Kind::administrator;

@@ -3,8 +3,8 @@
 // What a simulated MySQL server shows of its logs, and leaves on the disk, is what the agent's own
 // readers take it for.
 #include "lib/base/cat.h"
-#include "lib/db/binlog_file.h"
 #include "lib/db/relay_log_scan.h"
+#include "lib/model/binlog/binlog_file.h"
 #include "tests/simulation/gtid_set.h"
 #include "tests/simulation/log_bytes.h"
 #include "tests/simulation/mysql_log.h"
@@ -75,10 +75,10 @@ TEST(ASimulatedMysqlLog, CanBeCutOffWhereTheWriterHasNoMore)
 {
     auto transactions = written(5);
     EXPECT_EQ(
-        mmm::db::end_to_roll_back(mysql_log_bytes(1, transactions), up_to(3)),
+        mmm::model::end_to_roll_back(mysql_log_bytes(1, transactions), up_to(3)),
         first_transaction_at + 3 * transaction_size);
     transactions.back().kind = Transaction::Kind::maintenance;
-    EXPECT_FALSE(mmm::db::end_to_roll_back(mysql_log_bytes(1, transactions), up_to(3)));
+    EXPECT_FALSE(mmm::model::end_to_roll_back(mysql_log_bytes(1, transactions), up_to(3)));
 }
 
 } // namespace

@@ -106,7 +106,10 @@ Result<std::optional<model::LoggedTransaction>> TransactionReader::next()
         }
         const auto head = model::head_of_event(*bytes);
         if (!head || head->size > size_ - offset_) {
-            break; // a server that has lost its power leaves any bytes there
+            if (auto torn = check_torn_end(); !torn) {
+                return of_file(std::move(torn).error());
+            }
+            break;
         }
         auto found = grouper_.add(*head, bytes->substr(0, head->size), offset_);
         offset_ += head->size;
@@ -115,6 +118,21 @@ Result<std::optional<model::LoggedTransaction>> TransactionReader::next()
         }
     }
     return std::optional<model::LoggedTransaction>();
+}
+
+/// A crash leaves any bytes at the end of a file. Whole events behind unreadable bytes mean damage.
+Result<> TransactionReader::check_torn_end()
+{
+    for (auto at = offset_; at < size_; at += window_size - model::event_head_size) {
+        const auto bytes = bytes_at(at, window_size);
+        if (!bytes) {
+            return bytes.error();
+        }
+        if (model::contains_event(*bytes, at, size_)) {
+            return model::damaged_event_at(offset_);
+        }
+    }
+    return {};
 }
 
 Result<> TransactionReader::copy(std::uint64_t begin, std::uint64_t end, int output)

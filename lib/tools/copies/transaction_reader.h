@@ -36,7 +36,7 @@ public:
     void
     keep_to(std::uint64_t offset, std::uint64_t end = std::numeric_limits<std::uint64_t>::max());
 
-    /// Nothing at the end; half a transaction there is none.
+    /// Empty at the end of the file, which may be torn. Damage before the end is an error.
     Result<std::optional<model::LoggedTransaction>> next();
 
     /// At the end: its server has closed the file, and what the server wrote last is not there.
@@ -48,6 +48,7 @@ public:
 private:
     TransactionReader(Fd file, std::string name, std::uint64_t size);
     Result<> read_beginning();
+    Result<> check_torn_end();
     /// Fewer at the end of the file. They are there until the next call.
     Result<std::string_view> bytes_at(std::uint64_t offset, std::size_t count);
     [[nodiscard]] Error of_file(Error error) const;

@@ -5,7 +5,7 @@
 #include "lib/base/cat.h"
 #include "lib/base/log.h"
 #include "lib/base/text.h"
-#include "lib/db/binlog_file.h"
+#include "lib/model/binlog/binlog_file.h"
 #include "lib/node/host_address.h"
 #include "lib/node/log_files.h"
 #include "lib/node/note_store.h"
@@ -92,9 +92,9 @@ private:
     {
         std::vector<model::LogPlace> places;
         for (auto file = files.rbegin(); file != files.rend() && places.size() < count; ++file) {
-            std::optional<std::vector<std::uint64_t>> begins;
-            look_into(*file, [&](const db::LogBytes& bytes) {
-                begins = db::transactions_of(bytes, identity_);
+            Result<std::vector<std::uint64_t>> begins;
+            look_into(*file, [&](const model::LogBytes& bytes) {
+                begins = model::transactions_of(bytes, identity_);
             });
             if (!begins || deadline_.passed()) {
                 return std::nullopt;

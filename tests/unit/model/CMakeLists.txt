@@ -23,6 +23,9 @@ mmm_unit_test(model_log_test
     SOURCES log/captured_log_test.cpp log/event_groups_test.cpp log/log_relocation_test.cpp
     ALONE log/own_writes_test.cpp
     LIBRARIES mmm_model)
+mmm_unit_test(model_binlog_test
+    SOURCES binlog/binlog_file_test.cpp
+    LIBRARIES mmm_model)
 mmm_unit_test(model_term_test
     SOURCES term/terms_test.cpp term/writer_record_test.cpp
     ALONE term/site_terms_test.cpp

@@ -1,10 +1,10 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
-// Where the transactions of a binary log begin and end, event by event. Pure. Layouts: MariaDB
-// Knowledge Base, "Replication Protocol"; MySQL's source documentation, "Binlog Event".
+// Where the transactions of a binary log begin and end, event by event. Pure.
 #pragma once
 
 #include "lib/base/result.h"
+#include "lib/model/binlog/binlog_event.h"
 #include "lib/model/gtid/transactions.h"
 
 #include <cstddef>
@@ -15,26 +15,7 @@
 
 namespace mmm::model {
 
-constexpr std::string_view log_magic{"\xfe\x62\x69\x6e", 4};
-constexpr std::size_t event_head_size = 19;
-/// Where the first event of a file has the flag that its server has not closed the file.
-constexpr std::size_t in_use_flag_at = 17;
-
-struct EventHead {
-    std::int64_t time = 0; ///< seconds since the epoch
-    unsigned type = 0;
-    std::uint32_t server_id = 0;
-    std::uint32_t size = 0; ///< of the whole event
-};
-
-/// Nothing for bytes that begin no event.
-std::optional<EventHead> head_of_event(std::string_view bytes);
-
-/// What the server had logged before a file, by the whole second event of that file. Errors:
-/// unsupported for a log that is encrypted or has no GTIDs; malformed_input.
-Result<Transactions> logged_before(std::string_view event);
-
-/// The same whole event of a statement, without the strict modes in its sql_mode. Nothing for any
+/// A whole query event, without the strict modes in its sql_mode. Nothing for any
 /// other event, or one that has no such mode. A damaged event stays one with a wrong checksum.
 std::optional<std::string> without_strict_mode(std::string event);
 

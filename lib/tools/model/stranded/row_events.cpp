@@ -3,7 +3,7 @@
 #include "lib/tools/model/stranded/row_events.h"
 
 #include "lib/base/cat.h"
-#include "lib/tools/model/copies/logged_transaction.h"
+#include "lib/model/binlog/binlog_event.h"
 
 #include <algorithm>
 #include <array>
@@ -13,7 +13,6 @@ namespace mmm::model {
 
 namespace {
 
-constexpr std::size_t event_checksum_size = 4;
 constexpr std::string_view damaged_changes = "its log is damaged";
 
 bool has_bit(std::string_view bitmap, std::size_t index)
@@ -24,23 +23,31 @@ bool has_bit(std::string_view bitmap, std::size_t index)
 
 class ChangeReader {
 public:
-    void add(unsigned type, ByteCursor body)
+    /// `event` is without its checksum.
+    void add(unsigned type, std::string_view event)
     {
-        constexpr unsigned query = 2;
-        constexpr unsigned table_map = 19;
-        constexpr unsigned first_rows = 23;
-        constexpr unsigned first_newer_rows = 30;
+        using namespace event_type;
         // GTIDs, the commit, what accompanies a statement, and a statement as a comment to its
         // rows.
-        constexpr std::array<unsigned, 9> without_changes{5, 13, 14, 16, 29, 33, 42, 160, 162};
+        constexpr std::array without_changes{
+            mysql_gtid,
+            tagged_gtid,
+            mariadb_gtid,
+            xid,
+            int_variable,
+            random_seed,
+            user_variable,
+            rows_query,
+            annotate_rows};
+        ByteCursor body(event.substr(event_head_size));
         if (type == query) {
-            add_statement(body);
+            add_statement(statement_in(event));
         } else if (type == table_map) {
             add_table(body);
-        } else if (type >= first_rows && type < first_rows + 3) {
-            add_rows(static_cast<Rows>(type - first_rows), false, body);
-        } else if (type >= first_newer_rows && type < first_newer_rows + 3) {
-            add_rows(static_cast<Rows>(type - first_newer_rows), true, body);
+        } else if (type >= write_rows_v1 && type < write_rows_v1 + 3) {
+            add_rows(static_cast<Rows>(type - write_rows_v1), false, body);
+        } else if (type >= write_rows && type < write_rows + 3) {
+            add_rows(static_cast<Rows>(type - write_rows), true, body);
         } else if (std::ranges::find(without_changes, type) == without_changes.end()) {
             changes.unread =
                 cat("events of type ", type, " are not read (compressed, partial, XA)");
@@ -60,14 +67,11 @@ private:
         std::vector<LoggedColumn> columns;
     };
 
-    void add_statement(ByteCursor& body)
+    void add_statement(std::string_view text)
     {
-        body.bytes(8);
-        const auto schema_size = body.little(1);
-        body.bytes(2);
-        body.bytes(body.little(2) + schema_size + 1);
-        const auto text = body.bytes(body.left());
-        if (text != "BEGIN" && text != "COMMIT" && !text.starts_with("SAVEPOINT ")) {
+        if (text.empty()) {
+            changes.unread = damaged_changes;
+        } else if (text != "BEGIN" && text != "COMMIT" && !text.starts_with("SAVEPOINT ")) {
             changes.statements.emplace_back(text);
         }
     }
@@ -176,7 +180,7 @@ LoggedChanges read_changes(std::string_view events, bool have_checksums)
             reader.changes.unread = damaged_changes;
             break;
         }
-        reader.add(head->type, ByteCursor(events.substr(event_head_size, head->size - frame)));
+        reader.add(head->type, events.substr(0, event_head_size + head->size - frame));
         events.remove_prefix(head->size);
     }
     return std::move(reader.changes);

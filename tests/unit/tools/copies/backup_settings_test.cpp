@@ -1,10 +1,10 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "lib/base/guarded_path.h"
+#include "lib/node/log_files.h"
 #include "lib/tools/copies/backup_settings.h"
 #include "lib/tools/copies/file_moves.h"
 #include "lib/tools/copies/local_time.h"
-#include "lib/node/log_files.h"
 
 #include <gmock/gmock.h>
 
@@ -96,7 +96,7 @@ TEST_F(ALinkOfAnotherAccount, LeadsToNothingOfRoots)
     EXPECT_FALSE(mysql::change_end(link, 0, "changed"));
     EXPECT_FALSE(mysql::copy_log(link, root_ + "/copy"));
     EXPECT_EQ(mysql::beginning_of(link), "");
-    mysql::look_into(link, [](const db::LogBytes& bytes) { EXPECT_EQ(bytes.size(), 0U); });
+    mysql::look_into(link, [](const model::LogBytes& bytes) { EXPECT_EQ(bytes.size(), 0U); });
     EXPECT_FALSE(write_file(root_ + "/theirs/folder/secret", "changed"));
     EXPECT_FALSE(remove_tree(root_ + "/theirs/folder/secret"));
     EXPECT_FALSE(rename_file(root_ + "/theirs/folder/secret", root_ + "/theirs/taken"));

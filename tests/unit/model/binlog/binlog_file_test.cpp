@@ -1,16 +1,16 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "lib/base/cat.h"
-#include "lib/db/binlog_file.h"
+#include "lib/model/binlog/binlog_file.h"
+#include "lib/model/binlog/binlog_event.h"
 
 #include <gtest/gtest.h>
 
 #include <string>
 
-namespace mmm::db {
+namespace mmm::model {
 namespace {
 
-using model::Transactions;
 
 std::string little_endian(std::uint64_t number, int size)
 {
@@ -54,10 +54,10 @@ TEST(ABinaryLog, ThatWasNotClosedIsInUse)
 TEST(ABinaryLog, TellsItsTransactionsFromAPlaceOn)
 {
     const auto log = log_with_three();
-    EXPECT_EQ(join(transactions_from(log, 0), ","), "0-1-7,0-1-8,3-2-1");
+    EXPECT_EQ(join(*transactions_from(log, 0), ","), "0-1-7,0-1-8,3-2-1");
     const auto second = log.find(gtid(0, 1, 8));
-    EXPECT_EQ(join(transactions_from(log, second), ","), "0-1-8,3-2-1");
-    EXPECT_TRUE(transactions_from(log, log.size()).empty());
+    EXPECT_EQ(join(*transactions_from(log, second), ","), "0-1-8,3-2-1");
+    EXPECT_TRUE(transactions_from(log, log.size())->empty());
 }
 
 TEST(ABinaryLog, TellsWhereItsServerWroteByItself)
@@ -67,8 +67,8 @@ TEST(ABinaryLog, TellsWhereItsServerWroteByItself)
     const auto flush = gtid(closed, 3, 1);
     const auto log = magic + event(15, 3, "format") + gtid(0, 3, 7) + event(2, 3, "as the writer") +
                      flush + event(2, 3, "flush tables") + gtid(closed, 4, 1);
-    EXPECT_EQ(transactions_of(log, {3, ""}), Offsets{log.find(flush)});
-    EXPECT_EQ(transactions_of(log, {5, ""}), Offsets{});
+    EXPECT_EQ(*transactions_of(log, {3, ""}), Offsets{log.find(flush)});
+    EXPECT_EQ(*transactions_of(log, {5, ""}), Offsets{});
     const auto mysql = magic + event(15, 3, "format") + event(33, 9, "the writer's") +
                        event(33, 3, "own") + event(42, 3, "own, with a tag");
     EXPECT_EQ(transactions_of(mysql, {3, ""})->size(), 2U);
@@ -87,9 +87,9 @@ TEST(ABinaryLog, TellsWhereAnotherServerWroteWhoseUuidIsKnown)
         return event(33, 9, "\x01" + std::string(16, uuid_byte) + little_endian(5, 8));
     };
     const auto log =
-        magic + event(15, 3, "format") + by('\x11') + by('\x22') + event(33, 9, "short");
+        magic + event(15, 3, "format") + by('\x11') + by('\x22');
     const model::ServerIdentity second{0, "22222222-2222-2222-2222-222222222222"};
-    EXPECT_EQ(transactions_of(log, second), std::vector<std::uint64_t>{log.find(by('\x22'))});
+    EXPECT_EQ(*transactions_of(log, second), std::vector<std::uint64_t>{log.find(by('\x22'))});
     EXPECT_TRUE(transactions_of(log, {0, "33333333-3333-3333-3333-333333333333"})->empty());
 }
 
@@ -113,7 +113,7 @@ TEST(ALargeBinaryLog, IsCopiedFromWhatTheWriterLacksOrFromItsLastMegabytes)
     filler.resize(gap.end - gap.begin);
     log.replace(gap.begin, filler.size(), filler);
     EXPECT_EQ(gap_in(log), gap);
-    EXPECT_EQ(join(transactions_from(log, 0), ","), "0-1-7,0-1-8,0-1-9,0-1-10");
+    EXPECT_EQ(join(*transactions_from(log, 0), ","), "0-1-7,0-1-8,0-1-9,0-1-10");
 }
 
 TEST(ABinaryLog, SaysThatItIsEncrypted)
@@ -130,11 +130,35 @@ TEST(ABinaryLog, EndsWhereItIsTorn)
 {
     const auto log = log_with_three();
     for (std::size_t length = 0; length < log.size(); ++length) {
-        EXPECT_LE(transactions_from(log.substr(0, length), 0).size(), 2U) << length;
+        EXPECT_LE(transactions_from(log.substr(0, length), 0).value_or({}).size(), 2U) << length;
     }
-    auto broken = log;
-    broken[4 + 9] = 3; // a size below that of a header
-    EXPECT_TRUE(transactions_from(broken, 0).empty());
+    const auto with_zeros = log + std::string(5000, '\0'); // as a power cut leaves them
+    EXPECT_EQ(transactions_from(with_zeros, 0)->size(), 3U);
+}
+
+/// With end_log_pos in each header, as servers write it.
+std::string with_positions(std::string log)
+{
+    for (std::size_t at = magic.size(); at < log.size();) {
+        const auto end = at + head_of_event(std::string_view(log).substr(at))->size;
+        log.replace(at + 13, 4, little_endian(end, 4));
+        at = end;
+    }
+    return log;
+}
+
+TEST(ABinaryLog, ThatIsDamagedInItsMiddleIsAnError)
+{
+    const auto second = log_with_three().find(gtid(0, 1, 8));
+    for (const std::uint64_t size : {3U, 4000U}) {
+        auto log = with_positions(log_with_three());
+        log.replace(second + 9, 4, little_endian(size, 4));
+        const auto gtids = transactions_from(log, 0);
+        ASSERT_FALSE(gtids) << size;
+        EXPECT_EQ(gtids.error().message, cat("the event at position ", second, " is damaged"));
+        EXPECT_FALSE(last_transaction(log));
+        EXPECT_FALSE(transactions_of(log, {1, ""}));
+    }
 }
 
 const std::string uuid_bytes = "\x11\x11\x11\x11\x22\x22\x33\x33\x44\x44\x55\x55\x55\x55\x55\xaf";
@@ -170,7 +194,7 @@ TEST(ALogOfMysql, TellsItsTransactions)
     EXPECT_TRUE(is_of_mysql(log));
     EXPECT_FALSE(is_of_mysql(log_with_three()));
     EXPECT_FALSE(is_of_mysql(magic));
-    EXPECT_EQ(join(transactions_from(log, 0), ","), uuid + ":7," + uuid + ":8");
+    EXPECT_EQ(join(*transactions_from(log, 0), ","), uuid + ":7," + uuid + ":8");
 }
 
 TEST(ALogOfMysql, IsCutWhereTheWriterLacksTheRest)
@@ -239,6 +263,29 @@ TEST(ALogOfMysql, IsCutBeforeATransactionThatIsTorn)
     }
 }
 
+/// TAGGED_GTID, as MySQL 8.4 logged it, and its commit.
+std::string tagged_transaction()
+{
+    using namespace std::string_literals;
+    return event(42, 1, TAGGED_BYTES) + event(16, 1, "end");
+}
+
+const std::string tagged_gtid = "TAGGED_GTID";
+
+TEST(ALogOfMysql, NamesTransactionsWithATag)
+{
+    const auto log = mysql_log(mysql_transaction(7) + tagged_transaction());
+    EXPECT_EQ(last_transaction(log)->to_text(), tagged_gtid);
+    EXPECT_EQ(join(*transactions_from(log + mysql_transaction(8), 0), ","), cat(uuid, ":7,", tagged_gtid, ",", uuid, ":8"));
+    EXPECT_EQ(end_to_roll_back(log, up_to(7)), log.find(tagged_transaction()));
+}
+
+TEST(ALogOfMysql, HasNoLastTransactionWhenItsGtidIsUnreadable)
+{
+    EXPECT_FALSE(last_transaction(mysql_log(mysql_transaction(7) + event(42, 1, "short"))));
+    EXPECT_TRUE(last_transaction(mysql_log(""))->empty());
+}
+
 TEST(ALogOfMysql, IsLeftAloneWhereRecoveryWouldNotRollBack)
 {
     constexpr int definition = 2;
@@ -248,10 +295,10 @@ TEST(ALogOfMysql, IsLeftAloneWhereRecoveryWouldNotRollBack)
         EXPECT_EQ(end_to_roll_back(log, up_to(7)), std::nullopt) << last;
         EXPECT_EQ(end_to_roll_back(log, up_to(8)), log.find(mysql_transaction(9))) << last;
     }
-    const auto tagged = event(42, 1, "tagged") + event(16, 1, "end");
-    EXPECT_EQ(end_to_roll_back(mysql_log(mysql_transaction(8) + tagged), up_to(7)), std::nullopt);
+    const auto unreadable = event(42, 1, "short") + event(16, 1, "end");
+    EXPECT_EQ(end_to_roll_back(mysql_log(mysql_transaction(8) + unreadable), up_to(7)), std::nullopt);
     EXPECT_EQ(end_to_roll_back(log_with_three(), {}), std::nullopt) << "MariaDB does it itself";
 }
 
 } // namespace
-} // namespace mmm::db
+} // namespace mmm::model

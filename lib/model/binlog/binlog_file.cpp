@@ -1,0 +1,328 @@
+// SPDX-FileCopyrightText: mmm-ha contributors
+// SPDX-License-Identifier: GPL-2.0-or-later
+#include "lib/model/binlog/binlog_file.h"
+
+#include "lib/model/binlog/binlog_event.h"
+#include "lib/model/gtid/closed_domain.h"
+#include "lib/model/log/own_writes.h"
+
+#include <algorithm>
+#include <array>
+#include <deque>
+
+namespace mmm::model {
+
+namespace {
+
+/// A whole event of a file.
+struct FileEvent {
+    std::size_t at = 0;
+    EventHead head;
+
+    [[nodiscard]] std::size_t end() const { return at + head.size; }
+
+    [[nodiscard]] std::string_view bytes_in(std::string_view binlog) const
+    {
+        return binlog.substr(at, head.size);
+    }
+};
+
+/// Empty if no whole event begins at that offset.
+std::optional<FileEvent> event_at(const LogBytes& binlog, std::size_t at)
+{
+    if (at + event_head_size > binlog.size()) {
+        return std::nullopt;
+    }
+    binlog.reads_at(at);
+    const auto head = head_of_event(binlog.substr(at));
+    return head && head->size <= binlog.size() - at ? std::optional(FileEvent{at, *head})
+                                                    : std::nullopt;
+}
+
+std::optional<FileEvent> first_event_of(const LogBytes& binlog)
+{
+    return binlog.starts_with(log_magic) ? event_at(binlog, log_magic.size()) : std::nullopt;
+}
+
+/// 0 if the file has no header of a second event.
+unsigned type_of_second_event(const LogBytes& binlog)
+{
+    const auto first = first_event_of(binlog);
+    return first ? head_of_event(binlog.substr(first->end())).value_or(EventHead()).type : 0;
+}
+
+/// Calls `take`, which returns a Result, with each event of the file.
+template<typename Take>
+Result<> for_each_event(const LogBytes& binlog, const Take& take)
+{
+    if (!binlog.starts_with(log_magic) || is_encrypted(binlog)) {
+        return Error{Errc::unsupported, "the file is encrypted, or is no binary log"};
+    }
+    auto at = log_magic.size();
+    while (const auto event = event_at(binlog, at)) {
+        if (auto taken = take(*event); !taken) {
+            return taken;
+        }
+        at = event->end();
+    }
+    if (contains_event(binlog.substr(at), at, binlog.size())) {
+        return damaged_event_at(at);
+    }
+    return {};
+}
+
+Result<GtidEvent> gtid_at(const LogBytes& binlog, const FileEvent& event)
+{
+    binlog.reads_at(event.at);
+    auto decoded = decode_gtid_event(event.head, event.bytes_in(binlog));
+    return decoded ? std::move(decoded) : damaged_event_at(event.at);
+}
+
+Result<bool>
+is_written_by(const LogBytes& binlog, const FileEvent& event, const ServerIdentity& server)
+{
+    const bool is_mariadb = event.head.type == event_type::mariadb_gtid;
+    const bool has_own_id = event.head.server_id == server.server_id;
+    if (is_mariadb ? !has_own_id : server.server_id != 0) {
+        return has_own_id;
+    }
+    const auto decoded = gtid_at(binlog, event);
+    if (!decoded) {
+        return decoded.error();
+    }
+    return is_mariadb ? is_closed_domain(decoded->numbers->domain, server.server_id)
+                      : decoded->origin.substr(0, decoded->origin.find(':')) == server.uuid;
+}
+
+struct FileTransaction {
+    FileEvent begin;
+    /// The events behind the GTID event, as far as the file has them.
+    std::size_t events = 0;
+    unsigned first_type = 0;
+    unsigned last_type = 0;
+};
+
+struct LastTransactions {
+    std::deque<FileTransaction> last;
+    std::size_t first_at = 0; ///< the offset of the file's first transaction
+
+    [[nodiscard]] bool are_all() const { return last.empty() || last.front().begin.at == first_at; }
+};
+
+Result<LastTransactions> last_transactions(const LogBytes& binlog)
+{
+    // More than a server has sessions, each of which has one commit under way at most.
+    constexpr std::size_t most_transactions = 50000;
+    LastTransactions found;
+    auto& last = found.last;
+    const auto read = for_each_event(binlog, [&](const FileEvent& event) -> Result<> {
+        if (event.head.is_gtid()) {
+            found.first_at = last.empty() ? event.at : found.first_at;
+            last.push_back({event});
+            if (last.size() > most_transactions) {
+                last.pop_front();
+            }
+        } else if (!last.empty()) {
+            auto& transaction = last.back();
+            transaction.first_type =
+                transaction.events++ == 0 ? event.head.type : transaction.first_type;
+            transaction.last_type = event.head.type;
+        }
+        return {};
+    });
+    if (!read) {
+        return read.error();
+    }
+    return found;
+}
+
+/// Only BEGIN and COMMIT. With such a transaction a writer accepts the GTID of a read-only server's
+/// FLUSH.
+bool is_empty_transaction(const FileTransaction& transaction)
+{
+    return transaction.events == 2 && transaction.first_type == event_type::query &&
+           transaction.last_type == event_type::query;
+}
+
+/// FLUSH, ANALYZE and the like.
+bool is_maintenance(const LogBytes& binlog, const FileTransaction& transaction)
+{
+    const auto query = event_at(binlog, transaction.begin.end());
+    if (!query || transaction.events != 1 || transaction.first_type != event_type::query) {
+        return false;
+    }
+    const auto statement = statement_in(query->bytes_in(binlog));
+    return !statement.empty() && !DataWatch(SystemTables::matter).changes_data(statement);
+}
+
+/// The file's last transaction may be torn: then the server itself removes it from the log.
+bool is_rolled_back_without_its_log(const FileTransaction& transaction, bool is_last)
+{
+    constexpr std::array ends{
+        event_type::query, event_type::xa_prepare, event_type::compressed_transaction};
+    const auto last_type = transaction.last_type;
+    return last_type == event_type::xid || is_empty_transaction(transaction) ||
+           (is_last && std::ranges::find(ends, last_type) == ends.end());
+}
+
+bool has_first_header(std::string_view binlog)
+{
+    return binlog.starts_with(log_magic) && binlog.size() >= log_magic.size() + event_head_size;
+}
+
+} // namespace
+
+bool is_in_use(std::string_view binlog)
+{
+    return has_first_header(binlog) && (binlog[log_magic.size() + in_use_flag_at] & 1) != 0;
+}
+
+bool was_closed(std::string_view binlog)
+{
+    return has_first_header(binlog) && !is_in_use(binlog);
+}
+
+bool is_encrypted(const LogBytes& binlog)
+{
+    return type_of_second_event(binlog) == event_type::start_encryption;
+}
+
+bool is_of_mysql(const LogBytes& binlog)
+{
+    return type_of_second_event(binlog) == event_type::previous_gtids;
+}
+
+Result<std::vector<std::string>> transactions_from(const LogBytes& binlog, std::size_t offset)
+{
+    std::vector<std::string> gtids;
+    const auto read = for_each_event(binlog, [&](const FileEvent& event) -> Result<> {
+        if (event.at >= offset && event.head.is_gtid()) {
+            const auto decoded = gtid_at(binlog, event);
+            if (!decoded) {
+                return decoded.error();
+            }
+            gtids.push_back(decoded->to_text());
+        }
+        return {};
+    });
+    if (!read) {
+        return read.error();
+    }
+    return gtids;
+}
+
+Result<Transactions> last_transaction(const LogBytes& binlog)
+{
+    const auto found = last_transactions(binlog);
+    if (!found) {
+        return found.error();
+    }
+    if (found->last.empty()) {
+        return Transactions();
+    }
+    auto decoded = gtid_at(binlog, found->last.back().begin);
+    if (!decoded) {
+        return decoded.error();
+    }
+    return std::move(decoded->gtid);
+}
+
+std::optional<std::size_t> end_to_roll_back(const LogBytes& binlog, const Transactions& theirs)
+{
+    if (!is_of_mysql(binlog)) {
+        return std::nullopt;
+    }
+    const auto found = last_transactions(binlog);
+    if (!found) {
+        return std::nullopt;
+    }
+    // Each applier thread may have a commit behind one that waits for a replica. So transactions
+    // that the writer has may follow one that the writer lacks.
+    constexpr int most_appliers = 1024;
+    const auto& logged = found->last;
+    const auto self = first_event_of(binlog)->head.server_id;
+    std::optional<std::size_t> end;
+    int known = 0;
+    for (auto one = logged.rbegin(); one != logged.rend() && known <= most_appliers; ++one) {
+        const auto decoded = gtid_at(binlog, one->begin);
+        if (!decoded) {
+            return std::nullopt;
+        }
+        const bool is_known = theirs.covers(decoded->gtid);
+        if (!is_rolled_back_without_its_log(*one, one == logged.rbegin())) {
+            const bool is_fetched = one->begin.head.server_id != self;
+            const bool may_stay =
+                is_known || known > 0 || is_fetched || is_maintenance(binlog, *one);
+            return may_stay ? end : std::nullopt;
+        }
+        known += is_known ? 1 : 0;
+        end = is_known ? end : one->begin.at;
+    }
+    return known > most_appliers || found->are_all() ? end : std::nullopt;
+}
+
+std::optional<LogGap> needless_part(const LogBytes& binlog, const Transactions& theirs)
+{
+    if (binlog.size() <= least_kept_end) {
+        return std::nullopt;
+    }
+    const auto found = last_transactions(binlog);
+    if (!found) {
+        return std::nullopt;
+    }
+    const auto latest = std::min<std::size_t>(binlog.size() - least_kept_end, UINT32_MAX);
+    std::optional<std::size_t> end;
+    for (const auto& transaction : found->last) {
+        if (end && transaction.begin.at > latest) {
+            break;
+        }
+        end = transaction.begin.at;
+        if (const auto decoded = gtid_at(binlog, transaction.begin);
+            !decoded || !theirs.covers(decoded->gtid)) {
+            break;
+        }
+    }
+    const bool has_gap = end && *end > found->first_at && *end <= UINT32_MAX;
+    return has_gap ? std::optional(LogGap{found->first_at, *end}) : std::nullopt;
+}
+
+std::string filler_of(const LogGap& gap)
+{
+    return bytes_of(
+        {.type = event_type::ignorable, .size = static_cast<std::uint32_t>(gap.end - gap.begin)});
+}
+
+std::optional<LogGap> gap_in(const LogBytes& binlog)
+{
+    constexpr int most_events_before_gap = 1024;
+    auto event = is_encrypted(binlog) ? std::nullopt : first_event_of(binlog);
+    for (int seen = 0; event && seen < most_events_before_gap; ++seen) {
+        if (event->head.type == event_type::ignorable && event->head.server_id == 0) {
+            return LogGap{event->at, event->end()};
+        }
+        event = event_at(binlog, event->end());
+    }
+    return std::nullopt;
+}
+
+Result<std::vector<std::uint64_t>>
+transactions_of(const LogBytes& binlog, const ServerIdentity& server)
+{
+    std::vector<std::uint64_t> offsets;
+    const auto read = for_each_event(binlog, [&](const FileEvent& event) -> Result<> {
+        const auto is_own = event.head.is_gtid() ? is_written_by(binlog, event, server) : false;
+        if (!is_own) {
+            return is_own.error();
+        }
+        if (*is_own) {
+            offsets.push_back(event.at);
+        }
+        return {};
+    });
+    if (!read) {
+        return read.error();
+    }
+    return offsets;
+}
+
+} // namespace mmm::model
