@@ -88,3 +88,12 @@ private:
 };
 
 } // namespace mmm
+
+/// Returns the error of a Result from the calling function, which goes on if there is no error. A
+/// lambda that uses this must name its return type.
+#define RETURN_IF_ERROR(...)                                                                       \
+    do {                                                                                           \
+        if (const auto& checked_result = (__VA_ARGS__); !checked_result) {                         \
+            return checked_result.error();                                                         \
+        }                                                                                          \
+    } while (false)

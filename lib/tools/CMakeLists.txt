@@ -36,7 +36,8 @@ mmm_library(mmm_copies
     copies/data_places.cpp copies/early_writing.cpp copies/file_moves.cpp copies/finish_copy.cpp copies/host_files.cpp
     copies/local_server.cpp copies/local_time.cpp copies/log_places.cpp copies/log_spool.cpp copies/mmm_tools_file.cpp
     copies/mysql_clone.cpp copies/observe_source.cpp copies/own_binary_log.cpp copies/own_database.cpp copies/packed_clone.cpp
-    copies/piped_program.cpp copies/replaced_data.cpp copies/replay.cpp copies/restored_data.cpp copies/sandbox.cpp
-    copies/scratch_server.cpp copies/secret_options.cpp copies/server_files.cpp copies/store.cpp copies/stored_stream.cpp
-    copies/table_inventory.cpp copies/take_backup.cpp copies/transaction_reader.cpp)
+    copies/piped_program.cpp copies/replay.cpp copies/restored_data.cpp copies/sandbox.cpp copies/scratch_server.cpp
+    copies/secret_options.cpp copies/server_files.cpp copies/store.cpp copies/stored_stream.cpp copies/table_inventory.cpp
+    copies/take_backup.cpp copies/transaction_reader.cpp
+    replace/data_replacement.cpp replace/journal.cpp replace/server_ban.cpp replace/server_there.cpp)
 target_link_libraries(mmm_copies PUBLIC mmm_node mmm_tool_adapters PRIVATE mmm_tls)

@@ -7,8 +7,9 @@
 #include "lib/tools/copies/cluster_marks.h"
 #include "lib/tools/copies/copy.h"
 #include "lib/tools/copies/file_moves.h"
-#include "lib/tools/copies/replaced_data.h"
 #include "lib/tools/copies/steps.h"
+#include "lib/tools/replace/data_replacement.h"
+#include "lib/tools/replace/server_ban.h"
 #include "mmm-compat/mmm_restore/restore_context.h"
 
 #include <optional>
@@ -94,68 +95,65 @@ Result<> check_leftovers(const RestoreContext& context, const DataPlaces& places
             context.host.name)};
 }
 
-/// The server is away for the exchange only, unless the old data has to go before.
+replace::ServerBan ban_of(const ThisHost& host)
+{
+    return {host.roles.database, host.roles.database_clone, host.name};
+}
+
+/// Sets `is_banned` when the server has to be let start again.
+replace::DataReplacement replacement_of(const RestoreContext& context, bool& is_banned)
+{
+    const auto& host = context.host;
+    // Hours may have passed since the first check.
+    const auto check_again = [&context]() -> Result<> {
+        const auto now =
+            copies::read_this_host(context.command.database, Deadline::after(cluster_limit));
+        RETURN_IF_ERROR(now);
+        return check_host({context.command, *now, context.store, context.tell, context.stopped});
+    };
+    const auto stop = [&context, &is_banned] {
+        context.tell(cat("stopping the server of ", context.host.name));
+        is_banned = true;
+        return ban_of(context.host).stop_server(Deadline::after(stop_limit));
+    };
+    return replace::DataReplacement(
+        {.database = host.roles.database,
+         .host = host.name,
+         .server = host.server,
+         .check = check_again,
+         .stop = stop,
+         .new_data = context.writer() == nullptr ? replace::NewData::goes_back
+                                                 : replace::NewData::follows_writer});
+}
+
+/// The server is stopped for the exchange only, unless --discard removes the old data first.
 Result<RestoredData> replace_data(
     const RestoreContext& context,
     Restoration& restoration,
     const DataPlaces& places,
-    bool& is_away)
+    bool& is_banned)
 {
     const auto& host = context.host;
-    const auto stop_server = [&] {
-        context.tell(cat("stopping the server of ", host.name));
-        // Hours may have passed.
-        const auto now =
-            copies::read_this_host(context.command.database, Deadline::after(cluster_limit));
-        return run_steps(
-            {[&] {
-                 return now ? check_host(
-                                  {context.command,
-                                   *now,
-                                   context.store,
-                                   context.tell,
-                                   context.stopped})
-                            : now.error();
-             },
-             [&] { return copies::keep_own_transactions(host.roles.database, host.server); },
-             [&] {
-                 is_away = true;
-                 return copies::take_server_away(host, Deadline::after(stop_limit));
-             }});
-    };
-    const auto discard = [&] {
+    auto replacement = replacement_of(context, is_banned);
+    RETURN_IF_ERROR(copies::remove_new_data(places));
+    RETURN_IF_ERROR(restoration.gather_logs(places.incoming));
+    if (context.command.discard) {
         context.tell(cat("reading ", restoration.backup().name, " before the old data goes"));
-        return run_steps(
-            {[&] { return restoration.read_backup(); },
-             stop_server,
-             [&] { return copies::empty_data(places); }});
-    };
-    auto done = run_steps(
-        {[&] { return copies::remove_new_data(places); },
-         [&] { return restoration.gather_logs(places.incoming); },
-         [&] { return context.command.discard ? discard() : Result<>(); }});
-    auto data = !done ? done.error()
-                      : restoration.make_data(
-                            places.incoming,
-                            copies::transactions_of_writer(host, Deadline::after(cluster_limit)),
-                            context.tell);
-    if (!data) {
-        return data;
+        RETURN_IF_ERROR(restoration.read_backup());
+        RETURN_IF_ERROR(replacement.discard_old_data([&] { return copies::empty_data(places); }));
     }
-    done = run_steps(
-        {[&] {
-             return check_can_follow(context, restoration.backup(), data->position.transactions);
-         },
-         [&] { return is_away ? Result<>() : stop_server(); },
-         [&] { return copies::exchange_data(places); },
-         [&] { return copies::forget_replaced_data(host.roles.database); },
-         [&] {
-             return context.writer() != nullptr
-                        ? Result<>()
-                        : copies::note_restore(
-                              host, {wall_clock(), data->position.transactions, data->last_piece});
-         }});
-    return done ? data : std::move(done).error();
+    auto data = restoration.make_data(
+        places.incoming,
+        copies::transactions_of_writer(host, Deadline::after(cluster_limit)),
+        context.tell);
+    RETURN_IF_ERROR(data);
+    RETURN_IF_ERROR(check_can_follow(context, restoration.backup(), data->position.transactions));
+    RETURN_IF_ERROR(replacement.install([&] { return copies::exchange_data(places); }));
+    if (context.writer() == nullptr) {
+        RETURN_IF_ERROR(copies::note_restore(
+            host, {wall_clock(), data->position.transactions, data->last_piece}));
+    }
+    return data;
 }
 
 /// What this host has become; nothing until it takes part again.
@@ -228,12 +226,15 @@ Outcome finish_exchange(const RestoreContext& context)
                     "changed.\n"};
     }
     context.tell("finishing the exchange of data that was interrupted");
+    bool is_banned = false;
     auto finished = run_steps(
         {[&] { return check_transfer(host); },
-         [&] { return copies::take_server_away(host, Deadline::after(stop_limit)); },
-         [&] { return copies::exchange_data(*places); },
-         [&] { return copies::forget_replaced_data(host.roles.database); },
-         [&] { return copies::let_server_back(host, Deadline::after(cluster_limit)); }});
+         [&] {
+             return replacement_of(context, is_banned).resume([&] {
+                 return copies::exchange_data(*places);
+             });
+         },
+         [&] { return ban_of(host).let_server_start(Deadline::after(cluster_limit)); }});
     if (!finished) {
         return failed(finished.error());
     }
@@ -277,10 +278,10 @@ Outcome restore_host(const RestoreContext& context)
     if (context.command.dry_run) {
         return planned(*restoration, cat("takes the place of ", places->datadir));
     }
-    bool is_away = false;
-    const auto data = replace_data(context, *restoration, *places, is_away);
-    const auto back = is_away
-                          ? copies::let_server_back(context.host, Deadline::after(cluster_limit))
+    bool is_banned = false;
+    const auto data = replace_data(context, *restoration, *places, is_banned);
+    const auto back = is_banned
+                          ? ban_of(context.host).let_server_start(Deadline::after(cluster_limit))
                           : Result<>();
     if (!data || !back) {
         return data ? failed(back.error()) : failed_on_host(context, *places, data.error());

@@ -16,10 +16,10 @@
 #include "lib/node/site_store.h"
 #include "lib/tools/copies/piped_program.h"
 #include "lib/tools/copies/program_signals.h"
-#include "lib/tools/copies/replaced_data.h"
 #include "lib/tools/copies/secret_options.h"
 #include "lib/tools/copies/steps.h"
 #include "lib/tools/model/copies/transfer_state.h"
+#include "lib/tools/replace/data_replacement.h"
 #include "mmm-compat/mmm_site/dump_filter.h"
 #include "mmm-compat/mmm_site/fill_statements.h"
 
@@ -160,36 +160,38 @@ Result<> pipe_dump(const ThisSite& site, const DumpOrder& order, DumpFilter& fil
     return done && !closed ? closed.error() : std::move(done);
 }
 
-Result<> empty_this_host(const ThisSite& site, const DumpOrder& order)
+/// The server keeps running. It is quarantined instead, until it has all of the dump.
+Result<replace::DataReplacement> empty_this_host(const ThisSite& site, const DumpOrder& order)
 {
     const auto& settings = site.settings;
     const auto lock = mysql::lock_replication(settings.resource, Deadline::after(lock_limit));
-    auto server = lock ? mysql::connect_local(settings, Deadline::after(lock_limit)) : lock.error();
-    const auto facts = server ? (*server)->read_facts() : server.error();
-    const auto schemas = facts ? local_schemas(site, false) : facts.error();
-    if (!schemas) {
-        return schemas.error();
-    }
-    const auto quarantine = [&] {
-        return mysql::set_quarantine(
-            settings.resource, model::unfilled_reason(site.host.name, settings.source));
+    RETURN_IF_ERROR(lock);
+    const auto server = mysql::connect_local(settings, Deadline::after(lock_limit));
+    RETURN_IF_ERROR(server);
+    const auto facts = (*server)->read_facts();
+    RETURN_IF_ERROR(facts);
+    const auto schemas = local_schemas(site, false);
+    RETURN_IF_ERROR(schemas);
+    // Only discard_old_data() below calls these two.
+    const auto check = [&] {
+        return facts->read_only ? Result<>() : refusal("the server is open for writes");
     };
-    return copies::run_steps(
-        {[&] { return facts->read_only ? Result<>() : refusal("the server is open for writes"); },
-         [&] {
-             return model::is_unfilled(*facts)
-                        ? Result<>()
-                        : copies::keep_own_transactions(settings.resource, site.host.server);
-         },
-         [&] { return quarantine(); },
-         [&] { return (*server)->stop_replication(); },
-         [&] { return facts->link ? (*server)->forget_source() : Result<>(); },
-         [&] { return change_locally(site, order, emptying_statements(order.series, *schemas)); },
-         [&] {
-             return mysql::change_notes(
-                 settings.resource, [](model::HostNotes& notes) { notes.data_replaced(); });
-         },
-         [&] { return quarantine(); }});
+    const auto stop_replication = [&]() -> Result<> {
+        RETURN_IF_ERROR(mysql::set_quarantine(
+            settings.resource, model::unfilled_reason(site.host.name, settings.source)));
+        RETURN_IF_ERROR((*server)->stop_replication());
+        return facts->link ? (*server)->forget_source() : Result<>();
+    };
+    replace::DataReplacement replacement(
+        {.database = settings.resource,
+         .host = site.host.name,
+         .server = site.host.server,
+         .check = check,
+         .stop = stop_replication,
+         .has_data = !model::is_unfilled(*facts)});
+    RETURN_IF_ERROR(replacement.discard_old_data(
+        [&] { return change_locally(site, order, emptying_statements(order.series, *schemas)); }));
+    return replacement;
 }
 
 /// With the account by which the source follows this cluster after a cut-over.
@@ -234,10 +236,6 @@ Result<> tell_position(const ThisSite& site, const DumpOrder& order, const DumpF
     if (!filter.place().known()) {
         return refusal("the dump names no place in the source's binary log");
     }
-    const auto lock = mysql::lock_replication(settings.resource, Deadline::after(lock_limit));
-    if (!lock) {
-        return lock.error();
-    }
     Result<> told;
     if (order.uses_gtid) {
         const auto gtids = gtids_of_dump(site, order, filter);
@@ -255,7 +253,7 @@ Result<> tell_position(const ThisSite& site, const DumpOrder& order, const DumpF
                       : server.error();
     }
     mysql::forget_followed(settings.resource);
-    return told ? mysql::set_quarantine(settings.resource, std::nullopt) : std::move(told);
+    return told;
 }
 
 } // namespace
@@ -274,20 +272,24 @@ Result<std::vector<std::string>> local_schemas(const ThisSite& site, bool filled
 
 Result<> load_dump(const ThisSite& site, const DumpOrder& order)
 {
-    DumpFilter filter;
-    const auto source = observe(site, site.settings.source).facts;
-    return copies::run_steps(
-        {[&] { return empty_this_host(site, order); },
-         [&] { return pipe_dump(site, order, filter); },
-         [&] {
-             const auto now = observe(site, site.settings.source).facts;
-             return source && now && source->identity == now->identity
-                        ? Result<>()
-                        : refusal("another server, or none, answers as the source since the dump "
-                                  "began");
-         },
-         [&] { return copy_accounts(site, order); },
-         [&] { return tell_position(site, order, filter); }});
+    const auto& settings = site.settings;
+    const auto source = observe(site, settings.source).facts;
+    auto replacement = empty_this_host(site, order);
+    RETURN_IF_ERROR(replacement);
+    std::optional<FileLock> lock; // held until the quarantine has ended
+    return replacement->install([&]() -> Result<> {
+        DumpFilter filter;
+        RETURN_IF_ERROR(pipe_dump(site, order, filter));
+        const auto now = observe(site, settings.source).facts;
+        if (!source || !now || source->identity != now->identity) {
+            return refusal("another server, or none, answers as the source since the dump began");
+        }
+        RETURN_IF_ERROR(copy_accounts(site, order));
+        auto locked = mysql::lock_replication(settings.resource, Deadline::after(lock_limit));
+        RETURN_IF_ERROR(locked);
+        lock.emplace(*std::move(locked));
+        return tell_position(site, order, filter);
+    });
 }
 
 } // namespace mmm::site

@@ -3,6 +3,6 @@ mmm_tool_code()
 
 mmm_agent(transfer
     SOURCES
-        actions.cpp facts.cpp frames.cpp host_data.cpp joining.cpp metadata.cpp notes.cpp order.cpp progress.cpp
-        pump.cpp receiver.cpp replacement.cpp restoring.cpp sender.cpp server_there.cpp transfer_cluster.cpp worker.cpp
+        actions.cpp facts.cpp frames.cpp host_data.cpp joining.cpp metadata.cpp order.cpp progress.cpp
+        pump.cpp receiver.cpp replacement.cpp restoring.cpp sender.cpp transfer_cluster.cpp worker.cpp
     LIBRARIES mmm_copies mmm_tls mmm_cluster_view Threads::Threads)

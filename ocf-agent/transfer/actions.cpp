@@ -6,8 +6,8 @@
 #include "lib/base/log.h"
 #include "lib/cluster/pacemaker_tools.h"
 #include "lib/tools/model/copies/transfer_look.h"
+#include "lib/tools/replace/journal.h"
 #include "ocf-agent/transfer/host_data.h"
-#include "ocf-agent/transfer/notes.h"
 #include "ocf-agent/transfer/order.h"
 #include "ocf-agent/transfer/receiver.h"
 #include "ocf-agent/transfer/restoring.h"
@@ -62,9 +62,9 @@ Outcome stop(const ocf::Call& call)
         return Outcome::success();
     }
     // A worker that was killed has left it to us.
-    const auto notes = read_notes(order.database.resource);
-    const bool unsettled = notes.transfer == order.transfer && notes.step != Step::ended &&
-                           notes.step != Step::emptied;
+    const auto notes = replace::read_journal(order.database.resource);
+    const bool unsettled = notes.transfer == order.transfer && notes.step != replace::Step::ended &&
+                           notes.step != replace::Step::emptied;
     if (!order.look && unsettled) {
         settle_interrupted(order, [] { return true; });
     }

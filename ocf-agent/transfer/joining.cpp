@@ -61,7 +61,7 @@ Result<> wait_until_replicating(
     std::int64_t ordered_for = 0;
     GrowingPause pause(longest_look_pause);
     for (;;) {
-        const auto server = cluster.look_at_server(Deadline::after(std::chrono::seconds(20)));
+        const auto server = cluster.ban().read_server(Deadline::after(std::chrono::seconds(20)));
         const bool runs = server && server->runs();
         const bool is_back = runs && (server->state == HostState::online ||
                                       server->state == HostState::admin_offline);

@@ -17,10 +17,10 @@
 #include "lib/tools/copies/packed_clone.h"
 #include "lib/tools/copies/table_inventory.h"
 #include "lib/tools/model/copies/transfer_look.h"
+#include "lib/tools/replace/journal.h"
 #include "ocf-agent/transfer/facts.h"
 #include "ocf-agent/transfer/frames.h"
 #include "ocf-agent/transfer/host_data.h"
-#include "ocf-agent/transfer/notes.h"
 #include "ocf-agent/transfer/progress.h"
 #include "ocf-agent/transfer/pump.h"
 #include "ocf-agent/transfer/replacement.h"
@@ -315,8 +315,8 @@ void end_transfer(
     const Order& order, const TransferCluster& cluster, const model::TransferState& last)
 {
     const auto& database = order.database.resource;
-    if (read_notes(database).step != Step::emptied) {
-        if (auto noted = write_notes(database, {order.transfer, Step::ended}); !noted) {
+    if (replace::read_journal(database).step != Step::emptied) {
+        if (auto noted = replace::write_journal(database, {order.transfer, Step::ended}); !noted) {
             log::error(noted.error().message);
         }
     }
@@ -340,7 +340,7 @@ void conclude(
         cluster.tell(last); // nobody has to wait until the old data is gone
         replacement.remove_old_data();
     } else {
-        const auto step = read_notes(order.database.resource).step;
+        const auto step = replace::read_journal(order.database.resource).step;
         last.phase = TransferPhase::failed;
         last.message = cat(
             done.error().message, is_complete(step) ? "" : cat(". ", replacement.take_back(step)));
@@ -363,7 +363,7 @@ void receive_data(const Order& order, const Stopped& stopped)
 void settle_interrupted(const Order& order, const Stopped& stopped)
 {
     const TransferCluster cluster(order);
-    const auto notes = read_notes(order.database.resource);
+    const auto notes = replace::read_journal(order.database.resource);
     if (notes.step == Step::ended || notes.step == Step::none) {
         static_cast<void>(cluster.remove_resources(Deadline::after(cluster_budget)));
         return;

@@ -5,7 +5,7 @@
 #include "lib/base/cat.h"
 #include "lib/base/log.h"
 #include "lib/node/binlog_archive.h"
-#include "lib/tools/copies/replaced_data.h"
+#include "lib/tools/replace/data_replacement.h"
 #include "ocf-agent/transfer/host_data.h"
 #include "ocf-agent/transfer/joining.h"
 
@@ -40,49 +40,39 @@ Result<> Replacement::find_places()
         return std::move(places).error();
     }
     places_ = std::move(*places);
+    procedure_.emplace(replacement_order());
     return {};
 }
 
 Result<> Replacement::begin()
 {
-    own_move_ = mysql::last_own_move(order_.database.resource);
     // What an earlier transfer has left when its host was lost for good.
     if (auto removed = copies::remove_new_data(places_); !removed) {
         return removed;
     }
     // A host whose data was removed for an earlier transfer still has none.
-    const bool is_empty = read_notes(order_.database.resource).step == Step::emptied;
-    return note(is_empty ? Step::emptied : Step::copying);
+    const bool is_empty = replace::read_journal(order_.database.resource).step == Step::emptied;
+    return procedure_->record(is_empty ? Step::emptied : Step::copying);
 }
 
 Result<> Replacement::discard_old_data()
 {
-    if (auto aside = stand_aside(); !aside) {
-        return aside;
-    }
-    if (auto noted = note(Step::emptied); !noted) {
-        return noted;
-    }
-    return copies::empty_data(places_);
+    return procedure_->discard_old_data([this] { return copies::empty_data(places_); });
 }
 
 Result<> Replacement::put_in_place()
 {
     progress_.tell(TransferPhase::replacing);
-    const auto aside = stand_aside();
-    return aside ? replace() : aside;
+    RETURN_IF_ERROR(procedure_->install([this] { return exchange(); }));
+    return let_server_join();
 }
 
-Result<> Replacement::go_on(const Notes& notes)
+Result<> Replacement::go_on(const replace::Journal& journal)
 {
-    keeps_old_ = notes.keeps_old;
-    if (notes.step == Step::joining) {
-        return let_server_join();
+    if (journal.step != Step::joining) {
+        RETURN_IF_ERROR(procedure_->resume([this] { return exchange(); }, journal.keeps_old));
     }
-    if (auto away = take_server_away(); !away) {
-        return away;
-    }
-    return replace();
+    return let_server_join();
 }
 
 std::string Replacement::take_back(Step step)
@@ -96,74 +86,35 @@ std::string Replacement::take_back(Step step)
     if (order_.from_standby) {
         log::failure(cluster_.put_into_standby(Deadline::after(cluster_budget)));
     }
-    log::failure(cluster_.let_server_back(Deadline::after(cluster_budget)));
+    log::failure(cluster_.ban().let_server_start(Deadline::after(cluster_budget)));
     return cat(order_.to, " is as it was");
 }
 
 void Replacement::remove_old_data() const
 {
-    if (!keeps_old_) {
+    if (!procedure_->keeps_old_data() &&
+        !replace::read_journal(order_.database.resource).keeps_old) {
         log::failure(copies::remove_old_data(places_));
     }
 }
 
-Result<> Replacement::note(Step step) const
+replace::ReplacementOrder Replacement::replacement_order()
 {
-    return write_notes(order_.database.resource, {order_.transfer, step, keeps_old_});
+    return {
+        .database = order_.database.resource,
+        .host = order_.to,
+        .server = server_,
+        .check = [this] { return check_not_writer(); },
+        .stop = [this] { return cluster_.ban().stop_server(Deadline::after(server_stop_budget)); },
+        .old_data_directory = order_.discard ? "" : places_.outgoing,
+        .transfer = order_.transfer};
 }
 
-/// The host's own server ends, unless it has become the writer since the copy began: then the copy
-/// lacks what it wrote.
-Result<> Replacement::stand_aside()
+Result<> Replacement::check_not_writer() const
 {
-    if (is_aside_) {
-        return {};
-    }
-    const auto server = cluster_.look_at_server(Deadline::after(cluster_budget));
-    if (!server) {
-        return server.error();
-    }
-    if (server->promoted) {
-        return has_become_writer();
-    }
-    if (auto kept = copies::keep_own_transactions(order_.database.resource, server_); !kept) {
-        if (order_.discard) {
-            return kept;
-        }
-        log::warning(cat(kept.error().message, "; the old data is kept in ", places_.outgoing));
-        keeps_old_ = true;
-    }
-    if (auto away = take_server_away(); !away) {
-        return away;
-    }
-    is_aside_ = mysql::last_own_move(order_.database.resource) == own_move_;
-    return is_aside_ ? Result<>() : has_become_writer();
-}
-
-Error Replacement::has_become_writer() const
-{
-    return Error{
-        Errc::refused,
-        cat(order_.to, " has become the writer meanwhile, and its own data is the latest")};
-}
-
-Result<> Replacement::take_server_away() const
-{
-    return cluster_.take_server_away(Deadline::after(server_stop_budget));
-}
-
-/// From here on nothing is taken back: the new data is complete, and no server runs.
-Result<> Replacement::replace()
-{
-    if (auto noted = note(Step::replacing); !noted) {
-        return noted;
-    }
-    if (auto exchanged = exchange(); !exchanged) {
-        return exchanged;
-    }
-    log::failure(copies::forget_replaced_data(order_.database.resource));
-    const auto noted = note(Step::joining);
-    return noted ? let_server_join() : noted;
+    const auto server = cluster_.ban().read_server(Deadline::after(cluster_budget));
+    RETURN_IF_ERROR(server);
+    return server->promoted ? procedure_->has_become_writer() : Result<>();
 }
 
 Result<> Replacement::exchange()
@@ -183,7 +134,7 @@ Result<> Replacement::exchange()
 
 Result<> Replacement::let_server_join()
 {
-    const auto back = cluster_.let_server_back(Deadline::after(cluster_budget));
+    const auto back = cluster_.ban().let_server_start(Deadline::after(cluster_budget));
     return back ? join() : back;
 }
 

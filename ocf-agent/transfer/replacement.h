@@ -1,18 +1,20 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
-// The data of the host that gets new data: kept until the new data is complete, then replaced, or
-// as it was when the transfer fails.
+// mmm_clone's use of replace::DataReplacement on the host that gets the data, and the wait until
+// that host replicates again.
 #pragma once
 
 #include "lib/base/result.h"
 #include "lib/tools/copies/data_places.h"
 #include "lib/tools/copies/local_server.h"
-#include "ocf-agent/transfer/notes.h"
+#include "lib/tools/replace/data_replacement.h"
+#include "lib/tools/replace/journal.h"
 #include "ocf-agent/transfer/order.h"
 #include "ocf-agent/transfer/progress.h"
 #include "ocf-agent/transfer/transfer_cluster.h"
 
 #include <cstdint>
+#include <optional>
 #include <string>
 
 namespace mmm::transfer {
@@ -41,7 +43,7 @@ public:
     Result<> put_in_place();
 
     /// The same after an interruption.
-    Result<> go_on(const Notes& notes);
+    Result<> go_on(const replace::Journal& journal);
 
     /// Takes back what is not complete. Gives what became of the host, for people.
     std::string take_back(Step step);
@@ -50,11 +52,8 @@ public:
     void remove_old_data() const;
 
 private:
-    [[nodiscard]] Result<> note(Step step) const;
-    Result<> stand_aside();
-    [[nodiscard]] Error has_become_writer() const;
-    [[nodiscard]] Result<> take_server_away() const;
-    Result<> replace();
+    [[nodiscard]] replace::ReplacementOrder replacement_order();
+    [[nodiscard]] Result<> check_not_writer() const;
     Result<> exchange();
     Result<> let_server_join();
     Result<> join();
@@ -66,9 +65,7 @@ private:
     Progress& progress_;
     copies::LocalServer server_;
     copies::DataPlaces places_;
-    std::uint64_t own_move_ = 0; ///< the last one that made this host the writer
-    bool is_aside_ = false;
-    bool keeps_old_ = false;
+    std::optional<replace::DataReplacement> procedure_; ///< from find_places() on
 };
 
 } // namespace mmm::transfer

@@ -9,11 +9,11 @@
 #include "lib/node/log_files.h"
 #include "lib/node/note_store.h"
 #include "lib/tools/copies/data_places.h"
-#include "lib/tools/copies/replaced_data.h"
 #include "lib/tools/copies/restored_data.h"
 #include "lib/tools/copies/steps.h"
+#include "lib/tools/replace/data_replacement.h"
+#include "lib/tools/replace/journal.h"
 #include "ocf-agent/transfer/host_data.h"
-#include "ocf-agent/transfer/notes.h"
 
 namespace mmm::transfer {
 
@@ -61,19 +61,18 @@ Result<std::string> make_restored_data(
         {[&] { return copies::check_no_old_data(places); },
          [&] { return restoration->check_places(places, false); },
          [&] {
-             return write_notes(restore_notes(order), {order.transfer, Step::copying});
+             return replace::write_journal(restore_notes(order), {order.transfer, Step::copying});
          },
          [&] { return copies::remove_new_data(places); },
          [&] { return restoration->gather_logs(places.incoming); }});
     const auto data = done ? restoration->make_data(places.incoming, {}, tell) : done.error();
-    done =
-        !data
-            ? data.error()
-            : copies::run_steps(
-                  {[&] { return mysql::write_back(places.incoming); },
-                   [&] {
-                       return write_notes(restore_notes(order), {order.transfer, Step::replacing});
-                   }});
+    done = !data ? data.error()
+                 : copies::run_steps(
+                       {[&] { return mysql::write_back(places.incoming); },
+                        [&] {
+                            return replace::write_journal(
+                                restore_notes(order), {order.transfer, Step::replacing});
+                        }});
     if (!done) {
         return std::move(done).error();
     }
@@ -84,7 +83,7 @@ Result<> exchange_restored_data(
     const Order& order, const copies::LocalServer& server, const copies::DataPlaces& places)
 {
     const auto& database = order.database.resource;
-    const auto notes = read_notes(restore_notes(order));
+    const auto notes = replace::read_journal(restore_notes(order));
     if (notes.transfer != order.transfer || notes.step == Step::copying) {
         return Error{
             Errc::conflict,
@@ -93,42 +92,36 @@ Result<> exchange_restored_data(
     if (notes.step == Step::ended) {
         return {};
     }
-    const auto there = TransferCluster(order).look_at_server(Deadline::after(cluster_budget));
-    if (!there || there->active) {
-        return there ? Error{Errc::conflict, "its server runs"} : there.error();
-    }
-    if (copies::exchange_state(places) == copies::Exchange::incoming) {
-        // The old data stays as a whole, whatever becomes of this.
-        log::failure(copies::keep_own_transactions(database, server));
-    }
-    const auto begin_anew = [](model::HostNotes& own) {
-        own.term = {};
-        own.rolled_back = {};
-        own.unproven.reset();
-        // A host that is away, or a replica outside, may have the transactions that are given up.
-        own.has_lost_own = true;
+    // mmm_restore has stopped all servers.
+    const auto check_stopped = [&]() -> Result<> {
+        const auto there =
+            TransferCluster(order).ban().read_server(Deadline::after(cluster_budget));
+        RETURN_IF_ERROR(there);
+        return there->active ? Error{Errc::conflict, "its server runs"} : Result<>();
     };
-    return copies::run_steps(
-        {[&] {
-             return copies::exchange_state(places) == copies::Exchange::done
-                        ? Result<>()
-                        : copies::exchange_data(places);
-         },
-         [&] { return copies::forget_replaced_data(database); },
-         [&] { return mysql::change_notes(database, begin_anew); },
-         [&] {
-             return write_notes(database, {order.transfer, Step::ended});
-         },
-         [&] {
-             return write_notes(restore_notes(order), {order.transfer, Step::ended});
-         }});
+    replace::DataReplacement replacement(
+        {.database = database,
+         .host = order.self,
+         .server = server,
+         .check = check_stopped,
+         .stop = check_stopped,
+         .new_data = replace::NewData::goes_back_on_all_hosts,
+         .old_data_directory = places.outgoing});
+    const auto state = copies::exchange_state(places);
+    const auto exchange = [&] {
+        return state == copies::Exchange::done ? Result<>() : copies::exchange_data(places);
+    };
+    RETURN_IF_ERROR(
+        state == copies::Exchange::incoming ? replacement.install(exchange)
+                                            : replacement.resume(exchange));
+    return replace::write_journal(restore_notes(order), {order.transfer, Step::ended});
 }
 
 } // namespace
 
 void take_part_in_restore(const Order& order, const Stopped& stopped)
 {
-    const auto notes = read_notes(restore_notes(order));
+    const auto notes = replace::read_journal(restore_notes(order));
     const bool prepares = order.restore_step == RestoreStep::prepare;
     if (prepares && notes.transfer == order.transfer && notes.step != Step::copying) {
         return; // started again after a boot
@@ -150,7 +143,7 @@ void take_part_in_restore(const Order& order, const Stopped& stopped)
 
 void settle_restore(const Order& order)
 {
-    const auto notes = read_notes(restore_notes(order));
+    const auto notes = replace::read_journal(restore_notes(order));
     if (order.restore_step != RestoreStep::prepare || notes.transfer != order.transfer ||
         notes.step == Step::ended) {
         return;
@@ -166,7 +159,8 @@ void settle_restore(const Order& order)
     const auto places = server ? copies::places_of(*server) : server.error();
     log::failure(copies::run_steps(
         {[&] {
-             return places ? write_notes(restore_notes(order), {order.transfer, Step::copying})
+             return places ? replace::write_journal(
+                                 restore_notes(order), {order.transfer, Step::copying})
                            : places.error();
          },
          [&] { return copies::remove_new_data(*places); }}));

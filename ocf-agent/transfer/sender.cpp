@@ -13,10 +13,10 @@
 #include "lib/tools/copies/copy.h"
 #include "lib/tools/copies/table_inventory.h"
 #include "lib/tools/model/copies/copy_way.h"
+#include "lib/tools/replace/journal.h"
 #include "ocf-agent/transfer/facts.h"
 #include "ocf-agent/transfer/frames.h"
 #include "ocf-agent/transfer/host_data.h"
-#include "ocf-agent/transfer/notes.h"
 #include "ocf-agent/transfer/pump.h"
 
 #include <poll.h>
@@ -127,8 +127,8 @@ Result<> copy_stopped_server(
     int file,
     const Stopped& stopped)
 {
-    auto noted = write_notes(order.database.resource, {order.transfer, Step::giving});
-    auto away = noted ? cluster.take_server_away(Deadline::after(server_stop_budget)) : noted;
+    auto noted = replace::write_journal(order.database.resource, {order.transfer, Step::giving});
+    auto away = noted ? cluster.ban().stop_server(Deadline::after(server_stop_budget)) : noted;
     auto taken = away ? copies::take_copy(server, model::CopyWay::files, file, stopped) : away;
     settle_giving(order);
     return taken;
@@ -209,12 +209,12 @@ Result<> give_data(const Order& order, const TransferCluster& cluster, const Sto
 void settle_giving(const Order& order)
 {
     const auto& database = order.database.resource;
-    if (read_notes(database).step != Step::giving) {
+    if (replace::read_journal(database).step != Step::giving) {
         return;
     }
     const TransferCluster cluster(order);
-    auto back = cluster.let_server_back(Deadline::after(cluster_budget));
-    auto done = back ? write_notes(database, {order.transfer, Step::ended}) : back;
+    auto back = cluster.ban().let_server_start(Deadline::after(cluster_budget));
+    auto done = back ? replace::write_journal(database, {order.transfer, Step::ended}) : back;
     if (!done) {
         log::error(done.error().message);
     }

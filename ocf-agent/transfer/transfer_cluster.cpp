@@ -7,8 +7,6 @@
 #include "lib/base/log.h"
 #include "lib/base/text.h"
 #include "lib/cluster/cib_tools.h"
-#include "lib/cluster/constraint_xml.h"
-#include "lib/cluster/read_cluster_view.h"
 #include "lib/cluster/temporary_resources.h"
 #include "lib/model/host/admin_order.h"
 
@@ -80,51 +78,18 @@ Result<model::TransferState> TransferCluster::wait_for_other(
         cat(host, " did not take part in time; its log says why (is mmm-ha up to date there?)")};
 }
 
-Result<> TransferCluster::take_server_away(Deadline deadline) const
+replace::ServerBan TransferCluster::ban() const
 {
-    auto put = tools_.put_constraint(
-        cluster::ban_xml(model::transfer_ban(order_.self), order_.database_clone, order_.self),
-        deadline.within(tool_budget));
-    if (!put) {
-        return put;
-    }
-    GrowingPause pause(longest_pause);
-    while (!deadline.passed()) {
-        const auto server = look_at_server(deadline);
-        if (server && !server->active) {
-            return {};
-        }
-        wait_for_next_look(pause);
-    }
-    return Error{
-        Errc::timeout,
-        "the cluster did not stop the server of this host in time; mmm_control why tells what it "
-        "is busy with"};
-}
-
-Result<> TransferCluster::let_server_back(Deadline deadline) const
-{
-    auto removed =
-        tools_.delete_location(model::transfer_ban(order_.self), deadline.within(tool_budget));
-    if (!removed) {
-        return removed;
-    }
-    return tools_.clean_up_resource(
-        {.resource = order_.database.resource, .node = order_.self}, deadline.within(tool_budget));
+    return {
+        order_.database.resource,
+        order_.database_clone,
+        order_.self,
+        model::transfer_ban(order_.self)};
 }
 
 Result<> TransferCluster::put_into_standby(Deadline deadline) const
 {
     return tools_.set_permanent_attribute("standby", "on", order_.self, deadline);
-}
-
-Result<ServerThere> TransferCluster::look_at_server(Deadline deadline) const
-{
-    const auto status = cluster::read_cluster_status(tools_, deadline.within(tool_budget));
-    if (!status) {
-        return status.error();
-    }
-    return find_server(*status, order_.database.resource, order_.self);
 }
 
 Result<> TransferCluster::set_online(std::int64_t since, Deadline deadline) const

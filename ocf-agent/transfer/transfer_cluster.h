@@ -8,8 +8,9 @@
 #include "lib/cluster/pacemaker_tools.h"
 #include "lib/tools/copies/local_server.h"
 #include "lib/tools/model/copies/transfer_state.h"
+#include "lib/tools/replace/journal.h"
+#include "lib/tools/replace/server_ban.h"
 #include "ocf-agent/transfer/order.h"
-#include "ocf-agent/transfer/server_there.h"
 
 #include <chrono>
 #include <cstdint>
@@ -18,6 +19,8 @@
 namespace mmm::transfer {
 
 using copies::Stopped;
+using replace::ServerThere;
+using replace::Step;
 
 /// For a change of the cluster's configuration.
 constexpr std::chrono::milliseconds cluster_budget{60000};
@@ -44,15 +47,10 @@ public:
     [[nodiscard]] Result<model::TransferState>
     wait_for_other(const std::string& host, const Stopped& stopped, Deadline deadline) const;
 
-    /// Keeps the database off this host, and waits until it has gone.
-    [[nodiscard]] Result<> take_server_away(Deadline deadline) const;
-
-    /// Lets the database come back here, and forgets its failures.
-    [[nodiscard]] Result<> let_server_back(Deadline deadline) const;
+    /// Stops and starts the server of this host.
+    [[nodiscard]] replace::ServerBan ban() const;
 
     [[nodiscard]] Result<> put_into_standby(Deadline deadline) const;
-
-    [[nodiscard]] Result<ServerThere> look_at_server(Deadline deadline) const;
 
     /// MMM's set_online, for a host that waits for it.
     [[nodiscard]] Result<> set_online(std::int64_t since, Deadline deadline) const;

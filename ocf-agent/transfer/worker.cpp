@@ -7,7 +7,7 @@
 #include "lib/base/log.h"
 #include "lib/base/process_handle.h"
 #include "lib/base/process_lock.h"
-#include "ocf-agent/transfer/notes.h"
+#include "lib/tools/replace/journal.h"
 #include "ocf-agent/transfer/receiver.h"
 #include "ocf-agent/transfer/restoring.h"
 #include "ocf-agent/transfer/sender.h"
@@ -74,7 +74,7 @@ void work(const Order& order)
         } else if (order.self != order.to) {
             send_data(order, is_told_to_end);
             mark_done(order.resource);
-        } else if (read_notes(order.database.resource).transfer == order.transfer) {
+        } else if (replace::read_journal(order.database.resource).transfer == order.transfer) {
             settle_interrupted(order, is_told_to_end);
         } else {
             receive_data(order, is_told_to_end);

@@ -8,6 +8,11 @@ from support.cluster import NODES, PROGRAM
 from support.durability import MovesOnAServer
 
 DATA = "/var/lib/mysql"
+# In the place of crm_resource.
+PROMOTED_BEFORE_BAN = """#!/bin/sh
+case "$*" in *--ban*) mmm_control move_role writer {host} >&2 ;; esac
+exec /tmp/crm_resource "$@"
+"""
 TOOLS_CONF = """this slave1
 default_copy_method scp
 <host default>
@@ -106,6 +111,23 @@ class MariaDB1011(Backups):
         self.assertEqual(code, 0, said)
         self.assertIn("OK: slave1 has the data of the restore that was interrupted, and replicates", said)
         self.wait_until_whole()
+
+    def test_keep_the_data_of_a_host_that_is_promoted_between_the_check_and_the_stop(self):
+        writer, other = self.masters()
+        backups, inode = self.on_disk("promoted"), ("stat", "-c", "%i", f"{DATA}/ibdata1")
+        self.run_on("slave1", "mmm_backup", "--dest-dir", backups, within=300)
+        before = self.run_on(other, *inode)
+        self.run_on(other, "sh", "-ec", 'cp /usr/sbin/crm_resource /tmp/crm_resource; printf %s "$1" >/tmp/late; chmod +x /tmp/late; '
+                                        "mount --bind /tmp/late /usr/sbin/crm_resource", "sh", PROMOTED_BEFORE_BAN.format(host=other))
+        try:
+            code, said = self.told(other, "mmm_restore", "--src-dir", backups)
+        finally:
+            self.run_on(other, "umount", "--lazy", "/usr/sbin/crm_resource")
+        self.assertEqual(code, 1, said)
+        self.assertIn(f"{other} has become the writer meanwhile", said)
+        self.wait_until_whole()
+        self.assertEqual(self.run_on(other, *inode), before)
+        self.assertIn(f"{writer} -> {other}", self.run_on(other, "mmm_control", "history"))
 
     def test_take_the_command_lines_and_the_file_of_mysql_mmm(self):
         backups = self.on_disk("as-mmm")

@@ -21,12 +21,21 @@ void HostNotes::followed()
     term = {.move = term.move, .record = std::move(term.record), .has_left_gap = term.has_left_gap};
 }
 
-void HostNotes::data_replaced()
+void HostNotes::gives_up_data(bool loses_transactions)
 {
     followed();
     term.record.reset();
     has_other_data = true;
-    quarantine.reset();
+    // A host that is away, or a replica outside, may have the transactions that are given up.
+    has_lost_own = has_lost_own || loses_transactions || crashed_log;
+    crashed_log.reset();
+}
+
+void HostNotes::cluster_restored()
+{
+    term = {};
+    rolled_back = {};
+    unproven.reset();
 }
 
 void HostNotes::begins_roll_back()

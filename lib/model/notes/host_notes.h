@@ -121,7 +121,12 @@ struct HostNotes {
     /// The host is about to follow another writer. From then on the host's log has nothing of its
     /// own to roll back.
     void followed();
-    void data_replaced();
+    /// The data is about to be replaced. The notes then prove less, so they are also safe if the
+    /// old data stays. `loses_transactions`: the host will not get all of its transactions back by
+    /// replication.
+    void gives_up_data(bool loses_transactions);
+    /// All hosts have gone back to an earlier time, and the terms begin anew.
+    void cluster_restored();
     /// Crash recovery is about to take commits back.
     void begins_roll_back();
     /// Crash recovery has rolled back only these transactions, which the writer has.

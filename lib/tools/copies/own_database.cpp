@@ -9,7 +9,6 @@
 #include "lib/node/configured_settings.h"
 #include "lib/node/observe.h"
 
-#include <poll.h>
 #include <sys/utsname.h>
 
 #include <algorithm>
@@ -18,8 +17,6 @@
 namespace mmm::copies {
 
 namespace {
-
-constexpr std::chrono::milliseconds cluster_interval{300};
 
 /// Nodes are called as uname(2) says, or as its first part.
 const model::Host* find_self(const model::MmmView& roles)
@@ -68,14 +65,6 @@ Result<model::ClusterView> read_view(Deadline deadline)
         return configuration ? std::move(status).error() : std::move(configuration).error();
     }
     return model::ClusterView{std::move(*status), std::move(*configuration)};
-}
-
-cluster::Location here(const ThisHost& host)
-{
-    return {
-        .resource = host.roles.database_clone,
-        .node = host.name,
-        .lifetime = std::chrono::hours(1)};
 }
 
 } // namespace
@@ -136,41 +125,6 @@ bool runs_anywhere(const ThisHost& host)
     return std::ranges::any_of(host.view.status.instances, [&](const auto& instance) {
         return instance.id == host.roles.database && !instance.nodes.empty();
     });
-}
-
-Result<> take_server_away(const ThisHost& host, Deadline deadline)
-{
-    const cluster::PacemakerTools tools;
-    if (auto banned = tools.ban_resource(here(host), deadline); !banned) {
-        return banned;
-    }
-    for (;;) {
-        const auto status = cluster::read_cluster_status(tools, deadline);
-        if (!status) {
-            return status.error();
-        }
-        const bool runs = std::ranges::any_of(status->instances, [&](const auto& instance) {
-            return instance.id == host.roles.database &&
-                   std::ranges::find(instance.nodes, host.name) != instance.nodes.end();
-        });
-        if (!runs) {
-            return {};
-        }
-        if (deadline.passed()) {
-            return Error{
-                Errc::timeout, cat("the cluster has not stopped the server of ", host.name)};
-        }
-        ::poll(nullptr, 0, static_cast<int>(cluster_interval.count()));
-    }
-}
-
-Result<> let_server_back(const ThisHost& host, Deadline deadline)
-{
-    const cluster::PacemakerTools tools;
-    if (auto cleared = tools.clear_resource(here(host), deadline); !cleared) {
-        return cleared;
-    }
-    return tools.clean_up_resource({.resource = host.roles.database, .node = host.name}, deadline);
 }
 
 } // namespace mmm::copies

@@ -5,9 +5,9 @@
 
 #include "lib/base/deadline.h"
 #include "lib/base/result.h"
-#include "lib/tools/copies/local_server.h"
 #include "lib/model/cluster/mmm_view.h"
 #include "lib/model/gtid/transactions.h"
+#include "lib/tools/copies/local_server.h"
 
 #include <optional>
 #include <string>
@@ -33,12 +33,5 @@ std::optional<model::Transactions> transactions_of_writer(const ThisHost& host, 
 
 /// A server of the database runs, starts or stops on some host.
 bool runs_anywhere(const ThisHost& host);
-
-/// Keeps the database off this host, and waits until its server has gone. Should nobody let it
-/// back, it comes back by itself after an hour.
-Result<> take_server_away(const ThisHost& host, Deadline deadline);
-
-/// Lets it come back, and forgets its failures. Errors: those of the tools.
-Result<> let_server_back(const ThisHost& host, Deadline deadline);
 
 } // namespace mmm::copies

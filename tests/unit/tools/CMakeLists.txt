@@ -32,5 +32,5 @@ mmm_unit_test(tool_adapters_test
 target_compile_definitions(tool_adapters_test PRIVATE MMM_TEST_DATA="${PROJECT_SOURCE_DIR}/tests/data")
 mmm_unit_test(copies_test
     SOURCES copies/backup_settings_test.cpp copies/half_exchange_test.cpp copies/mmm_arguments_test.cpp copies/server_files_test.cpp
-        copies/tools_test.cpp
+        copies/tools_test.cpp replace/server_there_test.cpp
     LIBRARIES mmm_copies mmm_backup_commands mmm_restore_commands)

@@ -40,9 +40,23 @@ TEST(TheNotesOfAWriter, VouchForNothingOnceTheHostFollowsOrItsDataIsReplaced)
 
     auto clone = of_a_writer();
     clone.quarantine = Quarantine{"it has more", "first"};
-    clone.data_replaced();
+    clone.gives_up_data(false);
     EXPECT_TRUE(clone.has_other_data);
-    EXPECT_FALSE(clone.term.record || clone.quarantine);
+    EXPECT_FALSE(clone.term.record || clone.term.is_last || clone.has_lost_own);
+    EXPECT_TRUE(clone.quarantine) << "until the new data is in place";
+}
+
+TEST(DataThatIsGivenUp, LeavesNoCrashedLogAndNoReusedGtid)
+{
+    auto crashed = of_a_writer();
+    crashed.crashed_log = CrashedLog{"binlog.000001", "copy"};
+    crashed.gives_up_data(false);
+    EXPECT_FALSE(crashed.crashed_log) << "or its end would be appended to the new data's log";
+    EXPECT_TRUE(crashed.must_leave_gap({}));
+
+    auto restored = of_a_writer();
+    restored.gives_up_data(true);
+    EXPECT_TRUE(restored.must_leave_gap({}));
 }
 
 TEST(ARollBack, IsALossUntilItIsKnownToBeHarmless)

@@ -10,7 +10,7 @@
 #include <string>
 #include <string_view>
 
-namespace mmm::transfer {
+namespace mmm::replace {
 
 struct ServerThere {
     bool active = false; ///< it runs, starts or stops
@@ -30,4 +30,4 @@ struct ServerThere {
 [[nodiscard]] ServerThere
 find_server(const model::ClusterStatus& status, std::string_view resource, std::string_view host);
 
-} // namespace mmm::transfer
+} // namespace mmm::replace

@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
-#include "ocf-agent/transfer/notes.h"
+#include "lib/tools/replace/journal.h"
 
 #include "lib/base/cat.h"
 #include "lib/base/state_file.h"
@@ -10,7 +10,7 @@
 #include <string_view>
 #include <utility>
 
-namespace mmm::transfer {
+namespace mmm::replace {
 
 namespace {
 
@@ -23,16 +23,16 @@ constexpr std::array<std::pair<Step, std::string_view>, 6> step_words{{
     {Step::ended, "ended"},
 }};
 
-std::string notes_path(const std::string& database)
+std::string journal_path(const std::string& name)
 {
-    return cat("/var/lib/mmm-ha/mysql-", database, ".transfer");
+    return cat("/var/lib/mmm-ha/mysql-", name, ".transfer");
 }
 
 } // namespace
 
-Notes read_notes(const std::string& database)
+Journal read_journal(const std::string& name)
 {
-    const auto values = read_state_file(notes_path(database));
+    const auto values = read_state_file(journal_path(name));
     const auto word = value_of(values, "step");
     const auto* found =
         std::ranges::find(step_words, word, &decltype(step_words)::value_type::second);
@@ -42,16 +42,16 @@ Notes read_notes(const std::string& database)
         .keeps_old = value_of(values, "keeps_old") == "true"};
 }
 
-Result<> write_notes(const std::string& database, const Notes& notes)
+Result<> write_journal(const std::string& name, const Journal& journal)
 {
     const auto* word =
-        std::ranges::find(step_words, notes.step, &decltype(step_words)::value_type::first);
+        std::ranges::find(step_words, journal.step, &decltype(step_words)::value_type::first);
     return write_state_file(
-        notes_path(database),
-        {{"transfer", notes.transfer},
+        journal_path(name),
+        {{"transfer", journal.transfer},
          {"step", word == step_words.end() ? "" : std::string(word->second)},
-         {"keeps_old", notes.keeps_old ? "true" : "false"}},
+         {"keeps_old", journal.keeps_old ? "true" : "false"}},
         Lasting::durable);
 }
 
-} // namespace mmm::transfer
+} // namespace mmm::replace

@@ -1,10 +1,10 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
-#include "ocf-agent/transfer/server_there.h"
+#include "lib/tools/replace/server_there.h"
 
 #include <gtest/gtest.h>
 
-namespace mmm::transfer {
+namespace mmm::replace {
 
 namespace {
 
@@ -45,4 +45,4 @@ TEST(ServerThere, IsLookedForOnItsHost)
 
 } // namespace
 
-} // namespace mmm::transfer
+} // namespace mmm::replace

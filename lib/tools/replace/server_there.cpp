@@ -1,12 +1,12 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
-#include "ocf-agent/transfer/server_there.h"
+#include "lib/tools/replace/server_there.h"
 
 #include "lib/base/text.h"
 
 #include <algorithm>
 
-namespace mmm::transfer {
+namespace mmm::replace {
 
 using model::InstanceRole;
 
@@ -35,4 +35,4 @@ find_server(const model::ClusterStatus& status, std::string_view resource, std::
     return there;
 }
 
-} // namespace mmm::transfer
+} // namespace mmm::replace

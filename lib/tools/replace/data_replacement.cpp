@@ -1,0 +1,125 @@
+// SPDX-FileCopyrightText: mmm-ha contributors
+// SPDX-License-Identifier: GPL-2.0-or-later
+#include "lib/tools/replace/data_replacement.h"
+
+#include "lib/base/cat.h"
+#include "lib/base/log.h"
+#include "lib/node/agent_state.h"
+#include "lib/node/binlog_archive.h"
+#include "lib/tools/copies/server_files.h"
+
+#include <filesystem>
+#include <utility>
+
+namespace mmm::replace {
+
+DataReplacement::DataReplacement(ReplacementOrder order)
+    : order_(std::move(order))
+    , last_term_(mysql::last_own_move(order_.database))
+{
+}
+
+Result<> DataReplacement::discard_old_data(const Action& remove)
+{
+    RETURN_IF_ERROR(give_up_old_data());
+    RETURN_IF_ERROR(record(Step::emptied));
+    return remove();
+}
+
+Result<> DataReplacement::install(const Action& exchange)
+{
+    RETURN_IF_ERROR(give_up_old_data());
+    return exchange_and_finish(exchange);
+}
+
+Result<> DataReplacement::resume(const Action& exchange, bool keeps_old_data)
+{
+    keeps_old_data_ = keeps_old_data;
+    RETURN_IF_ERROR(order_.stop());
+    RETURN_IF_ERROR(
+        drop_old_notes()); // an older version may have begun, which dropped the notes last
+    return exchange_and_finish(exchange);
+}
+
+Result<> DataReplacement::give_up_old_data()
+{
+    if (is_given_up_) {
+        return {};
+    }
+    RETURN_IF_ERROR(order_.check());
+    has_own_transactions_ =
+        order_.has_data && mysql::read_agent_state(order_.database).role.quarantine;
+    if (auto kept = has_own_transactions_ ? keep_own_transactions() : Result<>(); !kept) {
+        if (order_.old_data_directory.empty()) {
+            return kept;
+        }
+        log::warning(
+            cat(kept.error().message, "; the old data is kept in ", order_.old_data_directory));
+        keeps_old_data_ = true;
+    }
+    RETURN_IF_ERROR(order_.stop());
+    if (mysql::last_own_move(order_.database) != last_term_) {
+        return has_become_writer();
+    }
+    RETURN_IF_ERROR(drop_old_notes());
+    is_given_up_ = true;
+    return {};
+}
+
+Result<> DataReplacement::exchange_and_finish(const Action& exchange) const
+{
+    const auto& database = order_.database;
+    RETURN_IF_ERROR(record(Step::replacing));
+    RETURN_IF_ERROR(exchange());
+    if (order_.new_data == NewData::goes_back_on_all_hosts) {
+        RETURN_IF_ERROR(mysql::change_notes(database, &model::HostNotes::cluster_restored));
+    }
+    RETURN_IF_ERROR(mysql::set_quarantine(database, std::nullopt));
+    // A failed clone may have left the entry that this host has no data.
+    if (order_.transfer.empty() && read_journal(database).step == Step::emptied) {
+        return write_journal(database, {"", Step::ended});
+    }
+    return record(Step::joining);
+}
+
+/// They are in the end of the binary log.
+Result<> DataReplacement::keep_own_transactions() const
+{
+    const auto files = copies::read_server_files(order_.server);
+    RETURN_IF_ERROR(files);
+    if (files->binary_log.empty()) {
+        return Error{
+            Errc::refused,
+            "this host is quarantined and may have transactions that nobody else has, but its "
+            "option file names no binary log that could be kept"};
+    }
+    const auto log = std::filesystem::path(order_.server.datadir) / files->binary_log;
+    const auto kept = mysql::keep_binlog_tail(log.string());
+    RETURN_IF_ERROR(kept);
+    log::notice(cat("the end of this host's own binary log is kept in ", *kept));
+    return {};
+}
+
+Result<> DataReplacement::drop_old_notes() const
+{
+    const bool loses_transactions =
+        has_own_transactions_ || order_.new_data != NewData::follows_writer;
+    return mysql::change_notes(
+        order_.database, [&](model::HostNotes& notes) { notes.gives_up_data(loses_transactions); });
+}
+
+Result<> DataReplacement::record(Step step) const
+{
+    return order_.transfer.empty()
+               ? Result<>()
+               : write_journal(order_.database, {order_.transfer, step, keeps_old_data_});
+}
+
+Error DataReplacement::has_become_writer() const
+{
+    return Error{
+        Errc::refused,
+        cat(order_.host, " has become the writer meanwhile, and its own data is the latest")};
+}
+
+} // namespace mmm::replace
