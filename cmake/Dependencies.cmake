@@ -3,7 +3,7 @@
 find_package(PkgConfig REQUIRED)
 find_package(Threads REQUIRED)
 find_package(LibXml2 REQUIRED)
-# The command line of mmm_config; headers only.
+# Parses the command lines (lib/command); headers only.
 find_package(CLI11 2.1 REQUIRED)
 pkg_check_modules(NL REQUIRED IMPORTED_TARGET libnl-3.0)
 # EVP_EC_gen() came with version 3.

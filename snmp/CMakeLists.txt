@@ -3,7 +3,7 @@
 mmm_tool_code()
 
 mmm_library(mmm_snapshots snapshot_reader.cpp writer_forecast.cpp)
-target_link_libraries(mmm_snapshots PUBLIC mmm_tool_adapters Threads::Threads)
+target_link_libraries(mmm_snapshots PUBLIC mmm_command mmm_tool_adapters Threads::Threads)
 
 mmm_library(mmm_metrics_parts metrics_command_line.cpp)
 target_link_libraries(mmm_metrics_parts PUBLIC mmm_snapshots mmm_http)
@@ -21,7 +21,7 @@ target_link_libraries(mmm_agentx PRIVATE mmm_agentx_parts)
 install(TARGETS mmm_agentx DESTINATION ${CMAKE_INSTALL_SBINDIR})
 
 mmm_library(mmm_alert_parts alert_hook.cpp alert_run.cpp alert_settings.cpp trap_sender.cpp)
-target_link_libraries(mmm_alert_parts PUBLIC mmm_tool_adapters PRIVATE PkgConfig::NETSNMP)
+target_link_libraries(mmm_alert_parts PUBLIC mmm_command mmm_tool_adapters PRIVATE PkgConfig::NETSNMP)
 mmm_program(mmm_alert mmm_alert.cpp)
 target_link_libraries(mmm_alert PRIVATE mmm_alert_parts)
 install(TARGETS mmm_alert DESTINATION ${MMM_LIBEXEC_DIR})

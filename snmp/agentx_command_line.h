@@ -13,14 +13,14 @@
 namespace mmm::monitoring {
 
 struct AgentxCommand {
-    bool help = false;
-    bool version = false;
     std::string resource;
     std::chrono::seconds max_age{5};
     AgentxSettings agentx;
+    std::string text; ///< help or version: to be printed, and nothing else done
 };
 
 /// Without the program's name. Errors: bad_parameter.
-Result<AgentxCommand> parse_agentx_command(const std::vector<std::string>& arguments);
+Result<AgentxCommand>
+parse_agentx_command(const std::vector<std::string>& arguments, const std::string& version = {});
 
 } // namespace mmm::monitoring

@@ -2,7 +2,8 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "snmp/metrics_command_line.h"
 
-#include "lib/base/option_words.h"
+#include "lib/base/cat.h"
+#include "lib/command/command_frame.h"
 
 #include <string_view>
 
@@ -17,7 +18,7 @@ Result<> set_listen(MetricsCommand& command, std::string_view value)
 {
     const auto endpoint = http::parse_endpoint(value);
     if (!endpoint || !endpoint->address || !net::is_loopback(*endpoint->address)) {
-        return wrong_usage(
+        return command::wrong_usage(
             cat("--listen=\"", value, "\" is no address of the loopback interface with a port"));
     }
     command.kind = Kind::listen;
@@ -25,52 +26,42 @@ Result<> set_listen(MetricsCommand& command, std::string_view value)
     return {};
 }
 
-Result<> set_option(MetricsCommand& command, std::string_view name, const std::string& value)
-{
-    if (name == "--resource") {
-        command.resource = value;
-        return {};
-    }
-    if (name == "--output") {
-        command.kind = Kind::write_file;
-        command.file = value;
-        return {};
-    }
-    if (name == "--listen") {
-        return set_listen(command, value);
-    }
-    if (name == "--max-age") {
-        const auto age = parse_seconds(name, value, 0);
-        if (!age) {
-            return Error(age.error());
-        }
-        command.max_age = *age;
-        return {};
-    }
-    return unknown_option(name);
-}
-
 } // namespace
 
-Result<MetricsCommand> parse_metrics_command(const std::vector<std::string>& arguments)
+Result<MetricsCommand>
+parse_metrics_command(const std::vector<std::string>& arguments, const std::string& version)
 {
-    MetricsCommand command;
-    const auto options = split_options(arguments, {"--help", "-h", "--version", "--table"});
-    if (!options) {
-        return Error(options.error());
-    }
-    for (const auto& [name, value] : *options) {
-        if (name == "--help" || name == "-h") {
-            command.kind = Kind::help;
-        } else if (name == "--version") {
-            command.kind = Kind::version;
-        } else if (name == "--table") {
-            command.kind = Kind::table;
-        } else if (auto set = set_option(command, name, value); !set) {
-            return std::move(set).error();
+    MetricsCommand parsed;
+    std::string endpoint;
+    auto max_age = cat(parsed.max_age.count());
+    bool wants_table = false;
+    command::Program program{
+        {"mmm_metrics", "Prints the metrics of the cluster for Prometheus; see mmm_metrics(8)."},
+        version};
+    program.repetition = command::Repetition::last_counts;
+    program.add("--resource", &parsed.resource, "the database's resource, if there are several");
+    const auto& output =
+        program.add("--output", &parsed.file, "replace this file with the metrics");
+    const auto& listen = program.add(
+        "--listen", &endpoint, "serve /metrics at this ADDRESS:PORT of the loopback interface");
+    program.add("--max-age", &max_age, "seconds for which the cluster's state is cached");
+    const auto& table =
+        program.add("--table", &wants_table, "print what each metric means, in Markdown");
+    program.chosen = [&]() -> Result<> {
+        const auto age = command::parse_seconds("--max-age", max_age, 0);
+        RETURN_IF_ERROR(age);
+        parsed.max_age = *age;
+        // Of these three the last one counts: a unit's --output can be overridden.
+        for (const auto* option : program.typed_options) {
+            if (option == &listen) {
+                RETURN_IF_ERROR(set_listen(parsed, endpoint));
+            } else if (option == &output || option == &table) {
+                parsed.kind = option == &output ? Kind::write_file : Kind::table;
+            }
         }
-    }
-    return command;
+        return {};
+    };
+    return command::parse_into(parsed, program, arguments);
 }
 
 } // namespace mmm::monitoring

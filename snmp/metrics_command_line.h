@@ -13,16 +13,18 @@
 namespace mmm::monitoring {
 
 struct MetricsCommand {
-    enum class Kind { print, write_file, listen, table, version, help };
+    enum class Kind { print, write_file, listen, table };
 
     Kind kind = Kind::print;
     std::string resource;
     std::string file;
     http::Endpoint endpoint; ///< on the loopback interface
     std::chrono::seconds max_age{5};
+    std::string text; ///< help or version: to be printed, and nothing else done
 };
 
 /// Without the program's name. Errors: bad_parameter.
-Result<MetricsCommand> parse_metrics_command(const std::vector<std::string>& arguments);
+Result<MetricsCommand>
+parse_metrics_command(const std::vector<std::string>& arguments, const std::string& version = {});
 
 } // namespace mmm::monitoring

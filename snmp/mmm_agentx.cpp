@@ -2,21 +2,16 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 // mmm_agentx: MMM-HA-MIB for the snmpd of this node.
 #include "lib/base/log.h"
+#include "lib/command/command_frame.h"
 #include "snmp/agentx_agent.h"
 #include "snmp/agentx_command_line.h"
 #include "snmp/snapshot_reader.h"
 
-#include <cstdio>
-#include <cstdlib>
-
 namespace {
 
-constexpr const char* usage =
-    "usage: mmm_agentx [--resource NAME] [--socket ADDRESS] [--max-age S] [--ping-interval S]\n"
-    "Serves MMM-HA-MIB as a subagent of snmpd, in the foreground; see mmm_agentx(8).\n";
-
-int run(const mmm::monitoring::AgentxCommand& command)
+mmm::command::Outcome run(const mmm::monitoring::AgentxCommand& command)
 {
+    mmm::log::open_for_agent("mmm_agentx");
     auto sources = mmm::monitoring::SnapshotSources::of_environment();
     sources.resource = command.resource;
     mmm::monitoring::SnapshotCache cache(
@@ -35,26 +30,16 @@ int run(const mmm::monitoring::AgentxCommand& command)
     if (!served) {
         mmm::log::error(served.error().message);
     }
-    return served ? EXIT_SUCCESS : EXIT_FAILURE;
+    return {.exit_status = served ? mmm::command::exit_done : mmm::command::exit_failed};
 }
 
 } // namespace
 
 int main(int argc, char** argv)
 {
-    const auto command = mmm::monitoring::parse_agentx_command({argv + 1, argv + argc});
-    if (!command) {
-        std::fprintf(stderr, "mmm_agentx: %s\n", command.error().message.c_str());
-        return 2;
-    }
-    if (command->help) {
-        std::fputs(usage, stdout);
-        return EXIT_SUCCESS;
-    }
-    if (command->version) {
-        std::puts("mmm_agentx " MMM_VERSION);
-        return EXIT_SUCCESS;
-    }
-    mmm::log::open_for_agent("mmm_agentx");
-    return run(*command);
+    using namespace mmm::command;
+    return run_main(
+        "mmm_agentx",
+        mmm::monitoring::parse_agentx_command(arguments_of(argc, argv), MMM_VERSION),
+        run);
 }

@@ -5,6 +5,7 @@
 #include "lib/base/cat.h"
 #include "lib/base/log.h"
 #include "lib/base/text.h"
+#include "lib/command/command_frame.h"
 #include "lib/config/option_file.h"
 #include "snmp/alert_hook.h"
 #include "snmp/alert_run.h"
@@ -15,7 +16,6 @@
 
 #include <algorithm>
 #include <chrono>
-#include <cstdio>
 #include <cstdlib>
 #include <functional>
 #include <string_view>
@@ -23,12 +23,6 @@
 namespace {
 
 using mmm::cat;
-
-constexpr const char* usage =
-    "usage: mmm_alert, by Pacemaker (/usr/share/mmm-ha/mmm_alert.xml)\n"
-    "       mmm_alert --engine-id\n"
-    "Tells the recipient, a group of /etc/mmm-ha/alert.cnf, by SNMP or by a program; see "
-    "mmm_alert(8).\n";
 
 /// Pacemaker kills an alert agent after 30 s, and a hook would live on.
 constexpr std::chrono::seconds time_for_all{28};
@@ -116,23 +110,40 @@ int run()
     return status;
 }
 
+struct AlertCommand {
+    bool prints_engine_id = false;
+    std::string text; ///< help or version: to be printed, and nothing else done
+};
+
+mmm::Result<AlertCommand> parse_alert_command(const mmm::command::Words& arguments)
+{
+    AlertCommand parsed;
+    mmm::command::Program program{
+        {"mmm_alert",
+         "Notifies a recipient, a group of /etc/mmm-ha/alert.cnf, by SNMP or by a program; see "
+         "mmm_alert(8)."},
+        MMM_VERSION};
+    program.add("--engine-id", &parsed.prints_engine_id, "print the SNMPv3 engine ID of this node");
+    program.chosen = [&] {
+        return parsed.prints_engine_id || !environment("CRM_alert_kind").empty()
+                   ? mmm::Result<>()
+                   : mmm::command::wrong_usage(
+                         "Pacemaker calls this program (/usr/share/mmm-ha/mmm_alert.xml)");
+    };
+    return parse_into(parsed, program, arguments);
+}
+
 } // namespace
 
 int main(int argc, char** argv)
 {
-    const std::string_view word = argc > 1 ? argv[1] : "";
-    if (word == "--version") {
-        std::puts("mmm_alert " MMM_VERSION);
-        return EXIT_SUCCESS;
-    }
-    if (word == "--engine-id") {
-        std::puts(cat("0x", mmm::monitoring::engine_id_of(node_name())).c_str());
-        return EXIT_SUCCESS;
-    }
-    if (!word.empty() || environment("CRM_alert_kind").empty()) {
-        std::fputs(usage, word == "--help" ? stdout : stderr);
-        return word == "--help" ? EXIT_SUCCESS : 2;
-    }
-    mmm::log::open_for_agent("mmm_alert");
-    return run();
+    using namespace mmm::command;
+    return run_main(
+        "mmm_alert", parse_alert_command(arguments_of(argc, argv)), [](const AlertCommand& parsed) {
+            if (parsed.prints_engine_id) {
+                return Outcome{cat("0x", mmm::monitoring::engine_id_of(node_name()), "\n")};
+            }
+            mmm::log::open_for_agent("mmm_alert");
+            return Outcome{.exit_status = run()};
+        });
 }

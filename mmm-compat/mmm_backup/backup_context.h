@@ -26,11 +26,6 @@ struct BackupContext {
     }
 };
 
-inline Outcome failed(const Error& error)
-{
-    return {.messages = {error.message}, .exit_status = exit_failed};
-}
-
 /// mmm_backup --archive-logs
 Outcome run_archiving(const BackupContext& context);
 

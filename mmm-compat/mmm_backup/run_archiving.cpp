@@ -3,7 +3,7 @@
 #include "lib/base/cat.h"
 #include "lib/base/clock.h"
 #include "lib/base/file_lock.h"
-#include "lib/base/json_text.h"
+#include "lib/base/json.h"
 #include "lib/base/text.h"
 #include "lib/tools/copies/archive_files.h"
 #include "lib/tools/copies/archive_logs.h"
@@ -86,13 +86,9 @@ Outcome outcome_of(const BackupContext& context, const copies::ArchiveRun& run)
     Outcome outcome;
     if (context.command.json) {
         outcome.text =
-            cat(R"({"archived":)",
-                run.had_part ? "true" : "false",
-                R"(,"position":)",
-                json_text(position),
-                R"(,"until":)",
-                run.head.until,
-                "}\n");
+            Json::object(
+                {{"archived", run.had_part}, {"position", position}, {"until", run.head.until}})
+                .line();
     } else if (run.had_part) {
         outcome.text =
             cat("OK: the logs are archived up to ",

@@ -4,7 +4,7 @@
 
 #include "lib/base/cat.h"
 #include "lib/base/clock.h"
-#include "lib/base/json_text.h"
+#include "lib/base/json.h"
 #include "lib/base/text.h"
 #include "lib/tools/copies/archive_files.h"
 #include "lib/tools/copies/backup_folder.h"
@@ -34,22 +34,14 @@ constexpr std::chrono::seconds cluster_limit{30};
 
 std::string json_of(const Backup& backup)
 {
-    return cat(
-        R"({"name":)",
-        json_text(backup.name),
-        R"(,"host":)",
-        json_text(backup.host),
-        R"(,"server":)",
-        json_text(backup.version),
-        R"(,"base":)",
-        json_text(backup.base),
-        R"(,"position":)",
-        json_text(backup.position.to_text()),
-        R"(,"taken_at":)",
-        backup.taken_at,
-        R"(,"bytes":)",
-        backup.data.bytes,
-        "}");
+    return Json::object({{"name", backup.name},
+                         {"host", backup.host},
+                         {"server", backup.version},
+                         {"base", backup.base},
+                         {"position", backup.position.to_text()},
+                         {"taken_at", backup.taken_at},
+                         {"bytes", backup.data.bytes}})
+        .compact();
 }
 
 std::string line_of(const Backup& backup)
@@ -87,18 +79,12 @@ Outcome tell_plan(const BackupContext& context, const copies::BackupPlan& plan)
 {
     if (context.command.json) {
         return {
-            .text =
-                cat(R"({"host":)",
-                    json_text(context.host.name),
-                    R"(,"way":)",
-                    json_text(model::to_text(plan.choice.way)),
-                    R"(,"base":)",
-                    json_text(plan.base),
-                    R"(,"data":)",
-                    plan.source.bytes,
-                    R"(,"directory":)",
-                    json_text(context.store.where()),
-                    "}\n")};
+            .text = Json::object({{"host", context.host.name},
+                                  {"way", model::to_text(plan.choice.way)},
+                                  {"base", plan.base},
+                                  {"data", plan.source.bytes},
+                                  {"directory", context.store.where()}})
+                        .line()};
     }
     return {
         .text =
@@ -236,7 +222,7 @@ Outcome verify(const BackupContext& context)
     }
     Outcome outcome;
     outcome.text = context.command.json
-                       ? cat(R"({"name":)", json_text(name), R"(,"tables":)", proof->tables, "}\n")
+                       ? Json::object({{"name", name}, {"tables", proof->tables}}).line()
                        : cat("OK: ",
                              name,
                              " is good: a server runs on it",
@@ -253,7 +239,8 @@ Outcome verify(const BackupContext& context)
 
 std::string line_of(const model::RestorableSpan& span, bool json)
 {
-    return json ? cat(R"({"restorable_from":)", span.from, R"(,"restorable_to":)", span.to, "}")
+    return json ? Json::object({{"restorable_from", span.from}, {"restorable_to", span.to}})
+                      .compact()
                 : cat("restorable from ",
                       copies::local_time_text(span.from),
                       " to ",

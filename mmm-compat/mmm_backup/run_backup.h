@@ -3,6 +3,7 @@
 // What mmm_backup does, from the command to what it says.
 #pragma once
 
+#include "lib/command/command_frame.h"
 #include "lib/tools/copies/local_server.h"
 #include "mmm-compat/mmm_backup/backup_command_line.h"
 
@@ -11,16 +12,12 @@
 
 namespace mmm::backup {
 
-constexpr int exit_done = 0;
-constexpr int exit_failed = 1;
-constexpr int exit_usage = 2;
-constexpr int exit_not_here = 3; ///< another host can be spared more easily, or this is the writer
+using command::exit_done;
+using command::exit_failed;
+using command::failed;
+using command::Outcome;
 
-struct Outcome {
-    std::string text = {};                  ///< for standard output
-    std::vector<std::string> messages = {}; ///< for standard error
-    int exit_status = exit_done;
-};
+constexpr int exit_not_here = 3; ///< another host can be spared more easily, or this is the writer
 
 Outcome run_backup(const BackupCommand& command, const copies::Stopped& stopped);
 

@@ -1,8 +1,8 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 mmm_library(mmm_clone_commands clone_command_line.cpp clone_plan.cpp mmm_arguments.cpp run_clone.cpp)
-target_link_libraries(mmm_clone_commands PUBLIC mmm_tools_model mmm_cluster_view PRIVATE CLI11::CLI11)
+target_link_libraries(mmm_clone_commands PUBLIC mmm_command mmm_tools_model mmm_cluster_view)
 
 mmm_program(mmm_clone main.cpp running_cluster.cpp)
 target_link_libraries(mmm_clone PRIVATE mmm_clone_commands)
 install(TARGETS mmm_clone DESTINATION ${CMAKE_INSTALL_SBINDIR})
-install(FILES completion.bash DESTINATION ${CMAKE_INSTALL_DATADIR}/bash-completion/completions RENAME mmm_clone)
+mmm_install_completion(mmm_clone)

@@ -4,7 +4,7 @@
 
 #include "lib/base/cat.h"
 #include "lib/base/text.h"
-#include "lib/tools/copies/command_options.h"
+#include "lib/command/command_frame.h"
 
 #include <algorithm>
 #include <optional>
@@ -40,41 +40,35 @@ std::optional<std::uint64_t> parse_rate(const std::string& text)
 
 } // namespace
 
-Result<CloneCommand>
-parse_clone_command(const std::vector<std::string>& arguments, const std::string& version)
+Result<CloneCommand> parse_clone_command(
+    const std::vector<std::string>& arguments,
+    const std::string& version,
+    const command::Suggestions& hosts)
 {
-    CloneCommand command;
+    CloneCommand parsed;
+    auto& wish = parsed.wish;
     std::string rate;
-    CLI::App app{"Gives a host of the cluster the data of another one.", "mmm_clone"};
-    app.set_version_flag("--version", cat("mmm_clone ", version));
-    app.add_option("HOST", command.wish.to, "the host that gets the data")->required();
-    app.add_option("--from", command.wish.from, "the host that gives its data");
-    app.add_flag(
-        "--discard",
-        command.wish.discard,
-        "remove the old data first, when there is no room for both");
-    app.add_option("--limit-rate", rate, "at most so much a second: 50M");
-    app.add_option("--port", command.wish.port, "TCP port on HOST; else 9989, or a free one")
-        ->check(CLI::Range(1, 65535));
-    app.add_option("--database", command.database, "the database's resource, if there are several");
-    app.add_flag("--dry-run", command.dry_run, "only say what would be done");
-    app.add_flag("--json", command.json, "for programs: a JSON object on each line");
-    auto text = copies::parse_options(app, arguments);
-    if (!text) {
-        return std::move(text).error();
-    }
-    if (!text->empty()) {
-        command.text = std::move(*text);
-        return command;
-    }
-    if (!rate.empty()) {
-        const auto limit = parse_rate(rate);
+    command::Program program{
+        {"mmm_clone", "Gives a host of the cluster the data of another one."}, version};
+    program.add("HOST", &wish.to, "the host that gets the data").required().suggests(hosts);
+    program.add("--from", &wish.from, "the host that gives its data").suggests(hosts);
+    program.add(
+        "--discard", &wish.discard, "remove the old data first, when there is no room for both");
+    program.add("--limit-rate", &rate, "at most so much a second: 50M");
+    program.add("--port", &wish.port, "TCP port on HOST; else 9989, or a free one")
+        .within(1, 65535);
+    program.add("--database", &parsed.database, "the database's resource, if there are several");
+    program.add("--dry-run", &parsed.dry_run, "only say what would be done");
+    program.add("--json", &parsed.json, "for programs: a JSON object on each line");
+    program.chosen = [&]() -> Result<> {
+        const auto limit = rate.empty() ? 0 : parse_rate(rate);
         if (!limit) {
             return Error{Errc::bad_parameter, cat("\"", rate, "\" is no rate; like 50M, or 800K")};
         }
-        command.wish.limit_rate = *limit;
-    }
-    return command;
+        wish.limit_rate = *limit;
+        return {};
+    };
+    return command::parse_into(parsed, program, arguments);
 }
 
 } // namespace mmm::clone

@@ -4,6 +4,7 @@
 #pragma once
 
 #include "lib/base/result.h"
+#include "lib/command/declaration.h"
 #include "mmm-compat/mmm_clone/clone_plan.h"
 
 #include <string>
@@ -20,7 +21,9 @@ struct CloneCommand {
 };
 
 /// Errors: bad_parameter, in one line.
-Result<CloneCommand>
-parse_clone_command(const std::vector<std::string>& arguments, const std::string& version);
+Result<CloneCommand> parse_clone_command(
+    const std::vector<std::string>& arguments,
+    const std::string& version,
+    const command::Suggestions& hosts = {});
 
 } // namespace mmm::clone

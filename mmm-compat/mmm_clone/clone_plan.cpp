@@ -3,7 +3,7 @@
 #include "mmm-compat/mmm_clone/clone_plan.h"
 
 #include "lib/base/cat.h"
-#include "lib/base/json_text.h"
+#include "lib/base/json.h"
 #include "lib/base/text.h"
 #include "lib/tools/model/copies/cluster_restore_plan.h"
 #include "lib/tools/model/copies/copy_way.h"
@@ -303,30 +303,19 @@ std::string to_text(const ClonePlan& plan, const CloneWish& wish)
 
 std::string to_json(const ClonePlan& plan)
 {
-    return cat(
-        R"({"event":"plan","to":)",
-        json_text(plan.to),
-        R"(,"from":)",
-        json_text(plan.from),
-        R"(,"way":)",
-        json_text(plan.way),
-        R"(,"from_writer":)",
-        plan.from_writer ? "true" : "false",
-        R"(,"holds_server":)",
-        plan.holds_server ? "true" : "false",
-        R"(,"bytes":)",
-        plan.data,
-        R"(,"old_bytes":)",
-        plan.old_data,
-        R"(,"free_bytes":)",
-        plan.free ? std::to_string(*plan.free) : "null",
-        R"(,"has_room":)",
-        plan.has_room ? "true" : "false",
-        R"(,"seconds":)",
-        plan.seconds,
-        R"(,"writes_wait":)",
-        plan.writes_wait.empty() ? "false" : "true",
-        "}");
+    return Json::object({{"event", "plan"},
+                         {"to", plan.to},
+                         {"from", plan.from},
+                         {"way", plan.way},
+                         {"from_writer", plan.from_writer},
+                         {"holds_server", plan.holds_server},
+                         {"bytes", plan.data},
+                         {"old_bytes", plan.old_data},
+                         {"free_bytes", plan.free},
+                         {"has_room", plan.has_room},
+                         {"seconds", plan.seconds},
+                         {"writes_wait", !plan.writes_wait.empty()}})
+        .compact();
 }
 
 } // namespace mmm::clone

@@ -4,7 +4,7 @@
 
 #include "lib/base/cat.h"
 #include "lib/base/growing_pause.h"
-#include "lib/base/json_text.h"
+#include "lib/base/json.h"
 #include "lib/tools/model/copies/copy_way.h"
 #include "lib/tools/model/copies/transfer_state.h"
 
@@ -294,16 +294,12 @@ private:
 
     static std::string progress_json(const TransferState& state)
     {
-        return cat(
-            R"({"event":"progress","text":)",
-            json_text(model::describe(state)),
-            R"(,"copied":)",
-            state.copied,
-            R"(,"expected":)",
-            state.expected,
-            R"(,"rate":)",
-            state.rate,
-            "}");
+        return Json::object({{"event", "progress"},
+                             {"text", model::describe(state)},
+                             {"copied", state.copied},
+                             {"expected", state.expected},
+                             {"rate", state.rate}})
+            .compact();
     }
 
     Result<std::optional<TransferState>> read_state(const std::string& transfer)
@@ -363,7 +359,7 @@ private:
         }
         cluster_.say(
             command_.json
-                ? R"({"event":"done"})"
+                ? Json::object({{"event", "done"}}).compact()
                 : cat("OK: ", wish_.to, " has the data of ", last.from, ", and replicates."));
         return {};
     }

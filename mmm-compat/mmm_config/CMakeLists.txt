@@ -4,11 +4,11 @@ mmm_library(mmm_config_commands
     host_changes.cpp host_plan.cpp make_cluster.cpp mmm_files.cpp new_description.cpp prepare_host.cpp privilege_table.cpp
     replace_file.cpp run_command.cpp server_places.cpp server_settings.cpp this_host.cpp machine_look.cpp prepare_third_vote.cpp time_out_look.cpp)
 target_link_libraries(mmm_config_commands
-    PUBLIC mmm_tool_adapters PRIVATE CLI11::CLI11)
+    PUBLIC mmm_command mmm_tool_adapters)
 
 # The target mmm_config is the library of configuration files.
 mmm_program(mmm_config_program agent_preflight.cpp main.cpp)
 set_target_properties(mmm_config_program PROPERTIES OUTPUT_NAME mmm_config)
 target_link_libraries(mmm_config_program PRIVATE mmm_config_commands mmm_cluster_view ocf_mysql_actions ocf_vip_actions)
 install(TARGETS mmm_config_program DESTINATION ${CMAKE_INSTALL_SBINDIR})
-install(FILES completion.bash DESTINATION ${CMAKE_INSTALL_DATADIR}/bash-completion/completions RENAME mmm_config)
+mmm_install_completion(mmm_config)

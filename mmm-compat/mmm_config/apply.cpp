@@ -240,11 +240,6 @@ change_hosts(const Wanted& wanted, const HostChange& hosts, ThisHost& host, Conf
 
 } // namespace
 
-Outcome failed(const Error& error)
-{
-    return {.messages = {error.message}, .exit_status = exit_failed};
-}
-
 Wanted plan_of(LoadedFiles files)
 {
     Wanted wanted;

@@ -3,6 +3,7 @@
 // From MMM's files to the running cluster: what would change, and changing it.
 #pragma once
 
+#include "lib/command/command_frame.h"
 #include "lib/model/configuration/cluster_description.h"
 #include "mmm-compat/mmm_config/config_cluster.h"
 #include "mmm-compat/mmm_config/mmm_files.h"
@@ -15,19 +16,13 @@
 
 namespace mmm::config_tool {
 
-constexpr int exit_done = 0;
-constexpr int exit_failed = 1;
-constexpr int exit_usage = 2;
+using command::exit_done;
+using command::exit_failed;
+using command::exit_usage;
+using command::failed;
+using command::Outcome;
+
 constexpr int exit_different = 3;
-
-/// What a command leaves: text for standard output, lines for standard error, its exit status.
-struct Outcome {
-    std::string text = {};
-    std::vector<std::string> messages = {};
-    int exit_status = exit_done;
-};
-
-Outcome failed(const Error& error);
 
 /// The cluster's description out of MMM's files, or all that stands in the way of one.
 struct Wanted {

@@ -7,6 +7,7 @@
 #include "lib/cluster/cib_tools.h"
 #include "lib/cluster/crm_mon_xml.h"
 #include "lib/cluster/pacemaker_tools.h"
+#include "lib/command/command_frame.h"
 #include "lib/net/name_service.h"
 #include "mmm-compat/mmm_config/agent_preflight.h"
 #include "mmm-compat/mmm_config/run_command.h"
@@ -81,19 +82,19 @@ bool ask(const std::string& changes)
 
 int main(int argc, char** argv)
 {
-    const auto command = parse_command_line({argv + (argc > 0 ? 1 : 0), argv + argc}, MMM_VERSION);
-    if (!command) {
-        std::fputs(cat("mmm_config: ", command.error().message, "\n").c_str(), stderr);
-        return exit_usage;
+    constexpr std::string_view name = "mmm_config";
+    const auto parsed = parse_command_line(command::arguments_of(argc, argv), MMM_VERSION);
+    if (!parsed) {
+        return finish(
+            name,
+            {.messages = {parsed.error().message}, .exit_status = command::exit_usage},
+            command::Messages::last);
     }
     RunningCluster cluster;
     RealHost host;
     AgentPreflight preflight;
-    const auto outcome =
-        run_command(*command, {cluster, host, preflight, resolve, pcs_version}, ask);
-    const bool printed = std::fputs(outcome.text.c_str(), stdout) >= 0 && std::fflush(stdout) == 0;
-    for (const auto& message : outcome.messages) {
-        std::fputs(cat("mmm_config: ", message, "\n").c_str(), stderr);
-    }
-    return printed ? outcome.exit_status : exit_failed;
+    return finish(
+        name,
+        run_command(*parsed, {cluster, host, preflight, resolve, pcs_version}, ask),
+        command::Messages::last);
 }

@@ -1,9 +1,9 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 mmm_library(mmm_control_commands
-    accept_loss.cpp admin.cpp command_line.cpp commands.cpp history.cpp json_replies.cpp modes.cpp move_role.cpp
+    accept_loss.cpp admin.cpp command_line.cpp commands.cpp control_declaration.cpp history.cpp json_replies.cpp modes.cpp move_role.cpp
     pacemaker_cluster.cpp preview.cpp replies.cpp watch.cpp why.cpp
-    drill.cpp plan_lose.cpp rehearsal_replies.cpp rehearsal_words.cpp chore_options.cpp restart.cpp)
-target_link_libraries(mmm_control_commands PUBLIC mmm_tool_adapters)
+    drill.cpp plan_lose.cpp rehearsal_replies.cpp restart.cpp)
+target_link_libraries(mmm_control_commands PUBLIC mmm_command mmm_tool_adapters)
 
 # It asks the servers with the code, and the settings, of the agent.
 mmm_program(mmm_control main.cpp agent_servers.cpp live_rehearsal.cpp table_probe.cpp)
@@ -12,4 +12,4 @@ target_link_libraries(mmm_control PRIVATE mmm_control_commands mmm_node)
 target_sources(mmm_control PRIVATE bug_report.cpp quarantine.cpp report_sources.cpp stranded_log.cpp table_queries.cpp)
 target_link_libraries(mmm_control PRIVATE mmm_copies)
 install(TARGETS mmm_control DESTINATION ${CMAKE_INSTALL_SBINDIR})
-install(FILES completion.bash DESTINATION ${CMAKE_INSTALL_DATADIR}/bash-completion/completions RENAME mmm_control)
+mmm_install_completion(mmm_control)

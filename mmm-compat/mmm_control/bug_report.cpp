@@ -4,7 +4,7 @@
 
 #include "lib/base/cat.h"
 #include "lib/base/errno_text.h"
-#include "lib/base/json_text.h"
+#include "lib/base/json.h"
 #include "lib/base/subprocess.h"
 #include "lib/base/text.h"
 #include "lib/tools/copies/file_moves.h"
@@ -110,15 +110,15 @@ Reply write_bug_report(const CommandLine& line, ControlCluster& cluster, const L
     auto material = gather_report(line, cluster, limits);
     std::string notes;
     std::vector<std::string> files;
-    std::vector<std::string> missing;
+    std::vector<Json> missing;
     for (const auto& [file, text] : material.parts) {
         if (text) {
-            files.push_back(json_text(file));
+            files.push_back(file);
             continue;
         }
         const auto why = model::without_secrets(text.error().message, material.secrets);
         notes += cat("# Missing: ", file, ": ", why, "\n");
-        missing.push_back(cat("{\"name\":", json_text(file), ",\"reason\":", json_text(why), "}"));
+        missing.push_back(Json::object({{"name", file}, {"reason", why}}));
     }
     material.parts.push_back({"missing.txt", notes});
     if (const auto written = write_archive(material, name, path, cluster); !written) {
@@ -128,13 +128,7 @@ Reply write_bug_report(const CommandLine& line, ControlCluster& cluster, const L
     }
     if (line.command->json) {
         return Reply{
-            cat("{\"archive\":",
-                json_text(path),
-                ",\"files\":[",
-                join(files, ","),
-                "],\"missing\":[",
-                join(missing, ","),
-                "]}")};
+            Json::object({{"archive", path}, {"files", files}, {"missing", missing}}).compact()};
     }
     return Reply{
         cat(notes,

@@ -4,7 +4,10 @@
 // MMM had not. Pure.
 #pragma once
 
+#include "lib/model/cluster/mmm_view.h"
+
 #include <chrono>
+#include <functional>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -67,6 +70,13 @@ struct CommandLine {
 /// Understands the arguments of the program (without its name) as MMM's daemon did: joined to one
 /// line and taken apart at blanks, so that quoting makes no difference.
 CommandLine parse_command_line(const std::vector<std::string>& arguments);
+
+/// Reads the cluster that has this name (what follows the @); empty if the cluster does not answer.
+using ViewOfCluster = std::function<model::MmmView(const std::string& name)>;
+
+/// The answer to the Tab key, for arguments of which command::asks_for_completion() is true.
+std::string
+complete_command_line(const std::vector<std::string>& arguments, const ViewOfCluster& view_of);
 
 /// The text of "help", without the empty line after it: MMM's, and then the commands it had not. Of
 /// one command only when it is named.

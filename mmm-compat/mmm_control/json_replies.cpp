@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "mmm-compat/mmm_control/json_replies.h"
 
-#include "lib/base/json_text.h"
+#include "lib/base/json.h"
 #include "mmm-compat/mmm_control/replies.h"
 
 #include <utility>
@@ -12,113 +12,70 @@ namespace mmm::control {
 
 namespace {
 
-using Members = std::vector<std::pair<std::string_view, std::string>>;
-
-std::string object(const Members& members)
+Json address_object(const model::RoleAddress& address)
 {
-    std::vector<std::string> texts;
-    texts.reserve(members.size());
-    for (const auto& [name, value] : members) {
-        texts.push_back(cat(json_text(name), ": ", value));
-    }
-    return cat("{", join(texts, ", "), "}");
+    return Json::object({{"address", address.address}, {"hosts", address.hosts}});
 }
 
-std::string list(const std::vector<std::string>& values)
+Json role_object(const model::ClusterRole& role)
 {
-    return cat("[", join(values, ", "), "]");
+    return Json::object(
+        {{"name", role.name},
+         {"mode", role.exclusive ? "exclusive" : "balanced"},
+         {"addresses", Json::array(role.addresses, address_object)},
+         {"preferred_host", Json::text_or_null(role.preferred_host)},
+         {"set_host", Json::text_or_null(role.set_host)}});
 }
 
-std::string text_or_null(std::string_view text)
+Json host_object(const model::MmmView& view, const model::Host& host)
 {
-    return text.empty() ? "null" : json_text(text);
+    return Json::object(
+        {{"name", host.name},
+         {"address", host.address},
+         {"mode", host.mode == model::HostMode::master ? "master" : "slave"},
+         {"state", to_text(host.state)},
+         {"reason", Json::text_or_null(host.reason)},
+         {"since", host.state_since},
+         {"reachable", host.reachable},
+         {"roles", roles_on(view, host.name)}});
 }
 
-std::string texts(const std::vector<std::string>& words)
+Json check_object(std::string_view host, std::string_view name, const model::Check& check)
 {
-    std::vector<std::string> quoted;
-    quoted.reserve(words.size());
-    for (const auto& word : words) {
-        quoted.push_back(json_text(word));
-    }
-    return list(quoted);
-}
-
-std::string address_object(const model::RoleAddress& address)
-{
-    return object({{"address", json_text(address.address)}, {"hosts", texts(address.hosts)}});
-}
-
-std::string role_object(const model::ClusterRole& role)
-{
-    std::vector<std::string> addresses;
-    for (const auto& address : role.addresses) {
-        addresses.push_back(address_object(address));
-    }
-    return object(
-        {{"name", json_text(role.name)},
-         {"mode", json_text(role.exclusive ? "exclusive" : "balanced")},
-         {"addresses", list(addresses)},
-         {"preferred_host", text_or_null(role.preferred_host)},
-         {"set_host", text_or_null(role.set_host)}});
-}
-
-std::string host_object(const model::MmmView& view, const model::Host& host)
-{
-    return object(
-        {{"name", json_text(host.name)},
-         {"address", json_text(host.address)},
-         {"mode", json_text(host.mode == model::HostMode::master ? "master" : "slave")},
-         {"state", json_text(to_text(host.state))},
-         {"reason", text_or_null(host.reason)},
-         {"since", host.state_since ? cat(*host.state_since) : "null"},
-         {"reachable", host.reachable ? "true" : "false"},
-         {"roles", texts(roles_on(view, host.name))}});
-}
-
-std::string check_object(std::string_view host, std::string_view name, const model::Check& check)
-{
-    return object(
-        {{"host", json_text(host)},
-         {"check", json_text(name)},
-         {"ok", check.ok ? "true" : "false"},
-         {"since", cat(check.since)},
-         {"message", json_text(check.message)}});
+    return Json::object(
+        {{"host", host},
+         {"check", name},
+         {"ok", check.ok},
+         {"since", check.since},
+         {"message", check.message}});
 }
 
 } // namespace
 
 std::string show_json(const model::MmmView& view)
 {
-    std::vector<std::string> hosts;
-    for (const auto& host : view.hosts) {
-        hosts.push_back(host_object(view, host));
-    }
-    std::vector<std::string> roles;
-    for (const auto& role : view.roles) {
-        roles.push_back(role_object(role));
-    }
-    Members members{
-        {"mode", json_text(mode_reply(view))},
-        {"cause", text_or_null(view.cause)},
-        {"warnings", texts(view.warnings)},
-        {"hosts", list(hosts)},
-        {"roles", list(roles)}};
+    Json::Members members{
+        {"mode", mode_reply(view)},
+        {"cause", Json::text_or_null(view.cause)},
+        {"warnings", view.warnings},
+        {"hosts",
+         Json::array(view.hosts, [&](const model::Host& host) { return host_object(view, host); })},
+        {"roles", Json::array(view.roles, role_object)}};
     if (const auto source = view.standby_of(); !source.empty()) {
-        Members lags;
+        Json::Members lags;
         for (const auto& host : view.hosts) {
-            lags.emplace_back(host.name, host.source_lag ? cat(*host.source_lag) : "null");
+            lags.emplace_back(host.name, host.source_lag);
         }
         members.emplace_back(
-            "standby", object({{"source", json_text(source)}, {"lag_seconds", object(lags)}}));
+            "standby", Json::object({{"source", source}, {"lag_seconds", Json::object(lags)}}));
     }
-    return object(members);
+    return Json::object(members).spaced();
 }
 
 std::string checks_json(const model::MmmView& view, std::string_view host, std::string_view check)
 {
     constexpr std::string_view all = "all";
-    std::vector<std::string> rows;
+    std::vector<Json> rows;
     for (const auto& each : view.hosts) {
         const auto checks = shown_checks(each);
         for (const auto name : model::check_names) {
@@ -127,7 +84,7 @@ std::string checks_json(const model::MmmView& view, std::string_view host, std::
             }
         }
     }
-    return object({{"checks", list(rows)}});
+    return Json::object({{"checks", rows}}).spaced();
 }
 
 } // namespace mmm::control

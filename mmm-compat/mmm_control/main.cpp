@@ -3,6 +3,7 @@
 // mmm_control: MySQL-MMM's command on a Pacemaker cluster.
 #include "lib/base/cat.h"
 #include "lib/base/text.h"
+#include "lib/command/command_frame.h"
 #include "mmm-compat/mmm_control/agent_servers.h"
 #include "mmm-compat/mmm_control/bug_report.h"
 #include "mmm-compat/mmm_control/commands.h"
@@ -86,6 +87,13 @@ mmm::control::Reply on_this_host(
                : mmm::control::quarantine(line, cluster, limits);
 }
 
+mmm::model::MmmView view_within_a_second(const std::string& name)
+{
+    mmm::control::PacemakerCluster cluster{
+        mmm::cluster::PacemakerTools(environment("MMM_PACEMAKER_TOOLS", "/usr/sbin"))};
+    return look_at_cluster(cluster, name, {.read = std::chrono::seconds(1)}).value_or({}).roles;
+}
+
 void print(FILE* to, const std::string& text)
 {
     std::fputs(cat(text, "\n").c_str(), to);
@@ -96,7 +104,11 @@ void print(FILE* to, const std::string& text)
 int main(int argc, char** argv)
 {
     const std::string program = argc > 0 ? argv[0] : "mmm_control";
-    const std::vector<std::string> arguments(argv + (argc > 0 ? 1 : 0), argv + argc);
+    const auto arguments = mmm::command::arguments_of(argc, argv);
+    if (mmm::command::asks_for_completion(arguments)) {
+        return mmm::command::finish(
+            program, {mmm::control::complete_command_line(arguments, view_within_a_second)});
+    }
     if (!arguments.empty() && arguments.front() == "--version") {
         print(stdout, cat(base_name(program), " ", MMM_VERSION));
         return EXIT_SUCCESS;
@@ -129,7 +141,7 @@ int main(int argc, char** argv)
         print(stdout, reply.output);
     }
     if (!reply.error.empty()) {
-        print(stderr, cat("mmm_control: ", reply.error));
+        mmm::command::print_message("mmm_control", reply.error);
     }
     const bool strict = line.strict || environment("MMM_STRICT", "") == "1";
     return strict ? mmm::control::strict_status(reply) : reply.exit_status;

@@ -3,7 +3,7 @@
 #include "mmm-compat/mmm_control/quarantine.h"
 
 #include "lib/base/cat.h"
-#include "lib/base/json_text.h"
+#include "lib/base/json.h"
 #include "lib/config/option_file.h"
 #include "lib/node/agent_state.h"
 #include "lib/node/configured_settings.h"
@@ -210,7 +210,7 @@ Reply end_quarantine(
     }
     return Reply{
         line.command->json
-            ? cat("{\"host\":", json_text(host.name), ",\"quarantined\":false}")
+            ? Json::object({{"host", host.name}, {"quarantined", false}}).compact()
             : cat("OK: The quarantine of '",
                   host.name,
                   "' has ended. mmm_control why tells whether it becomes the writer.")};
@@ -246,7 +246,7 @@ Reply quarantine(const CommandLine& line, ControlCluster& cluster, const Limits&
     if (!notes->quarantine && !mysql::read_agent_state(database).role.quarantine) {
         return Reply{
             ends && line.command->json
-                ? cat("{\"host\":", json_text(name), ",\"quarantined\":false}")
+                ? Json::object({{"host", name}, {"quarantined", false}}).compact()
                 : cat(ends ? "OK" : "ERROR", ": Host '", name, "' is not quarantined.")};
     }
     return ends ? end_quarantine(line, *host, cluster, limits)

@@ -3,7 +3,7 @@
 #include "mmm-compat/mmm_control/rehearsal_replies.h"
 
 #include "lib/base/cat.h"
-#include "lib/base/json_text.h"
+#include "lib/base/json.h"
 #include "mmm-compat/mmm_control/replies.h"
 
 #include <algorithm>
@@ -15,27 +15,6 @@ namespace {
 using model::LossForecast;
 using model::Outcome;
 using model::ProofForecast;
-
-template<typename Range, typename Render>
-std::string json_array_of(const Range& range, Render render)
-{
-    std::vector<std::string> values;
-    values.reserve(range.size());
-    for (const auto& each : range) {
-        values.push_back(render(each));
-    }
-    return cat("[", join(values, ", "), "]");
-}
-
-std::string json_lines(const std::vector<std::string>& lines)
-{
-    return json_array_of(lines, json_text);
-}
-
-std::string json_or_null(const std::string& name)
-{
-    return name.empty() ? "null" : json_text(name);
-}
 
 std::string headline_of(const LossForecast& forecast)
 {
@@ -151,50 +130,32 @@ std::string forecast_in_words(const LossForecast& forecast)
     return text;
 }
 
-std::string finding_as_json(const model::Finding& finding)
+Json finding_as_json(const model::Finding& finding)
 {
-    return cat(
-        R"({"subject": )",
-        json_text(finding.subject),
-        R"(, "cause": )",
-        json_text(finding.cause),
-        R"(, "next": )",
-        json_or_null(finding.next),
-        "}");
+    return Json::object(
+        {{"subject", finding.subject},
+         {"cause", finding.cause},
+         {"next", Json::text_or_null(finding.next)}});
 }
 
-std::string forecast_as_json(const LossForecast& forecast)
+Json forecast_as_json(const LossForecast& forecast)
 {
     const auto& votes = forecast.votes;
     const auto& away = forecast.away;
-    return cat(
-        R"({"lost": )",
-        json_lines(forecast.lost),
-        R"(, "outcome": )",
-        json_text(to_text(forecast.outcome)),
-        R"(, "writer_before": )",
-        json_or_null(forecast.writer_before),
-        R"(, "writer": )",
-        json_or_null(forecast.writer),
-        R"(, "quorum": )",
-        !votes ? "null" : (votes->is_quorum() ? "true" : "false"),
-        R"(, "fenced": )",
-        forecast.is_scheduled ? json_lines(forecast.fenced) : "null",
-        R"(, "proof": )",
-        json_text(words_of(forecast.proof).for_programs),
-        R"(, "proof_reasons": )",
-        json_lines(forecast.proof_reasons),
-        R"(, "could_be_lost": )",
-        forecast.at_risk ? json_lines(*forecast.at_risk) : "null",
-        R"(, "without_writes_ms": )",
-        away ? cat(away->about.count()) : "null",
-        R"(, "not_measured": )",
-        away ? json_lines(away->unmeasured) : "[]",
-        R"(, "objections": )",
-        json_array_of(forecast.objections, finding_as_json),
-        R"(, "warnings": )",
-        json_array_of(forecast.warnings, finding_as_json),
-        "}");
+    return Json::object(
+        {{"lost", forecast.lost},
+         {"outcome", to_text(forecast.outcome)},
+         {"writer_before", Json::text_or_null(forecast.writer_before)},
+         {"writer", Json::text_or_null(forecast.writer)},
+         {"quorum", votes ? votes->is_quorum() : Json()},
+         {"fenced", forecast.is_scheduled ? forecast.fenced : Json()},
+         {"proof", words_of(forecast.proof).for_programs},
+         {"proof_reasons", forecast.proof_reasons},
+         {"could_be_lost", forecast.at_risk},
+         {"without_writes_ms", away ? away->about.count() : Json()},
+         {"not_measured", away ? away->unmeasured : std::vector<std::string>()},
+         {"objections", Json::array(forecast.objections, finding_as_json)},
+         {"warnings", Json::array(forecast.warnings, finding_as_json)}});
 }
 
 std::string writes_in_words(const std::optional<std::uint64_t>& lost)
@@ -217,20 +178,14 @@ std::string step_in_words(const model::DrillStep& step, const model::DrillPlan& 
         writes_in_words(step.lost));
 }
 
-std::string step_as_json(const model::DrillStep& step)
+Json step_as_json(const model::DrillStep& step)
 {
-    return cat(
-        R"({"step": )",
-        json_text(step.what),
-        R"(, "from": )",
-        json_or_null(step.from),
-        R"(, "to": )",
-        json_or_null(step.to),
-        R"(, "without_writes_ms": )",
-        step.without_writes ? cat(step.without_writes->count()) : "null",
-        R"(, "lost": )",
-        step.lost ? cat(*step.lost) : "null",
-        "}");
+    return Json::object(
+        {{"step", step.what},
+         {"from", Json::text_or_null(step.from)},
+         {"to", Json::text_or_null(step.to)},
+         {"without_writes_ms", step.without_writes ? step.without_writes->count() : Json()},
+         {"lost", step.lost}});
 }
 
 } // namespace
@@ -247,7 +202,7 @@ std::string forecasts_reply(const std::vector<LossForecast>& forecasts)
 
 std::string forecasts_json(const std::vector<LossForecast>& forecasts)
 {
-    return cat(R"({"forecasts": )", json_array_of(forecasts, forecast_as_json), "}");
+    return Json::object({{"forecasts", Json::array(forecasts, forecast_as_json)}}).spaced();
 }
 
 std::string
@@ -299,24 +254,15 @@ std::string drill_reply(const model::DrillResult& result)
 std::string drill_json(const model::DrillResult& result)
 {
     const auto lost = result.lost();
-    return cat(
-        R"({"passed": )",
-        result.has_passed() ? "true" : "false",
-        R"(, "time": )",
-        result.begun_at,
-        R"(, "way": )",
-        json_text(result.way),
-        R"(, "acknowledged": )",
-        result.acknowledged,
-        R"(, "lost": )",
-        lost ? cat(*lost) : "null",
-        R"(, "steps": )",
-        json_array_of(result.steps, step_as_json),
-        R"(, "writer": )",
-        json_or_null(result.writer),
-        R"(, "problems": )",
-        json_lines(result.problems),
-        "}");
+    return Json::object({{"passed", result.has_passed()},
+                         {"time", result.begun_at},
+                         {"way", result.way},
+                         {"acknowledged", result.acknowledged},
+                         {"lost", lost},
+                         {"steps", Json::array(result.steps, step_as_json)},
+                         {"writer", Json::text_or_null(result.writer)},
+                         {"problems", result.problems}})
+        .spaced();
 }
 
 } // namespace mmm::control

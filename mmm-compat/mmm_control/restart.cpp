@@ -3,7 +3,7 @@
 #include "mmm-compat/mmm_control/restart.h"
 
 #include "lib/base/cat.h"
-#include "lib/base/json_text.h"
+#include "lib/base/json.h"
 #include "lib/base/text.h"
 #include "lib/tools/model/control/explanation.h"
 #include "lib/tools/model/control/restart_plan.h"
@@ -19,13 +19,6 @@ namespace mmm::control {
 namespace {
 
 using RestartPhase = model::RestartMark::Phase;
-
-std::string json_names(const std::vector<std::string>& names)
-{
-    std::vector<std::string> quoted;
-    std::ranges::transform(names, std::back_inserter(quoted), json_text);
-    return cat("[", join(quoted, ","), "]");
-}
 
 Error not_restarted(std::string why)
 {
@@ -403,17 +396,12 @@ private:
         const auto writer = found == look_.roles.hosts.end() ? "" : found->name;
         if (command_.json) {
             return Reply{
-                cat("{\"restarted\":",
-                    json_names(restarted_),
-                    ",\"restarted_before\":",
-                    json_names(skipped_),
-                    ",\"left\":",
-                    json_names(left_),
-                    ",\"paused\":",
-                    is_paused_ ? json_text(host_) : "null",
-                    ",\"writer\":",
-                    writer.empty() ? "null" : json_text(writer),
-                    "}"),
+                Json::object({{"restarted", restarted_},
+                              {"restarted_before", skipped_},
+                              {"left", left_},
+                              {"paused", is_paused_ ? host_ : Json()},
+                              {"writer", Json::text_or_null(writer)}})
+                    .compact(),
                 exit_status(cluster_)};
         }
         if (is_paused_) {

@@ -3,7 +3,7 @@
 // The data of this host alone, which then follows the writer or waits for the other hosts.
 #include "lib/base/cat.h"
 #include "lib/base/clock.h"
-#include "lib/base/json_text.h"
+#include "lib/base/json.h"
 #include "lib/tools/copies/cluster_marks.h"
 #include "lib/tools/copies/copy.h"
 #include "lib/tools/copies/file_moves.h"
@@ -241,11 +241,9 @@ Outcome finish_exchange(const RestoreContext& context)
     const auto word = wait_until_joined(context, *places);
     return {
         .text = context.command.json
-                    ? cat(R"({"backup":"","host":)",
-                          json_text(host.name),
-                          R"(,"position":"","state":)",
-                          json_text(word),
-                          "}\n")
+                    ? Json::object(
+                          {{"backup", ""}, {"host", host.name}, {"position", ""}, {"state", word}})
+                          .line()
                     : cat("OK: ",
                           host.name,
                           " has the data of the restore that was interrupted, and ",

@@ -3,9 +3,8 @@
 #include "mmm-compat/mmm_restore/restore_command_line.h"
 
 #include "lib/base/cat.h"
-#include "lib/tools/copies/command_options.h"
+#include "lib/command/command_frame.h"
 #include "lib/tools/copies/local_time.h"
-#include "lib/tools/copies/steps.h"
 
 #include <algorithm>
 #include <array>
@@ -45,54 +44,63 @@ struct RestoreWords {
     std::string gtid;
 };
 
-void add_options(CLI::App& app, RestoreCommand& command, RestoreWords& words)
+void add_options(command::Program& program, RestoreCommand& parsed, RestoreWords& words)
 {
-    auto& order = command.order;
-    app.add_option("--src-dir", command.source, "the directory of the backups");
-    app.add_option("--settings", command.settings, "a file instead of /etc/mmm-ha/backup.cnf");
-    auto* backup = app.add_option(
-        "--version",
-        order.wish.backup,
-        "the backup, the last one if none is named; \"list\" lists them");
-    auto* logs =
-        app.add_option("--logs", order.logs, "a directory of binary logs, instead of the archive");
-    auto* time = app.add_option(
-        "--to-time", words.time, "nothing from then on, like \"2026-12-18 05:30:00\"");
-    auto* gtid =
-        app.add_option("--to-gtid", words.gtid, "nothing behind this position")->excludes(time);
-    auto* destination = app.add_option(
-        "--dest-dir",
-        command.destination,
-        "only the data, into a new directory; no server is touched");
-    auto* discard = app.add_flag(
-        "--discard", command.discard, "remove the old data first, when there is no room for both");
-    auto* cluster =
-        app.add_flag("--cluster", command.cluster, "all hosts")->excludes(destination, discard);
-    app.add_flag(
+    auto& order = parsed.order;
+    program.add("--src-dir", &parsed.source, "the directory of the backups").takes_directory();
+    program.add("--settings", &parsed.settings, "a file instead of /etc/mmm-ha/backup.cnf")
+        .takes_file();
+    const auto& backup = program
+                             .add(
+                                 "--version",
+                                 &order.wish.backup,
+                                 "the backup, the last one if none is named; \"list\" lists them")
+                             .suggests_words({"list"});
+    const auto& logs =
+        program.add("--logs", &order.logs, "a directory of binary logs, instead of the archive")
+            .takes_directory();
+    const auto& time =
+        program.add("--to-time", &words.time, "nothing from then on, like \"2026-12-18 05:30:00\"");
+    const auto& gtid =
+        program.add("--to-gtid", &words.gtid, "nothing behind this position").excludes(time);
+    const auto& destination = program
+                                  .add(
+                                      "--dest-dir",
+                                      &parsed.destination,
+                                      "only the data, into a new directory; no server is touched")
+                                  .takes_directory();
+    const auto& discard = program.add(
+        "--discard", &parsed.discard, "remove the old data first, when there is no room for both");
+    const auto& cluster =
+        program.add("--cluster", &parsed.cluster, "all hosts").excludes(destination, discard);
+    program.add(
         "--allow-empty-tables",
-        order.allows_empty_tables,
+        &order.allows_empty_tables,
         "take a backup of version 0.1 whose MyISAM tables are empty");
-    auto* dry_run = app.add_flag("--dry-run", command.dry_run, "only say what would be done");
-    auto* serve =
-        app.add_option("--serve", command.served, "run a server on a directory of --dest-dir");
-    serve->excludes(backup, logs, time, gtid, destination, discard, cluster, dry_run);
-    app.add_flag("--remove-old", command.removes_old, "remove the data that a restore has replaced")
-        ->excludes(backup, logs, time, gtid, destination, discard, cluster, serve);
-    app.add_option("--database", command.database, "the database's resource, if there are several");
-    app.add_flag("--json", command.json, "the answer as a JSON object");
-    app.add_option("--config", command.tools_file, "MMM's: its file instead of mmm_tools.conf");
-    app.add_option("--mode", words.mode, "MMM's: data-only, or one of its others");
+    const auto& dry_run = program.add("--dry-run", &parsed.dry_run, "only say what would be done");
+    const auto& serve =
+        program.add("--serve", &parsed.served, "run a server on a directory of --dest-dir")
+            .takes_directory()
+            .excludes(backup, logs, time, gtid, destination, discard, cluster, dry_run);
+    program.add("--remove-old", &parsed.removes_old, "remove the data that a restore has replaced")
+        .excludes(backup, logs, time, gtid, destination, discard, cluster, serve);
+    program.add("--database", &parsed.database, "the database's resource, if there are several");
+    program.add("--json", &parsed.json, "the answer as a JSON object");
+    program.add("--config", &parsed.tools_file, "MMM's: its file instead of mmm_tools.conf")
+        .takes_file();
+    program.add("--mode", &words.mode, "MMM's: data-only, or one of its others");
 }
 
 /// An option without a value is a script's mistake, and must not mean "everything".
-Result<> take_end(const CLI::App& app, const RestoreWords& words, model::RestoreEnd& end)
+Result<>
+take_end(const command::Program& program, const RestoreWords& words, model::RestoreEnd& end)
 {
-    if (app.count("--to-time") > 0) {
+    if (program.has("--to-time")) {
         const auto time = copies::parse_local_time(words.time);
         end.time = time.value_or(0);
         return time ? Result<>() : time.error();
     }
-    if (app.count("--to-gtid") > 0) {
+    if (program.has("--to-gtid")) {
         const auto last = model::Transactions::parse(words.gtid);
         end.transactions = last.value_or({});
         if (end.transactions->empty()) {
@@ -105,7 +113,7 @@ Result<> take_end(const CLI::App& app, const RestoreWords& words, model::Restore
 }
 
 /// Other hosts and programs begin in other directories.
-Result<> make_paths_whole(const CLI::App& app, RestoreCommand& command)
+Result<> make_paths_whole(const command::Program& program, RestoreCommand& command)
 {
     for (auto* path :
          {&command.source,
@@ -121,8 +129,8 @@ Result<> make_paths_whole(const CLI::App& app, RestoreCommand& command)
             path->pop_back();
         }
     }
-    const bool is_missing = (app.count("--dest-dir") > 0 && command.destination.empty()) ||
-                            (app.count("--serve") > 0 && command.served.empty());
+    const bool is_missing = (program.has("--dest-dir") && command.destination.empty()) ||
+                            (program.has("--serve") && command.served.empty());
     return is_missing ? Error{Errc::bad_parameter, "the name of the directory is empty"}
                       : Result<>();
 }
@@ -132,34 +140,28 @@ Result<> make_paths_whole(const CLI::App& app, RestoreCommand& command)
 Result<RestoreCommand>
 parse_restore_command(const std::vector<std::string>& arguments, const std::string& version)
 {
-    RestoreCommand command;
+    RestoreCommand parsed;
     RestoreWords words;
-    CLI::App app{"Brings data back from a backup of mmm_backup.", "mmm_restore"};
-    app.set_version_flag("--version-of-program", cat("mmm_restore ", version));
-    add_options(app, command, words);
-    // Alone it asks for the program's version, as with MMM's.
-    if (arguments == std::vector<std::string>{"--version"}) {
-        command.text = cat("mmm_restore ", version, "\n");
-        return command;
-    }
-    auto text = copies::parse_options(app, arguments);
-    if (!text) {
-        return std::move(text).error();
-    }
-    if (!text->empty()) {
-        command.text = std::move(*text);
-        return command;
-    }
-    if (command.order.wish.backup == "list") {
-        command.list = true;
-        command.order.wish.backup.clear();
-    }
-    auto right = copies::run_steps(
-        {[&] { return app.count("--mode") > 0 ? take_mode(words.mode, command) : Result<>(); },
-         [&] { return take_end(app, words, command.order.wish.end); },
-         [&] { return make_paths_whole(app, command); }});
-    return right ? Result<RestoreCommand>(std::move(command))
-                 : Result<RestoreCommand>(std::move(right).error());
+    command::Program program{
+        {"mmm_restore", "Brings data back from a backup of mmm_backup."},
+        version,
+        "--version-of-program"};
+    add_options(program, parsed, words);
+    program.chosen = [&]() -> Result<> {
+        if (parsed.order.wish.backup == "list") {
+            parsed.list = true;
+            parsed.order.wish.backup.clear();
+        }
+        if (program.has("--mode")) {
+            RETURN_IF_ERROR(take_mode(words.mode, parsed));
+        }
+        RETURN_IF_ERROR(take_end(program, words, parsed.order.wish.end));
+        return make_paths_whole(program, parsed);
+    };
+    // As in MMM, --version names a backup, but alone it asks for the program's version.
+    const bool asks_for_version = arguments == command::Words{"--version"};
+    return command::parse_into(
+        parsed, program, asks_for_version ? command::Words{program.version_option} : arguments);
 }
 
 } // namespace mmm::restore

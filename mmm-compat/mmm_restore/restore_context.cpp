@@ -3,7 +3,7 @@
 #include "mmm-compat/mmm_restore/restore_context.h"
 
 #include "lib/base/cat.h"
-#include "lib/base/json_text.h"
+#include "lib/base/json.h"
 #include "lib/tools/copies/cluster_marks.h"
 #include "lib/tools/copies/local_time.h"
 #include "lib/tools/model/copies/cluster_restore_plan.h"
@@ -46,11 +46,6 @@ const model::Host* RestoreContext::writer() const
     return found == host.roles.hosts.end() ? nullptr : &*found;
 }
 
-Outcome failed(const Error& error)
-{
-    return {.messages = {error.message}, .exit_status = exit_failed};
-}
-
 Outcome planned(const copies::Restoration& restoration, const std::string& what)
 {
     const auto& backup = restoration.backup();
@@ -79,18 +74,12 @@ Outcome restored(
 {
     if (context.command.json) {
         return {
-            .text =
-                cat(R"({"backup":)",
-                    json_text(backup),
-                    R"(,"host":)",
-                    json_text(who),
-                    R"(,"position":)",
-                    json_text(data.position.to_text()),
-                    R"(,"transactions":)",
-                    data.transactions,
-                    R"(,"state":)",
-                    json_text(word),
-                    "}\n")};
+            .text = Json::object({{"backup", backup},
+                                  {"host", who},
+                                  {"position", data.position.to_text()},
+                                  {"transactions", data.transactions},
+                                  {"state", word}})
+                        .line()};
     }
     return {
         .text =

@@ -37,8 +37,6 @@ struct RestoreContext {
     [[nodiscard]] const model::Host* writer() const;
 };
 
-Outcome failed(const Error& error);
-
 /// What a dry run prints: `what` becomes of the data.
 Outcome planned(const copies::Restoration& restoration, const std::string& what);
 

@@ -3,6 +3,7 @@
 // What mmm_restore does, from the command to what it says.
 #pragma once
 
+#include "lib/command/command_frame.h"
 #include "lib/tools/copies/local_server.h"
 #include "mmm-compat/mmm_restore/restore_command_line.h"
 
@@ -11,16 +12,10 @@
 
 namespace mmm::restore {
 
-constexpr int exit_done = 0;
-constexpr int exit_failed = 1;
-constexpr int exit_usage = 2;
-
-struct Outcome {
-    std::string text = {};                  ///< for standard output
-    std::vector<std::string> messages = {}; ///< for standard error
-    int exit_status = exit_done;
-};
-
+using command::exit_done;
+using command::exit_failed;
+using command::failed;
+using command::Outcome;
 using copies::Tell;
 
 Outcome

@@ -13,10 +13,11 @@ namespace mmm::site {
 
 struct SiteWish {
     bool dry_run = false;
-    bool discard = false;      ///< fill: the data that the hosts have may go
-    bool lock_tables = false;  ///< fill: the source may stand still during the dump
-    bool close_source = false; ///< promote
-    bool accept_loss = false;  ///< promote
+    bool discard = false;         ///< fill: the data that the hosts have may go
+    bool lock_tables = false;     ///< fill: the source may stand still during the dump
+    bool close_source = false;    ///< promote
+    bool accept_loss = false;     ///< promote
+    std::string source_kind = {}; ///< grants: like mysql-5.6; empty: the kind of this cluster
 };
 
 /// Gives this host the source's data by a dump, and the other hosts this host's by mmm_clone.

@@ -3,8 +3,8 @@
 #include "ocf-agent/health/health_command_line.h"
 
 #include "lib/base/cat.h"
-#include "lib/base/option_words.h"
 #include "lib/base/text.h"
+#include "lib/command/command_frame.h"
 
 #include <algorithm>
 #include <string_view>
@@ -16,25 +16,7 @@ namespace {
 
 using Kind = HealthCommand::Kind;
 
-/// The options with their values, and apart from them the words that name checks.
-struct SortedWords {
-    std::vector<std::string> options;
-    std::vector<std::string> checks;
-};
-
-SortedWords
-sort_words(const std::vector<std::string>& arguments, const std::vector<std::string_view>& flags)
-{
-    SortedWords words;
-    bool is_value = false;
-    for (const auto& word : arguments) {
-        const bool is_option = !is_value && word.starts_with('-');
-        (is_option || is_value ? words.options : words.checks).push_back(word);
-        is_value = is_option && word.find('=') == std::string::npos &&
-                   std::ranges::find(flags, word) == flags.end();
-    }
-    return words;
-}
+using command::wrong_usage;
 
 /// "replica", or as in a URL: "/replica?lag=10".
 Result<model::HealthQuestion> question_of(std::string_view check, model::QueryArguments arguments)
@@ -49,64 +31,60 @@ Result<model::HealthQuestion> question_of(std::string_view check, model::QueryAr
     return question ? question : wrong_usage(cat("\"", check, "\": ", question.error().message));
 }
 
-Result<> set_option(HealthCommand& command, const std::string& name, const std::string& value)
+Result<> set_listen(HealthCommand& parsed, const std::string& value)
 {
-    if (name == "--resource") {
-        command.resource = value;
-        const bool is_name = !value.empty() && value.find('/') == std::string::npos;
-        return is_name ? Result<>()
-                       : wrong_usage(cat("--resource=\"", value, "\" is no name of a resource"));
-    }
-    if (name != "--listen") {
-        return unknown_option(name);
-    }
     const auto endpoint = http::parse_endpoint(value);
     if (!endpoint) {
         return wrong_usage(
             cat("--listen=\"", value, "\" is neither a port nor a numeric address with a port"));
     }
-    command.kind = Kind::listen;
-    command.endpoint = *endpoint;
+    parsed.kind = Kind::listen;
+    parsed.endpoint = *endpoint;
     return {};
 }
 
 } // namespace
 
-Result<HealthCommand> parse_health_command(const std::vector<std::string>& arguments)
+Result<HealthCommand>
+parse_health_command(const std::vector<std::string>& arguments, const std::string& version)
 {
-    const std::vector<std::string_view> flags{"--help", "-h", "--version"};
-    const auto words = sort_words(arguments, flags);
-    const auto options = split_options(words.options, flags);
-    if (!options) {
-        return options.error();
-    }
-    HealthCommand command;
-    model::QueryArguments limits;
-    for (const auto& [name, value] : *options) {
-        if (std::ranges::find(flags, name) != flags.end()) {
-            command.kind = name == "--version" ? Kind::version : Kind::help;
-            return command;
+    HealthCommand parsed;
+    std::string check;
+    std::string most_lag;
+    std::string endpoint;
+    command::Program program{
+        {"mmm_health",
+         "Exits with 0 when this host passes the check, else with 1; see mmm_health(8)."},
+        version};
+    program.repetition = command::Repetition::last_counts;
+    program.add("CHECK", &check, "primary, replica, read-only, health or liveness")
+        .suggests_words({"primary", "replica", "read-only", "health", "liveness"});
+    const auto& lag =
+        program.add("--lag", &most_lag, "the most seconds that a replica may be behind");
+    const auto& listen =
+        program.add("--listen", &endpoint, "serve all checks over HTTP at this [ADDRESS:]PORT");
+    program.add("--resource", &parsed.resource, "the database's resource; mysql when not given");
+    program.chosen = [&]() -> Result<> {
+        if (parsed.resource.empty() || parsed.resource.find('/') != std::string::npos) {
+            return wrong_usage(
+                cat("--resource=\"", parsed.resource, "\" is no name of a resource"));
         }
-        if (name == "--lag") {
-            limits.emplace_back("lag", value);
-        } else if (auto set = set_option(command, name, value); !set) {
-            return std::move(set).error();
+        if (listen.is_given()) {
+            return check.empty() && !lag.is_given()
+                       ? set_listen(parsed, endpoint)
+                       : wrong_usage("--listen serves all checks, and takes none");
         }
-    }
-    if (command.kind == Kind::listen) {
-        return words.checks.empty() && limits.empty()
-                   ? Result<HealthCommand>(command)
-                   : wrong_usage("--listen serves all checks, and takes none");
-    }
-    if (words.checks.size() != 1 || words.checks.front().empty()) {
-        return wrong_usage("name one check: primary, replica, read-only, health or liveness");
-    }
-    const auto question = question_of(words.checks.front(), std::move(limits));
-    if (!question) {
-        return question.error();
-    }
-    command.question = *question;
-    return command;
+        if (check.empty()) {
+            return wrong_usage("name one check: primary, replica, read-only, health or liveness");
+        }
+        const auto question = question_of(
+            check,
+            lag.is_given() ? model::QueryArguments{{"lag", most_lag}} : model::QueryArguments());
+        RETURN_IF_ERROR(question);
+        parsed.question = *question;
+        return {};
+    };
+    return command::parse_into(parsed, program, arguments);
 }
 
 } // namespace mmm::health

@@ -13,15 +13,17 @@
 namespace mmm::health {
 
 struct HealthCommand {
-    enum class Kind { ask, listen, version, help };
+    enum class Kind { ask, listen };
 
     Kind kind = Kind::ask;
     std::string resource = "mysql";
     model::HealthQuestion question;
     http::Endpoint endpoint;
+    std::string text; ///< help or version: to be printed, and nothing else done
 };
 
 /// Without the program's name. Errors: bad_parameter.
-Result<HealthCommand> parse_health_command(const std::vector<std::string>& arguments);
+Result<HealthCommand>
+parse_health_command(const std::vector<std::string>& arguments, const std::string& version = {});
 
 } // namespace mmm::health

@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 // The history for people and for programs.
 #include "lib/base/cat.h"
-#include "lib/base/json_text.h"
+#include "lib/base/json.h"
 #include "lib/model/history/move_history.h"
 
 #include <algorithm>
@@ -93,63 +93,31 @@ std::string details(const MoveEntry& move)
 
 // ------------------------------------------------------------------------------------------- JSON
 
-std::string quoted_or_null(std::string_view text)
-{
-    return text.empty() ? "null" : json_text(text);
-}
-
-std::string list(const std::vector<std::string>& lines)
-{
-    std::vector<std::string> items;
-    std::ranges::transform(
-        lines, std::back_inserter(items), [](const std::string& line) { return json_text(line); });
-    return cat("[", join(items, ", "), "]");
-}
-
 std::string object(const MoveEntry& move)
 {
-    return cat(
-        "{\"number\": ",
-        move.number,
-        ", \"time_ms\": ",
-        move.time_ms,
-        ", \"kind\": ",
-        json_text(to_text(move.kind)),
-        ", \"who\": ",
-        quoted_or_null(move.who),
-        ", \"from\": ",
-        quoted_or_null(move.from),
-        ", \"to\": ",
-        json_text(move.to),
-        ", \"closed_at\": ",
-        quoted_or_null(move.closed_at),
-        ", \"opened_at\": ",
-        quoted_or_null(move.opened_at),
-        ", \"interruption_ms\": ",
-        move.interruption_ms ? cat(*move.interruption_ms) : "null",
-        ", \"possible_loss\": ",
-        list(move.possible_loss),
-        ", \"overrides\": ",
-        list(move.overrides),
-        "}");
+    return Json::object({{"number", move.number},
+                         {"time_ms", move.time_ms},
+                         {"kind", to_text(move.kind)},
+                         {"who", Json::text_or_null(move.who)},
+                         {"from", Json::text_or_null(move.from)},
+                         {"to", move.to},
+                         {"closed_at", Json::text_or_null(move.closed_at)},
+                         {"opened_at", Json::text_or_null(move.opened_at)},
+                         {"interruption_ms", move.interruption_ms},
+                         {"possible_loss", move.possible_loss},
+                         {"overrides", move.overrides}})
+        .spaced();
 }
 
 std::string object(const LossEntry& loss)
 {
-    return cat(
-        "{\"time_ms\": ",
-        loss.time_ms,
-        ", \"host\": ",
-        json_text(loss.host),
-        ", \"transactions\": ",
-        json_text(loss.transactions),
-        ", \"count\": ",
-        loss.count == 0 ? "null" : cat(loss.count),
-        ", \"fate\": ",
-        json_text(to_text(loss.fate)),
-        ", \"archive\": ",
-        quoted_or_null(loss.archive),
-        "}");
+    return Json::object({{"time_ms", loss.time_ms},
+                         {"host", loss.host},
+                         {"transactions", loss.transactions},
+                         {"count", loss.count == 0 ? Json() : loss.count},
+                         {"fate", to_text(loss.fate)},
+                         {"archive", Json::text_or_null(loss.archive)}})
+        .spaced();
 }
 
 template<typename Entry>

@@ -3,7 +3,7 @@
 #include "lib/model/host/health.h"
 
 #include "lib/base/cat.h"
-#include "lib/base/json_text.h"
+#include "lib/base/json.h"
 #include "lib/base/text.h"
 
 #include <algorithm>
@@ -223,18 +223,13 @@ HealthAnswer answer_health(
 
 std::string to_json(const HealthAnswer& answer)
 {
-    return cat(
-        "{\"state\": ",
-        json_text(answer.state),
-        ", \"role\": ",
-        json_text(answer.role),
-        ", \"host_state\": ",
-        json_text(to_text(answer.host_state)),
-        ", \"lag\": ",
-        answer.lag_seconds ? cat(*answer.lag_seconds) : "null",
-        ", \"reason\": ",
-        answer.yes ? "null" : json_text(answer.reason),
-        "}\n");
+    return Json::object({{"state", answer.state},
+                         {"role", answer.role},
+                         {"host_state", to_text(answer.host_state)},
+                         {"lag", answer.lag_seconds},
+                         {"reason", answer.yes ? Json() : answer.reason}})
+               .spaced() +
+           "\n";
 }
 
 } // namespace mmm::model

@@ -197,6 +197,23 @@ TEST(ACommandLine, HasOptionsOfHistoryInAnyOrder)
     EXPECT_TRUE(other.command->json);
 }
 
+TEST(ACommandLine, TakesJsonAnywhereBehindChecks)
+{
+    const auto line = parse_command_line(split("checks M1 --json"));
+    ASSERT_TRUE(line.command);
+    EXPECT_TRUE(line.command->json);
+    EXPECT_THAT(line.command->arguments, ElementsAre("M1"));
+}
+
+TEST(ACommandLine, TakesAHostThatIsNamedLikeACommandOrAnOption)
+{
+    for (const std::string host : {"show", "plan", "-x", "--json"}) {
+        const auto line = parse_command_line({"set_online", host});
+        ASSERT_TRUE(line.command) << host;
+        EXPECT_THAT(line.command->arguments, ElementsAre(host));
+    }
+}
+
 TEST(TheHelp, IsMmmsAndThenWhatMmmHadNot)
 {
     EXPECT_EQ(

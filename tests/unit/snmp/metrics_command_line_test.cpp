@@ -26,6 +26,14 @@ TEST(TheMetricsCommandLine, TakesAddressesOfTheLoopbackInterface)
         net::parse_ip_address("::1"));
 }
 
+TEST(TheMetricsCommandLine, LetsLaterOptionsOverrideThoseOfAUnit)
+{
+    EXPECT_EQ(parse_metrics_command({"--output=a", "--output=b"})->file, "b");
+    EXPECT_EQ(
+        parse_metrics_command({"--listen=127.0.0.1:1", "--output=b"})->kind, Kind::write_file);
+    EXPECT_EQ(parse_metrics_command({"--output=b", "--listen=127.0.0.1:1"})->kind, Kind::listen);
+}
+
 TEST(TheMetricsCommandLine, RefusesAddressesThatOthersReach)
 {
     for (const auto* address :

@@ -3,7 +3,8 @@
 #include "lib/tools/model/monitoring/hook_event.h"
 
 #include "lib/base/cat.h"
-#include "lib/base/json_text.h"
+#include "lib/base/json.h"
+#include "lib/base/text.h"
 
 #include <cstddef>
 
@@ -84,13 +85,15 @@ HookEvent hook_event(const Notification& told, std::int64_t now)
          told.interruption_ms ? cat(*told.interruption_ms) : "",
          true}};
     HookEvent event;
-    std::vector<std::string> members;
+    Json::Members members;
     for (const auto& value : values) {
         event.variables.emplace_back(value.variable, value.text);
-        const auto shown = value.is_number ? value.text : json_text(value.text);
-        members.push_back(cat(json_text(value.member), ": ", value.text.empty() ? "null" : shown));
+        members.emplace_back(
+            value.member,
+            value.is_number ? Json(parse_number<std::int64_t>(value.text))
+                            : Json::text_or_null(value.text));
     }
-    event.json = cat("{", join(members, ", "), "}\n");
+    event.json = Json::object(members).spaced() + "\n";
     return event;
 }
 

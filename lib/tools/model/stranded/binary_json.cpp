@@ -3,7 +3,7 @@
 #include "lib/tools/model/stranded/binary_json.h"
 
 #include "lib/base/cat.h"
-#include "lib/base/json_text.h"
+#include "lib/base/json.h"
 #include "lib/tools/model/stranded/cell_values.h"
 
 #include <bit>

@@ -3,7 +3,7 @@
 #include "lib/tools/model/stranded/stranded_text.h"
 
 #include "lib/base/cat.h"
-#include "lib/base/json_text.h"
+#include "lib/base/json.h"
 
 #include <algorithm>
 
@@ -115,62 +115,31 @@ std::string stranded_listing(const StrandedReview& review, TimeText time_text)
 
 std::string stranded_json(const StrandedReview& review)
 {
-    const auto list = [](const auto& all, const auto& to_json) {
-        std::vector<std::string> parts;
-        parts.reserve(all.size());
-        for (const auto& each : all) {
-            parts.push_back(to_json(each));
-        }
-        return cat("[", join(parts, ","), "]");
-    };
     auto verdict = review.verdicts.begin();
-    const auto transactions = list(review.transactions, [&](const StrandedTransaction& each) {
+    const auto transaction_json = [&](const StrandedTransaction& each) {
         const auto& [fit, reason] = *verdict++;
-        const auto rows =
-            list(each.changes.rows, [&, is_free = fit == RowFit::free](const RowChange& row) {
-                return cat(
-                    "{\"change\":",
-                    json_text(verb_of(row)),
-                    ",\"schema\":",
-                    json_text(row.table.schema),
-                    ",\"table\":",
-                    json_text(row.table.name),
-                    ",\"key\":",
-                    json_text(key_text(review.tables, row)),
-                    ",\"sql\":",
-                    is_free ? json_text(change_statement(review.tables.at(row.table), row))
-                            : "null",
-                    "}");
-            });
-        return cat(
-            "{\"gtid\":",
-            json_text(each.gtid),
-            ",\"time\":",
-            each.time,
-            ",\"verdict\":",
-            json_text(to_text(fit)),
-            ",\"reason\":",
-            reason.empty() ? "null" : json_text(reason),
-            ",\"rows\":",
-            rows,
-            ",\"statements\":",
-            list(
-                each.changes.statements,
-                [](const std::string& text) { return json_text(ascii_of(text)); }),
-            "}");
-    });
-    return cat(
-        "{\"host\":",
-        json_text(review.host),
-        ",\"writer\":",
-        json_text(review.writer),
-        ",\"session\":",
-        json_text(row_session),
-        ",\"warnings\":",
-        list(review.gaps, json_text),
-        ",\"transactions\":",
-        transactions,
-        "}");
+        const auto row_json = [&, is_free = fit == RowFit::free](const RowChange& row) {
+            return Json::object(
+                {{"change", verb_of(row)},
+                 {"schema", row.table.schema},
+                 {"table", row.table.name},
+                 {"key", key_text(review.tables, row)},
+                 {"sql", is_free ? change_statement(review.tables.at(row.table), row) : Json()}});
+        };
+        return Json::object(
+            {{"gtid", each.gtid},
+             {"time", each.time},
+             {"verdict", to_text(fit)},
+             {"reason", Json::text_or_null(reason)},
+             {"rows", Json::array(each.changes.rows, row_json)},
+             {"statements", Json::array(each.changes.statements, ascii_of)}});
+    };
+    return Json::object({{"host", review.host},
+                         {"writer", review.writer},
+                         {"session", row_session},
+                         {"warnings", review.gaps},
+                         {"transactions", Json::array(review.transactions, transaction_json)}})
+        .compact();
 }
 
 std::string stranded_sql(const StrandedReview& review, TimeText time_text)
