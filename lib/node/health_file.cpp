@@ -3,6 +3,7 @@
 #include "lib/node/health_file.h"
 
 #include "lib/base/cat.h"
+#include "lib/base/field_table.h"
 #include "lib/base/state_file.h"
 
 #include <algorithm>
@@ -24,13 +25,18 @@ constexpr std::array<std::string_view, 3> server_words{"stopped", "silent", "ans
 constexpr std::array<std::string_view, 4> writing_words{
     "not_promoted", "closed", "without_lease", "open"};
 
-template<typename Enumeration, std::size_t count>
-std::optional<Enumeration>
-enumerated(const std::array<std::string_view, count>& words, std::string_view word)
+void list_report_fields(auto& table, auto& report)
 {
-    const auto* const found = std::ranges::find(words, word);
-    return found == words.end() ? std::nullopt
-                                : std::optional(static_cast<Enumeration>(found - words.begin()));
+    table.required_field("valid_until_ms", report.valid_until_ms);
+    table.field("server", report.server, as_words<model::ServerSign>(server_words));
+    table.field("writing", report.writing, as_words<model::Writing>(writing_words));
+    table.field(
+        "state",
+        report.state,
+        FieldFormat{
+            [](model::HostState state) { return to_text(state); }, model::parse_host_state});
+    table.field("read_only", report.is_read_only);
+    table.field("lag", report.lag_seconds);
 }
 
 } // namespace
@@ -59,14 +65,9 @@ Result<> make_health_folder()
 
 Result<> write_health_report(const std::string& resource, const model::HealthReport& report)
 {
-    return write_public_state_file(
-        cat(health_folder, "/", resource),
-        {{"valid_until_ms", cat(report.valid_until_ms)},
-         {"server", std::string(server_words.at(static_cast<std::size_t>(report.server)))},
-         {"writing", std::string(writing_words.at(static_cast<std::size_t>(report.writing)))},
-         {"state", std::string(to_text(report.state))},
-         {"read_only", report.is_read_only ? "1" : "0"},
-         {"lag", report.lag_seconds ? cat(*report.lag_seconds) : ""}});
+    FieldWriter writer;
+    list_report_fields(writer, report);
+    return write_public_state_file(cat(health_folder, "/", resource), writer.values());
 }
 
 Result<model::HealthReport> read_health_report(const std::string& resource)
@@ -80,19 +81,13 @@ Result<model::HealthReport> read_health_report(const std::string& resource)
             Errc::unreachable,
             cat("the cluster has not started the resource \"", resource, "\" on this host")};
     }
-    const auto until = known_number_of(*values, "valid_until_ms");
-    const auto server = enumerated<model::ServerSign>(server_words, value_of(*values, "server"));
-    const auto writing = enumerated<model::Writing>(writing_words, value_of(*values, "writing"));
-    if (!until || !server || !writing) {
+    model::HealthReport report;
+    FieldReader reader(*values);
+    list_report_fields(reader, report);
+    if (!reader.damaged().empty()) {
         return Error{Errc::malformed_input, "the report of mmm_mond cannot be understood"};
     }
-    return model::HealthReport{
-        *until,
-        *server,
-        *writing,
-        model::parse_host_state(value_of(*values, "state")),
-        number_of(*values, "read_only") != 0,
-        known_number_of(*values, "lag")};
+    return report;
 }
 
 } // namespace mmm::mysql

@@ -3,6 +3,7 @@
 #include "lib/node/host_memory.h"
 
 #include "lib/base/cat.h"
+#include "lib/base/field_table.h"
 #include "lib/base/text.h"
 
 #include <string_view>
@@ -11,31 +12,33 @@ namespace mmm::mysql {
 
 namespace {
 
-constexpr std::string_view failing_prefix = "failing.";
-
-void print_optional(
-    StateValues& values, const std::string& name, const std::optional<std::int64_t>& value)
+void list_flap_fields(auto& table, auto& window)
 {
-    if (value) {
-        values[name] = std::to_string(*value);
-    }
+    table.field("flaps.opened", window.opened);
+    table.field("flaps.drops", window.drops);
+    table.field("flaps.flapping", window.flapping);
+    table.field("flaps.online", window.online);
 }
 
-void print_window(const model::FlapWindow& window, StateValues& values)
+void list_memory_fields(auto& table, auto& memory)
 {
-    values["flaps.opened"] = std::to_string(window.opened);
-    values["flaps.drops"] = std::to_string(window.drops);
-    values["flaps.flapping"] = window.flapping ? "1" : "0";
-    values["flaps.online"] = window.online ? "1" : "0";
-}
-
-model::FlapWindow parse_window(const StateValues& values)
-{
-    return {
-        number_of(values, "flaps.opened"),
-        number_of(values, "flaps.drops"),
-        number_of(values, "flaps.flapping") != 0,
-        number_of(values, "flaps.online") != 0};
+    table.field(
+        "state",
+        memory.state,
+        FieldFormat{
+            [](model::HostState state) { return to_text(state); }, model::parse_host_state});
+    table.field("since", memory.since);
+    table.field("entered_ms", memory.entered_ms);
+    table.field_if_set("left_online_ms", memory.left_online_ms);
+    table.field_if_set("waiting_since_ms", memory.waiting_since_ms);
+    table.field("recovering", memory.recovering);
+    table.field("set_online", memory.set_online);
+    table.field("checks_changed_ms", memory.checks.changed_ms);
+    table.field("fresh", memory.checks.fresh);
+    table.field(
+        "checks", memory.checks.results, FieldFormat{model::encode_checks, model::parse_checks});
+    table.fields_with_prefix("failing.", memory.checks.failing_since);
+    list_flap_fields(table, memory.flaps);
 }
 
 std::string flap_path(const std::string& resource)
@@ -47,58 +50,33 @@ std::string flap_path(const std::string& resource)
 
 void print_host_memory(const model::HostMemory& memory, StateValues& values)
 {
-    values["state"] = model::to_text(memory.state);
-    values["since"] = std::to_string(memory.since);
-    values["entered_ms"] = std::to_string(memory.entered_ms);
-    print_optional(values, "left_online_ms", memory.left_online_ms);
-    print_optional(values, "waiting_since_ms", memory.waiting_since_ms);
-    values["recovering"] = memory.recovering ? "1" : "0";
-    values["set_online"] = memory.set_online ? "1" : "0";
-    values["checks"] = model::encode_checks(memory.checks.results);
-    values["checks_changed_ms"] = std::to_string(memory.checks.changed_ms);
-    values["fresh"] = memory.checks.fresh ? "1" : "0";
-    for (const auto& [name, since] : memory.checks.failing_since) {
-        values[cat(failing_prefix, name)] = std::to_string(since);
-    }
-    print_window(memory.flaps, values);
+    FieldWriter writer;
+    list_memory_fields(writer, memory);
+    values.merge(writer.values());
 }
 
 model::HostMemory parse_host_memory(const StateValues& values)
 {
     model::HostMemory memory;
-    memory.state = model::parse_host_state(value_of(values, "state"));
-    if (memory.state == model::HostState::unknown) {
-        return memory;
-    }
-    memory.since = number_of(values, "since");
-    memory.entered_ms = number_of(values, "entered_ms");
-    memory.left_online_ms = known_number_of(values, "left_online_ms");
-    memory.waiting_since_ms = known_number_of(values, "waiting_since_ms");
-    memory.recovering = number_of(values, "recovering") != 0;
-    memory.set_online = number_of(values, "set_online") != 0;
-    memory.checks.results = model::parse_checks(value_of(values, "checks"));
-    memory.checks.changed_ms = number_of(values, "checks_changed_ms");
-    memory.checks.fresh = number_of(values, "fresh") != 0;
-    for (const auto& [name, value] : values) {
-        if (name.starts_with(failing_prefix)) {
-            memory.checks.failing_since[name.substr(failing_prefix.size())] =
-                parse_number<std::int64_t>(value).value_or(0);
-        }
-    }
-    memory.flaps = parse_window(values);
-    return memory;
+    FieldReader reader(values);
+    list_memory_fields(reader, memory);
+    return memory.state == model::HostState::unknown ? model::HostMemory() : memory;
 }
 
 model::FlapWindow read_flap_window(const std::string& resource)
 {
-    return parse_window(read_state_file(flap_path(resource)));
+    model::FlapWindow window;
+    const auto values = read_state_file(flap_path(resource));
+    FieldReader reader(values);
+    list_flap_fields(reader, window);
+    return window;
 }
 
 Result<> write_flap_window(const std::string& resource, const model::FlapWindow& window)
 {
-    StateValues values;
-    print_window(window, values);
-    return write_state_file(flap_path(resource), values, Lasting::durable);
+    FieldWriter writer;
+    list_flap_fields(writer, window);
+    return write_state_file(flap_path(resource), writer.values(), Lasting::durable);
 }
 
 } // namespace mmm::mysql

@@ -3,6 +3,7 @@
 #include "lib/node/note_store.h"
 
 #include "lib/base/cat.h"
+#include "lib/base/field_table.h"
 #include "lib/base/text.h"
 #include "lib/base/whole_file.h"
 #include "lib/node/agent_state.h"
@@ -32,142 +33,117 @@ std::string path_of_notes(const std::string& resource, const NoteFile& file)
     return cat("/var/lib/mmm-ha/mysql-", resource, file.suffix);
 }
 
-void put_text(StateValues& values, const char* name, const std::string& text)
-{
-    if (!text.empty()) {
-        values[name] = text;
-    }
-}
+// Released versions take any text for a flag that is set. So all fields here are left out unless
+// set.
 
-void put_flag(StateValues& values, const char* name, bool is_set)
-{
-    put_text(values, name, is_set ? "1" : "");
-}
-
-model::Transactions transactions_in(const StateValues& values, const char* name)
-{
-    return model::Transactions::parse(value_of(values, name)).value_or({});
-}
-
-StateValues print_term(const model::HostNotes& notes)
-{
-    const auto& term = notes.term;
-    StateValues values;
-    if (term.is_last) { // the key says so, even without a value
-        values["log_base"] = term.can_roll_back ? term.log : "";
-    }
-    put_text(values, "log", term.log);
-    put_text(values, "boot", term.boot);
-    put_text(values, "move", term.move == 0 ? "" : std::to_string(term.move));
-    put_text(values, "record", term.record ? term.record->to_text() : "");
-    put_text(values, "whole_data", term.whole_data);
-    put_text(values, "recovered_data", term.recovered_data);
-    put_flag(values, "harmless_recovery", term.was_recovery_harmless);
-    put_flag(values, "gap", term.has_left_gap);
-    put_text(values, "successor", term.successor);
-    put_flag(values, "lost_own", notes.has_lost_own);
-    put_text(values, "taken_back", notes.rolled_back.to_text());
-    put_flag(values, "other_data", notes.has_other_data);
-    if (notes.crashed_log) {
-        values["crashed_log"] = notes.crashed_log->original;
-        values["crashed_log_copy"] = notes.crashed_log->copy;
-    }
-    return values;
-}
-
-void parse_term(const StateValues& values, model::HostNotes& notes)
+void list_binlog_fields(auto& table, auto& notes)
 {
     auto& term = notes.term;
-    term.is_last = values.contains("log_base");
-    term.log = value_of(values, "log_base");
-    term.can_roll_back = !term.log.empty();
-    term.log = term.can_roll_back ? term.log : value_of(values, "log");
-    term.boot = value_of(values, "boot");
-    term.move = parse_number<std::uint64_t>(value_of(values, "move")).value_or(0);
-    if (values.contains("record")) {
-        auto record = model::WriterRecord::parse(value_of(values, "record"));
-        term.record = record ? std::optional(*std::move(record)) : std::nullopt;
-    }
-    term.whole_data = value_of(values, "whole_data");
-    term.recovered_data = value_of(values, "recovered_data");
-    term.was_recovery_harmless = !value_of(values, "harmless_recovery").empty();
-    term.has_left_gap = !value_of(values, "gap").empty();
-    term.successor = value_of(values, "successor");
-    notes.has_lost_own = !value_of(values, "lost_own").empty();
-    notes.rolled_back = transactions_in(values, "taken_back");
-    notes.has_other_data = !value_of(values, "other_data").empty();
-    if (values.contains("crashed_log") && values.contains("crashed_log_copy")) {
-        notes.crashed_log = {value_of(values, "crashed_log"), value_of(values, "crashed_log_copy")};
+    table.field_if_set("log", term.log);
+    table.field_if_set("boot", term.boot);
+    table.field_if_set("move", term.move);
+    table.field_if_set("record", term.record);
+    table.field_if_set("whole_data", term.whole_data);
+    table.field_if_set("recovered_data", term.recovered_data);
+    table.field_if_set("harmless_recovery", term.was_recovery_harmless);
+    table.field_if_set("gap", term.has_left_gap);
+    table.field_if_set("successor", term.successor);
+    table.field_if_set("lost_own", notes.has_lost_own);
+    table.field_if_set("taken_back", notes.rolled_back);
+    table.field_if_set("other_data", notes.has_other_data);
+    if (table.has("crashed_log_copy", notes.crashed_log)) {
+        table.field("crashed_log", notes.crashed_log->original);
+        table.field("crashed_log_copy", notes.crashed_log->copy);
     }
 }
 
-std::optional<model::Unproven> parse_unproven_note(const StateValues& values)
+/// "had" is "unknown" if nobody knows, and "goal" is "none" for a writer without transactions.
+void list_power_fields(auto& table, auto& notes)
 {
-    if (value_of(values, "had").empty()) {
-        return std::nullopt;
-    }
-    const auto known = [&](const char* name) {
-        auto transactions = transactions_in(values, name);
-        return transactions.empty() ? std::nullopt : std::optional(std::move(transactions));
+    using Known = std::optional<model::Transactions>;
+    const auto with_words = [](std::string_view unknown, std::string_view empty) {
+        const auto print = [=](const Known& known) {
+            return !known || known->empty() ? std::string(known ? empty : unknown)
+                                            : known->to_text();
+        };
+        const auto parse = [=](std::string_view text) {
+            auto set = model::Transactions::parse(text).value_or({});
+            const bool is_known = !set.empty() || (!text.empty() && text == empty);
+            return std::make_optional(is_known ? Known(std::move(set)) : Known());
+        };
+        return FieldFormat{print, parse};
     };
-    const bool has_empty_goal = value_of(values, "goal") == no_transactions_yet;
-    return model::Unproven{known("had"), has_empty_goal ? model::Transactions() : known("goal")};
+    table.field_if_set("boot", notes.running_in_boot);
+    table.field_if_set("relay_log", notes.unsynced_relay_log);
+    if (table.has("had", notes.unproven)) {
+        table.field("had", notes.unproven->had, with_words("unknown", ""));
+        table.field_if_set("goal", notes.unproven->goal, with_words("", no_transactions_yet));
+    }
+}
+
+void list_own_fields(auto& table, auto& notes)
+{
+    table.field_if_set("compared", notes.harmless.compared);
+    table.field_if_set("harmless", notes.harmless.own);
+    table.field_if_set("harmless_after", notes.harmless.own_after);
+    table.field_if_set("harmless_fetched", notes.harmless.fetched);
+}
+
+void list_host_fields(auto& table, auto& notes)
+{
+    if (table.has("quarantine", notes.quarantine)) {
+        table.field("quarantine", notes.quarantine->reason);
+        table.field("quarantine_boot", notes.quarantine->boot);
+    }
+    table.field_if_set("tls_ca", notes.link_tls.ca);
+    table.field_if_set("tls_ca_path", notes.link_tls.ca_path);
+    table.field_if_set("tls_cert", notes.link_tls.certificate);
+    table.field_if_set("tls_key", notes.link_tls.key);
+    table.field_if_set("tls_verifies", notes.link_tls.verifies);
 }
 
 } // namespace
 
 NoteFiles print_notes(const model::HostNotes& notes)
 {
-    NoteFiles files{print_term(notes), {}, {}, {}};
-    put_text(files.power, "boot", notes.running_in_boot);
-    put_text(files.power, "relay_log", notes.unsynced_relay_log);
-    if (notes.unproven) {
-        const auto& goal = notes.unproven->goal;
-        files.power["had"] = notes.unproven->to_text();
-        put_text(
-            files.power,
-            "goal",
-            goal && goal->empty() ? std::string(no_transactions_yet)
-                                  : goal.value_or(model::Transactions()).to_text());
+    std::array<FieldWriter, note_files.size()> writers;
+    auto& [binlog, power, own, host] = writers;
+    list_binlog_fields(binlog, notes);
+    list_power_fields(power, notes);
+    list_own_fields(own, notes);
+    list_host_fields(host, notes);
+    // This field holds two flags: one by being there, the other by having a value.
+    if (notes.term.is_last) {
+        binlog.field("log_base", notes.term.can_roll_back ? notes.term.log : std::string());
     }
-    put_text(files.own, "compared", notes.harmless.compared);
-    put_text(files.own, "harmless", notes.harmless.own.to_text());
-    put_text(files.own, "harmless_after", notes.harmless.own_after.to_text());
-    put_text(files.own, "harmless_fetched", notes.harmless.fetched.to_text());
-    if (notes.quarantine) {
-        files.host["quarantine"] = notes.quarantine->reason;
-        files.host["quarantine_boot"] = notes.quarantine->boot;
-    }
-    put_text(files.host, "tls_ca", notes.link_tls.ca);
-    put_text(files.host, "tls_ca_path", notes.link_tls.ca_path);
-    put_text(files.host, "tls_cert", notes.link_tls.certificate);
-    put_text(files.host, "tls_key", notes.link_tls.key);
-    put_flag(files.host, "tls_verifies", notes.link_tls.verifies);
-    return files;
+    return {binlog.values(), power.values(), own.values(), host.values()};
 }
 
 model::HostNotes parse_notes(const NoteFiles& files)
 {
     model::HostNotes notes;
-    parse_term(files.binlog, notes);
-    notes.running_in_boot = value_of(files.power, "boot");
-    notes.unsynced_relay_log = value_of(files.power, "relay_log");
-    notes.unproven = parse_unproven_note(files.power);
-    notes.harmless = {
-        value_of(files.own, "compared"),
-        transactions_in(files.own, "harmless"),
-        transactions_in(files.own, "harmless_after"),
-        transactions_in(files.own, "harmless_fetched")};
-    if (files.host.contains("quarantine")) {
-        notes.quarantine = {
-            value_of(files.host, "quarantine"), value_of(files.host, "quarantine_boot")};
+    FieldReader binlog(files.binlog);
+    FieldReader power(files.power);
+    FieldReader own(files.own);
+    FieldReader host(files.host);
+    list_binlog_fields(binlog, notes);
+    list_power_fields(power, notes);
+    list_own_fields(own, notes);
+    list_host_fields(host, notes);
+    auto& term = notes.term;
+    term.is_last = files.binlog.contains("log_base");
+    term.can_roll_back = !binlog.text_of("log_base").empty();
+    if (term.can_roll_back) {
+        term.log = binlog.text_of("log_base");
     }
-    notes.link_tls = {
-        value_of(files.host, "tls_ca"),
-        value_of(files.host, "tls_ca_path"),
-        value_of(files.host, "tls_cert"),
-        value_of(files.host, "tls_key"),
-        files.host.contains("tls_verifies")};
+    if (power.text_of("had").empty()) {
+        notes.unproven.reset(); // the host had no transaction that it could lack
+    }
+    // Any other damaged field only makes the host prove less. Without this one, GTIDs could be
+    // reused.
+    if (std::ranges::count(binlog.damaged(), "taken_back") > 0) {
+        notes.has_lost_own = true;
+    }
     return notes;
 }
 

@@ -3,6 +3,7 @@
 #include "ocf-agent/transfer/facts.h"
 
 #include "lib/base/cat.h"
+#include "lib/base/field_table.h"
 #include "lib/base/text.h"
 #include "ocf-agent/transfer/frames.h"
 
@@ -10,33 +11,41 @@
 
 namespace mmm::transfer {
 
+namespace {
+
+void list_copy_fields(auto& table, auto& facts)
+{
+    table.field(
+        "way",
+        facts.way,
+        FieldFormat{[](model::CopyWay way) { return model::to_text(way); }, model::parse_copy_way});
+    table.field("host", facts.source.host);
+    table.field("version", facts.source.version);
+    table.field("gtid", facts.source.uses_gtid);
+    table.field("tables", facts.lists_tables);
+    table.field("bytes", facts.source.bytes);
+}
+
+} // namespace
+
 std::string CopyFacts::to_text() const
 {
-    return lines_of(
-        {{"way", std::string(model::to_text(way))},
-         {"host", source.host},
-         {"version", source.version},
-         {"gtid", source.uses_gtid ? "1" : "0"},
-         {"tables", lists_tables ? "1" : "0"},
-         {"bytes", std::to_string(source.bytes)}});
+    FieldWriter writer;
+    list_copy_fields(writer, *this);
+    return lines_of(writer.values());
 }
 
 Result<CopyFacts> CopyFacts::parse(std::string_view text)
 {
+    CopyFacts facts;
     const auto values = values_in(text);
-    const auto way = model::parse_copy_way(value_of(values, "way"));
-    if (!way) {
+    FieldReader reader(values);
+    list_copy_fields(reader, facts);
+    if (!reader.damaged().empty()) {
         return Error{
             Errc::malformed_input, "the other host copies in a way that this one does not know"};
     }
-    return CopyFacts{
-        .way = *way,
-        .source =
-            {.host = value_of(values, "host"),
-             .version = value_of(values, "version"),
-             .uses_gtid = value_of(values, "gtid") == "1",
-             .bytes = parse_number<std::uint64_t>(value_of(values, "bytes")).value_or(0)},
-        .lists_tables = value_of(values, "tables") == "1"};
+    return facts;
 }
 
 Result<> send_tables(tls::Stream& stream, const model::TableFiles& files)

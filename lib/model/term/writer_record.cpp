@@ -3,9 +3,9 @@
 #include "lib/model/term/writer_record.h"
 
 #include "lib/base/cat.h"
+#include "lib/base/field_table.h"
 #include "lib/base/percent_text.h"
 #include "lib/base/text.h"
-#include "lib/base/text_fields.h"
 
 #include <algorithm>
 #include <utility>
@@ -14,33 +14,21 @@ namespace mmm::model {
 
 namespace {
 
-Error unreadable(std::string_view name, const Fields& fields)
+/// An unknown binlog position is an empty text.
+std::optional<LogPlace> place_in(std::string_view text)
 {
-    return Error{
-        Errc::malformed_input,
-        cat("the record of the last writer has no usable \"",
-            name,
-            "\" (\"",
-            field(fields, name),
-            "\")")};
+    const auto place = text.empty() ? LogPlace{} : LogPlace::parse(text);
+    return place ? std::optional(*place) : std::nullopt;
 }
 
-/// A place that is not known is an empty text.
-Result<LogPlace> place_in(const Fields& fields, std::string_view name)
-{
-    const auto text = field(fields, name);
-    auto place = text.empty() ? Result<LogPlace>(LogPlace{}) : LogPlace::parse(text);
-    return place ? place : Result<LogPlace>(unreadable(name, fields));
-}
-
-std::string text_of(const LogPlace& place)
+std::string text_of_place(const LogPlace& place)
 {
     return place.known() ? place.to_text() : "";
 }
 
 /// Names may hold any character; those that mean something here or to Pacemaker's tools are written
 /// as %XX.
-std::string text_of(const std::vector<std::string>& names)
+std::string text_of_names(const std::vector<std::string>& names)
 {
     const auto is_special = [](char letter) {
         constexpr std::string_view special = "%,;=\"\\&<>";
@@ -64,100 +52,72 @@ std::vector<std::string> names_in(std::string_view text)
     return names;
 }
 
-/// Empty when there is nothing to say.
-std::string sentences_field(std::string_view name, const std::vector<std::string>& sentences)
+/// `durability` is the stored one, which may differ from the record's.
+void list_record_fields(auto& table, auto& record, auto& durability)
 {
-    const auto text = text_of(sentences);
-    return text.empty() ? text : cat(";", name, "=", text);
+    const FieldFormat as_place{text_of_place, place_in};
+    const FieldFormat as_names{text_of_names, names_in};
+    const FieldFormat as_sentence{
+        [](const std::string& text) { return text_of_names({text}); }, percent_decode};
+    const FieldFormat as_hosts{
+        [](const std::vector<std::string>& hosts) { return join(hosts, ","); },
+        [](std::string_view text) { return split(text, ","); }};
+    table.required_field("move", record.move);
+    table.required_field("writer", record.writer);
+    table.field(
+        "durability",
+        durability,
+        FieldFormat{[](Durability value) { return to_text(value); }, parse_durability});
+    table.field("opened", record.opened);
+    table.field("opened_place", record.opened_place, as_place);
+    table.field("former", record.former);
+    table.field("former_place", record.former_place, as_place);
+    table.field("opened_at", record.opened_at_ms);
+    table.field("absent", record.absent, as_hosts);
+    if (table.has("server_id", record.identity.server_id != 0)) {
+        table.field("server_id", record.identity.server_id);
+        table.field("uuid", record.identity.uuid);
+    }
+    if (table.has("events", record.events)) {
+        table.field("events", *record.events, as_names);
+    }
+    table.field_if_set("first", record.is_written_first);
+    table.field_if_set("loss", record.possible_loss, as_names);
+    table.field_if_set("override", record.accepted_loss, as_names);
+    table.field_if_set("strangers", record.strangers, as_sentence);
+    table.field_if_set("broken_log", record.broken_log, as_sentence);
+    table.field_if_set("unreplicated", record.unreplicated);
+    table.field_if_set("site", record.site);
+    table.field_if_set("alone", record.alone_since);
 }
 
 } // namespace
 
 std::string WriterRecord::to_text() const
 {
-    return cat(
-        "move=",
-        move,
-        ";writer=",
-        writer,
-        ";durability=",
-        // Older versions pass over the field "alone", and must not trust the replicas either.
-        model::to_text(is_alone() ? Durability::available : durability),
-        ";opened=",
-        opened.to_text(),
-        ";opened_place=",
-        text_of(opened_place),
-        ";former=",
-        former,
-        ";former_place=",
-        text_of(former_place),
-        ";opened_at=",
-        opened_at_ms,
-        ";absent=",
-        join(absent, ","),
-        identity.server_id == 0 ? ""
-                                : cat(";server_id=", identity.server_id, ";uuid=", identity.uuid),
-        events ? cat(";events=", text_of(*events)) : "",
-        is_written_first ? ";first=1" : "",
-        sentences_field("loss", possible_loss),
-        sentences_field("override", accepted_loss),
-        sentences_field("strangers", {strangers}),
-        sentences_field("broken_log", {broken_log}),
-        unreplicated.empty() ? "" : cat(";unreplicated=", unreplicated.to_text()),
-        site == 0 ? "" : cat(";site=", site),
-        is_alone() ? cat(";alone=", alone_since) : "");
+    // Older versions skip the field "alone", and must not trust the replicas either.
+    const auto stored = is_alone() ? Durability::available : durability;
+    FieldWriter table;
+    list_record_fields(table, *this, stored);
+    return table.line();
 }
 
 Result<WriterRecord> WriterRecord::parse(std::string_view text)
 {
-    const auto fields = fields_in(text);
     WriterRecord record;
-    const auto move = parse_number<std::uint64_t>(field(fields, "move"));
-    if (!move) {
-        return unreadable("move", fields);
+    FieldReader table(text);
+    list_record_fields(table, record, record.durability);
+    if (!table.damaged().empty()) {
+        const auto name = table.damaged().front();
+        return Error{
+            Errc::malformed_input,
+            cat("the record of the last writer has no usable \"",
+                name,
+                "\" (\"",
+                table.text_of(name),
+                "\")")};
     }
-    record.move = *move;
-    record.writer = field(fields, "writer");
-    if (record.writer.empty()) {
-        return unreadable("writer", fields);
-    }
-    const auto durability = parse_durability(field(fields, "durability"));
-    if (!durability) {
-        return unreadable("durability", fields);
-    }
-    record.alone_since = parse_number<std::int64_t>(field(fields, "alone")).value_or(0);
-    record.durability = record.is_alone() ? Durability::lossless : *durability;
-    auto opened = Transactions::parse(field(fields, "opened"));
-    if (!opened) {
-        return unreadable("opened", fields);
-    }
-    record.opened = std::move(*opened);
-    auto opened_place = place_in(fields, "opened_place");
-    auto former_place = place_in(fields, "former_place");
-    if (!opened_place || !former_place) {
-        return opened_place ? std::move(former_place).error() : std::move(opened_place).error();
-    }
-    record.opened_place = std::move(*opened_place);
-    record.former_place = std::move(*former_place);
-    record.former = field(fields, "former");
-    record.opened_at_ms = parse_number<std::int64_t>(field(fields, "opened_at")).value_or(0);
-    if (const auto events = find_field(fields, "events")) {
-        record.events = names_in(*events);
-    }
-    record.is_written_first = field(fields, "first") == "1";
-    record.possible_loss = names_in(field(fields, "loss"));
-    record.accepted_loss = names_in(field(fields, "override"));
-    record.strangers = percent_decode(field(fields, "strangers"));
-    record.broken_log = percent_decode(field(fields, "broken_log"));
-    auto unreplicated = Transactions::parse(field(fields, "unreplicated"));
-    if (!unreplicated) {
-        return unreadable("unreplicated", fields);
-    }
-    record.unreplicated = std::move(*unreplicated);
-    record.site = parse_number<std::uint64_t>(field(fields, "site")).value_or(0);
-    record.absent = split(field(fields, "absent"), ",");
-    record.identity = {
-        parse_number<std::uint32_t>(field(fields, "server_id")).value_or(0), field(fields, "uuid")};
+    record.durability = record.is_alone() ? Durability::lossless : record.durability;
     return record;
 }
 

@@ -3,25 +3,27 @@
 #include "lib/tools/replace/journal.h"
 
 #include "lib/base/cat.h"
+#include "lib/base/field_table.h"
 #include "lib/base/state_file.h"
 
-#include <algorithm>
 #include <array>
 #include <string_view>
-#include <utility>
 
 namespace mmm::replace {
 
 namespace {
 
-constexpr std::array<std::pair<Step, std::string_view>, 6> step_words{{
-    {Step::copying, "copying"},
-    {Step::emptied, "emptied"},
-    {Step::replacing, "replacing"},
-    {Step::joining, "joining"},
-    {Step::giving, "giving"},
-    {Step::ended, "ended"},
-}};
+void list_journal_fields(auto& table, auto& journal)
+{
+    constexpr std::array<std::string_view, 7> steps{
+        "", "copying", "emptied", "replacing", "joining", "giving", "ended"};
+    table.field("transfer", journal.transfer);
+    table.field("step", journal.step, as_words<Step>(steps));
+    table.field(
+        "keeps_old",
+        journal.keeps_old,
+        as_words<bool>(std::array<std::string_view, 2>{"false", "true"}));
+}
 
 std::string journal_path(const std::string& name)
 {
@@ -32,26 +34,18 @@ std::string journal_path(const std::string& name)
 
 Journal read_journal(const std::string& name)
 {
+    Journal journal;
     const auto values = read_state_file(journal_path(name));
-    const auto word = value_of(values, "step");
-    const auto* found =
-        std::ranges::find(step_words, word, &decltype(step_words)::value_type::second);
-    return {
-        .transfer = value_of(values, "transfer"),
-        .step = found == step_words.end() ? Step::none : found->first,
-        .keeps_old = value_of(values, "keeps_old") == "true"};
+    FieldReader reader(values);
+    list_journal_fields(reader, journal);
+    return journal;
 }
 
 Result<> write_journal(const std::string& name, const Journal& journal)
 {
-    const auto* word =
-        std::ranges::find(step_words, journal.step, &decltype(step_words)::value_type::first);
-    return write_state_file(
-        journal_path(name),
-        {{"transfer", journal.transfer},
-         {"step", word == step_words.end() ? "" : std::string(word->second)},
-         {"keeps_old", journal.keeps_old ? "true" : "false"}},
-        Lasting::durable);
+    FieldWriter writer;
+    list_journal_fields(writer, journal);
+    return write_state_file(journal_path(name), writer.values(), Lasting::durable);
 }
 
 } // namespace mmm::replace

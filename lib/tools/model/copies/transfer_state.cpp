@@ -4,8 +4,8 @@
 
 #include "lib/base/cat.h"
 #include "lib/base/encoded_field.h"
+#include "lib/base/field_table.h"
 #include "lib/base/text.h"
-#include "lib/base/text_fields.h"
 
 #include <algorithm>
 #include <array>
@@ -17,34 +17,22 @@ namespace {
 
 constexpr std::string_view ban_prefix = "cli-ban-mmm-clone-";
 
-constexpr std::array<std::pair<TransferPhase, std::string_view>, 7> phase_words{{
-    {TransferPhase::waiting, "waiting"},
-    {TransferPhase::copying, "copying"},
-    {TransferPhase::preparing, "preparing"},
-    {TransferPhase::replacing, "replacing"},
-    {TransferPhase::joining, "joining"},
-    {TransferPhase::done, "done"},
-    {TransferPhase::failed, "failed"},
-}};
+constexpr std::array<std::string_view, 7> phase_words{
+    "waiting", "copying", "preparing", "replacing", "joining", "done", "failed"};
 
-std::string_view word_of(TransferPhase phase)
+void list_transfer_fields(auto& table, auto& state)
 {
-    const auto* found =
-        std::ranges::find(phase_words, phase, &decltype(phase_words)::value_type::first);
-    return found->second;
-}
-
-std::optional<TransferPhase> phase_of(std::string_view word)
-{
-    const auto* found =
-        std::ranges::find(phase_words, word, &decltype(phase_words)::value_type::second);
-    return found == phase_words.end() ? std::nullopt : std::optional(found->first);
-}
-
-template<typename Number>
-Number number(const Fields& fields, std::string_view name)
-{
-    return parse_number<Number>(field(fields, name)).value_or(0);
+    table.required_field("transfer", state.transfer);
+    table.field("phase", state.phase, as_words<TransferPhase>(phase_words));
+    table.field("from", state.from);
+    table.field("since", state.since);
+    table.field("copied", state.copied);
+    table.field("expected", state.expected);
+    table.field("rate", state.rate);
+    table.field("address", state.address);
+    table.field("port", state.port);
+    table.field("fingerprint", state.fingerprint);
+    table.field("message", state.message, FieldFormat{encode_field, decode_field});
 }
 
 /// "12.4" of a number of tenths.
@@ -72,50 +60,19 @@ std::string copying_text(const TransferState& state)
 
 std::string TransferState::to_text() const
 {
-    return cat(
-        "transfer=",
-        transfer,
-        ";phase=",
-        word_of(phase),
-        ";from=",
-        from,
-        ";since=",
-        since,
-        ";copied=",
-        copied,
-        ";expected=",
-        expected,
-        ";rate=",
-        rate,
-        ";address=",
-        address,
-        ";port=",
-        port,
-        ";fingerprint=",
-        fingerprint,
-        ";message=",
-        encode_field(message));
+    FieldWriter writer;
+    list_transfer_fields(writer, *this);
+    return writer.line();
 }
 
 Result<TransferState> TransferState::parse(std::string_view text)
 {
-    const auto fields = fields_in(text);
-    const auto phase = phase_of(field(fields, "phase"));
-    if (!phase || field(fields, "transfer").empty()) {
+    TransferState state;
+    FieldReader reader(text);
+    list_transfer_fields(reader, state);
+    if (!reader.damaged().empty()) {
         return Error{Errc::malformed_input, cat("\"", text, "\" tells nothing of a transfer")};
     }
-    TransferState state;
-    state.transfer = field(fields, "transfer");
-    state.phase = *phase;
-    state.from = field(fields, "from");
-    state.since = number<std::int64_t>(fields, "since");
-    state.copied = number<std::uint64_t>(fields, "copied");
-    state.expected = number<std::uint64_t>(fields, "expected");
-    state.rate = number<std::uint64_t>(fields, "rate");
-    state.address = field(fields, "address");
-    state.port = number<unsigned>(fields, "port");
-    state.fingerprint = field(fields, "fingerprint");
-    state.message = decode_field(field(fields, "message"));
     return state;
 }
 

@@ -58,5 +58,12 @@ TEST(TheNotesOfTheSecondRelease, AreWrittenAgainAsTheyWereRead)
     EXPECT_TRUE(again.host.empty());
 }
 
+TEST(NotesOnDisk, WithADamagedGtidSetLetNoGtidBeReused)
+{
+    NoteFiles files;
+    files.binlog["taken_back"] = "0-1-";
+    EXPECT_TRUE(parse_notes(files).must_leave_gap({}));
+}
+
 } // namespace
 } // namespace mmm::mysql
