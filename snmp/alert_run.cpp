@@ -6,6 +6,7 @@
 #include "lib/base/deadline.h"
 #include "lib/base/encoded_field.h"
 #include "lib/base/file_lock.h"
+#include "lib/base/replace_file.h"
 #include "lib/base/text.h"
 #include "lib/cluster/read_cluster_view.h"
 #include "lib/config/history_file.h"
@@ -15,7 +16,6 @@
 #include "lib/model/host/promotion_score.h"
 #include "lib/tools/model/control/prospects.h"
 #include "lib/tools/model/monitoring/cluster_snapshot.h"
-#include "snmp/public_file.h"
 
 #include <poll.h>
 
@@ -258,7 +258,7 @@ private:
             return false;
         }
         // Without a memory it is better to tell too much.
-        static_cast<void>(replace_public_file(path, text));
+        static_cast<void>(replace_file(path, text, readable_by_all, Lasting::until_reboot));
         return true;
     }
 

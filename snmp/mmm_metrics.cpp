@@ -3,11 +3,11 @@
 // mmm_metrics: what Prometheus asks of a cluster.
 #include "lib/base/cat.h"
 #include "lib/base/log.h"
+#include "lib/base/replace_file.h"
 #include "lib/command/command_frame.h"
 #include "lib/http/http_server.h"
 #include "lib/tools/model/monitoring/metric_text.h"
 #include "snmp/metrics_command_line.h"
-#include "snmp/public_file.h"
 #include "snmp/snapshot_reader.h"
 
 namespace {
@@ -39,7 +39,8 @@ Outcome run(const MetricsCommand& command)
     case Kind::print:
         return {page()};
     case Kind::write_file:
-        return told(mmm::monitoring::replace_public_file(command.file, page()));
+        return told(mmm::replace_file(
+            command.file, page(), mmm::readable_by_all, mmm::Lasting::until_reboot));
     case Kind::listen:
         return told(mmm::http::serve(command.endpoint, [&page](const mmm::http::Request& request) {
             return request.path == "/metrics"

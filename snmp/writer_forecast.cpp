@@ -4,11 +4,11 @@
 
 #include "lib/base/cat.h"
 #include "lib/base/clock.h"
+#include "lib/base/replace_file.h"
 #include "lib/base/whole_file.h"
 #include "lib/cluster/cib_tools.h"
 #include "lib/tools/adapters/corosync_tools.h"
 #include "lib/tools/adapters/scheduler.h"
-#include "snmp/public_file.h"
 
 #include <utility>
 
@@ -80,7 +80,8 @@ Result<model::Schedule> WriterForecast::schedule(
         }
         memo_ = asked + *xml;
         if (!memo_file_.empty()) { // without the file the next run only takes longer
-            static_cast<void>(replace_public_file(memo_file_, memo_));
+            static_cast<void>(
+                replace_file(memo_file_, memo_, readable_by_all, Lasting::until_reboot));
         }
     }
     return cluster::parse_schedule(std::string_view(memo_).substr(asked.size()));

@@ -14,7 +14,6 @@
 #include <array>
 #include <cerrno>
 #include <cstdio>
-#include <filesystem>
 
 namespace mmm {
 
@@ -64,74 +63,28 @@ std::optional<FileVersion> version_of(const std::string& path)
 
 namespace {
 
-/// Until then a power cut may bring the file back that was there before.
-Result<> sync_directory_of(const std::string& path)
-{
-    const auto directory = std::filesystem::path(path).parent_path().string();
-    const Fd fd(::open(directory.c_str(), O_RDONLY | O_DIRECTORY | O_CLOEXEC));
-    return fd.valid() && ::fsync(fd.get()) == 0
-               ? Result<>()
-               : Result<>(system_error(cat("write \"", directory, "\" to the disk")));
-}
-
-/// On a file system without room: the blocks that the file has take the new text as well, if it
-/// fits. Who reads meanwhile may see parts of both, so this is the last resort. Blank lines cover
-/// the rest of a longer old text: with one call nobody is killed half way.
-bool overwrite(const std::string& path, std::string text)
-{
-    constexpr std::size_t block = 512; // of st_blocks
-
-    struct stat status {};
-
-    const Fd fd(::open(path.c_str(), O_WRONLY | O_CLOEXEC));
-    if (!fd.valid() || ::fstat(fd.get(), &status) != 0) {
-        return false;
-    }
-    text.resize(std::max(text.size(), static_cast<std::size_t>(status.st_size)), '\n');
-    return text.size() <= static_cast<std::size_t>(status.st_blocks) * block &&
-           ::pwrite(fd.get(), text.data(), text.size(), 0) == static_cast<ssize_t>(text.size());
-}
-
-Result<> replace_state_file(
-    const std::string& path, const StateValues& values, Lasting lasting, bool for_all)
+Result<>
+replace_state_file(const std::string& path, const StateValues& values, mode_t mode, Lasting lasting)
 {
     std::string text;
     for (const auto& [name, value] : values) {
         text += cat(name, "=", value.substr(0, value.find('\n')), "\n");
     }
-    std::error_code ignored; // open() below reports what matters
-    std::filesystem::create_directories(std::filesystem::path(path).parent_path(), ignored);
-    const std::string temporary = cat(path, ".", ::getpid());
-    const Fd fd(::open(temporary.c_str(), O_WRONLY | O_CREAT | O_TRUNC | O_CLOEXEC, 0600));
-    if (!fd.valid() || (for_all && ::fchmod(fd.get(), 0644) != 0)) {
-        return system_error(cat("create \"", temporary, "\""));
-    }
-    const auto written = ::write(fd.get(), text.data(), text.size());
-    if (written >= 0 && written < static_cast<ssize_t>(text.size())) {
-        errno = ENOSPC; // there was room for a part
-    }
-    if (written != static_cast<ssize_t>(text.size()) ||
-        (lasting == Lasting::durable && ::fsync(fd.get()) != 0) ||
-        ::rename(temporary.c_str(), path.c_str()) != 0) {
-        const bool is_full = errno == ENOSPC;
-        const auto failure = system_error(cat("write \"", path, "\""));
-        ::unlink(temporary.c_str());
-        return is_full && lasting != Lasting::durable && overwrite(path, text) ? Result<>()
-                                                                               : Result<>(failure);
-    }
-    return lasting == Lasting::durable ? sync_directory_of(path) : Result<>();
+    make_directory_of(path);
+    return replace_file(path, text, mode, lasting);
 }
 
 } // namespace
 
 Result<> write_state_file(const std::string& path, const StateValues& values, Lasting lasting)
 {
-    return replace_state_file(path, values, lasting, false);
+    return replace_state_file(path, values, for_owner_only, lasting);
 }
 
-Result<> write_public_state_file(const std::string& path, const StateValues& values)
+Result<>
+write_public_state_file(const std::string& path, const StateValues& values, Lasting lasting)
 {
-    return replace_state_file(path, values, Lasting::until_reboot, true);
+    return replace_state_file(path, values, readable_by_all, lasting);
 }
 
 } // namespace mmm

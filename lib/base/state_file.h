@@ -4,6 +4,7 @@
 // after a reboot, and every reader must do without it.
 #pragma once
 
+#include "lib/base/replace_file.h"
 #include "lib/base/result.h"
 #include "lib/base/text.h"
 
@@ -56,14 +57,12 @@ inline std::int64_t number_of(const StateValues& values, const std::string& name
     return known_number_of(values, name).value_or(0);
 }
 
-/// Whether the values shall outlast a loss of power: that takes some milliseconds.
-enum class Lasting { until_reboot, durable };
-
 /// Replaces the file at once (rename), readable by root only; makes its directory when missing.
 Result<> write_state_file(
     const std::string& path, const StateValues& values, Lasting lasting = Lasting::until_reboot);
 
-/// The same for a file below /run that everybody may read.
-Result<> write_public_state_file(const std::string& path, const StateValues& values);
+/// The same for a file that everybody may read.
+Result<> write_public_state_file(
+    const std::string& path, const StateValues& values, Lasting lasting = Lasting::until_reboot);
 
 } // namespace mmm

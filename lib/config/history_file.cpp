@@ -6,6 +6,7 @@
 #include "lib/base/errno_text.h"
 #include "lib/base/fd.h"
 #include "lib/base/file_lock.h"
+#include "lib/base/replace_file.h"
 
 #include <fcntl.h>
 #include <sys/stat.h>
@@ -22,7 +23,7 @@ namespace {
 
 constexpr std::string_view prefix = "mysql-";
 constexpr std::string_view history_suffix = ".history";
-constexpr mode_t readable_by_all = 0644;
+
 constexpr mode_t directory_of_root = 0755;
 
 /// Nothing when there is no such file.
@@ -45,45 +46,6 @@ Result<std::string> read_text(const std::string& path)
         }
         text.append(part.data(), static_cast<std::size_t>(std::max<ssize_t>(got, 0)));
     }
-}
-
-Result<> write_all(const Fd& file, std::string_view text, const std::string& path)
-{
-    while (!text.empty()) {
-        const auto written = ::write(file.get(), text.data(), text.size());
-        if (written < 0 && errno != EINTR) {
-            return system_error(cat("write \"", path, "\""));
-        }
-        text.remove_prefix(static_cast<std::size_t>(std::max<ssize_t>(written, 0)));
-    }
-    // The mode of open() is cut by the umask, which an agent inherits from whoever started it.
-    if (::fchmod(file.get(), readable_by_all) != 0 || ::fsync(file.get()) != 0) {
-        return system_error(cat("write \"", path, "\""));
-    }
-    return {};
-}
-
-Result<> replace(const std::string& path, std::string_view text)
-{
-    const auto temporary = cat(path, ".new");
-    const Fd file(::open(
-        temporary.c_str(), O_WRONLY | O_CREAT | O_TRUNC | O_CLOEXEC | O_NOFOLLOW, readable_by_all));
-    if (!file.valid()) {
-        return system_error(cat("create \"", temporary, "\""));
-    }
-    if (auto written = write_all(file, text, temporary); !written) {
-        ::unlink(temporary.c_str());
-        return written;
-    }
-    if (::rename(temporary.c_str(), path.c_str()) != 0) {
-        return system_error(cat("replace \"", path, "\""));
-    }
-    const auto directory = std::filesystem::path(path).parent_path().string();
-    const Fd folder(::open(directory.c_str(), O_RDONLY | O_DIRECTORY | O_CLOEXEC));
-    if (!folder.valid() || ::fsync(folder.get()) != 0) {
-        return system_error(cat("make \"", path, "\" durable"));
-    }
-    return {};
 }
 
 } // namespace
@@ -109,7 +71,11 @@ Result<> HistoryFile::append(const model::HistoryEntry& entry, Deadline deadline
     if (!text) {
         return text.error();
     }
-    return replace(path_, model::add_to_history(*text, entry, history_limit));
+    return replace_file(
+        path_,
+        model::add_to_history(*text, entry, history_limit),
+        readable_by_all,
+        Lasting::durable);
 }
 
 Result<std::vector<model::HistoryEntry>> HistoryFile::read() const

@@ -3,7 +3,7 @@
 #include "mmm-compat/mmm_config/credentials_file.h"
 
 #include "lib/base/cat.h"
-#include "mmm-compat/mmm_config/replace_file.h"
+#include "lib/base/replace_file.h"
 
 #include <string_view>
 
@@ -43,8 +43,8 @@ std::string credentials_text(const std::vector<model::MmmAccount>& accounts)
 
 Result<> write_credentials(const std::string& path, const std::string& text)
 {
-    constexpr mode_t for_owner = 0600;
-    return replace_file(path, text, for_owner);
+    make_directory_of(path);
+    return replace_file(path, text, for_owner_only, Lasting::durable);
 }
 
 } // namespace mmm::config_tool

@@ -3,10 +3,10 @@
 #include "mmm-compat/mmm_config/this_host.h"
 
 #include "lib/base/cat.h"
+#include "lib/base/replace_file.h"
 #include "lib/base/subprocess.h"
 #include "lib/base/text.h"
 #include "lib/base/whole_file.h"
-#include "mmm-compat/mmm_config/replace_file.h"
 
 #include <sys/utsname.h>
 
@@ -55,11 +55,12 @@ Result<> RealHost::write(const std::string& path, std::string_view text, bool is
     constexpr mode_t for_all = 0644;
     const auto mode = is_secret ? for_owner : for_all;
     if (const auto replaced = read(path)) {
-        if (auto kept = replace_file(cat(path, ".old"), *replaced, mode); !kept) {
+        if (auto kept = replace_file(cat(path, ".old"), *replaced, mode, Lasting::durable); !kept) {
             return kept;
         }
     }
-    return replace_file(path, text, mode);
+    make_directory_of(path);
+    return replace_file(path, text, mode, Lasting::durable);
 }
 
 Result<std::string> RealHost::run(const std::vector<std::string>& argv, std::string_view input)

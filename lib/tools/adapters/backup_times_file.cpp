@@ -3,14 +3,10 @@
 #include "lib/tools/adapters/backup_times_file.h"
 
 #include "lib/base/cat.h"
-#include "lib/base/errno_text.h"
 #include "lib/base/file_lock.h"
 #include "lib/base/state_file.h"
 
-#include <sys/stat.h>
-
 #include <array>
-#include <cstdio>
 #include <utility>
 
 namespace mmm::config {
@@ -61,14 +57,7 @@ Result<> change_backup_times(
             values[name] = cat(*known);
         }
     }
-    // A state file is for root alone at first, and no reader shall meet it so.
-    const auto closed = cat(path, ".new");
-    if (auto written = write_state_file(closed, values, Lasting::durable); !written) {
-        return written;
-    }
-    return ::chmod(closed.c_str(), 0644) == 0 && std::rename(closed.c_str(), path.c_str()) == 0
-               ? Result<>()
-               : system_error(cat("write \"", path, "\""));
+    return write_public_state_file(path, values, Lasting::durable);
 }
 
 } // namespace mmm::config

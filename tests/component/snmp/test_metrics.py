@@ -130,7 +130,8 @@ class WritingAFile(MetricsTest):
         self.assertEqual(stat.S_IMODE(os.stat(path).st_mode), 0o644)
         with open(path, encoding="utf-8") as file:
             self.assertIn("mmm_cluster_reachable", file.read())
-        self.assertEqual([name for name in os.listdir(self.cluster.folder) if name.endswith(".new")], [])
+        left = [name for name in os.listdir(self.cluster.folder) if name.startswith("mmm_ha.prom.")]
+        self.assertLessEqual(set(left), {"mmm_ha.prom.schedule"})
 
     def test_asks_the_scheduler_again_only_when_the_cib_has_changed(self):
         def simulations():
