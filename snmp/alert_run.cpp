@@ -8,6 +8,7 @@
 #include "lib/base/file_lock.h"
 #include "lib/base/replace_file.h"
 #include "lib/base/text.h"
+#include "lib/base/wait.h"
 #include "lib/cluster/read_cluster_view.h"
 #include "lib/config/history_file.h"
 #include "lib/model/cluster/without_replica.h"
@@ -16,8 +17,6 @@
 #include "lib/model/host/promotion_score.h"
 #include "lib/tools/model/control/prospects.h"
 #include "lib/tools/model/monitoring/cluster_snapshot.h"
-
-#include <poll.h>
 
 #include <algorithm>
 #include <ctime>
@@ -38,20 +37,15 @@ constexpr milliseconds look_budget{3000};
 /// For what is written right after the event that Pacemaker told of: a second of dampening, a
 /// record that goes through another process.
 constexpr milliseconds patience{4000};
-constexpr int poll_interval = 100; // milliseconds
+constexpr std::chrono::milliseconds poll_interval{100};
 
 /// Calls until it gives something, or the time is over.
 template<typename Look>
 auto wait_for(const Look& look) -> decltype(look())
 {
-    const auto deadline = Deadline::after(patience);
-    for (;;) {
-        auto found = look();
-        if (found || deadline.passed()) {
-            return found;
-        }
-        ::poll(nullptr, 0, poll_interval);
-    }
+    return ask_until(Deadline::after(patience), poll_interval, look, [](const auto& found) {
+        return static_cast<bool>(found);
+    });
 }
 
 class AlertRun {

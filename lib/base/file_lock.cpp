@@ -4,9 +4,9 @@
 
 #include "lib/base/cat.h"
 #include "lib/base/errno_text.h"
+#include "lib/base/wait.h"
 
 #include <fcntl.h>
-#include <poll.h>
 #include <sys/file.h>
 
 #include <filesystem>
@@ -16,7 +16,7 @@ namespace mmm {
 namespace {
 
 /// flock() knows no time-out; a lock is asked for again at this interval.
-constexpr int retry_milliseconds = 5;
+constexpr std::chrono::milliseconds retry_pause{5};
 
 } // namespace
 
@@ -28,11 +28,9 @@ Result<FileLock> FileLock::take(const std::string& path, Deadline deadline)
     if (!file.valid()) {
         return system_error(cat("open the lock \"", path, "\""));
     }
-    while (::flock(file.get(), LOCK_EX | LOCK_NB) != 0) {
-        if (deadline.passed()) {
-            return Error{Errc::timeout, cat("another action holds the lock \"", path, "\"")};
-        }
-        ::poll(nullptr, 0, retry_milliseconds);
+    if (!wait_for(
+            deadline, retry_pause, [&] { return ::flock(file.get(), LOCK_EX | LOCK_NB) == 0; })) {
+        return Error{Errc::timeout, cat("another action holds the lock \"", path, "\"")};
     }
     return FileLock(std::move(file));
 }

@@ -4,9 +4,9 @@
 
 #include "lib/base/cat.h"
 #include "lib/base/errno_text.h"
+#include "lib/base/wait.h"
 
 #include <fcntl.h>
-#include <poll.h>
 #include <sys/stat.h>
 
 #include <filesystem>
@@ -16,7 +16,7 @@ namespace mmm {
 namespace {
 
 /// Of the two calls that could wait for a lock, neither takes a time-out.
-constexpr int process_lock_retry_ms = 5;
+constexpr std::chrono::milliseconds process_lock_pause{5};
 
 /// The whole file.
 struct flock exclusive()
@@ -45,11 +45,10 @@ Result<ProcessLock> ProcessLock::take(const std::string& path, Deadline deadline
         return system_error(cat("open the lock \"", path, "\""));
     }
     auto lock = exclusive();
-    while (::fcntl(file.get(), F_SETLK, &lock) != 0) {
-        if (deadline.passed()) {
-            return Error{Errc::conflict, cat("another process holds the lock \"", path, "\"")};
-        }
-        ::poll(nullptr, 0, process_lock_retry_ms);
+    if (!wait_for(deadline, process_lock_pause, [&] {
+            return ::fcntl(file.get(), F_SETLK, &lock) == 0;
+        })) {
+        return Error{Errc::conflict, cat("another process holds the lock \"", path, "\"")};
     }
     return ProcessLock(std::move(file), path);
 }

@@ -4,11 +4,10 @@
 
 #include "lib/base/cat.h"
 #include "lib/base/text.h"
+#include "lib/base/wait.h"
 #include "lib/db/preflight_queries.h"
 #include "lib/model/server/server_text.h"
 #include "lib/model/writer/writer_plans.h"
-
-#include <poll.h>
 
 #include <algorithm>
 #include <functional>
@@ -171,7 +170,7 @@ Result<> end_sessions_of_applications(Connection& connection, const std::string&
     auto sessions = read_client_sessions(connection);
     for (int looks = 1; sessions && looks < most_looks && std::ranges::any_of(*sessions, logs_in);
          ++looks) {
-        ::poll(nullptr, 0, 1);
+        pause_for(std::chrono::milliseconds(1));
         sessions = read_client_sessions(connection);
     }
     if (!sessions) {

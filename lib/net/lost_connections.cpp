@@ -5,11 +5,11 @@
 #include "lib/base/cat.h"
 #include "lib/base/errno_text.h"
 #include "lib/base/fd.h"
+#include "lib/base/wait.h"
 #include "lib/net/icmp.h"
 #include "lib/net/socket_address.h"
 
 #include <netinet/in.h>
-#include <poll.h>
 #include <sys/socket.h>
 
 #include <optional>
@@ -32,7 +32,7 @@ constexpr int kernel_size = 1024;
 
 /// Interfaces queue some hundred packets, and drop the others.
 constexpr std::size_t burst = 100;
-constexpr int pause_ms = 1;
+constexpr std::chrono::milliseconds lost_connections_pause{1};
 
 /// Over the addresses, the protocol and the length as well.
 std::uint16_t checksum_of(const Client& client, const std::vector<std::uint8_t>& segment)
@@ -97,7 +97,7 @@ Result<> reset_lost_connections(const std::vector<Client>& clients, Holder holde
     std::size_t sent = 0;
     for (const auto& client : clients) {
         if (++sent % burst == 0) {
-            ::poll(nullptr, 0, pause_ms);
+            pause_for(lost_connections_pause);
         }
         if (from != client.server.address) {
             auto opened = open_socket(client.server.address, holder);

@@ -4,10 +4,9 @@
 
 #include "lib/base/in_parallel.h"
 #include "lib/base/text.h"
+#include "lib/base/wait.h"
 #include "lib/node/log_reader.h"
 #include "lib/node/server_connections.h"
-
-#include <poll.h>
 
 #include <algorithm>
 
@@ -23,14 +22,12 @@ constexpr std::chrono::milliseconds greeting_limit{1000};
 Result<std::unique_ptr<db::Server>> connect_when_there_is_room(
     const db::Endpoint& endpoint, const db::Account& account, Deadline deadline, Deadline patience)
 {
-    constexpr int pause = 20; // milliseconds
-    for (;;) {
-        auto server = db::connect_server(endpoint, account, deadline);
-        if (server || server.error().code != Errc::conflict || patience.passed()) {
-            return server;
-        }
-        ::poll(nullptr, 0, pause);
-    }
+    constexpr std::chrono::milliseconds pause{20};
+    return ask_until(
+        patience,
+        pause,
+        [&] { return db::connect_server(endpoint, account, deadline); },
+        [](const auto& server) { return server || server.error().code != Errc::conflict; });
 }
 
 } // namespace

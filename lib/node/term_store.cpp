@@ -5,10 +5,9 @@
 #include "lib/base/cat.h"
 #include "lib/base/in_parallel.h"
 #include "lib/base/text.h"
+#include "lib/base/wait.h"
 #include "lib/config/history_file.h"
 #include "lib/model/host/attribute_names.h"
-
-#include <poll.h>
 
 #include <algorithm>
 
@@ -107,7 +106,7 @@ TermStore::read_record(const std::string& host, Deadline deadline) const
 
 Result<> TermStore::record(const model::WriterRecord& term, Deadline deadline) const
 {
-    constexpr int pause_ms = 100;
+    constexpr std::chrono::milliseconds pause{100};
     constexpr int most_tries = 5;
     const auto name = model::attribute_name("writer", resource_);
     for (int tries = 1;; ++tries) {
@@ -115,7 +114,7 @@ Result<> TermStore::record(const model::WriterRecord& term, Deadline deadline) c
         if (written || tries == most_tries || deadline.passed()) {
             return written;
         }
-        ::poll(nullptr, 0, pause_ms);
+        pause_for(pause);
     }
 }
 

@@ -8,6 +8,7 @@
 #include "lib/base/process_handle.h"
 #include "lib/base/subprocess.h"
 #include "lib/base/text.h"
+#include "lib/base/wait.h"
 #include "lib/cluster/cib_tools.h"
 #include "lib/node/catch_up_watch.h"
 #include "lib/node/configured_settings.h"
@@ -97,8 +98,8 @@ void ask_servers(const mysql::Settings& settings, model::LossSituation& now, Dea
         const auto patience = deadline.within(std::chrono::milliseconds(500));
         while (writer && host.facts && host.facts->link && host.facts->link->running() &&
                !model::has_received(*host.facts, *writer) && !patience.passed()) {
-            constexpr int between_looks_ms = 50;
-            ::poll(nullptr, 0, between_looks_ms);
+            constexpr std::chrono::milliseconds between_looks{50};
+            pause_for(between_looks);
             host = mysql::observe_hosts(settings, {host.name}, deadline).front();
         }
         now.servers.push_back(std::move(host));

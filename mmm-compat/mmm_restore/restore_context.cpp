@@ -4,11 +4,10 @@
 
 #include "lib/base/cat.h"
 #include "lib/base/json.h"
+#include "lib/base/wait.h"
 #include "lib/tools/copies/cluster_marks.h"
 #include "lib/tools/copies/local_time.h"
 #include "lib/tools/model/copies/cluster_restore_plan.h"
-
-#include <poll.h>
 
 #include <algorithm>
 
@@ -35,8 +34,8 @@ Result<> RestoreContext::check_mark(const model::Backup& backup, bool has_to_fol
 
 Result<copies::ThisHost> RestoreContext::look_again() const
 {
-    constexpr int moment_ms = 500;
-    ::poll(nullptr, 0, moment_ms);
+    constexpr std::chrono::milliseconds moment{500};
+    pause_for(moment);
     return copies::read_this_host(command.database, Deadline::after(cluster_limit));
 }
 

@@ -4,12 +4,12 @@
 
 #include "lib/base/cat.h"
 #include "lib/base/text.h"
+#include "lib/base/wait.h"
 #include "lib/node/configured_settings.h"
 #include "lib/node/observe.h"
 #include "lib/node/term_store.h"
 #include "lib/tools/copies/program_signals.h"
 
-#include <poll.h>
 #include <unistd.h>
 
 #include <algorithm>
@@ -120,7 +120,7 @@ Result<bool> wait_until(
         if (copies::was_told_to_end()) {
             return refusal("interrupted");
         }
-        ::poll(nullptr, 0, static_cast<int>(pause.count()));
+        pause_for(pause);
     }
 }
 

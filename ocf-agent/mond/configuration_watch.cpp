@@ -5,6 +5,7 @@
 #include "lib/base/cat.h"
 #include "lib/base/errno_text.h"
 #include "lib/base/log.h"
+#include "lib/base/wait.h"
 #include "ocf-agent/mond/file_notices.h"
 
 #include <poll.h>
@@ -20,8 +21,8 @@ constexpr const char* directory = "/var/lib/pacemaker/cib";
 constexpr std::string_view file_name = "cib.xml";
 
 /// pcs and crmsh make several changes of one command.
-constexpr int pause_ms = 50;
-constexpr int blind_interval_ms = 10000;
+constexpr std::chrono::milliseconds configuration_watch_pause{50};
+constexpr std::chrono::milliseconds blind_interval{10000};
 
 } // namespace
 
@@ -39,14 +40,14 @@ ConfigurationWatch::ConfigurationWatch()
 void ConfigurationWatch::wait()
 {
     if (!notices_.valid()) {
-        ::poll(nullptr, 0, blind_interval_ms);
+        pause_for(blind_interval);
         return;
     }
     pollfd watched{notices_.get(), POLLIN, 0};
     do {
         ::poll(&watched, 1, -1);
     } while (!take_notices_of(notices_, file_name));
-    ::poll(nullptr, 0, pause_ms);
+    pause_for(configuration_watch_pause);
     static_cast<void>(take_notices_of(notices_, file_name)); // of changes that belonged together
 }
 

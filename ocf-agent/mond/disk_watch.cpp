@@ -6,9 +6,9 @@
 #include "lib/base/errno_text.h"
 #include "lib/base/fd.h"
 #include "lib/base/log.h"
+#include "lib/base/wait.h"
 
 #include <fcntl.h>
-#include <poll.h>
 #include <unistd.h>
 
 #include <array>
@@ -65,7 +65,8 @@ void write_again_and_again(int socket, Signs& signs, const std::string& director
         }
         failures = is_disk_error(error) ? failures + 1 : 0;
         signs.error = failures >= failures_in_a_row ? error : 0;
-        ::poll(nullptr, 0, failures > 0 ? pause_after_failure_ms : write_interval_ms);
+        pause_for(
+            std::chrono::milliseconds(failures > 0 ? pause_after_failure_ms : write_interval_ms));
     }
 }
 

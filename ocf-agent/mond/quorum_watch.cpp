@@ -7,9 +7,8 @@
 #include "lib/base/errno_text.h"
 #include "lib/base/log.h"
 #include "lib/base/text.h"
+#include "lib/base/wait.h"
 #include "lib/cluster/quorum.h"
-
-#include <poll.h>
 
 #include <string_view>
 #include <utility>
@@ -20,7 +19,7 @@ namespace {
 
 using std::chrono::milliseconds;
 
-constexpr int interval_ms = 500;
+constexpr std::chrono::milliseconds quorum_interval{500};
 constexpr milliseconds pause_after_trouble{500};
 
 // What the child says; the time of the question follows.
@@ -48,7 +47,7 @@ void ask_on(int socket, std::atomic<std::int64_t>& quorate_at)
             return;
         }
         was_quorate = *quorate;
-        ::poll(nullptr, 0, interval_ms);
+        pause_for(quorum_interval);
     }
 }
 

@@ -8,9 +8,9 @@
 #include "lib/base/process_handle.h"
 #include "lib/base/process_lock.h"
 #include "lib/base/subprocess.h"
+#include "lib/base/wait.h"
 
 #include <fcntl.h>
-#include <poll.h>
 #include <sys/stat.h>
 #include <unistd.h>
 
@@ -28,7 +28,7 @@ using std::chrono::milliseconds;
 
 constexpr milliseconds begin_budget{1000};
 constexpr milliseconds end_budget{2000};
-constexpr int poll_milliseconds = 2;
+constexpr std::chrono::milliseconds poll_pause{2};
 
 /// Where the package has it, seen from the agent: a tree of files that is not installed works, too.
 std::string mond_program()
@@ -91,10 +91,9 @@ bool is_running(const std::string& resource, const std::string& program, Deadlin
 /// A stop that comes next must find it.
 void wait_until_it_runs(const std::string& resource)
 {
-    const auto deadline = Deadline::after(begin_budget);
-    while (!ProcessLock::holder(mond_lock_path(resource)) && !deadline.passed()) {
-        ::poll(nullptr, 0, poll_milliseconds);
-    }
+    wait_for(Deadline::after(begin_budget), poll_pause, [&] {
+        return ProcessLock::holder(mond_lock_path(resource)).has_value();
+    });
 }
 
 } // namespace

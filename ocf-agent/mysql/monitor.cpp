@@ -1,6 +1,7 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "lib/base/cat.h"
+#include "lib/base/wait.h"
 #include "lib/node/observe.h"
 #include "ocf-agent/mysql/actions.h"
 #include "ocf-agent/mysql/host/judge.h"
@@ -11,8 +12,6 @@
 #include "ocf-agent/mysql/server/hung_server.h"
 #include "ocf-agent/mysql/server/server_process.h"
 
-#include <poll.h>
-
 namespace mmm::mysql {
 
 namespace {
@@ -20,7 +19,7 @@ namespace {
 using ocf::ExitCode;
 using ocf::Outcome;
 
-constexpr int retry_pause_ms = 50;
+constexpr std::chrono::milliseconds retry_pause{50};
 
 /// A change of the parameters does not fail, so that no server is stopped for it: this tells.
 Outcome with_wrong_values(const ocf::Call& call, Outcome outcome)
@@ -63,12 +62,12 @@ ocf::Outcome monitor(const ocf::Call& call)
         ocf::end_at_once(Outcome::failure(ExitCode::generic, "the server does not answer"));
     });
     const auto deadline = call.deadline.within(settings.login_timeout());
-    auto server = connect_local(settings, deadline);
     // One attempt waits three seconds at most; a server that stalls for a moment is not replaced.
-    while (!server && server.error().code == Errc::timeout && !deadline.passed()) {
-        ::poll(nullptr, 0, retry_pause_ms);
-        server = connect_local(settings, deadline);
-    }
+    auto server = ask_until(
+        deadline,
+        retry_pause,
+        [&] { return connect_local(settings, deadline); },
+        [](const auto& made) { return made || made.error().code != Errc::timeout; });
     auto outcome =
         server ? look_inside(call, settings, **server) : unreadable(call, settings, server.error());
     if (outcome.code == ExitCode::generic && !probe) {

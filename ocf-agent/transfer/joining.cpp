@@ -5,9 +5,8 @@
 #include "lib/base/cat.h"
 #include "lib/base/growing_pause.h"
 #include "lib/base/log.h"
+#include "lib/base/wait.h"
 #include "lib/model/host/host_reason.h"
-
-#include <poll.h>
 
 #include <chrono>
 #include <utility>
@@ -87,7 +86,7 @@ Result<> wait_until_replicating(
             said = now;
             tell(std::move(now));
         }
-        ::poll(nullptr, 0, static_cast<int>(pause.next().count()));
+        pause_for(pause.next());
     }
 }
 

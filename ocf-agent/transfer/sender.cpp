@@ -5,6 +5,7 @@
 #include "lib/base/cat.h"
 #include "lib/base/clock.h"
 #include "lib/base/log.h"
+#include "lib/base/wait.h"
 #include "lib/net/tcp_link.h"
 #include "lib/node/agent_state.h"
 #include "lib/node/note_store.h"
@@ -19,8 +20,6 @@
 #include "ocf-agent/transfer/host_data.h"
 #include "ocf-agent/transfer/pump.h"
 
-#include <poll.h>
-
 #include <utility>
 
 namespace mmm::transfer {
@@ -32,7 +31,7 @@ constexpr std::chrono::milliseconds server_answer_budget{10000};
 constexpr std::chrono::milliseconds own_writes_budget{60000};
 /// Less than the other host waits for this one.
 constexpr std::chrono::milliseconds catch_up_budget{120000};
-constexpr int own_writes_look_ms = 300;
+constexpr std::chrono::milliseconds own_writes_look{300};
 
 Result<tls::Stream>
 connect_to_receiver(const Order& order, const TransferCluster& cluster, const Stopped& stopped)
@@ -114,7 +113,7 @@ catch_up_for_master(const Order& order, const copies::LocalServer& server, const
                     " has written itself; type the command again later, or name the writer with "
                     "--from")};
         }
-        ::poll(nullptr, 0, own_writes_look_ms);
+        pause_for(own_writes_look);
     }
     return {};
 }
@@ -154,7 +153,7 @@ check_own_writes(const Order& order, const copies::LocalServer& server, const St
             log::warning("the agent has not looked at what this server wrote by itself");
             return {};
         }
-        ::poll(nullptr, 0, own_writes_look_ms);
+        pause_for(own_writes_look);
     }
 }
 

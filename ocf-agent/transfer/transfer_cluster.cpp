@@ -6,11 +6,10 @@
 #include "lib/base/growing_pause.h"
 #include "lib/base/log.h"
 #include "lib/base/text.h"
+#include "lib/base/wait.h"
 #include "lib/cluster/cib_tools.h"
 #include "lib/cluster/temporary_resources.h"
 #include "lib/model/host/admin_order.h"
-
-#include <poll.h>
 
 #include <chrono>
 #include <utility>
@@ -26,7 +25,7 @@ constexpr milliseconds longest_pause{300};
 
 void wait_for_next_look(GrowingPause& pause)
 {
-    ::poll(nullptr, 0, static_cast<int>(pause.next().count()));
+    pause_for(pause.next());
 }
 
 } // namespace

@@ -7,12 +7,11 @@
 #include "lib/base/log.h"
 #include "lib/base/process_handle.h"
 #include "lib/base/process_lock.h"
+#include "lib/base/wait.h"
 #include "lib/tools/replace/journal.h"
 #include "ocf-agent/transfer/receiver.h"
 #include "ocf-agent/transfer/restoring.h"
 #include "ocf-agent/transfer/sender.h"
-
-#include <poll.h>
 
 #include <chrono>
 #include <csignal>
@@ -25,7 +24,7 @@ namespace mmm::transfer {
 namespace {
 
 constexpr std::chrono::milliseconds begin_limit{5000};
-constexpr int poll_ms = 5;
+constexpr std::chrono::milliseconds poll_pause{5};
 
 volatile std::sig_atomic_t told_to_end = 0;
 
@@ -119,12 +118,9 @@ Result<> start_worker(const Order& order)
     if (auto begun = run_in_background("mmm_transfer", {}, [&order] { work(order); }); !begun) {
         return begun;
     }
-    const auto deadline = Deadline::after(begin_limit);
-    while (!is_active(order.resource)) {
-        if (deadline.passed()) {
-            return Error{Errc::timeout, "the transfer did not begin; the log says why"};
-        }
-        ::poll(nullptr, 0, poll_ms);
+    if (!wait_for(
+            Deadline::after(begin_limit), poll_pause, [&] { return is_active(order.resource); })) {
+        return Error{Errc::timeout, "the transfer did not begin; the log says why"};
     }
     return {};
 }

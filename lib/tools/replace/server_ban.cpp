@@ -4,11 +4,10 @@
 
 #include "lib/base/cat.h"
 #include "lib/base/growing_pause.h"
+#include "lib/base/wait.h"
 #include "lib/cluster/constraint_xml.h"
 #include "lib/cluster/pacemaker_tools.h"
 #include "lib/cluster/read_cluster_view.h"
-
-#include <poll.h>
 
 namespace mmm::replace {
 
@@ -48,7 +47,7 @@ Result<> ServerBan::stop_server(Deadline deadline) const
         if (const auto server = read_server(deadline); server && !server->active) {
             return {};
         }
-        ::poll(nullptr, 0, static_cast<int>(pause.next().count()));
+        pause_for(pause.next());
     }
     return Error{
         Errc::timeout,

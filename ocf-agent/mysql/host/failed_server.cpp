@@ -3,12 +3,11 @@
 #include "ocf-agent/mysql/host/failed_server.h"
 
 #include "lib/base/log.h"
+#include "lib/base/wait.h"
 #include "lib/cluster/pacemaker_tools.h"
 #include "lib/node/agent_state.h"
 #include "ocf-agent/mysql/host/report.h"
 #include "ocf-agent/mysql/memory/cluster_memory.h"
-
-#include <poll.h>
 
 namespace mmm::mysql {
 
@@ -16,7 +15,7 @@ namespace {
 
 /// The cluster begins to move the role within 200 ms, if it does that at all.
 constexpr std::chrono::milliseconds time_to_begin{1500};
-constexpr int look_interval_ms = 20;
+constexpr std::chrono::milliseconds look_interval{20};
 
 bool is_writer(const ocf::Call& call)
 {
@@ -30,11 +29,8 @@ bool give_up_role(const ocf::Call& call)
         log::warning(told.error().message);
         return false;
     }
-    const auto until = call.deadline.within(time_to_begin);
-    while (is_writer(call) && !until.passed()) {
-        ::poll(nullptr, 0, look_interval_ms);
-    }
-    return !is_writer(call);
+    return wait_for(
+        call.deadline.within(time_to_begin), look_interval, [&] { return !is_writer(call); });
 }
 
 } // namespace

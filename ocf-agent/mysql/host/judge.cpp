@@ -7,6 +7,7 @@
 #include "lib/base/clock.h"
 #include "lib/base/encoded_field.h"
 #include "lib/base/log.h"
+#include "lib/base/wait.h"
 #include "lib/cluster/pacemaker_tools.h"
 #include "lib/model/host/attribute_names.h"
 #include "lib/node/look_file.h"
@@ -19,7 +20,6 @@
 #include "ocf-agent/mysql/server/budgets.h"
 #include "ocf-agent/mysql/server/disk_room.h"
 
-#include <poll.h>
 #include <sys/stat.h>
 
 namespace mmm::mysql {
@@ -315,7 +315,7 @@ void judge_stop(const ocf::Call& call, const Settings& settings, bool server_run
     publish_score(call);
     // The other master may wait for this stop.
     log::failure(run_in_background("mmm-judge", {}, [=] {
-        ::poll(nullptr, 0, static_cast<int>(clients_first.count()));
+        pause_for(clients_first);
         publish_last_report(call, settings);
     }));
 }

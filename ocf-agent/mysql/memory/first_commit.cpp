@@ -3,6 +3,7 @@
 #include "ocf-agent/mysql/memory/first_commit.h"
 
 #include "lib/base/clock.h"
+#include "lib/base/wait.h"
 #include "lib/cluster/pacemaker_tools.h"
 #include "lib/model/host/attribute_names.h"
 #include "lib/model/writer/alone.h"
@@ -10,8 +11,6 @@
 #include "lib/node/host_address.h"
 #include "lib/node/observe.h"
 #include "ocf-agent/mysql/server/budgets.h"
-
-#include <poll.h>
 
 #include <algorithm>
 #include <chrono>
@@ -67,7 +66,7 @@ std::optional<std::int64_t> await_first_commit(
             (at_ms - opened_at_ms) / share_of_pause,
             shortest_commit_pause_ms,
             longest_commit_pause_ms);
-        ::poll(nullptr, 0, static_cast<int>(pause_ms));
+        pause_for(std::chrono::milliseconds(pause_ms));
         at_ms = wall_clock_ms();
         status = (*server)->read_semi_sync_status();
     }

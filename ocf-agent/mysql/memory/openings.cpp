@@ -2,12 +2,11 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "ocf-agent/mysql/memory/openings.h"
 
+#include "lib/base/wait.h"
 #include "lib/config/history_file.h"
 #include "lib/model/term/writer_record.h"
 #include "lib/node/agent_state.h"
 #include "lib/node/term_store.h"
-
-#include <poll.h>
 
 #include <algorithm>
 
@@ -42,7 +41,7 @@ bool wait_for_opening(const ocf::Call& call, const std::string& host, Deadline d
         if (deadline.passed()) {
             return false;
         }
-        ::poll(nullptr, 0, pause);
+        pause_for(std::chrono::milliseconds(pause));
     }
 }
 
@@ -60,7 +59,7 @@ bool wait_for_next_opening(
             return true;
         }
         const auto took = static_cast<int>((asked - deadline.remaining()).count());
-        ::poll(nullptr, 0, std::max(first_pause_ms, share_of_questions * took));
+        pause_for(std::chrono::milliseconds(std::max(first_pause_ms, share_of_questions * took)));
     }
     return false;
 }

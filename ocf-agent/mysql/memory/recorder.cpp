@@ -6,6 +6,7 @@
 #include "lib/base/cat.h"
 #include "lib/base/clock.h"
 #include "lib/base/log.h"
+#include "lib/base/wait.h"
 #include "lib/config/history_file.h"
 #include "lib/node/agent_state.h"
 #include "lib/node/term_store.h"
@@ -13,8 +14,6 @@
 #include "ocf-agent/mysql/memory/first_commit.h"
 #include "ocf-agent/mysql/server/budgets.h"
 #include "ocf-agent/runtime/open_server.h"
-
-#include <poll.h>
 
 #include <algorithm>
 #include <chrono>
@@ -269,7 +268,7 @@ void keep_history(const std::string& resource, const std::string& writer)
 {
     const auto deadline = Deadline::after(tell_budget);
     do {
-        ::poll(nullptr, 0, static_cast<int>(clients_first.count()));
+        pause_for(clients_first);
         if (deadline.passed()) {
             // A slow writer tells later, and complete_history() may have been first.
             log::info(cat("no word of the move to ", writer, " yet; the monitor asks again"));

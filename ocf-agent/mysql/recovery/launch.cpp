@@ -4,14 +4,13 @@
 
 #include "lib/base/cat.h"
 #include "lib/base/log.h"
+#include "lib/base/wait.h"
 #include "lib/node/binlog_archive.h"
 #include "lib/node/observe.h"
 #include "ocf-agent/mysql/recovery/roll_back.h"
 #include "ocf-agent/mysql/recovery/slow_start.h"
 #include "ocf-agent/mysql/server/disk_room.h"
 #include "ocf-agent/mysql/server/server_process.h"
-
-#include <poll.h>
 
 #include <utility>
 
@@ -53,7 +52,7 @@ Result<std::unique_ptr<db::Server>> wait_until_ready(
                     " shows how far it is")};
         }
         static_cast<void>(work.idle());
-        ::poll(nullptr, 0, static_cast<int>(poll_interval.count()));
+        pause_for(poll_interval);
     }
 }
 

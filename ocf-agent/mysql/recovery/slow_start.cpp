@@ -8,14 +8,13 @@
 #include "lib/base/log.h"
 #include "lib/base/process_lock.h"
 #include "lib/base/text.h"
+#include "lib/base/wait.h"
 #include "lib/base/whole_file.h"
 #include "lib/model/host/host_progress.h"
 #include "lib/node/agent_state.h"
 #include "lib/node/observe.h"
 #include "ocf-agent/mysql/host/report.h"
 #include "ocf-agent/mysql/server/server_process.h"
-
-#include <poll.h>
 
 #include <array>
 #include <utility>
@@ -36,8 +35,8 @@ constexpr milliseconds standstill_limit{60000};
 constexpr milliseconds late_login_budget{10000};
 constexpr milliseconds starter_budget{1000};
 constexpr milliseconds lock_budget{500};
-constexpr int login_interval_ms = 500;
-constexpr int begin_interval_ms = 2;
+constexpr std::chrono::milliseconds login_interval{500};
+constexpr std::chrono::milliseconds begin_interval{2};
 
 std::string lock_path(const std::string& resource)
 {
@@ -97,7 +96,7 @@ wait_for_login(const Settings& settings, pid_t server, const std::vector<LogEnd>
                     " s; see ",
                     read_server_words(settings, logs).file)};
         }
-        ::poll(nullptr, 0, login_interval_ms);
+        pause_for(login_interval);
     }
 }
 
@@ -178,10 +177,9 @@ Result<> go_on_starting(
             static_cast<void>(kill_server(settings, server, later.deadline));
         }
     });
-    const auto deadline = Deadline::after(starter_budget);
-    while (begun && !is_still_starting(resource) && !deadline.passed()) {
-        ::poll(nullptr, 0, begin_interval_ms);
-    }
+    wait_for(Deadline::after(starter_budget), begin_interval, [&] {
+        return !begun || is_still_starting(resource);
+    });
     return begun;
 }
 

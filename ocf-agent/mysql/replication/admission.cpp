@@ -3,6 +3,7 @@
 #include "ocf-agent/mysql/replication/admission.h"
 
 #include "lib/base/cat.h"
+#include "lib/base/wait.h"
 #include "lib/cluster/pacemaker_tools.h"
 #include "lib/db/late_acknowledgement.h"
 #include "lib/model/host/host_report.h"
@@ -10,8 +11,6 @@
 #include "lib/node/log_files.h"
 #include "lib/node/observe.h"
 #include "ocf-agent/mysql/server/budgets.h"
-
-#include <poll.h>
 
 #include <algorithm>
 #include <map>
@@ -25,7 +24,7 @@ namespace {
 /// Clients that were refused try again as well, and may take some of them first.
 constexpr int more_places = 16;
 constexpr std::chrono::milliseconds entry_budget{1000};
-constexpr int entry_interval_ms = 10;
+constexpr std::chrono::milliseconds entry_interval{10};
 
 /// More room as long as this lives. An agent that is killed meanwhile leaves it: the setting is
 /// that of my.cnf again after the server's next start.
@@ -100,7 +99,7 @@ Result<bool> gets_in(db::Server& server, Deadline deadline)
         if (is_in || deadline.passed()) {
             return is_in;
         }
-        ::poll(nullptr, 0, entry_interval_ms);
+        pause_for(entry_interval);
     }
 }
 

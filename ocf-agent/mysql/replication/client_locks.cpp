@@ -6,13 +6,12 @@
 #include "lib/base/in_parallel.h"
 #include "lib/base/log.h"
 #include "lib/base/text.h"
+#include "lib/base/wait.h"
 #include "lib/model/following/hold_up.h"
 #include "lib/model/writer/writer_plans.h"
 #include "lib/node/observe.h"
 #include "ocf-agent/mysql/server/budgets.h"
 #include "ocf-agent/mysql/server/waiting_commits.h"
-
-#include <poll.h>
 
 #include <atomic>
 #include <chrono>
@@ -29,7 +28,7 @@ constexpr milliseconds time_to_turn_freely{300};
 /// With without_replica=continue the writer goes on alone by then, and nothing has to be ended.
 constexpr milliseconds time_to_go_alone{3000};
 constexpr milliseconds between_reliefs{200};
-constexpr int turn_look_ms = 10;
+constexpr std::chrono::milliseconds turn_look{10};
 
 bool waits_for_client(db::Server& server)
 {
@@ -185,7 +184,7 @@ void turn_despite_hold_ups(
                 }
                 next_relief = Deadline::after(between_reliefs);
             }
-            ::poll(nullptr, 0, turn_look_ms);
+            pause_for(turn_look);
         }
     };
     std::vector<std::function<void()>> tasks{

@@ -5,12 +5,11 @@
 #include "lib/base/background.h"
 #include "lib/base/cat.h"
 #include "lib/base/log.h"
+#include "lib/base/wait.h"
 #include "lib/db/mysql_dialect.h"
 #include "lib/model/writer/writer_plans.h"
 #include "lib/node/catch_up_watch.h"
 #include "lib/node/observe.h"
-
-#include <poll.h>
 
 #include <algorithm>
 #include <array>
@@ -22,7 +21,7 @@ namespace {
 
 using std::chrono::milliseconds;
 
-constexpr int between_looks_ms = 2;
+constexpr std::chrono::milliseconds between_looks{2};
 constexpr milliseconds telling_interval{5000};
 
 /// By so much each commit is delayed, in turns, while the candidate gains too little.
@@ -35,7 +34,7 @@ constexpr milliseconds commit_under_way{20};
 constexpr milliseconds time_to_answer{100};
 
 /// The clients have their next writer by then.
-constexpr int after_the_move_ms = 1000;
+constexpr std::chrono::milliseconds after_the_move{1000};
 constexpr milliseconds time_to_end_later{60000};
 
 /// Administrators can write into other closed servers, so their sessions must end before the
@@ -126,7 +125,7 @@ void Handover::let_transactions_finish()
             log::failure(server_.refuse_new_writers());
         }
         // Commits from before this hold may go on at any moment, and their clients begin anew.
-        ::poll(nullptr, 0, static_cast<int>(earlier.count()));
+        pause_for(earlier);
         const bool is_last = hold == model::commit_holds.back();
         // The closing must be there before the held commits go on.
         const auto until = Deadline::after(is_last ? hold - earlier / 2 : hold * 3 / 4 - earlier);
@@ -135,7 +134,7 @@ void Handover::let_transactions_finish()
                 log::info(cat("all short transactions commit, held for ", hold.count(), " ms"));
                 return;
             }
-            ::poll(nullptr, 0, between_looks_ms);
+            pause_for(between_looks);
         }
         earlier = hold;
     }
@@ -146,7 +145,7 @@ void Handover::let_transactions_finish()
 bool Handover::has_short_transactions()
 {
     constexpr int looks = 5;
-    for (int look = 0; look < looks; ++look, ::poll(nullptr, 0, between_looks_ms)) {
+    for (int look = 0; look < looks; ++look, pause_for(between_looks)) {
         const auto seen = server_.read_short_transactions();
         if (!seen) {
             log::warning(seen.error().message);
@@ -165,7 +164,11 @@ bool Handover::have_transactions_finished()
         const auto seen = server_.read_short_transactions();
         return !seen || seen->unfinished == 0;
     };
-    return have_finished() && ::poll(nullptr, 0, between_looks_ms) >= 0 && have_finished();
+    if (!have_finished()) {
+        return false;
+    }
+    pause_for(between_looks);
+    return have_finished();
 }
 
 bool Handover::hold_commits(milliseconds time)
@@ -187,13 +190,13 @@ Result<> Handover::release_commits()
 /// none is left, as clients connect again at once.
 Result<> Handover::end_sessions()
 {
-    const auto patience = call_.deadline.within(time_to_answer);
-    auto sessions = server_.read_client_sessions();
-    while (sessions && std::ranges::any_of(*sessions, &model::ClientSession::commits) &&
-           !patience.passed()) {
-        ::poll(nullptr, 0, between_looks_ms);
-        sessions = server_.read_client_sessions();
-    }
+    auto sessions = ask_until(
+        call_.deadline.within(time_to_answer),
+        between_looks,
+        [this] { return server_.read_client_sessions(); },
+        [](const auto& read) {
+            return !read || std::ranges::none_of(*read, &model::ClientSession::commits);
+        });
     if (!sessions || sessions->empty()) {
         return sessions ? Result<>() : sessions.error();
     }
@@ -217,7 +220,7 @@ void Handover::end_later(std::vector<model::ClientSession> sessions) const
         "mmm-sessions", {}, [settings = settings_, sessions = std::move(sessions)] {
             // Connected first: a server that is restarted meanwhile numbers its sessions anew.
             const auto server = connect_local(settings, Deadline::after(time_to_end_later));
-            ::poll(nullptr, 0, after_the_move_ms);
+            pause_for(after_the_move);
             log::failure(server ? (*server)->end_sessions(sessions) : server.error());
         }));
 }

@@ -5,14 +5,13 @@
 #include "lib/base/cat.h"
 #include "lib/base/log.h"
 #include "lib/base/text.h"
+#include "lib/base/wait.h"
 #include "lib/cluster/pacemaker_tools.h"
 #include "lib/model/writer/writer_lease.h"
 #include "lib/node/observe.h"
 #include "lib/node/term_store.h"
 #include "ocf-agent/mysql/memory/cluster_memory.h"
 #include "ocf-agent/mysql/server/insist.h"
-
-#include <poll.h>
 
 #include <algorithm>
 #include <utility>
@@ -24,7 +23,7 @@ namespace {
 using std::chrono::milliseconds;
 
 constexpr milliseconds writer_look_budget{500};
-constexpr int pause_ms = 100;
+constexpr std::chrono::milliseconds lost_writer_pause{100};
 
 /// The cluster ran its server until this transition, or still does.
 bool in_hand(const ocf::Call& call, const std::string& host)
@@ -106,7 +105,7 @@ wait_for(const ocf::Call& call, const Settings& settings, const std::string& wri
             return open ? Result<std::optional<std::string>>(still_open(writer))
                         : std::optional<std::string>();
         }
-        ::poll(nullptr, 0, pause_ms);
+        pause_for(lost_writer_pause);
     }
 }
 

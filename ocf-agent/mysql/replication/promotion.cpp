@@ -5,6 +5,7 @@
 #include "lib/base/cat.h"
 #include "lib/base/clock.h"
 #include "lib/base/log.h"
+#include "lib/base/wait.h"
 #include "lib/cluster/pacemaker_tools.h"
 #include "lib/config/history_file.h"
 #include "lib/node/agent_state.h"
@@ -19,8 +20,6 @@
 #include "ocf-agent/mysql/replication/promotion_inputs.h"
 #include "ocf-agent/mysql/server/budgets.h"
 
-#include <poll.h>
-
 #include <algorithm>
 #include <map>
 
@@ -30,7 +29,7 @@ namespace {
 
 using Next = model::PromotionChoice::Next;
 
-constexpr int promotion_retry_ms = 500;
+constexpr std::chrono::milliseconds promotion_retry{500};
 
 model::ClusterTransition transition_of(const ocf::Call& call)
 {
@@ -214,7 +213,7 @@ decide_patiently(const ocf::Call& call, const Settings& settings, db::Server& se
             log::warning(cat(
                 "waiting with the promotion: ", std::get<model::Refusal>(choice.decision).reason));
         }
-        ::poll(nullptr, 0, promotion_retry_ms);
+        pause_for(promotion_retry);
     }
 }
 

@@ -6,14 +6,13 @@
 #include "lib/base/clock.h"
 #include "lib/base/log.h"
 #include "lib/base/text.h"
+#include "lib/base/wait.h"
 #include "lib/cluster/pacemaker_tools.h"
 #include "lib/model/host/promotion_score.h"
 #include "lib/node/agent_state.h"
 #include "ocf-agent/mysql/host/judge.h"
 #include "ocf-agent/mysql/replication/client_locks.h"
 #include "ocf-agent/mysql/server/budgets.h"
-
-#include <poll.h>
 
 #include <algorithm>
 #include <chrono>
@@ -28,7 +27,7 @@ using std::chrono::milliseconds;
 constexpr milliseconds patience_with_applier{10000};
 constexpr milliseconds patience_with_locks{300};
 constexpr milliseconds until_next_report{500};
-constexpr int score_interval_ms = 50;
+constexpr std::chrono::milliseconds score_interval{50};
 
 Result<bool> applied_by(db::Server& server, const model::HostProgress& work, Deadline deadline)
 {
@@ -63,7 +62,7 @@ bool cluster_knows_score(const ocf::Call& call, const Settings& settings, int sc
         if (known && parse_number<int>(*known) == score) {
             return true;
         }
-        ::poll(nullptr, 0, score_interval_ms);
+        pause_for(score_interval);
     }
     return false;
 }

@@ -6,6 +6,7 @@
 #include "lib/base/cat.h"
 #include "lib/base/clock.h"
 #include "lib/base/log.h"
+#include "lib/base/wait.h"
 #include "lib/model/following/follow_by_gtid.h"
 #include "lib/model/host/host_progress.h"
 #include "lib/node/agent_state.h"
@@ -15,8 +16,6 @@
 #include "ocf-agent/mysql/replication/plan_runner.h"
 #include "ocf-agent/mysql/replication/stop_replication.h"
 #include "ocf-agent/mysql/server/budgets.h"
-
-#include <poll.h>
 
 #include <algorithm>
 #include <chrono>
@@ -33,7 +32,7 @@ constexpr milliseconds patience_with_salvage{10000};
 constexpr milliseconds salvage_interval{5000};
 /// A stop waits for its end.
 constexpr std::chrono::hours longest_statement{24};
-constexpr int salvage_pause_ms = 500;
+constexpr std::chrono::milliseconds salvage_pause{500};
 
 /// No writer lives that has what this host received, and this one is not about to become it.
 bool lacks_a_writer(const ocf::Call& call)
@@ -115,7 +114,7 @@ void wait_for_salvage(
         }
         through = server && end_when_applied(call, **server, progress);
         if (!through) {
-            ::poll(nullptr, 0, salvage_pause_ms); // a refusal comes at once
+            pause_for(salvage_pause); // a refusal comes at once
         }
     }
     auto now = call; // it may have taken longer than any action may

@@ -6,8 +6,7 @@
 
 #include "lib/base/deadline.h"
 #include "lib/base/result.h"
-
-#include <poll.h>
+#include "lib/base/wait.h"
 
 #include <chrono>
 
@@ -17,14 +16,10 @@ namespace mmm::mysql {
 template<typename Ask>
 auto insist(Deadline deadline, const Ask& ask)
 {
-    constexpr int pause_ms = 50;
-    const auto until = deadline.within(std::chrono::seconds(1));
-    auto answer = ask();
-    while (!answer && answer.error().code == Errc::unreachable && !until.passed()) {
-        ::poll(nullptr, 0, pause_ms);
-        answer = ask();
-    }
-    return answer;
+    constexpr std::chrono::milliseconds pause{50};
+    return ask_until(deadline.within(std::chrono::seconds(1)), pause, ask, [](const auto& answer) {
+        return answer || answer.error().code != Errc::unreachable;
+    });
 }
 
 } // namespace mmm::mysql
