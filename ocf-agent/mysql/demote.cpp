@@ -86,7 +86,7 @@ void record_shutdown(const ocf::Call& call, const Settings& settings, bool has_s
     const auto own = read_host_notes(settings.resource).value_or({}).term;
     const auto files = files_of(own.log);
     if (!read_agent_state(settings.resource).role.is_closing || !own.record ||
-        own.record->identity.uuid.empty() || settings.durability != model::Durability::lossless ||
+        own.record->identity.uuid.empty() || !model::needs_proof(settings.durability) ||
         files.empty() || (!has_seen_it && !model::was_closed(beginning_of(files.back())))) {
         return;
     }

@@ -47,7 +47,7 @@ void check_relay_log(const ocf::Call& call)
     const auto version = wanted.find(model::attribute_name("version", settings.resource));
     const auto series =
         version == wanted.end() ? std::nullopt : model::series_of_version(version->second);
-    if (settings.durability != model::Durability::lossless ||
+    if (!model::needs_proof(settings.durability) ||
         (series && series->family == model::ServerFamily::mysql) ||
         contains(call.environment.lists.demote, call.environment.node) || !find_server(settings)) {
         return;
@@ -100,7 +100,7 @@ void note_departures(const ocf::Call& call)
 {
     const auto settings = settings_of(call.parameters);
     const auto& environment = call.environment;
-    if (settings.durability != model::Durability::lossless ||
+    if (!model::needs_proof(settings.durability) ||
         read_agent_state(environment.resource).role.writer != environment.node) {
         return;
     }

@@ -33,7 +33,13 @@ using ocf::Outcome;
 
 constexpr std::chrono::milliseconds put_off_reserve{10000};
 
-/// What takes too long can still be put off then.
+void log_phase(int number, std::string_view what)
+{
+    constexpr int phases = 6;
+    log::debug(cat("promotion, phase ", number, " of ", phases, ": ", what));
+}
+
+/// Keeps time in reserve, so that a promotion that takes too long can still be postponed.
 ocf::Call in_good_time(ocf::Call call)
 {
     call.deadline = call.deadline.minus(std::min(call.environment.timeout / 4, put_off_reserve));
@@ -81,8 +87,29 @@ void announce(const ocf::Call& call, const Settings& settings, const model::Writ
         term.writer, " is the writer, at ", position.empty() ? "an empty binary log" : position));
 }
 
+/// `is_writable`: the server is still writable from this host's last term, so the plan opens
+/// nothing.
+Result<model::WriterRecord> record_term(
+    const ocf::Call& call,
+    const Settings& settings,
+    db::Server& server,
+    const Promotion& promotion,
+    bool is_writable)
+{
+    if (is_writable) {
+        return begin_term(call, settings, server, promotion, *promotion.inputs.self.facts);
+    }
+    const auto facts = server.read_facts();
+    auto term = facts ? begin_term(call, settings, server, promotion, *facts) : facts.error();
+    return term ? std::move(term)
+                : std::move(term).error().during(
+                      cat("could not ", to_text(model::Step(model::OpenForWrites{}))));
+}
+
+/// The whole promotion. Clients can write only from phase 4 on.
 Outcome become_writer(const ocf::Call& call, const Settings& settings, db::Server& server)
 {
+    log_phase(1, "ask the other hosts, and prove that no acknowledged write is missing");
     const auto halted = halt_salvage(call, server);
     const auto promotion = halted ? decide_patiently(call, settings, server) : halted.error();
     if (!promotion) {
@@ -97,32 +124,40 @@ Outcome become_writer(const ocf::Call& call, const Settings& settings, db::Serve
         log::warning(
             "offline_mode is ON here and keeps clients out: turning it off for the writer");
     }
+    const auto give_up = [&](const Error& error) {
+        return put_off_or_fail(call, settings, server, plan, error);
+    };
+
+    log_phase(2, "apply the transactions that this host lacks");
     const auto work = outlast_applier(call, server, facts);
     if (!work || *work) {
         return work ? put_off_closed(call, settings, server, **work)
                     : promotion_failed(work.error());
     }
-    std::optional<model::WriterRecord> term;
-    const auto record_term = [&](const model::ServerFacts& ready) -> Result<> {
-        auto begun = begin_term(call, settings, server, *promotion, ready);
-        term = begun ? std::optional(*begun) : std::nullopt;
-        return begun ? Result<>() : begun.error();
-    };
-    bool is_announced = false;
-    const auto announce_once = [&] {
-        if (term && !std::exchange(is_announced, true)) {
-            announce(call, settings, *term);
-        }
-    };
-    auto done = run_plan(plan, in_good_time(call), settings, server, {record_term, announce_once});
-    if (done && !term) { // the server was open already, in this host's last term
-        done = record_term(facts);
+    const auto call_with_reserve = in_good_time(call);
+    PlanRun steps(plan, call_with_reserve, settings, server);
+    if (const auto applied = steps.run_before<model::OpenForWrites>(); !applied) {
+        return give_up(applied.error());
     }
-    if (!done) {
-        return put_off_or_fail(call, settings, server, plan, done.error());
+
+    log_phase(3, "record this host as the writer in the cluster's configuration");
+    const auto term = record_term(call, settings, server, *promotion, steps.is_done());
+    if (!term) {
+        return give_up(term.error());
     }
-    announce_once();
-    return Outcome::success();
+
+    log_phase(4, "make the server writable");
+    if (const auto opened = steps.run_before<model::TakeOverEvents>(); !opened) {
+        return give_up(opened.error());
+    }
+
+    log_phase(5, "let the replicas follow");
+    announce(call, settings, *term);
+
+    // Last, because there may be thousands of events.
+    log_phase(6, "start the scheduled events");
+    const auto done = steps.run_rest();
+    return done ? Outcome::success() : give_up(done.error());
 }
 
 /// What somebody writes into a server that was opened by hand, no proof covers. And a host whose

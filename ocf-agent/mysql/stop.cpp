@@ -123,7 +123,7 @@ std::optional<model::Transactions>
 last_word(const ocf::Call& call, const Settings& settings, pid_t pid)
 {
     const auto& environment = call.environment;
-    if (settings.durability != model::Durability::lossless || !environment.promotable ||
+    if (!model::needs_proof(settings.durability) || !environment.promotable ||
         !read_agent_state(environment.resource).role.writer.empty() ||
         is_out_of_reach(settings, pid) || is_known_to_hang(environment.resource, settings, pid)) {
         return std::nullopt;

@@ -22,6 +22,19 @@ constexpr std::string_view to_text(Durability durability)
     return durability == Durability::lossless ? "lossless" : "available";
 }
 
+/// True if a promotion needs proof. The hosts then keep the evidence: what a host had when it left,
+/// and whether it may have lost some of that.
+constexpr bool needs_proof(Durability durability)
+{
+    return durability == Durability::lossless;
+}
+
+/// True if a commit waits without limit until a replica has received it.
+constexpr bool commits_need_replica(Durability durability)
+{
+    return durability == Durability::lossless;
+}
+
 constexpr std::optional<Durability> parse_durability(std::string_view text)
 {
     if (text == to_text(Durability::lossless)) {

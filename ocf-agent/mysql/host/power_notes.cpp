@@ -79,9 +79,8 @@ void warn_of_restart(
                 " could not read master.info or relay-log.info, so that it is unknown what it had "
                 "received; it forgets its source and fetches that again from the writer"));
     } else if (
-        doubt == model::ReceivedDoubt::lost_power &&
-        start.durability == model::Durability::lossless && start.uses_gtid &&
-        !before.term.is_last) {
+        doubt == model::ReceivedDoubt::lost_power && model::needs_proof(start.durability) &&
+        start.uses_gtid && !before.term.is_last) {
         log::warning(
             cat(node,
                 " has lost its power, and perhaps received transactions that were not on its disk "
@@ -123,7 +122,7 @@ Result<> look_for_power_loss(const ocf::Call& call, const Settings& settings, db
     warn_of_restart(call.environment.node, *before, start, doubt);
     auto noted = note_and_tell(
         call, settings, [&](model::HostNotes& notes) { notes.server_started(start); });
-    if (settings.durability == model::Durability::lossless) {
+    if (model::needs_proof(settings.durability)) {
         return noted;
     }
     log::failure(noted);
@@ -155,7 +154,7 @@ void note_server_ended(const std::string& resource, const Settings& settings)
 Result<> note_fetching_again(
     const ocf::Call& call, const Settings& settings, const model::Transactions& received)
 {
-    return settings.durability == model::Durability::lossless
+    return model::needs_proof(settings.durability)
                ? note_and_tell(
                      call,
                      settings,
@@ -177,7 +176,7 @@ void look_for_dropped_relay_log(
         }
         return;
     }
-    if (settings.durability != model::Durability::lossless || role.has_emptied_relay_log ||
+    if (!model::needs_proof(settings.durability) || role.has_emptied_relay_log ||
         role.has_told_bound) {
         return;
     }

@@ -201,7 +201,7 @@ Result<std::string> find_unheard_node(const ocf::Call& call, const Settings& set
 {
     const auto& all = call.environment.lists.all;
     const auto& node = call.environment.node;
-    if (settings.durability != model::Durability::lossless || all.size() != 2) {
+    if (!model::commits_need_replica(settings.durability) || all.size() != 2) {
         return std::string();
     }
     // The other node goes by this host's confirmation, and this node's parameters may be outdated.

@@ -52,8 +52,8 @@ std::optional<model::Transactions> last_writers_transactions(
 {
     auto theirs = writers_transactions(call, settings);
     const auto* term = theirs ? nullptr : model::later_term(situation);
-    return term != nullptr && term->durability == model::Durability::lossless ? term->opened
-                                                                              : std::move(theirs);
+    return term != nullptr && model::needs_proof(term->durability) ? term->opened
+                                                                   : std::move(theirs);
 }
 
 void keep_rolled_back(

@@ -168,7 +168,7 @@ void turn_despite_hold_ups(
     const std::string& writer,
     const std::function<void()>& turn)
 {
-    if (settings.durability != model::Durability::lossless || model::is_outside(writer)) {
+    if (!model::commits_need_replica(settings.durability) || model::is_outside(writer)) {
         turn();
         return;
     }

@@ -163,7 +163,7 @@ Result<> follow_by_plan(
         notes.followed();
     });
     // A host that takes itself for the last writer does not doubt its relay log after a power cut.
-    if (!noted && settings.durability == model::Durability::lossless) {
+    if (!noted && model::needs_proof(settings.durability)) {
         return noted;
     }
     log::failure(noted);

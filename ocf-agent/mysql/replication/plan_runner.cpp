@@ -57,14 +57,14 @@ take_over_events(db::Server& server, const std::optional<std::vector<std::string
     return server.run_scheduled_events(true);
 }
 
-class StepRunner {
+} // namespace
+
+class PlanRun::StepRunner {
 public:
-    StepRunner(
-        const ocf::Call& call, const Settings& settings, db::Server& server, const Opening& opening)
+    StepRunner(const ocf::Call& call, const Settings& settings, db::Server& server)
         : call_(call)
         , settings_(settings)
         , server_(server)
-        , opening_(opening)
         , handover_(call, settings, server)
     {
     }
@@ -215,9 +215,6 @@ public:
     /// The server is open by then: an event that cannot be started is no reason to close it again.
     Result<> operator()(const model::TakeOverEvents& step) const
     {
-        if (opening_.after) { // there may be thousands of events
-            opening_.after();
-        }
         auto done = settings_.events ? take_over_events(server_, step.enabled) : Result<>();
         if (!done) {
             log::error(
@@ -291,13 +288,8 @@ public:
 
     Result<> operator()(const model::OpenForWrites&)
     {
-        auto facts = server_.read_facts();
-        if (!facts) {
-            return std::move(facts).error();
-        }
-        auto ready = opening_.before ? opening_.before(*facts) : Result<>();
         has_opened_ = true;
-        return ready ? server_.open_for_writes() : std::move(ready);
+        return server_.open_for_writes();
     }
 
 private:
@@ -420,13 +412,11 @@ private:
     const ocf::Call& call_;
     const Settings& settings_;
     db::Server& server_;
-    const Opening& opening_;
+
     Handover handover_;
     std::vector<Fd> dropped_files_;
     bool has_opened_ = false;
 };
-
-} // namespace
 
 model::TlsFiles remember_link_tls(const Settings& settings, const model::ServerFacts& facts)
 {
@@ -441,12 +431,11 @@ model::TlsFiles remember_link_tls(const Settings& settings, const model::ServerF
     return settings.tls.empty() ? files : settings.tls;
 }
 
-Result<> run_plan(
-    const model::Plan& plan,
-    const ocf::Call& call,
-    const Settings& settings,
-    db::Server& server,
-    const Opening& opening)
+PlanRun::PlanRun(
+    const model::Plan& plan, const ocf::Call& call, const Settings& settings, db::Server& server)
+    : plan_(plan)
+    , environment_(call.environment)
+    , runner_(std::make_unique<StepRunner>(call, settings, server))
 {
     for (const auto& reason : plan.reasons) {
         log::info(reason);
@@ -456,19 +445,35 @@ Result<> run_plan(
             log::error(loss);
         }
     }
-    StepRunner runner(call, settings, server, opening);
-    const auto& environment = call.environment;
-    std::size_t number = 0;
-    for (const auto& step : plan.steps) {
-        fault_point(environment.resource, environment.action, number++);
-        auto done = std::visit(runner, step);
-        if (!done) {
-            return std::move(done).error().during(cat("could not ", model::to_text(step)));
-        }
-        log::info(cat("done: ", model::to_text(step)));
+    fault_point(environment_.resource, environment_.action, 0);
+}
+
+PlanRun::~PlanRun() = default;
+
+Result<> PlanRun::run_next()
+{
+    const auto& step = plan_.steps[next_];
+    auto done = std::visit(*runner_, step);
+    if (!done) {
+        return std::move(done).error().during(cat("could not ", model::to_text(step)));
     }
-    fault_point(environment.resource, environment.action, number);
+    log::info(cat("done: ", model::to_text(step)));
+    fault_point(environment_.resource, environment_.action, ++next_);
     return {};
+}
+
+Result<> PlanRun::run_rest()
+{
+    while (!is_done()) {
+        RETURN_IF_ERROR(run_next());
+    }
+    return {};
+}
+
+Result<> run_plan(
+    const model::Plan& plan, const ocf::Call& call, const Settings& settings, db::Server& server)
+{
+    return PlanRun(plan, call, settings, server).run_rest();
 }
 
 } // namespace mmm::mysql

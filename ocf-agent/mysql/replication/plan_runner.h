@@ -10,26 +10,56 @@
 #include "lib/node/settings.h"
 #include "ocf-agent/runtime/agent.h"
 
-#include <functional>
+#include <cstddef>
+#include <memory>
+#include <variant>
 
 namespace mmm::mysql {
 
-/// What a promotion does around the step that opens the server.
-struct Opening {
-    /// Gets the server's facts right before that step; the server stays closed when this fails.
-    std::function<Result<>(const model::ServerFacts&)> before = {};
-    /// The server is open, and no step is left that can fail.
-    std::function<void()> after = {};
+/// Carries out a plan on the local server, and logs each step. It stops at the first step that
+/// fails. Every prefix of a plan is a safe state, also when the agent is killed there.
+class PlanRun {
+public:
+    /// Logs the plan's reasons. The arguments must outlive this object.
+    PlanRun(
+        const model::Plan& plan,
+        const ocf::Call& call,
+        const Settings& settings,
+        db::Server& server);
+    PlanRun(const PlanRun&) = delete;
+    PlanRun& operator=(const PlanRun&) = delete;
+    PlanRun(PlanRun&&) = delete;
+    PlanRun& operator=(PlanRun&&) = delete;
+    ~PlanRun();
+
+    /// Runs the steps before the next one of this type; all steps if there is none.
+    template<typename Step>
+    Result<> run_before()
+    {
+        while (!is_done() && !std::holds_alternative<Step>(plan_.steps[next_])) {
+            RETURN_IF_ERROR(run_next());
+        }
+        return {};
+    }
+
+    Result<> run_rest();
+
+    [[nodiscard]] bool is_done() const { return next_ == plan_.steps.size(); }
+
+private:
+    class StepRunner;
+
+    Result<> run_next();
+
+    const model::Plan& plan_;
+    const ocf::Environment& environment_;
+    std::unique_ptr<StepRunner> runner_;
+    std::size_t next_ = 0;
 };
 
-/// Carries out a plan on the local server, logging each step. Stops at the first step that fails:
-/// every prefix of a plan is a safe state, also when the agent is killed there.
+/// Runs all steps.
 Result<> run_plan(
-    const model::Plan& plan,
-    const ocf::Call& call,
-    const Settings& settings,
-    db::Server& server,
-    const Opening& opening = {});
+    const model::Plan& plan, const ocf::Call& call, const Settings& settings, db::Server& server);
 
 /// Keeps the site's TLS settings of the link, for the time when the server has forgotten its
 /// source. Gives the settings for the next link: those of the parameters, or else the site's.

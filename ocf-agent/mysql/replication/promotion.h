@@ -15,19 +15,18 @@ struct Promotion {
     model::PromotionChoice choice;
 };
 
-/// Gathers and decides until the choice is to open, to put off or to refuse. Errors: the local
-/// server cannot be asked, or a lost writer stays open.
+/// Asks the hosts and decides, repeatedly, until the choice is to promote, to postpone or to
+/// refuse. Errors: the local server cannot be asked, or a lost writer stays writable.
 Result<Promotion>
 decide_patiently(const ocf::Call& call, const Settings& settings, db::Server& server);
 
-/// What a promotion would decide now, without waiting for anybody. Nothing is opened.
+/// What a promotion would decide now, without waiting for any host. The server stays read-only.
 Result<model::PromotionChoice>
 decide_on_trial(const ocf::Call& call, const Settings& settings, db::Server& server);
 
-/// Puts the new term on record, in the cluster and on this host. No client may write before: a host
-/// that has this record knows of every writer that has served. `facts` are those of the server,
-/// which is ready to open. Errors: the cluster does not take the record, or the role cannot be
-/// written.
+/// Records the new term, in the cluster and on this host. No client may write before that, so the
+/// records name every writer that has served. `facts` are those of the server, which is ready to
+/// become writable. Errors: the cluster does not take the record, or the role cannot be written.
 Result<model::WriterRecord> begin_term(
     const ocf::Call& call,
     const Settings& settings,

@@ -120,7 +120,7 @@ void look_for_writer(const ocf::Call& call, const Settings& settings, const mode
         return;
     }
     const bool is_current =
-        settings.durability != model::Durability::lossless || forget_outdated_departure(call);
+        !model::needs_proof(settings.durability) || forget_outdated_departure(call);
     const bool is_settled = find_writer(call, settings) && is_current;
     update_agent_state(call.environment.resource, [&](AgentState& now) {
         now.writer_sought_at_ms = uptime_ms();
@@ -166,7 +166,7 @@ Result<> stop_acknowledging(
     }
     // First: a note that may have been written must be taken back before the host acknowledges.
     auto told = change_role(resource, [](model::Role& role) { role.has_told_bound = true; });
-    if (told && facts->uses_gtid && settings.durability == model::Durability::lossless) {
+    if (told && facts->uses_gtid && model::needs_proof(settings.durability)) {
         told = ClusterMemory(resource).write_departure(
             call.environment.node,
             facts->held().of_writers().without(facts->fed_in),

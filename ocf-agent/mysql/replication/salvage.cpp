@@ -60,8 +60,7 @@ bool replicated_from_last_writer(
         const auto address = host_address(settings, writer);
         return facts.link && address && facts.link->source_host == *address;
     };
-    return (*record)->durability == model::Durability::available &&
-                   !model::is_outside((*record)->writer)
+    return !model::needs_proof((*record)->durability) && !model::is_outside((*record)->writer)
                ? std::ranges::any_of(settings.masters, is_source)
                : is_source((*record)->writer);
 }
