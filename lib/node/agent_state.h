@@ -1,6 +1,7 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
-// What one action of this host leaves for the next, in a file below /run that a reboot removes.
+// The state that one action on this host saves for the next, in a file below /run that a reboot
+// removes.
 #pragma once
 
 #include "lib/base/deadline.h"
@@ -24,7 +25,7 @@ namespace mmm::mysql {
 
 using Values = std::map<std::string, std::string, std::less<>>;
 
-/// An answer that is asked for again after a while; times in milliseconds of the host's uptime.
+/// The cached result of pinging ping_ips. Times are in milliseconds of the host's uptime.
 struct CachedPing {
     bool answered = false;
     std::int64_t at_ms = 0;
@@ -39,9 +40,9 @@ struct CachedNeighbours {
     bool operator==(const CachedNeighbours&) const = default;
 };
 
-/// Whether clients get to the local server (reach.h).
+/// Whether clients can reach the local server (reach.h).
 struct CachedReach {
-    std::string why; ///< they do not
+    std::string why; ///< why clients cannot reach it; empty if they can
     std::int64_t at_ms = 0;
 
     bool operator==(const CachedReach&) const = default;
@@ -49,14 +50,14 @@ struct CachedReach {
 
 /// The other masters whose servers this host did not reach.
 struct MissedNeighbours {
-    std::string hosts; ///< as the cluster was told, separated by blanks
+    std::string hosts; ///< as reported to the cluster, separated by blanks
     std::int64_t at_ms = 0;
 
     bool operator==(const MissedNeighbours&) const = default;
 };
 
 struct CachedOrder {
-    /// Which configuration it was read from; empty when its file cannot be seen.
+    /// The configuration that the order was read from; empty if its file cannot be seen.
     std::string configuration;
     model::AdminOrder order;
     std::int64_t at_ms = 0;
@@ -64,49 +65,49 @@ struct CachedOrder {
     bool operator==(const CachedOrder&) const = default;
 };
 
-/// When the cluster was last asked what it knows of this host (report_check.h).
+/// When this host last checked that the cluster still has its report (report_check.h).
 struct ReportCheck {
-    std::string daemons;         ///< the process ids of Pacemaker's, when last seen
-    std::int64_t changed_ms = 0; ///< of uptime, when they changed; 0: not since the first look
-    std::int64_t asked_ms = 0;   ///< of uptime
+    std::string daemons;         ///< the process ids of Pacemaker's daemons, as last seen
+    std::int64_t changed_ms = 0; ///< uptime when the ids changed; 0: no change seen yet
+    std::int64_t asked_ms = 0;   ///< uptime at the last check
 
     bool operator==(const ReportCheck&) const = default;
 };
 
-/// A move that made this host the writer, until the cluster has been told all of it: the process in
-/// the background that does it may be killed.
+/// The move that made this host the writer. It is kept until it is fully reported to the cluster,
+/// because the background process that reports it may be killed.
 struct UntoldMove {
-    std::string record; ///< as text
+    std::string record; ///< the term's record, as text
     std::vector<std::string> possible_loss;
     std::vector<std::string> accepted_loss;
-    std::int64_t noticed_at_ms = 0; ///< that the former writer was about to go
-    std::int64_t opened_at_ms = 0;  ///< a moment after the record was made
+    std::int64_t noticed_at_ms = 0; ///< when this host learned that the former writer was going
+    std::int64_t opened_at_ms = 0;  ///< when the server became writable, just after the record
     std::string heard_closing = {}; ///< Role::heard_closing
 
     bool operator==(const UntoldMove&) const = default;
 };
 
-/// What the writer's last look at its replicas leaves for the next.
+/// What the writer's last check of its replicas saves for the next check.
 struct WriterWatch {
-    /// What the writer had at the last look: a binary log that was reset has less.
+    /// The writer's GTID set at the last check. A smaller set means that the binary log was reset.
     std::string executed = {};
-    /// How many replicas acknowledged, who read the log, and what was purged at the last survey.
+    /// At the last survey: how many replicas acknowledged, who read the log, and what was purged.
     std::string surveyed = {};
     std::int64_t listed_at_ms = 0; ///< of uptime
-    /// Every name and address of a host that was ever seen, separated by blanks.
+    /// Every host name and address seen so far, separated by blanks.
     std::string known_hosts = {};
-    /// The last survey found something that the next one has to confirm, or the record has a doubt.
+    /// True if the last survey left a warning or a finding that the next survey must check again.
     bool is_unsettled = false;
     bool is_suspicious = false;
-    bool has_failed = false; ///< the last survey
+    bool has_failed = false; ///< the last survey failed
     std::string doubts = {}; ///< model::encode_doubts()
-    /// The term may say that the writer is alone.
+    /// True if the term's record may say that the writer commits without a replica.
     bool is_alone = false;
 
     bool operator==(const WriterWatch&) const = default;
 };
 
-/// The last looks at what the promise rests on; times in milliseconds of uptime.
+/// The last checks of what lossless failover depends on. Times are in milliseconds of uptime.
 struct PromiseWatch {
     std::int64_t variables_at_ms = 0;
     std::string variable_doubts; ///< model::encode_doubts()
@@ -118,46 +119,46 @@ struct PromiseWatch {
     bool operator==(const PromiseWatch&) const = default;
 };
 
-/// The last tries of the logins that a failover needs (login_watch.h).
+/// The last tests of the logins that a failover needs (login_watch.h).
 struct LoginWatch {
     std::int64_t tried_at_ms = 0; ///< of uptime
     std::string failed = {};      ///< model::encode_logins()
     std::string doubts = {};      ///< model::encode_doubts()
-    std::string accounts = {};    ///< db::ServerExpiries::digest, as the cluster was last told
-    /// Another host has reported that it cannot log in here.
+    std::string accounts = {};    ///< db::ServerExpiries::digest, as last reported to the cluster
+    /// True if another host has reported that it cannot log in here.
     bool is_refusing = false;
 
     bool operator==(const LoginWatch&) const = default;
 };
 
-/// Of without_replica=continue.
+/// The state for without_replica=continue.
 struct AloneWatch {
-    /// When this host last looked for its confirmation in the cluster, in milliseconds of uptime; 0
-    /// when it has given none.
+    /// When this host last checked that the cluster has its confirmation of the parameter, in
+    /// milliseconds of uptime; 0 if it has not confirmed.
     std::int64_t confirmed_at_ms = 0;
-    /// Why the writer could not go on alone, as last logged.
+    /// Why the writer could not commit without a replica, as last logged.
     std::string obstacle = {};
 
     bool operator==(const AloneWatch&) const = default;
 };
 
-/// The time that a candidate leaves to the server of the last writer.
+/// How long a candidate waits for the last writer's server to come back.
 struct WritersChance {
-    std::uint64_t move = 0;    ///< of that writer's term
+    std::uint64_t move = 0;    ///< the number of that writer's term
     std::int64_t until_ms = 0; ///< of uptime
 
     bool operator==(const WritersChance&) const = default;
 };
 
-/// The role must not get lost (change_role()). All else is kept to save work, and may.
+/// The role must not be lost (change_role()). The other values only save work, and may be lost.
 struct AgentState {
     model::Role role;
-    /// What this host does before it is promoted: its promotion was put off for that.
+    /// What this host must still apply; its promotion was postponed for that.
     std::optional<model::HostProgress> progress;
     /// Why this host's promotion is refused; empty when it is not.
     std::string refusal;
     WritersChance writers_chance;
-    /// The host's state and checks as last judged.
+    /// The host's state and check results, as last evaluated.
     model::HostMemory host;
     std::optional<CachedPing> ping;
     std::optional<CachedNeighbours> neighbours;
@@ -165,8 +166,8 @@ struct AgentState {
     std::optional<CachedReach> reach;
     MissedNeighbours missed;
     model::VersionStanding versions;
-    /// Node attributes and the promotion score as the cluster shall have them, and as last written:
-    /// a look that finds nothing new calls no tool.
+    /// Node attributes and the promotion score, as wanted in the cluster and as last written. A
+    /// check that finds no difference calls no tool.
     Values wanted;
     Values published;
     /// Seconds since the epoch; after a while everything is written again in case it got lost.
@@ -174,22 +175,23 @@ struct AgentState {
     ReportCheck report_check;
     /// When this host last heard that the writer is about to go, in milliseconds since the epoch.
     std::int64_t noticed_at_ms = 0;
-    /// The scheduled events as last told to the cluster, while this host is the writer.
+    /// The scheduled events as last reported to the cluster, while this host is the writer.
     std::optional<std::string> told_events;
     std::optional<UntoldMove> untold_move;
-    /// The history's last move is unfinished, and is asked for again until then; of uptime.
+    /// The last move in the history is unfinished, and this host asks for it again until this
+    /// uptime.
     std::int64_t asks_for_move_until_ms = 0;
-    /// The configuration of the cluster by which this host last made sure who is the writer; empty
-    /// when its file cannot be seen.
+    /// The cluster configuration in which this host last verified who is the writer; empty if its
+    /// file cannot be seen.
     std::string compared_configuration;
     WriterWatch writer_watch;
     model::CommitWatch commits;
     AloneWatch alone;
     PromiseWatch promise;
     LoginWatch logins;
-    /// What the last look at the other site has found: model::encode_doubts().
+    /// The warnings from the last check of the other site: model::encode_doubts().
     std::string site_doubts;
-    /// When a chore that costs another host something was last tried, in milliseconds of uptime.
+    /// When each task that puts load on another host was last tried, in milliseconds of uptime.
     std::int64_t ring_tried_at_ms = 0;
     std::int64_t writer_sought_at_ms = 0;
     std::int64_t quarantine_compared_at_ms = 0;
@@ -198,7 +200,7 @@ struct AgentState {
     bool operator==(const AgentState&) const = default;
 };
 
-/// Role::told_promotion in its parts; without a host when the cluster has told of none.
+/// The parts of Role::told_promotion. `host` is empty if the cluster has announced no promotion.
 struct ToldPromotion {
     std::string host;
     std::int64_t at_ms = 0; ///< since the epoch
@@ -206,16 +208,16 @@ struct ToldPromotion {
 
 ToldPromotion told_promotion(const AgentState& state);
 
-/// The name of a promotion that the cluster tells of now.
+/// Returns a name for the promotion that the cluster is announcing now.
 std::string promotion_of(const std::string& host);
 
-/// The flap window is that of the durable file when nothing else is remembered of the host. It is
-/// there until this thread reads the next time.
+/// If the state has nothing about the host, the flap window comes from the durable file. The
+/// reference is valid until this thread calls the function again.
 const AgentState& read_agent_state(const std::string& resource);
 
-/// Changes the state under a lock: an action, the monitoring daemon and a follower in the
-/// background may come together, and each owns some of the values. Errors: the lock is not free in
-/// time, or the file cannot be written.
+/// Changes the state under a lock: an action, the monitoring daemon and a background process may
+/// run at the same time, and each owns some of the values. Errors: the lock is not free in time, or
+/// the file cannot be written.
 Result<>
 change_agent_state(const std::string& resource, const std::function<void(AgentState&)>& change);
 
@@ -226,32 +228,32 @@ void update_agent_state(
 /// change_agent_state() for the role.
 Result<> change_role(const std::string& resource, const std::function<void(model::Role&)>& change);
 
-/// Whether this host's receiver shall acknowledge.
+/// Returns whether this host's receiver should send semi-sync acknowledgements.
 db::Receipt receipt_of(const std::string& resource);
 
-/// Comes before the agent stops replication. The program may be killed next, and the monitor must
-/// not take the stopped link for an operator's wish.
+/// Call this before the agent stops replication. The agent may be killed next, and the monitor must
+/// not conclude that an operator stopped replication.
 void forget_followed(const std::string& resource);
 
-/// Held by whoever changes where the local server replicates from.
+/// Held while changing the replication source of the local server.
 Result<FileLock> lock_replication(const std::string& resource, Deadline deadline);
 
-/// Held by whoever tells the other hosts of a move.
+/// Held while reporting a move to the other hosts.
 Result<FileLock> lock_telling(const std::string& resource, Deadline deadline);
 
-/// Held by the process that finishes the telling of a move.
+/// Held by the process that finishes reporting a move.
 Result<FileLock> lock_record(const std::string& resource, Deadline deadline);
 
-/// Held by the process that looks at the other site.
+/// Held by the process that checks the other site.
 Result<FileLock> lock_site(const std::string& resource, Deadline deadline);
 
-/// Held by the process that tries logins.
+/// Held by the process that tests logins.
 Result<FileLock> lock_logins(const std::string& resource, Deadline deadline);
 
-/// Held by whoever writes to the cluster what this host says of itself.
+/// Held while writing this host's report to the cluster.
 Result<FileLock> lock_publication(const std::string& resource, Deadline deadline);
 
-/// Held by whoever changes the durable notes (note_store.h).
+/// Held while changing the durable notes (note_store.h).
 Result<FileLock> lock_notes(const std::string& resource, Deadline deadline);
 
 } // namespace mmm::mysql

@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
-// The file in which agent_state.h keeps the state, and its text.
+// The file that stores the state of agent_state.h, and its text format.
 #pragma once
 
 #include "lib/base/state_file.h"

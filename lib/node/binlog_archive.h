@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
-// Keeps the end of the binary log of a former writer, so that no transaction is thrown away that an
-// operator might still want.
+// Keeps a copy of the end of a former writer's binary log, so that no transaction is discarded that
+// an operator might still want.
 #pragma once
 
 #include "lib/base/result.h"
@@ -17,63 +17,63 @@
 
 namespace mmm::mysql {
 
-/// The last file of the binary log, if the server that wrote it has crashed and has been the writer
-/// here.
+/// Returns the last binlog file if the local server crashed after it was the writer.
 std::optional<std::string> crashed_log_file(const std::string& resource);
 
 bool is_log_of_mysql(const std::string& file);
 
-/// db::end_to_roll_back() of a file; nothing when nobody can say what the writer has.
+/// db::end_to_roll_back() for a file. Empty if the writer's GTID set is unknown.
 std::optional<std::uintmax_t>
 end_to_roll_back(const std::string& file, const std::optional<model::Transactions>& writers);
 
 using model::CrashedLog;
 
-/// Asks what the next writer has; nothing when nobody can say.
+/// Asks for the next writer's GTID set. Empty if that is unknown.
 using WritersTransactions = std::function<std::optional<model::Transactions>()>;
 
-/// Copies crashed_log_file() below /var/lib/mmm-ha/archive, if there is one; once, however often a
-/// start is tried. The copy of a large log lacks db::needless_part(). Errors: no room, or what the
-/// system says.
+/// Copies crashed_log_file(), if there is one, below /var/lib/mmm-ha/archive. Repeated start
+/// attempts copy it only once. The copy of a large log omits db::needless_part(). Errors: no disk
+/// space, or the system's error.
 Result<std::optional<CrashedLog>>
 keep_crashed_log(const std::string& resource, const WritersTransactions& writers);
 
-/// The copy of which nobody has been told yet what crash recovery cut off.
+/// Returns the copy for which it is not reported yet what crash recovery truncated.
 std::optional<CrashedLog> untold_crashed_log(const std::string& resource);
 
-/// The copy is still all there is: crash recovery has not got as far as the binary log, or could
-/// not cut it off.
+/// True if the log is still as it was copied: crash recovery has not reached the binary log, or
+/// could not truncate it.
 bool is_as_crashed(const CrashedLog& log);
 
-/// The history has been told what crash recovery cut off.
+/// Call this once the history records what crash recovery truncated.
 void forget_crashed_log(const std::string& resource, const CrashedLog& log);
 
-/// Removes old copies, but none while the host is quarantined or its crash recovery is not told.
+/// Removes old copies, except while the host is quarantined or its crash recovery is not reported
+/// yet.
 void expire_copies(const std::string& resource);
 
-/// The GTIDs of the transactions that the log has lost since. Errors: unsupported when it has lost
-/// something and is encrypted, so that nobody can tell what that was.
+/// Returns the GTIDs of the transactions that the log has lost since it was copied. Errors:
+/// unsupported if the log has lost something and is encrypted, so that the GTIDs cannot be read.
 Result<std::vector<std::string>> cut_off_since(const CrashedLog& log);
 
-/// Cuts the log at that size: transactions behind it that are not committed are rolled back at the
-/// next start of MySQL, which by itself commits all that the log has. Errors: what the system says.
+/// Truncates the log to `size`, so that MySQL rolls back the uncommitted transactions after that
+/// point at its next start. Otherwise MySQL commits everything in the log. Errors: the system's.
 Result<> cut_off(const CrashedLog& log, std::uintmax_t size);
 
-/// The log has lost something that the server had committed.
+/// True if the log has lost a transaction that the server had committed.
 bool lacks_committed(const CrashedLog& log, const model::Transactions& committed);
 
-/// Gives it back to the log. Errors: what the system says.
+/// Appends those committed transactions to the log again. Errors: the system's.
 Result<> put_back(const CrashedLog& log, const model::Transactions& committed);
 
-/// Makes the log go on behind this file, whose server does not run. Errors: refused when there may
-/// be transactions in later files, or what the system says.
+/// Removes the binlog files after this one, so that the log continues from it. The server must be
+/// stopped. Errors: refused if a later file may have transactions, or the system's error.
 Result<> go_on_behind(const CrashedLog& log, std::uint32_t server_id);
 
-/// Removes a copy that holds nothing that others lack.
+/// Removes a copy that holds nothing that other hosts lack.
 void drop_copy(const CrashedLog& log);
 
-/// Keeps the last files of the binary log as they are (hard links where possible); returns the
-/// directory. A second call for the same end of the log adds nothing.
+/// Keeps the last binlog files as they are, by hard links where possible. Returns the directory. A
+/// second call for the same end of the log adds nothing.
 Result<std::string> keep_binlog_tail(const std::string& log_base);
 
 } // namespace mmm::mysql

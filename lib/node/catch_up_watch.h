@@ -15,14 +15,14 @@ namespace mmm::mysql {
 
 class CatchUpWatch {
 public:
-    /// Returns when the round has ended, after a second, or at the deadline. The next look goes on
-    /// with that round, or begins another. Errors: a server does not answer; refused when the
-    /// candidate does not replicate.
+    /// Returns when the round (model::CatchUp) has ended, after a second, or at the deadline. The
+    /// next call continues an unfinished round, or begins a new one. Errors: a server does not
+    /// answer; refused if the candidate does not replicate.
     Result<model::CatchUp> look(db::Server& writer, db::Server& candidate, Deadline deadline);
 
 private:
     struct Round {
-        model::ServerFacts goal; ///< the writer's, at the beginning
+        model::ServerFacts goal; ///< the writer's facts at the start of the round
         std::int64_t begun_at_ms = 0;
     };
 

@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
-// For programs beside the agent: a database's parameters out of the cluster's configuration.
+// Reads a database's parameters from the cluster configuration, for programs other than the agent.
 #pragma once
 
 #include "lib/model/cluster/cluster_view.h"
@@ -8,7 +8,7 @@
 
 namespace mmm::mysql {
 
-/// As the cluster would hand them to the agent, defaults included.
+/// Returns the settings as the cluster would pass them to the agent, defaults included.
 Settings configured_settings(const model::ResourceDefinition& database);
 
 } // namespace mmm::mysql

@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
-// The file in which mmm_mond leaves its report for mmm_health. Everybody on the host may read it.
+// The file in which mmm_mond writes its report for mmm_health. Every user on the host may read it.
 #pragma once
 
 #include "lib/base/result.h"
@@ -10,12 +10,12 @@
 
 namespace mmm::mysql {
 
-/// Makes the report's folder, and opens the way to it for all users.
+/// Creates the report's directory, and makes the path to it accessible to all users.
 Result<> make_health_folder();
 
 Result<> write_health_report(const std::string& resource, const model::HealthReport& report);
 
-/// Errors: there is no report, or none that can be read.
+/// Errors: the report is missing or unreadable.
 Result<model::HealthReport> read_health_report(const std::string& resource);
 
 } // namespace mmm::mysql

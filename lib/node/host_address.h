@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
-// Where the servers of the hosts are reached.
+// The addresses of the hosts' servers.
 #pragma once
 
 #include "lib/base/result.h"
@@ -12,12 +12,12 @@ namespace mmm::mysql {
 
 struct Settings;
 
-/// Nobody but the host itself reaches such an address.
+/// True for an address that only the host itself can reach.
 bool is_loopback(std::string_view address);
 
-/// The address under which other hosts reach the server of a host: from host_map, else what its
-/// name resolves to, loopback excluded and IPv4 preferred. Where this host's name service knows
-/// none, the address that the host has reported to the cluster.
+/// Returns the address at which other hosts reach a host's server. It comes from host_map, else
+/// from resolving the name (loopback excluded, IPv4 preferred). If the name does not resolve here,
+/// it is the address that the host has reported to the cluster.
 Result<std::string> host_address(const Settings& settings, const std::string& host);
 
 } // namespace mmm::mysql

@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
-// Reads parts of binary and relay logs by SQL, and with them finds where a replica without GTID
-// goes on in another server's log.
+// Reads parts of binary and relay logs by SQL. Uses them to find the position in another server's
+// binary log at which a replica without GTID continues.
 #pragma once
 
 #include "lib/base/deadline.h"
@@ -16,9 +16,9 @@
 
 namespace mmm::mysql {
 
-/// Of a server that replicates by file and position: received_place becomes that of the last
-/// transaction that was received in full. A source that was killed may have left half a one, and to
-/// wait for that would be to wait for ever. Errors: those of Server::read_log_events(); timeout.
+/// For a server that replicates by file and position: sets received_place to the end of the last
+/// completely received transaction. A killed source may have sent half a transaction, and a wait
+/// for that one would never end. Errors: those of Server::read_log_events(); timeout.
 Result<> complete_received_place(db::Server& server, model::ServerFacts& facts, Deadline deadline);
 
 /// A host whose logs can be read.
@@ -28,8 +28,8 @@ struct LogHost {
     model::ServerFacts facts;
 };
 
-/// The binary log of a host between two places. Errors: refused when there is too much of it, or
-/// when a place is no event's beginning; conflict when a file is gone; timeout.
+/// Reads a host's binary log between two positions. Errors: refused if the range is too large, or
+/// if a position is not the start of an event; conflict if a file is gone; timeout.
 Result<model::LogExcerpt> read_binary_log(
     const LogHost& host,
     const model::LogPlace& from,
@@ -47,8 +47,8 @@ struct RelocationTask {
     std::vector<LogHost> witnesses;
 };
 
-/// model::locate() with the logs of the first witness whose logs are enough, and no more than is
-/// needed of the target's. Errors: refused, with the reason.
+/// Calls model::locate() with the logs of the first witness whose logs suffice. Reads only as much
+/// of the target's log as needed. Errors: refused, with the reason.
 Result<model::LogPlace> relocate(const RelocationTask& task, Deadline deadline);
 
 } // namespace mmm::mysql

@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
-// The agent's last look at the local server, for mmm_mond's report to load balancers. The file is
-// below /run.
+// The result of the agent's last check of the local server, for mmm_mond's report to load
+// balancers. The file is below /run.
 #pragma once
 
 #include "lib/model/host/health.h"
@@ -12,8 +12,8 @@
 
 namespace mmm::mysql {
 
-/// The server has said this just now. A look that cannot be noted leaves an old one, which soon
-/// counts for nothing.
+/// Saves facts that were just read from the server. If that fails, the old result stays and soon
+/// expires.
 void note_look(const std::string& resource, const model::ServerFacts& facts);
 
 std::optional<model::ServerLook> last_look(const std::string& resource);

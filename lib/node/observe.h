@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
-// Gathers what the decisions need: the local server, other hosts' servers.
+// Gathers the facts that decisions need, from the local server and from other hosts' servers.
 #pragma once
 
 #include "lib/base/deadline.h"
@@ -17,54 +17,59 @@
 
 namespace mmm::mysql {
 
-/// Of a failure to ask a server: it lives, and said no. Only silence may mean that there is none.
+/// True if the error means that the server is alive and refused. Only silence can mean that no
+/// server runs.
 bool is_refusal_of_a_living_server(Errc code);
 
-/// Of a failure to ask the local server: nothing but a change of the set-up lets the agent in, be
-/// it the account or the file with its password. A server that is full is none of these.
+/// True if the error from the local server lasts until the set-up is changed: the agent's account
+/// or its password file. False for "too many connections".
 bool keeps_agent_out(Errc code);
 
-/// How long an action that needs the local server tries again while it is full.
+/// How long an action that needs the local server retries while the server has no free connection.
 constexpr std::chrono::milliseconds patience_with_clients{3000};
 
-/// The local server over its socket; tries again for so long while it is full. One that is silent
-/// is freed of connections that other hosts have left behind, and asked once more.
+/// Connects to the local server over its socket. Retries for `patience` while the server has no
+/// free connection. If the server is silent, ends the stale connections of other hosts and tries
+/// once more.
 Result<std::unique_ptr<db::Server>>
 connect_local(const Settings& settings, Deadline deadline, std::chrono::milliseconds patience = {});
 
-/// Where the server of a host, or a source outside, listens.
+/// Returns the endpoint of a host's server, or of an external source.
 Result<db::Endpoint> endpoint_of(const Settings& settings, const std::string& host);
 
-/// The server of another host over the network; tries again until the deadline while it is full.
+/// Connects to another host's server over the network. Retries until the deadline while the server
+/// has no free connection.
 Result<std::unique_ptr<db::Server>>
 connect_host(const Settings& settings, const std::string& host, Deadline deadline);
 
-/// One host with its server's facts, read through an open connection. Its address is left empty: a
+/// Reads one host's server facts over an existing connection. Leaves the host's address empty: a
 /// monitor must not wait for a name service.
 model::HostFacts
 observe_local(const Settings& settings, const std::string& host, db::Server& server);
 
-/// The same with the relay log of a link that stands still, for decisions that could drop it.
+/// Like observe_local(), and also reads the relay log if replication is stopped. For decisions that
+/// could drop the relay log.
 model::HostFacts observe_fully(
     const Settings& settings, const std::string& host, db::Server& server, Deadline deadline);
 
-/// Other hosts, all at once: the slowest one sets the time, and the deadline bounds it. Hosts that
-/// do not answer are in the list with the reason.
+/// Reads the facts of other hosts in parallel, so it takes as long as the slowest host, at most
+/// until the deadline. A host that does not answer is listed with the reason.
 std::vector<model::HostFacts>
 observe_hosts(const Settings& settings, const std::vector<std::string>& hosts, Deadline deadline);
 
-/// The same, with more time to read the relay log of links that stand still.
+/// The same, with more time to read the relay log where replication is stopped.
 std::vector<model::HostFacts> observe_hosts(
     const Settings& settings,
     const std::vector<std::string>& hosts,
     Deadline answer_by,
     Deadline read_by);
 
-/// What the writer has, or else the source outside; nothing when none of them says that it is open.
+/// Returns the GTID set of the writer, or else of the external source. Empty if none of them
+/// reports that it is writable.
 std::optional<model::Transactions>
 transactions_of_writer(const Settings& settings, Deadline deadline);
 
-/// The same for a preflight, with settings and privileges.
+/// Like observe_hosts(), but for a preflight: also reads settings and privileges.
 std::vector<model::PreflightHost> observe_for_preflight(
     const Settings& settings, const std::vector<std::string>& hosts, Deadline deadline);
 

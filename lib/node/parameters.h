@@ -46,12 +46,12 @@ public:
     [[nodiscard]] const std::string& text(std::string_view name) const;
     [[nodiscard]] std::int64_t number(std::string_view name) const;
     [[nodiscard]] bool boolean(std::string_view name) const;
-    /// Words between blanks.
+    /// Returns the value split at blanks.
     [[nodiscard]] std::vector<std::string> words(std::string_view name) const;
-    /// The user set it (as opposed to the default standing in).
+    /// True if the user set the parameter, false if the default applies.
     [[nodiscard]] bool given(std::string_view name) const;
 
-    /// The resource that has them, without an instance number.
+    /// Returns the name of the resource, without an instance number.
     [[nodiscard]] const std::string& resource() const { return resource_; }
 
     [[nodiscard]] const std::vector<Error>& errors() const { return errors_; }
@@ -67,7 +67,7 @@ private:
     using Values = std::map<std::string, Value, std::less<>>;
 
     std::string resource_;
-    /// They never change, and whoever works in the background has them too.
+    /// The values never change, and are shared with background work.
     std::shared_ptr<const Values> values_ = std::make_shared<const Values>();
     std::vector<Error> errors_;
 };

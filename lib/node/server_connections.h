@@ -1,7 +1,6 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
-// Clients' and replicas' TCP connections to the server, ended by the kernel where the server itself
-// does not.
+// Makes the kernel end TCP connections of clients and replicas that the server does not end itself.
 #pragma once
 
 #include <string>
@@ -9,23 +8,23 @@
 
 namespace mmm::mysql {
 
-/// Frees a replica that came back, and a server that greets nobody because of that replica: ends
-/// the connections to its port that other hosts have left behind, and says which ones in the log.
+/// Ends the stale connections that other hosts have left at the server's port, and logs them. This
+/// unblocks a replica that came back, and a server that accepts no logins because of that replica.
 ///
-/// A replica that was cut off and logs in anew makes MariaDB end the sender of its former
-/// connection. Since 10.11 that waits, with the lock that every new connection needs, until the
-/// former connection (or another replica that acknowledges) stirs
+/// When a replica that was cut off logs in again, MariaDB ends the sender thread of its former
+/// connection. Since 10.11 it then waits, holding the lock that every new connection needs, until
+/// there is traffic on the former connection or from another semi-sync replica
 /// (Ack_receiver::remove_slave in sql/semisync_master_ack_receiver.cc does not wake the thread it
-/// waits for). TCP would notice only when it next repeats what it had sent: after as long again as
-/// the replica was away, minutes at most.
+/// waits for). TCP would notice only at its next retransmission: after as long again as the replica
+/// was away, minutes at most.
 void end_connections_left_behind(unsigned port);
 
-/// Ends all of them: a killed server that is left in the kernel keeps them open, and whoever waits
-/// for its answer would not learn of its end.
+/// Ends all connections to the port. A killed server that is stuck in the kernel keeps them open,
+/// so a client that waits for an answer would not learn that the server is gone.
 void end_all_connections(unsigned port);
 
-/// While it lives, this host's attempts to connect to that address and port end at once, should
-/// they take longer than they do where somebody answers.
+/// While this object exists, it aborts this host's connection attempts to the address and port that
+/// take longer than a live server needs to answer.
 class EndedAttempts {
 public:
     EndedAttempts(const std::string& address, unsigned port);

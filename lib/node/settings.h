@@ -18,11 +18,11 @@
 
 namespace mmm::mysql {
 
-/// What may stand between the names of hosts in a parameter.
+/// The characters that may separate host names in a parameter.
 constexpr std::string_view host_separators = ", \t\r\n";
 
 struct Settings {
-    /// The resource that they are of, by the name of the primitive.
+    /// The name of the primitive resource that has these settings.
     std::string resource;
     std::string binary;
     std::string config;
@@ -37,7 +37,8 @@ struct Settings {
     std::vector<std::string> bystanders;
     /// Nodes of the cluster that have no database.
     std::vector<std::string> voters;
-    /// The name of the server outside that the cluster follows while it has no ticket; or empty.
+    /// The name of the external server that the cluster replicates from while it has no ticket; or
+    /// empty.
     std::string source;
     /// Addresses by host, where the host's name does not resolve to the right one.
     std::map<std::string, std::string, std::less<>> host_map;
@@ -49,53 +50,53 @@ struct Settings {
     model::TlsFiles tls;
     /// What makes a host ONLINE, and what does not.
     model::StateRules rules;
-    /// How often the monitoring daemon looks at the server.
+    /// How often the monitoring daemon checks the server.
     std::chrono::seconds check_period{1};
-    /// How long the server may take to answer over a connection that is there.
+    /// How long the server may take to answer over an existing connection.
     std::chrono::seconds check_timeout{2};
-    /// How long one write to the server's disk may take; 0: nobody looks.
+    /// How long one write to the server's disk may take; 0: the disk is not checked.
     std::chrono::seconds disk_timeout{10};
-    /// Addresses outside the cluster, of which a host with a network reaches one at least.
+    /// Addresses outside the cluster. A host with a working network reaches at least one of them.
     std::vector<std::string> ping_ips;
     std::chrono::seconds ping_interval{1};
     std::chrono::seconds kill_grace{3};
-    /// How long the writer stays open without a sign of a quorate cluster; 0: for ever.
+    /// How long the writer stays writable without a sign of a quorate cluster; 0: for ever.
     std::chrono::seconds lease{10};
     model::Durability durability = model::Durability::available;
-    /// durability=lossless with without_replica=continue.
+    /// True for durability=lossless with without_replica=continue.
     bool continues_alone = false;
     /// How long a commit waits for a replica with durability=available.
     std::chrono::milliseconds acknowledgement_timeout{1000};
-    /// The writer runs the scheduled events.
+    /// True if the writer runs the scheduled events.
     bool events = true;
 
     [[nodiscard]] bool is_master(std::string_view host) const;
 
-    /// How long a login may take before the server counts as hung: on an overloaded host it takes
-    /// seconds while the server serves.
+    /// How long a login may take before the server counts as hung. On an overloaded host a login
+    /// takes seconds although the server works.
     [[nodiscard]] std::chrono::seconds login_timeout() const { return 3 * check_timeout; }
 
-    /// How long a statement that closes the writer may take before the server counts as hung: it
-    /// waits for the locks of clients as well.
+    /// How long a statement that makes the writer read-only may take before the server counts as
+    /// hung. The statement also waits for clients' locks.
     [[nodiscard]] std::chrono::seconds closing_timeout() const
     {
         return login_timeout() + kill_grace;
     }
 
-    /// Place of a master in the list, 0 for the first.
+    /// Returns the index of a master in `masters`, 0 for the first.
     [[nodiscard]] int rank(std::string_view host) const;
 };
 
 /// The parameters of ocf:mmm:mysql, with their defaults and descriptions.
 std::span<const ocf::Parameter> parameter_table();
 
-/// Takes the values as they are; says nothing about whether they are usable.
+/// Takes the values as they are, without checking that they are usable.
 Settings settings_of(const ocf::Parameters& parameters);
 
-/// Where the server of the host with that address listens, and the TLS that the parameters want.
+/// Returns the endpoint of the server at that address, with the TLS settings of the parameters.
 db::Endpoint endpoint_at(const Settings& settings, const std::string& address);
 
-/// The port of a host's server, or of a source outside.
+/// Returns the port of a host's server, or of an external source.
 unsigned port_of(const Settings& settings, const std::string& host);
 
 /// The accounts of the agent and of replication with their passwords from the file `credentials`.

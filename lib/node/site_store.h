@@ -13,10 +13,12 @@
 
 namespace mmm::mysql {
 
-/// As the agent: to a host, to a source outside, or without a name to the local server.
+/// Logs in with the agent's account to a host or an external source, or to the local server if
+/// `host` is empty.
 Result<db::Connection> log_in(const Settings& settings, const std::string& host, Deadline deadline);
 
-/// What the data of that server has. Errors: those of a login, and of db::read_site_term().
+/// Returns the site term stored in that server's data. Errors: those of a login, and of
+/// db::read_site_term().
 Result<model::SiteTerm>
 site_term_at(const Settings& settings, const std::string& host, Deadline deadline);
 

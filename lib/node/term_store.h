@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
-// Reads and writes the records of terms: the only place that does.
+// Reads and writes the records of terms. No other code does.
 #pragma once
 
 #include "lib/base/deadline.h"
@@ -15,27 +15,27 @@
 
 namespace mmm::mysql {
 
-/// Errors of all calls: those of Pacemaker's tools, and malformed_input for a record that somebody
-/// has changed by hand. What cannot be read is never taken for "no term".
+/// Errors of all calls: those of Pacemaker's tools, and malformed_input for a record that was
+/// changed by hand. A record that cannot be read never counts as "no term".
 class TermStore {
 public:
     explicit TermStore(const Settings& settings);
 
-    /// The records of the masters and of `others`, which may have been masters before.
+    /// Reads the records of the masters and of `others`, which may have been masters before.
     [[nodiscard]] Result<model::Terms>
     read(Deadline deadline, const std::vector<std::string>& others = {}) const;
 
     /// Terms::last() of the masters.
     [[nodiscard]] Result<std::optional<model::WriterRecord>> read_last(Deadline deadline) const;
 
-    /// The last term of one host in the configuration; nothing when the host has had none.
+    /// Reads one host's last term from the configuration. Empty if the host has had no term.
     [[nodiscard]] Result<std::optional<model::WriterRecord>>
     read_record(const std::string& host, Deadline deadline) const;
 
     /// Puts the record into the configuration, which aborts the cluster's transition.
     [[nodiscard]] Result<> record(const model::WriterRecord& term, Deadline deadline) const;
 
-    /// Puts the term of a source outside into the configuration, at the node of this master.
+    /// Puts the term of an external source into the configuration, at the node of `master`.
     [[nodiscard]] Result<> record_source(
         const model::WriterRecord& term, const std::string& master, Deadline deadline) const;
 
@@ -45,15 +45,16 @@ public:
         const std::function<void(model::WriterRecord&)>& change,
         Deadline deadline) const;
 
-    /// The term in which a host has last told the others that its server is open.
+    /// Returns the term for which the host last announced that its server is writable.
     [[nodiscard]] Result<std::optional<model::WriterRecord>>
     read_opening(const std::string& host, Deadline deadline) const;
 
-    /// Replicas wait for this word. A private attribute carries it, which disturbs no transition.
+    /// Announces that the server is writable; replicas wait for this. Uses a private attribute,
+    /// which disturbs no transition.
     [[nodiscard]] Result<> tell_opening(const model::WriterRecord& term, Deadline deadline) const;
 
-    /// Forgets every term of the host, when all hosts have got other data. A host that is away has
-    /// told nothing.
+    /// Deletes every term of the host, after the data of all hosts was replaced. A host that is not
+    /// a member has no announcement to delete.
     [[nodiscard]] Result<> forget(const std::string& host, bool is_member, Deadline deadline) const;
 
 private:

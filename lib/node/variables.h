@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
-// The variables through which Pacemaker hands an agent its values.
+// The environment variables through which Pacemaker passes values to an agent.
 #pragma once
 
 #include <functional>
@@ -10,10 +10,10 @@
 
 namespace mmm::ocf {
 
-/// Gives the value of an environment variable; nothing when the variable is not set.
+/// Returns the value of an environment variable. Empty if the variable is not set.
 using Variables = std::function<std::optional<std::string>(std::string_view name)>;
 
-/// The resource that an action is for, without an instance number.
+/// Returns the resource that the action is for, without an instance number.
 inline std::string read_resource(const Variables& variables)
 {
     const auto instance = variables("OCF_RESOURCE_INSTANCE").value_or("default");

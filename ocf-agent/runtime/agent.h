@@ -15,7 +15,7 @@
 
 namespace mmm::ocf {
 
-/// Everything an action may know: what the cluster asked for, with which values, and until when.
+/// The input of an action: what the cluster asked for, with which parameters, and by when.
 struct Call {
     Environment environment;
     Parameters parameters;
@@ -27,11 +27,12 @@ using ActionFunction = Outcome (*)(const Call&);
 
 /// How far a failure of an action may reach, whatever its code says.
 enum class FailureReach {
-    cluster, ///< as the code says
-    /// Not beyond this host: the other hosts' instances were started with values that worked, and
-    /// are needed, however wrong a value has become since.
+    cluster, ///< as the exit code says
+    /// Only this host is affected. The other hosts' instances were started with values that worked,
+    /// and must keep running even if a value has become wrong since.
     host,
-    /// It is logged, and the action has succeeded: the cluster would stop what runs well.
+    /// The failure is only logged, and the action succeeds. Otherwise the cluster would stop a
+    /// healthy resource.
     log
 };
 
@@ -43,11 +44,11 @@ struct Action {
     int interval_seconds = 0;
     std::string_view role = {};
     int depth = 0;
-    /// Wrong parameters fail the action. Off for those that must do what they can with what there
-    /// is (stop, monitor): they see the defaults instead.
+    /// True if wrong parameters fail the action. False for actions that must do their best in any
+    /// case (stop, monitor): they get the defaults instead.
     bool checks_parameters = false;
     FailureReach failure = FailureReach::cluster;
-    /// Clients of the database wait until it is done.
+    /// True if database clients wait until the action is done.
     bool is_urgent = false;
 };
 
@@ -63,13 +64,14 @@ struct Agent {
 /// usage with no environment at all.
 int run_agent(const Agent& agent, int argc, char** argv);
 
-/// Runs one action of the agent with these variables, and gives what it says to the cluster.
+/// Runs one action of the agent with these variables, and returns its outcome for the cluster.
 Outcome perform(const Agent& agent, const Action& action, const Variables& variables);
 
-/// Ends the process with this outcome, from whichever thread, whatever the others wait for.
+/// Ends the process with this outcome. Works from any thread, whatever the other threads wait for.
 [[noreturn]] void end_at_once(const Outcome& outcome);
 
-/// What end_at_once() does before: for a process whose exit code does not reach the cluster.
+/// Sets a function that end_at_once() calls before it exits. For a process whose exit code does not
+/// reach the cluster.
 void before_the_end(std::function<void(int exit_code)> last_act);
 
 } // namespace mmm::ocf

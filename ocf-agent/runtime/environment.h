@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
-// What Pacemaker tells an agent in its environment, as values. Reading it is pure: the variables
+// The environment that Pacemaker passes to an agent, as values. Reading it is pure: the variables
 // come from a function.
 #pragma once
 
@@ -19,8 +19,7 @@ namespace mmm::ocf {
 /// The variables of this process.
 Variables process_variables();
 
-/// Names the process that called the agent, where another one than the agent carries the action
-/// out.
+/// The variable that names the agent's caller when a helper process runs the action for the agent.
 constexpr std::string_view caller_variable = "MMM_CALLER";
 
 /// The nodes that a transition touches (notify=true), each list as it was before the transition.
@@ -33,7 +32,7 @@ struct NotifyLists {
     std::vector<std::string> stop;
     std::vector<std::string> promote;
     std::vector<std::string> demote;
-    bool present = false; ///< the cluster sent lists at all
+    bool present = false; ///< true if the cluster sent any lists
 };
 
 struct Environment {
@@ -57,10 +56,10 @@ struct Environment {
     NotifyLists lists;
     /// The process that called the agent: Pacemaker's executor, when the cluster runs the action.
     pid_t caller = 0;
-    /// Another process carries the action out, and the agent passes on what that answers.
+    /// True if a helper process runs the action, and the agent passes on the helper's answer.
     bool is_delegated = false;
 
-    /// A monitor without an interval: the cluster asks for a state it does not know.
+    /// True for a monitor without an interval: the cluster asks for a state it does not know.
     [[nodiscard]] bool is_probe() const
     {
         return action == "monitor" && interval == std::chrono::milliseconds{0};
@@ -73,10 +72,10 @@ struct Environment {
         return role == "Unpromoted" || role == "Slave";
     }
 
-    /// The node that is promoted once this transition is through, as far as the lists tell.
+    /// Returns the node that is promoted after this transition, according to the lists.
     [[nodiscard]] std::optional<std::string> coming_promoted() const;
 
-    /// The other nodes whose instances run, as far as the lists tell.
+    /// Returns the other nodes whose instances run, according to the lists.
     [[nodiscard]] std::vector<std::string> running_peers() const;
 };
 

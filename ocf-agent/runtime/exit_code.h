@@ -27,9 +27,9 @@ enum class ExitCode : int {
     degraded_promoted = 191,
 };
 
-/// What Pacemaker does with a failure follows from the code: 6 stops the resource everywhere, 2 to
-/// 5 keep it off this node, 1 is recovered (Pacemaker Explained, "How Does the Cluster Interpret
-/// the OCF Return Codes?").
+/// The code decides how Pacemaker handles a failure: 6 stops the resource everywhere, 2 to 5 keep
+/// it off this node, 1 is recovered (Pacemaker Explained, "How Does the Cluster Interpret the OCF
+/// Return Codes?").
 constexpr ExitCode exit_code(Errc code)
 {
     switch (code) {
@@ -57,7 +57,7 @@ constexpr ExitCode exit_code(Errc code)
     return ExitCode::generic;
 }
 
-/// How an action ended. A reason goes with every failure and is printed once, as the last line.
+/// How an action ended. Every failure has a reason, which is printed once, as the last line.
 struct Outcome {
     ExitCode code = ExitCode::success;
     std::optional<std::string> reason;

@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
-// What an agent tells the cluster and its tools of itself.
+// An agent's description of itself for the cluster and its tools.
 #pragma once
 
 #include "ocf-agent/runtime/agent.h"
