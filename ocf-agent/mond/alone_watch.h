@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
-// without_replica=continue: while this host is the writer, a child looks whether a replica
-// acknowledges its commits. The monitor does the same, seconds later.
+// without_replica=continue: while this host is the writer, a child process checks that a replica
+// acknowledges its commits. The monitor does the same, but seconds later.
 #pragma once
 
 #include "lib/node/settings.h"
@@ -15,7 +15,7 @@ class AloneWatch {
 public:
     AloneWatch(EventLoop& loop, const ocf::Call& call, const mysql::Settings& settings);
 
-    /// Does nothing with other parameters.
+    /// Does nothing unless without_replica=continue is in effect.
     void start();
 
 private:

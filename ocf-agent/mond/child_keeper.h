@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
-// Keeps a child process running that spares agents time, and that nothing depends on.
+// Keeps a child process running that saves the agents time. Nothing depends on that child.
 #pragma once
 
 #include "ocf-agent/mond/child_task.h"
@@ -15,7 +15,7 @@ public:
     /// `name` is the child's name in process lists (15 bytes).
     ChildKeeper(EventLoop& loop, std::string name, ChildTask::Work work);
 
-    /// Starts it, and again a while after it has ended.
+    /// Starts the child, and restarts it a while after it has ended.
     void start();
 
 private:

@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
-// Work that may wait, in a child process, so that the main loop never does: logging in, asking and
-// telling the cluster. A process, not a thread: it can be ended at any point.
+// Runs work that may block (logins, calls to the cluster) in a child process, so that the main loop
+// never blocks. Unlike a thread, a process can be killed at any point.
 #pragma once
 
 #include "lib/base/deadline.h"
@@ -20,7 +20,7 @@ class ChildTask {
 public:
     /// Runs in the child and may send one message through the socket, as its last act.
     using Work = std::function<void(int socket)>;
-    /// Runs in the main loop when the child has ended; the message is empty when it sent none.
+    /// Runs in the main loop when the child has ended. The message is empty if the child sent none.
     using Done = std::function<void(Message message)>;
     /// Runs in the main loop with each message of a child that sends more than one.
     using Heard = std::function<void(const Message& message)>;
@@ -33,9 +33,9 @@ public:
     /// Ends the child.
     ~ChildTask();
 
-    /// Only while none is running. The child dies with this process. `name` is its name in process
-    /// lists (15 bytes).
-    /// With a `heard`, messages go there, and Done gets an empty one.
+    /// Call this only while no child is running. The child dies with this process. `name` is its
+    /// name in process lists (15 bytes). If `heard` is given, it gets the messages, and `done` gets
+    /// an empty one.
     Result<> begin(const std::string& name, const Work& work, Done done, Heard heard = {});
 
     [[nodiscard]] bool running() const { return process_.valid(); }
@@ -43,7 +43,7 @@ public:
     /// Ends the child; its Done is not called.
     void end();
 
-    /// Waits for the child's own end, and ends it at the deadline; its Done is not called.
+    /// Waits for the child to exit, and kills it at the deadline; its Done is not called.
     void finish(Deadline deadline);
 
 private:

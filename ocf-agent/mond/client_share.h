@@ -1,8 +1,8 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
-// Tells the other hosts who is connected to this host's server, and keeps what they tell: whoever
-// takes over an address of a lost host resets these connections (ocf:mmm:vip). It also notes which
-// hosts corosync has lost. A child does it, as corosync's library may hang.
+// Sends the list of this server's clients to the other hosts, and stores their lists. The host that
+// takes over an address of a lost host resets these connections (ocf:mmm:vip). Also records which
+// hosts corosync has lost. A child process does the work, because corosync's library may hang.
 #pragma once
 
 #include "lib/base/deadline.h"
@@ -29,13 +29,13 @@ private:
 
     const ocf::Call& call_;
     const mysql::Settings& settings_;
-    Fd news_; ///< tells the child that somebody may have connected
+    Fd news_; ///< signals the child that a client may have connected
     ChildTask task_;
     Timer again_;
     Timer next_look_;
     net::AcceptedConnections counter_;
-    std::optional<std::uint64_t> accepted_;  ///< by this host, when the child was told last
-    Deadline renewal_ = Deadline::after({}); ///< of the list, whoever has come
+    std::optional<std::uint64_t> accepted_;  ///< connections accepted, as of the last signal
+    Deadline renewal_ = Deadline::after({}); ///< when the list is renewed in any case
 };
 
 } // namespace mmm::mond

@@ -1,9 +1,9 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
-// What the configuration says about leaving the server alone: whether the cluster, this node or the
-// resource is in maintenance, where what is done to the server by hand is no failure; what an
-// operator ordered for this host; and whether anything shall stop for lack of quorum. Known
-// beforehand, as a report has no time to ask, and without a cluster there is nobody to ask.
+// What the cluster configuration says about leaving the server alone. It says whether the cluster,
+// this node or the resource is in maintenance, where manual work on the server is no failure. It
+// has an operator's order for this host, and says whether anything must stop without quorum. This
+// is read in advance: a failure report has no time to ask, and the cluster may be gone by then.
 #pragma once
 
 #include "ocf-agent/mond/child_task.h"
@@ -16,22 +16,22 @@ namespace mmm::mond {
 class ClusterPolicy {
 public:
     struct Changes {
-        std::function<void()> managed_again; ///< the cluster did not look after the resource before
-        std::function<void()> ordered;       ///< an operator wants something else of this host
+        std::function<void()> managed_again; ///< the resource was unmanaged until now
+        std::function<void()> ordered;       ///< an operator's order for this host has changed
     };
 
     ClusterPolicy(EventLoop& loop, const ocf::Call& call, Changes changes);
 
-    /// Looks now, and whenever the configuration has changed.
+    /// Reads the configuration now, and after each change.
     void start();
 
-    /// The cluster or this node is; as last seen; false while nobody could tell.
+    /// True if the cluster or this node was in maintenance when last read. False while unknown.
     [[nodiscard]] bool in_force() const { return in_force_; }
 
-    /// The resource is not managed, or in maintenance by itself.
+    /// True if the resource is unmanaged, or is itself in maintenance.
     [[nodiscard]] bool unmanaged() const { return unmanaged_; }
 
-    /// no-quorum-policy wants resources to stop, or the node to end.
+    /// True if no-quorum-policy stops the resources or ends the node.
     [[nodiscard]] bool stops_without_quorum() const { return stops_without_quorum_; }
 
 private:

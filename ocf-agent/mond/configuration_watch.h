@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
-// Waits for changes of the cluster's configuration: Pacemaker replaces its file on disk with each,
-// which inotify(7) tells.
+// Waits for changes of the cluster configuration. Pacemaker replaces its file on disk at each
+// change, and inotify(7) reports that.
 #pragma once
 
 #include "lib/base/fd.h"
@@ -10,10 +10,10 @@ namespace mmm::mond {
 
 class ConfigurationWatch {
 public:
-    /// Without inotify, which is logged, each wait ends after ten seconds.
+    /// If inotify is unavailable, that is logged and each wait ends after ten seconds.
     ConfigurationWatch();
 
-    /// Returns soon after a change, once for changes that come together.
+    /// Returns soon after a change, and only once for a burst of changes.
     void wait();
 
 private:

@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
-// The daemon as a whole: what is watched, and what follows from it.
+// The daemon as a whole: what it watches, and how it reacts.
 #pragma once
 
 #include "lib/base/fd.h"
@@ -32,7 +32,8 @@ class Daemon {
 public:
     Daemon(ocf::Call call, ProcessLock lock);
 
-    /// Until it is told to end, its lock is void, or the executor is gone. Returns the exit status.
+    /// Runs until the daemon is asked to stop, its lock is void, or Pacemaker's executor is gone.
+    /// Returns the exit status.
     int run();
 
 private:
@@ -60,7 +61,7 @@ private:
     ServerPing server_ping_;
     ServerWatch server_;
     DiskWatch data_disk_;
-    /// Only when the binary log has a disk of its own.
+    /// Used only if the binary log is on a separate disk.
     DiskWatch log_disk_;
     PingWatch ping_;
     Judging judging_;
@@ -71,7 +72,7 @@ private:
     ClientShare clients_;
     ChildKeeper broker_;
     ChildKeeper monitor_helper_;
-    bool is_supervised_ = false; ///< the server that was found last
+    bool is_supervised_ = false; ///< the server last found runs under mysqld_safe
     bool has_told_of_staying_ = false;
     Timer lock_check_;
     Timer ping_word_;

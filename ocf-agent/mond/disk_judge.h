@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
-// When a disk counts as failed. Pure.
+// Decides when a disk counts as failed. Pure.
 #pragma once
 
 #include <chrono>
@@ -10,29 +10,29 @@
 
 namespace mmm::mond {
 
-/// What a process that writes to a disk again and again shows of itself.
+/// The status of a process that writes to a disk repeatedly.
 struct DiskSigns {
-    /// Names the write that has begun and not ended; 0 between two writes.
+    /// Identifies the write in progress; 0 between two writes.
     std::uint64_t waiting_in = 0;
-    /// The errno by which each of the last writes failed; 0 when one succeeded.
+    /// The errno with which all of the last writes failed; 0 if one succeeded.
     int error = 0;
 };
 
-/// True for what a disk, or its file system, answers that takes nothing more. A lack of room, of
-/// rights or of memory is none of it.
+/// True if the errno means that the disk or its file system accepts no more writes. False for a
+/// lack of space, permissions or memory.
 bool is_disk_error(int error_number);
 
 class DiskJudge {
 public:
-    /// limit: how long one write may take; not before that many looks, one second apart.
+    /// limit: how long one write may take. It is counted in calls of look(), one second apart.
     explicit DiskJudge(std::chrono::seconds limit)
         : limit_(limit)
     {
     }
 
-    /// To be called once a second. Time that this process was not let run is no time of the disk:
-    /// a host that was paused sees all of it at once. Gives what is the matter, "has taken nothing
-    /// for 10 s".
+    /// Call this once a second. Time in which this process did not run is not counted against the
+    /// disk: a host that was paused sees all of that time at once. Returns the fault, such as "has
+    /// taken nothing for 10 s".
     std::optional<std::string> look(const DiskSigns& signs);
 
 private:

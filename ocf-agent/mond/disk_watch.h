@@ -1,8 +1,8 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
-// Whether the disk below a directory still takes what is written. A server whose disk has stalled
-// answers pings and lets clients in, and not one of their commits ends.
-// A child writes: whoever waits for a stalled disk cannot be interrupted, not even by SIGKILL.
+// Checks that the disk of a directory still accepts writes. A server whose disk has stalled answers
+// pings and accepts logins, but no commit finishes. A child process does the writing: a process
+// that waits for a stalled disk cannot be interrupted, not even by SIGKILL.
 #pragma once
 
 #include "ocf-agent/mond/child_task.h"
@@ -21,7 +21,7 @@ namespace mmm::mond {
 
 class DiskWatch {
 public:
-    /// Called once a second while the disk is in trouble; one line.
+    /// Called once a second while the disk is in trouble. `why` is one line.
     using Failed = std::function<void(const std::string& why)>;
 
     /// limit: how long one write may take (disk_timeout); 0: nothing is watched.
@@ -32,8 +32,8 @@ public:
     DiskWatch& operator=(DiskWatch&&) = delete;
     ~DiskWatch();
 
-    /// Until stop(). Not where files without a name cannot be made (O_TMPFILE; NFS), which is
-    /// logged.
+    /// Watches until stop(). If the file system cannot create unnamed files (O_TMPFILE; NFS), logs
+    /// that and does not watch.
     void start(const std::string& directory);
     void stop();
 
@@ -42,7 +42,7 @@ public:
     [[nodiscard]] bool in_trouble() const { return in_trouble_; }
 
 private:
-    /// Written by the child, read here: no message wakes anybody while all is well.
+    /// Written by the child and read here, so that no message wakes the daemon while all is well.
     struct Shared {
         std::atomic<std::uint64_t> waiting_in{0};
         std::atomic<int> error{0};

@@ -1,6 +1,7 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
-// The main loop: libqb's, as the rest of the cluster stack has it. Nothing that runs in it waits.
+// The main loop. It is libqb's, as in the rest of the cluster stack. Nothing that runs in it
+// blocks.
 #pragma once
 
 #include "lib/base/fd.h"
@@ -26,13 +27,13 @@ public:
     EventLoop& operator=(EventLoop&&) = delete;
     ~EventLoop();
 
-    /// Calls the handler whenever the file can be read, or has ended.
+    /// Calls the handler whenever the file is readable or at its end.
     Result<> watch(int file, Handler handler);
 
     /// To be called before the file is closed.
     void unwatch(int file);
 
-    /// Runs until stop(), or until a handler threw: false then.
+    /// Runs until stop() or until a handler throws. Returns false if a handler threw.
     bool run();
     void stop();
 
@@ -48,9 +49,9 @@ private:
     bool failed_ = false;
 };
 
-/// One call of a handler after a while; ends with the object. A timerfd(2): libqb's own timers make
-/// its loop spin for up to a millisecond before each is due, which is most of what an idle daemon
-/// would cost.
+/// Calls a handler once after a delay; destroying the timer cancels the call. Uses timerfd(2):
+/// libqb's own timers make its loop spin for up to a millisecond before each is due, which would be
+/// most of an idle daemon's cost.
 class Timer {
 public:
     explicit Timer(EventLoop& loop);
@@ -60,12 +61,11 @@ public:
     Timer& operator=(Timer&&) = delete;
     ~Timer();
 
-    /// Starts anew, whatever it was set to before.
+    /// Starts the timer, replacing any earlier setting.
     void set(std::chrono::milliseconds delay, EventLoop::Handler handler);
-    /// For what is done again and again, set anew from the handler: due at the next moment that is
-    /// a multiple of the interval on a clock that all timers share. So those of 250, 500 and 1000
-    /// ms wake the process four times a second together, not seven. To wake costs more than most of
-    /// what is done then.
+    /// For periodic work; call it again from the handler. The timer is due at the next multiple of
+    /// the interval on a clock that all timers share. So timers of 250, 500 and 1000 ms together
+    /// wake the process four times a second, not seven. Waking up costs more than most of the work.
     void set_next(std::chrono::milliseconds interval, EventLoop::Handler handler);
     void cancel();
 

@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
-// Tells the cluster that the server has failed. A child does it: the tool takes 15 ms or more, and
-// may hang.
+// Reports to the cluster that the server has failed. A child process does it, because the tool
+// takes 15 ms or more and may hang.
 #pragma once
 
 #include "lib/base/deadline.h"
@@ -19,29 +19,30 @@ namespace mmm::mond {
 
 class FailureReport {
 public:
-    /// acts: whether the cluster would do something about a failure now.
+    /// acts: returns whether the cluster would react to a failure now.
     FailureReport(
         EventLoop& loop,
         const ocf::Call& call,
         const mysql::Settings& settings,
         std::function<bool()> acts);
 
-    /// Tries a few times: right after a change of the cluster's coordinator nobody may listen.
-    /// Tells it again every ten seconds: a failure on record expires (failure-timeout), and a
-    /// monitor whose result does not change is not told to the cluster twice, which would take the
-    /// server for healthy again. Usually the stop that follows ends this process long before.
+    /// Tries a few times: right after a change of the cluster's coordinator no node may be
+    /// listening. Repeats the report every ten seconds. A recorded failure expires
+    /// (failure-timeout), and an unchanged monitor result is not sent to the cluster twice, so the
+    /// cluster would consider the server healthy again. Usually the stop that follows ends this
+    /// process long before.
     void begin(const Failure& failure);
 
-    /// Not told now, but when it lasts and the cluster acts again.
+    /// Postpones the report until the cluster reacts to failures again, if the failure lasts.
     void hold(const Failure& failure);
 
-    /// The cluster acts again: told at once if it lasts.
+    /// Call this when the cluster reacts to failures again. Reports a lasting failure at once.
     void remind(mysql::Urgency urgency = mysql::Urgency::now);
 
-    /// The failure is over; what was not told yet need not be.
+    /// Call this when the failure is over. Cancels a pending report.
     void drop();
 
-    /// Lets a report that is under way end.
+    /// Waits for a report in progress.
     void finish(Deadline deadline) { task_.finish(deadline); }
 
 private:

@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
-// Reads what inotify(7) tells of a folder.
+// Reads the inotify(7) events of a directory.
 #pragma once
 
 #include "lib/base/fd.h"
@@ -9,7 +9,7 @@
 
 namespace mmm::mond {
 
-/// Takes all notices that wait in a file that does not block. True when one may be about that name.
+/// Reads all pending events from a non-blocking descriptor. True if one may concern `file_name`.
 bool take_notices_of(const Fd& notices, std::string_view file_name);
 
 } // namespace mmm::mond

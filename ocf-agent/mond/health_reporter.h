@@ -36,7 +36,8 @@ public:
     HealthReporter& operator=(HealthReporter&&) = delete;
     ~HealthReporter();
 
-    /// After the first search for the server: what runs now has run before this daemon.
+    /// Call this after the first search for the server: a server that runs now was started before
+    /// this daemon.
     void start();
 
     /// Reports at once if the server has ended, has fallen silent or answers again.

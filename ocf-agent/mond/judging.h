@@ -1,8 +1,8 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
-// Judges the host and tells the cluster what changed, when something happened that the recurring
-// monitor would only see at its turn. The same function as the monitor's, in a child: it asks the
-// server and calls tools.
+// Evaluates the host's state and reports changes to the cluster right after an event, instead of at
+// the next recurring monitor. Uses the monitor's function, in a child process, because that
+// function queries the server and calls tools.
 #pragma once
 
 #include "lib/base/deadline.h"
@@ -18,10 +18,10 @@ class Judging {
 public:
     Judging(EventLoop& loop, const ocf::Call& call, const mysql::Settings& settings);
 
-    /// Once more after the one that is under way, if there is one.
+    /// If an evaluation is in progress, another one follows it.
     void begin(std::optional<bool> ping_answered);
 
-    /// Lets what is under way end; nothing new is begun.
+    /// Waits for the evaluation in progress, and starts no new one.
     void finish(Deadline deadline);
 
 private:

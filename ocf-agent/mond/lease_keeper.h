@@ -1,7 +1,8 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
-// Closes a writer that the cluster no longer knows of: lib/model/writer/writer_lease.h decides, a
-// child closes, and what cannot be closed in time is killed.
+// Makes a writer read-only when it has lost contact with the cluster.
+// lib/model/writer/writer_lease.h decides, and a child process acts. A server that is not read-only
+// in time is killed.
 #pragma once
 
 #include "lib/model/writer/writer_lease.h"
@@ -36,12 +37,13 @@ public:
 
     void start();
 
-    /// The server is open for writes, or an action under way may open it: the daemon must stay to
-    /// close the server.
+    /// True if the server is writable, or a running action may make it writable. The daemon must
+    /// then stay, to be able to make it read-only.
     [[nodiscard]] bool is_needed() const;
 
-    /// For how long the server may stay open if nothing more is heard; zero without a lease.
-    /// Nothing where no lease is kept: with lease=0, without a cluster, and in maintenance.
+    /// Returns how long the server may stay writable without another sign of the cluster; zero if
+    /// it holds no lease. Empty where leases do not apply: with lease=0, without a cluster, and in
+    /// maintenance.
     std::optional<std::chrono::milliseconds> time_left();
 
 private:

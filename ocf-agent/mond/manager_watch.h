@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
-// Whether Pacemaker lives on this host: its executor and its controller are there and not stopped,
-// and it acts: it has the agent run, or answers when it has not done so for a while.
+// Checks that Pacemaker is alive on this host. Its executor and its controller must exist and not
+// be stopped. It must also have run the agent recently, or else answer a query.
 #pragma once
 
 #include "lib/base/reread_file.h"
@@ -19,13 +19,13 @@ class ManagerWatch {
 public:
     ManagerWatch(EventLoop& loop, const ocf::Call& call);
 
-    /// It lives, as far as can be seen now. Asks it when it has not acted for a while; the answer
-    /// counts at a later look.
+    /// True if Pacemaker is alive, as far as known now. Queries Pacemaker if it has not run the
+    /// agent for a while; the answer counts in a later call.
     bool lives();
 
     void stop() { question_.end(); }
 
-    /// The process that executes agents, when it lives.
+    /// Returns the process that executes agents, if it is alive.
     static std::optional<pid_t> find_executor();
 
 private:
@@ -36,7 +36,7 @@ private:
     ChildTask question_;
     std::optional<RereadFile> executor_;
     std::optional<RereadFile> controller_;
-    /// As far as it was looked up: no need while that is not long ago.
+    /// When Pacemaker last ran the agent. Read again only when this value is old.
     std::int64_t acted_at_ms_ = 0;
     std::int64_t answered_at_ms_ = 0;
 };

@@ -30,7 +30,7 @@ public:
     /// Does nothing without ping_ips.
     void start();
 
-    /// Nothing until it is known.
+    /// Empty until the result is known.
     [[nodiscard]] std::optional<bool> answered() const { return verdict_; }
 
 private:

@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
-// Asks corosync for quorum, again and again. A child does it: its library waits for as long as
-// corosync is frozen.
+// Polls corosync for quorum. A child process does it, because corosync's library blocks for as long
+// as corosync is frozen.
 #pragma once
 
 #include "ocf-agent/mond/child_task.h"
@@ -18,8 +18,8 @@ namespace mmm::mond {
 
 class QuorumWatch {
 public:
-    /// Corosync answered a question that was put at that time, in milliseconds of uptime. Not
-    /// called while there still is quorum: quorate_at() tells of that.
+    /// Called when corosync has answered a query sent at `at_ms`, in milliseconds of uptime. Not
+    /// called while quorum continues: use quorate_at() for that.
     using Answered = std::function<void(std::int64_t at_ms, bool quorate)>;
 
     QuorumWatch(EventLoop& loop, Answered answered);
@@ -27,8 +27,8 @@ public:
     void start();
     void stop();
 
-    /// When the last question since start() was put to which corosync answered that there still is
-    /// quorum.
+    /// Returns the time of the last query since start() to which corosync answered that quorum
+    /// continues.
     [[nodiscard]] std::optional<std::int64_t> quorate_at() const;
 
 private:
@@ -41,7 +41,7 @@ private:
 
     EventLoop& loop_;
     Answered answered_;
-    /// Written by the child, read here: no message wakes anybody while all is well.
+    /// Written by the child and read here, so that no message wakes the daemon while all is well.
     SharedMemory<Moment> quorate_at_;
     ChildTask task_;
     Timer again_;

@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
-// When the cluster is told that the server has failed, and when it is not: once in the life of a
-// server, and never because nobody could ask it. Pure.
+// Decides when a server failure is reported to the cluster: once per server process, and never just
+// because the server could not be asked. Pure.
 #pragma once
 
 #include "ocf-agent/mysql/server/hung_server.h"
@@ -13,37 +13,38 @@
 
 namespace mmm::mond {
 
-/// What the cluster is to be told.
+/// The failure to report to the cluster.
 struct Failure {
     pid_t server = -1;
-    std::optional<mysql::Hang> hang; ///< it lives; without, it has ended
+    std::optional<mysql::Hang> hang; ///< set if the server hangs; empty if it has ended
     std::string reason;
-    bool is_supervised = false; ///< mysqld_safe may start it again: only a stop ends that
+    bool is_supervised = false; ///< mysqld_safe may restart the server; only a stop prevents that
 
     bool operator==(const Failure&) const = default;
 };
 
 class ServerLife {
 public:
-    /// A server runs; whatever was known of another one is forgotten.
+    /// Records a running server, and forgets all that was known of the previous one.
     void found(pid_t server);
 
-    /// It answered in any way, also by a refusal. True when it had been reported as hung.
+    /// Records any answer of the server, even a refusal. True if the server had been reported as
+    /// hung.
     bool answered();
 
-    /// It was asked and did not answer in time. A server that never answered is starting, for all
-    /// that is known: the monitor, which the cluster waits for, judges that.
+    /// Records that the server did not answer in time. A server that has never answered is assumed
+    /// to be starting. It is left to the monitor, which the cluster waits for.
     std::optional<Failure> was_silent(mysql::Hang hang, std::string reason);
 
-    /// Its process has ended.
+    /// Records that the server's process has ended.
     std::optional<Failure> ended();
 
     [[nodiscard]] std::optional<pid_t> server() const { return server_; }
 
-    /// The server runs, has answered, and has not fallen silent since.
+    /// True if the server runs, has answered, and has not fallen silent since.
     [[nodiscard]] bool answers() const { return server_ && has_answered_ && !reported_; }
 
-    /// The server runs, and has neither answered nor been given up.
+    /// True if the server runs, but has not answered yet and has not been reported as failed.
     [[nodiscard]] bool is_unheard() const { return server_ && !has_answered_; }
 
 private:

@@ -1,10 +1,11 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
-// Asks the server for a sign of life over a connection that stays. Logging in waits, so a child
-// does it and hands the connection over; from then on a ping is five bytes there and some back,
-// which the main loop sends and receives without the client library.
-// A writer whose disk is full answers pings and lets clients in while their commits wait for room,
-// so there the binary log is asked for instead.
+// Pings the server over a persistent connection. A login blocks, so a child process logs in and
+// hands the connection over. After that a ping is five bytes out and a few back, which the main
+// loop sends and receives without the client library.
+//
+// A writer whose disk is full answers pings and accepts logins while commits wait for space. So a
+// writer is asked about its binary log instead.
 #pragma once
 
 #include "lib/base/deadline.h"
@@ -25,13 +26,13 @@ namespace mmm::mond {
 class ServerPing {
 public:
     struct Handlers {
-        /// The server lives: it answered, or it refused.
+        /// Called when the server has answered or refused, and so is alive.
         EventLoop::Handler answered;
-        /// It did not answer within check_timeout, or a login within login_timeout().
+        /// Called when a ping exceeds check_timeout, or a login exceeds login_timeout().
         std::function<void(mysql::Hang hang, std::string reason)> silent;
-        /// Only a writer's binary log is worth a question.
+        /// Only a writer is asked about its binary log.
         std::function<bool()> is_writer;
-        /// Where the binary log is, at each login to a server that has one.
+        /// Called with the binary log's directory at each login, if the server has a binary log.
         std::function<void(const std::string& directory)> log_found;
     };
 
@@ -42,7 +43,7 @@ public:
     ServerPing& operator=(ServerPing&&) = delete;
     ~ServerPing();
 
-    /// From now on, until stop(): a server runs.
+    /// Pings from now until stop(). Call this when a server runs.
     void start();
     void stop();
 
@@ -67,14 +68,14 @@ private:
     Timer patience_;
     ChildTask login_;
     Fd connection_;
-    /// Where the binary log is; empty without one.
+    /// The binary log's directory; empty if there is no binary log.
     std::string log_directory_;
     std::vector<std::uint8_t> log_question_;
-    /// The question that waits is for the binary log.
+    /// True if the pending query is about the binary log.
     bool asked_log_ = false;
     std::vector<std::uint8_t> received_;
     bool waiting_ = false;
-    /// The answer was not there when the next ping was due.
+    /// True if the answer had not arrived when the next ping was due.
     bool late_ = false;
     Deadline answer_by_ = Deadline::after({});
     std::string trouble_;

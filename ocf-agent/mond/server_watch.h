@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
-// The server's process: found as the agent finds it, and its end seen the moment it happens.
+// Finds the server's process the same way as the agent, and notices its exit immediately.
 #pragma once
 
 #include "lib/base/fd.h"
@@ -30,7 +30,7 @@ public:
     /// Looks for a server now, and then each check_period until there is one.
     void look();
 
-    /// The server's end, whatever it does.
+    /// Kills the server, whatever it is doing.
     void kill();
 
 private:

@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
-// A value that the daemon and a child of it both see. The child writes, the daemon looks when it is
-// awake anyway; a message would wake it.
+// A value shared by the daemon and one of its children. The child writes it, and the daemon reads
+// it when it is awake anyway. A message would wake the daemon.
 #pragma once
 
 #include <sys/mman.h>
@@ -19,7 +19,8 @@ struct MemoryUnmapper {
 template<typename Value>
 using SharedMemory = std::unique_ptr<Value, MemoryUnmapper<Value>>;
 
-/// Shared with children that are begun afterwards. Nothing, and errno, when there is no memory.
+/// The memory is shared with children started afterwards. Returns null and sets errno if there is
+/// no memory.
 template<typename Value>
 SharedMemory<Value> share_memory()
 {

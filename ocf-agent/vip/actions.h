@@ -11,7 +11,7 @@ ocf::Outcome start(const ocf::Call& call);
 ocf::Outcome stop(const ocf::Call& call);
 ocf::Outcome monitor(const ocf::Call& call);
 ocf::Outcome validate_all(const ocf::Call& call);
-/// The parameters that may change at run time are read afresh by whoever needs them.
+/// Parameters that may change at run time are read again wherever they are needed.
 ocf::Outcome reload(const ocf::Call& call);
 
 const ocf::Agent& agent();

@@ -14,12 +14,12 @@ namespace mmm::vip {
 /// there is no such namespace.
 Result<net::Netlink> open_network(const Settings& settings);
 
-/// The settings if nothing is wrong with the parameters, otherwise the first error. Parameters
-/// without an effect are named in the log.
+/// Returns the settings if the parameters are valid, otherwise the first error. Logs parameters
+/// that have no effect.
 Result<Settings> settings_or_error(const ocf::Call& call);
 
-/// What has to be done here, with what the plan itself cannot know: an interface without IPv6 takes
-/// no IPv6 address. Errors are bad_on_this_host.
+/// plan_start() plus a check that the pure plan cannot make: an interface without IPv6 takes no
+/// IPv6 address. Errors are bad_on_this_host.
 Result<StartPlan> plan_start_here(const Settings& settings, const NetworkView& view);
 
 } // namespace mmm::vip

@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
-// What a monitor says about an instance. Pure.
+// Decides the monitor's result for an instance. Pure.
 #pragma once
 
 #include "ocf-agent/vip/network_view.h"

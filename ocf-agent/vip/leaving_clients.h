@@ -1,7 +1,8 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
-// The connections at an address that leaves this host. Nobody else ends them: a client would wait
-// for its answer for ever, and the server would keep the session with its locks for hours.
+// Ends the connections to an address that leaves this host. Nothing else would end them: a client
+// would wait for its answer for ever, and the server would keep the session and its locks for
+// hours.
 #pragma once
 
 #include "lib/base/deadline.h"
@@ -11,12 +12,12 @@
 
 namespace mmm::vip {
 
-/// While this host has the addresses. Queries that run now may finish until `drained`; then both
-/// sides of each connection get an error.
+/// Call this while the host still has the addresses. Running queries may finish until `drained`.
+/// Then both sides of each connection get an error.
 void end_sessions_at(const std::vector<net::IpAddress>& addresses, Deadline drained);
 
-/// When the addresses are gone: ends what is left in a process of its own. The next host of the
-/// addresses resets the clients' sides.
+/// Call this when the addresses are gone. Ends the remaining connections in a background process.
+/// The host that gets the addresses next resets the clients' sides.
 void end_sessions_left_at(const std::vector<net::IpAddress>& addresses);
 
 } // namespace mmm::vip

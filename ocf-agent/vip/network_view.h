@@ -14,13 +14,13 @@
 namespace mmm::vip {
 
 struct NetworkView {
-    /// The interface that the parameter nic names; nothing when it names none or there is none.
+    /// The interface that the parameter nic names. Empty if nic is unset or does not exist.
     std::optional<net::Link> nic;
-    /// The interfaces that matter: nic, those that have our addresses, those that could.
+    /// The relevant interfaces: nic, those that have our addresses, and those that could have them.
     std::vector<net::Link> links;
     /// All addresses of this host.
     std::vector<net::InterfaceAddress> addresses;
-    /// Read only when the parameters leave interface or prefix open.
+    /// Read only if the parameters do not give the interface or the prefix.
     std::vector<net::ConnectedNetwork> networks;
 
     [[nodiscard]] const net::Link* find_link(int index) const
@@ -30,10 +30,10 @@ struct NetworkView {
     }
 };
 
-/// The addresses and their interfaces: enough to find what is here.
+/// Reads the addresses and their interfaces, which is enough to find what this host has.
 Result<NetworkView> read_addresses_view(net::Netlink& netlink, const Settings& settings);
 
-/// The networks as well, to tell where the addresses belong.
+/// Also reads the networks, to decide where the addresses belong.
 Result<NetworkView> read_network_view(net::Netlink& netlink, const Settings& settings);
 
 } // namespace mmm::vip

@@ -13,10 +13,10 @@
 
 namespace mmm::vip {
 
-/// The networks that reach an address, best first: the longest prefix, then the main table, then
-/// the lowest metric. A network that exists only because the address itself sits on an interface
-/// says nothing about where it belongs: it counts only if no other has a host's address in it.
-/// `link_index` restricts to one interface.
+/// Returns the networks that contain an address, best first: the longest prefix, then the main
+/// table, then the lowest metric. A network that exists only because the address itself is on an
+/// interface does not show where the address belongs. It counts only if no other network has an
+/// address of this host. `link_index` restricts the search to one interface.
 std::vector<net::ConnectedNetwork>
 networks_of(const net::IpAddress& address, std::optional<int> link_index, const NetworkView& view);
 
@@ -27,19 +27,20 @@ struct Place {
     bool operator==(const Place&) const = default;
 };
 
-/// The interface and prefix for an address. Errors are bad_on_this_host: no such interface, or no
-/// connected network for the address.
+/// Returns the interface and prefix for an address. Errors are bad_on_this_host: no such interface,
+/// or no connected network for the address.
 Result<Place>
 choose_place(const WantedAddress& wanted, const Settings& settings, const NetworkView& view);
 
-/// Where this host has the address now. The loopback interface counts only if the address belongs
-/// there: elsewhere it is how a server takes traffic that a balancer sends it, and no service.
+/// Returns where this host has the address now. The loopback interface counts only if the address
+/// belongs there. Otherwise a copy on loopback only lets the server take traffic from a load
+/// balancer.
 std::vector<net::InterfaceAddress>
 copies_of(const net::IpAddress& address, const Settings& settings, const NetworkView& view);
 
-/// Why a copy of the address is not as the parameters want it: wrong interface or prefix. Prefixes
-/// and interfaces that the parameters leave open are right if the routing table could give them,
-/// so that another route that appears later makes no address wrong.
+/// Returns why a copy of the address does not match the parameters: wrong interface or prefix.
+/// Where the parameters give no prefix or interface, any that the routing table could give is
+/// right. So a route that appears later makes no address wrong.
 std::optional<std::string> why_misplaced(
     const net::InterfaceAddress& copy,
     const WantedAddress& wanted,

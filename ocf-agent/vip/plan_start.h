@@ -24,7 +24,7 @@ struct StartPlan {
     std::vector<net::Link> links;
 };
 
-/// Leaves alone what is right already. Errors are bad_on_this_host.
+/// Leaves correct addresses alone. Errors are bad_on_this_host.
 Result<StartPlan> plan_start(const Settings& settings, const NetworkView& view);
 
 } // namespace mmm::vip

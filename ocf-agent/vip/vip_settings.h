@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
-// The parameters of one instance of the agent, understood. Pure.
+// The parsed parameters of one instance of the agent. Pure.
 #pragma once
 
 #include "lib/base/ip_address.h"
@@ -19,13 +19,13 @@ constexpr std::size_t longest_label = 15; // IFNAMSIZ - 1
 
 struct WantedAddress {
     net::IpAddress address;
-    /// As the parameters say it; nothing when the routing table has to.
+    /// From the parameters. Empty if it must come from the routing table.
     std::optional<unsigned> prefix_length;
 
     bool operator==(const WantedAddress&) const = default;
 };
 
-/// What stands in the IPv4 broadcast field of an address.
+/// The value of an address's IPv4 broadcast field.
 struct Broadcast {
     enum class Kind {
         as_neighbours, ///< that of another address of the same network, else all ones
@@ -43,11 +43,11 @@ struct Settings {
     std::vector<WantedAddress> addresses;
     /// Empty: the interface comes from the routing table.
     std::string nic;
-    /// The part behind "<nic>:".
+    /// The part after "<nic>:".
     std::string label;
     Broadcast broadcast;
     bool noprefixroute = false;
-    /// Seconds, all ones for ever; nothing when the address's family decides.
+    /// In seconds; all ones means for ever. Empty if the address family decides.
     std::optional<std::uint32_t> preferred_lifetime;
     bool flush_routes = false;
     /// Empty: the namespace of the cluster manager.
@@ -55,7 +55,7 @@ struct Settings {
     /// The database's resource whose writer has the address; empty for all other addresses.
     std::string writer_of;
 
-    /// For how long a stop waits for the queries that run.
+    /// How long a stop waits for running queries.
     std::chrono::milliseconds drain_time{0};
 
     bool detects_duplicates = true;
@@ -64,13 +64,12 @@ struct Settings {
     std::int64_t monitor_announcements = 0;
     std::chrono::milliseconds announcement_interval{0};
 
-    /// The prefix and the interface of every address are given: no look into the routing table.
+    /// True if the interface or the prefix of an address must be looked up in the routing table.
     [[nodiscard]] bool needs_routes() const;
 };
 
-/// The settings as far as the parameters make sense, what is wrong with the others, and what is
-/// accepted without an effect. Start and validate-all refuse any error; stop and monitor work with
-/// what there is.
+/// The settings from the valid parameters, errors for the invalid ones, and warnings for those that
+/// have no effect. Start and validate-all fail on any error; stop and monitor use what is valid.
 struct ReadSettings {
     Settings settings;
     std::vector<Error> errors;
