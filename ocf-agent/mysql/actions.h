@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
-// The actions of ocf:mmm:mysql, one file each, and what several of them do.
+// The actions of ocf:mmm:mysql, one file each, and the code that several of them share.
 #pragma once
 
 #include "lib/base/result.h"
@@ -25,10 +25,10 @@ ocf::Outcome reload_agent(const ocf::Call& call);
 /// From this OCF_CHECK_LEVEL on validate-all and monitor run the preflight.
 constexpr int preflight_level = 10;
 
-/// The agent with its tables; the parameter defaults are in it.
+/// Returns the agent with its tables, which include the parameter defaults.
 const ocf::Agent& agent();
 
-/// Every fault of settings, privileges and topology that the preflight finds, as lines.
+/// Returns one line for each fault of settings, privileges or topology that the preflight finds.
 Result<std::vector<std::string>> run_preflight(const ocf::Call& call, const Settings& settings);
 
 } // namespace mmm::mysql

@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
-// What the cluster's configuration says of our resources, asked value by value: agents have no XML
-// library.
+// Reads our resources from the cluster configuration, value by value, because the agents have no
+// XML library.
 #pragma once
 
 #include "lib/base/deadline.h"
@@ -14,13 +14,13 @@
 
 namespace mmm::mysql {
 
-/// A resource of ours with the clone around it, if there is one, by its place in the configuration:
-/// "/cib/configuration/resources/clone[@id='reader-clone']/primitive[@id='reader']". Nothing for
-/// another text. Pure.
+/// Parses the path of one of our resources, with its clone if it has one:
+/// "/cib/configuration/resources/clone[@id='reader-clone']/primitive[@id='reader']". Empty for any
+/// other text. Pure.
 std::optional<model::ResourceDefinition> parse_resource_path(std::string_view path);
 
-/// The resources of our agents and the properties, as far as model::setting_advice() looks at them;
-/// meta attributes as they are in force. Errors: those of Pacemaker's tools.
+/// Reads our agents' resources and the cluster properties, as far as model::setting_advice() needs
+/// them. Meta attributes have their effective values. Errors: those of Pacemaker's tools.
 Result<model::ClusterConfiguration> read_cluster_settings(Deadline deadline);
 
 } // namespace mmm::mysql

@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
-// The look at a host's whole set-up: server, accounts, other hosts, the cluster's configuration.
+// Checks a host's whole set-up: server, accounts, other hosts, the cluster configuration.
 #pragma once
 
 #include "lib/base/result.h"
@@ -12,18 +12,18 @@
 
 namespace mmm::mysql {
 
-/// One line each, with what to do.
+/// Each finding is one line, with its remedy.
 struct PreflightReport {
     std::vector<std::string> faults;
-    /// What goes wrong only when something else happens as well.
+    /// Problems that do harm only when something else happens as well.
     std::vector<std::string> warnings;
 };
 
 /// Errors: the local server does not answer.
 Result<PreflightReport> look_at_setup(const ocf::Call& call, const Settings& settings);
 
-/// What the cluster's configuration lacks of the documented one, a line each with the command that
-/// adds it. Without a cluster there is nothing to say yet.
+/// Returns one line for each documented setting that the cluster configuration lacks, with the
+/// command that adds it. Empty if there is no cluster yet.
 std::vector<std::string> cluster_warnings(const ocf::Call& call);
 
 } // namespace mmm::mysql

@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
-// What a monitor does with a server that runs.
+// What a monitor does with a running server.
 #pragma once
 
 #include "lib/db/server.h"
@@ -9,11 +9,13 @@
 
 namespace mmm::mysql {
 
-/// Looks at the server, tends this host's replication and report, and gives the monitor's outcome.
+/// Checks the server, maintains this host's replication and report, and returns the monitor's
+/// outcome.
 ocf::Outcome look_inside(const ocf::Call& call, const Settings& settings, db::Server& server);
 
-/// The process lives, but the agent cannot look inside. A full server or a wrong password is no
-/// death: taking the writer away would only make it one. Silence is.
+/// The outcome when the process is alive but the agent cannot query it. Too many connections or a
+/// wrong password is no failure: removing the writer would only cause an outage. Silence is a
+/// failure.
 ocf::Outcome unreadable(const ocf::Call& call, const Settings& settings, const Error& error);
 
 } // namespace mmm::mysql

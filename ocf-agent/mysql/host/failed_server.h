@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
-// The server of this host has ended, or hangs: the cluster learns of it before its next monitor.
+// Reports to the cluster, ahead of the next monitor, that this host's server has ended or hangs.
 #pragma once
 
 #include "lib/base/result.h"
@@ -9,22 +9,22 @@
 
 namespace mmm::mysql {
 
-/// What a report may cost the cluster.
+/// How much a report may disturb the cluster.
 enum class Urgency {
-    now,      ///< a transition that is under way may be broken off
-    when_idle ///< not told while the cluster is busy: afterwards it looks at this server by itself
+    now,      ///< a running transition may be aborted
+    when_idle ///< not reported while the cluster is busy: it checks this server afterwards
 };
 
-/// What the cluster shall do first about a writer.
+/// What the cluster should do first about a failed writer.
 enum class FirstStep {
     move_role,
-    stop ///< something outside the cluster may start the server again, open for writes
+    stop ///< something outside the cluster may restart the server, writable
 };
 
-/// Tells the cluster that the server has failed. The writer gives its role up instead, by its
-/// score: a failure would have this server stopped, with two rounds of notifications, before
-/// another master is promoted. The monitor at the end of that move finds this server gone. Where
-/// the cluster does not take the role away, the failure is told after all.
+/// Reports to the cluster that the server has failed. A writer withdraws its score instead: after a
+/// failure the cluster would stop this server, with two rounds of notifications, before it promotes
+/// another master. The monitor at the end of that move finds this server gone. If the cluster does
+/// not demote the writer, the failure is reported after all.
 Result<>
 tell_failure(const ocf::Call& call, const Settings& settings, Urgency urgency, FirstStep first);
 

@@ -1,8 +1,8 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
-// Judges this host, keeps its state and tells the cluster what changed. The recurring monitor and
-// the monitoring daemon both call it, also at the same time: the state is judged under its lock,
-// so each transition is made and logged once.
+// Evaluates this host's state, saves it, and reports changes to the cluster. The recurring monitor
+// and the monitoring daemon may call it at the same time. The state is evaluated under its lock, so
+// each state change is made and logged once.
 #pragma once
 
 #include "lib/base/result.h"
@@ -17,17 +17,18 @@
 
 namespace mmm::mysql {
 
-/// What a caller knows besides what the server says.
+/// What the caller knows in addition to the server's facts.
 struct KnownInputs {
-    /// One of ping_ips answered in the last round; nothing when the caller does not ping: then the
-    /// last word of one who does counts for three intervals, and after that they are asked here.
+    /// True if one of ping_ips answered in the last round. Empty if the caller does not ping: then
+    /// the last saved result counts for three intervals, and after that the addresses are pinged
+    /// here.
     std::optional<bool> ping_answered = {};
-    /// As it was just read; nothing: it is read when the configuration has changed.
+    /// The operator's order, if just read. If empty, it is read when the configuration has changed.
     std::optional<model::AdminOrder> order = {};
 };
 
-/// Judges by these facts, and stops replication where an operator ordered the host offline. Calls
-/// no tool and asks nobody when nothing has changed.
+/// Evaluates the host from these facts, and stops replication if an operator has set the host
+/// offline. Calls no tool and asks no other host if nothing has changed.
 void judge_server(
     const ocf::Call& call,
     const Settings& settings,
@@ -35,42 +36,44 @@ void judge_server(
     const model::ServerFacts& facts,
     const KnownInputs& inputs);
 
-/// The same of a server that lives and does not let the agent look, for the reason of the error.
+/// Like judge_server(), for a server that is alive but refuses the agent with `error`.
 void judge_kept_out(
     const ocf::Call& call, const Settings& settings, const Error& error, const KnownInputs& inputs);
 
-/// The same, with a look at the local server within check_timeout. Gives what it said. Errors: it
-/// could not be asked; nothing was judged then, unless it had refused the agent.
+/// Like judge_server(), but reads the local server's facts first, within check_timeout, and returns
+/// them. Errors: the server could not be queried. The host is then evaluated only if the server
+/// refused the agent.
 Result<model::ServerFacts>
 look_and_judge(const ocf::Call& call, const Settings& settings, const KnownInputs& inputs);
 
-/// The same for who has just changed what this host is worth, and does not wait for its monitor.
+/// look_and_judge() for a caller that has just changed what this host's state depends on, and does
+/// not wait for the next monitor.
 void judge_at_once(const ocf::Call& call, const Settings& settings);
 
-/// Keeps the word about ping_ips of whoever asks them in time, for looks that bring none.
+/// Saves the result of a regular ping of ping_ips, for checks that do not ping themselves.
 void note_ping(const ocf::Call& call, bool answered);
 
-/// The server is gone, or silent: remembered and logged, but not told to the cluster. A change of
-/// attributes would make it move readers before it learns that the server is down; the stop that
-/// follows tells.
+/// Records and logs that the server is gone or silent, but does not report it to the cluster.
+/// Changed attributes would make the cluster move readers before it learns that the server is down.
+/// The stop that follows reports the state.
 void note_silence(const ocf::Call& call, const Settings& settings);
 
-/// The cluster stops the resource: tells it. A server that still runs is stopped in good order, and
-/// has not failed.
+/// Reports the host's state when the cluster stops the resource. If the server still runs, this is
+/// an orderly stop and no failure.
 void judge_stop(const ocf::Call& call, const Settings& settings, bool server_runs);
 
-/// What an operator ordered for this host. Asks the cluster when its configuration has changed
-/// since it was asked last, or every ten seconds where that cannot be seen.
+/// Returns the operator's order for this host. Asks the cluster if its configuration has changed
+/// since the last query, or every ten seconds if changes cannot be detected.
 model::AdminOrder current_order(const ocf::Call& call);
 
 /// Pacemaker replaces this file with each change of the configuration, and only then.
 constexpr const char* configuration_file = "/var/lib/pacemaker/cib/cib.xml";
 
-/// Tells one configuration of the cluster from another; empty when its file cannot be seen.
+/// Returns an id of the current cluster configuration. Empty if its file cannot be seen.
 std::string configuration_stamp();
 
-/// Saves current_order() its question: the order as it stands in the configuration of this stamp.
-/// True when it is another one than the last.
+/// Caches the order from the configuration with this stamp, so that current_order() need not ask.
+/// True if the order has changed.
 bool note_order(const ocf::Call& call, const std::string& stamp, const std::string& text);
 
 } // namespace mmm::mysql

@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
-// What a host asks others about before it is judged: the network, and the other masters.
+// What a host finds out about the network and the other masters before its state is evaluated.
 #pragma once
 
 #include "lib/model/host/host_observation.h"
@@ -12,20 +12,22 @@
 
 namespace mmm::mysql {
 
-/// Whether ping_ips answer, by the newest word there is; nothing when there are none, or they
-/// cannot be asked.
+/// Returns whether ping_ips answer, by the newest result. Empty if none are configured, or they
+/// cannot be pinged.
 std::optional<bool>
 ask_ping(const ocf::Call& call, const Settings& settings, const AgentState& state);
 
-/// Whether other hosts reach ping_ips, as they report it. Asked only when this one does not, a few
-/// seconds later so that they had the time to notice, and again every ten seconds.
+/// Returns whether other hosts report that they reach ping_ips. Asks only if this host does not
+/// reach them: first after a few seconds, so that the others have had time to notice, then every
+/// ten seconds.
 CachedNeighbours ask_neighbours(const ocf::Call& call, const AgentState& state);
 
-/// Every other master is up. Asked only while this one waits for them.
+/// True if every other master is up. Asks only while this host waits for them.
 bool other_masters_there(const ocf::Call& call, const Settings& settings, const AgentState& state);
 
-/// The cluster has lost the writer that this replica waits for, or that writer has withdrawn its
-/// score. Also true when the question to the cluster times out. False early in the trap period.
+/// True if the cluster has lost the writer that this replica waits for, or that writer has
+/// withdrawn its score. Also true if the query to the cluster times out. False early in the trap
+/// period.
 bool is_writer_absent(
     const ocf::Call& call,
     const Settings& settings,

@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
-// How far a host is that has to apply what it received before it can be promoted (put_off.h).
+// The progress of a host that must apply its relay log before it can be promoted (put_off.h).
 #pragma once
 
 #include "lib/model/host/host_progress.h"
@@ -11,8 +11,8 @@
 
 namespace mmm::mysql {
 
-/// Looks how far the host is, by what its server says, and has the cluster told of it, not at each
-/// look. Nothing when it is through and may be promoted.
+/// Computes the progress from the server's facts, and has it reported to the cluster, though not on
+/// every call. Empty if the host has finished and may be promoted.
 std::optional<model::HostProgress>
 follow_progress(const std::string& resource, const model::ServerFacts& facts, AgentState& state);
 

@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
-// Tells the cluster what this host says of itself: node attributes and promotion score.
+// Publishes this host's report to the cluster: node attributes and promotion score.
 #pragma once
 
 #include "lib/base/result.h"
@@ -12,16 +12,16 @@
 
 namespace mmm::mysql {
 
-/// What the cluster shall be told of a judgement, into state.wanted.
+/// Puts the values to publish for a judgement into state.wanted.
 void want(const ocf::Call& call, const model::HostJudgement& judgement, AgentState& state);
 
-/// Writes what is wanted and differs from what was written last, or everything after a quarter of
-/// an hour. Several processes may come together: one writes, the others wait for it. A cluster that
-/// does not answer is logged, not an error: the next look tries again.
+/// Writes the wanted values that differ from those last written, or all values after 15 minutes. If
+/// several processes call this at once, one writes and the others wait. If the cluster does not
+/// answer, that is only logged: the next check tries again.
 void publish(const ocf::Call& call, const Settings& settings);
 
-/// After a stop there is no next look, and the host would stay ONLINE. So this tries again after a
-/// time-out, while the action's time lasts.
+/// Like publish(), but retries after a time-out until the action's deadline. After a stop there is
+/// no next check, and the host would stay ONLINE.
 void publish_last_report(const ocf::Call& call, const Settings& settings);
 
 /// Sets one attribute and publishes. Errors: the cluster has not taken the value.
@@ -31,24 +31,25 @@ Result<> publish_for_sure(
     const std::string& name,
     const std::string& value);
 
-/// Puts an attribute that most hosts never have into state.wanted, if the host has or had it.
+/// Puts a rarely used attribute into state.wanted, but only if the host has or had a value for it.
 void want_if_any(const std::string& name, const std::string& value, AgentState& state);
 
-/// Replaces one list of doubts of the state, logs those that are new, and wants all lists told.
+/// Replaces one of the state's lists of warnings, logs the new warnings, and puts all lists into
+/// state.wanted.
 void want_doubts(
     const std::string& resource,
     std::string& list,
     const std::vector<model::Doubt>& doubts,
     AgentState& state);
 
-/// Of that only the promotion score, by which the cluster chooses the next writer.
+/// Publishes only the promotion score, by which the cluster chooses the next writer.
 void publish_score(const ocf::Call& call);
 
-/// The cluster takes the writer's role from this host at once.
+/// Withdraws the score, so that the cluster takes the writer's role from this host at once.
 Result<> withdraw_score(const ocf::Call& call);
 
-/// The cluster learns at once that this host has the writer's score, unless the host has given the
-/// role up since. A new score aborts the cluster's transition.
+/// Publishes the writer's score at once, unless this host has given up the role meanwhile. A new
+/// score aborts the cluster's transition.
 Result<> claim_writers_score(const ocf::Call& call);
 
 } // namespace mmm::mysql

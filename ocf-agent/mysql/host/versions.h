@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
-// What hosts tell each other of the versions of their servers.
+// How hosts report their server versions to each other.
 #pragma once
 
 #include "lib/model/host/version_standing.h"
@@ -13,18 +13,19 @@
 
 namespace mmm::mysql {
 
-/// Before a master's server is launched: a newer master that is up sooner shall wait for it. The
-/// attribute is private, so that it breaks into no transition.
+/// Call this before a master's server is launched, so that a master with a newer version that is up
+/// sooner waits for it. The attribute is private, so it aborts no transition.
 void tell_starting_version(const ocf::Call& call, const Settings& settings);
 
-/// The host has its score now, or will have none for long: nobody shall wait for it any more.
+/// Ends that wait. Call this when the host has its score, or will have none for a long time.
 void forget_starting_version(const ocf::Call& call, const Settings& settings);
 
-/// Into state.wanted; empty for a server that is stopped, whose packages may be replaced next.
+/// Puts the version into state.wanted. Pass an empty one for a stopped server, whose packages may
+/// be replaced next.
 void want_version(const ocf::Call& call, const std::string& version, AgentState& state);
 
-/// The cluster is asked at the first look at a master's server, while that waits for another
-/// master, and otherwise only in looks that ask it for `reach` anyway.
+/// Asks the cluster at the first check of a master's server, and while that server waits for
+/// another master. Otherwise asks only in checks that query the cluster for `reach` anyway.
 model::VersionStanding ask_versions(
     const ocf::Call& call,
     const Settings& settings,

@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
-// When a commit can return on a writer that has just opened. With durability=lossless that takes a
+// Finds when the first commit can return on a new writer. With durability=lossless that needs a
 // replica.
 #pragma once
 
@@ -12,9 +12,9 @@
 
 namespace mmm::mysql {
 
-/// Waits for that moment, and gives it in milliseconds since the epoch: `opened_at_ms` when it has
-/// come before the first look. Nothing when the term or the server ends first. For a process in the
-/// background.
+/// Waits for that moment, and returns it in milliseconds since the epoch. Returns `opened_at_ms` if
+/// the moment had passed at the first check. Empty if the term or the server ends first. For a
+/// background process.
 std::optional<std::int64_t> await_first_commit(
     const Settings& settings, const model::WriterRecord& term, std::int64_t opened_at_ms);
 

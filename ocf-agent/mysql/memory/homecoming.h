@@ -1,6 +1,7 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
-// What a host tells the cluster when its server has started, before the host follows anybody.
+// What a host reports to the cluster when its server has started, before it replicates from any
+// host.
 #pragma once
 
 #include "lib/model/term/writer_record.h"
@@ -11,8 +12,8 @@
 
 namespace mmm::mysql {
 
-/// What was noted of the host while it was away holds no longer. Gives the last term. Errors: the
-/// cluster could not be asked or told; the host must not acknowledge then.
+/// Clears what the cluster recorded about the host while it was away. Returns the last term.
+/// Errors: the cluster could not be read or written; the host must not acknowledge then.
 Result<std::optional<model::WriterRecord>>
 announce_return(const ocf::Call& call, const Settings& settings);
 

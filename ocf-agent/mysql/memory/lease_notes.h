@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
-// What the agent's actions and the monitoring daemon tell each other about the writer's lease, in
-// files below /run.
+// What the agent's actions and the monitoring daemon share about the writer's lease, in files below
+// /run.
 #pragma once
 
 #include "lib/base/result.h"
@@ -11,16 +11,18 @@
 
 namespace mmm::mysql {
 
-/// The cluster had an action run on this host just now.
+/// Records that the cluster has just run an action on this host.
 void note_action(const std::string& resource);
 
-/// When that was, in milliseconds of the host's uptime; 0 when nobody noted any.
+/// Returns the time of the last action, in milliseconds of the host's uptime; 0 if none is
+/// recorded.
 std::int64_t last_action_ms(const std::string& resource);
 
-/// The daemon closes the writer, for why.
+/// Records why the daemon makes the writer read-only.
 Result<> note_lease_end(const std::string& resource, const std::string& why);
 
-/// Empty when the daemon has not closed the server since it was last promoted or started.
+/// Returns that reason. Empty if the daemon has not made the server read-only since its last
+/// promotion or start.
 std::string lease_end(const std::string& resource);
 
 void forget_lease_end(const std::string& resource);

@@ -1,8 +1,8 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
-// The hosts that corosync has lost a moment ago: mmm_mond notes them below /run, and the promotion
-// that follows does not wait for an answer of theirs. An old note counts for nothing: should nobody
-// have taken it back, a host that lives would not be asked what it holds.
+// The hosts that corosync has just lost. mmm_mond records them below /run, so that the promotion
+// that follows does not wait for their answer. Old entries are ignored: if one was never removed, a
+// live host would not be asked for its transactions.
 #pragma once
 
 #include "lib/base/result.h"
@@ -13,12 +13,12 @@
 
 namespace mmm::mysql {
 
-/// By name: when, in milliseconds of this host's uptime.
+/// Maps a host's name to when it was lost, in milliseconds of this host's uptime.
 using LostHosts = std::map<std::string, std::int64_t>;
 
 Result<> note_lost_hosts(const std::string& resource, const LostHosts& hosts);
 
-/// Without those that were lost more than a minute ago.
+/// Omits hosts that were lost more than a minute ago.
 LostHosts lost_hosts(const std::string& resource);
 
 } // namespace mmm::mysql

@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
-// Who is the writer by its own word. The cluster tells of a promotion that failed just as of one
-// that succeeded, and counts the host as promoted until it has recovered it.
+// Waits for a host's own announcement that it is the writer. The cluster notifies of a failed
+// promotion just as of a successful one, and counts the host as promoted until it has recovered it.
 #pragma once
 
 #include "lib/base/deadline.h"
@@ -14,12 +14,12 @@
 
 namespace mmm::mysql {
 
-/// Waits until `host`, whose promotion has just ended, says that it has opened. False at the
-/// deadline: the promotion has failed.
+/// Waits until `host`, whose promotion has just ended, announces that it is writable. Returns false
+/// at the deadline: the promotion has failed.
 bool wait_for_opening(const ocf::Call& call, const std::string& host, Deadline deadline);
 
-/// The same of a host that is yet to be promoted, before the cluster tells of it. `last` is what
-/// the host said before.
+/// The same for a host that is yet to be promoted, ahead of the cluster's notification. `last` is
+/// the host's previous announcement.
 bool wait_for_next_opening(
     const ocf::Call& call,
     const std::string& host,

@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
-// Brings the server up, as often as its crash recovery needs.
+// Starts the server, as many times as its crash recovery needs.
 #pragma once
 
 #include "lib/db/server.h"
@@ -15,12 +15,12 @@
 
 namespace mmm::mysql {
 
-/// A server that was waited for.
+/// The result of waiting for a server to start.
 struct Arrival {
     pid_t pid;
-    std::chrono::milliseconds idle; ///< how long it has done next to nothing
+    std::chrono::milliseconds idle; ///< how long the process has been almost idle
     Result<std::unique_ptr<db::Server>> server;
-    std::vector<LogEnd> logs = {}; ///< before it was launched
+    std::vector<LogEnd> logs = {}; ///< where its logs ended before the launch
 };
 
 /// Launches the server unless it is `running`, and waits for it until the action's deadline.

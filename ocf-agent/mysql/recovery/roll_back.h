@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
-// What a crashed writer had logged and nobody acknowledged: how its next start rolls that back, and
-// tells of it.
+// At the next start of a crashed writer, rolls back and reports the transactions that it had logged
+// but no replica had acknowledged.
 #pragma once
 
 #include "lib/db/server.h"
@@ -11,12 +11,12 @@
 
 namespace mmm::mysql {
 
-/// Before a server is launched: decides what its crash recovery does, and makes the log ready for
-/// that. Errors: the notes or the cluster cannot be read, or what is to be rolled back cannot be
-/// kept.
+/// Call this before a server is launched. Decides what its crash recovery does, and prepares the
+/// binary log for that. Errors: the notes or the cluster cannot be read, or the transactions to
+/// roll back cannot be saved.
 Result<Recovery> prepare_recovery(const ocf::Call& call, const Settings& settings);
 
-/// With the server that has started. Nothing that was rolled back goes without a word.
+/// Call this when the server has started. Reports everything that was rolled back.
 Result<> finish_recovery(const ocf::Call& call, const Settings& settings, db::Server& server);
 
 } // namespace mmm::mysql

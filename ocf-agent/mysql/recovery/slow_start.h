@@ -1,8 +1,8 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
-// A server that needs longer to start than the cluster gives an action: crash recovery, a large
-// buffer pool. To fail would have it killed, and it would begin anew. So the start succeeds, a
-// process in the background goes on with it, and the monitor says that the server is still
+// Handles a server that needs longer to start than the action's time-out: crash recovery, a large
+// buffer pool. After a failed start the server would be killed and would begin again. So the start
+// succeeds, a background process continues it, and the monitor reports that the server is still
 // starting.
 #pragma once
 
@@ -23,12 +23,12 @@
 
 namespace mmm::mysql {
 
-/// Whether a process gets on with its work: it computes, reads or writes.
+/// Checks whether a process makes progress: it computes, reads or writes.
 class WorkWatch {
 public:
     explicit WorkWatch(pid_t process);
 
-    /// How long it has done next to nothing. To be called at least every few seconds.
+    /// Returns how long the process has been almost idle. Call this at least every few seconds.
     std::chrono::milliseconds idle();
 
 private:
@@ -38,17 +38,16 @@ private:
     std::chrono::steady_clock::time_point busy_at_;
 };
 
-/// Pure: what a process has done since it began, from /proc/PID/stat and /proc/PID/io: 100 for each
-/// hundredth of a second of processor time, 1 for each KiB read or written.
+/// Pure. Returns the work that a process has done since it began, from /proc/PID/stat and
+/// /proc/PID/io: 100 for each hundredth of a second of CPU time, 1 for each KiB read or written.
 std::uint64_t work_done(std::string_view stat, std::string_view io);
 
-/// Of a server that has ended while it was starting. Its own reason comes first, since Pacemaker
-/// keeps only the beginning of an exit reason.
+/// Returns the error for a server that has exited during its start. The server's own reason comes
+/// first, since Pacemaker keeps only the beginning of an exit reason.
 Error ended_start(const ServerWords& words);
 
-/// Waits in the background until the server lets the agent in, then calls `settle` there. A server
-/// that stands still, or that `settle` fails for, is killed: the monitor then reports that it is
-/// gone.
+/// Waits in the background until the agent can log in, then calls `settle` there. Kills the server
+/// if it makes no progress or if `settle` fails. The monitor then reports that it is gone.
 Result<> go_on_starting(
     const ocf::Call& call,
     const Settings& settings,
@@ -56,7 +55,7 @@ Result<> go_on_starting(
     const std::vector<LogEnd>& logs,
     std::function<Result<>(const ocf::Call& call, db::Server& server)> settle);
 
-/// True while go_on_starting() is at work.
+/// True while the background process of go_on_starting() runs.
 bool is_still_starting(const std::string& resource);
 
 } // namespace mmm::mysql

@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
-// A replica that does not get in: clients, with their commits waiting for it, take all places of
-// the writer's server and would wait until some of them give up; or it has an old password.
+// Helps a replica that cannot log in to the writer. Either it has an old password, or clients whose
+// commits wait for this replica use up all connections, and would wait until some of them give up.
 #pragma once
 
 #include "lib/base/result.h"
@@ -13,19 +13,19 @@
 
 namespace mmm::mysql {
 
-/// Makes room for a moment on the writer's server, which keeps a place for the agent, and has the
-/// local receiver try again within it. False when it has not got in. Errors: the writer does not
-/// answer.
+/// Briefly raises max_connections on the writer, which reserves a connection for the agent, and
+/// makes the local receiver retry meanwhile. False if the receiver has not connected. Errors: the
+/// writer does not answer.
 Result<bool> let_receiver_in(
     const ocf::Call& call, const Settings& settings, db::Server& server, const std::string& writer);
 
-/// Has the receiver log in with the account that the file credentials has now, if the writer lets
-/// that one in. False when it does not.
+/// Makes the receiver log in with the account that is now in the file `credentials`. False if the
+/// writer does not accept that account, or the relay log is not applied yet.
 Result<bool> renew_login(
     const ocf::Call& call, const Settings& settings, db::Server& server, const std::string& writer);
 
-/// On a writer whose commits wait although replicas are connected: acknowledges for those what they
-/// have received without saying so.
+/// For a writer whose commits wait although replicas are connected. Sends the acknowledgement for
+/// transactions that a replica has received but not acknowledged.
 Result<>
 acknowledge_for_replicas(const ocf::Call& call, const Settings& settings, db::Server& server);
 

@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
-// Closing the writer in good order: what demote does when the cluster says so, and the monitoring
-// daemon when there is no cluster any more.
+// Makes the writer read-only in an orderly way. Demote does this for the cluster, and the
+// monitoring daemon does it when the cluster is gone.
 #pragma once
 
 #include "lib/base/result.h"
@@ -14,8 +14,9 @@
 
 namespace mmm::mysql {
 
-/// Lets the candidate (unless empty) catch up, refuses writes, ends client connections and makes
-/// sure. Gives what the server has. Errors: it may still be open, and must be ended.
+/// Lets the candidate (unless empty) catch up, makes the server read-only, ends client connections
+/// and verifies the result. Returns the server's GTID set. Errors: the server may still be
+/// writable, and must be stopped.
 Result<model::Transactions> close_writer(
     const ocf::Call& call,
     const Settings& settings,

@@ -1,8 +1,8 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
-// What to do to follow a writer, to replicate from the other master, and what a promotion goes by.
-// With GTID the facts of the hosts tell all; without it places in logs are looked for first. Who
-// calls these functions need not know which it is.
+// Decides how to replicate from a writer or from the other master, and completes the inputs of a
+// promotion. With GTID the hosts' facts are enough. Without GTID, binlog positions are looked up
+// first. Callers need not know which case applies.
 #pragma once
 
 #include "lib/base/result.h"
@@ -17,9 +17,9 @@
 
 namespace mmm::mysql {
 
-/// Whether this host can follow the writer, and how. Without GTID its replication is stopped first
-/// where it must leave the former writer; `self` has the facts of afterwards. Errors: the local
-/// server does not answer, or that could not be done.
+/// Decides whether and how this host can replicate from the writer. Without GTID, replication is
+/// stopped first if the host must leave the former writer; `self` is updated afterwards. Errors:
+/// the local server does not answer, or replication could not be stopped.
 Result<model::Decision> decide_follow(
     const ocf::Call& call,
     const Settings& settings,
@@ -27,18 +27,19 @@ Result<model::Decision> decide_follow(
     model::HostFacts& self,
     const model::HostFacts& writer);
 
-/// Without GTID, when another host received more than this one, this one is brought to a stand, and
-/// where it goes on there is located.
+/// Without GTID, if another host received more than this one: stops this host's replication, and
+/// finds the position in the other host's binary log at which it continues.
 Result<> complete_inputs(
     const ocf::Call& call, const Settings& settings, db::Server& server, PromotionInputs& inputs);
 
-/// What the writer does to replicate from the other master.
+/// Returns the writer's plan to replicate from the other master.
 model::Plan decide_ring(
     const ocf::Call& call,
     const model::HostFacts& self,
     const std::vector<model::HostFacts>& peers);
 
-/// Without GTID the other hosts go by the places in the logs at which this host opens.
+/// Without GTID, adds to the record the binlog positions at which this host becomes writable. The
+/// other hosts need them to switch to it.
 void add_opening_places(
     model::WriterRecord& record,
     const model::ServerFacts& opened,

@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
-// The first commits of a new writer may wait for a replica. So a replica of the former one connects
-// while the next one is still being promoted.
+// The first commits of a new writer may wait for a replica. So a replica of the former writer
+// connects to the next writer while that host is still being promoted.
 #pragma once
 
 #include "lib/db/server.h"
@@ -13,8 +13,8 @@
 
 namespace mmm::mysql {
 
-/// `facts` are those of the local server, whose receiver has stopped since. What cannot be done
-/// quickly is left for the time when the new writer is open.
+/// `facts` are the local server's, read before its receiver was stopped. What cannot be done
+/// quickly is left until the new writer is writable.
 void turn_early(
     const ocf::Call& call,
     const Settings& settings,

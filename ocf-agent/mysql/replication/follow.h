@@ -12,8 +12,8 @@
 
 namespace mmm::mysql {
 
-/// Makes the local server follow the writer, or says why not. A host with transactions the writer
-/// lacks is quarantined: its replication is stopped and the state says why. The caller holds
+/// Makes the local server replicate from the writer, or says why not. A host with transactions the
+/// writer lacks is quarantined: its replication is stopped and the state says why. The caller holds
 /// lock_replication().
 Result<> follow_writer(
     const ocf::Call& call, const Settings& settings, db::Server& server, const std::string& writer);

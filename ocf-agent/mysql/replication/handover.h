@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
-// The steps of a demotion that spare the clients: all that can be done while writes go on, and the
-// end of their sessions.
+// The steps of a demotion that reduce its impact on clients: everything that can be done while
+// writes continue, and the ending of client sessions.
 #pragma once
 
 #include "lib/base/result.h"
@@ -15,9 +15,9 @@
 
 namespace mmm::mysql {
 
-/// A failure of a step before the closing is only logged: the cluster has decided, and the
-/// promotion makes sure that nothing is missing. An agent that is killed while it holds commits has
-/// failed, so the cluster restarts the server, which ends the hold.
+/// A step that fails before the server is read-only is only logged: the cluster has decided, and
+/// the promotion verifies that nothing is missing. If the agent is killed while it holds commits,
+/// the action has failed. The cluster then restarts the server, which ends the hold.
 class Handover {
 public:
     Handover(const ocf::Call& call, const Settings& settings, db::Server& server);
@@ -26,10 +26,10 @@ public:
     void end_idle_sessions();
     void let_transactions_finish();
 
-    /// Right after the closing. Does nothing when no commits are held.
+    /// Call this right after the server became read-only. Does nothing if no commits are held.
     Result<> release_commits();
 
-    /// Of a closed server.
+    /// The server must be read-only already.
     Result<> end_sessions();
 
 private:

@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
-// A writer that the cluster lost and, without fencing, did not end: it may still be open.
+// Handles a writer that the cluster has lost and has not fenced: it may still be writable.
 #pragma once
 
 #include "lib/base/result.h"
@@ -12,9 +12,10 @@
 
 namespace mmm::mysql {
 
-/// Waits until that writer's lease must have ended, or it says that it is closed. Returns at once
-/// when the cluster fences, or knows what became of the writer. Gives its name when it answers: it
-/// can be asked what it holds. Errors: timeout, refused when it goes on being open.
+/// Waits until that writer's lease must have expired, or the writer reports that it is read-only.
+/// Returns at once if the cluster uses fencing, or knows what became of the writer. Returns the
+/// writer's name if it answers, so that it can be asked for its transactions. Errors: timeout;
+/// refused if it stays writable.
 Result<std::optional<std::string>>
 outlast_lost_writer(const ocf::Call& call, const Settings& settings);
 

@@ -7,14 +7,14 @@
 
 namespace mmm::mysql {
 
-/// Another host is about to become the writer. Its first commits may wait for a replica, and the
-/// cluster tells of the promotion some time after it: so this host follows as soon as the other one
-/// says that it has opened.
+/// Call this when another host is about to become the writer. This host replicates from it as soon
+/// as it announces that it is writable: its first commits may wait for a replica, and the cluster's
+/// notification comes some time later.
 void turn_to_next_writer(const ocf::Call& call);
 
-/// As a rule the process that has waited for it since before the promotion is at it. Pacemaker's
-/// next actions wait until this notification is through on every host, so what is left goes on
-/// behind it.
+/// Call this after the promotion. Usually the process of turn_to_next_writer() is already doing the
+/// work. Pacemaker's next actions wait until this notification has ended on every host, so any
+/// remaining work runs in the background.
 void follow_new_writer(const ocf::Call& call);
 
 } // namespace mmm::mysql

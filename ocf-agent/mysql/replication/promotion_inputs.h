@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
-// Gathers what the decision on a promotion goes by: this host, the others, and what the cluster
-// remembers.
+// Gathers the inputs for the decision on a promotion: facts of this host and the others, and the
+// cluster's records.
 #pragma once
 
 #include "lib/base/result.h"
@@ -18,18 +18,18 @@ namespace mmm::mysql {
 
 using model::PromotionInputs;
 
-/// What is enough while all is well: these hosts, whose servers run, are asked, and the record of
-/// the last writer is read at the same time. Errors: the local server or this host's
-/// notes cannot be read, or a record was changed by hand.
+/// Gathers what is enough in the normal case. Queries `peers`, whose servers run, and reads the
+/// last writer's record at the same time. Errors: the local server or this host's notes cannot be
+/// read, or a record was changed by hand.
 Result<PromotionInputs> gather_promotion_inputs(
     const ocf::Call& call,
     const Settings& settings,
     db::Server& server,
     const std::vector<std::string>& peers);
 
-/// What may still allow a promotion that was refused, or tell more exactly what is missing: which
-/// hosts are quarantined, what those that do not answer had at most, and the operator's word. One
-/// tool call for each.
+/// Gathers what may still allow a refused promotion, or show more exactly what is missing: which
+/// hosts are quarantined, the most that silent hosts can have had, and whether an operator accepts
+/// a loss. Each takes one tool call.
 void gather_more(const ocf::Call& call, PromotionInputs& inputs);
 
 } // namespace mmm::mysql

@@ -1,7 +1,8 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
-// The one way in which a host that is not being promoted follows the writer. Start, notify and
-// monitor note in the role what they have heard, and come here (lib/model/following/chores.h).
+// The only way in which a host that is not being promoted sets up replication from the writer.
+// Start, notify and monitor record what they have learned in the role, and then call these
+// functions (lib/model/following/chores.h).
 #pragma once
 
 #include "lib/db/server.h"
@@ -11,8 +12,9 @@
 
 namespace mmm::mysql {
 
-/// For who has just heard of a writer. Waits for whoever else is at this host's replication, and
-/// follows the host that is the writer by then. True when the host follows a writer now.
+/// For a caller that has just learned of a writer. Waits for any other process that is changing
+/// this host's replication, then follows the host that is the writer by then. True if this host now
+/// replicates from a writer.
 Result<bool>
 reconcile_with_news(const ocf::Call& call, const Settings& settings, db::Server& server);
 

@@ -11,8 +11,9 @@
 
 namespace mmm::mysql {
 
-/// False where the promotion has to fail instead: an operator's command waits for its end, and the
-/// former writer can have its role back; or the host is quarantined.
+/// True if the refused promotion can be postponed, false if it must fail. It must fail if an
+/// operator's command waits for its end and the former writer can get its role back, or if the host
+/// is quarantined.
 bool outlasts_refusal(
     const ocf::Call& call, const model::PromotionInputs& inputs, const model::Refusal& refusal);
 

@@ -1,8 +1,8 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
-// Stops a replica whose source is gone. The server itself first waits for the receiver's attempt to
-// connect, and MariaDB's receiver then tries once more, to end its former connection there
-// (rpl_semi_sync_slave_kill_conn_timeout): seconds, while a promotion waits.
+// Stops a replica whose source is gone. The server by itself first waits for the receiver's
+// connection attempt. MariaDB's receiver then connects once more, to end its former connection on
+// the source (rpl_semi_sync_slave_kill_conn_timeout). That takes seconds, while a promotion waits.
 #pragma once
 
 #include "lib/base/result.h"

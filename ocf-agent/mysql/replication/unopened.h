@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
-// How a promotion ends that opens nothing: failed, or put off (put_off.h).
+// How a promotion ends that leaves the server read-only: failed, or postponed (put_off.h).
 #pragma once
 
 #include "lib/db/server.h"
@@ -19,17 +19,18 @@ constexpr std::string_view opened_by_hand =
 
 ocf::Outcome promotion_failed(const Error& error);
 
-/// Closes the server if it is open, and tells why at the level of a warning. True when it was open.
+/// Makes the server read-only if it is writable, and logs `why` as a warning. True if it was
+/// writable.
 Result<bool> close_if_open(
     const ocf::Call& call, const Settings& settings, db::Server& server, std::string_view why);
 
-/// Puts the promotion off with a closed server. An open server counts as the writer, and would keep
-/// the cluster from taking the role away.
+/// Postpones the promotion, and makes sure that the server is read-only. A writable server counts
+/// as the writer, and would keep the cluster from taking the role away.
 ocf::Outcome put_off_closed(
     const ocf::Call& call, const Settings& settings, db::Server& server, const PutOff& why);
 
-/// After a step of the plan has failed. The promotion is put off when the host still applies
-/// transactions, be they its own relay log or what another host had more.
+/// Call this after a step of the plan has failed. Postpones the promotion if the host is still
+/// applying transactions, from its own relay log or from a host that was ahead.
 ocf::Outcome put_off_or_fail(
     const ocf::Call& call,
     const Settings& settings,

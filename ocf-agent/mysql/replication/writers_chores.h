@@ -1,6 +1,7 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
-// What the writer's monitor sees to: its term's record, semi-sync, scheduled events, and the ring.
+// What the writer's monitor maintains: its term's record, semi-sync, scheduled events, and circular
+// replication.
 #pragma once
 
 #include "lib/db/server.h"

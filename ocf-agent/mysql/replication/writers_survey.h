@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
-// The writer looks at those who read its binary log (lib/model/writer/survey.h).
+// The writer checks the replicas that read its binary log (lib/model/writer/survey.h).
 #pragma once
 
 #include "lib/db/server.h"
@@ -10,9 +10,8 @@
 
 namespace mmm::mysql {
 
-/// Puts what is found into the record of the term, and among the host's doubts. The members are
-/// asked only when the replicas or the purged transactions have changed, or while there is a
-/// finding.
+/// Adds the findings to the term's record and to the host's warnings. Queries the cluster's members
+/// only if the replicas or the purged transactions have changed, or while there is a finding.
 void survey_replicas(
     const ocf::Call& call,
     const Settings& settings,

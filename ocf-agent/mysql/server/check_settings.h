@@ -9,10 +9,9 @@
 
 namespace mmm::mysql {
 
-/// What can be wrong with the values on this host: programs, directories, password file, host
-/// names. Returns the first fault as an error with the right kind, naming parameter, value and
-/// remedy. Needs no running server and no cluster; with a cluster's node list it checks `masters`
-/// against it.
+/// Checks the values on this host: programs, directories, password file, host names. Returns the
+/// first fault as an error of the right kind, naming parameter, value and remedy. Needs no running
+/// server and no cluster. If the cluster's node list is available, checks `masters` against it.
 Result<> check_settings(const ocf::Call& call, const Settings& settings);
 
 } // namespace mmm::mysql

@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
-// A server that lives and does not serve: noted by the monitoring daemon, so that no action waits
-// for it a second time.
+// A server that is alive but does not serve. The monitoring daemon records that, so that no action
+// waits for the server a second time.
 #pragma once
 
 #include "lib/base/deadline.h"
@@ -17,37 +17,36 @@
 namespace mmm::mysql {
 
 enum class Hang {
-    mute,   ///< it answers nothing
-    stalled ///< it lets clients in, and its disk takes nothing
+    mute,   ///< the server does not answer at all
+    stalled ///< the server accepts clients, but its disk accepts no writes
 };
 
-/// Notes that the server was asked in vain, for why.
+/// Records that the server hangs, and why.
 Result<>
 note_hung_server(const std::string& resource, pid_t server, Hang hang, const std::string& why);
 
-/// It answers again, or it is another one.
+/// Call this when the server answers again, or another server runs.
 void forget_hung_server(const std::string& resource);
 
-/// True when this very server was noted as stalled; or as mute, and does not greet a new client
-/// either.
+/// True if this server process was recorded as stalled, or was recorded as mute and still sends no
+/// greeting to a new client.
 bool is_known_to_hang(const std::string& resource, const Settings& settings, pid_t server);
 
-/// What a server says of itself before it is ended.
+/// The state of a server just before it is stopped.
 enum class LastWord {
-    nothing, ///< it does not let the agent in
-    stuck,   ///< it waits for something, for room on its disk for instance, and would not end by
-             ///< itself
+    nothing, ///< the agent cannot log in
+    stuck,   ///< it waits for something, such as disk space, and would not exit by itself
     closed,
-    open ///< for writes
+    open ///< writable
 };
 
-/// Takes login_timeout() at most. A closed server is stuck when it does not tell where its binary
-/// log ends. An open one is not asked for that: commits that wait for a replica hold its log as
-/// well.
+/// Takes login_timeout() at most. A read-only server counts as stuck if it does not report its
+/// binlog position. A writable server is not asked for that: commits that wait for a replica block
+/// its log as well.
 LastWord ask_for_last_word(const Settings& settings, Deadline deadline);
 
-/// While it lives: calls the handler, from a thread of its own, when this server is noted as hung.
-/// Whoever waits for the server meanwhile need not wait any longer.
+/// While this object exists, calls the handler from a separate thread when the server is recorded
+/// as hung. A caller that waits for the server can then stop waiting.
 class HangWatch {
 public:
     HangWatch(const std::string& resource, pid_t server, std::function<void()> handler);

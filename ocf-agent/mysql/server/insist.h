@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
-// Asking Pacemaker again, where an action cannot do without the answer: its daemons are away for a
-// moment whenever one of them is started anew.
+// Retries a query to Pacemaker when an action needs the answer. Pacemaker's daemons are briefly
+// unreachable whenever one of them restarts.
 #pragma once
 
 #include "lib/base/deadline.h"
@@ -13,7 +13,7 @@
 
 namespace mmm::mysql {
 
-/// Calls `ask`, which gives a Result, until Pacemaker is reached, for a second at most.
+/// Calls `ask`, which returns a Result, until Pacemaker is reached, for a second at most.
 template<typename Ask>
 auto insist(Deadline deadline, const Ask& ask)
 {

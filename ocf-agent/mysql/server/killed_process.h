@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
-// What SIGKILL cannot end at once: threads that wait in the kernel, as a rule for a disk.
+// What SIGKILL cannot end at once: threads that wait in the kernel, usually for a disk.
 #pragma once
 
 #include <sys/types.h>
@@ -9,15 +9,15 @@
 
 namespace mmm::mysql {
 
-/// True when SIGKILL was sent to the process, and every thread that is left of it waits in the
-/// kernel (state D). None of them ever comes back to the program: it answers nobody and begins
-/// nothing any more. Its files and ports are free when the wait is over (proc(5), signal(7)).
+/// True if the process was sent SIGKILL and all its remaining threads wait in the kernel (state D).
+/// None of them returns to the program, so it answers no client and starts no work. Its files and
+/// ports are freed when the wait is over (proc(5), signal(7)).
 bool is_left_in_kernel(pid_t pid);
 
-/// Pure: whether SIGKILL waits to be taken, as /proc/PID/status shows it.
+/// Pure. True if the text of /proc/PID/status shows a pending SIGKILL.
 bool shows_pending_kill(std::string_view status);
 
-/// Pure: the state letter of /proc/PID/task/TID/stat; 0 when the text is none.
+/// Pure. Returns the state letter from /proc/PID/task/TID/stat; 0 if the text is malformed.
 char thread_state(std::string_view stat);
 
 } // namespace mmm::mysql

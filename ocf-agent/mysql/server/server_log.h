@@ -1,8 +1,8 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
-// What a server writes about itself: to its log_error, and to its standard output and error, which
-// the agent keeps in /var/log/mmm-ha. Debian's MariaDB has no log_error, and every server speaks of
-// a wrong option file or a missing library before it has opened that.
+// The server's own messages: its log_error, and its standard output and error, which the agent
+// keeps in /var/log/mmm-ha. Debian's MariaDB has no log_error, and every server reports a wrong
+// option file or a missing library before it has opened log_error.
 #pragma once
 
 #include "lib/base/fd.h"
@@ -16,8 +16,8 @@
 
 namespace mmm::mysql {
 
-/// The file for the outputs of a server that is about to be launched, to append to. A large one is
-/// put aside first, for hosts without logrotate. Errors: it cannot be opened safely.
+/// Opens, for appending, the output file of a server that is about to be launched. A large file is
+/// rotated first, for hosts without logrotate. Errors: the file cannot be opened safely.
 Result<Fd> open_server_output(const Settings& settings);
 
 /// Where a log ended before a server was launched.
@@ -26,12 +26,12 @@ struct LogEnd {
     std::uint64_t size = 0;
 };
 
-/// Of all files that the server may write to; the one for its outputs is the first.
+/// Returns the ends of all files that the server may log to. Its output file comes first.
 std::vector<LogEnd> ends_of_logs(const Settings& settings);
 
-/// What a server has written behind these ends.
+/// What a server has logged after these ends.
 struct ServerWords {
-    std::string file;                  ///< where an operator reads on
+    std::string file;                  ///< the file that an operator should read
     std::optional<std::string> reason; ///< model::reason_in_log()
 };
 

@@ -14,52 +14,53 @@
 
 namespace mmm::mysql {
 
-/// The server of this instance, started by whomever: by its pid file, else by asking the kernel who
-/// listens on its socket, else who works in its data directory: during crash recovery a server has
-/// neither file nor socket. Nothing when no such process lives, or is only left in the kernel.
+/// Finds this instance's server, whoever started it. Tries the pid file, then the process that
+/// listens on the socket, then the process that works in the data directory: during crash recovery
+/// a server has neither pid file nor socket. Empty if there is no such process, or it was killed
+/// and is stuck in the kernel.
 std::optional<pid_t> find_server(const Settings& settings);
 
-/// A server of this instance that was killed, and still holds its files (is_left_in_kernel).
+/// Finds a server of this instance that was killed and still holds its files (is_left_in_kernel).
 std::optional<pid_t> find_killed_server(const Settings& settings);
 
-/// The version of the server that would be launched; empty when its program does not tell.
+/// Returns the version of the server that would be launched. Empty if its program does not report
+/// one.
 std::string installed_version(const Settings& settings);
 
-/// What crash recovery makes of transactions that are in the binary log and not committed.
+/// What crash recovery does with transactions that are in the binary log but not committed.
 enum class Recovery {
-    commit,   ///< they count: this host may be the only one to have them
+    commit,   ///< this host may be the only one to have them
     roll_back ///< another host is the writer, and has all of them that were acknowledged
 };
 
-/// Starts the server in a session of its own, read-only, with replication and events off, as rule 1
-/// of the writer move wants it: only promote opens a server. Returns its process id at once; it is
-/// not ready then. Only MariaDB can roll back (its option init-rpl-role=SLAVE, see MDEV-33465).
-/// Its outputs are kept where that is possible (server_log.h).
+/// Starts the server in its own session, read-only, with replication and events off: only promote
+/// makes a server writable. Returns the process id at once, before the server is ready. Only
+/// MariaDB can roll back (its option init-rpl-role=SLAVE, see MDEV-33465). The server's output is
+/// kept where possible (server_log.h).
 Result<pid_t> launch_server(const Settings& settings, Recovery recovery);
 
-/// True while the process has not ended; a zombie has.
+/// True while the process has not ended; false for a zombie.
 bool is_alive(pid_t pid);
 
-/// The server that this process has launched did not end by itself: somebody killed it.
+/// True if the server that this process launched was killed, and did not exit by itself.
 bool was_killed(pid_t pid);
 
-/// The server has not got so far that clients can reach it: it neither listens on its socket nor is
-/// in its pid file. MariaDB may not heed SIGTERM then, and hang.
+/// True if the start has not got far enough for clients to connect: the server neither listens on
+/// its socket nor is in its pid file. In that phase MariaDB may ignore SIGTERM and hang.
 bool is_out_of_reach(const Settings& settings, pid_t pid);
 
-/// A program that starts the server again whenever it ends (mysqld_safe) is ended first. Called
-/// before the server is.
+/// Ends a program that would restart the server (mysqld_safe). Call this before ending the server.
 void end_supervisor(pid_t server);
 
-/// mysqld_safe would start the server again, in whatever state, until end_supervisor().
+/// True if mysqld_safe would restart the server, in any state, unless end_supervisor() is called.
 bool has_supervisor(pid_t server);
 
 /// Ends the server: SIGTERM, and SIGKILL at kill_at. Fails with Errc::timeout when it has not gone
 /// at the deadline.
 Result<> end_server(const Settings& settings, pid_t pid, Deadline kill_at, Deadline deadline);
 
-/// Ends the server with SIGKILL at once. One that is left in the kernel after a second
-/// (is_left_in_kernel) counts as ended: it does nothing any more. Its clients' connections are
+/// Kills the server with SIGKILL at once. A server that is still stuck in the kernel after a second
+/// (is_left_in_kernel) counts as ended, since it does nothing any more. Its client connections are
 /// ended for it.
 Result<> kill_server(const Settings& settings, pid_t pid, Deadline deadline);
 

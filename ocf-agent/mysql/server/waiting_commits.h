@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
-// Whether commits that wait for a replica go on.
+// Checks whether commits that wait for a replica make progress.
 #pragma once
 
 #include "lib/base/deadline.h"
@@ -10,8 +10,8 @@
 
 namespace mmm::mysql {
 
-/// Looks at the server again until some of the commits that waited at the first look have gone on,
-/// or none has for so long that none will. Gives the last look.
+/// Polls the server until some of the commits that waited in `first` have finished, or until none
+/// has for so long that none will. Returns the last facts read.
 Result<model::ServerFacts>
 watch_waiting_commits(db::Server& server, const model::ServerFacts& first, Deadline deadline);
 
