@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
-// When the passwords of some accounts, and the server's certificate, expire.
+// Expiry dates of account passwords and of the server's certificate.
 #pragma once
 
 #include "lib/db/connection.h"
@@ -13,9 +13,9 @@ namespace mmm::db {
 
 struct ServerExpiries {
     std::vector<model::Expiry> expiries;
-    /// Another text after each change of these accounts, or of the certificate. No secret is in it.
+    /// Changes whenever these accounts or the certificate change. Contains no secret.
     std::string digest;
-    /// Why the dates of passwords are unknown on a server that lets passwords expire; else empty.
+    /// Why the passwords' dates could not be read on a server that expires passwords; else empty.
     std::string unread;
 };
 

@@ -1,8 +1,8 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
-// The database's client library, loaded when a server is asked for the first time. With OpenSSL,
-// which comes with it, that takes 5 ms: more than all the rest of an action that asks no server,
-// and while the writer moves, most of them do not.
+// The database client library, loaded at the first connection to a server. Loading it and OpenSSL
+// takes 5 ms, which is more than all the rest of an action that needs no server. While the writer
+// moves, most actions need none.
 #pragma once
 
 #include <mysql.h>
@@ -30,7 +30,7 @@ struct ClientLibrary {
     decltype(&::mysql_thread_id) thread_id;
 };
 
-/// Ends the program when the library is not installed, as the system does with one that is linked.
+/// Exits the program if the library is not installed, as the loader does for a linked library.
 const ClientLibrary& client_library();
 
 } // namespace mmm::db

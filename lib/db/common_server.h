@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
-// What every dialect asks in the same words.
+// The methods of Server whose SQL is the same in all dialects.
 #pragma once
 
 #include "lib/db/connection.h"

@@ -15,11 +15,11 @@
 
 namespace mmm::db {
 
-/// Whether what goes over the network is encrypted. Nothing that goes through a unix socket is.
+/// Whether network connections are encrypted. Connections over a unix socket never are.
 enum class Tls {
     off,
-    if_demanded, ///< with a server that lets nobody in without (require_secure_transport)
-    preferred,   ///< with a server that has it, whoever that is
+    if_demanded, ///< only if the server requires TLS (require_secure_transport)
+    preferred,   ///< if the server offers TLS; its identity is not verified
     required
 };
 
@@ -29,13 +29,13 @@ struct Endpoint {
     std::string address;
     unsigned port = 3306;
     Tls tls = Tls::off;
-    /// File of the certificate authorities that must have signed the server's certificate, which
-    /// must name the address; with Tls::required only. Empty: any certificate will do.
+    /// CA file, used with Tls::required only. The server's certificate must be signed by one of
+    /// these authorities and must name the address. If empty, any certificate is accepted.
     std::string tls_ca = {};
-    /// Files with which this client proves who it is, whenever there is TLS. Empty: none.
+    /// The client's certificate and key files, used whenever there is TLS. Empty for none.
     std::string tls_certificate = {};
     std::string tls_key = {};
-    /// How long one attempt waits for the server to greet, rounded up to seconds.
+    /// How long one attempt waits for the server's greeting, rounded up to seconds.
     std::chrono::milliseconds connect_limit{2000};
 
     [[nodiscard]] std::string to_text() const;
@@ -46,22 +46,22 @@ struct Account {
     std::string password;
 };
 
-/// Loads the client library, which the first connection does otherwise. Ends the program when there
-/// is none.
+/// Loads the client library now instead of at the first connection. Exits the program if the
+/// library is not installed.
 void load_client_library();
 
 class Connection {
 public:
-    /// Connects, within two seconds at most, and logs in. The deadline also bounds every later
-    /// statement on this connection (in whole seconds, rounded up: the client library knows no
-    /// finer unit). Errors: unreachable, access_denied, timeout; conflict for "too many
-    /// connections", which is a living server; refused when TLS is required and the server has
-    /// none, or a certificate that will not do. The session has autocommit, no time limit, and an
-    /// sql_mode of its own, whatever the defaults of the server are.
+    /// Connects, within two seconds at most, and logs in. The deadline also limits every later
+    /// statement on this connection (rounded up to whole seconds, the client library's unit). The
+    /// session has autocommit, no time limit, and its own sql_mode, whatever the server's defaults.
+    /// Errors: unreachable, access_denied, timeout; conflict for "too many connections" (the server
+    /// is alive); refused when TLS is required and the server has no TLS or an unacceptable
+    /// certificate.
     static Result<Connection>
     open(const Endpoint& endpoint, const Account& account, Deadline deadline);
 
-    /// The same. After a failure `error_number` is that of the server or of the client library.
+    /// The same. On failure, `error_number` is set to the server's or the client library's code.
     static Result<Connection> open(
         const Endpoint& endpoint,
         const Account& account,
@@ -75,7 +75,7 @@ public:
     ~Connection();
 
     /// Runs one statement. Errors: query_failed with the server's number and text, access_denied
-    /// when a privilege is missing, timeout when the connection was lost or the server is mute.
+    /// when a privilege is missing, timeout when the connection was lost or no answer came.
     Result<Rows> query(const std::string& sql);
 
     /// Runs one statement whose rows, if any, do not matter.
@@ -87,16 +87,16 @@ public:
     /// The text as a quoted SQL string of this connection's character set.
     [[nodiscard]] std::string quoted(std::string_view text) const;
 
-    /// What the server calls this session.
+    /// The server's id for this session (CONNECTION_ID()).
     [[nodiscard]] std::uint64_t id() const;
 
     /// The version the server named in its greeting: "10.11.6-MariaDB-..."
     [[nodiscard]] const std::string& server_version() const;
 
-    /// What goes through it is encrypted (TLS).
+    /// True if the connection uses TLS.
     [[nodiscard]] bool is_encrypted() const;
 
-    /// The connection's socket, for whoever goes on without the client library.
+    /// The connection's socket, for callers that continue without the client library.
     [[nodiscard]] int socket() const;
 
 private:

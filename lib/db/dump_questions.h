@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
-// What a server is asked before its data is copied by a dump.
+// Queries that are run on a server before its data is copied by a dump.
 #pragma once
 
 #include "lib/base/result.h"
@@ -12,10 +12,11 @@
 
 namespace mmm::db {
 
-/// All but the server's own.
+/// Returns all schemas except the system schemas.
 Result<std::vector<std::string>> read_schemas(Connection& connection);
 
-/// Up to ten tables ("schema.table") of those schemas whose rows no snapshot holds still.
+/// Returns up to ten non-InnoDB tables ("schema.table") of those schemas. A dump cannot read such
+/// tables from a consistent snapshot.
 Result<std::vector<std::string>> read_tables_without_snapshot(Connection& connection);
 
 struct CopiedAccount {
@@ -23,17 +24,17 @@ struct CopiedAccount {
     std::string host;
     std::string creation; ///< one statement
     std::vector<std::string> grants;
-    bool is_role = false; ///< of MariaDB; a role of MySQL is an account like others
+    bool is_role = false; ///< MariaDB only; in MySQL a role is an ordinary account
 
     bool operator==(const CopiedAccount&) const = default;
 };
 
-/// Roles first. Without the server's own accounts, anonymous ones, root on the server's own host,
-/// and the users `left_out`.
+/// Returns roles first. Leaves out system accounts, anonymous accounts, local root accounts, and
+/// the users in `left_out`.
 Result<std::vector<CopiedAccount>>
 read_accounts_to_copy(Connection& connection, const std::vector<std::string>& left_out);
 
-/// MariaDB's GTID position at a place of its binary log.
+/// Returns MariaDB's GTID position at a binlog file and position.
 Result<std::string> read_gtids_at(Connection& connection, const model::LogPlace& place);
 
 } // namespace mmm::db

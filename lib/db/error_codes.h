@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
-// Errors of the servers that several statements meet, with their numbers, or their words where a
-// number has many meanings.
+// Server errors that several statements handle: by number, or by message text where a number has
+// many meanings.
 #pragma once
 
 #include <string_view>

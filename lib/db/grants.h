@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
-// Which privileges the account has that is logged in.
+// The privileges of the logged-in account.
 #pragma once
 
 #include "lib/base/result.h"
@@ -13,12 +13,12 @@
 
 namespace mmm::db {
 
-/// The privileges in the answer to SHOW GRANTS, whose only column has the account in its name:
-/// "PROCESS" for "GRANT PROCESS ON *.* TO ...", and "SELECT ON performance_schema.*" for those on a
-/// part. Pure.
+/// Parses the result of SHOW GRANTS, whose only column is named after the account. Returns
+/// "PROCESS" for "GRANT PROCESS ON *.* TO ...", and "SELECT ON performance_schema.*" for a
+/// privilege that is not global. Pure.
 std::vector<std::string> parse_privileges(const Rows& grants, std::string_view column);
 
-/// Those of the connection's account.
+/// Returns the privileges of the connection's account.
 Result<std::vector<std::string>> read_privileges(Connection& connection);
 
 } // namespace mmm::db

@@ -1,8 +1,8 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
-// Holding commits for a moment, by the servers' own delay for group commits, and seeing which
-// transactions have not reached theirs. A held commit has passed the check of read_only, so it
-// succeeds although the server is closed meanwhile.
+// Holds commits for a moment, using the server's group commit delay, and finds the transactions
+// that have not reached their commit yet. A held commit has already passed the read_only check, so
+// it succeeds even if the server becomes read-only meanwhile.
 #pragma once
 
 #include "lib/base/result.h"
@@ -14,10 +14,10 @@
 
 namespace mmm::db {
 
-/// By the text of SHOW ENGINE INNODB STATUS. Pure.
+/// Parses the output of SHOW ENGINE INNODB STATUS. Pure.
 model::ShortTransactions short_transactions_in(std::string_view status);
 
-/// These do what the functions of Server say.
+/// These implement the methods of Server with the same names.
 Result<model::ShortTransactions> read_short_transactions(Connection& connection);
 Result<> hold_commits(Connection& connection, std::chrono::milliseconds time);
 Result<> refuse_new_writers(Connection& connection);

@@ -1,8 +1,8 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
-// Acknowledges to a writer what a replica has received without saying so: while its semi-sync was
-// off, or because the connection broke right then. By GTID it is not sent again, and the commits
-// would wait for ever.
+// Sends the writer a semi-sync acknowledgement for transactions that a replica received but did not
+// acknowledge, because its semi-sync was off or the connection broke just then. With GTIDs they are
+// not sent again, so their commits would wait for ever.
 #pragma once
 
 #include "lib/base/deadline.h"
@@ -14,8 +14,8 @@
 
 namespace mmm::db {
 
-/// Says so for everything up to a place in the server's binary log, as a semi-synchronous replica
-/// does that connects and asks for the log from there on. Needs an account with REPLICATION SLAVE.
+/// Acknowledges everything up to a binlog file and position. It connects like a semi-sync replica
+/// and requests the binary log from there. Needs an account with REPLICATION SLAVE.
 /// Errors: those of Connection::open; unsupported when the connection is encrypted.
 Result<> acknowledge_up_to(
     const Endpoint& endpoint,
@@ -23,7 +23,7 @@ Result<> acknowledge_up_to(
     const model::LogPlace& place,
     Deadline deadline);
 
-/// The request for the log from a place on, as a packet of the protocol. Pure.
+/// Returns the protocol packet that requests the binary log from a file and position. Pure.
 std::string binlog_request(const model::LogPlace& place);
 
 } // namespace mmm::db

@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
-// What both families show and take of a site's own settings of a replication link.
+// Reads and writes a site's own settings of a replication link, for both MySQL and MariaDB.
 #pragma once
 
 #include "lib/db/connection.h"
@@ -12,14 +12,14 @@
 
 namespace mmm::db {
 
-/// ReplicationLink::filter of a row of a replica's status, and of the server's variables.
+/// Builds ReplicationLink::filter from a row of the replica status and the server's variables.
 std::string parse_filter(const Rows& status, std::size_t row, const Rows& variables);
 
-/// ReplicationLink::tls. `source` begins the names of the columns: "Master" or "Source".
+/// Builds ReplicationLink::tls. `source` is the prefix of the column names: "Master" or "Source".
 model::TlsFiles parse_tls(const Rows& status, std::size_t row, std::string_view source);
 
-/// Options of a statement that changes the source, each with ", " in front. `prefix` is "MASTER_"
-/// or "SOURCE_".
+/// Returns the TLS file options for CHANGE MASTER or CHANGE REPLICATION SOURCE, each with ", " in
+/// front. `prefix` is "MASTER_" or "SOURCE_".
 std::string tls_file_options(
     const Connection& connection, std::string_view prefix, const model::TlsFiles& files);
 

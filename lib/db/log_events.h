@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
-// Reading binary and relay logs by SQL, which both families do alike.
+// Reads binary and relay logs by SQL, which works the same in MySQL and MariaDB.
 #pragma once
 
 #include "lib/base/result.h"
@@ -18,9 +18,9 @@ namespace mmm::db {
 Result<std::vector<model::LogEvent>> read_log_events(
     Connection& connection, model::LogKind kind, const model::LogPlace& from, std::size_t limit);
 
-/// The statement that tells where the binary log ends, by the version that the server names. No
-/// answer comes while a write to the log waits, for room on the disk for instance: both need the
-/// same lock (LOCK_log in the sources of both servers, log.cc and binlog.cc).
+/// Returns this version's statement that shows the end of the binary log. The statement blocks
+/// while a write to the log is blocked, for example by a full disk: both need the same lock
+/// (LOCK_log in the source code of both servers, log.cc and binlog.cc).
 std::string_view log_end_statement(std::string_view server_version);
 
 /// Server::read_binary_log().

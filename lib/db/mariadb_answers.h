@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
-// What MariaDB's answers mean. Pure.
+// Parses MariaDB's query results. Pure.
 #pragma once
 
 #include "lib/base/result.h"
@@ -12,22 +12,21 @@
 
 namespace mmm::db {
 
-/// By @@global.read_only in the column read_only.
+/// Expects @@global.read_only in the column read_only.
 bool is_read_only(const Rows& variables);
 
 /// `variables` has one row with server_id, read_only, gtid_binlog_pos, gtid_slave_pos,
-/// gtid_binlog_state and the variables of semi-sync; `status` is the answer to SHOW SLAVE STATUS,
-/// without a row when nothing is set up. Errors: malformed_input for a position that cannot be
-/// read.
+/// gtid_binlog_state and the semi-sync variables. `status` is the result of SHOW SLAVE STATUS,
+/// without a row if replication is not set up. Errors: malformed_input for a bad GTID position.
 Result<model::ServerFacts>
 parse_facts(const std::string& version, const Rows& variables, const Rows& status);
 
-/// The position to replicate from, where the one that the applier has noted tells of own writes
-/// that a crash has taken back (model::executed_of_noted); nothing where it is right. Of the same
-/// variables. Errors: the same.
+/// Returns the GTID position to replicate from, if gtid_slave_pos includes the server's own writes
+/// that crash recovery has rolled back (model::executed_of_noted). Empty if gtid_slave_pos is
+/// correct. `variables` and errors: as for parse_facts().
 Result<std::optional<std::string>> corrected_position(const Rows& variables);
 
-/// The answer to SHOW GLOBAL STATUS LIKE 'Rpl_semi_sync_master%'.
+/// Parses the result of SHOW GLOBAL STATUS LIKE 'Rpl_semi_sync_master%'.
 void parse_semi_sync_status(const Rows& status, model::SemiSync& semi_sync);
 
 } // namespace mmm::db

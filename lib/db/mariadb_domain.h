@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
-// Where a MariaDB server logs what is written on it: as the writer, or closed
-// (lib/model/gtid/closed_domain.h). A session keeps the domain that it began with.
+// Sets the GTID domain in which a MariaDB server logs local writes: one as the writer, another
+// while read-only (lib/model/gtid/closed_domain.h). A session keeps its initial domain.
 #pragma once
 
 #include "lib/base/result.h"
@@ -9,20 +9,21 @@
 
 namespace mmm::db {
 
-/// New sessions log in the domain of the closed server. Does nothing when they do already.
+/// Makes new sessions log in the server's read-only domain. Does nothing if they already do.
 Result<> log_as_closed(Connection& connection);
 
-/// New sessions of an open server log in the domain of the writer. Somebody may have opened it by
-/// hand. Does nothing with a closed one, which gets there as it opens.
+/// Makes new sessions of a writable server log in the writer's domain; somebody may have turned
+/// read_only off by hand. Does nothing on a read-only server: open_as_writer() changes its domain.
 Result<> log_as_writer(Connection& connection);
 
-/// Opens the server, which logs in the domain of the writer from then on. Both in one statement: if
-/// this program ended in between, what a closed server writes by itself would be in everybody's
-/// way.
+/// Makes the server writable and switches it to the writer's domain, in one statement. If this
+/// program died between two statements, local writes of the still read-only server would collide
+/// with the real writer's GTIDs. With parallel replication it does take two statements.
 Result<> open_as_writer(Connection& connection);
 
-/// The writer's next transaction gets a number behind a gap (lib/model/gtid/number_gap.h). Nothing
-/// is written for it, so that nobody lacks anything if the server never opens.
+/// Leaves a gap before the sequence number of the writer's next GTID (lib/model/gtid/number_gap.h).
+/// No transaction is written for this, so no replica lacks anything if the server never becomes
+/// writable.
 Result<> leave_out_numbers(Connection& connection);
 
 } // namespace mmm::db

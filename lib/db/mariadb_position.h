@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
-// From where a MariaDB replica asks its source to go on.
+// The GTID position from which a MariaDB replica resumes replication.
 #pragma once
 
 #include "lib/db/connection.h"
@@ -11,12 +11,12 @@
 
 namespace mmm::db {
 
-/// Sets gtid_slave_pos for that source, while replication stands still.
+/// Sets gtid_slave_pos for that source. Replication must be stopped.
 Result<> set_position(Connection& connection, const Source& source);
 
-/// Right after a start: transactions of its own that crash recovery has taken back, and that had
-/// come back over a ring before, do not count as applied any more, so that replication brings them
-/// again whoever starts it.
+/// Call right after a server start. Crash recovery may have rolled back the server's own
+/// transactions after they had come back over the replication ring. This stops counting them as
+/// applied, so that replication fetches them again, whoever starts it.
 Result<> forget_taken_back(Connection& connection, const std::vector<std::string>& gtids);
 
 } // namespace mmm::db

@@ -1,8 +1,8 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
-// A transaction whose end never came, because its source was lost while it was sent. When the
-// applier has workers, as it has by default from MySQL 8.0.27 on, STOP REPLICA waits a minute for
-// that end.
+// Handles a transaction that arrived incomplete because the source was lost while sending it. If
+// the applier has workers (the default from MySQL 8.0.27 on), STOP REPLICA waits a minute for the
+// rest.
 #pragma once
 
 #include "lib/base/result.h"
@@ -11,9 +11,9 @@
 
 namespace mmm::db {
 
-/// Ends the threads of an applier that waits within such a transaction, which rolls that
-/// transaction back; no client was told of it. Does nothing to any other applier, nor without GTID
-/// or with a second channel, where an ended worker could do harm.
+/// Kills the threads of an applier that waits inside such a transaction. This rolls the transaction
+/// back; no client was told that it committed. Does nothing to any other applier. Also does nothing
+/// without GTIDs or with a second channel, where killing a worker could do harm.
 Result<> give_up_cut_transaction(Connection& connection, const MysqlDialect& dialect);
 
 } // namespace mmm::db

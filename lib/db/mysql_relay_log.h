@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
-// What MySQL's relay log holds, whatever the server itself still knows of it.
+// Reads what MySQL's relay log contains, even if the server itself has forgotten it.
 #pragma once
 
 #include "lib/base/deadline.h"
@@ -17,26 +17,26 @@
 
 namespace mmm::db {
 
-/// A file of the relay log, and what all files before it hold since the server last forgot what it
-/// had received (its event Previous_gtids). Nothing when that is not known.
+/// A relay log file. `before` is its Previous_gtids event: the GTIDs in all earlier files since the
+/// server last forgot what it had received. It is nullopt if unknown.
 struct RelayLogFile {
     std::string name;
     std::optional<model::MysqlGtidSet> before;
 };
 
-/// The set in the event Previous_gtids among the first events of a file. Pure.
+/// Returns the GTID set of the Previous_gtids event among the first events of a file. Pure.
 std::optional<model::MysqlGtidSet> previous_gtids(const Rows& first_events);
 
-/// The files that may hold what is not executed, in their order. Pure.
+/// Returns, in order, the files that may contain transactions not yet executed. Pure.
 std::vector<std::string>
 files_to_scan(const std::vector<RelayLogFile>& files, const model::MysqlGtidSet& executed);
 
-/// Adds every transaction of the relay log that may not be executed. With relay_log_recovery a
-/// server that was restarted points its applier at a new, empty file and forgets what it received,
-/// but the old files are still listed and readable; so all of them are looked at, not only those
-/// from `applier_place` on. False when the server could not open its relay log: its files are
-/// missing or have another name, or relay_log_recovery failed after a crash of parallel workers.
-/// Errors: timeout.
+/// Adds to `scan` every relay log transaction that may not be executed yet. With relay_log_recovery
+/// a restarted server points its applier at a new, empty file and forgets what it received. The old
+/// files are still listed and readable, so all files are checked, not only those from
+/// `applier_place` on.
+/// Returns false if the server could not open its relay log: the files are missing or have another
+/// name, or relay_log_recovery failed after a crash of parallel workers. Errors: timeout.
 Result<bool> scan_mysql_relay_log(
     Connection& connection,
     RelayLogScan& scan,

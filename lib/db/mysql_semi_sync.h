@@ -30,12 +30,12 @@ Result<> require_acknowledgement(
     model::Durability durability,
     std::chrono::milliseconds timeout);
 
-/// Server::stop_acknowledgement(). A version that stalls at this keeps semi-sync on, and its
-/// commits wait only for a replica that is connected, and only for a moment.
+/// Server::stop_acknowledgement(). On a version with stalls_at_end_of_semi_sync, semi-sync stays
+/// on. Commits then wait only while a replica is connected, and only for a moment.
 Result<> stop_acknowledgement(Connection& connection, const MysqlDialect& dialect);
 
-/// Sets whether a replica that can do so acknowledges what it receives; its receiver must be off,
-/// for it tells its source so when it connects.
+/// Sets whether the replica sends semi-sync acknowledgements, if it has the plugin. The receiver
+/// must be stopped, because it announces this setting to the source when it connects.
 Result<> acknowledge_received(Connection& connection, bool acknowledges);
 
 } // namespace mmm::db

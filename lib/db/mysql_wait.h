@@ -14,8 +14,9 @@
 
 namespace mmm::db {
 
-/// The seconds of one call of a waiting function, as the version takes them: a part of the time
-/// that remains, so that an applier that stops is noticed. Never 0, which means for ever. Pure.
+/// Returns the timeout argument for one call of a SQL wait function, in this version's format. It
+/// is only part of the remaining time, so that a stopped applier is noticed. It is never 0, which
+/// means for ever. Pure.
 std::string seconds_to_wait(const MysqlDialect& dialect, std::chrono::milliseconds remaining);
 
 /// Server::wait_until_applied().
@@ -32,7 +33,7 @@ Result<bool> wait_for_place(
     const model::LogPlace& place,
     Deadline deadline);
 
-/// For an applier that was started up to some point. False at the deadline.
+/// For an applier that was started with UNTIL. Returns false at the deadline.
 Result<bool>
 wait_until_applier_stops(Connection& connection, const MysqlDialect& dialect, Deadline deadline);
 

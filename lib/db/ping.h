@@ -1,8 +1,8 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
-// COM_PING and COM_QUERY of the client/server protocol, the same in MySQL and MariaDB since 3.23:
-// whether a server answers on a connection that has logged in. Without the client library, whose
-// calls wait.
+// Checks whether a server answers on a logged-in connection, by COM_PING and COM_QUERY of the
+// client/server protocol (the same in MySQL and MariaDB since 3.23). Does not use the client
+// library, whose calls block.
 #pragma once
 
 #include <array>
@@ -17,7 +17,7 @@ namespace mmm::db {
 /// The whole packet: length, sequence number, command.
 constexpr std::array<std::uint8_t, 5> ping_packet{1, 0, 0, 0, 0x0e};
 
-/// A statement as a whole packet. At most 16 MiB less two bytes, as one packet can hold.
+/// Returns the whole packet for a statement. One packet holds at most 16 MiB less two bytes.
 constexpr std::vector<std::uint8_t> query_packet(std::string_view statement)
 {
     constexpr std::uint8_t query_command = 0x03;
@@ -33,13 +33,13 @@ constexpr std::vector<std::uint8_t> query_packet(std::string_view statement)
 }
 
 enum class PingAnswer {
-    incomplete, ///< not all of it is there
+    incomplete, ///< the packet has not fully arrived
     alive,      ///< the server answered
     closed      ///< the server says that it ends this connection
 };
 
-/// What the bytes received since a ping or a query mean. Any whole packet is an answer; an error
-/// packet is the server's last one on the connection, or a reason to log in anew.
+/// Interprets the bytes received since a ping or a query. Any complete packet is an answer. An
+/// error packet is either the server's last on this connection or a reason to log in again.
 constexpr PingAnswer parse_ping_answer(std::span<const std::uint8_t> bytes)
 {
     constexpr std::size_t header_size = 4; // length in three bytes, sequence number

@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
-// What a preflight asks servers of both families alike.
+// Queries of the preflight check that are the same for MySQL and MariaDB.
 #pragma once
 
 #include "lib/base/result.h"
@@ -11,18 +11,18 @@
 
 namespace mmm::db {
 
-/// The databases that the binary log leaves out, as the variables binlog_do_db and
-/// binlog_ignore_db, which not every version has. `statement` is its SHOW MASTER STATUS.
+/// Stores the binary log's database filters in `settings` as binlog_do_db and binlog_ignore_db; not
+/// every version has these variables. `statement` is the version's form of SHOW MASTER STATUS.
 Result<> read_log_filters(
     Connection& connection, std::string_view statement, model::ServerSettings& settings);
 
-/// Completes what Server::read_variables() gave to what Server::read_settings() gives. The tables
-/// are InnoDB's, since an account without rights on tables may see no others; `catalogue` is
-/// InnoDB's table of them in information_schema.
+/// Extends the result of Server::read_variables() to that of Server::read_settings(). Only InnoDB
+/// tables are listed, because an account without table privileges may see no others. `catalogue` is
+/// the information_schema table that lists InnoDB's tables.
 Result<model::ServerSettings> with_accounts_and_tables(
     Result<model::ServerSettings> settings, Connection& connection, std::string_view catalogue);
 
-/// Those of InnoDB, as "schema.table".
+/// Returns InnoDB tables only, as "schema.table".
 Result<std::vector<std::string>> read_tables_without_key(Connection& connection);
 
 } // namespace mmm::db

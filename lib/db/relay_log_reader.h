@@ -14,26 +14,27 @@
 
 namespace mmm::db {
 
-/// Where the first event of a log file stands, after the magic number.
+/// The offset of the first event in a log file, after the magic number.
 constexpr std::uint64_t first_event_position = 4;
 
-/// The oldest relay log file that the server lists; empty when it has none open. After a restart
-/// with relay_log_recovery the applier is at a new file, and what it had not applied is in older
-/// ones.
+/// Returns the oldest relay log file that the server lists. Empty if it has no relay log open.
+/// After a restart with relay_log_recovery the applier is at a new file, and the unapplied
+/// transactions are in older files.
 Result<std::string> oldest_relay_log(Connection& connection);
 
-/// Adds the events of one relay log file from a place on; false when there is no such file. What
-/// comes after a tear in the file is left out. Errors: timeout when it cannot be read in time.
+/// Adds the events of one relay log file to `scan`, starting at `from`. Returns false if there is
+/// no such file. A truncated event (a "tear") ends the file.
+/// Errors: timeout when the file cannot be read in time.
 Result<bool> scan_relay_log_file(
     Connection& connection, RelayLogScan& scan, const model::LogPlace& from, Deadline deadline);
 
-/// The same for the files after that of a place as well, up to the last.
+/// Like scan_relay_log_file(), but continues through all later files.
 Result<> scan_relay_log(
     Connection& connection, RelayLogScan& scan, const model::LogPlace& from, Deadline deadline);
 
-/// " UNTIL RELAY_LOG_FILE=..., RELAY_LOG_POS=..." for an applier that starts at a place of a relay
-/// log that is torn behind it, else nothing: parallel workers that come upon a tear give up what
-/// they have queued from before it.
+/// Returns " UNTIL RELAY_LOG_FILE=..., RELAY_LOG_POS=..." if the relay log has a truncated event
+/// after `from`, where the applier starts; else an empty string. Parallel workers that reach a
+/// truncated event discard the earlier transactions that they have queued.
 std::string until_tear(Connection& connection, const model::LogPlace& from);
 
 } // namespace mmm::db

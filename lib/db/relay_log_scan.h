@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
-// What a relay log holds, from the answers of either family to SHOW RELAYLOG EVENTS. Pure.
+// Finds the transactions in a relay log, from MySQL's or MariaDB's SHOW RELAYLOG EVENTS. Pure.
 #pragma once
 
 #include "lib/db/rows.h"
@@ -13,8 +13,8 @@
 
 namespace mmm::db {
 
-/// Takes the events of the relay log in their order, a part at a time. An event that it has had
-/// already is left out: the next part can only be asked for from the last one's last event on.
+/// Takes the relay log's events in order, one batch at a time. Repeated events are skipped, because
+/// the next batch can only be requested starting at the last event of the previous one.
 class RelayLogScan {
 public:
     explicit RelayLogScan(model::Transactions executed)
@@ -22,29 +22,29 @@ public:
     {
     }
 
-    /// Returns the place from which to ask for the next part.
+    /// Returns the offset from which to request the next batch.
     std::uint64_t add(const std::string& file, const Rows& events);
 
-    /// The file ends in the middle of an event, and with it the transaction that had begun.
+    /// Records a tear: the file ends in the middle of an event. The open transaction is dropped.
     void tear();
 
-    /// The applier has to stop here to apply all that is complete before the first tear.
+    /// Where the applier must stop to apply all complete transactions before the first tear.
     [[nodiscard]] const std::optional<model::LogPlace>& tear_place() const { return tear_; }
 
-    /// The transactions that are there in full. One whose end is missing would
-    /// keep the applier waiting for ever.
+    /// The complete transactions. An incomplete one would keep the applier waiting for ever.
     [[nodiscard]] const model::Transactions& received() const { return received_; }
 
-    /// Where the first one begins that was not executed.
+    /// Where the first transaction that was not executed begins.
     [[nodiscard]] const std::optional<model::LogPlace>& first_unapplied() const
     {
         return first_unapplied_;
     }
 
-    /// The last transaction so far has begun, and not ended.
+    /// True if the last transaction so far has begun but not ended.
     [[nodiscard]] bool is_within_transaction() const { return open_.has_value(); }
 
-    /// The numbers of MariaDB leave room for a transaction between the executed ones and that one.
+    /// True if MariaDB's sequence numbers have a gap between the executed transactions and
+    /// first_unapplied().
     [[nodiscard]] bool begins_behind_gap() const { return begins_behind_gap_; }
 
 private:
@@ -53,13 +53,14 @@ private:
     void begin_transaction(const model::LogPlace& place, std::string_view info);
     void end_transaction();
 
-    /// A transaction that has begun. One statement outside a transaction has no end of its own.
+    /// A transaction that has begun. A single statement outside a transaction has no end event.
     struct Open {
         model::LogPlace place;
         model::Transactions transaction;
         bool single_statement = false;
-        /// Complete when another one begins. MySQL's always have an end: one without was cut off,
-        /// when the connection to the source broke, and comes again.
+        /// True if it counts as complete when the next one begins. False for MySQL, whose
+        /// transactions always have an end. One without an end was cut off when the connection to
+        /// the source broke, and is sent again.
         bool ends_with_the_next = false;
     };
 

@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
-// The rows of one answer of a server. Plain values.
+// The rows of one query result. Plain values.
 #pragma once
 
 #include <optional>
@@ -18,7 +18,7 @@ public:
 
     Rows() = default;
 
-    /// Each row has a value, or nothing for SQL NULL, for each column.
+    /// Each row has one entry per column: a value, or nullopt for SQL NULL.
     Rows(std::vector<std::string> columns, std::vector<Row> rows)
         : columns_(std::move(columns))
         , rows_(std::move(rows))
@@ -29,14 +29,14 @@ public:
 
     [[nodiscard]] bool empty() const { return rows_.empty(); }
 
-    /// The value; nothing for SQL NULL, and for a column or a row this server did not send.
+    /// Returns the value, or nullopt for SQL NULL and for a column or row that is missing.
     [[nodiscard]] std::optional<std::string> value(std::size_t row, std::string_view column) const;
 
-    /// The value, with NULL and a missing column read as an empty text. It is there as long as the
-    /// rows are.
+    /// Returns the value, or an empty string for NULL or a missing column. The reference is valid
+    /// as long as the Rows object.
     [[nodiscard]] const std::string& text(std::size_t row, std::string_view column) const;
 
-    /// text() of the first column, for answers that name their column after the question.
+    /// text() of the first column, for results whose column name depends on the query.
     [[nodiscard]] const std::string& first_text(std::size_t row) const
     {
         return text(row, columns_.at(0));

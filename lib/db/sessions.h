@@ -14,16 +14,16 @@
 
 namespace mmm::db {
 
-/// Not by information_schema: that table may need room on the disk, and a full one must not keep
-/// the cluster from having a writer.
+/// Avoids information_schema.PROCESSLIST, which may need disk space. A full disk must not keep the
+/// cluster from having a writer.
 Result<Rows> list_processes(Connection& connection);
 
-/// The session of this row of the process list runs STOP REPLICA.
+/// True if the session in this row of the process list runs STOP REPLICA.
 bool stops_replication(const Rows& sessions, std::size_t row);
 
-/// A row of the process list with User and Command is that of a client. All others must
-/// survive the demotion of a writer: the server's own threads, and those that feed replicas. One
-/// that was killed already, and has not noticed yet, is nobody's any more.
+/// True if this row of the process list (with columns User and Command) is a client. All other
+/// sessions must survive the writer's demotion: the server's own threads, and those that feed
+/// replicas. A session that was killed but has not ended yet does not count as a client.
 bool is_client_session(const Rows& sessions, std::size_t row);
 
 /// The clients among the rows of SHOW PROCESSLIST, without the session `own`. Pure.
@@ -40,8 +40,8 @@ Result<> end_sessions_of_applications(Connection& connection, const std::string&
 
 Result<model::ApplierWork> read_applier_work(Connection& connection);
 
-/// A session, perhaps one that nobody waits for any more, stops replication and has not got through
-/// yet: the applier is in the middle of a statement.
+/// True if a session's STOP REPLICA has not finished, because the applier is in the middle of a
+/// statement. The session's client may have stopped waiting.
 Result<bool> is_replication_being_stopped(Connection& connection);
 
 /// Server::change_connection_limit().
@@ -50,7 +50,7 @@ Result<> change_connection_limit(Connection& connection, int by);
 /// Server::read_blockers() by information_schema.PROCESSLIST and INNODB_TRX.
 Result<std::vector<model::Blocker>> read_blockers(Connection& connection);
 
-/// What one row of the query in read_blockers() is; nothing when it holds up nobody. Pure.
+/// Converts one row of the query in read_blockers(). Empty if that session blocks nothing. Pure.
 std::optional<model::Blocker> blocker_in(const Rows& sessions, std::size_t row);
 
 /// Server::read_log_readers().

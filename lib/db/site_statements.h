@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
-// What is asked of servers for the sake of a source outside: the table of site terms, and what a
-// server that no cluster manages needs at a cut-over.
+// Statements for replication from an external source: the table of site terms, and what a cut-over
+// needs on a server that no cluster manages.
 #pragma once
 
 #include "lib/base/result.h"
@@ -14,24 +14,26 @@
 
 namespace mmm::db {
 
-/// The latest one. Errors: access_denied when `mmm_site grants` has not made the table there.
+/// Returns the latest site term.
+/// Errors: access_denied when `mmm_site grants` has not created the table on that server.
 Result<model::SiteTerm> read_site_term(Connection& connection);
 
-/// Only on an open server. A number that is there already stays as it is.
+/// Needs a writable server. An existing row with the same number is left unchanged.
 Result<> write_site_term(Connection& connection, const model::SiteTerm& term);
 
-/// Only on an open server.
+/// Needs a writable server.
 Result<> remove_site_term(Connection& connection, std::uint64_t number);
 
-/// An agent of mmm-ha logs in over the server's socket, so a cluster opens and closes the server.
+/// True if the server has a localhost account for an mmm-ha agent. That is taken to mean that a
+/// cluster controls its read_only.
 Result<bool> has_local_agent(Connection& connection, const std::string& agent_user);
 
-/// Server::close_for_writes() for a server that its operator may open again by hand: it leaves
-/// MariaDB's GTID domain alone.
+/// Like Server::close_for_writes(), but leaves MariaDB's GTID domain alone. For a server that its
+/// operator may make writable again by hand.
 Result<> close_foreign_server(Connection& connection);
 
-/// Stops the event scheduler unless that is DISABLED: an administrator's event writes in spite of
-/// read_only.
+/// Stops the event scheduler unless it is DISABLED, because an administrator's event can write
+/// despite read_only.
 Result<> stop_foreign_events(Connection& connection);
 
 /// The ids of the server's replicas that are connected now.
