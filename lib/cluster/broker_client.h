@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
-// Asks mmm_broker, which stays connected to Pacemaker's daemons: it answers within a millisecond,
-// where one of Pacemaker's tools costs 10 to 20 ms of processor time, most of it for loading.
+// Client of mmm_broker, which stays connected to Pacemaker's daemons. The broker answers within a
+// millisecond, while a Pacemaker tool costs 10 to 20 ms of CPU time, mostly for loading.
 #pragma once
 
 #include "lib/base/deadline.h"
@@ -13,7 +13,8 @@ namespace mmm::cluster {
 
 constexpr const char* broker_socket = "/run/mmm-ha/broker.socket";
 
-/// Nothing when no broker runs, or when it could not do it: then the tool has to try, and says why.
+/// Empty if no broker runs or the request failed. The caller then has to run Pacemaker's tool,
+/// which reports the reason if it fails too.
 std::optional<BrokerAnswer> ask_broker(const BrokerRequest& request, Deadline deadline);
 
 } // namespace mmm::cluster

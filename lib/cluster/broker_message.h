@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
-// What mmm_broker is asked, and what it answers.
+// Requests to mmm_broker, and its answers.
 #pragma once
 
 #include <chrono>
@@ -13,35 +13,34 @@ namespace mmm::cluster {
 
 struct BrokerRequest {
     enum class Kind {
-        update_attribute,    ///< one of the attribute daemon: transient, or private
-        read_attribute,      ///< the same, of all nodes
-        read_configuration,  ///< an attribute in the cluster's configuration, of all nodes
-        write_configuration, ///< the same, of `node`
-        read_status,         ///< a transient attribute as the scheduler sees it, of all nodes
-        read_document,       ///< the whole configuration as XML, the one value of the answer
-        read_controller, ///< the state of the controller of `node`; without one, of the coordinator
-        prefer_role,     ///< the promoted instance of the resource `name` on `node`, for `value`
-                         ///< seconds
-        forget_role      ///< the preference above
+        update_attribute,    ///< in the attribute daemon: transient or private
+        read_attribute,      ///< from the attribute daemon, for all nodes
+        read_configuration,  ///< a permanent node attribute, for all nodes
+        write_configuration, ///< a permanent node attribute of `node`
+        read_status,         ///< a transient attribute as the scheduler sees it, for all nodes
+        read_document,       ///< the whole configuration as XML, the answer's only value
+        read_controller,     ///< the controller's state on `node`, by default on the coordinator
+        prefer_role,         ///< prefers to promote resource `name` on `node`, for `value` seconds
+        forget_role          ///< removes that preference
     };
 
     Kind kind = Kind::read_attribute;
-    std::string name = {};                                   ///< of the attribute, or resource
-    std::string node = {};                                   ///< empty for this one
-    std::optional<std::string> value = {};                   ///< nothing deletes the attribute
-    std::optional<std::chrono::milliseconds> dampening = {}; ///< nothing: it keeps what it has
+    std::string name = {};                                   ///< of the attribute or resource
+    std::string node = {};                                   ///< empty for the local node
+    std::optional<std::string> value = {};                   ///< nullopt deletes the attribute
+    std::optional<std::chrono::milliseconds> dampening = {}; ///< nullopt leaves it unchanged
     bool is_private = false;
 
     bool operator==(const BrokerRequest&) const = default;
 };
 
-/// Values by node, of those that have one.
+/// Values by node name. Nodes without a value are left out.
 using BrokerAnswer = std::map<std::string, std::string, std::less<>>;
 
 std::string to_message(const BrokerRequest& request);
 std::optional<BrokerRequest> parse_request(std::string_view message);
 
-/// Nothing stands for a request that the broker could not fulfil.
+/// An empty `answer` means that the broker could not fulfil the request.
 std::string to_message(const std::optional<BrokerAnswer>& answer);
 std::optional<BrokerAnswer> parse_answer(std::string_view message);
 

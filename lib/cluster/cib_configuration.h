@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
-// Where a document of the CIB has its configuration.
+// Finds the configuration section in a CIB document.
 #pragma once
 
 #include "lib/base/result.h"
@@ -13,8 +13,8 @@ struct CibConfiguration {
     XmlElement resources;
 };
 
-/// "cibadmin --query" prints it with or without an element <cib> around it. Errors: malformed_input
-/// when the document has no configuration.
+/// "cibadmin --query" prints the configuration with or without a <cib> element around it.
+/// Errors: malformed_input when the document has no configuration.
 inline Result<CibConfiguration> find_configuration(const XmlDocument& document)
 {
     auto found = document.root();

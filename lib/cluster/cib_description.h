@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
-// The CIB as a description, and a CIB changed to another one.
+// Parses the CIB into a ClusterDescription, and applies changes to a CIB.
 #pragma once
 
 #include "lib/base/result.h"
@@ -18,11 +18,11 @@ namespace mmm::cluster {
 /// holds no configuration.
 Result<model::ClusterDescription> describe_cib(std::string_view xml);
 
-/// The same as it takes effect.
+/// Like describe_cib(), but returns the effective configuration (model::in_effect()).
 Result<model::ClusterConfiguration> parse_cib(std::string_view xml);
 
-/// The whole CIB with the difference applied, and nothing else changed. Errors: malformed_input,
-/// conflict when an id that is needed is taken.
+/// Returns the whole CIB with the difference applied, and nothing else changed.
+/// Errors: malformed_input, conflict when a needed id is already in use.
 Result<std::string> change_cib(std::string_view xml, const model::ClusterDifference& difference);
 
 } // namespace mmm::cluster

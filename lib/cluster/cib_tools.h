@@ -13,14 +13,15 @@ namespace mmm::cluster {
 
 class CibTools {
 public:
-    /// Another directory than /usr/sbin is for tests.
+    /// Only tests pass a directory other than /usr/sbin.
     explicit CibTools(std::string directory = "/usr/sbin");
 
     /// The whole CIB. Errors: unreachable, timeout, no_permission, missing_software, tool_failed.
     [[nodiscard]] Result<std::string> read(Deadline deadline) const;
 
-    /// Makes of the CIB what `changed` has and `original` has not, all of it or nothing, in one
-    /// transaction; what others changed meanwhile stays. Errors: as above, with what the tool said.
+    /// Applies the difference between `original` and `changed` to the CIB in one atomic
+    /// transaction. Changes that others made meanwhile are kept. Errors: as read(), with the tool's
+    /// message.
     [[nodiscard]] Result<>
     change(std::string_view original, std::string_view changed, Deadline deadline) const;
 

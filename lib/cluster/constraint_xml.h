@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
-// Constraints of ours as the CIB wants them.
+// Builds the CIB XML of our constraints.
 #pragma once
 
 #include <string>
@@ -9,12 +9,12 @@
 
 namespace mmm::cluster {
 
-/// The words for a promoted instance: "Promoted", and "Master" for a Pacemaker older than 2.1.
+/// The role name of a promoted instance: "Promoted", or "Master" before Pacemaker 2.1.
 struct RoleWord {
     std::string_view promoted = "Promoted";
 };
 
-/// A location constraint that promotes the resource on no other node than these.
+/// A location constraint that allows the resource to be promoted only on these nodes.
 std::string pin_xml(
     std::string_view id,
     std::string_view resource,
@@ -24,7 +24,7 @@ std::string pin_xml(
 /// A location constraint that keeps the resource off the node.
 std::string ban_xml(std::string_view id, std::string_view resource, std::string_view node);
 
-/// Text for an attribute's value.
+/// Escapes text for use as an attribute value.
 std::string escape_xml(std::string_view text);
 
 } // namespace mmm::cluster

@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
-// What corosync's libraries answer, as an error. Pure.
+// Turns a return code of corosync's libraries into an Error. Pure.
 #pragma once
 
 #include "lib/base/cat.h"

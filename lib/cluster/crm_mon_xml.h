@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
-// crm_mon's XML to values. The format is versioned and additive from Pacemaker 2.0.3 to 3.0
+// Parses crm_mon's XML. The format is versioned and only grows from Pacemaker 2.0.3 to 3.0
 // (/usr/share/pacemaker/api/crm_mon-*.rng).
 #pragma once
 
@@ -13,11 +13,11 @@ namespace mmm::cluster {
 
 class XmlElement;
 
-/// Reads what "crm_mon --output-as=xml --inactive" printed. What a version leaves out keeps its
-/// default. Errors: malformed_input when it is not XML or not crm_mon's.
+/// Parses the output of "crm_mon --output-as=xml --inactive". Fields that a version omits keep
+/// their defaults. Errors: malformed_input when it is not XML or not crm_mon's.
 Result<model::ClusterStatus> parse_crm_mon(std::string_view xml);
 
-/// The instances in an element <resources>, which crm_simulate writes in the same way.
+/// Returns the instances in a <resources> element. crm_simulate writes the same format.
 std::vector<model::ResourceInstance> read_instances(const XmlElement& resources);
 
 } // namespace mmm::cluster

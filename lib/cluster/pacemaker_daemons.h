@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
-// Lasting connections to Pacemaker's daemons, by its own client libraries. Loading these costs as
-// much as a tool does, so only mmm_broker links them.
+// Persistent connections to Pacemaker's daemons, through its client libraries. Loading these
+// libraries costs as much as running a tool, so only mmm_broker links them.
 #pragma once
 
 #include "lib/cluster/broker_message.h"
@@ -20,8 +20,8 @@ public:
     PacemakerDaemons& operator=(PacemakerDaemons&&) = delete;
     ~PacemakerDaemons();
 
-    /// Connects to a daemon when it is first needed, and again after it was gone. Nothing when it
-    /// cannot be reached or refuses.
+    /// Connects to a daemon when it is first needed, and again after losing it. The result is empty
+    /// if the daemon cannot be reached or refuses the request.
     std::optional<BrokerAnswer> answer(const BrokerRequest& request);
 
 private:

@@ -18,44 +18,45 @@
 
 namespace mmm::cluster {
 
-/// Which instances of a resource a location command speaks of.
+/// Which instances of a resource a location command applies to.
 enum class Scope {
     all_instances,
     promoted_only ///< "--promoted", or "--master" for a Pacemaker older than 2.1
 };
 
-/// A resource, and optionally a host, that crm_resource shall do something with.
+/// The resource, and optionally the host, that a crm_resource command applies to.
 struct Location {
     std::string resource;
-    std::string node; ///< empty for clear(): all nodes
+    std::string node; ///< empty for clear_resource(): all nodes
     Scope scope = Scope::all_instances;
-    /// After this time Pacemaker ignores the constraint by itself; nothing: never.
+    /// Pacemaker ignores the constraint after this time. Empty for no limit.
     std::optional<std::chrono::seconds> lifetime = {};
 };
 
 struct ListedNode {
     std::string name;
-    bool is_member = false; ///< of this node's part of the cluster, by Corosync
+    bool is_member = false; ///< is in this node's partition, according to Corosync
 
     bool operator==(const ListedNode&) const = default;
 };
 
 /// Runs Pacemaker's tools by argument list. Every call costs 7 to 16 ms, most of it dynamic
 /// linking, and is killed at its deadline (a tool started while the daemons come up may spin).
-/// What agents need often is asked of mmm_broker first, where that runs.
+/// Requests that agents make often go to mmm_broker first, if it runs.
 /// Errors: unreachable (Pacemaker does not run here), timeout, no_permission, missing_software,
 /// unsupported (an option that this Pacemaker does not know), refused (no quorum, or unsafe),
-/// tool_failed with what the tool said.
+/// tool_failed with the tool's message.
 class PacemakerTools {
 public:
     /// Finds the tools in `directory`, which only tests replace.
     explicit PacemakerTools(std::string directory = "/usr/sbin");
 
-    /// Writes a transient node attribute of this node, or of another one by name. It is in the
-    /// status section a moment after the call and causes a scheduler run if the value is new.
+    /// Writes a transient node attribute of this node, or of `node`. The value reaches the status
+    /// section a moment after the call, and causes a scheduler run if it is new.
     /// There is no call for several attributes: attrd_updater takes one name.
-    /// With a dampening the attribute keeps it for all later changes: they reach the status section
-    /// that much later, together with what changed meanwhile. One of 0 writes it at once.
+    /// A `dampening` stays in force for all later changes of the attribute. They reach the status
+    /// section after that delay, together with changes made meanwhile. With 0 they are written at
+    /// once.
     [[nodiscard]] Result<> set_node_attribute(
         std::string_view name,
         std::string_view value,
@@ -63,7 +64,7 @@ public:
         std::string_view node = {},
         std::optional<std::chrono::milliseconds> dampening = {}) const;
 
-    /// Deletes a transient node attribute; one that is not there is no error.
+    /// Deletes a transient node attribute. It is no error if the attribute is not set.
     [[nodiscard]] Result<> delete_node_attribute(
         std::string_view name, Deadline deadline, std::string_view node = {}) const;
 
@@ -71,22 +72,22 @@ public:
     [[nodiscard]] Result<std::string>
     read_node_attribute(std::string_view name, std::string_view node, Deadline deadline) const;
 
-    /// The values of a transient node attribute by node, of every node in the cluster that has it.
+    /// Returns the values of a transient node attribute by node, for all nodes that have it.
     [[nodiscard]] Result<std::map<std::string, std::string, std::less<>>>
     read_attribute_of_all(std::string_view name, Deadline deadline) const;
 
-    /// Writes a node attribute that only the attribute daemons know: it never reaches the CIB, so
-    /// it disturbs no transition, and is gone when the node leaves the cluster. Read and delete it
-    /// like the others.
+    /// Writes a node attribute that only the attribute daemons know. It never reaches the CIB, so
+    /// it disturbs no transition. It disappears when the node leaves the cluster. Read and delete
+    /// it like a transient attribute.
     [[nodiscard]] Result<> set_private_attribute(
         std::string_view name,
         std::string_view value,
         Deadline deadline,
         std::string_view node = {}) const;
 
-    /// Writes a node attribute into the cluster's configuration: as durable as that. A new value
-    /// makes the scheduler run and aborts a transition under way. (A cluster property would do as
-    /// well, but each change of one makes the controller pause for a second.)
+    /// Writes a node attribute into the cluster's configuration, so it is as durable as the CIB. A
+    /// new value makes the scheduler run and aborts a running transition. (A cluster property would
+    /// work too, but each change of a property makes the controller pause for a second.)
     [[nodiscard]] Result<> set_permanent_attribute(
         std::string_view name,
         std::string_view value,
@@ -97,26 +98,26 @@ public:
     [[nodiscard]] Result<std::string>
     read_permanent_attribute(std::string_view name, std::string_view node, Deadline deadline) const;
 
-    /// As the scheduler sees it: of the configuration, not what the attribute daemon has. Empty
-    /// when it is not set.
+    /// Returns the value that the scheduler sees: the one in the CIB, not the attribute daemon's.
+    /// Empty when it is not set.
     [[nodiscard]] Result<std::string>
     read_transient_attribute(std::string_view name, std::string_view node, Deadline deadline) const;
 
-    /// Has the attribute daemon write all that it knows to the configuration again.
+    /// Makes the attribute daemon write all its attributes to the CIB again.
     [[nodiscard]] Result<> refresh_attributes(Deadline deadline) const;
 
-    /// One that is not set is no error.
+    /// It is no error if the attribute is not set.
     [[nodiscard]] Result<> delete_permanent_attribute(
         std::string_view name, std::string_view node, Deadline deadline) const;
 
     /// The name of the designated coordinator.
     [[nodiscard]] Result<std::string> read_coordinator(Deadline deadline) const;
 
-    /// Whether the part of the cluster that this node is in has quorum.
+    /// True if this node's partition has quorum.
     [[nodiscard]] Result<bool> has_quorum(Deadline deadline) const;
 
-    /// Sets the promotion score of the resource: for an anonymous clone the name of the primitive
-    /// without an instance number. The scheduler clamps it to +-1000000.
+    /// Sets the promotion score of the resource. For an anonymous clone, pass the name of the
+    /// primitive without an instance number. The scheduler clamps the score to +-1000000.
     [[nodiscard]] Result<> set_promotion_score(
         std::string_view resource,
         int score,
@@ -128,15 +129,15 @@ public:
     [[nodiscard]] Result<> delete_promotion_score(
         std::string_view resource, Deadline deadline, std::string_view node = {}) const;
 
-    /// The promotion scores by node, as the scheduler sees them. Only mmm_broker tells them: for
-    /// the tools, to read the whole status takes no longer.
+    /// Returns the promotion scores by node, as the scheduler sees them. Empty without mmm_broker:
+    /// with the tools, reading the whole status is just as fast.
     [[nodiscard]] std::optional<std::map<std::string, int, std::less<>>>
     read_promotion_scores(std::string_view resource, Deadline deadline) const;
 
-    /// Whether the cluster has the ticket. It forgets its tickets when all of its nodes stop.
+    /// True if the ticket is granted. The cluster forgets its tickets when all its nodes stop.
     [[nodiscard]] Result<bool> has_ticket(std::string_view ticket, Deadline deadline) const;
 
-    /// Grants or revokes it.
+    /// Grants or revokes the ticket.
     [[nodiscard]] Result<>
     set_ticket(std::string_view ticket, bool is_granted, Deadline deadline) const;
 
@@ -154,15 +155,14 @@ public:
     /// transition runs and none is being computed.
     [[nodiscard]] Result<bool> is_idle(std::string_view dc, Deadline deadline) const;
 
-    /// All nodes of the cluster, those that are away too.
+    /// All nodes of the cluster, including offline ones.
     [[nodiscard]] Result<std::vector<ListedNode>> read_nodes(Deadline deadline) const;
 
-    /// Asks the node's controller whether it has joined the cluster. Corosync keeps the order of
-    /// all messages, so a node that says yes has got each change of the configuration made here
-    /// before.
+    /// Asks the node's controller whether it has joined the cluster. Corosync delivers messages in
+    /// order, so a node that says yes has received every earlier configuration change made here.
     [[nodiscard]] Result<bool> has_joined(std::string_view node, Deadline deadline) const;
 
-    /// The node is fenced, or has left in good order, and has not joined since.
+    /// True if the node was fenced or shut down cleanly, and has not rejoined since.
     [[nodiscard]] Result<bool> is_down(std::string_view node, Deadline deadline) const;
 
     /// Adds a constraint that prefers the node. Pacemaker refuses when the resource is there
@@ -175,30 +175,30 @@ public:
     /// Removes the constraints that move_resource() and ban_resource() added.
     [[nodiscard]] Result<> clear_resource(const Location& location, Deadline deadline) const;
 
-    /// Writes a meta attribute of the resource, or of the clone around it, where that has it or the
-    /// resource has not.
+    /// Writes a meta attribute of the resource. In a clone it is written to the clone, if the clone
+    /// already has the attribute or the resource does not.
     [[nodiscard]] Result<> set_meta_attribute(
         std::string_view resource,
         std::string_view name,
         std::string_view value,
         Deadline deadline) const;
 
-    /// As it is in force for the resource, be it set on a clone around it; empty when it is not
-    /// set.
+    /// Returns the value in force for the resource, even if it is set on the enclosing clone. Empty
+    /// when it is not set.
     [[nodiscard]] Result<std::string>
     read_meta_attribute(std::string_view resource, std::string_view name, Deadline deadline) const;
 
-    /// One that is not set is no error.
+    /// It is no error if the attribute is not set.
     [[nodiscard]] Result<> delete_meta_attribute(
         std::string_view resource, std::string_view name, Deadline deadline) const;
 
-    /// Writes a constraint in one step, whether there is one of its id or not.
+    /// Creates a constraint, or replaces the one with the same id, in one step.
     [[nodiscard]] Result<> put_constraint(std::string_view xml, Deadline deadline) const;
 
-    /// Removes a location constraint; one that is not there is no error.
+    /// Removes a location constraint. It is no error if the constraint does not exist.
     [[nodiscard]] Result<> delete_location(std::string_view id, Deadline deadline) const;
 
-    /// Forgets failures of the resource, so that the cluster looks and tries again.
+    /// Clears the failures of the resource, so that the cluster probes it and tries again.
     [[nodiscard]] Result<> clean_up_resource(const Location& location, Deadline deadline) const;
 
     /// Tells the cluster that the resource has failed on the node, as a failed monitor would do,
@@ -213,7 +213,7 @@ private:
         std::string purpose; ///< "set node attribute ...", for the error
     };
 
-    /// Nothing: the tool has to do it.
+    /// Tries mmm_broker. Empty if the caller has to run the tool instead.
     [[nodiscard]] std::optional<BrokerAnswer>
     ask_first(const BrokerRequest& request, Deadline deadline) const;
     static Call permanent_attribute_call(

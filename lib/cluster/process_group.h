@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
-// Messages among the processes of one name on all hosts of the cluster, by corosync's libcpg: in
-// one order, and as safe from strangers as corosync's own.
+// Messages among the processes of one group on all hosts of the cluster, through corosync's libcpg.
+// All members get them in the same order. They are as well protected as corosync's own messages.
 #pragma once
 
 #include "lib/base/result.h"
@@ -13,16 +13,16 @@
 
 namespace mmm::cluster {
 
-/// Its calls wait for as long as corosync takes, which is for ever when that is frozen: for a
-/// process that may hang.
+/// The calls block until corosync answers, so for ever if corosync is frozen. Use this class only
+/// in a process that can afford to hang.
 class ProcessGroup {
 public:
     struct Message {
-        std::uint32_t node = 0; ///< corosync's number of the host that sent it
+        std::uint32_t node = 0; ///< corosync's node id of the sender
         std::string text;
     };
 
-    /// A host whose process has joined, or that corosync has lost with all its processes.
+    /// A host's process has joined the group, or corosync has lost the whole host.
     struct Change {
         enum class Kind { joined, lost };
         Kind kind = Kind::joined;
@@ -41,13 +41,14 @@ public:
     /// Readable when receive() has something.
     [[nodiscard]] int fd() const;
 
-    /// To all members; false when corosync takes nothing for now. Errors: unreachable.
+    /// Sends to all members. Returns false if corosync is busy for now. Errors: unreachable.
     Result<bool> send(std::string text);
 
-    /// What other hosts have sent, without waiting. Errors: unreachable when corosync has ended.
+    /// Returns the messages from other hosts, without waiting.
+    /// Errors: unreachable when corosync has ended.
     Result<std::vector<Message>> receive();
 
-    /// What has changed since this was last asked, as receive() has learnt it.
+    /// Returns the membership changes that receive() has seen since the last call of changes().
     std::vector<Change> changes();
 
 private:

@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
-// Corosync's word on quorum, by its libquorum.
+// Asks Corosync for the quorum state, through libquorum.
 #pragma once
 
 #include "lib/base/result.h"
@@ -9,8 +9,8 @@
 
 namespace mmm::cluster {
 
-/// A connection to the corosync of this host. Its calls wait for as long as corosync takes, which
-/// is for ever when that is frozen: for a process that may hang.
+/// A connection to this host's corosync. The calls block until corosync answers, so for ever if
+/// corosync is frozen. Use this class only in a process that can afford to hang.
 class Quorum {
 public:
     /// Errors: unreachable when corosync does not run.

@@ -1,8 +1,8 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
-// The constraint that moves a promoted role to a host for a while. It is the one that
-// "crm_resource --move --promoted --lifetime" writes, so operators see what they know, and that
-// tool removes it as well.
+// The constraint that moves a promoted role to a host for a limited time. It is the same one that
+// "crm_resource --move --promoted --lifetime" writes. So operators recognise it, and crm_resource
+// can remove it.
 #pragma once
 
 #include "lib/cluster/xml_document.h"
@@ -22,11 +22,11 @@ struct RolePreference {
 std::string preference_id(std::string_view resource);
 std::string preference_xml(const RolePreference& preference);
 
-/// Whether the constraints have one for the resource that crm_resource has added. That tool changes
-/// or removes some of them when it adds another one.
+/// True if crm_resource has added a constraint for the resource. crm_resource changes or removes
+/// some of its constraints when it adds another one.
 bool has_constraint_of_tool(const XmlElement& constraints, std::string_view resource);
 
-/// Whether this preference is the only such constraint of the resource.
+/// True if the preference for `node` is the resource's only constraint of that kind.
 bool has_only_preference(
     const XmlElement& constraints, std::string_view resource, std::string_view node);
 

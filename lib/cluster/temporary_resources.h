@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
-// Resources that are there for one piece of work: Pacemaker runs it on the hosts where it has to be
-// done. They never go elsewhere, and no failure of theirs has consequences for others.
+// Resources that exist for one task only, so that Pacemaker runs the task on the hosts that must do
+// it. They never move to other hosts, and their failure does not affect other resources.
 #pragma once
 
 #include "lib/base/deadline.h"
@@ -17,21 +17,21 @@ namespace mmm::cluster {
 
 struct TemporaryResource {
     std::string id;
-    std::string agent; ///< of our provider: "transfer"
+    std::string agent; ///< an agent of our OCF provider: "transfer"
     model::NameValues parameters;
-    /// Where it runs: on all of them at the same time.
+    /// The resource runs on all these nodes at the same time.
     std::vector<std::string> nodes;
 };
 
-/// The CIB with these resources, and a constraint for each of their nodes. What it has of the same
-/// ids is replaced, and so are the resources `instead_of`. Errors: malformed_input.
+/// Returns the CIB with these resources added, and a constraint for each of their nodes. They
+/// replace resources with the same ids, and those in `instead_of`. Errors: malformed_input.
 Result<std::string> add_temporary(
     std::string_view cib,
     const std::vector<TemporaryResource>& resources,
     const std::vector<std::string>& instead_of = {});
 
-/// The CIB without these resources and their constraints; what is not there is no error. Pacemaker
-/// then stops what runs. Errors: malformed_input.
+/// Returns the CIB without these resources and their constraints; unknown ids are ignored.
+/// Pacemaker then stops the removed resources. Errors: malformed_input.
 Result<std::string> remove_temporary(std::string_view cib, const std::vector<std::string>& ids);
 
 /// add_temporary() in the running cluster, in one transaction. Errors: those of the tools.

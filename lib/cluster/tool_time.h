@@ -9,8 +9,8 @@
 
 namespace mmm::cluster {
 
-/// Seconds since the epoch of "2026-11-21 11:34:12Z", "2026-11-21 12:34:12 +01:00", or of
-/// "Sat Nov 21 12:34:12 2026", which is in the local time zone; nothing for any other form.
+/// Converts to seconds since the epoch: "2026-11-21 11:34:12Z", "2026-11-21 12:34:12 +01:00", or
+/// "Sat Nov 21 12:34:12 2026" (local time). Empty for any other format.
 std::optional<std::int64_t> parse_tool_time(std::string_view text);
 
 } // namespace mmm::cluster

@@ -1,7 +1,6 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
-// Reads XML from bytes that are not trusted: no document type, no entities of its own, no network,
-// no file but the bytes given.
+// Parses untrusted XML: no document type, no custom entities, no access to the network or to files.
 #pragma once
 
 #include "lib/base/result.h"
@@ -17,7 +16,7 @@ struct _xmlNode; // NOLINT(bugprone-reserved-identifier): libxml2's own tag
 
 namespace mmm::cluster {
 
-/// An element of a document, which must outlive it.
+/// An element of a document. The document must outlive the element.
 class XmlElement {
 public:
     explicit XmlElement(const _xmlNode* node)
@@ -46,7 +45,7 @@ private:
 
 class XmlDocument {
 public:
-    /// Errors: malformed_input, with the line at which reading ended.
+    /// Errors: malformed_input, with the line at which parsing stopped.
     static Result<XmlDocument> parse(std::string_view bytes);
 
     [[nodiscard]] XmlElement root() const;

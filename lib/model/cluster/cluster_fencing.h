@@ -1,7 +1,6 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
-// Whether the cluster can make sure that a host is off, as far as that shows before it has to.
-// Pure.
+// Whether the cluster can fence its hosts, as far as that can be seen in advance. Pure.
 #pragma once
 
 #include "lib/model/cluster/mmm_view.h"
@@ -16,7 +15,7 @@ struct ClusterFencing {
     bool configured = false;                 ///< there is a device, or a watchdog
     std::vector<std::string> stopped = {};   ///< devices that do not run
     std::vector<std::string> uncovered = {}; ///< hosts that no device names
-    std::vector<std::string> failed = {}; ///< hosts that could not be fenced when it was last tried
+    std::vector<std::string> failed = {};    ///< hosts whose last fencing attempt failed
 
     [[nodiscard]] bool works() const
     {
@@ -26,8 +25,8 @@ struct ClusterFencing {
 
 ClusterFencing view_fencing(const ClusterView& view);
 
-/// The cluster as a whole starts databases: it has quorum and can fence, and nobody has told it to
-/// leave them.
+/// True if the cluster would start databases: it has quorum, has fencing configured or disabled,
+/// and has not been told to stop them or leave them unmanaged.
 bool starts_databases(const ClusterView& view, const MmmView& roles);
 
 } // namespace mmm::model

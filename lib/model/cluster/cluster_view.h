@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
-// What Pacemaker knows: the status that crm_mon reports and the configuration in the CIB, as far
-// as programs of this project ask for it. Plain data.
+// What Pacemaker knows: the status that crm_mon reports and the configuration in the CIB, as far as
+// this project needs them. Plain data.
 #pragma once
 
 #include <cstdint>
@@ -34,7 +34,7 @@ struct ClusterNode {
     NameValues attributes; ///< transient and permanent ones
 };
 
-/// What an instance of a resource does, in the words of Pacemaker 2.1 and 3.0.
+/// The role of a resource instance, named as in Pacemaker 2.1 and 3.0.
 enum class InstanceRole {
     unknown,
     stopped,
@@ -56,7 +56,7 @@ struct ResourceInstance {
     InstanceRole role = InstanceRole::unknown;
     bool managed = true;
     bool failed = false;            ///< a failure that the cluster does not ignore
-    bool blocked = false;           ///< the cluster will not touch it until an operator did
+    bool blocked = false;           ///< the cluster will not touch it until an operator acts
     std::vector<std::string> nodes; ///< where it is active
 };
 
@@ -65,28 +65,28 @@ struct FailedAction {
     std::string resource; ///< as the cluster names it: "reader:0"
     std::string node;
     std::string task;   ///< "promote"
-    std::string reason; ///< the agent's exit reason, or the cluster's word for the result
-    std::string mark;   ///< tells two failures of the same action apart
+    std::string reason; ///< the agent's exit reason, or Pacemaker's text for the result
+    std::string mark;   ///< distinguishes two failures of the same action
     std::optional<std::int64_t> when; ///< seconds since the epoch
 };
 
-/// The last stop of a resource on a node, as far as it is remembered.
+/// The last stop of a resource on a node, if Pacemaker still has a record of it.
 struct StopRecord {
     std::string resource;
     std::string node;
     std::int64_t when = 0; ///< seconds since the epoch
 };
 
-/// How often a resource has failed on a node, as far as that still counts.
+/// The current fail count of a resource on a node.
 struct FailureCount {
     std::string resource;
     std::string node;
     int count = 0;     ///< at most 1000000, which also stands for "for ever"
-    int threshold = 0; ///< migration-threshold: so many keep it off the node; 0 for any number
+    int threshold = 0; ///< migration-threshold: this many failures ban the node; 0 for no limit
     std::optional<std::int64_t> last; ///< seconds since the epoch
 };
 
-/// A constraint that keeps a resource off a node, as it stands now (rules are evaluated).
+/// A constraint that currently keeps a resource off a node (rules are evaluated).
 struct Ban {
     std::string constraint;
     std::string resource;
@@ -113,7 +113,7 @@ struct ClusterStatus {
     std::vector<StopRecord> stops;
     std::vector<Ban> bans;
     std::vector<FencingEvent> fencing; ///< newest first
-    /// By name, each ticket that a constraint or the status has: whether it is granted.
+    /// Whether each ticket is granted, by name. Has all tickets in constraints or in the status.
     std::map<std::string, bool, std::less<>> tickets = {};
 };
 
@@ -151,7 +151,7 @@ struct Ordering {
     bool mandatory = false;
 };
 
-/// A location constraint; node is empty for a rule about anything else than a node's name.
+/// A location constraint. `node` is empty for a rule about anything other than a node's name.
 struct Location {
     std::string id;
     std::string resource;
@@ -159,10 +159,10 @@ struct Location {
     bool never = false; ///< -INFINITY
     bool any_role = true;
     bool preferred = false; ///< a positive score
-    bool limited = false;   ///< it ends, or has ended, at a point in time
-    /// Of a rule with -INFINITY for every node but these.
+    bool limited = false;   ///< has an end time, past or future
+    /// For a rule with -INFINITY: the only nodes that it does not ban.
     std::vector<std::string> only_nodes = {};
-    /// The node attributes that its rule asks for, but for names of nodes.
+    /// The node attributes that its rule tests, other than the node name.
     std::vector<std::string> attributes = {};
 };
 
@@ -172,7 +172,7 @@ struct ClusterConfiguration {
     std::vector<Colocation> colocations;
     std::vector<Ordering> orderings;
     std::vector<Location> locations;
-    /// By name of node: what stands in the configuration, also of a node that is away.
+    /// The attributes in the configuration, by node name. Includes offline nodes.
     std::map<std::string, NameValues, std::less<>> permanent_attributes;
 };
 

@@ -26,32 +26,32 @@ enum class HostMode { master, slave };
 /// A cluster node on which the database may run.
 struct Host {
     std::string name;
-    /// As the host reports it, else from the parameter host_map, else empty: to be resolved.
+    /// As the host reports it, else from the parameter host_map. If empty, resolve the name.
     std::string address;
     HostMode mode = HostMode::slave;
     HostState state = HostState::unknown;
-    std::string reason;            ///< why it is not ONLINE, in the host's own words; may be empty
+    std::string reason;            ///< why it is not ONLINE, as the host reports it; may be empty
     bool reachable = false;        ///< its Pacemaker takes part in the cluster
     bool maintenance = false;      ///< the cluster changes nothing there
     bool standby = false;          ///< of the node; everything is stopped there
     AdminOrder order;              ///< what an operator ordered with set_online or set_offline
-    bool offline_reported = false; ///< it said itself that it is ADMIN_OFFLINE
-    /// When its state last changed, as it published that.
+    bool offline_reported = false; ///< the host itself reported ADMIN_OFFLINE
+    /// When its state last changed, as the host reports it.
     std::optional<std::int64_t> state_since;
     bool running = false;  ///< the database resource is active there
-    bool promoted = false; ///< not by a promotion that failed, or with a server that has died
-    /// Its server runs and does not let the agent in; the reason says why.
+    bool promoted = false; ///< false if the promotion failed or the server has died
+    /// True if its server runs but the agent cannot log in; `reason` says why.
     bool kept_out = false;
     std::optional<int> promotion_score;
-    /// Of its server. Unknown while that does not run, and when the host has an older agent.
+    /// The server's major version. Empty if the server is stopped or the host has an older agent.
     std::optional<ServerSeries> series;
-    /// What it is busy with before it can be promoted.
+    /// The work that the host must finish before it can be promoted.
     std::optional<HostProgress> progress;
-    /// What it has found against the promise that no acknowledged write is lost.
+    /// The host's warnings that an acknowledged write could be lost.
     std::vector<Doubt> doubts;
-    /// Why it does not acknowledge, and is no source or donor; empty for a host that is both.
+    /// Why the host sends no semi-sync acknowledgements and is no source or donor; else empty.
     std::string bystander;
-    /// The source outside that it follows as a host of a standby cluster; empty otherwise.
+    /// In a standby cluster: the external source that the host replicates from. Otherwise empty.
     std::string source = {};
     /// Seconds behind that source; only mmm_control asks for it.
     std::optional<std::int64_t> source_lag = std::nullopt;
@@ -59,23 +59,23 @@ struct Host {
     /// When the host was lost, or its database failed or stopped, if the cluster remembers it.
     std::optional<std::int64_t> down_since;
 
-    /// Of the writer, while its clients' commits wait.
+    /// Set on the writer while its clients' commits wait.
     std::optional<CommitWait> commit_wait = std::nullopt;
-    /// Why its promotion is refused while its server runs on; empty when it is not.
+    /// Why its promotion is refused while its server keeps running. Empty if it is not refused.
     std::string refusal = {};
-    /// Of the passwords and certificates that the cluster needs there.
+    /// Expiry dates of the passwords and certificates that the cluster needs on this host.
     std::vector<Expiry> expiries = {};
 
-    /// What kind of reason it is.
+    /// The category of `reason`.
     [[nodiscard]] HostReason why() const { return parse_reason(state, reason); }
 };
 
-/// The cluster nodes on which the database may run, in byte order of names: no remote and guest
-/// nodes, and none that the configuration keeps away from it for good.
+/// Returns the cluster nodes on which the database may run, sorted bytewise by name. Leaves out
+/// remote and guest nodes, and nodes that the configuration bans permanently.
 std::vector<Host> list_hosts(const ClusterView& view, const ResourceDefinition& database);
 
-/// All four checks of a host as mmm_control shows them, also of one that cannot report any more.
-/// since is 0 where nobody knows.
+/// Returns all four checks of a host as mmm_control shows them, even if the host can no longer
+/// report. `since` is 0 if unknown.
 Checks shown_checks(const Host& host);
 
 } // namespace mmm::model

@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
-// MySQL-MMM's picture of a cluster: hosts with their states, roles with their addresses, the mode
-// of the monitor. Made from Pacemaker's view of it. Pure.
+// A cluster as MySQL-MMM would show it: hosts with their states, roles with their addresses, and
+// the monitor's mode. Derived from Pacemaker's view. Pure.
 #pragma once
 
 #include "lib/base/result.h"
@@ -16,13 +16,13 @@
 namespace mmm::model {
 
 struct RoleAddress {
-    /// Or the id of a resource of another agent that goes where the writer is.
+    /// An IP address, or the id of another agent's resource that moves with the writer.
     std::string address;
     std::vector<std::string> hosts; ///< none while nobody holds it; more than one is a fault
     bool is_resource = false;
 };
 
-/// The name of the writer's role where no resource of type ocf:mmm:vip gives it one.
+/// The name of the writer's role if no resource of type ocf:mmm:vip names it.
 constexpr std::string_view usual_writer_role = "writer";
 
 /// A resource of type ocf:mmm:vip, or the writer without such a resource.
@@ -30,17 +30,17 @@ struct ClusterRole {
     std::string name; ///< id of the primitive
     /// What to move or ban: the primitive, or the clone around it. Empty without such a resource.
     std::string resource;
-    bool exclusive = true;             ///< a primitive; balanced is a clone
+    bool exclusive = true;             ///< true for a primitive; a balanced role is a clone
     bool follows_promoted = false;     ///< the writer: colocated with the promoted database
-    std::vector<std::string> never_on; ///< hosts that a constraint keeps it off for good
+    std::vector<std::string> never_on; ///< hosts that a constraint bans permanently
     std::string preferred_host;        ///< MMM's "prefer", of an exclusive role; empty for none
-    /// Where set_ip has put it: it goes there when the cluster acts again. Empty for nowhere.
+    /// The host chosen with set_ip, or empty. The role moves there when the cluster acts again.
     std::string set_host;
     std::vector<RoleAddress> addresses;
-    /// Of a writer without any address: where the database is promoted.
+    /// For a writer without an address: the hosts on which the database is promoted.
     std::vector<std::string> promoted_on = {};
 
-    /// The role's own resource, or one that goes where the writer is.
+    /// True for the role's own resource, and for a resource that moves with the writer.
     [[nodiscard]] bool has_resource(std::string_view id) const;
 
     [[nodiscard]] bool is_on(std::string_view host) const;
@@ -57,13 +57,14 @@ enum class MonitorMode {
     passive ///< the cluster leaves our resources alone
 };
 
-/// The constraint of MANUAL, "mmm-manual-RESOURCE": no other hosts than these are promoted.
+/// The id of the constraint of mode MANUAL, "mmm-manual-RESOURCE". Only the hosts that it names can
+/// be promoted.
 std::string pin_id(std::string_view database);
 
-/// The constraint that says where an exclusive role belongs: "mmm-prefer-ROLE".
+/// The id of the constraint that names an exclusive role's preferred host: "mmm-prefer-ROLE".
 std::string preference_id(std::string_view role);
 
-/// Meta attribute of an exclusive role's resource: what set_ip remembers.
+/// The meta attribute of an exclusive role's resource in which set_ip stores its host.
 constexpr std::string_view set_host_option = "mmm-set-host";
 
 constexpr std::string_view is_managed_option = "is-managed";
@@ -75,29 +76,30 @@ struct MmmView {
     std::string database;       ///< primitive of type ocf:mmm:mysql
     std::string database_clone; ///< the clone around it, which is what can be moved
     MonitorMode mode = MonitorMode::active;
-    std::string cause;               ///< of PASSIVE, one line
-    std::vector<std::string> pinned; ///< the hosts that MANUAL leaves; empty without the constraint
-    std::vector<std::string> warnings; ///< what an operator must know before the hosts
-    std::vector<Host> hosts;           ///< in byte order of names
-    std::vector<ClusterRole> roles;    ///< in byte order of names
+    std::string cause;                 ///< why the mode is PASSIVE, in one line
+    std::vector<std::string> pinned;   ///< hosts that MANUAL allows as writer; empty if not pinned
+    std::vector<std::string> warnings; ///< shown to the operator above the hosts
+    std::vector<Host> hosts;           ///< sorted bytewise by name
+    std::vector<ClusterRole> roles;    ///< sorted bytewise by name
     WithoutReplicaView without_replica = {};
 
-    /// The source that the cluster follows in place of a writer; empty unless it is a standby.
+    /// The external source that a standby cluster replicates from. Empty for other clusters.
     [[nodiscard]] std::string standby_of() const;
     [[nodiscard]] const Host* find_host(std::string_view name) const;
     [[nodiscard]] const ClusterRole* find_role(std::string_view name) const;
 
-    /// The database, or a resource of a role.
+    /// True for the database resource and for the resources of the roles.
     [[nodiscard]] bool has_resource(std::string_view id) const;
 };
 
-/// The picture of the database resource. `name` chooses among several by the id of the primitive
-/// or its clone; empty takes the only one there is, and so does the name of the cluster.
-/// Errors: bad_on_this_host when there is none, or none of that name, or the choice is not clear.
+/// Returns the view of one database resource. `name` is the id of the primitive or its clone. If
+/// there is only one database resource, an empty name or the cluster's name selects it too.
+/// Errors: bad_on_this_host when there is none, or none of that name, or the choice is ambiguous.
 Result<MmmView> view_roles(const ClusterView& view, std::string_view name);
 
-/// "reader(192.168.0.72)", ...: what the host holds, by role name and then by address as text;
-/// "writer" for a writer without an address. In PASSIVE an address stands where set_ip has put it.
+/// Returns the host's roles, such as "reader(192.168.0.72)", sorted by role name and then by
+/// address as text. A writer without an address is "writer". In PASSIVE an address is listed under
+/// the host chosen with set_ip.
 std::vector<std::string> roles_on(const MmmView& view, std::string_view host);
 
 } // namespace mmm::model

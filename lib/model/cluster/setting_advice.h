@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
-// What a cluster's configuration lacks of the documented one, and what comes of it. Clusters that
-// were configured by older documents run on without these settings. Pure.
+// Finds documented settings that a cluster's configuration lacks, and explains the consequences.
+// Clusters set up from older documentation keep running without these settings. Pure.
 #pragma once
 
 #include "lib/model/cluster/cluster_view.h"
@@ -12,38 +12,37 @@
 
 namespace mmm::model {
 
-/// Pacemaker slows down at 80 % by default: on a host with a load of 1.6 for each processor it does
-/// one action at a time, in the whole cluster. With 0 the load of the host does not count.
+/// By default Pacemaker throttles at 80 %: if a host has a load of 1.6 per processor, it runs one
+/// action at a time in the whole cluster. With 0 the load is ignored.
 constexpr std::string_view documented_load_threshold = "0%";
 
-/// When a host is lost, Pacemaker's controller finds changes of the configuration under way that it
-/// made itself a moment ago. Then it waits a whole second, often twice. After this delay the
-/// changes are done (tests/bench measures it: a longer delay gains no more, and slows other moves
-/// down).
+/// When a host is lost, Pacemaker's controller finds its own latest CIB changes still pending. It
+/// then waits a whole second, often twice. This delay lets the changes finish first (tests/bench
+/// measures it: a longer delay gains nothing, and slows other moves down).
 constexpr std::string_view documented_transition_delay = "20ms";
 
-/// After a failed start Pacemaker keeps an address off the host for so long. The writer's address
-/// is tried again soon: nothing is taken from a host that serves. A reader's address is taken from
-/// the host that has it for each try.
+/// After a failed start Pacemaker keeps an address off the host for this long. The writer's address
+/// is retried soon, because a retry takes nothing from a working host. Each retry of a reader's
+/// address takes it from the host that has it.
 constexpr std::string_view writer_failure_timeout = "20s";
 constexpr std::string_view reader_failure_timeout = "60s";
 
 /// The parameter of ocf:mmm:vip that names the database whose writer has the address.
 constexpr std::string_view writer_of = "writer_of";
 
-/// The command of pcs that sets a property of the cluster to a value, which is quoted already where
-/// the shell needs it. pcs knows no milliseconds, and takes them when it is forced to.
+/// Returns the pcs command that sets a cluster property. `value` must already be quoted for the
+/// shell. pcs accepts a value in milliseconds only with --force.
 std::string property_command(std::string_view name, std::string_view value);
 
 struct SettingAdvice {
-    std::string reason;  ///< what will go wrong, and for want of which setting
-    std::string command; ///< of pcs, which adds the setting
+    std::string reason;  ///< what will go wrong, and which setting is missing
+    std::string command; ///< the pcs command that adds the setting
 
     bool operator==(const SettingAdvice&) const = default;
 };
 
-/// Looks at the resources of the agents ocf:mmm:mysql and ocf:mmm:vip and at the properties. A
-/// value that an operator chose is never complained of. Empty when nothing is missing.
+/// Checks the ocf:mmm:mysql and ocf:mmm:vip resources and the cluster properties. A value that an
+/// operator chose is never reported. Empty when nothing is missing.
 std::vector<SettingAdvice> setting_advice(const ClusterConfiguration& configuration);
 
 } // namespace mmm::model

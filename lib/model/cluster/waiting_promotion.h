@@ -1,7 +1,8 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
-// A host whose promotion waits, or was refused or put off. Pacemaker shows such a host as promoted
-// and failed, and the writer's address as started, though the server is closed and well. Pure.
+// Detects a host whose promotion is waiting, refused or postponed. Pacemaker shows such a host as
+// promoted and failed, and the writer's address as started, though the server is read-only and
+// healthy. Pure.
 #pragma once
 
 #include "lib/model/cluster/cluster_view.h"

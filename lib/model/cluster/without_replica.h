@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
-// What the cluster's configuration says of without_replica=continue. Pure.
+// The state of without_replica=continue, according to the cluster's configuration. Pure.
 #pragma once
 
 #include "lib/model/cluster/cluster_view.h"
@@ -12,22 +12,23 @@
 namespace mmm::model {
 
 struct WithoutReplicaView {
-    /// durability=lossless and without_replica=continue are set.
+    /// True if durability=lossless and without_replica=continue are set.
     bool is_set = false;
-    /// The nodes, other than voters, whose agents have not confirmed that.
+    /// The nodes, other than voters, whose agents have not confirmed these settings.
     std::vector<std::string> unconfirmed = {};
-    /// The last writer, while its term says that it is alone; else empty.
+    /// The last writer, if its term record says that it may have commits that no replica has
+    /// acknowledged. Otherwise empty.
     std::string alone = {};
     std::int64_t alone_since = 0; ///< seconds since the epoch
 
-    /// A writer without a replica goes on.
+    /// True if the writer keeps committing when it has no replica.
     [[nodiscard]] bool continues() const { return is_set && unconfirmed.empty(); }
 };
 
 WithoutReplicaView
 view_without_replica(const ClusterView& view, const ResourceDefinition& database);
 
-/// The sentence of all displays about a writer that is alone.
+/// Returns the sentence that all displays use for a writer that runs without a replica.
 std::string describe_only_copy(const std::string& writer);
 
 } // namespace mmm::model

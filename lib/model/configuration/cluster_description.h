@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
-// What a cluster's configuration shall say, as plain values: resources, constraints, properties.
-// The commands of pcs and crmsh and the XML of the CIB are three ways of writing it. Pure.
+// A cluster's configuration as plain values: resources, constraints, properties. It can be written
+// as pcs commands, as crmsh commands, or as CIB XML. Pure.
 #pragma once
 
 #include <string>
@@ -42,8 +42,8 @@ struct ResourceSpec {
     std::string group = {}; ///< id of the group; empty for none
     OrderedPairs group_meta = {};
     std::string base = {}; ///< id of its template; empty for none
-    /// It says more than can be written (a group, a template, utilization), and must not be
-    /// rewritten.
+    /// True if the resource uses features that we cannot write (a group, a template, utilization).
+    /// It must not be rewritten.
     bool opaque = false;
 
     /// The id that constraints name.
@@ -66,28 +66,28 @@ struct OrderingSpec {
     std::string then;
     std::string then_action;
     bool symmetrical = false;
-    bool optional = false; ///< holds only when both actions are due; else it is mandatory
+    bool optional = false; ///< true: applies only when both actions are due; false: mandatory
 };
 
 struct ExpressionSpec {
     std::string attribute;
     std::string operation;  ///< "eq", "ne", "defined", "not_defined"
     std::string value = {}; ///< empty for the last two
-    bool inner = false;     ///< of a rule within the rule
+    bool inner = false;     ///< belongs to a nested rule
 };
 
-/// A location constraint for one node, or by a rule about node attributes when `expressions` has
-/// some.
+/// A location constraint: for one node, or a rule about node attributes if there are `expressions`.
 struct LocationSpec {
     std::string id;
     std::string resource;
     std::string score;
     std::string node = {};
     std::string role = {}; ///< "Promoted", or empty
-    bool all = true;       ///< all expressions must hold, or any
+    bool all = true;       ///< true: all expressions must hold; false: any one
     std::vector<ExpressionSpec> expressions = {};
-    bool limited = false; ///< it ends, or has ended, at a point in time
-    /// It says more than this can tell (dates, rules within rules), so it equals no other one.
+    bool limited = false; ///< has an end time, past or future
+    /// True if it uses features that this struct cannot express (dates, nested rules). It then
+    /// equals no other constraint.
     bool opaque = false;
 };
 
@@ -118,28 +118,27 @@ const ResourceSpec* find_template(const ClusterDescription& description, std::st
 
 const std::string& constraint_id(const ConstraintSpec& constraint);
 
-/// The resource that the constraint is about; of an order the one that is to wait.
+/// The resource that the constraint is about. For an order constraint, the one that waits.
 const std::string& constrained_resource(const ConstraintSpec& constraint);
 
 /// What the constraint says, in one line and without its id, so that two constraints of the same
 /// meaning have the same text.
 std::string describe(const ConstraintSpec& constraint);
 
-/// How pcs wants to be told. The words of 0.11 are understood by 0.12 too, with warnings; those of
-/// 0.12 fail on 0.11.
+/// The command syntax of pcs. 0.12 accepts the syntax of 0.11 with warnings; 0.11 rejects that of
+/// 0.12.
 enum class PcsForms { of_0_11, of_0_12 };
 
-/// By what `pcs --version` prints; those of 0.11 when that says nothing.
+/// Chooses the syntax from the output of `pcs --version`. Defaults to that of 0.11.
 PcsForms pcs_forms(std::string_view version);
 
-/// Shell commands, one a line, that a cluster without these resources is configured with.
+/// Returns shell commands, one per line, that configure a cluster that lacks these resources.
 std::string pcs_commands(const ClusterDescription& description, PcsForms forms = PcsForms::of_0_11);
 
 /// Lines for "crm configure".
 std::string crmsh_commands(const ClusterDescription& description);
 
-/// The elements of the CIB: of one resource or constraint, and of them all as a configuration
-/// section.
+/// Return the CIB XML of one resource, of one constraint, and of the whole configuration section.
 std::string cib_element(const ResourceSpec& resource);
 std::string cib_element(const ConstraintSpec& constraint);
 std::string cib_configuration(const ClusterDescription& description);

@@ -1,7 +1,6 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
-// What would have to change in a cluster's configuration so that it says what a description says.
-// Pure.
+// The changes needed to make a cluster's configuration match a description. Pure.
 #pragma once
 
 #include "lib/model/configuration/cluster_description.h"
@@ -17,22 +16,23 @@ struct ClusterDifference {
     std::vector<std::string> lines;
     /// Properties with their new values.
     OrderedPairs properties;
-    /// Resources as they shall be: new ones, and changed ones with what was theirs besides.
+    /// The resources in their final form: new ones, and changed ones with their other settings
+    /// kept.
     std::vector<ResourceSpec> resources;
     std::vector<ConstraintSpec> constraints;      ///< to be added
     std::vector<std::string> removed_constraints; ///< ids
-    /// What stays though the description does not have it, and what an operator may want to know.
+    /// What is kept although the description lacks it, and other remarks for the operator.
     std::vector<std::string> notes;
-    /// Why it cannot be changed by a program; nothing may be applied then.
+    /// Why the configuration cannot be changed automatically. If there are any, apply nothing.
     std::vector<std::string> obstacles;
 
     [[nodiscard]] bool empty() const { return lines.empty(); }
 };
 
-/// `ours` are the parameters of the database that the description decides: those it does not
-/// have go back to their defaults. Everything else that the cluster says of these resources, or
-/// of others, stays. Of constraints only those are removed that contradict the description, or
-/// that an earlier description must have made.
+/// `ours` are the database parameters that the description controls; those that it does not set go
+/// back to their defaults. All other settings of these and other resources are kept. A constraint
+/// is removed only if it contradicts the description, or an earlier description must have created
+/// it.
 ClusterDifference compare(
     const ClusterDescription& current,
     const ClusterDescription& wanted,

@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
-// What a cluster's description amounts to: templates, defaults and what is around a resource are
-// worked in, and rules are taken apart as far as anybody asks for them. Pure.
+// Computes the effective configuration from a description. Templates, defaults and the enclosing
+// clone or group are merged into each resource. Rules are analysed as far as callers need. Pure.
 #pragma once
 
 #include "lib/model/cluster/cluster_view.h"
