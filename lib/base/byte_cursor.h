@@ -9,7 +9,7 @@
 
 namespace mmm {
 
-/// Behind the end there are zeros, and has_failed() says so. Numbers have eight bytes at most.
+/// Reading past the end gives zeros and sets has_failed(). Numbers have at most eight bytes.
 class ByteCursor {
 public:
     explicit ByteCursor(std::string_view bytes)

@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
-// What time it is. Deadlines have a clock of their own (deadline.h).
+// The current time. Deadlines have their own clock (deadline.h).
 #pragma once
 
 #include <cstdint>

@@ -18,13 +18,13 @@ public:
         return Deadline(Clock::now() + budget);
     }
 
-    /// The earlier of this deadline and `budget` from now: for one step of a longer work.
+    /// The earlier of this deadline and `budget` from now. For one step of a longer task.
     [[nodiscard]] Deadline within(std::chrono::milliseconds budget) const
     {
         return Deadline(std::min(at_, Clock::now() + budget));
     }
 
-    /// This deadline brought forward by `reserve`, which is kept for what comes after.
+    /// This deadline made earlier by `reserve`, to leave time for later steps.
     [[nodiscard]] Deadline minus(std::chrono::milliseconds reserve) const
     {
         return Deadline(at_ - reserve);

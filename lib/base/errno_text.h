@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
-// The system's text for errno, and errors made of it.
+// The system's text for errno, and Errors built from it.
 #pragma once
 
 #include "lib/base/cat.h"

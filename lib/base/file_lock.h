@@ -1,6 +1,7 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
-// Mutual exclusion between processes of one host, by flock(2): the kernel frees it with its holder.
+// Mutual exclusion between processes of one host, by flock(2). The kernel releases the lock when
+// its holder ends.
 #pragma once
 
 #include "lib/base/deadline.h"
@@ -11,11 +12,11 @@
 
 namespace mmm {
 
-/// Held until the object goes.
+/// The lock is held until the object is destroyed.
 class FileLock {
 public:
-    /// Makes the file when missing. Errors: timeout when another process holds it until the
-    /// deadline.
+    /// Creates the file if it is missing.
+    /// Errors: timeout if another process holds the lock until the deadline.
     static Result<FileLock> take(const std::string& path, Deadline deadline);
 
     [[nodiscard]] int file() const { return file_.get(); }

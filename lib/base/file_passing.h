@@ -11,7 +11,8 @@
 
 namespace mmm {
 
-/// Sends one message, with an open file unless it is -1; false when nobody is there to get it.
+/// Sends one message, with the open `file` unless that is -1. Returns false if there is no
+/// receiver.
 bool send_message(int socket, std::string_view text, int file = -1);
 
 struct Message {
@@ -19,7 +20,7 @@ struct Message {
     Fd file;
 };
 
-/// The next message; its text is empty when there is none until the deadline, or the other side has
+/// Returns the next message. Its text is empty if none arrives by the deadline, or the peer is
 /// gone.
 Message receive_message(int socket, Deadline deadline = Deadline::after({}));
 

@@ -1,9 +1,9 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
-// Paths through directories of another account, for root. That account could put a symbolic link
-// there that leads to a file of root's. So a link that is not root's counts only if it leads to
-// something of the link's own owner. The functions fail as open(2) does: with errno, which is ELOOP
-// for a link that does not count.
+// Lets root safely use paths through directories of another account. That account could plant a
+// symbolic link to one of root's files. So a link that root does not own is followed only if link
+// and target have the same owner. The functions set errno on failure, as open(2) does; it is ELOOP
+// for a rejected link.
 #pragma once
 
 #include "lib/base/fd.h"
@@ -12,11 +12,11 @@
 
 namespace mmm {
 
-/// Opens a regular file or a directory that is there, with the flags of open(2).
+/// Opens an existing regular file or directory, with the flags of open(2).
 Fd open_guarded(const std::string& path, int flags);
 
-/// A name in an open directory, for the system calls that end in "at". These follow no link of that
-/// name.
+/// A name in an open directory, for the system calls that end in "at". Those calls do not follow a
+/// link of that name.
 struct DirectoryEntry {
     Fd directory;
     std::string name;
@@ -24,7 +24,7 @@ struct DirectoryEntry {
 
 DirectoryEntry entry_at(const std::string& path);
 
-/// A small file as text; empty when it cannot be read.
+/// Returns the text of a small file. Empty if it cannot be read.
 std::string read_guarded(const std::string& path);
 
 } // namespace mmm

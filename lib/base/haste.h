@@ -1,16 +1,16 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
-// Programs for which clients of the database wait go before others, which matters on a busy host.
+// Raises the CPU priority of programs that database clients wait for. This matters on a busy host.
 #pragma once
 
 #include <sys/resource.h>
 
 namespace mmm {
 
-/// From now on, as do threads and processes that this one begins.
+/// Raises the priority from now on. Threads and processes started later inherit it.
 inline void make_haste()
 {
-    ::setpriority(PRIO_PROCESS, 0, -10); // without the right to do that nothing changes
+    ::setpriority(PRIO_PROCESS, 0, -10); // has no effect without the privilege
 }
 
 inline void take_turns()

@@ -8,8 +8,8 @@
 
 namespace mmm {
 
-/// Calls `visit` for each element in a thread of its own and returns when all are done: for calls
-/// that mostly wait, for other hosts or for a tool.
+/// Calls `visit` for each element in a separate thread, and returns when all calls are done. Meant
+/// for calls that mostly wait for other hosts or for a tool.
 template<typename Element, typename Visit>
 void for_each_in_parallel(std::vector<Element>& elements, const Visit& visit)
 {

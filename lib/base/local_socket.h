@@ -13,22 +13,22 @@
 
 namespace mmm {
 
-/// Takes the place of a socket that a dead process has left there. Only the owner may connect.
+/// Replaces a socket that a dead process has left at the path. Only the owner may connect.
 Result<Fd> listen_at(const std::string& path);
 
 /// The next client of a listening socket. Errors: timeout.
 Result<Fd> accept_client(int listener, Deadline deadline);
 
-/// Not valid when nobody listens there.
+/// The result is not valid if no process listens at the path.
 Fd connect_to(const std::string& path);
 
-/// False when the other side has gone, or takes nothing until the deadline.
+/// Returns false if the peer is gone, or does not take the message by the deadline.
 bool send_whole(int socket, std::string_view message, Deadline deadline);
 
-/// Nothing when the other side has gone, or says nothing until the deadline.
+/// Empty if the peer is gone, or sends nothing by the deadline.
 std::optional<std::string> receive_whole(int socket, Deadline deadline);
 
-/// The other side has closed the connection.
+/// True if the peer has closed the connection.
 bool has_left(int socket);
 
 } // namespace mmm

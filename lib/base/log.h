@@ -1,10 +1,10 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
-// Log lines of programs that run for milliseconds. Levels mean what Pacemaker means by them: error
-// = an action failed, warning = something is off and was survived, notice = an important success (a
-// writer opened), info = for troubleshooting, debug = for developers.
-// No logging library: libqb brings libsystemd and its compressors, 0.6 ms of loading in a monitor
-// that takes 3 (tests/bench measures it).
+// Logging for programs that run for milliseconds. The levels are Pacemaker's: error = an action
+// failed, warning = a problem that did not stop the action, notice = an important success (the
+// writer became writable), info = for troubleshooting, debug = for developers.
+// No logging library is used: libqb pulls in libsystemd and its compressors, which adds 0.6 ms of
+// loading to a monitor action of 3 ms (tests/bench measures it).
 #pragma once
 
 #include "lib/base/result.h"
@@ -16,12 +16,12 @@ namespace mmm::log {
 
 enum class Level { error, warning, notice, info, debug };
 
-/// Where the lines of a resource agent go, as ocf_log decides it: the file HA_LOGFILE and the
-/// syslog facility HA_LOGFACILITY when the cluster manager names them, otherwise stderr, which
-/// Pacemaker's executor records. Debug lines only with HA_debug. The tag stands before each line.
+/// Sends a resource agent's log lines where ocf_log does: to the file HA_LOGFILE and the syslog
+/// facility HA_LOGFACILITY if the cluster manager sets them, otherwise to stderr, which Pacemaker's
+/// executor records. Debug lines are written only with HA_debug. Each line starts with the tag.
 void open_for_agent(std::string_view tag);
 
-/// For a process in the background, which has closed all it inherited.
+/// Reopens the log in a background process, which has closed all inherited files.
 void open_again();
 
 void write(Level level, const std::string& message);
@@ -51,7 +51,7 @@ inline void debug(const std::string& message)
     write(Level::debug, message);
 }
 
-/// What was not done, if it was not, and was survived.
+/// Logs the error, if there is one, as a warning. For failures that do not stop the caller.
 inline void failure(const Result<>& done)
 {
     if (!done) {

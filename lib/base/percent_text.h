@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
-// Text inside of a format that has characters of its own: these are written as %XX. Pure.
+// Percent-encoding: characters that a format reserves are written as %XX. Pure.
 #pragma once
 
 #include <algorithm>
@@ -12,7 +12,7 @@ namespace mmm {
 
 constexpr std::string_view hexadecimal_digits = "0123456789ABCDEF";
 
-/// Replaces each character for which `reserved` is true; '%' has to be among them.
+/// Encodes each character for which `reserved` is true. It must be true for '%'.
 std::string percent_encode(std::string_view text, const std::predicate<char> auto& reserved)
 {
     if (std::ranges::none_of(text, reserved)) {
@@ -31,7 +31,7 @@ std::string percent_encode(std::string_view text, const std::predicate<char> aut
     return out;
 }
 
-/// What was never encoded stays as it is.
+/// Text that was never encoded is left unchanged.
 inline std::string percent_decode(std::string_view text)
 {
     if (text.find('%') == std::string_view::npos) {

@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
-// A handle of a process (pidfd), which cannot come to mean another one, as a number can.
+// A process handle (pidfd). Unlike a process id, it can never come to refer to another process.
 #pragma once
 
 #include "lib/base/deadline.h"
@@ -12,7 +12,7 @@
 
 namespace mmm {
 
-/// Readable when the process has ended; not valid when there is none.
+/// The handle becomes readable when the process ends. It is not valid if there is no such process.
 inline Fd process_handle(pid_t pid)
 {
     return Fd(static_cast<int>(::syscall(SYS_pidfd_open, pid, 0)));

@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
-// One process of a kind on this host, and which one it is: a record lock (fcntl(2)), of which the
-// kernel itself tells the holder.
+// Allows only one process of a kind on this host, and identifies that process. Uses a record lock
+// (fcntl(2)), whose holder the kernel can report.
 #pragma once
 
 #include "lib/base/deadline.h"
@@ -15,18 +15,18 @@
 
 namespace mmm {
 
-/// Held until the object goes or the process ends. A child process never holds it: while anybody
-/// does, the process that took it lives.
+/// The lock is held until the object is destroyed or the process ends. Child processes do not
+/// inherit it, so a held lock means that the process that took it is alive.
 class ProcessLock {
 public:
-    /// Makes the file when missing. Errors: conflict when another process holds it until the
-    /// deadline.
+    /// Creates the file if it is missing.
+    /// Errors: conflict if another process holds the lock until the deadline.
     static Result<ProcessLock> take(const std::string& path, Deadline deadline);
 
-    /// The process that holds the lock now; nothing when nobody does.
+    /// Returns the process that holds the lock now. Empty if the lock is free.
     static std::optional<pid_t> holder(const std::string& path);
 
-    /// False when the file was removed or replaced: the lock excludes nobody any more.
+    /// False if the file was removed or replaced. The lock then no longer excludes other processes.
     [[nodiscard]] bool still_in_place() const;
 
 private:

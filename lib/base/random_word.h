@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
-// Words that nobody can guess, for passwords.
+// Unguessable random strings, for passwords.
 #pragma once
 
 #include <sys/random.h>
@@ -12,7 +12,7 @@
 
 namespace mmm {
 
-/// Letters and digits only: such a password needs no quotes anywhere. 24 of them hold 142 bits.
+/// Letters and digits only, so the password never needs quoting. 24 characters hold 142 bits.
 inline std::string random_word(std::size_t length = 24)
 {
     constexpr std::string_view letters =
@@ -23,7 +23,7 @@ inline std::string random_word(std::size_t length = 24)
     while (word.size() < length) {
         std::array<unsigned char, 64> bytes{};
         if (::getrandom(bytes.data(), bytes.size(), 0) != static_cast<ssize_t>(bytes.size())) {
-            continue; // a signal came; so few bytes are always there otherwise
+            continue; // interrupted by a signal; so small a request never fails otherwise
         }
         for (const auto byte : bytes) {
             if (byte < limit && word.size() < length) {
@@ -34,8 +34,9 @@ inline std::string random_word(std::size_t length = 24)
     return word;
 }
 
-/// Four groups of five, with dashes: some 115 bits. The usual policies of servers take it, since it
-/// has three of each: capitals, small letters, digits and other characters. It needs no quotes.
+/// Four groups of five characters, joined by dashes: about 115 bits. It passes the usual password
+/// policies of servers, since it has at least three each of upper-case letters, lower-case letters,
+/// digits and other characters. It needs no quoting.
 inline std::string random_password()
 {
     for (;;) {

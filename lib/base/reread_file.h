@@ -1,7 +1,6 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
-// A file of /proc that is read again and again. It stays open: to find it there costs more than to
-// read it.
+// A file in /proc that is read repeatedly. It stays open, since opening costs more than reading.
 #pragma once
 
 #include "lib/base/fd.h"
@@ -17,14 +16,14 @@ namespace mmm {
 
 class RereadFile {
 public:
-    /// Reads nothing when there is no such file.
+    /// If the file does not exist, text() is empty.
     explicit RereadFile(const std::string& path)
         : file_(::open(path.c_str(), O_RDONLY | O_CLOEXEC))
     {
     }
 
-    /// What it says now, up to 8 KiB, until the next call. Empty when it cannot be read, as that of
-    /// a process that has ended.
+    /// Returns the current content, up to 8 KiB, valid until the next call. Empty if the file
+    /// cannot be read, for example because its process has ended.
     std::string_view text()
     {
         const auto got = ::pread(file_.get(), buffer_.data(), buffer_.size(), 0);

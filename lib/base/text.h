@@ -47,7 +47,7 @@ inline std::vector<std::string> split(std::string_view text, std::string_view se
     }
 }
 
-/// The whole text as a decimal number; nothing when a character is left over or it does not fit.
+/// Parses the whole text as a decimal number. Empty if a character is left over or on overflow.
 template<std::integral Number>
 std::optional<Number> parse_number(std::string_view text)
 {

@@ -1,7 +1,6 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
-// Text as it stands in XML that we write by hand, where a library would be more than it takes.
-// Pure.
+// Escapes text for XML that we write by hand, where an XML library would be too much. Pure.
 #pragma once
 
 #include <string>

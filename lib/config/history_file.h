@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
-// Where a node keeps the history of writer moves: a text file below /var/lib, which outlasts
-// reboots and is there without a cluster.
+// A node's history of writer changes: a text file below /var/lib, which survives reboots and can be
+// read without a running cluster.
 #pragma once
 
 #include "lib/base/deadline.h"
@@ -19,15 +19,15 @@ constexpr std::size_t history_limit = 1000;
 /// The history of one database resource: "/var/lib/mmm-ha/mysql-RESOURCE.history".
 class HistoryFile {
 public:
-    /// Another directory than /var/lib/mmm-ha is for tests.
+    /// Only tests pass a directory other than /var/lib/mmm-ha.
     explicit HistoryFile(
         const std::string& resource, const std::string& directory = "/var/lib/mmm-ha");
 
     [[nodiscard]] const std::string& path() const { return path_; }
 
-    /// Adds the entry under a lock, replacing the file at once and durably (rename, fsync). A move
-    /// of the same number is one entry. Readable by everybody. Errors: timeout while another
-    /// process holds the lock, no_permission, internal.
+    /// Adds the entry under a lock, and replaces the file atomically and durably (rename, fsync).
+    /// An earlier entry for the same move is replaced. The file is world-readable.
+    /// Errors: timeout while another process holds the lock, no_permission, internal.
     [[nodiscard]] Result<> append(const model::HistoryEntry& entry, Deadline deadline) const;
 
     /// Oldest first; empty when there is no file. Errors: no_permission, internal.
@@ -37,7 +37,7 @@ private:
     std::string path_;
 };
 
-/// The resources that have a history here, in byte order.
+/// The resources that have a history on this node, sorted bytewise.
 std::vector<std::string> resources_with_history(const std::string& directory = "/var/lib/mmm-ha");
 
 } // namespace mmm::config

@@ -1,7 +1,8 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
-// The option files of MySQL and MariaDB, as far as a file of accounts needs them: [group],
-// name=value, quotes, comments, all as the servers' own programs read them (my_print_defaults).
+// Parses MySQL and MariaDB option files, as far as a file of accounts needs it: [group],
+// name=value, quotes and comments. The rules are those of the servers' own programs
+// (my_print_defaults).
 #pragma once
 
 #include "lib/base/result.h"
@@ -22,12 +23,12 @@ Result<OptionGroups> parse_option_file(std::string_view text);
 /// Who may read a file of passwords besides root.
 enum class SecretFor {
     owner, ///< mode 600
-    group  ///< mode 640 at most: for programs that are not root's
+    group  ///< mode 640 at most: for programs that do not run as root
 };
 
-/// Reads a file that holds passwords; this process leaves no core from then on. Errors:
-/// bad_on_this_host when it is missing, unreadable, readable by others than it may be, or neither
-/// root's nor the caller's.
+/// Reads a file that holds passwords, and disables core dumps of this process.
+/// Errors: bad_on_this_host when the file is missing, unreadable, readable by more users than
+/// `readers` allows, or owned by neither root nor the caller.
 Result<OptionGroups>
 read_secret_option_file(const std::string& path, SecretFor readers = SecretFor::owner);
 
