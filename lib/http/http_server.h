@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
-// A small HTTP server for questions without a body: one thread, one request a connection.
+// A small HTTP server for requests without a body: one thread, one request per connection.
 #pragma once
 
 #include "lib/base/ip_address.h"
@@ -18,34 +18,34 @@
 
 namespace mmm::http {
 
-/// One connection more ends the oldest. So clients that hang on cannot keep a new one out.
+/// One more connection closes the oldest, so lingering clients cannot lock out a new one.
 constexpr std::size_t most_connections = 256;
 
-/// For the line and the headers of a request, together with the headers of its answer.
+/// Memory for the request line, the request headers and the response headers together.
 constexpr std::size_t request_bytes = 8192;
 
-/// A client has so long to send its request, and as long again to take the answer.
+/// A client has this long to send its request, and as long again to read the response.
 constexpr std::chrono::seconds client_patience{5};
 
 struct Endpoint {
-    /// Nothing for all addresses of the host, of both families.
+    /// Empty for all IPv4 and IPv6 addresses of the host.
     std::optional<net::IpAddress> address;
     std::uint16_t port = 0;
 };
 
-/// "8008", ":8008", "*:8008", "192.0.2.1:8008" or "[::1]:8008". Names of hosts are none.
+/// Accepts "8008", ":8008", "*:8008", "192.0.2.1:8008" or "[::1]:8008", but no host names.
 std::optional<Endpoint> parse_endpoint(std::string_view text);
 
 /// A GET, HEAD or OPTIONS; the server itself refuses all other methods.
 struct Request {
     std::string path;
-    std::vector<std::pair<std::string, std::string>> arguments; ///< behind the "?", decoded
+    std::vector<std::pair<std::string, std::string>> arguments; ///< after the "?", decoded
 };
 
 struct Response {
     unsigned status = 200;
     std::string content_type;
-    std::string body; ///< only GET gets it
+    std::string body; ///< sent only for GET
 };
 
 /// All clients wait while the handler runs.

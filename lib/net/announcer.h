@@ -16,25 +16,25 @@ namespace mmm::net {
 /// The frames of one announcement: ARP request and reply, or one neighbour advertisement.
 std::vector<Frame> announcement(const IpAddress& address, const MacAddress& own);
 
-/// Announces the address once, if the link has a way to (Ethernet).
+/// Announces the address once, if the link supports that (Ethernet).
 Result<> announce(PacketSocket& socket, const IpAddress& address, const Link& link);
 
 struct Repetition {
-    /// Announcements still to be made; nothing = for as long as an address is there.
+    /// Announcements still to be made. If empty, they continue as long as an address is present.
     std::optional<std::int64_t> rounds{};
     std::chrono::milliseconds interval{200};
 };
 
-/// Repeats the announcements. Looks before each round whether the addresses are still the very ones
-/// that are given, sends from the interface's MAC of that moment, outlives a link that is down for
-/// a while, and returns when the rounds are over or all addresses are gone.
+/// Repeats the announcements. Before each round it checks that the addresses are still the same
+/// ones, and uses the interface's current MAC. It continues if the link is down for a while.
+/// Returns when the rounds are over or all addresses are gone.
 void repeat_announcements(
     const std::vector<InterfaceAddress>& addresses, const Repetition& repetition);
 
-/// Leaves a process behind that does this, and returns at once. That process belongs to no process
-/// group, terminal or pipe of ours.
-/// It also keeps `sockets` open for one interval: the kernel makes whoever closes a packet socket
-/// last wait for some 15 ms, which must not be the caller.
+/// Runs repeat_announcements() in a background process, and returns at once. That process shares no
+/// process group, terminal or pipe with the caller.
+/// It also keeps `sockets` open for one interval. The last process to close a packet socket blocks
+/// for about 15 ms, and that must not be the caller.
 Result<> announce_in_background(
     const std::vector<InterfaceAddress>& addresses,
     const Repetition& repetition,

@@ -23,7 +23,7 @@ struct ArpPacket {
 /// The packet in a broadcast frame from its sender.
 Frame arp_frame(const ArpPacket& packet);
 
-/// "Is anybody using this address?" The sender address is zero, so that nobody learns it from us
+/// "Is anybody using this address?" The sender address is zero, so that no ARP cache is updated
 /// (RFC 5227, section 1.1).
 ArpPacket arp_probe(const MacAddress& own, const IpAddress& address);
 
@@ -31,7 +31,7 @@ ArpPacket arp_probe(const MacAddress& own, const IpAddress& address);
 /// because some equipment reacts to only one; the reply names its own MAC as target.
 ArpPacket gratuitous_arp(ArpOperation operation, const MacAddress& own, const IpAddress& address);
 
-/// Nothing for frames that are cut short or are no ARP for IPv4 over Ethernet.
+/// Empty for frames that are truncated or are not ARP for IPv4 over Ethernet.
 std::optional<ArpPacket> parse_arp_frame(Octets frame);
 
 /// True when the packet shows that another station uses `address`, or is about to (RFC 5227,

@@ -13,7 +13,7 @@
 
 namespace mmm::net {
 
-/// An address and where we want to take it.
+/// An address, and the link on which we want to add it.
 struct AddressOnLink {
     IpAddress address;
     Link link;
@@ -26,17 +26,17 @@ struct Duplicate {
     Link link;
 };
 
-/// Addresses can be asked for and announced on Ethernet only; elsewhere (loopback, tunnels) nobody
-/// else can hold them, or there is no way to ask.
+/// True if the address can be probed and announced, which works on Ethernet only. On other links
+/// (loopback, tunnels) no other host can hold it, or there is no way to ask.
 bool can_be_resolved(const IpAddress& address, const Link& link);
 
-/// Who says in this frame that it has the address: not who only asks for it.
+/// Returns the MAC that claims to have the address in this frame. Empty for a mere probe.
 std::optional<MacAddress> holder_by(Octets frame, const IpAddress& address);
 
 /// Sends three ARP probes or neighbour solicitations for each address, spread over the time until
-/// the deadline, and listens until then. The first answer from a MAC that is not in `own` ends it.
-/// All addresses are asked for at the same time. Nobody learns an address from the questions.
-/// The sockets are left in `sockets`, open: closing one takes some 15 ms (see announcer.h).
+/// the deadline, and listens until then. Returns at the first answer from a MAC that is not in
+/// `own`. All addresses are probed at the same time. The probes update no neighbour's cache.
+/// The sockets are left open in `sockets`, because closing one takes about 15 ms (see announcer.h).
 Result<std::optional<Duplicate>> find_duplicate(
     const std::vector<AddressOnLink>& wanted,
     const std::vector<MacAddress>& own,

@@ -46,8 +46,8 @@ private:
     std::vector<std::uint8_t> octets_;
 };
 
-/// Reads a frame or packet from its beginning. Asking for more than is left gives zeroes and makes
-/// the reader fail, so that a parser checks once, at its end.
+/// Reads a frame or packet from its beginning. Reading past the end gives zeroes and sets failed(),
+/// so a parser needs only one check, at its end.
 class OctetReader {
 public:
     explicit OctetReader(Octets octets)

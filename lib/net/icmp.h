@@ -27,8 +27,8 @@ std::uint16_t internet_checksum(std::span<const std::uint8_t> bytes);
 std::vector<std::uint8_t>
 echo_request(Family family, std::uint16_t identifier, std::uint16_t sequence);
 
-/// The identifier and sequence of an echo reply; nothing for any other message. A raw IPv4 socket
-/// delivers the IP header too, which is skipped here.
+/// Returns the identifier and sequence of an echo reply. Empty for any other message. A raw IPv4
+/// socket delivers the IP header too, which is skipped here.
 std::optional<std::pair<std::uint16_t, std::uint16_t>>
 parse_echo_reply(Family family, std::span<const std::uint8_t> packet);
 
@@ -36,12 +36,12 @@ parse_echo_reply(Family family, std::span<const std::uint8_t> packet);
 /// blocks: wait for fd() to become readable.
 class EchoSocket {
 public:
-    /// Errors: no_permission without the privilege, or what the system says.
+    /// Errors: no_permission without the privilege, or the system's error.
     static Result<EchoSocket> open(Family family);
 
     [[nodiscard]] int fd() const { return socket_.get(); }
 
-    /// Errors: unreachable when the host does not answer to ARP or ND, or what the system says.
+    /// Errors: unreachable when the host does not answer ARP or ND, or the system's error.
     [[nodiscard]] Result<> send(const IpAddress& address, std::uint16_t sequence) const;
 
     struct Reply {
@@ -49,7 +49,7 @@ public:
         std::uint16_t sequence = 0;
     };
 
-    /// The next reply to a request of this socket; nothing when none is waiting.
+    /// Returns the next reply to a request of this socket. Empty if none is waiting.
     [[nodiscard]] std::optional<Reply> receive() const;
 
 private:
@@ -65,9 +65,9 @@ private:
     std::uint16_t identifier_ = 0;
 };
 
-/// True when the address answers before the deadline, false when it is silent. Asks again every
-/// third of the time that is left, as a packet may be lost.
-/// Errors: that it could not be asked at all: no privilege, or no network here.
+/// True if the address answers before the deadline, false if it does not. A packet may be lost, so
+/// the request is repeated every third of the remaining time.
+/// Errors: the request could not be sent at all: no privilege, or no network on this host.
 Result<bool> answers_ping(const IpAddress& address, Deadline deadline);
 
 } // namespace mmm::net

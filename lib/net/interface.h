@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
 // Network interfaces, their addresses and the networks they reach, as the kernel reports them.
-// Values; reading them is netlink.h's work.
+// Plain values; netlink.h reads them.
 #pragma once
 
 #include "lib/base/ip_address.h"
@@ -13,7 +13,7 @@
 
 namespace mmm::net {
 
-/// What a link is good for (IFF_*, IFLA_CARRIER and IFLA_OPERSTATE, RFC 2863).
+/// A link's type and state (IFF_*, IFLA_CARRIER and IFLA_OPERSTATE, RFC 2863).
 struct Link {
     int index = 0;
     std::string name{};
@@ -21,19 +21,19 @@ struct Link {
     MacAddress mac{};
     bool is_ethernet = false;
     bool is_loopback = false;
-    /// The link was told to do without address resolution (IFF_NOARP).
+    /// True if address resolution is turned off on the link (IFF_NOARP).
     bool without_arp = false;
     bool administratively_up = false;
     bool has_carrier = false;
-    /// The operational state is "down": of the link itself, or of what it is built on.
+    /// The operational state is "down", for the link itself or for the link below it.
     bool operationally_down = false;
     bool lower_layer_down = false;
 };
 
-/// Why nothing can pass this link now; nothing when it works.
+/// Returns why the link cannot carry traffic now. Empty if it works.
 std::optional<std::string> why_down(const Link& link);
 
-/// A lifetime without an end, as the kernel writes it.
+/// The kernel's value for an infinite lifetime.
 constexpr std::uint32_t for_ever = 0xffffffff;
 
 /// An address on an interface with everything that is needed to put it back as it was.
@@ -44,7 +44,7 @@ struct InterfaceAddress {
     /// Differs from `address` on point-to-point links only.
     IpAddress peer{};
     std::optional<IpAddress> broadcast{};
-    /// IPv4 only; the interface's name or begins with it.
+    /// IPv4 only. Equals the interface's name or begins with it.
     std::string label{};
     /// IFA_F_* of <linux/if_addr.h>.
     std::uint32_t flags = 0;
@@ -53,12 +53,12 @@ struct InterfaceAddress {
     /// Seconds.
     std::uint32_t preferred_lifetime = for_ever;
     std::uint32_t valid_lifetime = for_ever;
-    /// When it was put there, in hundredths of a second since boot: tells an address from a later
-    /// one that looks the same.
+    /// When the address was added, in hundredths of a second since boot. Distinguishes it from an
+    /// identical address added later.
     std::uint32_t created = 0;
 };
 
-/// The kernel has the address, and takes no packet for it yet: IPv6 only, for a moment.
+/// True if the kernel has the address but accepts no packets for it yet. IPv6 only, and brief.
 bool is_tentative(const InterfaceAddress& address);
 
 /// "192.0.2.70/24".
@@ -70,7 +70,7 @@ struct ConnectedNetwork {
     unsigned prefix_length = 0;
     int link_index = 0;
     std::uint32_t metric = 0;
-    /// It stands in the main table or, for 127.0.0.0/8, in the local one.
+    /// True if the route is in the main table or, as for 127.0.0.0/8, in the local table.
     bool in_main_table = true;
 };
 

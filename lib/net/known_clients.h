@@ -1,7 +1,8 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
-// The clients of a host, by their TCP connections. Other hosts keep the list: when the host is
-// gone, whoever takes over one of its addresses knows who still waits there for an answer.
+// The list of a host's clients, from their TCP connections. The other hosts keep a copy. If the
+// host is lost, the host that takes over one of its addresses knows which clients still wait for an
+// answer.
 #pragma once
 
 #include "lib/base/ip_address.h"
@@ -15,27 +16,27 @@
 namespace mmm::net {
 
 struct Client {
-    TcpEndpoint server; ///< where the client has connected to
+    TcpEndpoint server; ///< the address and port that the client connected to
     TcpEndpoint client;
 
     bool operator==(const Client&) const = default;
 };
 
-/// More are not told to the other hosts.
+/// At most this many clients are reported to the other hosts.
 constexpr std::size_t most_clients = 10000;
 
-/// Those that have come from other hosts to an address that may move: to any but `fixed`.
+/// Returns the clients on other hosts that connected to a movable address: any except `fixed`.
 std::vector<Client>
 clients_among(const std::vector<TcpConnection>& connections, const IpAddress& fixed);
 
-/// One line, the same for the same clients in any order.
+/// Returns one line, which does not depend on the order of the clients.
 std::string to_text(std::vector<Client> clients);
-/// Leaves out what it cannot read.
+/// Skips entries that it cannot parse.
 std::vector<Client> parse_clients(std::string_view text);
 
-/// Keeps the list of a host, whoever gives it a name, below /run/mmm-ha.
+/// Stores a host's client list below /run/mmm-ha. The caller chooses the name `host`.
 Result<> keep_clients(const std::string& host, const std::string& text);
-/// All that is kept about clients of these addresses.
+/// Returns all stored clients of these addresses.
 std::vector<Client> kept_clients(const std::vector<IpAddress>& addresses);
 
 } // namespace mmm::net

@@ -21,12 +21,12 @@ struct LateSegment {
     std::vector<std::uint8_t> headers{};
 };
 
-/// Nothing for frames that are cut short, are no TCP over IP, are fragments, or have lived too
-/// long. What they carry is left out: the new host needs the headers only, to answer a connection
-/// attempt, or to end a connection that it does not have.
+/// Empty for frames that are truncated, are not TCP over IP, are fragments, or have no hops left.
+/// The payload is dropped: the new host needs only the headers, to answer a connection attempt or
+/// to reset a connection that it does not have.
 std::optional<LateSegment> parse_late_segment(Octets frame);
 
-/// The segment on its way to the host that has the address now.
+/// Returns the frame that forwards the segment to the host that has the address now.
 Frame frame_for(const LateSegment& segment, const MacAddress& own, const MacAddress& holder);
 
 } // namespace mmm::net

@@ -1,19 +1,18 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
-// Settings of interfaces that the kernel has below /proc/sys/net only, of the network namespace the
-// process is in.
+// Interface settings that exist only below /proc/sys/net, in the process's network namespace.
 #pragma once
 
 #include <string>
 
 namespace mmm::net {
 
-/// No IPv6 address can be added: switched off for this interface, or unknown to the kernel.
+/// True if IPv6 is switched off for this interface, or the kernel has no IPv6.
 bool is_ipv6_disabled(const std::string& link_name);
 
-/// Has the kernel promote a secondary IPv4 address, instead of dropping all of them, when the
-/// first address of their network is removed, for as long as this object lives. Does nothing where
-/// that is the setting anyway, or where the setting cannot be changed.
+/// Turns promote_secondaries on for as long as this object lives. When the primary IPv4 address of
+/// a network is removed, the kernel then promotes a secondary address instead of dropping them all.
+/// Does nothing if the setting is already on or cannot be changed.
 class SecondariesPromoted {
 public:
     explicit SecondariesPromoted(const std::string& link_name);

@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
-// Names of hosts to addresses, as this host's name service has them.
+// Resolves host names through this host's name service.
 #pragma once
 
 #include "lib/base/result.h"
@@ -9,9 +9,9 @@
 
 namespace mmm::net {
 
-/// The address that other hosts reach the host by; of both families that of IPv4. Errors:
-/// unreachable for an unknown name; bad_on_this_host when all its addresses are those of loopback,
-/// as /etc/hosts of Debian has it for the host itself.
+/// Returns the address at which other hosts reach the host; IPv4 is preferred.
+/// Errors: unreachable for an unknown name; bad_on_this_host when it has only loopback addresses,
+/// as the local host has in Debian's /etc/hosts.
 Result<std::string> resolve_host(const std::string& host);
 
 } // namespace mmm::net

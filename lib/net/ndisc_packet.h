@@ -13,7 +13,7 @@ enum class NeighbourKind : std::uint8_t { solicitation = 135, advertisement = 13
 
 struct NeighbourMessage {
     NeighbourKind kind = NeighbourKind::solicitation;
-    /// The MAC that sent the frame, or that it names as the address's (link-layer option).
+    /// The MAC that sent the frame, or the MAC in the frame's link-layer address option.
     MacAddress sender_mac{};
     IpAddress source{};
     IpAddress target{};
@@ -28,15 +28,15 @@ MacAddress multicast_mac(const IpAddress& group);
 /// ff02::1.
 IpAddress all_nodes_address();
 
-/// "Is anybody using this address?": from ::, as duplicate address detection asks (RFC
-/// 4862, 5.4.2).
+/// "Is anybody using this address?" Sent from ::, as in duplicate address detection (RFC 4862,
+/// 5.4.2).
 Frame duplicate_solicitation(const MacAddress& own, const IpAddress& address);
 
 /// "This address is at my MAC": to all nodes, from the address itself, overriding what neighbours
 /// hold in their caches (RFC 4861, 7.2.6).
 Frame unsolicited_advertisement(const MacAddress& own, const IpAddress& address);
 
-/// Nothing for frames that are cut short, are no solicitation or advertisement, or fail a check of
+/// Empty for frames that are truncated, are no solicitation or advertisement, or fail a check of
 /// RFC 4861, 7.1 (hop limit 255, checksum, lengths).
 std::optional<NeighbourMessage> parse_neighbour_frame(Octets frame);
 

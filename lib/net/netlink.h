@@ -15,13 +15,13 @@
 
 namespace mmm::net {
 
-/// A conversation with the kernel about the network namespace the process was in at open(). Errors
-/// carry the kernel's own explanation where it gives one.
+/// An rtnetlink connection for the network namespace that the process was in at open(). Errors
+/// include the kernel's own explanation if it gives one.
 class Netlink {
 public:
     static Result<Netlink> open();
 
-    /// By name or by alternative name; nothing when there is no such interface.
+    /// Finds a link by name or alternative name. Empty if there is no such interface.
     Result<std::optional<Link>> link_by_name(std::string_view name);
     Result<std::optional<Link>> link_by_index(int index);
     Result<std::vector<Link>> links();
@@ -31,7 +31,7 @@ public:
 
     /// Puts the address on its interface, or changes its attributes when it is there already.
     Result<> add(const InterfaceAddress& address);
-    /// Success as well when the address or its interface is gone.
+    /// Also succeeds if the address or its interface is already gone.
     Result<> remove(const InterfaceAddress& address);
     Result<> set_up(const Link& link);
 

@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
-// Between rtnetlink messages and our values. Pure: bytes in, value out, and back.
+// Converts between rtnetlink messages and our types. Pure.
 #pragma once
 
 #include "lib/net/interface.h"
@@ -11,8 +11,8 @@
 
 namespace mmm::net {
 
-/// Nothing for messages that describe no such thing. Networks behind a gateway, of multicast or
-/// broadcast, and default routes are no connected networks.
+/// These return nullopt for a message of another kind. Routes through a gateway, multicast and
+/// broadcast routes, and default routes do not count as connected networks.
 std::optional<Link> parse_link(nlmsghdr* message);
 std::optional<InterfaceAddress> parse_address(nlmsghdr* message);
 std::optional<ConnectedNetwork> parse_connected_network(nlmsghdr* message);

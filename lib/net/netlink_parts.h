@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
-// What the messages of every netlink family are taken apart and put together with, through libnl.
+// Helpers that parse and build messages of any netlink family, through libnl.
 #pragma once
 
 #include "lib/base/ip_address.h"
@@ -50,7 +50,7 @@ inline std::uint8_t system_family(Family family)
     return family == Family::ipv4 ? AF_INET : AF_INET6;
 }
 
-/// A request that cannot be built means that there is no memory left.
+/// Aborts unless `done`. Building a request fails only when memory has run out.
 inline void must(bool done)
 {
     if (!done) {

@@ -26,7 +26,7 @@ struct MessageDeleter {
 
 using Message = std::unique_ptr<nl_msg, MessageDeleter>;
 
-/// A conversation with the kernel about the network namespace the process was in at open().
+/// A netlink connection for the network namespace that the process was in at open().
 class NetlinkSocket {
 public:
     using Handler = std::function<void(nlmsghdr*)>;
@@ -39,15 +39,15 @@ public:
         [[nodiscard]] Error during(std::string_view what) const;
     };
 
-    /// Of a protocol such as NETLINK_ROUTE.
+    /// `protocol` is, for example, NETLINK_ROUTE.
     static Result<NetlinkSocket> open(int protocol);
 
     /// Sends the request and hands every message of the answer to the handler.
     std::optional<Failure> transact(
         const Message& request, const Handler& handler = [](nlmsghdr*) {});
 
-    /// All values of a dump, as far as `parse` makes one of a message. Asks again when the kernel
-    /// says that they changed meanwhile.
+    /// Returns the values that `parse` makes of a dump's messages. Repeats the dump if the kernel
+    /// reports that the data changed meanwhile.
     template<typename Value>
     std::pair<std::vector<Value>, std::optional<Failure>> dump(
         const std::function<Message()>& request,

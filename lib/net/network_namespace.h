@@ -15,8 +15,8 @@ namespace mmm::net {
 /// Error bad_on_this_host when there is none.
 Result<> enter_network_namespace(const std::string& name);
 
-/// Keeps other instances of ours from changing addresses of this namespace for as long as the
-/// result is open. The lock is on the namespace itself, so it needs no file anywhere.
+/// Keeps our other processes from changing addresses of this namespace while the returned file is
+/// open. The lock is on the namespace itself, so it needs no lock file.
 Result<Fd> lock_network_namespace(Deadline deadline);
 
 } // namespace mmm::net

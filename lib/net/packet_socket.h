@@ -21,12 +21,12 @@ class PacketSocket {
 public:
     /// For sending only: it queues nothing that arrives.
     static Result<PacketSocket> for_sending();
-    /// Hears ARP on the link.
+    /// Receives ARP on the link.
     static Result<PacketSocket> hearing_arp(const Link& link);
-    /// Hears neighbour solicitations and advertisements on the link.
+    /// Receives neighbour solicitations and advertisements on the link.
     static Result<PacketSocket> hearing_neighbours(const Link& link);
 
-    /// Hears TCP for the address that comes to the link.
+    /// Receives TCP segments for the address that arrive on the link.
     static Result<PacketSocket> hearing_tcp_for(const IpAddress& address, const Link& link);
 
     /// Lets frames to a multicast MAC through the interface for as long as the socket is open.
@@ -34,7 +34,7 @@ public:
 
     Result<> send(const Link& link, const Frame& frame);
 
-    /// The next frame that somebody else sent, without waiting; nothing when none is queued.
+    /// Returns the next frame that somebody else sent, without waiting. Empty if none is queued.
     std::optional<std::vector<std::uint8_t>> receive();
 
     [[nodiscard]] int get() const { return fd_.get(); }

@@ -1,8 +1,8 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
-// After an address has left this host its clients still send here, until they hear who has it now.
-// TCP repeats an unanswered connection attempt after a second at the earliest. So what arrives is
-// kept, and passed on when the next host announces the address: the client connects at once.
+// After an address has left this host, clients keep sending here until they learn its new host. TCP
+// retries an unanswered connection attempt after a second at the earliest. So arriving segments are
+// kept, and forwarded when the new host announces the address. The client then connects at once.
 #pragma once
 
 #include "lib/net/duplicate_detection.h"
@@ -14,12 +14,12 @@ namespace mmm::net {
 
 class Parting {
 public:
-    /// Before the address is removed, so that nothing is missed. Where it cannot be done, clients
-    /// wait for their own repetition.
+    /// Call it before the address is removed, so that no segment is missed. If it fails, clients
+    /// just wait for TCP's own retry.
     void prepare(const AddressOnLink& leaving);
 
-    /// In a process of its own, which ends when the neighbours know the next host, when the address
-    /// is back, or after ten seconds.
+    /// Starts forwarding in a background process. That process ends when the neighbours know the
+    /// new host, when the address is back, or after ten seconds.
     void begin();
 
 private:

@@ -22,7 +22,7 @@ struct SocketAddress {
 /// Port 0 for sockets that have none.
 SocketAddress socket_address(const IpAddress& address, std::uint16_t port = 0);
 
-/// The address in it; the unspecified IPv4 address when it is neither of IPv4 nor of IPv6.
+/// Returns the IP address, or the unspecified IPv4 address if `address` is neither IPv4 nor IPv6.
 IpAddress ip_address_of(const SocketAddress& address);
 
 } // namespace mmm::net

@@ -30,32 +30,32 @@ struct TcpConnection {
     TcpEndpoint remote;
     /// How often the oldest unanswered segment has been sent again.
     unsigned retransmissions = 0;
-    /// Since the other side has acknowledged anything (tcpi_last_ack_recv).
+    /// The time since the peer last acknowledged anything (tcpi_last_ack_recv).
     std::chrono::milliseconds since_answer{};
-    /// The other side has spoken last, or has not got all that was sent: a query runs.
+    /// True if the peer sent data last, or has not received all that was sent: a query is running.
     bool is_busy = false;
-    /// The kernel's name for this very socket.
+    /// The kernel's unique id of this socket.
     std::array<std::uint32_t, 2> cookie{};
 
     bool operator==(const TcpConnection&) const = default;
 };
 
-/// Nothing for messages that describe no connection.
+/// Empty for messages that describe no connection.
 std::optional<TcpConnection> parse_tcp_connection(nlmsghdr* message);
 
-/// Asks for all connections to a local port that this side has not closed, of both families.
-/// Port 0 stands for every port.
+/// Requests all IPv4 and IPv6 connections to a local port that this side has not closed. Port 0
+/// stands for every port.
 Message tcp_connections_request(std::uint16_t port);
-/// Asks for those that this side tries to make, and that nobody has answered.
+/// Requests this side's connection attempts that have not been answered.
 Message tcp_attempts_request(Family family);
-/// Asks for the end of one, as `ss --kill` does.
+/// Requests that a connection be killed, as `ss --kill` does.
 Message end_tcp_connection_request(const TcpConnection& connection);
 
-/// A server that listens to both families sees IPv4 clients in IPv6 notation.
+/// Converts an IPv4-mapped address to IPv4. A dual-stack server sees IPv4 clients in IPv6 notation.
 TcpEndpoint as_on_the_wire(const TcpEndpoint& endpoint);
 
-/// Those that the other host no longer has: what was sent there was repeated in vain for more than
-/// a second, while the same host has since answered on another one of them.
+/// Returns the connections that the remote host no longer has. Retransmissions on them went
+/// unanswered for more than a second, while that host has since answered on another connection.
 std::vector<TcpConnection> left_behind(const std::vector<TcpConnection>& connections);
 
 } // namespace mmm::net

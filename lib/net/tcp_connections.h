@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
-// Finds and ends TCP connections of this host over sock_diag(7), whoever has them.
+// Finds and kills this host's TCP connections through sock_diag(7), whichever process owns them.
 #pragma once
 
 #include "lib/base/result.h"
@@ -15,18 +15,19 @@ class TcpConnections {
 public:
     static Result<TcpConnections> open();
 
-    /// Those to this local port that this side has not closed.
+    /// Returns the connections to this local port that this side has not closed.
     Result<std::vector<TcpConnection>> to_port(std::uint16_t port);
 
-    /// Those that have one of these addresses at this end.
+    /// Returns the connections whose local address is one of these.
     Result<std::vector<TcpConnection>> at(const std::vector<IpAddress>& addresses);
 
-    /// Those that this host tries to make to the address and port, and that nobody has answered.
+    /// Returns this host's unanswered connection attempts to the address and port.
     Result<std::vector<TcpConnection>> attempts_to(const TcpEndpoint& remote);
 
-    /// Both sides see an error: here at once, there with their next packet. Success as well when it
-    /// has ended meanwhile. Errors: unsupported without the kernel's CONFIG_INET_DIAG_DESTROY,
-    /// no_permission without CAP_NET_ADMIN.
+    /// Kills the connection. The local side sees an error at once, the peer with its next packet.
+    /// Also succeeds if the connection has already ended.
+    /// Errors: unsupported without the kernel's CONFIG_INET_DIAG_DESTROY, no_permission without
+    /// CAP_NET_ADMIN.
     Result<> end(const TcpConnection& connection);
 
 private:

@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
-// What the kernel counts about TCP: reading a number costs a hundredth of listing the connections.
+// The kernel's TCP counters. Reading one costs a hundredth of listing the connections.
 #pragma once
 
 #include "lib/base/reread_file.h"
@@ -11,11 +11,11 @@
 
 namespace mmm::net {
 
-/// How many connections others have made to this host since it booted (PassiveOpens), of the text
-/// of /proc/net/snmp. Nothing when it does not say.
+/// Returns how many connections this host has accepted since boot (PassiveOpens), from the text of
+/// /proc/net/snmp. Empty if the text lacks that counter.
 std::optional<std::uint64_t> parse_accepted_connections(std::string_view counters);
 
-/// The same of the network namespace that this thread is in when it is made.
+/// Reads that counter for the network namespace of the thread that constructs this object.
 class AcceptedConnections {
 public:
     std::optional<std::uint64_t> count() { return parse_accepted_connections(counters_.text()); }

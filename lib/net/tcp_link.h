@@ -21,8 +21,8 @@ struct TcpListener {
 /// Listens at an address of this host; port 0 lets the kernel choose a free one.
 Result<TcpListener> listen_at(const IpAddress& address, std::uint16_t port);
 
-/// The next connection from that host; others are closed at once. `stopped` is asked once a second.
-/// Errors: timeout; conflict when it was stopped.
+/// Accepts the next connection from `peer`; connections from other hosts are closed at once.
+/// `stopped` is called once a second. Errors: timeout; conflict when `stopped` returned true.
 Result<Fd> accept_from(
     const TcpListener& listener,
     const IpAddress& peer,

@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
-// SHA-256, by which a file is known again.
+// SHA-256 checksums, which identify a file's content.
 #pragma once
 
 #include <memory>
@@ -17,7 +17,7 @@ public:
 
     void add(std::string_view bytes);
 
-    /// In hexadecimal, as sha256sum prints it; empty when OpenSSL has failed. Ends the digest.
+    /// Ends the digest and returns it in hexadecimal, like sha256sum. Empty if OpenSSL failed.
     std::string finish();
 
 private:

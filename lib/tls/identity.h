@@ -1,7 +1,8 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
-// What one end of a connection proves itself with: a key and a certificate that are made for one
-// connection, and known to the other end by their fingerprint. No authority, no file.
+// The key and certificate with which one end of a connection authenticates. They are created for
+// one connection, and the peer knows their fingerprint. There is no certificate authority and no
+// file.
 #pragma once
 
 #include "lib/base/result.h"
@@ -16,10 +17,10 @@ namespace mmm::tls {
 
 class Identity {
 public:
-    /// Makes a new key (NIST P-256) and a certificate that it signs itself.
+    /// Creates a new key (NIST P-256) and a self-signed certificate.
     static Result<Identity> make();
 
-    /// SHA-256 of the certificate as 64 hexadecimal digits: no secret.
+    /// SHA-256 of the certificate as 64 hexadecimal digits. It is not secret.
     [[nodiscard]] const std::string& fingerprint() const { return fingerprint_; }
 
     [[nodiscard]] x509_st* certificate() const { return certificate_.get(); }

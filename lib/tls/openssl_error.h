@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
-// OpenSSL's queue of errors as one of ours.
+// Turns OpenSSL's error queue into an Error.
 #pragma once
 
 #include "lib/base/result.h"

@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
-// Bytes between two hosts that know each other's certificate, over TLS 1.3.
+// A TLS 1.3 byte stream between two hosts that know each other's certificate.
 #pragma once
 
 #include "lib/base/deadline.h"
@@ -22,9 +22,9 @@ namespace mmm::tls {
 
 /// How long a call waits for the other end.
 struct Patience {
-    /// Without a byte from or to the other end for so long, the connection counts as lost.
+    /// The connection counts as lost if no byte is sent or received for this long.
     std::chrono::milliseconds silence{30000};
-    /// Asked at least once a second while a call waits; true ends it.
+    /// Called at least once a second while a call waits. Returning true cancels that call.
     std::function<bool()> stopped = [] { return false; };
 };
 
@@ -32,8 +32,8 @@ enum class Side { server, client };
 
 class Stream {
 public:
-    /// Makes a TLS connection of a connected socket. Errors: refused when the other end has another
-    /// certificate than the one of that fingerprint, or none; timeout; unreachable when it is gone.
+    /// Starts TLS on a connected socket. Errors: refused when the peer has no certificate, or one
+    /// with another fingerprint; timeout; unreachable when the peer is gone.
     static Result<Stream> open(
         Fd socket,
         Side side,
@@ -42,20 +42,20 @@ public:
         Patience patience,
         Deadline deadline);
 
-    /// Sends all of it. Errors: timeout, unreachable; conflict when it was stopped.
+    /// Sends all bytes. Errors: timeout, unreachable; conflict when Patience::stopped cancelled it.
     Result<> write(std::span<const std::byte> bytes);
 
-    /// Leaves them, or a part, to the next write(). Errors: as write().
+    /// Like write(), but some or all bytes may stay buffered until the next write(). Same errors.
     Result<> queue(std::span<const std::byte> bytes);
 
-    /// Waits for the next bytes, at most so many; 0 when the other end has closed in good order.
-    /// Errors: as write(); a connection that ends without that is unreachable.
+    /// Waits for the next bytes and returns how many were read; 0 if the peer has closed cleanly.
+    /// Errors: as write(); unreachable if the connection ends without a clean close.
     Result<std::size_t> read(std::span<std::byte> into);
 
-    /// Reads until all of it is filled. Errors: as read(); unreachable when the end comes first.
+    /// Reads until `into` is full. Errors: as read(); unreachable if the stream ends first.
     Result<> read_all(std::span<std::byte> into);
 
-    /// Tells the other end that nothing more comes.
+    /// Tells the peer that no more data follows.
     void close();
 
 private:
