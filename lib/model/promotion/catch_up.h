@@ -1,6 +1,7 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
-// How a host gets all that there is before it opens: by GTID, or by places in logs. Pure.
+// How the candidate fetches all available transactions before it becomes writable: by GTID, or by
+// binlog file and position. Pure.
 #pragma once
 
 #include "lib/model/promotion/promotion_view.h"
@@ -11,9 +12,9 @@ namespace mmm::model {
 /// plan_promotion() with GTID.
 Decision plan_promotion_by_gtid(const PromotionView& view);
 
-/// plan_promotion() without GTID; received_place of every host is that of the last transaction it
-/// received in full. For a host that is ahead, rules.catch_up tells where `self`, which stands
-/// still, goes on there.
+/// plan_promotion() without GTID. The received_place of every host must be the end of its last
+/// completely received transaction. If another host is ahead, replication on `self` must be
+/// stopped, and rules.catch_up gives the position in that host's binlog at which `self` continues.
 Decision plan_promotion_by_place(const PromotionView& view);
 
 } // namespace mmm::model

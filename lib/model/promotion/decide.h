@@ -13,12 +13,12 @@
 
 namespace mmm::model {
 
-/// What `self` must do to become the writer. It first gets everything that any host that answers
-/// holds, and opens last. Refuses while another host is open for writes, when its own replication
-/// is broken, when hosts have diverged, when what somebody holds cannot be got, and, with
-/// durability=lossless, when it cannot be proved that nothing is missing. The operator's word lifts
-/// all of these but the first. Read the peers after the old writer was closed, and `self` after
-/// them.
+/// Returns the steps that make `self` the writer. `self` first fetches the transactions of all
+/// reachable hosts, and becomes writable last. Refuses if another host is writable, if replication
+/// on `self` is broken, if hosts have diverged, or if a host's transactions cannot be fetched. With
+/// durability=lossless it also refuses without proof that nothing is missing. An operator can
+/// override all refusals but the first. Read the peers after the old writer was made read-only, and
+/// `self` after the peers.
 Decision plan_promotion(
     const HostFacts& self, const std::vector<HostFacts>& peers, const PromotionRules& rules = {});
 
@@ -27,10 +27,10 @@ struct PromotionInputs {
     HostFacts self;
     std::vector<HostFacts> peers;
     PromotionRules rules;
-    /// What the cluster remembers of silent hosts has been asked for, too.
+    /// True if the cluster's records of unreachable hosts have been requested, too.
     bool is_complete = false;
-    /// Why something that the cluster remembers could not be read; empty when all was.
-    /// Nothing is planned then: what is unknown may be the very doubt that counts.
+    /// Why one of the cluster's records could not be read; empty if all were read. No plan is made
+    /// after such an error, because the unread record may contain a decisive warning.
     std::string unread_memory = {};
     std::uint64_t next_move = 1; ///< the number of the term that the promotion begins
 };
@@ -46,8 +46,8 @@ struct PromotionChoice {
     enum class Next {
         open,     ///< carry the plan out
         ask_more, ///< complete the inputs, and decide again
-        wait,     ///< gather anew in a moment
-        put_off,  ///< the candidate still applies `work`; a restart would begin that anew
+        wait,     ///< collect the inputs again in a moment
+        put_off,  ///< postpone: the candidate still applies `work`; a restart would start over
         refuse
     };
 
@@ -63,14 +63,14 @@ PromotionChoice decide_promotion(
     bool may_wait,
     std::int64_t now);
 
-/// With durability=available: `plan` gives up writes that the last writer is known to have, and
-/// that writer was not closed in good order. If its host lives, its server may be back soon.
+/// For durability=available: true if `plan` gives up writes that the last writer is known to have,
+/// and that writer was not demoted cleanly. If its host is up, its server may be back soon.
 bool is_last_writer_worth_waiting_for(const PromotionInputs& inputs, const Plan& plan);
 
-/// No host that answers could acknowledge the commits of the next writer.
+/// True if no reachable host could acknowledge the commits of the next writer.
 bool lacks_replica(const PromotionInputs& inputs);
 
-/// The same promotion for a writer that goes on without a replica.
+/// Returns `plan` changed for a writer that commits without waiting for a replica.
 Plan opening_alone(Plan plan);
 
 /// The hosts that can acknowledge nothing before the cluster starts them again.

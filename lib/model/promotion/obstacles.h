@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
-// What speaks against a promotion, whatever its plan would be: each function gives the reason with
-// the operator's next step, or nothing. Pure.
+// Obstacles to a promotion, whatever its plan. Each check returns the reason and the operator's
+// next step, or nothing if the obstacle is absent. Pure.
 #pragma once
 
 #include "lib/model/writer/host_facts.h"
@@ -12,33 +12,33 @@
 
 namespace mmm::model {
 
-/// Another host is open for writes.
+/// Another host is writable.
 std::optional<std::string> open_host(const HostFacts& self, const std::vector<HostFacts>& peers);
 
-/// What only `host` of the two has, as text. MariaDB's numbers rise over all servers, so relay log
-/// beyond a transaction that should not be there makes it seem to be known to both: what was
-/// executed tells.
+/// Returns, as text, the transactions that `host` has and `other` lacks. Executed transactions are
+/// compared first. MariaDB's sequence numbers rise across all servers, so later transactions in the
+/// relay log would make an errant transaction look as if both hosts had it.
 std::string only_at(const HostFacts& host, const HostFacts& other);
 
-/// Two of the hosts have transactions that the other one lacks.
+/// Two hosts each have transactions that the other lacks.
 std::optional<std::string> any_divergence(const std::vector<const HostFacts*>& hosts);
 
-/// `self` lacks what another host executed, and will never get it by replication. By what was
-/// executed: relay log tells only its end.
+/// `self` lacks transactions that another host has executed, and replication will never deliver
+/// them. Only executed transactions are compared, because only the end of a relay log is known.
 std::optional<std::string>
 passed_by(const HostFacts& self, const std::vector<const HostFacts*>& peers);
 
-/// The applier of `self` stopped with an error before the end of what it received.
+/// The applier of `self` stopped with an error before it had applied all received transactions.
 std::optional<std::string> broken_applier(const HostFacts& self);
 
-/// A host's server lives and does not let the agent in.
+/// A host's server is running but refuses the agent's login.
 std::optional<std::string> denying_host(const std::vector<HostFacts>& peers);
 
-/// A host goes through relay log by file and position (ApplyKeptRelayLog, or by hand): what it will
-/// have in the end nobody knows yet.
+/// A host is applying its relay log by file and position (ApplyKeptRelayLog, or started by hand),
+/// so its final GTID set is not known yet.
 std::optional<std::string> applying_host(const std::vector<HostFacts>& peers);
 
-/// A host's server lives, and its relay log was not read in time.
+/// A host's server is running, but its relay log could not be read in time.
 std::optional<std::string> unread_host(const std::vector<HostFacts>& peers);
 
 /// `self` is quarantined.

@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
-// What a promotion goes by, besides the facts of the servers. Pure.
+// The inputs of a promotion other than the facts read from the servers. Pure.
 #pragma once
 
 #include "lib/model/notes/power_loss.h"
@@ -15,50 +15,52 @@
 
 namespace mmm::model {
 
-/// What may tell of a writer that served before its term was on record (late_records.h).
+/// Possible evidence of a writer that took writes before its term was recorded (late_records.h).
 struct LateRecords {
-    /// Whom the cluster was about to promote after the last term on record, as `self` was told.
-    /// Empty when there was none.
+    /// The host that the cluster was about to promote after the last recorded term, as announced to
+    /// `self`. Empty if there was none.
     std::string promoted_since;
-    /// The last term of each master, by that master's own word. A master forgets that word when it
-    /// loses its power.
+    /// The last term of each master, as that master reports it. A power loss erases the report.
     std::map<std::string, std::uint64_t, std::less<>> own_moves;
-    /// The address by which replicas name each other master; only when `self` is the last writer.
+    /// The address under which replicas know each other master. Set only if `self` is the last
+    /// writer.
     std::map<std::string, std::string, std::less<>> other_masters;
 };
 
-/// The profile, what the cluster remembers, and the operator's word.
+/// The durability setting, the cluster's records, and the operator's override.
 struct PromotionRules {
     Durability durability = Durability::available;
     /// The last term; none before the first writer.
     std::optional<WriterRecord> record;
-    /// Nothing when every term is known to be on record.
+    /// Empty if every term is known to be recorded.
     std::optional<LateRecords> late = LateRecords{};
-    /// The other node of a cluster of two, when `record` may be outdated: that node may have
-    /// recorded more while `self` was out of the cluster (lib/model/writer/alone.h). Else empty.
+    /// In a two-node cluster, the other node if `record` may be outdated; otherwise empty. That
+    /// node may have recorded more while `self` was out of the cluster (lib/model/writer/alone.h).
     std::string unheard_node;
-    /// What the last writer had when it was closed; none when it was not closed in good order, or
-    /// has been started again since.
+    /// The last writer's GTID set when it was made read-only. Empty if it was not demoted cleanly,
+    /// or has been restarted since.
     std::optional<Transactions> closed;
-    /// `self` is the last writer, and nothing that it wrote as such was rolled back or got lost.
+    /// True if `self` is the last writer, and none of its writes in that term were rolled back or
+    /// lost.
     bool has_all_it_wrote = false;
-    /// `self` wrote transactions as the writer that its log does not have any more.
+    /// True if `self` wrote transactions as the writer that are no longer in its binlog.
     bool has_lost_own = false;
-    /// The last writer's host has lost its power, and the server had not synced all it committed.
+    /// True if the last writer's host lost power before its server had synced all commits.
     bool writer_lost_end = false;
     /// Every host of the database, whether it runs or not.
     std::vector<std::string> hosts;
-    /// The most that hosts can have acknowledged which have left, or have ceased to acknowledge.
+    /// For each host that has left or has stopped acknowledging: the most it can have acknowledged.
     std::map<std::string, Transactions, std::less<>> departed;
-    /// Hosts that may have lost what they had acknowledged.
+    /// Hosts that may have lost transactions that they had acknowledged.
     UnprovenHosts unproven;
-    /// The scheduled events ("schema.name") that the last writer ran; none when nobody knows, and
-    /// then those stay enabled that are.
+    /// The scheduled events ("schema.name") that the last writer ran. No value if they are unknown;
+    /// the events that are enabled then stay enabled.
     std::optional<std::vector<std::string>> events;
-    /// Without GTID: where `self` goes on in the log of the host that is ahead of it, or why that
-    /// is not certain; none when no host is.
+    /// Without GTID: the position at which `self` continues in the binlog of the host that is
+    /// ahead, or why that position is uncertain. Empty if no host is ahead.
     std::optional<Result<LogPlace>> catch_up;
-    /// By which replicas name the last writer; with GTID only when that is the host to be promoted.
+    /// The address under which replicas know the last writer. With GTID it is set only if the last
+    /// writer is the candidate.
     std::string last_writer_address;
     /// Who accepted that transactions may be lost, and when; empty when nobody did.
     std::string loss_accepted;
@@ -82,7 +84,7 @@ struct PromotionView {
 
     [[nodiscard]] bool is_lossless() const { return rules.durability == Durability::lossless; }
 
-    /// The cluster is a standby, and the promotion takes over from its source.
+    /// True if the cluster is a standby, and the promotion takes over from its external source.
     [[nodiscard]] bool is_cut_over() const
     {
         return rules.record && is_outside(rules.record->writer);
@@ -94,8 +96,9 @@ struct PromotionView {
     }
 };
 
-/// What `reach` lacks of what is known of another host. What a read-only server of MariaDB logged
-/// by itself keeps nobody out: such a server has a GTID domain of its own.
+/// Returns the transactions of another host (`known`) that `reach` lacks. Transactions that
+/// originated on a read-only MariaDB server block no promotion and are ignored: such a server logs
+/// them in a separate GTID domain.
 inline Transactions lacking(const Transactions& known, const Transactions& reach)
 {
     return known.of_writers().ahead_of(reach);

@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
-// The proof: the candidate will have all that the last term's writer can have acknowledged, by that
-// writer's own bound, or by the bounds of all other hosts. Pure.
+// The proof that the candidate will have every transaction acknowledged in the last term. It uses
+// an upper bound on those transactions: the last writer's own, or those of all other hosts. Pure.
 #pragma once
 
 #include "lib/model/promotion/promotion_view.h"
@@ -11,31 +11,32 @@
 
 namespace mmm::model {
 
-/// Something that may be missing.
+/// A reason why acknowledged writes may be missing.
 struct Gap {
     std::string what;
     /// What an operator can do, short of giving the transactions up.
     std::string remedy = "bring that host back";
-    /// Asking again may close the gap, as when a host is just being started.
+    /// True if a retry may close the gap, for example while a host is starting.
     bool may_pass = true;
-    /// Acknowledged writes are known to be missing; else they only may be.
+    /// True if acknowledged writes are known to be missing; false if that is only possible.
     bool is_known = false;
 };
 
 struct Proof {
-    std::vector<Gap> gaps; ///< none: nothing is missing
+    std::vector<Gap> gaps; ///< empty if nothing is missing
     /// Why hosts that did not answer do not matter.
     std::vector<std::string> reasons;
 };
 
-/// `reach` is what the candidate will have once its plan is carried out.
+/// `reach` is the GTID set that the candidate will have once its plan is carried out.
 Proof prove_completeness(const PromotionView& view, const Transactions& reach);
 
-/// The gaps that no transactions close, with or without GTID: data that replication has not brought
-/// to the candidate, and commits that strangers have released.
+/// Returns the gaps that fetching transactions cannot close, with or without GTID: data that
+/// replication has not brought to the candidate, and commits acknowledged by external semi-sync
+/// replicas.
 std::vector<Gap> gaps_of_set_up(const PromotionView& view);
 
-/// The last writer's own bound is known, so that the other hosts need not be heard.
+/// True if the last writer's own upper bound is known, so the other hosts need not answer.
 bool knows_the_last_writes(const PromotionView& view);
 
 } // namespace mmm::model

@@ -1,6 +1,7 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
-// What both ways of catching up share: the plan as it grows, the refusals, and the opening. Pure.
+// Shared by the promotion planners with and without GTID: the plan being built, the refusal, and
+// the final steps that make the server writable. Pure.
 #pragma once
 
 #include "lib/model/promotion/proof.h"
@@ -18,16 +19,19 @@ public:
     {
     }
 
-    /// The first reason is told, unless the operator has accepted that something is lost.
+    /// Refuses the promotion; only the first reason is kept. If the operator has accepted a loss,
+    /// the reason is added to the plan's accepted_loss instead.
     void refuse(const std::string& reason, bool may_pass = false);
 
-    /// The one place where durability decides: a gap is refused, or it is told.
+    /// The only place where durability decides: a gap causes a refusal or is reported as a possible
+    /// loss.
     void add(const Gap& gap);
 
     /// Refuses durability=lossless on a server that cannot make commits wait.
     void check_semi_sync();
 
-    /// The last steps. Commits wait for a replica from the very first one on.
+    /// Adds the last steps. Semi-sync is enabled first, so even the first commit waits for a
+    /// replica.
     void open(bool forgets_source);
 
     Plan plan;

@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
-// Who was the writer last: the one answer, from what the cluster remembers. Pure.
+// Determines from the cluster's records which host was the last writer. Pure.
 #pragma once
 
 #include "lib/model/history/move_history.h"
@@ -14,51 +14,52 @@ namespace mmm::model {
 
 /// The records of one database.
 struct Terms {
-    /// The last term of each host that has been the writer, as the configuration has it.
+    /// The last term of each host that has been the writer, from the cluster's configuration.
     std::vector<WriterRecord> recorded;
-    /// The same as the hosts tell it when they have opened. Only a released version tells of a term
-    /// that is not recorded yet.
+    /// The same, as the hosts report it after becoming writable. Only a released version of mmm-ha
+    /// reports a term that is not recorded yet.
     std::vector<WriterRecord> told = {};
 
-    /// The term with the highest number; nothing before the first writer.
+    /// Returns the term with the highest number; empty before the first writer.
     [[nodiscard]] std::optional<WriterRecord> last() const;
 
-    /// Each of these hosts is known to record a term before it opens.
+    /// True if each of these hosts is known to record its term before it becomes writable.
     [[nodiscard]] bool are_written_first(const std::vector<std::string>& hosts) const;
 
-    /// A number that no record, no opening and no move of the history has.
+    /// Returns a term number above all numbers in `recorded`, `told` and the history.
     [[nodiscard]] std::uint64_t next_number(const std::vector<HistoryEntry>& history) const;
 };
 
-/// The record with the higher number. Two terms have one number only when a released version lost
-/// its writer before anybody knew of the move: then the clocks are all there is to go by.
+/// Returns the record with the higher number. Two terms share a number only if a released version
+/// lost its writer before any other host knew of the move. The timestamps decide then.
 std::optional<WriterRecord>
 later_of(std::optional<WriterRecord> one, std::optional<WriterRecord> other);
 
-/// Adds to `next` the losses of the term before, unless the history has told of them.
+/// Copies the losses of the previous term to `next`, unless the history already has that term.
 void inherit_untold_losses(
     WriterRecord& next, const WriterRecord& last, const std::vector<HistoryEntry>& history);
 
-/// What an open writer has to record again, because an older configuration has replaced the one
-/// with its term `own`; nothing when the term is there, or when an operator has removed all
-/// records. The writer's doubts are lost with the record, so the term promises nothing until the
-/// next survey.
+/// Returns the record that an active writer must write again because an older configuration has
+/// replaced the one with its term `own`. Empty if the term is still recorded, or if an operator has
+/// removed all records. The writer's warnings were lost with the record, so the returned term
+/// guarantees nothing until the next survey (writer/survey.h).
 std::optional<WriterRecord> term_to_record_again(const WriterRecord& own, const Terms& terms);
 
-/// Whether a move came right after the last one that is known. Numbers begin anew when an operator
-/// has removed the records: an old one of the time before comes after nothing.
+/// True if `record` is the move directly after `last_known`. Numbering restarts when an operator
+/// removes the records; a record from before that restart follows nothing.
 bool follows_directly(const WriterRecord& record, const WriterRecord& last_known);
 
-/// The last move of a host's history as a record, when the history goes on behind this record: a
-/// writer that is lost right after its promotion takes what it told of it along. Nothing when the
-/// history has not the move of the record itself, since then it may be that of another cluster.
-/// What a history does not tell is as in the record (durability, events), or empty.
+/// Returns the last move in a host's history as a record, if that move is later than `record`. This
+/// is needed because a writer that is lost right after its promotion takes its report of the term
+/// with it. Empty if the history lacks the move of `record` itself, since it may then be another
+/// cluster's history. Fields that a history lacks are copied from `record` (durability, events) or
+/// left empty.
 std::optional<WriterRecord>
 record_behind(const WriterRecord& record, const std::vector<HistoryEntry>& history);
 
-/// Whether a host that tells of this opening has become the writer since the last move that the
-/// history has. A host goes on telling of its last opening when it is the writer no more. Numbers
-/// begin anew when an operator has removed the records: then the time tells.
+/// True if the term that a host reports (`told`) began after the last move in the history. A host
+/// keeps reporting its last term when it is no longer the writer. Numbering restarts when an
+/// operator removes the records; the timestamps decide then.
 bool is_new_opening(const WriterRecord& told, const std::vector<HistoryEntry>& history);
 
 } // namespace mmm::model

@@ -1,8 +1,8 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
-// A term: the time for which one host is the writer. The record of a term is an attribute of the
-// writer's node in the cluster's configuration, so that a host that was away cannot take its old
-// data for the latest. Pure.
+// A term is the time for which one host is the writer. Its record is an attribute of the writer's
+// node in the cluster's configuration, so a host that was away cannot mistake its old data for the
+// latest. Pure.
 #pragma once
 
 #include "lib/base/result.h"
@@ -18,39 +18,40 @@
 namespace mmm::model {
 
 struct WriterRecord {
-    /// 1 for the first writer the cluster had, one more with each move.
+    /// The term number: 1 for the cluster's first writer, incremented with each move.
     std::uint64_t move = 0;
-    /// A host, or the source that the cluster follows as a standby (outside_source.h).
+    /// A host, or the external source that a standby cluster replicates from (outside_source.h).
     std::string writer;
-    /// By which its transactions are known; zero when a version wrote the record that did not tell.
+    /// Identifies the writer's transactions; zero in records of versions that did not store it.
     ServerIdentity identity;
     Durability durability = Durability::available;
-    /// What it had when it opened, and where its own binary log stood then.
+    /// The writer's GTID set and its own binlog position when it became writable.
     Transactions opened;
     LogPlace opened_place;
-    /// The writer before; empty for the first one.
+    /// The previous writer; empty in the first term.
     std::string former;
-    /// Without GTID: how far the new writer had executed the former one's binary log.
+    /// Without GTID: how far the new writer had executed the previous writer's binary log.
     LogPlace former_place;
     std::int64_t opened_at_ms = 0; ///< since the epoch
-    /// Hosts whose servers did not run then, or that the cluster had just fenced.
+    /// Hosts whose servers were not running when the term began, or that had just been fenced.
     std::vector<std::string> absent;
-    /// The scheduled events ("schema.name") that it runs; none when nobody knows yet.
+    /// The scheduled events ("schema.name") that the writer runs; no value if not known yet.
     std::optional<std::vector<std::string>> events;
 
-    /// The record was in the configuration before the server opened. Released versions write the
-    /// record up to ten seconds afterwards (promotion/late_records.h).
+    /// True if the record was in the configuration before the server became writable. Released
+    /// versions write the record up to ten seconds afterwards (promotion/late_records.h).
     bool is_written_first = false;
-    /// What the promotion may have lost, and what an operator has accepted to lose. The record
-    /// keeps both, because the writer may be lost before any history has its move.
+    /// What the promotion may have lost, and the loss that an operator has accepted. The record
+    /// keeps both, because the writer may fail before the move is in any host's history.
     std::vector<std::string> possible_loss;
     std::vector<std::string> accepted_loss;
 
-    /// Replicas outside the cluster that release the writer's commits, in words; empty for none.
+    /// Describes the external semi-sync replicas that acknowledge the writer's commits; empty if
+    /// none.
     std::string strangers;
-    /// Why the writer's binary log does not bring all its data to the members; empty when it does.
+    /// Why the writer's binlog does not deliver all its data to the other hosts; empty if it does.
     std::string broken_log;
-    /// Clients may have been told of these transactions though no replica has them.
+    /// Transactions that may have been confirmed to clients although no replica has them.
     Transactions unreplicated;
     /// The site term (site_terms.h); 0 in a cluster that has never taken over from a source.
     std::uint64_t site = 0;
@@ -60,17 +61,17 @@ struct WriterRecord {
 
     [[nodiscard]] bool is_alone() const { return alone_since != 0; }
 
-    /// The writer opened with every transaction that had been acknowledged before.
+    /// True if the writer is proved to have started with every previously acknowledged transaction.
     [[nodiscard]] bool is_proved() const
     {
         return is_written_first && durability == Durability::lossless && possible_loss.empty() &&
                accepted_loss.empty();
     }
 
-    /// One line without blanks, that parse() reads back.
+    /// Returns one line without blanks that parse() can read.
     [[nodiscard]] std::string to_text() const;
 
-    /// Errors: malformed_input, naming the part. Fields it does not know are left out: a later
+    /// Errors: malformed_input, naming the part. Unknown fields are ignored, because a later
     /// version may have written them.
     static Result<WriterRecord> parse(std::string_view text);
 

@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
-// How a candidate catches up with the writer while writes go on, and what follows for a planned
-// move. Pure.
+// How a candidate catches up with the writer while writes continue, and what that means for a
+// switchover. Pure.
 #pragma once
 
 #include "lib/model/server/server_activity.h"
@@ -13,40 +13,42 @@
 
 namespace mmm::model {
 
-/// A round lasts until the candidate has applied what the writer had at the round's beginning.
-/// Clients would have waited that long, had the writer been closed then.
+/// Catching up is measured in rounds. A round lasts until the candidate has applied what the writer
+/// had when the round began. Clients would have waited that long if the writer had become read-only
+/// then.
 struct CatchUp {
-    /// Of the round that has ended with the last look; nothing while a round goes on.
+    /// Duration of the round that ended with the last check; empty while a round is in progress.
     std::optional<std::chrono::milliseconds> round;
-    /// Of the round before.
+    /// Duration of the previous round.
     std::optional<std::chrono::milliseconds> earlier_round;
-    /// For how long the last round has gone on.
+    /// How long the latest round has lasted so far.
     std::chrono::milliseconds waited{0};
-    /// What the candidate lacks of the writer's: transactions, or without GTID bytes of the log.
-    /// Nothing when the positions do not tell.
+    /// How far the candidate is behind the writer: in transactions, or without GTID in binlog
+    /// bytes. Empty if that cannot be computed from the positions.
     std::optional<std::uint64_t> backlog;
-    std::optional<std::uint64_t> earlier_backlog; ///< at the beginning of the last look
+    std::optional<std::uint64_t> earlier_backlog; ///< at the start of the last check
     std::uint64_t applied_per_second = 0;
     bool counts_bytes = false;
-    /// Asked for only when the candidate is slow.
+    /// Queried only if the candidate is slow.
     ApplierWork work;
 };
 
-/// For how long clients would wait for the candidate if the writer were closed now. Nothing while
-/// the candidate gets no further.
+/// Returns how long clients would wait for the candidate if the writer became read-only now. Empty
+/// while the candidate makes no progress.
 std::optional<std::chrono::milliseconds> predicted_wait(const CatchUp& seen);
 
-/// A planned move may begin: the demotion makes up for the rest while writes go on.
+/// True if a switchover may begin. During the demotion the candidate applies the rest while writes
+/// continue.
 bool is_near_enough_to_move(const CatchUp& seen);
 
 enum class Demotion {
     close,
     wait,
-    /// The candidate applies, but the clients are as fast: hold their commits a little.
+    /// The candidate applies, but the clients write just as fast: delay their commits a little.
     slow_down
 };
 
-/// `is_slowest`: the clients are slowed down as far as they will be.
+/// `is_slowest`: the clients are already throttled to the limit.
 Demotion judge_catch_up(const CatchUp& seen, bool is_slowest);
 
 /// One line: how far the host is behind, how fast it applies, and what holds it up.

@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
-// A host as a decision sees it, and what follows from the facts of hosts alone. Pure.
+// A host as input to a decision, and the checks that need only the facts of hosts. Pure.
 #pragma once
 
 #include "lib/model/server/outside_source.h"
@@ -12,49 +12,52 @@
 
 namespace mmm::model {
 
-/// A host with what its server says; `facts` is missing when it could not be read, `error` says
-/// why.
+/// A host and what its server reports. If the server could not be read, `facts` is empty and
+/// `error` says why.
 struct HostFacts {
     std::string name;
     std::string address;
     bool is_master = false;
-    /// It holds transactions nobody decided about yet, and takes no part in decisions.
+    /// True if the host has errant transactions that await an operator. Decisions ignore the host.
     bool quarantined = false;
     std::optional<ServerFacts> facts;
     std::string error;
-    /// Its server lives and turned the agent away: a fault of the set-up that hides what it holds.
+    /// True if the server runs but refused the agent's login. This set-up fault hides its GTID set.
     bool denied = false;
-    /// Its server lives, and its relay log could not be read, for its length perhaps: what it holds
-    /// beyond what is executed is unknown.
+    /// True if the server runs but its relay log could not be read, perhaps because it is too long.
+    /// The received but unexecuted transactions are then unknown.
     bool unread = false;
-    /// Why the host is no source for others, by its own report or the operator's word; empty when
-    /// neither says so.
+    /// Why the host cannot be a replication source, as reported by the host or set by the operator;
+    /// empty if neither gives a reason.
     std::string bystander = {};
 
-    /// Its server answers, and has all that a replica may have. A closed host may lag; a source
-    /// outside is followed whether it is open or not.
+    /// True if the server answers and has every transaction that a replica may have. A read-only
+    /// host does not qualify, because it may lag. An external source qualifies even if it is
+    /// read-only.
     [[nodiscard]] bool can_be_followed() const
     {
         return facts && (!facts->read_only || is_outside(name));
     }
 
-    /// Only of a host whose facts are known.
+    /// Requires `facts`.
     [[nodiscard]] bool replicates_from(const HostFacts& source) const
     {
         return facts->link && facts->link->source_host == source.address;
     }
 };
 
-/// Why a link gets no further by itself: one of its threads stopped with an error.
+/// Returns the error that has stopped a replication thread; empty if there is none.
 std::optional<std::string> broken_link(const ReplicationLink& link);
 
-/// The server has applied all that it received, and does not reach its source for more.
+/// True if the server has applied all received transactions and cannot reach its source.
 bool is_cut_off_from_source(const ServerFacts& facts);
 
-/// Two of the hosts cannot be told apart in transactions: one was made from a copy of the other.
+/// Returns an error message if two hosts have the same server_id or server_uuid, as after copying
+/// one to the other. Their transactions cannot be told apart then.
 std::optional<std::string> same_identity(const std::vector<const HostFacts*>& hosts);
 
-/// Why a replica cannot hand on what it receives, whole and at once; empty when the replica can.
+/// Returns why a replica cannot pass on what it receives in full and without delay; empty if it
+/// can.
 std::string why_no_source(const ServerFacts& facts);
 
 } // namespace mmm::model

@@ -1,7 +1,8 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
-// A plan is a list of steps on the local server, made before anything is touched, with the reasons.
-// Its order is such that being killed between any two steps leaves a state the next action repairs.
+// A plan is a list of steps on the local server, with the reasons, made before anything changes. If
+// the agent is killed between any two steps, their order leaves a state that the next action
+// repairs.
 #pragma once
 
 #include "lib/model/server/durability.h"
@@ -27,8 +28,8 @@ struct WaitUntilApplied {
     bool operator==(const WaitUntilApplied&) const = default;
 };
 
-/// Waits until another host has executed these transactions. A source of MariaDB refuses a replica
-/// that is ahead of its binary log, whatever its relay log holds.
+/// Waits until another host has executed these transactions. A MariaDB source refuses a replica
+/// that is ahead of its binary log, whatever its relay log contains.
 struct WaitUntilSourceApplied {
     Transactions transactions;
     std::string host;
@@ -36,7 +37,7 @@ struct WaitUntilSourceApplied {
     bool operator==(const WaitUntilSourceApplied&) const = default;
 };
 
-/// Without GTID: waits until the applier executed everything up to a place in the source's log.
+/// Without GTID: waits until the applier has reached a position in the source's binlog.
 struct WaitUntilPlaceApplied {
     LogPlace place;
     std::string from;
@@ -44,20 +45,20 @@ struct WaitUntilPlaceApplied {
     bool operator==(const WaitUntilPlaceApplied&) const = default;
 };
 
-/// Applies relay log of a link that stands still, from a place on; the receiver stays off. The only
-/// way in which MariaDB does not drop it.
+/// With replication stopped: applies the relay log from a position on, with the receiver off. This
+/// is the only way to keep MariaDB from discarding the relay log.
 struct ApplyKeptRelayLog {
     LogPlace from;
 
     bool operator==(const ApplyKeptRelayLog&) const = default;
 };
 
-/// The same for a link that applies with a delay: stops it, and goes on at once where it stands.
+/// The same for a delayed replica: stops replication, then applies the rest without the delay.
 struct ApplyDelayedRelayLog {
     bool operator==(const ApplyDelayedRelayLog&) const = default;
 };
 
-/// Stops receiving and lets the applier finish what has arrived until then.
+/// Stops the receiver and lets the applier finish the relay log.
 struct DrainRelayLog {
     bool operator==(const DrainRelayLog&) const = default;
 };
@@ -70,25 +71,27 @@ struct StopReplication {
 struct ReplicateFrom {
     std::string host;
     std::string address;
-    /// Go on after everything this server executed, its own writes included. Off for the writer in
-    /// a ring: the other master may not have its last writes yet and would refuse to start there.
+    /// Continue after everything this server has executed, including its own writes. False for the
+    /// writer in a ring: the other master may lack the writer's last writes, and would refuse that
+    /// start position.
     bool after_own_writes = true;
-    /// Without GTID: the place in the source's binary log to go on from.
+    /// Without GTID: the start position in the source's binary log.
     std::optional<LogPlace> place = std::nullopt;
-    /// Lifts the delay that somebody has set; else it stays.
+    /// True: remove a configured replication delay. False: keep it.
     bool at_once = false;
-    /// What the host wrote by itself while it was closed, and is left out: its log may not go back
-    /// so far any more. Only on MariaDB.
+    /// MariaDB only: transactions to skip that originated on `host` while it was read-only. Its
+    /// binlog may no longer reach back to them.
     Transactions left_out = {};
-    /// How far the host knows what this server wrote by itself while it was closed, when it knows
-    /// some of it only: it refuses a replica that goes on behind the rest. Only on MariaDB.
+    /// MariaDB only: if `host` has just some of the transactions that originated on this server
+    /// while it was read-only, the ones that `host` has. It refuses a replica that starts after the
+    /// rest.
     Transactions known_own = {};
 
     bool operator==(const ReplicateFrom&) const = default;
 };
 
-/// Points only the receiver at a host. The applier is not stopped, and the relay log stays. MySQL
-/// from 5.7 on can do that.
+/// Points only the receiver at a host. The applier keeps running, and the relay log is kept. Needs
+/// MySQL 5.7 or later.
 struct MoveReceiver {
     std::string host;
     std::string address;
@@ -96,7 +99,7 @@ struct MoveReceiver {
     bool operator==(const MoveReceiver&) const = default;
 };
 
-/// Goes on with a link as it is: the server itself knows where.
+/// Starts replication as it is configured; the server knows where to continue.
 struct StartReplication {
     bool operator==(const StartReplication&) const = default;
 };
@@ -105,23 +108,24 @@ struct ForgetSource {
     bool operator==(const ForgetSource&) const = default;
 };
 
-/// Commits shall wait for a replica (semi-synchronous replication); before the server opens.
+/// Makes commits wait for a replica (semi-sync). Runs before the server becomes writable.
 struct RequireAcknowledgement {
     Durability durability = Durability::available;
 
     bool operator==(const RequireAcknowledgement&) const = default;
 };
 
-/// The scheduled events run here from now on: these ("schema.name") are enabled and all others are
-/// not, or, when nobody knows which, those that are enabled already.
+/// Runs the scheduled events on this server from now on. Enables those in `enabled` ("schema.name")
+/// and disables all others. If `enabled` has no value, the events that are already enabled run.
 struct TakeOverEvents {
     std::optional<std::vector<std::string>> enabled;
 
     bool operator==(const TakeOverEvents&) const = default;
 };
 
-/// New transactions shall not get the numbers of those that this host wrote once and has lost: a
-/// replica that still has these would take the new ones for them. Replication must be stopped.
+/// Skips the sequence numbers of transactions that this host wrote and has lost. Otherwise a
+/// replica that still has the lost transactions would mistake new ones for them. Replication must
+/// be stopped.
 struct LeaveOutNumbers {
     bool operator==(const LeaveOutNumbers&) const = default;
 };
@@ -130,15 +134,15 @@ struct OpenForWrites {
     bool operator==(const OpenForWrites&) const = default;
 };
 
-/// A demotion's steps. Under writes, before anything is closed: the candidate applies what there
-/// is, so that little is left to wait for.
+/// The steps of a demotion begin here. While writes continue, the candidate applies its backlog, so
+/// that little is left to wait for once the writer is read-only.
 struct LetCatchUp {
     std::string host;
 
     bool operator==(const LetCatchUp&) const = default;
 };
 
-/// Under writes as well: thousands of sessions take seconds to end.
+/// Also runs while writes continue, because ending thousands of sessions takes seconds.
 struct EndIdleSessions {
     bool operator==(const EndIdleSessions&) const = default;
 };
@@ -152,17 +156,17 @@ struct StopEvents {
     bool operator==(const StopEvents&) const = default;
 };
 
-/// Refuses writes; what is in the way is waited for, then ended.
+/// Makes the server read-only. Waits for the sessions that block this, then kills them.
 struct CloseForWrites {
     bool operator==(const CloseForWrites&) const = default;
 };
 
-/// After the server was closed: whoever reconnects can no longer write.
+/// Runs after the server is read-only, so a client that reconnects cannot write.
 struct EndClientSessions {
     bool operator==(const EndClientSessions&) const = default;
 };
 
-/// Commits wait for nobody any more. Only on a closed server.
+/// Stops commits from waiting for a replica. Only for a read-only server.
 struct StopAcknowledgement {
     bool operator==(const StopAcknowledgement&) const = default;
 };
@@ -196,27 +200,27 @@ struct Plan {
     std::vector<Step> steps;
     /// Why the plan is as it is, for the log; one line each.
     std::vector<std::string> reasons;
-    /// What may be missing in the end, for the history. Empty: nothing.
+    /// What may be missing after the plan has run, for the history; empty if nothing.
     std::vector<std::string> possible_loss;
-    /// What an operator has accepted to lose: who, when, and why it may be lost.
+    /// The losses that an operator has accepted: who, when, and why data may be lost.
     std::vector<std::string> accepted_loss = {};
-    /// Some of possible_loss is certain.
+    /// True if part of possible_loss is certainly lost.
     bool is_loss_known = false;
-    /// The term begins without a replica: no step makes commits wait.
+    /// True if the term begins without a replica: no step makes commits wait.
     bool opens_alone = false;
 
     [[nodiscard]] bool may_lose() const { return !possible_loss.empty() || !accepted_loss.empty(); }
 };
 
-/// The safe thing cannot be done: why, and the operator's next step, in one line.
+/// No safe plan exists. `reason` says why, and gives the operator's next step, in one line.
 struct Refusal {
     std::string reason;
-    /// The local server holds transactions that the writer lacks. It must not replicate again
-    /// before somebody decided what becomes of them.
+    /// True if the local server has transactions that the writer lacks. It must not replicate again
+    /// until an operator has decided what to do with them.
     bool quarantine = false;
-    /// The reason may pass by itself, as when a host that does not answer is just being started.
+    /// True if the cause may go away by itself, for example while an unreachable host is starting.
     bool may_pass = false;
-    /// Of a quarantine: those transactions as text, and how many they are.
+    /// For a quarantine: the errant transactions as text, and their count.
     std::string extra = {};
     std::uint64_t extra_count = 0;
 };
@@ -225,8 +229,8 @@ using Decision = std::variant<Plan, Refusal>;
 
 std::string to_text(const Step& step);
 
-/// One step a line, then the reasons, each with "# " in front, then possible losses with
-/// "! "; a refusal as "refuse: ...".
+/// Returns one line per step, then the reasons prefixed with "# ", then the possible losses
+/// prefixed with "! ". A refusal is printed as "refuse: ...".
 std::string to_text(const Decision& decision);
 
 } // namespace mmm::model

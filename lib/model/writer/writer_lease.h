@@ -1,7 +1,6 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
-// How long a server may stay open for writes without a sign that the cluster still knows of it.
-// Pure.
+// The lease: how long a server may stay writable without a sign of life from the cluster. Pure.
 #pragma once
 
 #include <chrono>
@@ -11,12 +10,12 @@
 namespace mmm::model {
 
 struct LeaseRules {
-    /// Within this time of the last good sign the server is closed, or gone.
+    /// Within this time after the last sign of life, the server is read-only or stopped.
     std::chrono::milliseconds lease{10000};
-    /// False when the operator wants no stop for lack of quorum (no-quorum-policy).
+    /// False if the operator does not want a stop on loss of quorum (no-quorum-policy).
     bool needs_quorum = true;
 
-    /// What is kept of the lease for the closing itself.
+    /// The part of the lease that is reserved for making the server read-only.
     [[nodiscard]] std::chrono::milliseconds closing_time() const;
 
     bool operator==(const LeaseRules&) const = default;
@@ -24,28 +23,29 @@ struct LeaseRules {
 
 struct LeaseVerdict {
     bool close = false;
-    /// How long the server may stay open if nothing more is heard; zero when it must be closed.
+    /// How long the server may stay writable without a further sign; zero if it must become
+    /// read-only.
     std::chrono::milliseconds left{0};
-    /// What is missing; empty while nothing is overdue.
+    /// Which sign of life is overdue; empty if none is.
     std::string reason;
 };
 
-/// The lease of one promotion. Times are milliseconds of one clock that also counts while the host
-/// sleeps; a time that lies before one given earlier counts as that one.
+/// The lease of one promotion. Times are milliseconds of one clock that keeps running while the
+/// host is suspended. A time earlier than one given before is treated as that later time.
 class WriterLease {
 public:
     WriterLease(LeaseRules rules, std::int64_t granted_at_ms);
 
     void change_rules(LeaseRules rules) { rules_ = rules; }
 
-    /// Corosync answered a question that was put to it at that time.
+    /// Corosync answered a request that was sent at `at_ms`.
     void corosync_answered(std::int64_t at_ms, bool quorate);
 
-    /// Pacemaker acted on this host, or answered a question put to it at that time.
+    /// Pacemaker acted on this host at `at_ms`, or answered a request sent at that time.
     void manager_seen(std::int64_t at_ms);
 
-    /// Once it says "close" it says so for good: a sign that comes too late, as after the host was
-    /// asleep, tells nothing of the time before.
+    /// A verdict of "close" is final. A late sign of life, as after the host was suspended, proves
+    /// nothing about the time before it.
     LeaseVerdict judge(std::int64_t now_ms);
 
 private:
@@ -64,12 +64,12 @@ private:
     std::string ended_;
 };
 
-/// How long a host that is to be promoted waits for the lease of a writer that the cluster lost
-/// without fencing it: both sides need a while to notice, not the same.
+/// Returns how long a candidate waits for the lease of a writer that the cluster lost and did not
+/// fence. Includes a margin, because the two sides notice the loss at different times.
 std::chrono::milliseconds time_to_outlast(std::chrono::milliseconds lease);
 
-/// Why a healthy writer may be closed while Corosync waits for another host, with the next step;
-/// empty when the lease is long enough, or none is kept.
+/// Returns a warning, with the remedy, if a healthy writer's lease may expire while Corosync waits
+/// for another host. Empty if the lease is long enough or disabled.
 std::string lease_against_token(std::chrono::milliseconds lease, std::chrono::milliseconds token);
 
 } // namespace mmm::model

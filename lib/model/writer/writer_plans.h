@@ -17,43 +17,46 @@
 
 namespace mmm::model {
 
-/// The promotion of a server that is open already: the promotion runs again, or an administrator
-/// has opened it by hand in the middle of a failover. Then nobody acknowledges what it commits.
+/// Plans the promotion of a server that is already writable. Either the promotion is being
+/// repeated, or an administrator made the server writable during a failover. In the second case no
+/// replica acknowledges its commits.
 Plan leave_open(const HostFacts& self, Durability durability);
 
-/// What the writer `self` does to give the role up to `candidate` (empty: to nobody yet).
+/// Returns the steps by which the writer `self` hands its role to `candidate` (empty: none yet).
 Plan plan_demotion(const ServerFacts& self, const std::string& candidate);
 
-/// So many sessions are ended within some milliseconds.
+/// This many sessions can be killed within a few milliseconds.
 constexpr std::size_t few_sessions = 64;
 
-/// Those that a planned move ends before the closing. A client may use an idle session in the very
-/// moment of its end, so a server with few sessions keeps them all until it is closed.
+/// Returns the idle sessions that a switchover kills while the server is still writable. A client
+/// may use an idle session just as it is killed, so a server with few sessions keeps them all until
+/// it is read-only.
 std::vector<ClientSession> idle_sessions_to_end(std::vector<ClientSession> sessions);
 
-/// For how long commits are held, in turns, until all short transactions have reached theirs. A
-/// client whose commit is held begins nothing new. A server cannot end a hold early, so the first
-/// holds are short.
+/// How long commits are blocked, in successive attempts, until all short transactions have reached
+/// their commit. A client whose commit is blocked starts nothing new. A server cannot end such a
+/// block early, so the first ones are short.
 inline constexpr std::array commit_holds{
     std::chrono::milliseconds{40}, std::chrono::milliseconds{200}, std::chrono::milliseconds{500}};
 
-/// What to do with clients that are in the way of closing a writer.
+/// What to do about clients that keep a writer from becoming read-only.
 enum class InTheWay {
     end_sessions,
-    /// Commits wait for a replica that does not come. Ending their sessions, or the waiting, would
-    /// commit what no other host has; a server that ends at once acknowledges nothing more.
+    /// Commits wait for a replica that does not come. Killing their sessions or ending the wait
+    /// would commit transactions that no other host has. A server that is killed confirms no more
+    /// commits.
     end_server
 };
 
-/// By two looks at the server, the second a while after the first: commits that wait for a replica
-/// which acknowledges are no hindrance, and under load there are always some.
+/// Compares two readings of the server, taken a while apart. Commits that wait for a working
+/// replica are no obstacle, and under load there are always some.
 InTheWay judge_blocked_closing(const ServerFacts& first, const ServerFacts& second);
 
 /// Longer than any writer lives: "for ever" where a server wants a number of milliseconds.
 constexpr std::uint64_t acknowledgement_forever_ms = 4294967295;
 
-/// The writer's semi-sync is set as the profile wants it, or it has none. While commits wait it is
-/// taken as it is.
+/// True if the writer's semi-sync settings match `durability`, or the server has no semi-sync. Also
+/// true while commits wait: the settings are then left as they are.
 bool acknowledgement_is_as_wanted(
     const SemiSync& semi_sync, Durability durability, std::chrono::milliseconds timeout);
 
