@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
-// The one decision of a host that is not the writer: what its replication needs next. Start, notify
-// and monitor all come here. Pure.
+// Decides what the replication of a host that is not the writer needs next. The actions start,
+// notify and monitor all use this decision. Pure.
 #pragma once
 
 #include "lib/model/notes/role.h"
@@ -18,18 +18,19 @@ struct ReplicaSituation {
     HostFacts self;
     /// The writer, once Chore::ask_writer has been done.
     std::optional<HostFacts> writer = std::nullopt;
-    /// Commits wait there for good, and none has gone on for seconds. The connection of a replica
-    /// whose host is lost counts as a replica for minutes.
+    /// True if commits on the writer wait without a timeout, and none has completed for seconds.
+    /// The writer counts the connection of a lost replica as a replica for minutes.
     bool is_writer_stuck = false;
-    /// The host has just heard of this writer, and has not compared its data with the writer's.
+    /// True if the host has just learned of this writer, and has not compared their data yet.
     bool is_news = false;
-    /// The host's log has transactions of its own that were not compared with the writer's yet.
+    /// True if the host's binlog has local transactions not yet compared with the writer's.
     bool has_new_own_writes = false;
-    /// The host may lack what it has acknowledged; `needs_goal`: nobody has said until when.
+    /// True if the host may lack transactions that it has acknowledged. `needs_goal`: the GTID set
+    /// that it must reach to be proven again is not known yet.
     bool is_unproven = false;
     bool needs_goal = false;
     std::optional<WriterRecord> own_term = std::nullopt;
-    /// Chores that cost the writer something are not done at every monitor.
+    /// Chores that put load on the writer are not done at every monitor.
     bool may_compare_quarantine = true;
     bool may_renew_login = true;
 };
@@ -38,10 +39,10 @@ enum class Chore {
     nothing,
     ask_writer,
     follow,             ///< compare the data, and point replication at the writer
-    stop_acknowledging, ///< as a bystander, and tell the cluster how far the host had got
-    take_back_bound,    ///< before a former bystander acknowledges again
+    stop_acknowledging, ///< become a bystander, and report the host's GTID set to the cluster
+    take_back_bound,    ///< withdraw that report before a former bystander acknowledges again
     restart_receiver,   ///< so that the receiver acknowledges
-    make_room,          ///< among the writer's connections
+    make_room,          ///< free a connection on the writer
     renew_login
 };
 
@@ -52,13 +53,13 @@ struct Reconciliation {
 
 Reconciliation plan_reconcile(const ReplicaSituation& situation);
 
-/// Why a host must not acknowledge; empty when the host may. A master always does: it can be
-/// promoted, and lifts its delay then. `log_fault`: why
-/// the host's binary log does not have all that the host executes.
+/// Returns why a host must not send semi-sync acknowledgements; empty if it may. A master always
+/// acknowledges: it can be promoted, and then removes its replication delay. `log_fault`: why the
+/// host's binary log lacks some of what the host executes.
 std::string why_bystander(const HostFacts& host, const std::string& log_fault);
 
-/// The host has received from the writer of `term`, and its server has dropped the relay log since
-/// without reaching that writer again.
+/// True if the host has replicated from the writer of `term`, and its server has since discarded
+/// the relay log without reconnecting to that writer.
 bool has_dropped_relay_log(const ServerFacts& self, const WriterRecord& term);
 
 } // namespace mmm::model

@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
-// How a host follows the writer by GTID, and the writer the other master. Pure.
+// How a host replicates from the writer by GTID, and the writer from the other master. Pure.
 #pragma once
 
 #include "lib/model/term/writer_record.h"
@@ -13,52 +13,55 @@
 
 namespace mmm::model {
 
-/// The replica can get another source while its applier runs (MoveReceiver).
+/// True if the replica can change its source while its applier runs (MoveReceiver).
 bool can_move_receiver(const ServerFacts& facts);
 
-/// What a restarted `self` does with relay log that it has not applied, while nobody is the writer:
-/// whoever is promoted can fetch only what is applied. Nothing to do when replication runs, has
-/// failed, or is delayed on purpose. Read `self` with its relay log.
+/// Plans how a restarted `self` applies its remaining relay log while there is no writer. A
+/// candidate can fetch only applied transactions. Empty if replication runs, has failed, or is
+/// delayed on purpose. The facts of `self` must include its relay log.
 std::optional<Plan> plan_salvage(const HostFacts& self);
 
-/// A plan to follow, for a host that was the writer: its commits wait for nobody any more. That is
-/// not done when it is demoted, for MySQL takes up to a second for it.
+/// Adapts a plan to follow for a former writer: its commits stop waiting for a replica. The
+/// demotion does not do this, because it takes MySQL up to a second.
 Plan as_a_replica(Plan plan, const ServerFacts& self);
 
-/// How far `source` knows what `self` wrote by itself while it was closed: as
-/// ReplicateFrom::known_own wants it.
+/// Returns the value for ReplicateFrom::known_own: how much `source` has of the transactions that
+/// originated on `self` while it was read-only.
 Transactions known_own(const ServerFacts& self, const ServerFacts& source);
 
-/// The same plan for a host of which the source has `known` (known_own()).
+/// Returns `plan` with `known` (from known_own()) set in its ReplicateFrom steps.
 Plan behind_known(Plan plan, const Transactions& known);
 
-/// Why `self` can never have the data of the open `writer`: it has lost transactions that it wrote
-/// after its `own` last opening, and the writer has them. MySQL passes over all that comes with its
-/// own server_id. A server that has lost some has got a new UUID since.
+/// Returns why replication can never give `self` the data of the writable `writer`: `self` has lost
+/// transactions that it wrote in its `own` last term, and the writer has them. MySQL skips all
+/// events with its own server_id. A server that has lost transactions has been given a new UUID
+/// since.
 std::optional<std::string> lacks_own_writes(
     const HostFacts& self, const HostFacts& writer, const std::optional<WriterRecord>& own);
 
-/// Nothing while `writer` can be followed.
+/// Returns why no host can replicate from `writer`; empty if hosts can.
 std::optional<std::string> why_nobody_follows(const HostFacts& writer);
 
 /// Whether the transactions in a relay log that the writer lacks are known to be unacknowledged.
 enum class Unacknowledged { maybe_not, certainly };
 
-/// What `self` must do to follow `writer`. Read `self` before `writer`: a replica that keeps up
-/// could otherwise look as if it were ahead. Only a writer that is open tells what `self` has too
-/// much: others are not followed.
+/// Returns the steps that make `self` replicate from `writer`. Read `self` before `writer`, or an
+/// up-to-date replica could seem to be ahead. A read-only writer is not followed: only a writable
+/// one shows which transactions of `self` are errant.
 Decision plan_follow(
     const HostFacts& self,
     const HostFacts& writer,
     Unacknowledged received = Unacknowledged::maybe_not);
 
-/// What a replica of a writer that is gone does before `next`, which is being promoted, opens: the
-/// first commits then need not wait until it follows. No steps unless all that it holds is applied
-/// here and there, so that nothing depends on what either is about to do.
+/// Plans how a replica of a lost writer switches to the candidate `next` before `next` becomes
+/// writable. The first commits then need not wait for the replica to connect. The plan is empty
+/// unless both hosts have applied all transactions of `self`, so that nothing depends on what
+/// either does next.
 Plan plan_turn(const HostFacts& self, const HostFacts& next);
 
-/// What the writer does to replicate from the other master (MMM's ring), which spares the next
-/// planned move all re-pointing. Does nothing until the other master follows us cleanly.
+/// Returns the steps that make the writer replicate from the other master (MMM's ring). The next
+/// switchover then needs no change of source. The plan is empty until the other master replicates
+/// cleanly from the writer.
 Plan plan_ring(const HostFacts& self, const std::vector<HostFacts>& peers);
 
 } // namespace mmm::model

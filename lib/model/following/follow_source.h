@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
-// What a host of a standby cluster must check before it follows a source outside, beside all that
-// holds for following a writer. Pure.
+// The checks that a host of a standby cluster makes before it replicates from an external source,
+// in addition to those for following a writer. Pure.
 #pragma once
 
 #include "lib/model/writer/host_facts.h"
@@ -12,24 +12,24 @@
 
 namespace mmm::model {
 
-/// Nothing tells where in the source's log the server would go on.
+/// True if the server has no position from which to continue in the source's binlog.
 bool is_unfilled(const ServerFacts& self);
 
-/// The reason of the quarantine of such a host.
+/// Returns the quarantine reason for such a host.
 std::string unfilled_reason(const std::string& host, const std::string& source);
 
-/// Why the server of `self` cannot replicate from `source`, whatever its data; empty when it can.
-/// Both have answered.
+/// Returns why the server of `self` cannot replicate from `source`, whatever its data; empty if it
+/// can. Requires the facts of both.
 std::string mismatch_with_source(const HostFacts& self, const HostFacts& source);
 
-/// A server as Role::followed_server names it; empty for one that is not known.
+/// Returns a server's name as used in Role::followed_server; empty for an unknown server.
 std::string server_name(const ServerIdentity& server);
 
-/// The link goes by file and position, and another server than `followed_server` answers at its
-/// address: the places of the link mean nothing there.
+/// True if replication uses file and position, and a server other than `followed_server` now
+/// answers at the source's address. The replica's binlog positions mean nothing on that server.
 bool has_lost_its_place(const HostFacts& self, const std::string& followed_server);
 
-/// Nothing when the usual plans for following may decide.
+/// Empty if there is no objection, so that the usual plans for following decide.
 std::optional<Refusal> refuse_source(const HostFacts& self, const HostFacts& source);
 
 } // namespace mmm::model

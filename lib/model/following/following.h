@@ -10,41 +10,42 @@
 
 namespace mmm::model {
 
-/// How the agent last pointed replication.
+/// The replication source that the agent last set.
 struct LastPointed {
-    std::string writer;  ///< the writer as the cluster names it now
-    std::string source;  ///< the host that replication was pointed at; empty: that was not finished
+    std::string writer;  ///< the current writer according to the cluster
+    std::string source;  ///< the host that was set as the source; empty if that did not finish
     std::string address; ///< of that host
 };
 
 enum class Following {
     as_set,         ///< both threads are on, or an error has stopped the applier
-    elsewhere,      ///< somebody has given it another source
-    lost,           ///< to be set up anew
-    stopped_by_hand ///< STOP REPLICA on a link that was well
+    elsewhere,      ///< somebody has set another source
+    lost,           ///< replication must be set up again
+    stopped_by_hand ///< STOP REPLICA while replication was healthy
 };
 
 Following judge_following(const ServerFacts& self, const LastPointed& last);
 
-/// A receiver that works and does not acknowledge what it gets, although the server can: semi-sync
-/// was loaded or switched off while it ran. It tells its source only when it connects, so it has to
-/// be started again.
+/// True if the receiver runs but sends no acknowledgements, although the server has semi-sync.
+/// Semi-sync was loaded or switched off while the receiver ran. A receiver announces semi-sync to
+/// its source only when it connects, so it must be restarted.
 bool receives_silently(const ServerFacts& self);
 
-/// Clients take all places of the source's server, as when their commits wait for this very
-/// replica: the receiver finds none.
+/// True if the receiver cannot connect because clients use all connections of the source, for
+/// example when their commits wait for this replica.
 bool finds_no_place(const ServerFacts& self);
 
-/// The source refuses the account that the receiver logs in with: its password may have been
-/// changed since replication was set up.
+/// True if the source refuses the receiver's login. The password may have been changed since
+/// replication was set up.
 bool is_refused(const ServerFacts& self);
 
-/// MMM left alone what an operator had stopped, and so does the agent, as long as no client's
-/// commit waits for this very replica. A writer that does not answer says nothing.
+/// True if replication that an operator has stopped may stay stopped. Like MMM, the agent leaves it
+/// alone, unless clients' commits wait for this replica. Also true if the writer does not answer.
 bool may_stay_stopped(const HostFacts& writer);
 
-/// MariaDB: what a named connection of the site has fed in has come back round the ring. A link
-/// that is made anew passes over such copies.
+/// MariaDB: true if the applier has stopped at a transaction that came in through one of the site's
+/// named connections and has come back round the ring. Setting replication up again skips such
+/// duplicates.
 bool stops_at_copy_of_feed(const ServerFacts& self);
 
 } // namespace mmm::model

@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
-// What a replica ends when it cannot turn to the writer, and the writer's commits wait for it. The
-// application's commits count for more than a backup or a report on a replica. Pure.
+// What a replica kills when it cannot switch to the new writer while the writer's commits wait for
+// it. The application's commits matter more than a backup or a report on a replica. Pure.
 #pragma once
 
 #include "lib/model/server/server_activity.h"
@@ -19,8 +19,8 @@ enum class Relief {
 
 Relief plan_relief(const ApplierHoldUp& hold_up, ServerFamily family);
 
-/// The sessions to end so that a lock ends. No server tells the agent who holds a lock. The first
-/// try spares clients on other hosts, if there are local ones.
+/// Returns the sessions to kill in order to release a lock. No server shows the agent who holds a
+/// lock. The first try spares remote clients if there are local ones.
 std::vector<ClientSession> suspects_of_lock(std::vector<ClientSession> sessions, bool is_first_try);
 
 } // namespace mmm::model

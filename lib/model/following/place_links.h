@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
-// What a link by file and position tells, and whether it can be believed. Pure.
+// What the state of replication by file and position shows, and whether it can be trusted. Pure.
 #pragma once
 
 #include "lib/model/writer/host_facts.h"
@@ -11,17 +11,17 @@
 
 namespace mmm::model {
 
-/// Neither is known to be another server than the other.
+/// True unless the two identities are known to belong to different servers.
 bool same_server(const ServerIdentity& one, const ServerIdentity& other);
 
-/// The host that `self` replicates from, if it answers.
+/// Returns the host that `self` replicates from; null if that host does not answer.
 const HostFacts* source_of(const HostFacts& self, const std::vector<const HostFacts*>& peers);
 
-/// Why the places of a host's link prove nothing; `source` is the host it replicates from, if that
-/// answers.
+/// Returns why the host's replication positions cannot be trusted; empty if they can. `source` is
+/// the host that it replicates from, or null if that host does not answer.
 std::optional<std::string> fault_of_link(const HostFacts& self, const HostFacts* source);
 
-/// Both threads are off, and all that was received in full is applied.
+/// True if both threads are stopped, and every completely received transaction is applied.
 bool stands_at_known_place(const ReplicationLink& link);
 
 } // namespace mmm::model

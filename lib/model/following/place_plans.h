@@ -1,12 +1,12 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
-// The decisions around the writer where transactions have no global ids (MySQL with gtid_mode=OFF):
-// places in logs are all there is. Pure.
+// Replication decisions for servers without GTID (MySQL with gtid_mode=OFF), which have only binlog
+// files and positions. Pure.
 //
-// A place counts in the log of one server and says nothing about another one's. So a replica is
-// only ever pointed at a place that is proved to correspond to where it stands (log_relocation.h);
-// a link that is there is kept, as the server itself knows exactly where it goes on; and a host of
-// which nothing can be proved is left alone.
+// A position is valid only in the binlog of one server. So a replica is pointed only at a position
+// that is proved to correspond to its current one (log_relocation.h). Replication that is already
+// set up is kept, because the server knows exactly where to continue. A host for which nothing can
+// be proved is left alone.
 #pragma once
 
 #include "lib/model/log/log_relocation.h"
@@ -20,34 +20,34 @@
 
 namespace mmm::model {
 
-/// How far the log of `self`'s source is applied or still to be applied here.
+/// Returns the position in its source's binlog that `host` has received, whether applied or not.
 LogPlace reached_place(const HostFacts& host);
 
-/// The host that has received most of the log that `self` replicates from, if that is more than
-/// `self` has; else nothing.
+/// Returns the host that has received the most of the binlog that `self` replicates from; null if
+/// no host has more than `self`.
 const HostFacts* host_ahead(const HostFacts& self, const std::vector<HostFacts>& peers);
 
-/// What brings `self` to a known place: its applier finishes what was received, and all stands
-/// still. Nothing to do when it stands already.
+/// Returns the steps that bring `self` to a known position: the applier finishes the relay log,
+/// then replication stops. Empty if replication is already stopped at such a position.
 std::optional<Plan> plan_to_stand(const HostFacts& self);
 
-/// What following a writer without GTID goes by.
+/// The inputs for following a writer without GTID.
 struct FollowRules {
-    /// The writer's opening; without it nobody can be pointed at the writer.
+    /// The record of the writer's term; without it no host can be pointed at the writer.
     std::optional<WriterRecord> record;
-    /// Where the host that was the writer before is reached; as replicas name it.
+    /// The address under which replicas know the former writer.
     std::string former_address;
-    /// Of a replica of the former writer, or that one itself: the place in the writer's log that
-    /// corresponds to where it stands, or why that is not certain. Not needed where former_place
-    /// was reached exactly.
+    /// For the former writer or one of its replicas: the position in the writer's binlog that
+    /// corresponds to the host's own position, or why that is uncertain. Not needed if the host is
+    /// exactly at former_place.
     std::optional<Result<LogPlace>> located;
-    /// Of the former writer itself: what it wrote behind former_place (own_writes()).
+    /// For the former writer only: what it wrote after former_place (own_writes()).
     std::optional<Result<std::string>> own_writes;
 };
 
-/// What a replica of the former writer does before it is looked at again: it gets as far as the new
-/// writer was when it opened, if the former one still lives, and stands still. Nothing to do for
-/// all others.
+/// Plans what a replica of the former writer does before it is checked again. If the former writer
+/// still runs, the replica catches up to the position at which the new writer took over. Then it
+/// stops replication. Empty for all other hosts.
 std::optional<Plan>
 plan_to_leave_former(const HostFacts& self, const HostFacts& writer, const FollowRules& rules);
 
@@ -55,15 +55,16 @@ plan_to_leave_former(const HostFacts& self, const HostFacts& writer, const Follo
 Decision
 plan_follow_by_place(const HostFacts& self, const HostFacts& writer, const FollowRules& rules);
 
-/// plan_ring() without GTID. Only when the other master has executed everything up to where this
-/// one opened (`opened`, in this one's log): a server leaves out of a source's log what it wrote
-/// itself, and since the opening there is nothing else. What came before may be of servers that
-/// are gone, and would go round in the ring for ever.
+/// plan_ring() without GTID. Acts only once the other master has executed this host's binlog up to
+/// `opened`, the position at which this host became writable. A replica skips events with its own
+/// server_id, and all events after `opened` are this host's. Earlier events may come from servers
+/// that are gone, and would circle in the ring for ever.
 Plan plan_ring_by_place(
     const HostFacts& self, const std::vector<HostFacts>& peers, const LogPlace& opened);
 
-/// What the record of a move says of the former writer: which host's log `opened` executed, and how
-/// far. `caught_up_from` is the host that was caught up from, if any.
+/// Returns the positions for the record of a move: how far the new writer (`opened`) has executed
+/// the former writer's binlog, and where its own binlog ends. `caught_up_from` is the host from
+/// which the new writer caught up, if any.
 PlacePair places_at_opening(const ServerFacts& opened, const HostFacts* caught_up_from);
 
 } // namespace mmm::model

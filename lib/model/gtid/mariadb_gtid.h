@@ -2,8 +2,8 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 // MariaDB's global transaction ids. Pure.
 // A position names the last transaction of each domain ("0-1-100": domain 0, written by server 1,
-// sequence number 100). A state names the last one of each server within each domain, and so tells
-// what a server has ever logged (MariaDB Knowledge Base, "Global Transaction ID",
+// sequence number 100). A state names the last transaction of each server in each domain, and so
+// shows what a server has ever logged (MariaDB Knowledge Base, "Global Transaction ID",
 // @@gtid_binlog_state).
 #pragma once
 
@@ -35,21 +35,22 @@ public:
 
     [[nodiscard]] bool empty() const { return last_.empty(); }
 
-    /// A server at this position has applied everything up to `other` in every domain of it.
+    /// True if a server at this position has reached `other` in every domain of `other`.
     [[nodiscard]] bool covers(const MariadbPosition& other) const;
 
-    /// The further one of both, domain by domain.
+    /// Returns the later of both positions, domain by domain.
     [[nodiscard]] MariadbPosition merged_with(const MariadbPosition& other) const;
 
-    /// How many transactions `other` is ahead, over all domains; behind a gap (number_gap.h) those
-    /// that are known to be there.
+    /// Returns how many transactions `other` is ahead, over all domains. Across a gap
+    /// (number_gap.h), counts only the transactions that are known to exist.
     [[nodiscard]] std::uint64_t missing_up_to(const MariadbPosition& other) const;
 
-    /// This position without the domains in which a server at `other` has got there: what it still
-    /// has to wait for. (A server waits for its applier only; its own writes never come that way.)
+    /// Returns what a server at `other` must still wait for: this position without the domains in
+    /// which `other` has reached it. (A server waits only for its applier, which never applies the
+    /// server's own writes.)
     [[nodiscard]] MariadbPosition ahead_of(const MariadbPosition& other) const;
 
-    /// The part of it for which `wanted(domain, server)` holds.
+    /// Returns the entries for which `wanted(domain, server)` is true.
     template<typename Wanted>
     [[nodiscard]] MariadbPosition only(const Wanted& wanted) const
     {
@@ -75,11 +76,11 @@ private:
     std::map<std::uint32_t, Last> last_;
 };
 
-/// What a server has really executed of the position that its applier has noted (@@gtid_slave_pos);
-/// `position` and `state` are those of its binary log. In a ring a server's own writes come back
-/// from its replicas and are noted while it still waits with the commit itself (semi-synchronous
-/// replication). When it crashes and rolls them back, the note stays (seen on 10.11.19). So an own
-/// transaction beyond the end of its own log does not count, where the log knows the domain.
+/// Returns the part of `noted` (@@gtid_slave_pos) that the server has really executed. `position`
+/// and `state` are those of its binary log. In a ring, a server's own writes come back from its
+/// replicas and enter gtid_slave_pos while their commit still waits for semi-sync. If the server
+/// crashes and rolls them back, gtid_slave_pos keeps them (seen on 10.11.19). So an own transaction
+/// beyond the end of the server's binlog does not count, provided the binlog has that domain.
 MariadbPosition executed_of_noted(
     const MariadbPosition& noted,
     std::uint32_t server,
@@ -109,14 +110,14 @@ public:
 
     [[nodiscard]] std::string to_text() const;
 
-    /// This state of a server that has also got to the position. A server that was made from a copy
-    /// of another one has the other's position, but not its binary log.
+    /// Returns this state extended by `position`. A server that was cloned from another has the
+    /// other's position, but not its binary log.
     [[nodiscard]] MariadbState with(const MariadbPosition& position) const;
 
-    /// The further one of both, for each server and domain.
+    /// Returns the later of both states, for each server and domain.
     [[nodiscard]] MariadbState merged_with(const MariadbState& other) const;
 
-    /// The part of it for which `wanted(domain, server)` holds.
+    /// Returns the entries for which `wanted(domain, server)` is true.
     template<typename Wanted>
     [[nodiscard]] MariadbState only(const Wanted& wanted) const
     {
@@ -127,12 +128,13 @@ public:
         return part;
     }
 
-    /// The last transaction of a server in a domain; 0 when there is none.
+    /// Returns the last sequence number of a server in a domain; 0 if there is none.
     [[nodiscard]] std::uint64_t last_of(std::uint32_t domain, std::uint32_t server) const;
 
-    /// What this server has and `other` has not. Numbers rise in each domain over all servers
-    /// (gtid_strict_mode enforces that), so everything before a transaction that both have is taken
-    /// as known to both, even if `other` started from a copy and never logged it.
+    /// Returns the transactions that this server has and `other` lacks. Sequence numbers rise in
+    /// each domain across all servers (gtid_strict_mode enforces that). So everything before a
+    /// common transaction counts as common, even if `other` started from a copy and never logged
+    /// it.
     [[nodiscard]] std::vector<GtidRange> ranges_beyond(const MariadbState& other) const;
 
     /// The same as text: "0-1-101..105"; empty when there is nothing.

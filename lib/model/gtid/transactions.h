@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
-// Which transactions a server has, in the terms of its family. Pure.
+// The transactions that a server has: a GTID set of either MySQL or MariaDB. Pure.
 #pragma once
 
 #include "lib/base/result.h"
@@ -16,8 +16,8 @@
 
 namespace mmm::model {
 
-/// Who a server is in its own transactions: MariaDB marks them with the server_id, MySQL with the
-/// server_uuid.
+/// Identifies a server in its own transactions: MariaDB marks them with the server_id, MySQL with
+/// the server_uuid.
 struct ServerIdentity {
     std::uint32_t server_id = 0;
     std::string uuid; ///< empty on MariaDB
@@ -25,7 +25,7 @@ struct ServerIdentity {
     bool operator==(const ServerIdentity&) const = default;
 };
 
-/// What a MariaDB server has: how far it got in each domain, and who wrote what.
+/// The transactions of a MariaDB server: its position in each domain, and which server wrote what.
 struct MariadbHistory {
     MariadbPosition position;
     MariadbState state;
@@ -33,8 +33,8 @@ struct MariadbHistory {
     bool operator==(const MariadbHistory&) const = default;
 };
 
-/// Transactions of one server: those it executed, holds, or is to reach. Those of different
-/// families have nothing in common; without GTID there are none.
+/// The transactions that a server has executed, holds, or must reach. A MySQL set and a MariaDB set
+/// have nothing in common. Without GTID the set is empty.
 class Transactions {
 public:
     Transactions() = default;
@@ -44,11 +44,11 @@ public:
     /// Everything up to a position of a MariaDB server.
     static Transactions up_to(const MariadbPosition& position);
 
-    /// Text of to_text(), of either family. Errors: malformed_input.
+    /// Parses the output of to_text(), for MySQL or MariaDB. Errors: malformed_input.
     static Result<Transactions> parse(std::string_view text);
 
-    /// The transaction that an event of the type Gtid begins, by what SHOW BINLOG EVENTS tells of
-    /// it ("BEGIN GTID 0-1-7", "SET @@SESSION.GTID_NEXT= 'UUID:7'"); nothing when that is none.
+    /// Returns the transaction that a Gtid event begins, from the Info column of SHOW BINLOG EVENTS
+    /// ("BEGIN GTID 0-1-7", "SET @@SESSION.GTID_NEXT= 'UUID:7'"). Empty if `info` has no GTID.
     static std::optional<Transactions> begun_by(std::string_view info);
 
     /// MariaDB's position or MySQL's set, as the servers' functions take it.
@@ -56,14 +56,14 @@ public:
 
     [[nodiscard]] bool empty() const;
 
-    /// A server with these has got to where `other` is.
+    /// True if a server with these transactions has reached `other`.
     [[nodiscard]] bool covers(const Transactions& other) const;
 
-    /// What either has.
+    /// Returns the union of both sets.
     [[nodiscard]] Transactions merged_with(const Transactions& other) const;
 
-    /// What a server with `other` still has to wait for to get to these. (It waits for its applier
-    /// only; its own writes never come that way.)
+    /// Returns what a server with `other` must still wait for to reach this set. (A server waits
+    /// only for its applier, which never applies the server's own writes.)
     [[nodiscard]] Transactions ahead_of(const Transactions& other) const;
 
     /// These transactions without `part`; on MariaDB, without the domains of `part`.
@@ -72,43 +72,49 @@ public:
     /// How many transactions `other` is ahead.
     [[nodiscard]] std::uint64_t missing_up_to(const Transactions& other) const;
 
-    /// What these have and `other` has not, as text; empty when there is nothing. Unlike covers(),
-    /// this tells apart two transactions of different MariaDB servers with the same number.
+    /// Returns, as text, the transactions in this set that `other` lacks; empty if there are none.
+    /// Unlike covers(), this distinguishes transactions of different MariaDB servers with the same
+    /// number.
     [[nodiscard]] std::string beyond(const Transactions& other) const;
 
-    /// How many those are.
+    /// Returns the number of transactions that beyond() lists.
     [[nodiscard]] std::uint64_t count_beyond(const Transactions& other) const;
 
-    /// What `other` has of the numbers that these have passed by: a MariaDB replica goes on after
-    /// the last one of each domain, so nothing brings them any more. MySQL's sets have no order,
-    /// and whatever is missing is fetched. Empty when there is nothing.
+    /// Returns the transactions of `other` that this set lacks although it has higher sequence
+    /// numbers; empty if there are none. A MariaDB replica continues after the last number of each
+    /// domain, so it never gets them. MySQL's sets have no order, and a replica fetches whatever is
+    /// missing.
     [[nodiscard]] std::string passed_by(const Transactions& other) const;
 
     [[nodiscard]] bool within(const Transactions& other) const { return beyond(other).empty(); }
 
-    /// There is something beyond `other`, and that server wrote all of it.
+    /// True if this set has transactions that `other` lacks, and `server` wrote all of them.
     [[nodiscard]] bool
     beyond_is_written_by(const ServerIdentity& server, const Transactions& other) const;
 
-    /// Of these, those that a closed server wrote by itself, as far as that can be told: on MariaDB
-    /// by its own domain (closed_domain.h), on MySQL all that it ever wrote.
+    /// Returns the local writes that `server` made while read-only, as far as they can be
+    /// identified. On MariaDB they are those in its closed domain (closed_domain.h); on MySQL, all
+    /// that it ever wrote.
     [[nodiscard]] Transactions written_by(const ServerIdentity& server) const;
 
-    /// Whose writes of that kind there are beyond `other`. MySQL's have no server_id here.
+    /// Returns the servers with such local writes that are in this set but not in `other`. For
+    /// MySQL the server_id is not set.
     [[nodiscard]] std::vector<ServerIdentity> writers_beyond(const Transactions& other) const;
 
-    /// These without what closed servers of MariaDB wrote by themselves, which stands in the way of
-    /// nothing: each has a domain of its own for that.
+    /// Returns this set without the local writes of read-only MariaDB servers. Those writes cause
+    /// no conflict, because each server has a separate domain for them.
     [[nodiscard]] Transactions of_writers() const;
 
-    /// These, but of what closed servers of MariaDB wrote by themselves no more than `other` has.
+    /// Returns this set with the local writes of read-only MariaDB servers limited to those in
+    /// `other`.
     [[nodiscard]] Transactions without_closed_beyond(const Transactions& other) const;
 
-    /// These, and the numbers that were left out behind them (number_gap.h) when a server with
-    /// `later` went on from here.
+    /// Returns this set plus the sequence numbers that a server with `later` skipped (number_gap.h)
+    /// when it continued from this set.
     [[nodiscard]] Transactions with_gap_before(const Transactions& later) const;
 
-    /// That server wrote something of what there is beyond `other`.
+    /// True if `server` wrote any transaction that is in this set but not in `other`. On MariaDB,
+    /// its closed domain does not count.
     [[nodiscard]] bool
     beyond_has_writes_of(const ServerIdentity& server, const Transactions& other) const;
 

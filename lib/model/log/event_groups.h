@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
-// The transactions of a log without GTID, such that those of two servers can be compared. Pure.
+// Splits a log without GTID into transactions, so that two servers' logs can be compared. Pure.
 #pragma once
 
 #include "lib/model/log/placed_events.h"
@@ -15,15 +15,16 @@
 
 namespace mmm::model {
 
-/// What is the same of an event in the log of the server that wrote it first and in that of a
-/// replica that executed it.
+/// The parts of an event that are identical in the binlog of its originating server and in the
+/// binlog of a replica that executed it.
 struct EventMark {
     std::string type;
     std::uint32_t server_id = 0;
-    /// The statement, or the table and the flags of row events. Without numbers of tables and
-    /// transactions, which every server gives anew.
+    /// The statement, or the table and the flags of row events. Table ids and transaction ids are
+    /// left out, because each server assigns its own.
     std::string text;
-    /// Bytes of a table map or of row events, which a replica logs as it got them; 0 of others.
+    /// Size in bytes of a table map or row event, which a replica logs unchanged; 0 for other
+    /// events.
     std::uint64_t size = 0;
 
     bool operator==(const EventMark&) const = default;
@@ -37,33 +38,32 @@ struct EventGroup {
     std::vector<EventMark> events;
     LogPlace begin;
     LogPlace end;
-    /// The server was killed after it had logged the group before.
+    /// True if the server was killed after it had logged the previous group.
     bool after_crash = false;
 };
 
 /// What to do where a log has a hole, or an event that cannot be compared.
 enum class AtGap {
-    start_anew, ///< what was before is dropped
-    stop,       ///< what comes after is left out
-    go_on       ///< only where transactions end is of interest
+    start_anew, ///< drop the groups before the hole
+    stop,       ///< ignore the groups after the hole
+    go_on       ///< continue; for callers that need only the ends of transactions
 };
 
-/// The groups of an excerpt. Places are those of the server whose events they are: in the source's
-/// log for a relay log.
+/// The event groups of a log excerpt. For a relay log, positions refer to the source's binlog.
 class GroupedLog {
 public:
     GroupedLog(const LogExcerpt& excerpt, AtGap at_gap);
 
     [[nodiscard]] const std::vector<EventGroup>& groups() const { return groups_; }
 
-    /// How many of the groups end at or before a place that is between two groups. Nothing when
-    /// the excerpt does not reach there, or when the place is inside a group.
+    /// Returns how many groups end at or before `place`, a position between two groups. Empty if
+    /// the excerpt does not reach that position, or if the position is inside a group.
     [[nodiscard]] std::optional<std::size_t> count_before(const LogPlace& place) const;
 
-    /// The last place between two groups; not known() when there is none.
+    /// Returns the last position between two groups; not known() if there is none.
     [[nodiscard]] LogPlace last_place() const;
 
-    /// The server was killed behind the last group.
+    /// True if the server was killed after the last group.
     [[nodiscard]] bool crashed_at_end() const { return crashed_; }
 
     /// Why the groups do not reach further; empty when nothing is in the way.
@@ -83,15 +83,15 @@ private:
 
     AtGap at_gap_;
     std::vector<EventGroup> groups_;
-    /// Places between groups in the order of the log, each with the number of groups before it.
+    /// The positions between groups in log order, each with the number of groups before it.
     std::vector<std::pair<LogPlace, std::size_t>> boundaries_;
     std::string gap_;
     bool stopped_ = false;
     std::optional<EventGroup> open_;
     bool in_transaction_ = false;
     bool lost_ = false;    ///< inside a transaction whose beginning is missing
-    bool crashed_ = false; ///< in front of what comes next
-    std::vector<std::pair<std::string, std::string>> tables_; ///< of open_: number and name
+    bool crashed_ = false; ///< the server was killed before the next group
+    std::vector<std::pair<std::string, std::string>> tables_; ///< the tables of open_: id and name
 };
 
 } // namespace mmm::model

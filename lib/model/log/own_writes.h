@@ -1,8 +1,7 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
-// What a closed server wrote into its binary log by itself, and whether that changed any data.
-// read_only does not prevent FLUSH, ANALYZE or temporary tables, nor does it stop administrators.
-// Pure.
+// The local writes in a read-only server's binary log, and whether they changed any data. read_only
+// does not prevent FLUSH, ANALYZE or temporary tables, nor does it stop administrators. Pure.
 #pragma once
 
 #include "lib/model/gtid/transactions.h"
@@ -18,18 +17,19 @@ namespace mmm::model {
 /// A transaction as the log of its server shows it.
 struct OwnWrite {
     Transactions transaction;
-    /// Its statements in one line each; of row events the table.
+    /// The statements, one line each; for row events, the table.
     std::vector<std::string> statements;
     bool changes_data = false;
 };
 
-/// Whether others care for the accounts, the time zones and whatever else a server has for itself.
-/// Slaves often have accounts of their own, for reports or backups, and get new time zones one by
-/// one. A master's accounts serve clients after the next move, except the two that packages set up.
+/// Whether changes to a server's accounts, time zones and other system tables matter to other
+/// hosts. Slaves often have their own accounts, for reports or backups, and get time zone updates
+/// one by one. A master's accounts serve clients after the next move, except the two that packages
+/// set up.
 enum class SystemTables { matter, are_its_own_affair };
 
-/// Tells statements that change no data from others. Remembers the temporary tables it has met: a
-/// statement that writes into one changes nothing.
+/// Decides whether statements change data. Remembers the temporary tables that it has seen, because
+/// a write to a temporary table changes no data.
 class DataWatch {
 public:
     explicit DataWatch(SystemTables system)
@@ -49,8 +49,8 @@ private:
     std::set<std::string, std::less<>> temporary_;
 };
 
-/// Collects from the events of a binary log, in their order, the transactions of one server that
-/// another one lacks.
+/// Takes the events of a binary log in order, and collects the transactions that originated on
+/// `server` and are not in `known`.
 class OwnWriteScan {
 public:
     OwnWriteScan(ServerIdentity server, Transactions known, SystemTables system)
@@ -71,10 +71,10 @@ private:
     Transactions known_;
     std::vector<OwnWrite> found_;
     DataWatch watch_;
-    bool inside_ = false; ///< of a transaction that is wanted
+    bool inside_ = false; ///< inside a transaction that is being collected
 };
 
-/// "FLUSH TABLES (4294967293-2-5); ..." with so many of them as fit into a log line.
+/// Returns "FLUSH TABLES (4294967293-2-5); ..." with as many writes as fit into a log line.
 std::string to_text(const std::vector<OwnWrite>& writes);
 
 } // namespace mmm::model
