@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
-// What an operator ordered for a host with mmm_control set_offline and set_online. It stands in a
-// permanent node attribute, so that it outlasts the host's reboot as it did in MMM's status file.
+// What an operator ordered for a host with mmm_control set_offline and set_online. The order is
+// stored in a permanent node attribute, so it survives a reboot, as it did in MMM's status file.
 // Pure.
 #pragma once
 
@@ -19,8 +19,9 @@ struct AdminOrder {
     };
 
     Kind kind = Kind::none;
-    /// online: since when the host had been in the state that the operator saw, as the host itself
-    /// published it. Only that stay is ended, so an old order means nothing after a reboot.
+    /// For `online`: when the host entered the state that the operator saw, as published by the
+    /// host. The order applies only to that occurrence of the state, so an old order has no effect
+    /// after a reboot.
     std::int64_t since = 0;
 
     bool operator==(const AdminOrder&) const = default;
@@ -33,7 +34,7 @@ std::string admin_attribute(std::string_view resource);
 /// "", "offline", "online-1763760000"
 std::string to_text(const AdminOrder& order);
 
-/// none for any other text.
+/// Returns Kind::none for any other text.
 AdminOrder parse_admin_order(std::string_view text);
 
 } // namespace mmm::model

@@ -1,15 +1,16 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
-// The attributes in which hosts, agents and commands tell each other of a database. Their names are
-// "mmm-WHAT-RESOURCE". Hosts of other versions read them: a name that was released stays. Pure.
+// The node attributes through which hosts, agents and commands share information about a database.
+// Their names are "mmm-WHAT-RESOURCE". Hosts with other versions read them, so a released name
+// never changes. Pure.
 //
 // Transient, of the node, and seen by location rules:
-//     state reason since address checks    what a host says of itself (host_report.h)
-//     version                              of its server, while that runs
+//     state reason since address checks    a host's report about itself (host_report.h)
+//     version                              the version of its server, while the server runs
 //     progress                             what it has to apply before it can be promoted
-//     unproven                             it lost its power, and may lack what it had
-//     doubts                               what it has found against the promise (doubts.h)
-//     source                               the source outside that it follows as a standby
+//     unproven                             it lost power, and may lack acknowledged transactions
+//     doubts                               its warnings that writes could be lost (doubts.h)
+//     source                               the external source that it follows as a standby
 //     settings                             which of its options wait for a restart
 //     bystander                            why it does not acknowledge, and is no source
 //     waiting                              its clients' commits wait (commit_wait.h)
@@ -19,14 +20,14 @@
 // Permanent, of the node, in the cluster's configuration:
 //     admin                                what an operator ordered for the host (admin_order.h)
 //     writer                               the record of the move that made the host the writer
-//     standby                              the record of the term of a source outside
+//     standby                              the record of the term of an external source
 //     restart                              how far mmm_control restart has got with the host
-//     gone back                            what a host had when it left, and since when it is back
-//     continue                             the host's agent keeps to without_replica=continue
+//     gone back                            a host's GTID set when it left, and since when it is
+//     back continue                             the host's agent honours without_replica=continue
 // Private, known to the cluster's attribute daemon alone:
-//     closed opened move loss              what hosts tell each other of a move
+//     closed opened move loss              what hosts report to each other about a move
 //     unreached                            the masters whose servers a host does not reach
-//     lag                                  how many seconds a host is behind a source outside
+//     lag                                  how many seconds a host is behind an external source
 //     starting                             the version of a master's server, until it has a score
 //     request accept-loss                  who asked for a promotion, and what they accept to lose
 //     current                              the host has seen a writer since its node joined

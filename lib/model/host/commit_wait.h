@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
-// Whether the commits of the writer's clients wait, and since when. That is measured: nothing gets
-// through between two looks. The cause is added where the server shows one. Pure.
+// Whether the commits of the writer's clients wait, and since when. This is measured: no commit
+// completes between two checks. The cause is added if the server shows one. Pure.
 #pragma once
 
 #include "lib/model/server/server_activity.h"
@@ -21,7 +21,7 @@ struct CommitWait {
 
     /// For the node attribute "waiting".
     [[nodiscard]] std::string to_text() const;
-    /// Text of to_text(); nothing for any other.
+    /// Parses the output of to_text(); empty for any other text.
     static std::optional<CommitWait> parse(std::string_view text);
 
     bool operator==(const CommitWait&) const = default;
@@ -30,13 +30,13 @@ struct CommitWait {
 /// "since no replica is connected that acknowledges them"
 std::string_view describe(CommitWait::Cause cause);
 
-/// What one look at the writer leaves for the next. Times are milliseconds of uptime.
+/// The state kept from one check of the writer to the next. Times are milliseconds of uptime.
 struct CommitWatch {
-    std::string progress = {}; ///< changes whenever a commit gets through
+    std::string progress = {}; ///< changes whenever a commit completes
     std::int64_t unchanged_since_ms = 0;
-    std::int64_t listed_at_ms = 0; ///< the sessions
+    std::int64_t listed_at_ms = 0; ///< when the sessions were last listed
     std::optional<CommitWait> wait = std::nullopt;
-    /// Since when each list has had writes that stand still; 0 when the last one had none.
+    /// Since when every session list has shown stalled writes; 0 if the last list showed none.
     std::int64_t stalled_since_ms = 0;
 
     /// For how long no replica has acknowledged a commit that waits; 0 when none waits.
@@ -48,14 +48,14 @@ struct CommitWatch {
 
 struct CommitLook {
     const ServerFacts& facts;
-    /// Nothing when the sessions were not listed.
+    /// Empty if the sessions were not listed.
     std::optional<StalledWrites> stalled;
     std::int64_t uptime_ms = 0;
     std::int64_t now = 0; ///< seconds since the epoch
 };
 
-/// Nothing was committed, and only the sessions tell whether anybody tries. A list of thousands
-/// costs something, so a writer that commits is not asked for it.
+/// True if nothing was committed, so only the session list can show whether clients are trying.
+/// Listing thousands of sessions is costly, so it is skipped while the writer commits.
 bool needs_sessions(const CommitWatch& before, const ServerFacts& facts, std::int64_t uptime_ms);
 
 CommitWatch watch_commits(CommitWatch before, const CommitLook& look);

@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
-// What a host reports against the promise that no acknowledged write is lost. Pure.
+// A host's warnings ("doubts") about the guarantee that no acknowledged write is lost. Pure.
 #pragma once
 
 #include <string>
@@ -12,11 +12,11 @@ namespace mmm::model {
 struct Doubt {
     /// What is wrong, and what to do.
     std::string text;
-    /// The proof of a promotion will have a gap because of the doubt.
+    /// True if the problem will cause a gap in the proof of a promotion (promotion/proof.h).
     bool is_gap = false;
-    /// The host to which a new login fails; empty for other doubts.
+    /// The host to which a new login fails; empty for other warnings.
     std::string failed_login_to = {};
-    /// A password or certificate has expired, or will soon.
+    /// True if a password or certificate has expired, or will soon.
     bool is_expiry = false;
 
     bool operator==(const Doubt&) const = default;

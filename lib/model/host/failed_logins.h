@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
-// What follows when a host tries the logins that a failover would need, and one fails. Pure.
+// A host tests the logins that a failover would need. This file decides what a failure means. Pure.
 #pragma once
 
 #include "lib/model/host/doubts.h"
@@ -14,7 +14,7 @@
 namespace mmm::model {
 
 enum class LoginFailure : std::uint8_t {
-    unanswered_once, ///< a host that is just failing does that, too
+    unanswered_once, ///< may only mean that the host is going down right now
     unanswered,
     refused,
     /// A wrong password, or a failed TLS handshake. Servers count these, and then lock the account
@@ -27,17 +27,17 @@ struct FailedLogin {
     std::string user;
     LoginFailure failure = LoginFailure::refused;
     std::string error;
-    /// When this host's files and that host's accounts had last changed, at the time of the login.
+    /// When this host's files and the other host's accounts last changed, as of the login attempt.
     std::string changes;
 
     bool operator==(const FailedLogin&) const = default;
 };
 
-/// By the error number of the server or the client library. `before` is the failure of the last
-/// try.
+/// Classifies a failure by the error number of the server or the client library. `before` is the
+/// failure of the previous attempt.
 LoginFailure failure_of_login(unsigned error_number, const FailedLogin* before);
 
-/// A counted login is not tried again until something has changed.
+/// A login that failed as `counted` is not tried again until something has changed.
 bool may_try_again(const FailedLogin& before, std::string_view changes);
 
 /// `credentials` is the file with this host's passwords.

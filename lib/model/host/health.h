@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
-// What a load balancer is told about one host: the report that mmm_mond makes of what it knows, and
-// the answer to each question. Times are milliseconds of the host's uptime. Pure.
+// The health checks of one host for load balancers: the report that mmm_mond writes, and the answer
+// to each request. Times are milliseconds of the host's uptime. Pure.
 #pragma once
 
 #include "lib/base/result.h"
@@ -16,10 +16,10 @@
 
 namespace mmm::model {
 
-/// Where mmm_health listens, as Patroni does.
+/// The default port of mmm_health, the same as Patroni's.
 constexpr std::uint16_t usual_health_port = 8008;
 
-/// What the server said when the agent last asked.
+/// The result of the agent's last check of the server.
 struct ServerLook {
     std::int64_t at_ms = 0;
     bool read_only = true;
@@ -34,37 +34,37 @@ enum class ServerSign { stopped, silent, answers };
 struct HealthSigns {
     std::int64_t now_ms = 0;
     ServerSign server = ServerSign::stopped;
-    /// When this process of the server was found; 0 for one that ran before mmm_mond.
+    /// When this server process was first seen; 0 if it was running before mmm_mond started.
     std::int64_t server_since_ms = 0;
-    /// When the mark of a promotion was found; 0 for one that was there before mmm_mond, and
-    /// nothing without a mark.
+    /// When the promotion mark was first seen; 0 if it existed before mmm_mond started. Empty if
+    /// there is no mark.
     std::optional<std::int64_t> opened_at_ms = {};
-    /// For how long the writer may stay open; nothing where no lease is kept.
+    /// How long the writer may stay writable; empty if no lease is used.
     std::optional<std::int64_t> lease_left_ms = {};
     HostState state = HostState::unknown;
     std::optional<ServerLook> look = {};
 };
 
-/// Why the server takes no writes, or that it does.
+/// Why the server takes no writes; `open` if it takes them.
 enum class Writing { not_promoted, closed, without_lease, open };
 
 struct HealthReport {
-    /// From then on nothing of the report counts.
+    /// The whole report expires at this time.
     std::int64_t valid_until_ms = 0;
     ServerSign server = ServerSign::stopped;
     Writing writing = Writing::not_promoted;
     HostState state = HostState::unknown;
-    /// A recent look has found the server read-only.
+    /// True if a recent check found the server read-only.
     bool is_read_only = false;
     std::optional<std::int64_t> lag_seconds = {};
 
     bool operator==(const HealthReport&) const = default;
 };
 
-/// The report of an open writer ends no later than its lease.
+/// The report of a writable writer expires no later than its lease.
 HealthReport report_health(const HealthSigns& signs);
 
-/// The server should be looked at, because no monitor has done so for a while.
+/// True if the server should be checked, because no monitor has done so for a while.
 bool needs_a_look(const HealthSigns& signs);
 
 struct HealthQuestion {
@@ -78,8 +78,8 @@ struct HealthQuestion {
 
 using QueryArguments = std::vector<std::pair<std::string, std::string>>;
 
-/// The question of a path like "/replica" with the arguments behind its "?". Errors: unsupported
-/// for a path that is none, bad_parameter for an argument.
+/// Parses a path like "/replica" and the arguments after its "?". Errors: unsupported for an
+/// unknown path, bad_parameter for a bad argument.
 Result<HealthQuestion>
 parse_health_question(std::string_view path, const QueryArguments& arguments);
 
@@ -89,11 +89,12 @@ struct HealthAnswer {
     std::string_view role = "unknown";  ///< "primary", "replica"
     HostState host_state = HostState::unknown;
     std::optional<std::int64_t> lag_seconds = {};
-    std::string reason = {}; ///< of a no
+    std::string reason = {}; ///< why the answer is no
 };
 
-/// `is_marked_open` is the mark of the promotion as it is now. A demotion removes the mark before
-/// another host opens, so the answer for the old writer does not wait for the next report.
+/// `is_marked_open`: the promotion mark exists right now. A demotion removes the mark before
+/// another host becomes writable, so the answer for the old writer changes without waiting for the
+/// next report.
 HealthAnswer answer_health(
     const HealthQuestion& question,
     const Result<HealthReport>& report,

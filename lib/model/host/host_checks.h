@@ -21,24 +21,24 @@ struct CheckMemory {
     FailingSince failing_since;
     /// When any result changed last, in milliseconds of the host's uptime.
     std::int64_t changed_ms = 0;
-    /// The server was started since the last look: what fails at the next one counts at once, so
-    /// that a host that returns far behind serves nobody meanwhile.
+    /// True if the server was started since the checks last ran. A failure in the next run then
+    /// counts at once, so a host that returns far behind serves no clients meanwhile.
     bool fresh = true;
 
     bool operator==(const CheckMemory&) const = default;
 
-    /// It was made, and failed.
+    /// True if the check has run and failed.
     [[nodiscard]] bool failed(std::string_view name) const;
-    /// All four were made, and none failed.
+    /// True if all four checks have run and none failed.
     [[nodiscard]] bool all_ok() const;
 };
 
-/// A check of which nothing can be said now keeps its result: replication without a writer to
-/// replicate from, a lag that the server does not know. The check mysql fails at once, because
-/// Pacemaker acts at once.
+/// A check that cannot be evaluated now keeps its result: replication while there is no writer, or
+/// a lag that the server does not know. The check "mysql" fails at once, because Pacemaker acts at
+/// once.
 CheckMemory judge_checks(CheckMemory before, const HostObservation& seen, const StateRules& rules);
 
-/// Nothing is wrong with the server's replication, except that its source does not answer.
+/// True if the only problem with the server's replication is that its source does not answer.
 bool waits_for_source(const ServerFacts& facts);
 
 /// What is wrong with the replication of a server, in one line.

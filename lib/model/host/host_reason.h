@@ -1,8 +1,8 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
-// Why a host is in its state. A host publishes one line of text; other hosts, perhaps of an older
-// or a later version, need to know what kind of reason the text tells. So whatever makes such a
-// text, and whatever recognises one, stands here. Pure.
+// Why a host is in its state. A host publishes the reason as one line of text. Other hosts, perhaps
+// with an older or a later version, must recognise the kind of reason from that text. So all code
+// that writes or parses such texts is here. Pure.
 #pragma once
 
 #include "lib/model/host/host_report.h"
@@ -14,7 +14,7 @@ namespace mmm::model {
 
 enum class HostReason {
     none,         ///< nothing is wrong, or the host has not reported yet
-    kept_out,     ///< its server does not let the agent in
+    kept_out,     ///< its server refuses the agent's login
     frozen,       ///< nobody reaches ping_ips, so its state stays as it is
     other_master, ///< mode=wait: it waits until the other master is up
     recovery, ///< AWAITING_RECOVERY: it waits for replication, for time to pass or for an operator
@@ -25,11 +25,12 @@ enum class HostReason {
     other           ///< anything else: the text is for people only
 };
 
-/// The text of a reason. `detail` ends the text of kept_out, recovery, flapping, stuck_commits and
-/// failed_applier, follows that of frozen, and is the whole text of quarantine and other.
+/// Returns the text of a reason. `detail` is the end of the text for kept_out, recovery, flapping,
+/// stuck_commits and failed_applier. It follows the text for frozen, and is the whole text for
+/// quarantine and other.
 std::string reason_text(HostReason reason, std::string_view detail = {});
 
-/// What a text tells that a host in this state has published.
+/// Returns the kind of reason in a text that a host in this state has published.
 HostReason parse_reason(HostState state, std::string_view text);
 
 } // namespace mmm::model

@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
-// What a host says of itself: its state and its checks, in MMM's words, and how they are written
-// into transient node attributes. Pure.
+// What a host reports about itself: its state and its checks, in MMM's words, and their encoding in
+// transient node attributes. Pure.
 #pragma once
 
 #include <array>
@@ -27,10 +27,10 @@ enum class HostState {
 /// "ONLINE", "ADMIN_OFFLINE", ...
 std::string_view to_text(HostState state);
 
-/// The state behind MMM's word; unknown for any other text.
+/// Parses MMM's name of a state; returns `unknown` for any other text.
 HostState parse_host_state(std::string_view text);
 
-/// The server of a host in this state runs, so that somebody judges it and its checks are of now.
+/// True if the server of a host in this state runs, so it is monitored and its checks are current.
 bool is_judged(HostState state);
 
 /// MMM's checks, in the order in which mmm_control prints them.
@@ -52,7 +52,7 @@ using Checks = std::map<std::string, Check, std::less<>>;
 /// percent-encoded; attribute values must not hold line breaks (Pacemaker 2.1 garbles them).
 std::string encode_checks(const Checks& checks);
 
-/// The checks of an attribute value; what cannot be read is left out.
+/// Parses an attribute value; unreadable checks are skipped.
 Checks parse_checks(std::string_view text);
 
 /// Names of the transient node attributes in which a host reports, for the resource (primitive or

@@ -1,7 +1,8 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
-// MMM's host states as a state machine: from what is remembered of a host and one look at it, its
-// state, the reason, the promotion score, and what is remembered for the next look. Pure.
+// MMM's host states as a state machine. The inputs are a host's remembered state and one
+// observation. The outputs are its state, the reason, the promotion score, and what to remember for
+// the next check. Pure.
 #pragma once
 
 #include "lib/model/host/host_checks.h"
@@ -15,29 +16,30 @@
 
 namespace mmm::model {
 
-/// How often a host left ONLINE. Outlasts a reboot.
+/// How often a host left ONLINE. Survives a reboot.
 struct FlapWindow {
     std::int64_t opened = 0; ///< seconds since the epoch, of the first drop; 0: no window
     std::int64_t drops = 0;
     bool flapping = false;
-    /// Still set when nothing else is remembered: the host was ONLINE when it lost its power.
+    /// If this is set while nothing else is remembered, the host was ONLINE when it lost power.
     bool online = false;
 
     bool operator==(const FlapWindow&) const = default;
 };
 
-/// What one look leaves for the next. All but the flap window is forgotten at a reboot.
+/// The state kept from one check to the next. Only the flap window survives a reboot.
 struct HostMemory {
     HostState state = HostState::unknown; ///< unknown: nothing is remembered
     std::int64_t since = 0;               ///< seconds since the epoch when it entered the state
     std::int64_t entered_ms = 0;          ///< the same in milliseconds of the host's uptime
-    /// When it left ONLINE last, in uptime; nothing when that shall not bring it back.
+    /// When the host last left ONLINE, in uptime. Empty if a short downtime must not set it ONLINE
+    /// again.
     std::optional<std::int64_t> left_online_ms;
-    /// It was HARD_OFFLINE, and not ONLINE since.
+    /// True if the host was HARD_OFFLINE, and has not been ONLINE since.
     bool recovering = false;
-    /// An operator set it online; it waits for its replication.
+    /// True if an operator has set the host online, and it still waits for its replication.
     bool set_online = false;
-    /// mode=wait: since when it waits for the other master, in uptime.
+    /// mode=wait: since when the host has waited for the other master, in uptime.
     std::optional<std::int64_t> waiting_since_ms;
     CheckMemory checks;
     FlapWindow flaps;
@@ -47,12 +49,12 @@ struct HostMemory {
 
 struct HostJudgement {
     HostMemory memory;
-    /// Why it is not ONLINE, or why its state is frozen; empty otherwise.
+    /// Why the host is not ONLINE, or why its state is frozen; empty otherwise.
     std::string reason;
     /// No value: the host takes no part in promotion (a slave, its server is down, or it waits
     /// for a master of an older version).
     std::optional<int> score;
-    /// The transitions, in MMM's sentences.
+    /// Log lines for the state changes, in MMM's wording.
     std::vector<std::string> log;
 
     [[nodiscard]] HostState state() const { return memory.state; }

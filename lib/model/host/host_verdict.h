@@ -10,11 +10,11 @@
 
 namespace mmm::model {
 
-/// One line. It holds no times that go on: each new text is written to the cluster.
+/// Returns one line. It contains no running times, because each new text is written to the cluster.
 std::string
 reason_of(const HostMemory& memory, const HostObservation& seen, const StateRules& rules);
 
-/// The server runs, and no client gets to it, for longer than a moment.
+/// True if the server runs, but clients have been unable to reach it for more than a moment.
 bool is_unreached(const HostMemory& memory, const HostObservation& seen);
 
 std::optional<int>

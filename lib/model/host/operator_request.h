@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
-// Who asked for a promotion, who accepted that it may lose something, and when. mmm_control tells
-// the agents of both in attributes of the node that is to be promoted. Pure.
+// Who asked for a promotion, who accepted a possible loss, and when. mmm_control passes both to the
+// agents in attributes of the node that is to be promoted. Pure.
 #pragma once
 
 #include <cstdint>
@@ -32,7 +32,7 @@ struct MoveRequest {
 std::string to_text(const MoveRequest& request);
 std::optional<MoveRequest> parse_move_request(std::string_view text);
 
-/// That an operator gives up what a promotion may lose.
+/// An operator's acceptance that a promotion may lose transactions.
 struct LossAcceptance {
     std::string who; ///< "by root on M2"
     std::int64_t at_s = 0;

@@ -5,8 +5,9 @@
 
 namespace mmm::model::score {
 
-// Far inside Pacemaker's +-1,000,000 but for "never". The writer stands so far above every
-// candidate that no change of theirs moves it, unless it has lost its network.
+// All scores except `never` are far inside Pacemaker's +-1,000,000. The writer's score is so far
+// above every candidate's that no change in theirs moves the role, unless the writer has lost its
+// network.
 constexpr int writer = 1000;
 constexpr int following = 500;     ///< replicates, and is not behind
 constexpr int unattached = 400;    ///< has no source, as in a cluster that never had a writer
@@ -20,8 +21,8 @@ constexpr int cut_off_writer = 50; ///< reaches none of ping_ips, while other ho
 constexpr int cut_off = 25;        ///< the same, and it is not the writer
 constexpr int never = -1000000;    ///< -INFINITY: not even on an operator's preference
 
-/// What a master's place, by the list and by its version, may take off, so that no meaning reaches
-/// into the next one.
+/// The most that a master's rank (by the list `masters` and by version) may subtract, so that the
+/// scores above never overlap.
 constexpr int most_for_rank = 9;
 
 } // namespace mmm::model::score

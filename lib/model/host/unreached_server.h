@@ -12,10 +12,10 @@ namespace mmm::model {
 
 using ByHost = std::map<std::string, std::string, std::less<>>;
 
-/// The other hosts, when none of them reaches the server of `host`; none when one does, or when
-/// nobody is there who could say. `missed`: by host the names, separated by blanks, of those that
-/// it does not reach. `states`: what the hosts report as their state; only one whose own server
-/// runs looks at others.
+/// Returns the other hosts if none of them reaches the server of `host`. Empty if one of them does,
+/// or if no host can check. `missed`: for each host, the blank-separated names of the hosts that it
+/// cannot reach. `states`: the state that each host reports. Only a host whose own server runs
+/// checks the others.
 std::vector<std::string>
 agreed_unreached(std::string_view host, const ByHost& missed, const ByHost& states);
 

@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
-// How a master that has started stands among the hosts. The cluster prefers a writer whose version
-// the most hosts can follow, and then the last writer, which has nothing to fetch. Pure.
+// How a newly started master ranks among the hosts. The cluster prefers a writer whose version the
+// most hosts can replicate from, and then the last writer, which has nothing to fetch. Pure.
 #pragma once
 
 #include <cstdint>
@@ -13,24 +13,24 @@
 
 namespace mmm::model {
 
-/// What one look leaves for the next. Times are milliseconds of the host's uptime.
+/// The state kept from one check to the next. Times are milliseconds of the host's uptime.
 struct VersionStanding {
-    /// How many series of other hosts cannot follow this one.
+    /// How many major versions on other hosts cannot replicate from this host.
     int older_series = 0;
-    /// A master that is to be preferred, and may not have its score yet; else empty. The cluster
-    /// promotes the first master that has a score, so this host has none meanwhile.
+    /// A preferred master that may not have its score yet; otherwise empty. The cluster promotes
+    /// the first master that has a score, so this host sets none while it waits.
     std::string awaited;
     std::int64_t awaited_until_ms = 0;
-    std::int64_t asked_at_ms = 0;    ///< 0: not since the server was started
+    std::int64_t asked_at_ms = 0;    ///< 0: not asked since the server started
     bool awaits_last_writer = false; ///< else `awaited` has an older version
 
     bool operator==(const VersionStanding&) const = default;
 };
 
-/// Versions as servers tell them, by host.
+/// Server versions as the servers report them, by host.
 using HostVersions = std::map<std::string, std::string, std::less<>>;
 
-/// What the other hosts have told the cluster. A host with an older agent tells nothing.
+/// What the other hosts have reported to the cluster. A host with an older agent reports nothing.
 struct ToldVersions {
     HostVersions running;
     HostVersions starting; ///< masters only
@@ -39,10 +39,10 @@ struct ToldVersions {
     std::string last_writer = {};
 };
 
-/// A wait for a master begins only at the first look at a server, so that no host loses its score
-/// in the middle of a failover. The wait ends when there is a writer, a moment after that master
-/// has reported, and after two minutes at the latest. The last writer is waited for half a minute
-/// at most.
+/// A wait for a master begins only at the first check of a started server, so no host loses its
+/// score during a failover. The wait ends when there is a writer, shortly after the awaited master
+/// has reported, or after two minutes at the latest. The wait for the last writer lasts at most 30
+/// seconds.
 VersionStanding judge_versions(
     VersionStanding before,
     std::string_view own_version,
@@ -50,9 +50,9 @@ VersionStanding judge_versions(
     bool writer_known,
     std::int64_t now_ms);
 
-/// The place among masters of the same state: by the list `masters`, but behind all masters of an
-/// older series. The hosts that can follow a series can follow each older one as well, so the
-/// oldest master is the one that the most can follow.
+/// Returns the rank among masters in the same state: the order of the list `masters`, but after all
+/// masters with an older major version. A host that can replicate from one version can also
+/// replicate from any older one, so the oldest master suits the most hosts.
 int place_among_masters(int place_in_list, int masters, const VersionStanding& standing);
 
 } // namespace mmm::model

@@ -10,8 +10,8 @@
 
 namespace mmm::model {
 
-/// A node that is named as a voter counts all the same when it is a master, or when the cluster
-/// runs a server there.
+/// Returns `nodes` without the voters. A voter is kept if it is a master, or if the cluster runs a
+/// server on it.
 inline std::vector<std::string> hosts_without_voters(
     std::vector<std::string> nodes,
     const std::vector<std::string>& voters,

@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
-// The SQL that makes the accounts of the agent, of replication and of monitoring. Pure.
+// The SQL that creates the accounts for the agent, replication and monitoring. Pure.
 #pragma once
 
 #include "lib/base/result.h"
@@ -15,30 +15,30 @@ namespace mmm::model {
 struct AccountNames {
     std::string agent = "mmm_agent";
     std::string replication = "mmm_replication";
-    /// The hosts that log in over the network, as accounts have them: "192.168.0.%".
+    /// The host part of the accounts that log in over the network: "192.168.0.%".
     std::string network = "%";
-    /// The accounts for the network are there, as MMM's are: they only get what they lack.
+    /// True if the network accounts already exist, as MMM's do. They then only get what they lack.
     bool exist = false;
-    /// The account that only looks, for mmm_agentx and mmm_metrics; empty: none.
+    /// The read-only account for mmm_agentx and mmm_metrics; empty if there is none.
     std::string monitor = {};
 };
 
-/// What stands for the quoted password of an account: "<password of mmm_agent>".
+/// Returns the placeholder for an account's quoted password: "<password of mmm_agent>".
 std::string password_placeholder(std::string_view user);
 
-/// Statements for the series, one a line, with placeholders for the passwords. Errors:
-/// bad_parameter for a name or network that an account of that series cannot have.
+/// Returns the statements for this major version, one per line, with placeholders for the
+/// passwords. Errors: bad_parameter for a name or network that is invalid in that version.
 Result<std::string> account_statements(const ServerSeries& series, const AccountNames& names);
 
-/// The words before an account's password, with the plugin that all replicas and clients of the
-/// series understand.
+/// Returns the clause before an account's password, with an authentication plugin that all replicas
+/// and clients of this major version support.
 std::string_view identified_by(const ServerSeries& series);
 
-/// The end of a CREATE USER by which default_password_lifetime does not count; empty on MySQL 5.6.
+/// Returns the CREATE USER clause that overrides default_password_lifetime; empty on MySQL 5.6.
 std::string_view never_expires(const ServerSeries& series);
 
-/// Only the GRANT statements of the agent's and the replicas' accounts, for names that
-/// account_statements() takes.
+/// Returns only the GRANT statements for the agent's and the replication accounts. The names must
+/// be valid for account_statements().
 std::string privilege_statements(const ServerSeries& series, const AccountNames& names);
 
 /// An account with its password.
@@ -47,22 +47,23 @@ struct NamedAccount {
     std::string password;
 };
 
-/// Makes the account, or gives it that password.
+/// Returns statements that create the account, or set its password if it exists.
 std::string put_account_statements(
     const ServerSeries& series, const NamedAccount& account, const std::string& address);
 
-/// Makes the table of site terms, and lets every account of that name use it.
+/// Returns statements that create the site term table and grant it to all accounts named `agent`.
 std::string site_table_statements(const std::string& agent);
 
-/// What a source outside of that series needs, so that the hosts at `addresses` can copy its data,
-/// follow it and take over from it. Changes the one server where it is typed.
+/// Returns statements that prepare an external source of this major version, so that the hosts at
+/// `addresses` can copy its data, replicate from it and take over from it. They change only the
+/// server on which they run.
 std::string source_statements(
     const ServerSeries& series,
     const NamedAccount& agent,
     const NamedAccount& replication,
     const std::vector<std::string>& addresses);
 
-/// The text as a string of SQL, in any sql_mode but NO_BACKSLASH_ESCAPES.
+/// Returns the text as an SQL string literal, valid in any sql_mode but NO_BACKSLASH_ESCAPES.
 std::string sql_string(std::string_view text);
 
 } // namespace mmm::model

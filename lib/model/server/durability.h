@@ -9,11 +9,11 @@
 namespace mmm::model {
 
 enum class Durability {
-    /// A commit is acknowledged only when a replica has it, and a host is promoted only with proof
-    /// that it has all of those. Without a replica WithoutReplica decides.
+    /// A commit is confirmed only when a replica has it. A host is promoted only with proof that it
+    /// has all confirmed commits. WithoutReplica decides what happens without a replica.
     lossless,
-    /// A commit waits a moment for a replica, then goes on alone; the most advanced host is
-    /// promoted, and what may be missing is told.
+    /// A commit waits briefly for a replica, then continues without one. The most advanced host is
+    /// promoted, and possible losses are reported.
     available
 };
 

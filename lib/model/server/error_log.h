@@ -10,18 +10,18 @@
 
 namespace mmm::model {
 
-/// The files that the last log_error among a server's options may mean. The servers differ in what
-/// they make of one without a name. None: the server logs to its standard error.
-/// `options` are as --print-defaults prints them.
+/// Returns the files that the last log_error in a server's options may refer to. Servers differ in
+/// how they treat log_error without a file name. Empty if the server logs to standard error.
+/// `options` is the output of --print-defaults.
 std::vector<std::string> error_log_files(
     std::string_view options,
     std::string_view datadir,
     std::string_view pid_file,
     std::string_view host);
 
-/// Why a server ended, in its own words, from what it wrote since it was launched: the first error
-/// that tells a cause, without time and tags. Values of options and parts of statements are left
-/// out, since these may be passwords. Nothing when no line is an error.
+/// Returns why a server exited, from its log since the launch: the first error that names a cause,
+/// without time and tags. Option values and parts of statements are left out, because they may be
+/// passwords. Empty if no line is an error.
 std::optional<std::string> reason_in_log(std::string_view text);
 
 } // namespace mmm::model

@@ -8,9 +8,9 @@
 
 namespace mmm::model {
 
-/// "NAME=VALUE" of a filter, named as in my.cnf, that leaves out data of applications. Empty for a
-/// filter that is not set, or that ignores only the server's own schemas: sites keep accounts apart
-/// in that way.
+/// Returns "NAME=VALUE", named as in my.cnf, for a filter that leaves out application data. Empty
+/// if the filter is not set, or ignores only system schemas: sites do that to keep their accounts
+/// separate.
 std::string filter_of_data(std::string_view name, std::string_view value);
 
 /// The same for slave_skip_errors, slave_exec_mode and replicate_events_marked_for_skip, by which

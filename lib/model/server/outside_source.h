@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
-// A server outside the cluster that a standby cluster follows. It takes the place of the writer,
-// and goes by the name "HOST:PORT", which no node can have. Pure.
+// An external source: a server outside the cluster that a standby cluster replicates from. It
+// stands in for the writer under the name "HOST:PORT", which no node can have. Pure.
 #pragma once
 
 #include "lib/base/result.h"
@@ -24,13 +24,14 @@ struct OutsideSource {
 /// "HOST", "HOST:PORT", "[IPV6]:PORT" or a bare IPv6 address. Errors: bad_parameter.
 Result<OutsideSource> parse_outside_source(std::string_view text, unsigned usual_port = 3306);
 
-/// The writer of this name is no host of the cluster.
+/// True if this writer name is an external source, not a host of the cluster.
 inline bool is_outside(std::string_view writer)
 {
     return writer.find(':') != std::string_view::npos;
 }
 
-/// Pacemaker's ticket without which a database with a source is not promoted: "mmm-mysql".
+/// Returns the Pacemaker ticket that a database with an external source needs to be promoted:
+/// "mmm-mysql".
 std::string site_ticket(std::string_view resource);
 
 } // namespace mmm::model

@@ -21,12 +21,12 @@ struct ServerSettings {
     std::map<std::string, std::string, std::less<>> variables;
     /// Global privileges of the agent's account, upper case; "ALL PRIVILEGES" stands for all.
     std::vector<std::string> privileges;
-    /// "schema.table" of those with ENGINE=MEMORY, as far as the agent's account may see them.
+    /// "schema.table" of each MEMORY table that the agent's account can see.
     std::vector<std::string> memory_tables = {};
-    /// The names of schemas, and "schema.table" of tables, but for the server's own. Nothing when
-    /// it does not tell.
+    /// The schema names and the "schema.table" names, without the system schemas. No value if the
+    /// server did not list them.
     std::optional<std::vector<std::string>> tables = std::nullopt;
-    /// What SET PERSIST has stored, by name. MySQL prefers that to the agent's options.
+    /// What SET PERSIST has stored, by name. In MySQL these values override the agent's options.
     std::map<std::string, std::string, std::less<>> persisted = {};
     /// What the server did not let the agent read, each with the server's reason.
     std::vector<std::string> unread = {};
@@ -39,8 +39,8 @@ struct PreflightHost {
     bool is_master = false;
     std::optional<ServerFacts> facts;
     std::optional<ServerSettings> settings;
-    /// Why its server cannot be reached by way of `address`, as clients and replicas come; empty
-    /// when it can.
+    /// Why the server cannot be reached at `address`, which clients and replicas use; empty if it
+    /// can.
     std::string unreachable = {};
 };
 
@@ -55,27 +55,27 @@ struct PreflightSetup {
 struct Fault {
     std::string host;
     std::string text;
-    /// The cluster works as it is, until something else happens as well.
+    /// True if the cluster works despite the fault, until something else goes wrong too.
     bool is_warning = false;
 
     bool operator==(const Fault&) const = default;
 };
 
-/// Judges `self` in full, and its peers as far as they matter to it (server ids, replication
-/// sources, auto-increment steps, the way to them).
+/// Checks `self` in full, and its peers as far as they affect `self` (server ids, replication
+/// sources, auto-increment steps, reachability).
 std::vector<Fault> preflight_faults(
     const PreflightHost& self,
     const std::vector<PreflightHost>& peers,
     const PreflightSetup& setup = {});
 
-/// The part of these faults on which the promise rests that no acknowledged write is lost. The
-/// monitor looks for them again and again.
+/// Returns only the faults that break the guarantee that no acknowledged write is lost. The monitor
+/// checks for them regularly.
 std::vector<Fault> promise_faults(const PreflightHost& self);
 
-/// Why the binary log does not have all data that the server gets; empty when the log has.
+/// Returns why the binary log misses some of the server's changes; empty if it has them all.
 std::string log_fault(const ServerSettings& settings);
 
-/// What to say of tables ("schema.table") whose engine has no transactions.
+/// Returns the message about tables ("schema.table") with a non-transactional engine.
 std::string engines_fault(const std::vector<std::string>& tables);
 
 } // namespace mmm::model

@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
-// Whether hosts hold the same data, as far as that can be told before they replicate: by the names
-// of their tables, and by their transactions. Pure.
+// Checks whether hosts have the same data, as far as table names and GTID sets show that before the
+// hosts replicate. Pure.
 #pragma once
 
 #include "lib/model/server/preflight.h"
@@ -11,8 +11,8 @@
 
 namespace mmm::model {
 
-/// What `self` has otherwise than its peers and no replication will make the same, a line each,
-/// with what fills a host. Hosts that did not tell their tables are left out.
+/// Returns one line for each difference between `self` and its peers that replication will not
+/// remove, with advice on how to copy the data. Hosts that did not list their tables are ignored.
 std::vector<std::string>
 data_faults(const PreflightHost& self, const std::vector<PreflightHost>& peers);
 

@@ -1,8 +1,8 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
-// The least privileges of the agent's and the replication account, by version of the server, and
-// why each is needed. Pure. The preflight, mmm_config and docs/privileges.md all have them from
-// here. Those of the lab's servers were found by trying, the others are after the manuals.
+// The minimum privileges of the agent's and the replication account, by server version, and why
+// each is needed. Pure. The preflight, mmm_config and docs/privileges.md all take them from here.
+// For the lab's server versions they were found by testing; for the others they follow the manuals.
 #pragma once
 
 #include "lib/model/server/server_facts.h"
@@ -15,7 +15,7 @@
 
 namespace mmm::model {
 
-/// A release series of either family: "mariadb-10.11".
+/// A major version of MySQL or MariaDB: "mariadb-10.11".
 struct ServerSeries {
     ServerFamily family = ServerFamily::mariadb;
     int major = 0;
@@ -27,17 +27,17 @@ struct ServerSeries {
     auto operator<=>(const ServerSeries&) const = default;
 };
 
-/// Of the version that a server says: "10.11.6-MariaDB", "8.0.36-28". Nothing for other text.
+/// Parses the version that a server reports: "10.11.6-MariaDB", "8.0.36-28". Empty for other text.
 std::optional<ServerSeries> series_of_version(std::string_view version);
 
-/// The series that the documents' tables have a column for, oldest first.
+/// Returns the major versions that have a column in the documentation's tables, oldest first.
 const std::vector<ServerSeries>& named_series();
 
 /// "mysql-5.6, mysql-5.7, mysql-8.0 and later, or mariadb-10.5 and later"
 std::string_view supported_series();
 
-/// Of a name as to_text() makes it, in any case and perhaps with a patch release behind it. Nothing
-/// for a series that is not supported.
+/// Parses a name as to_text() prints it, in upper or lower case, with an optional patch release.
+/// Empty for an unsupported major version.
 std::optional<ServerSeries> parse_series(std::string_view name);
 
 struct Privilege {
@@ -45,7 +45,7 @@ struct Privilege {
     std::string_view object; ///< "*.*" for a global one
     std::string_view why;
 
-    /// As lists of privileges have it: the name, and the object unless it is everything.
+    /// Returns the form used in privilege lists: the name, and the object unless it is "*.*".
     [[nodiscard]] std::string to_text() const;
 };
 
@@ -58,14 +58,15 @@ std::vector<Privilege> replication_privileges(const ServerSeries& series);
 /// What mmm_agentx and mmm_metrics need to ask a server for its role, position and replication.
 std::vector<Privilege> monitor_privileges(const ServerSeries& series);
 
-/// The privileges in one line of SHOW GRANTS, each as Privilege::to_text() has it; none for a role.
+/// Returns the privileges in one line of SHOW GRANTS, each as Privilege::to_text() prints it. Empty
+/// for the grant of a role.
 std::vector<std::string> privileges_in_grant(std::string_view line);
 
 /// The wanted privileges that are not among the granted ones; "ALL PRIVILEGES" stands for all.
 std::vector<Privilege>
 not_granted(std::vector<Privilege> wanted, const std::vector<std::string>& granted);
 
-/// Only mmm_clone and mmm_backup need it; the cluster runs without it.
+/// True if only mmm_clone and mmm_backup need the privilege; the cluster runs without it.
 bool is_for_copies(const Privilege& privilege);
 
 /// The privileges that the agent lacks and the cluster cannot do without.

@@ -14,7 +14,7 @@
 
 namespace mmm::model {
 
-/// A client's work that holds up a planned move, or would be lost by it.
+/// A client's work that delays a switchover, or would be lost in one.
 struct Blocker {
     enum class Kind {
         statement,   ///< a write or DDL that runs now: read_only waits for it
@@ -31,20 +31,21 @@ struct Blocker {
 struct ClientSession {
     std::uint64_t id = 0;
     std::string user;
-    /// Since the end of its last statement; nothing while a statement runs.
+    /// The time since the session's last statement ended; empty while a statement runs.
     std::optional<std::chrono::seconds> idle;
     bool commits = false;
-    /// The agent or a replica is logged in with the same name.
+    /// True if the agent or a replica is logged in with the same user name.
     bool shares_user = false;
-    /// It comes from the server's own host, as those of most backup tools do.
+    /// True if the session comes from the server's own host, as with most backup tools.
     bool is_local = false;
 };
 
 /// Clients' transactions that have changed something, and have begun within the last two seconds.
 struct ShortTransactions {
-    /// Those whose commit has not begun.
+    /// How many of them have not begun to commit.
     unsigned unfinished = 0;
-    /// One of them has several statements. A closing waits for a single statement anyway.
+    /// True if one of them has several statements. Setting read_only waits for a single statement
+    /// anyway.
     bool span_statements = false;
 
     bool operator==(const ShortTransactions&) const = default;
@@ -52,15 +53,17 @@ struct ShortTransactions {
 
 /// What may hold an applier up.
 struct ApplierWork {
-    /// The statement or state of the applier that has been busy for longest; empty when all rest.
+    /// The statement or state of the applier thread that has been busy longest; empty if all are
+    /// idle.
     std::string doing;
-    /// Some of them, as "schema.table". A replica searches such a table for each changed row.
+    /// Some tables without a primary key, as "schema.table". A replica scans such a table for each
+    /// changed row.
     std::vector<std::string> tables_without_key;
 
     bool operator==(const ApplierWork&) const = default;
 };
 
-/// Why a replica's applier does not get on, or does not stop.
+/// Why a replica's applier makes no progress, or does not stop.
 struct ApplierHoldUp {
     enum class Lock {
         none,
@@ -68,12 +71,13 @@ struct ApplierHoldUp {
         server ///< FLUSH TABLES WITH READ LOCK, BACKUP STAGE, LOCK INSTANCE FOR BACKUP
     };
 
-    /// A client's lock for which the applier waits, or a statement of the agent.
+    /// The client lock that the applier, or a statement of the agent, waits for.
     Lock lock = Lock::none;
-    /// The applier's threads whose work the server takes back when they are ended. A change of a
-    /// table without transactions would stay half done.
+    /// The applier threads whose work the server rolls back if they are killed. A change to a
+    /// non-transactional table would stay half done.
     std::vector<std::uint64_t> interruptible = {};
-    /// A change of replication waits: STOP REPLICA for the applier, or the agent for the lock.
+    /// True if a replication change is blocked: STOP REPLICA by the applier, or the agent by the
+    /// lock.
     bool delays_change = false;
     /// For how long the applier's oldest InnoDB transaction has been open.
     std::chrono::seconds busy_for{0};
@@ -81,16 +85,16 @@ struct ApplierHoldUp {
     bool operator==(const ApplierHoldUp&) const = default;
 };
 
-/// Clients' writes that stand still, by the states of their sessions.
+/// Client writes that are stalled, judging by the states of their sessions.
 struct StalledWrites {
     unsigned sessions = 0;
     std::chrono::seconds longest{0};
-    bool wait_for_lock = false; ///< one of the whole server, as backups take it
+    bool wait_for_lock = false; ///< for a server-wide lock, such as backups take
 
     bool operator==(const StalledWrites&) const = default;
 };
 
-/// Clients' commits wait, and no replica is connected that could acknowledge them.
+/// True if clients' commits wait, and no replica is connected that could acknowledge them.
 constexpr bool nobody_acknowledges(const SemiSync& semi_sync)
 {
     return semi_sync.waiting > 0 && semi_sync.replicas == 0;
@@ -101,7 +105,8 @@ struct ScheduledEvent {
     std::string schema;
     std::string name;
     std::string definer; ///< user@host
-    /// This server's scheduler runs it (ENABLED, not SLAVESIDE_DISABLED or DISABLED).
+    /// True if this server's scheduler runs the event (ENABLED, not SLAVESIDE_DISABLED or
+    /// DISABLED).
     bool enabled = false;
 
     /// "schema.name"
@@ -114,9 +119,8 @@ struct ScheduledEvent {
 struct LogEvent {
     LogPlace place;
     std::string type;
-    std::uint32_t server_id = 0; ///< of the server that wrote it first
-    /// Where the next event begins: in this log for a binary log, in the source's one for a relay
-    /// log.
+    std::uint32_t server_id = 0; ///< of the originating server
+    /// The position of the next event. In a relay log it refers to the source's binlog.
     std::uint64_t end_position = 0;
     std::string info;
 

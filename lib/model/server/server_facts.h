@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
-// What a server says of itself at one moment. Plain values; unknown is std::optional.
+// What a server reports about itself at one moment. Plain values; unknown is std::optional.
 #pragma once
 
 #include "lib/model/gtid/transactions.h"
@@ -15,12 +15,12 @@ namespace mmm::model {
 enum class ServerFamily { mariadb, mysql };
 
 /// State of the thread that fetches events from the source (Slave_IO_Running). A server with a full
-/// disk says "running" and waits for room, which counts as a state of its own here. The MIB numbers
-/// them so.
+/// disk reports "running" while it waits for space; that is a separate state here. The SNMP MIB
+/// numbers the states in this order.
 enum class Receiver { stopped, connecting, running, waiting_for_room };
 
-/// Where an event begins in a binary or relay log. Places of one server's log are in the order of
-/// file number and position; those of different servers have nothing in common.
+/// The file and position at which an event begins in a binary or relay log. Within one server's log
+/// they are ordered by file number and position. Those of different servers cannot be compared.
 struct LogPlace {
     std::string file;
     std::uint64_t position = 0;
@@ -30,7 +30,7 @@ struct LogPlace {
     /// "binlog.000003:1234"
     [[nodiscard]] std::string to_text() const;
 
-    /// Text of to_text(). Errors: malformed_input.
+    /// Parses the output of to_text(). Errors: malformed_input.
     static Result<LogPlace> parse(std::string_view text);
 
     bool operator==(const LogPlace&) const = default;
@@ -58,7 +58,7 @@ struct TlsFiles {
 struct ReplicationLink {
     std::string source_host;
     unsigned source_port = 0;
-    /// Who the source is, as far as this replica ever learned it by connecting.
+    /// The source's identity, if this replica has ever learned it by connecting.
     ServerIdentity source;
     Receiver receiver = Receiver::stopped;
     bool applier_running = false;
@@ -66,21 +66,20 @@ struct ReplicationLink {
     std::string receiver_error;
     int applier_errno = 0;
     std::string applier_error;
-    /// How much later the applier executes what was received, because somebody wants it so
-    /// (SQL_Delay); 0: at once.
+    /// The configured replication delay (SQL_Delay); 0 if there is none.
     std::int64_t delay_seconds = 0;
-    /// The setting by which the link leaves changes out ("replicate_ignore_table=app.audit"); empty
-    /// when the link keeps all data of applications.
+    /// The replication filter that leaves changes out ("replicate_ignore_table=app.audit"); empty
+    /// if all application data is replicated.
     std::string filter;
     TlsFiles tls;
-    /// MariaDB has emptied the relay log, as it does when both threads start, and has not reached
-    /// the source since.
+    /// True if MariaDB has emptied the relay log, as it does when both threads start, and has not
+    /// reached the source since.
     bool relay_log_emptied = false;
-    /// Seconds_Behind_Master; the server does not know it while a thread stands still.
+    /// Seconds_Behind_Master; the server does not know it while a thread is stopped.
     std::optional<std::int64_t> lag_seconds;
     bool uses_gtid = false;
-    /// What was written to the relay log (Gtid_IO_Pos, Retrieved_Gtid_Set). After a restart the
-    /// server may know it no more; Server::read_relay_log() finds it again.
+    /// The transactions written to the relay log (Gtid_IO_Pos, Retrieved_Gtid_Set). After a restart
+    /// the server may have forgotten them; Server::read_relay_log() finds them again.
     Transactions received;
     /// In the source's binary log: how far it has been received (Master_Log_File,
     /// Read_Master_Log_Pos), and how far executed (Relay_Master_Log_File, Exec_Master_Log_Pos).
@@ -88,16 +87,17 @@ struct ReplicationLink {
     LogPlace executed_place;
     /// How far the applier has read (Relay_Log_File, Relay_Log_Pos).
     LogPlace applier_place;
-    /// The relay log itself was looked at: received is what it holds.
+    /// True if the relay log itself was read, so that `received` is its actual content.
     bool relay_log_read = false;
-    /// The server could not open its relay log when it started, and neither shows nor applies it
-    /// (as after a loss of power, when the file that names the applier's place is older than it).
+    /// True if the server could not open its relay log at startup, and neither shows nor applies
+    /// it. This happens after a power loss, when the file with the applier's position is older than
+    /// the relay log.
     bool relay_log_lost = false;
-    /// Where the first transaction begins that is not applied, if the relay log was looked at.
+    /// The position of the first unapplied transaction, if the relay log was read.
     std::optional<LogPlace> first_unapplied;
 
-    /// Both threads are off. MariaDB drops the relay log of a link by GTID as soon as either is
-    /// started again.
+    /// True if both threads are stopped. With GTID, MariaDB discards the relay log as soon as
+    /// either thread is started again.
     [[nodiscard]] bool stands_still() const
     {
         return receiver == Receiver::stopped && !applier_running;
@@ -110,18 +110,18 @@ struct ReplicationLink {
 /// log.
 struct SemiSync {
     bool available = false;         ///< the server has it (built in, or the plugins are loaded)
-    bool source_enabled = false;    ///< commits shall wait
-    bool source_active = false;     ///< they do wait at present
+    bool source_enabled = false;    ///< commits are configured to wait
+    bool source_active = false;     ///< commits actually wait at present
     bool after_sync = false;        ///< other clients see a transaction only when a replica has it
-    bool only_after_commit = false; ///< the version knows no other moment to wait (MySQL 5.6)
+    bool only_after_commit = false; ///< the version has no other wait point (MySQL 5.6)
     bool waits_alone = false;       ///< a commit waits also while no replica is connected
     bool replica_enabled = false;   ///< this server acknowledges what it receives
-    std::uint64_t timeout_ms = 0;   ///< after which a commit goes on alone
-    unsigned replicas = 0;          ///< connected ones that acknowledge
+    std::uint64_t timeout_ms = 0;   ///< after this time a commit stops waiting
+    unsigned replicas = 0;          ///< connected semi-sync replicas
     unsigned waiting = 0;           ///< sessions whose commit waits
     std::uint64_t acknowledged = 0; ///< commits so far that a replica has acknowledged
-    /// MySQL: a named channel receives. The plugin keeps one state for all channels, which break
-    /// each other unless none acknowledges.
+    /// MySQL: true if a named channel is receiving. The plugin keeps one state for all channels, so
+    /// the channels break each other unless none of them acknowledges.
     bool has_other_receivers = false;
 
     bool operator==(const SemiSync&) const = default;
@@ -132,28 +132,27 @@ struct ServerFacts {
     ServerFamily family = ServerFamily::mariadb;
     ServerIdentity identity;
     bool read_only = true;
-    bool offline_mode = false; ///< MySQL lets administrators in, and no application
-    /// Transactions have global ids; off on MySQL with gtid_mode=OFF, where places in logs are all
-    /// there is.
+    bool offline_mode = false; ///< MySQL admits administrators, but no applications
+    /// False on MySQL with gtid_mode=OFF, which has only binlog files and positions.
     bool uses_gtid = true;
-    /// Everything it has executed, written itself or replicated.
+    /// All executed transactions, whether local or replicated.
     Transactions executed;
     /// The part of `executed` that the binary log does not have (gtid_purged of MySQL).
     Transactions purged;
     /// The part of `executed` that came by replication channels other than the agent's.
     Transactions fed_in;
-    /// Where the next event goes in its own binary log.
+    /// The end of the server's own binary log.
     LogPlace binlog_place;
     std::optional<ReplicationLink> link;
     SemiSync semi_sync;
 
-    /// Everything it holds: executed, or received and still to be applied.
+    /// Returns all transactions that are executed, or received and still to be applied.
     [[nodiscard]] Transactions held() const
     {
         return link ? executed.merged_with(link->received) : executed;
     }
 
-    /// What it has received and still has to apply.
+    /// Returns the transactions that are received but not yet applied.
     [[nodiscard]] Transactions unapplied() const
     {
         return link ? link->received.ahead_of(executed) : Transactions{};

@@ -1,8 +1,8 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
-// A server's text, before the text leaves the server's host. Statements and error messages quote
-// passwords and the values of rows. Both functions cut at the first place where a value may begin,
-// because a value can imitate its own end. Pure.
+// Removes values from a server's text before the text leaves the host. Statements and error
+// messages quote passwords and row values. Both functions cut the text where the first value may
+// begin, because a value can contain what looks like its own end. Pure.
 #pragma once
 
 #include <string>
@@ -13,8 +13,8 @@ namespace mmm::model {
 /// "UPDATE app.t SET n = ...": the statement up to its first literal, on one line.
 std::string statement_without_values(std::string_view statement);
 
-/// An error message up to the first quoted text that is no name. Table, GTID and binlog position
-/// stay.
+/// Returns an error message up to the first quoted text that is not a name. The table, GTID and
+/// binlog position are kept.
 std::string error_without_values(int number, std::string_view message);
 
 } // namespace mmm::model

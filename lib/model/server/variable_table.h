@@ -40,9 +40,9 @@ struct VariableRule {
     /// Separated by blanks. "slave" and "master" also stand for MySQL's "replica" and "source".
     std::string_view names;
     Treatment treatment = Treatment::harmless;
-    /// The harm of a bad value; else what the cluster does about the variable.
+    /// The harm that a bad value does; otherwise what the cluster does about the variable.
     std::string_view reason;
-    /// Null when no value is bad, or when another check has the variable.
+    /// Null if no value is bad, or if another check covers the variable.
     bool (*is_bad)(const SeenVariable&) = nullptr;
     std::string_view bad_values = {}; ///< in words, for the manual
     std::string_view remedy = {};     ///< "{}" stands for the variable's name
@@ -54,7 +54,7 @@ std::span<const VariableRule> variable_table();
 /// MySQL's name since 8.0.26; the same name if there is no other.
 std::string modern_name(std::string_view name);
 
-/// What the preflight has to read, under both names.
+/// Returns the variables that the preflight must read, under their old and new names.
 std::vector<std::string> judged_variables();
 
 /// The table in Markdown.

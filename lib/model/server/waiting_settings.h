@@ -11,10 +11,11 @@
 
 namespace mmm::model {
 
-/// By the name of the option or variable, with underscores and without "loose".
+/// Keyed by the name of the option or variable, with underscores and without the prefix "loose".
 using ServerOptions = std::map<std::string, std::string, std::less<>>;
 
-/// Of what `mysqld --print-defaults` prints. The last value counts, but of options that add up.
+/// Parses the output of `mysqld --print-defaults`. The last value wins, except for cumulative
+/// options.
 ServerOptions parse_server_options(std::string_view defaults);
 
 /// The options with a digest in place of each value, which may be a password.
@@ -28,12 +29,12 @@ struct OptionIncludes {
 
 OptionIncludes includes_in(std::string_view option_file);
 
-/// Names only: everybody in the cluster can read them.
+/// Contains no values, because everybody in the cluster can read it.
 struct WaitingSettings {
     std::vector<std::string> names = {};
-    /// The files are newer than the server, and nobody has seen what they said before.
+    /// True if the files changed after the server started, and their earlier content is unknown.
     bool is_unknown = false;
-    bool is_unreadable = false; ///< the server's program does not take the files
+    bool is_unreadable = false; ///< the server program rejects the files
 
     [[nodiscard]] bool empty() const { return names.empty() && !is_unknown && !is_unreadable; }
 
@@ -43,10 +44,11 @@ struct WaitingSettings {
 struct SettingsSeen {
     ServerOptions digests_at_start;
     ServerOptions in_files;
-    ServerOptions variables; ///< of the running server, as far as it has told them
+    ServerOptions variables; ///< of the running server, as far as it has reported them
 };
 
-/// What has changed in the files since the start, but for what SET GLOBAL has made the same.
+/// Returns the options that changed in the files since the server started, except those that SET
+/// GLOBAL has already set to the new value.
 WaitingSettings find_waiting_settings(const SettingsSeen& seen);
 
 /// For a node attribute; empty when nothing waits.
