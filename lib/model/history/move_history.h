@@ -18,31 +18,32 @@ namespace mmm::model {
 
 enum class MoveKind {
     first,   ///< the cluster had no writer before
-    planned, ///< the old writer was well and was closed
+    planned, ///< a switchover: the old writer was healthy and was made read-only
     failover ///< the old writer was lost
 };
 
 std::string_view to_text(MoveKind kind);
 
-/// What a later version has written and this one only hands on: names and values of a line.
+/// Fields of a line, as names and values, that a later version wrote and this one only preserves.
 using UnknownFields = std::vector<std::pair<std::string, std::string>>;
 
 struct MoveEntry {
-    std::uint64_t number = 0; ///< of the move, as in the record of the last writer; 1 is the first
-    std::int64_t time_ms = 0; ///< when the new writer was open, since the epoch
+    std::uint64_t number = 0; ///< the term number, as in WriterRecord; 1 is the first
+    std::int64_t time_ms = 0; ///< when the new writer became writable, since the epoch
     MoveKind kind = MoveKind::first;
     std::string who;  ///< "root by mmm_control on M2", or "cluster"
     std::string from; ///< empty for the first writer
     std::string to;
-    std::string closed_at; ///< what the old writer had when it was closed; empty if unknown
-    std::string opened_at; ///< what the new writer had when it was opened
-    /// From when the old writer was closed, or its loss was noticed, to the first moment at which a
-    /// commit could return.
+    std::string closed_at; ///< the old writer's GTID set when made read-only; empty if unknown
+    std::string opened_at; ///< the new writer's GTID set when it became writable
+    /// The time from when the old writer became read-only, or its loss was noticed, until a commit
+    /// could first return.
     std::optional<std::int64_t> interruption_ms;
     std::vector<std::string> possible_loss; ///< what may be missing, a line each; empty: nothing
     std::vector<std::string> overrides;     ///< what an operator overrode, a line each
-    std::string settled = {};               ///< how it was found later that nothing is missing
-    /// No commit could return yet when this was written: the new writer tells of the move again.
+    std::string settled = {};               ///< how it later turned out that nothing is missing
+    /// True if no commit could return yet when the entry was written. The new writer then reports
+    /// the move again.
     bool is_unfinished = false;
     UnknownFields unknown;
 
@@ -55,8 +56,8 @@ struct LossEntry {
 
     std::int64_t time_ms = 0; ///< since the epoch
     std::string host;
-    std::string transactions; ///< in the words of the server's family
-    std::uint64_t count = 0;  ///< 0 when nobody counted
+    std::string transactions; ///< in the GTID format of MySQL or MariaDB
+    std::uint64_t count = 0;  ///< 0 if not counted
     Fate fate = Fate::quarantined;
     std::string archive; ///< file on that host that keeps them; empty for none
     UnknownFields unknown;
@@ -72,34 +73,34 @@ using HistoryEntry = std::variant<MoveEntry, LossEntry>;
 /// control characters, '%' and '=' in values are percent-encoded.
 std::string print_entry(const HistoryEntry& entry);
 
-/// Text of print_entry(). Fields it does not know are kept. Errors: malformed_input, naming the
-/// part; also for a line of a kind it does not know.
+/// Parses the output of print_entry(). Unknown fields are kept. Errors: malformed_input, naming the
+/// part; also for a line of an unknown kind.
 Result<HistoryEntry> parse_entry(std::string_view line);
 
-/// The text of a history file with one entry added, at most `limit` lines of it: the same move
-/// (number, writer, time) is replaced, the same loss (host, transactions, fate) stays once. A torn
-/// last line is dropped, and lines of kinds that are not known stay.
+/// Returns the text of a history file with one entry added, cut to at most `limit` lines. An entry
+/// for the same move (number, writer, time) is replaced. The same loss (host, transactions, fate)
+/// is kept only once. An incomplete last line is dropped, and lines of unknown kinds are kept.
 std::string add_to_history(std::string_view text, const HistoryEntry& entry, std::size_t limit);
 
-/// The move by which a host lost the role that it had had since the move `own`, when something may
-/// have been missing then: as it stands now that the host is back with all that it had written, and
-/// the writer has that too. Nothing when there is no such move.
+/// Returns the move that ended the term `own` of `host`, with its possible loss marked as settled.
+/// For use when the host is back with all its writes, and the writer has them too. Empty if there
+/// is no such move with a possible loss.
 std::optional<MoveEntry>
 settled_move(const std::vector<HistoryEntry>& history, const std::string& host, std::uint64_t own);
 
-/// Whether a history has that very move.
+/// True if the history contains this same move.
 bool has_move(const std::vector<HistoryEntry>& history, const MoveEntry& move);
 
-/// Whether a move comes after each one of the history, by its number or by its time.
+/// True if a move comes after every move in the history, by its number or by its time.
 bool is_new_move(
     const std::vector<HistoryEntry>& history, std::uint64_t number, std::int64_t time_ms);
 
-/// The entries of a history file, oldest first, without what cannot be read.
+/// Returns the entries of a history file, oldest first. Unreadable lines are skipped.
 std::vector<HistoryEntry> parse_history(std::string_view text);
 
-/// A table of moves, newest last; under each one, indented, the positions, what may be missing,
-/// what was overridden, and losses found afterwards. `local_time` makes text of seconds since the
-/// epoch.
+/// Returns a table of moves, newest last. Indented under each move are its positions, what may be
+/// missing, what was overridden, and losses found afterwards. `local_time` formats seconds since
+/// the epoch.
 std::string render_history(
     const std::vector<HistoryEntry>& entries, std::string (*local_time)(std::int64_t seconds));
 

@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
-// What a host knows of its own part in the cluster until its next boot, and the events that change
-// that knowledge. Pure.
+// What a host knows about its own role in the cluster, kept until the next boot, and the events
+// that change it. Pure.
 #pragma once
 
 #include "lib/model/server/outside_source.h"
@@ -15,66 +15,71 @@
 namespace mmm::model {
 
 struct Role {
-    /// The host that is the writer, as the cluster last said; empty when there is none.
+    /// The writer as last announced by the cluster; empty if there is none.
     std::string writer;
-    /// The promotion of which the cluster told last, by its host and the time. What is still done
-    /// in the background for an older promotion comes too late.
+    /// The promotion that the cluster announced last, identified by host and time. Background work
+    /// that still runs for an older promotion is obsolete.
     std::string told_promotion;
-    /// The promotion whose writer this host has seen open.
+    /// The promotion whose writer this host has seen writable.
     std::string settled_promotion;
     /// The writer that replication was last pointed at; empty while that is still to be done.
     std::string followed;
-    /// That writer's address. A link to another address is somebody else's work.
+    /// That writer's address. Replication from any other address was not set up by the agent.
     std::string followed_address;
     /// The server that answered at that address when its data was compared with this host's.
     std::string followed_server;
-    /// Why replication is held, when this host has transactions the writer lacks.
+    /// Why replication is kept stopped; set if this host has transactions that the writer lacks.
     std::optional<std::string> quarantine;
     /// Why replication could not be pointed at the writer; empty when it could.
     std::string why_not_following;
     /// Why this host must not acknowledge; empty when the host may.
     std::string bystander;
-    /// The cluster has a note of the last transaction that this bystander can have acknowledged.
+    /// True if the cluster has recorded the last transaction that this bystander can have
+    /// acknowledged.
     bool has_told_bound = false;
-    /// The agent itself has had the relay log emptied, and the receiver has not connected since.
+    /// True if the agent itself has emptied the relay log, and the receiver has not connected
+    /// since.
     bool has_emptied_relay_log = false;
-    /// Since when a monitor has found the writer closed, though nobody demoted it, in milliseconds
-    /// of uptime; 0: it is open.
+    /// Since when the monitor has found the writer read-only without a demotion, in milliseconds of
+    /// uptime; 0 if it is writable.
     std::int64_t closed_since_ms = 0;
-    /// A demotion has begun, and the server may still be open: the writer's lease goes on.
+    /// True if a demotion has begun and the server may still be writable: the lease continues.
     bool is_closing = false;
-    /// The writer has closed for another site, and keeps its address until that site is open.
+    /// True if the writer has become read-only to hand over to another site. It keeps its address
+    /// until that site is writable.
     bool has_handed_over = false;
 
-    /// The writer has switched semi-sync off, because its term says that it is alone.
+    /// True if the writer has switched semi-sync off because its term is marked "alone".
     bool commits_alone = false;
 
-    /// For the history of the next move, if this host becomes the writer. When the link to a lost
-    /// writer broke, in milliseconds since the epoch; 0: no writer is known to be lost.
+    /// When the connection to a lost writer broke, in milliseconds since the epoch; 0 if no writer
+    /// is known to be lost. Used for the history of the next move, if this host becomes the writer.
     std::int64_t writer_lost_at_ms = 0;
-    /// "HOST TEXT" of a writer's closing: the cluster forgets it when that host leaves.
+    /// "HOST TEXT": what a writer reported when it became read-only. Kept here because the cluster
+    /// forgets the report when that host leaves.
     std::string heard_closing;
 
-    /// The server of `self`, which is this host, may be open by the cluster's will.
+    /// True if the cluster allows the server of this host (`self`) to be writable.
     [[nodiscard]] bool has_lease(const std::string& self) const
     {
         return writer == self || is_closing;
     }
 
-    /// A source outside would count the acknowledgement, and never ask this host what it has.
+    /// False with an external source, which would count the acknowledgement but never ask this host
+    /// for its transactions.
     [[nodiscard]] bool acknowledges() const
     {
         return bystander.empty() && !has_told_bound && !is_outside(writer);
     }
 
-    /// This host's server is about to open.
+    /// This host's server is about to become writable.
     void opens(const std::string& self)
     {
         is_seen_open(self);
         quarantine.reset();
         commits_alone = false;
         has_handed_over = false;
-        // The host that this host followed before may be the next writer, to be followed anew.
+        // The previous source may be the next writer, and must then be set up as the source again.
         followed.clear();
         followed_address.clear();
         settled_promotion.clear();
@@ -95,7 +100,7 @@ struct Role {
         }
     }
 
-    /// The server is closed, or was never opened.
+    /// The server has become read-only, or was never writable.
     void is_closed()
     {
         writer.clear();
@@ -120,8 +125,9 @@ struct Role {
         }
     }
 
-    /// What outlasts a server. Only a look at the writer's data ends a quarantine: otherwise a
-    /// stale master that is restarted after the writer has died would be promoted.
+    /// Returns the part that survives a stop of the server. Only a comparison with the writer's
+    /// data ends a quarantine. Otherwise a stale master that restarts after the writer has died
+    /// would be promoted.
     [[nodiscard]] Role without_server() const
     {
         Role left;

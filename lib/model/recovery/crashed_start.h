@@ -11,22 +11,23 @@
 
 namespace mmm::model {
 
-/// What a start knows of the cluster.
+/// What the action start knows about the cluster.
 struct StartSituation {
     std::string self;
-    /// The host that is promoted once the transition is through; empty for none.
+    /// The host that will be the writer after Pacemaker's transition; empty if none.
     std::string coming_writer;
-    bool is_promoted_already = false; ///< that host
-    /// The last term; nothing when there is none, or the cluster could not be asked.
+    bool is_promoted_already = false; ///< coming_writer is promoted already
+    /// The last term; empty if there is none, or if the cluster could not be queried.
     std::optional<WriterRecord> term;
     std::uint64_t own_move = 0; ///< the host's last term, by its own notes
 };
 
-/// The last term, if it is that of another host and came after this host's own.
+/// Returns the last term if it is another host's and came after this host's own; otherwise null.
 const WriterRecord* later_term(const StartSituation& situation);
 
-/// Another host is the writer now, or was the last one: what the crashed server had logged and
-/// nobody acknowledged must not come back. A host that is yet to be promoted asks this host first.
+/// True if another host is the writer now, or was the last writer. Transactions that the crashed
+/// server logged and no replica acknowledged must then not come back. A host that is not promoted
+/// yet does not count, because it asks this host for its transactions first.
 bool shall_roll_back(const StartSituation& situation);
 
 /// The transactions that crash recovery has rolled back.
@@ -37,8 +38,8 @@ struct RolledBack {
 
 RolledBack sort_rolled_back(std::vector<std::string> gtids, const Transactions& writers);
 
-/// The GTIDs as one text: MySQL's as one set, and MariaDB's one by one, since a position would tell
-/// the last one only.
+/// Returns the GTIDs as one text: MySQL's as one set, and MariaDB's one by one, because a MariaDB
+/// position would show only the last.
 std::string names_of(const std::vector<std::string>& gtids);
 
 } // namespace mmm::model
