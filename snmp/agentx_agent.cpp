@@ -170,9 +170,7 @@ Result<> serve_mib(const AgentxSettings& settings, Values values)
         NETSNMP_DS_APPLICATION_ID,
         NETSNMP_DS_AGENT_AGENTX_PING_INTERVAL,
         static_cast<int>(settings.ping_interval.count()));
-    if (auto registered = register_subtree(values); !registered) {
-        return registered;
-    }
+    RETURN_IF_ERROR(register_subtree(values));
     init_snmp(program);
 
     struct sigaction action {};

@@ -94,9 +94,7 @@ Result<> run_hook(const Hook& hook, const model::Notification& notification, Dea
     ::setenv("MMM_TARGET", hook.target.c_str(), 1);
     ::setpriority(PRIO_PROCESS, 0, hook_niceness);
     const auto done = run_program({hook.program}, deadline.within(hook.timeout), event.json);
-    if (!done) {
-        return done.error();
-    }
+    RETURN_IF_ERROR(done);
     if (done->exit_status != 0) {
         return Error{
             Errc::tool_failed,

@@ -67,15 +67,11 @@ mmm::Result<Teller> teller_of(
 {
     if (mmm::monitoring::is_hook(groups, places.recipient)) {
         const auto hook = mmm::monitoring::read_hook(groups, places.recipient);
-        if (!hook) {
-            return hook.error();
-        }
+        RETURN_IF_ERROR(hook);
         return Teller([=](const auto& one) { return run_hook(*hook, one, deadline); });
     }
     const auto target = mmm::monitoring::read_target(groups, places.recipient);
-    if (!target) {
-        return target.error();
-    }
+    RETURN_IF_ERROR(target);
     return Teller([=](const auto& one) { return send_notification(*target, one, places.node); });
 }
 

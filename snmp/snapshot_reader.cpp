@@ -43,13 +43,9 @@ Result<model::ClusterView> read_view(const std::string& tools)
     const cluster::PacemakerTools pacemaker(tools);
     const auto deadline = Deadline::after(cluster_budget);
     auto status = cluster::read_cluster_status(pacemaker, deadline);
-    if (!status) {
-        return std::move(status).error();
-    }
+    RETURN_IF_ERROR(status);
     auto configuration = cluster::read_cluster_configuration(pacemaker, deadline);
-    if (!configuration) {
-        return std::move(configuration).error();
-    }
+    RETURN_IF_ERROR(configuration);
     return model::ClusterView{std::move(*status), std::move(*configuration)};
 }
 
@@ -72,7 +68,8 @@ Result<model::ServerFacts>
 ask(const db::Endpoint& endpoint, const db::Account& account, Deadline deadline)
 {
     auto server = db::connect_server(endpoint, account, deadline);
-    return server ? (*server)->read_facts() : Result<model::ServerFacts>(std::move(server).error());
+    RETURN_IF_ERROR(server);
+    return (*server)->read_facts();
 }
 
 } // namespace

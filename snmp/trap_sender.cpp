@@ -261,9 +261,7 @@ Result<> send_notification(
 {
     set_up_library();
     SessionParts parts;
-    if (auto filled = fill(parts, target, node); !filled) {
-        return filled;
-    }
+    RETURN_IF_ERROR(fill(parts, target, node));
     const std::unique_ptr<netsnmp_session, decltype(&snmp_close)> open(
         snmp_open(&parts.session), snmp_close);
     if (!open) {

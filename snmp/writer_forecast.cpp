@@ -75,9 +75,7 @@ Result<model::Schedule> WriterForecast::schedule(
     }
     if (!memo_.starts_with(asked)) {
         const auto xml = cluster::simulate_loss(tools_, cib, question, deadline);
-        if (!xml) {
-            return xml.error();
-        }
+        RETURN_IF_ERROR(xml);
         memo_ = asked + *xml;
         if (!memo_file_.empty()) { // without the file the next run only takes longer
             static_cast<void>(

@@ -318,9 +318,7 @@ Result<Settings> settings_of(const Values& values)
         return bad("plug", settings.host, "give a node name");
     }
     for (const auto& read : {read_addresses, read_programs, read_ways, read_numbers}) {
-        if (auto done = read(values, settings); !done) {
-            return std::move(done).error();
-        }
+        RETURN_IF_ERROR(read(values, settings));
     }
     settings.witnesses = split(value_of(values, "witness"), ", ;\t");
     if (settings.kill_program.empty()) {

@@ -122,9 +122,7 @@ Result<pid_t> spawn_as_user(const std::vector<std::string>& argv, const Start& s
     const auto argument_list = argument_pointers(arguments);
     const auto variable_list = argument_pointers(variables);
     auto failure = make_pipe();
-    if (!failure) {
-        return failure.error();
-    }
+    RETURN_IF_ERROR(failure);
     const pid_t pid = ::fork();
     if (pid < 0) {
         return system_error(cat("start \"", argv.front(), "\""));
@@ -249,14 +247,11 @@ Result<ProgramOutput> run_to_end(
 {
     const auto to_read = input.empty() ? Result<Fd>(Fd(::open("/dev/null", O_RDONLY | O_CLOEXEC)))
                                        : make_input(input);
-    if (!to_read) {
-        return to_read.error();
-    }
+    RETURN_IF_ERROR(to_read);
     auto output = make_pipe();
     auto errors = make_pipe();
-    if (!output || !errors) {
-        return output ? errors.error() : output.error();
-    }
+    RETURN_IF_ERROR(output);
+    RETURN_IF_ERROR(errors);
     // An own process group, so that the deadline ends the program's children as well.
     const auto pid = spawn(
         argv,
@@ -264,9 +259,7 @@ Result<ProgramOutput> run_to_end(
          {to_read->get(), output->write_end.get(), errors->write_end.get()},
          POSIX_SPAWN_SETPGROUP,
          user});
-    if (!pid) {
-        return pid.error();
-    }
+    RETURN_IF_ERROR(pid);
     output->write_end.reset();
     errors->write_end.reset();
 

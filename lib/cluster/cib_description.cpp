@@ -207,13 +207,9 @@ void read_constraints(const XmlElement& constraints, ClusterDescription& into)
 Result<model::ClusterDescription> describe_cib(std::string_view xml)
 {
     const auto document = XmlDocument::parse(xml);
-    if (!document) {
-        return document.error();
-    }
+    RETURN_IF_ERROR(document);
     const auto found = find_configuration(*document);
-    if (!found) {
-        return found.error();
-    }
+    RETURN_IF_ERROR(found);
     const auto& [configuration, resources] = *found;
     ClusterDescription description;
     if (const auto options = configuration.child("crm_config")) {
@@ -242,9 +238,7 @@ Result<model::ClusterDescription> describe_cib(std::string_view xml)
 Result<model::ClusterConfiguration> parse_cib(std::string_view xml)
 {
     const auto description = describe_cib(xml);
-    if (!description) {
-        return description.error();
-    }
+    RETURN_IF_ERROR(description);
     return in_effect(*description);
 }
 

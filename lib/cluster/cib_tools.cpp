@@ -131,9 +131,7 @@ CibTools::change(std::string_view original, std::string_view changed, Deadline d
     for (const auto& [name, text] :
          {std::pair(scratch.file("old.xml"), original),
           std::pair(scratch.file("new.xml"), changed)}) {
-        if (auto written = write_file(name, text); !written) {
-            return written;
-        }
+        RETURN_IF_ERROR(write_file(name, text));
     }
     auto patch = run_program(
         {cat(directory_, "/crm_diff"),
@@ -147,9 +145,7 @@ CibTools::change(std::string_view original, std::string_view changed, Deadline d
     if (patch->exit_status != different) {
         return patch->exit_status == 0 ? Result<>{} : failure(purpose, "crm_diff", *patch);
     }
-    if (auto written = write_file(scratch.file("patch.xml"), patch->standard_output); !written) {
-        return written;
-    }
+    RETURN_IF_ERROR(write_file(scratch.file("patch.xml"), patch->standard_output));
     auto done = run_program(
         {cat(directory_, "/cibadmin"), "--patch", cat("--xml-file=", scratch.file("patch.xml"))},
         deadline);

@@ -266,9 +266,7 @@ std::vector<model::ResourceInstance> read_instances(const XmlElement& resources)
 Result<model::ClusterStatus> parse_crm_mon(std::string_view xml)
 {
     const auto document = XmlDocument::parse(xml);
-    if (!document) {
-        return document.error();
-    }
+    RETURN_IF_ERROR(document);
     const auto root = document->root();
     const auto nodes = root.child("nodes");
     const bool ours = root.name() == "pacemaker-result" || root.name() == "crm_mon";

@@ -160,9 +160,7 @@ Result<ProgramOutput> PacemakerTools::execute(const Call& call, Deadline deadlin
 Result<std::string> PacemakerTools::run(const Call& call, Deadline deadline) const
 {
     auto output = execute(call, deadline);
-    if (!output) {
-        return std::move(output).error();
-    }
+    RETURN_IF_ERROR(output);
     if (output->exit_status != 0) {
         return tool_error(call.purpose, call.tool, *output);
     }
@@ -230,9 +228,7 @@ Result<std::string> PacemakerTools::read_node_attribute(
         .purpose = cat("read the node attribute \"", name, "\" of ", node)};
     add_node(call.options, node);
     const auto output = execute(call, deadline);
-    if (!output) {
-        return output.error();
-    }
+    RETURN_IF_ERROR(output);
     if (output->exit_status == no_such_attribute) {
         return std::string();
     }
@@ -254,9 +250,7 @@ PacemakerTools::read_attribute_of_all(std::string_view name, Deadline deadline) 
         .options = {cat("--name=", name), "--query", "--all"},
         .purpose = cat("read the node attribute \"", name, "\" of all nodes")};
     const auto output = execute(call, deadline);
-    if (!output) {
-        return output.error();
-    }
+    RETURN_IF_ERROR(output);
     std::map<std::string, std::string, std::less<>> values;
     if (output->exit_status == no_such_attribute) {
         return values;
@@ -317,9 +311,7 @@ Result<> PacemakerTools::set_permanent_attribute(
 Result<std::string> PacemakerTools::query(const Call& call, Deadline deadline) const
 {
     const auto output = execute(call, deadline);
-    if (!output) {
-        return output.error();
-    }
+    RETURN_IF_ERROR(output);
     if (output->exit_status == no_such_object) {
         return std::string();
     }
@@ -382,9 +374,7 @@ Result<bool> PacemakerTools::has_quorum(Deadline deadline) const
 {
     const auto answer = run(
         Call{.tool = "crm_node", .options = {"--quorum"}, .purpose = "ask for quorum"}, deadline);
-    if (!answer) {
-        return answer.error();
-    }
+    RETURN_IF_ERROR(answer);
     if (const auto has = parse_boolean(trim(*answer))) {
         return *has;
     }
@@ -399,19 +389,20 @@ Result<bool> PacemakerTools::has_ticket(std::string_view ticket, Deadline deadli
             .options = {cat("--ticket=", ticket), "--get-attr=granted", "--default=false"},
             .purpose = cat("read the ticket ", ticket)},
         deadline);
-    return granted ? Result(parse_boolean(*granted).value_or(false)) : granted.error();
+    RETURN_IF_ERROR(granted);
+    return parse_boolean(*granted).value_or(false);
 }
 
 Result<>
 PacemakerTools::set_ticket(std::string_view ticket, bool is_granted, Deadline deadline) const
 {
-    const auto done = run(
+    RETURN_IF_ERROR(run(
         Call{
             .tool = "crm_ticket",
             .options = {cat("--ticket=", ticket), is_granted ? "--grant" : "--revoke", "--force"},
             .purpose = cat(is_granted ? "grant" : "revoke", " the ticket ", ticket)},
-        deadline);
-    return done ? Result<>() : done.error();
+        deadline));
+    return {};
 }
 
 Result<> PacemakerTools::delete_permanent_attribute(
@@ -434,9 +425,7 @@ Result<std::string> PacemakerTools::read_coordinator(Deadline deadline) const
             .options = {"--dc_lookup"},
             .purpose = "find the designated coordinator"},
         deadline);
-    if (!answer) {
-        return answer;
-    }
+    RETURN_IF_ERROR(answer);
     const auto colon = answer->find(':');
     const auto words = split(colon == std::string::npos ? "" : answer->substr(colon + 1));
     if (words.empty()) {
@@ -526,15 +515,14 @@ PacemakerTools::read_controller_state(std::string_view node, Deadline deadline) 
 Result<bool> PacemakerTools::is_idle(std::string_view dc, Deadline deadline) const
 {
     const auto state = read_controller_state(dc, deadline);
-    return state ? Result(state->find("S_IDLE") != std::string::npos) : state.error();
+    RETURN_IF_ERROR(state);
+    return state->find("S_IDLE") != std::string::npos;
 }
 
 Result<bool> PacemakerTools::has_joined(std::string_view node, Deadline deadline) const
 {
     const auto state = read_controller_state(node, deadline);
-    if (!state) {
-        return state.error();
-    }
+    RETURN_IF_ERROR(state);
     return std::ranges::any_of(
         std::array{"S_NOT_DC", "S_IDLE", "S_POLICY_ENGINE", "S_TRANSITION_ENGINE"},
         [&](const char* joined) { return state->find(joined) != std::string::npos; });
@@ -544,9 +532,7 @@ Result<std::vector<ListedNode>> PacemakerTools::read_nodes(Deadline deadline) co
 {
     const auto answer =
         run(Call{.tool = "crm_node", .options = {"--list"}, .purpose = "list the nodes"}, deadline);
-    if (!answer) {
-        return answer.error();
-    }
+    RETURN_IF_ERROR(answer);
     std::vector<ListedNode> nodes;
     for (const auto& line : split(*answer, "\n")) { // "1 M1 member"; a node never seen has no state
         const auto words = split(line);
@@ -577,7 +563,8 @@ Result<bool> PacemakerTools::is_down(std::string_view node, Deadline deadline) c
                      "'][@join='down'][@expected='down']")},
             .purpose = cat("ask whether \"", node, "\" is down")},
         deadline);
-    return found ? Result(!found->empty()) : found.error();
+    RETURN_IF_ERROR(found);
+    return !found->empty();
 }
 
 Result<>
@@ -673,9 +660,7 @@ Result<> PacemakerTools::delete_meta_attribute(
         .options = {cat("--resource=", resource), "--meta", cat("--delete-parameter=", name)},
         .purpose = cat("delete ", name, " of the resource \"", resource, "\"")};
     const auto output = execute(call, deadline);
-    if (!output) {
-        return output.error();
-    }
+    RETURN_IF_ERROR(output);
     // Pacemaker 3 complains of one that is not there.
     return output->exit_status == 0 || output->exit_status == no_such_object
                ? Result<>()
@@ -689,9 +674,7 @@ Result<> PacemakerTools::put_constraint(std::string_view xml, Deadline deadline)
         .options = {"--replace", "--scope=constraints", cat("--xml-text=", xml)},
         .purpose = "write a constraint"};
     const auto output = execute(call, deadline);
-    if (!output) {
-        return output.error();
-    }
+    RETURN_IF_ERROR(output);
     if (output->exit_status == 0) {
         return {};
     }

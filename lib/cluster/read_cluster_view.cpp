@@ -12,9 +12,7 @@ namespace mmm::cluster {
 Result<model::ClusterStatus> read_cluster_status(const PacemakerTools& tools, Deadline deadline)
 {
     const auto xml = tools.read_status_xml(deadline);
-    if (!xml) {
-        return xml.error();
-    }
+    RETURN_IF_ERROR(xml);
     auto status = parse_crm_mon(*xml);
     if (!status) {
         return std::move(status).error().during("could not read the cluster's status: crm_mon");
@@ -26,9 +24,7 @@ Result<model::ClusterConfiguration>
 read_cluster_configuration(const PacemakerTools& tools, Deadline deadline)
 {
     const auto xml = tools.read_configuration_xml(deadline);
-    if (!xml) {
-        return xml.error();
-    }
+    RETURN_IF_ERROR(xml);
     auto configuration = parse_cib(*xml);
     if (!configuration) {
         return std::move(configuration)

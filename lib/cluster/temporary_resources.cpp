@@ -220,9 +220,7 @@ Result<std::string> add_temporary(
     const std::vector<std::string>& instead_of)
 {
     const auto sections = read_cib_sections(cib);
-    if (!sections) {
-        return sections.error();
-    }
+    RETURN_IF_ERROR(sections);
     std::ranges::for_each(instead_of, [&](const auto& id) { remove_resource(*sections, id); });
     for (const auto& resource : resources) {
         remove_resource(*sections, resource.id);
@@ -237,9 +235,7 @@ Result<std::string> add_temporary(
 Result<std::string> remove_temporary(std::string_view cib, const std::vector<std::string>& ids)
 {
     const auto sections = read_cib_sections(cib);
-    if (!sections) {
-        return sections.error();
-    }
+    RETURN_IF_ERROR(sections);
     std::ranges::for_each(ids, [&](const auto& id) { remove_resource(*sections, id); });
     return text_of_sections(*sections);
 }
@@ -251,16 +247,20 @@ Result<> put_temporary_resources(
     Deadline deadline)
 {
     const auto now = cib.read(deadline);
-    const auto changed = now ? add_temporary(*now, resources, instead_of) : now;
-    return changed ? cib.change(*now, *changed, deadline) : Result<>(changed.error());
+    RETURN_IF_ERROR(now);
+    const auto changed = add_temporary(*now, resources, instead_of);
+    RETURN_IF_ERROR(changed);
+    return cib.change(*now, *changed, deadline);
 }
 
 Result<> drop_temporary_resources(
     const CibTools& cib, const std::vector<std::string>& ids, Deadline deadline)
 {
     const auto now = cib.read(deadline);
-    const auto changed = now ? remove_temporary(*now, ids) : now;
-    return changed ? cib.change(*now, *changed, deadline) : Result<>(changed.error());
+    RETURN_IF_ERROR(now);
+    const auto changed = remove_temporary(*now, ids);
+    RETURN_IF_ERROR(changed);
+    return cib.change(*now, *changed, deadline);
 }
 
 } // namespace mmm::cluster

@@ -68,9 +68,7 @@ Result<> HistoryFile::append(const model::HistoryEntry& entry, Deadline deadline
         return Error(lock.error()).during("could not write the history of writer moves");
     }
     const auto text = read_text(path_);
-    if (!text) {
-        return text.error();
-    }
+    RETURN_IF_ERROR(text);
     return replace_file(
         path_,
         model::add_to_history(*text, entry, history_limit),
@@ -81,9 +79,7 @@ Result<> HistoryFile::append(const model::HistoryEntry& entry, Deadline deadline
 Result<std::vector<model::HistoryEntry>> HistoryFile::read() const
 {
     const auto text = read_text(path_);
-    if (!text) {
-        return text.error();
-    }
+    RETURN_IF_ERROR(text);
     return model::parse_history(*text);
 }
 

@@ -97,9 +97,7 @@ Result<std::string> read_whole(const Fd& file)
 Result<OptionGroups> parse_option_file(std::string_view saved)
 {
     const auto plain = plain_text(saved);
-    if (!plain) {
-        return plain.error();
-    }
+    RETURN_IF_ERROR(plain);
     std::string_view text = *plain;
     OptionGroups groups;
     OptionGroup* current = nullptr;

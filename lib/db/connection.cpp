@@ -291,9 +291,7 @@ Result<Rows> Connection::query(const std::string& sql)
 Result<> Connection::execute(const std::string& sql)
 {
     auto rows = query(sql);
-    if (!rows) {
-        return std::move(rows).error();
-    }
+    RETURN_IF_ERROR(rows);
     return {};
 }
 

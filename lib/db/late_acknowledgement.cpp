@@ -51,9 +51,7 @@ Result<> acknowledge_up_to(
     Deadline deadline)
 {
     auto connection = Connection::open(endpoint, account, deadline);
-    if (!connection) {
-        return std::move(connection).error();
-    }
+    RETURN_IF_ERROR(connection);
     if (connection->is_encrypted()) {
         return Error{Errc::unsupported, "the writer lets nobody in without TLS"};
     }
@@ -61,9 +59,7 @@ Result<> acknowledge_up_to(
         "SET @rpl_semi_sync_slave=1, @rpl_semi_sync_replica=1, @master_binlog_checksum='NONE',"
         " @source_binlog_checksum='NONE',"
         " @master_heartbeat_period=10000000, @source_heartbeat_period=10000000"); // ns
-    if (!introduced) {
-        return introduced;
-    }
+    RETURN_IF_ERROR(introduced);
     const auto packet = binlog_request(place);
     if (::send(connection->socket(), packet.data(), packet.size(), MSG_NOSIGNAL) !=
         static_cast<ssize_t>(packet.size())) {

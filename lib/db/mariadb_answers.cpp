@@ -117,9 +117,7 @@ parse_link(const Rows& rows, std::size_t row, const model::MariadbPosition& left
         (!link.received_place.known() ||
          (link.applier_place.file.ends_with(".000001") && space.value_or(two_heads) < two_heads));
     model::MariadbPosition received;
-    if (auto read = read_into(received, rows, "Gtid_IO_Pos", row); !read) {
-        return std::move(read).error();
-    }
+    RETURN_IF_ERROR(read_into(received, rows, "Gtid_IO_Pos", row));
     link.received = model::Transactions::up_to(without(received, left_out));
     return link;
 }
@@ -145,9 +143,7 @@ Result<Positions> parse_positions(const Rows& variables)
          {read_into(positions.logged, variables, "gtid_binlog_pos"),
           read_into(positions.noted, variables, "gtid_slave_pos"),
           read_into(positions.log, variables, "gtid_binlog_state")}) {
-        if (!read) {
-            return std::move(read).error();
-        }
+        RETURN_IF_ERROR(read);
     }
     return positions;
 }
@@ -187,9 +183,7 @@ parse_facts(const std::string& version, const Rows& variables, const Rows& statu
     facts.semi_sync = parse_semi_sync(variables);
     facts.read_only = is_read_only(variables);
     const auto positions = parse_positions(variables);
-    if (!positions) {
-        return positions.error();
-    }
+    RETURN_IF_ERROR(positions);
     const auto server = facts.identity.server_id;
     const auto left_out = positions->left_out(server);
     const auto applied = without(positions->applied(server), left_out);
@@ -204,9 +198,7 @@ parse_facts(const std::string& version, const Rows& variables, const Rows& statu
             continue;
         }
         auto link = parse_link(status, row, left_out);
-        if (!link) {
-            return std::move(link).error();
-        }
+        RETURN_IF_ERROR(link);
         link->filter = parse_filter(status, row, variables);
         facts.link = std::move(*link);
     }
@@ -220,9 +212,7 @@ parse_facts(const std::string& version, const Rows& variables, const Rows& statu
 Result<std::optional<std::string>> corrected_position(const Rows& variables)
 {
     auto positions = parse_positions(variables);
-    if (!positions) {
-        return std::move(positions).error();
-    }
+    RETURN_IF_ERROR(positions);
     const auto applied = positions->applied(server_id_of(variables));
     return applied == positions->noted
                ? std::optional<std::string>()

@@ -53,14 +53,9 @@ Result<> set_domain(Connection& connection, std::uint32_t domain)
 Result<> end_sessions_of_before(Connection& connection)
 {
     const auto link = connection.query("SHOW SLAVE STATUS");
-    if (!link) {
-        return link.error();
-    }
+    RETURN_IF_ERROR(link);
     for (int round = 0; round < 2; ++round) {
-        if (auto ended = end_sessions_of_applications(connection, link->text(0, "Master_User"));
-            !ended) {
-            return ended;
-        }
+        RETURN_IF_ERROR(end_sessions_of_applications(connection, link->text(0, "Master_User")));
     }
     return {};
 }
@@ -79,9 +74,7 @@ Result<> change_domain(Connection& connection, const LogDomain& now, std::uint32
 Result<> log_as_closed(Connection& connection)
 {
     const auto now = read_domain(connection);
-    if (!now) {
-        return now.error();
-    }
+    RETURN_IF_ERROR(now);
     const auto closed = model::closed_domain(now->domain, now->server_id);
     return closed == now->domain ? Result<>() : set_domain(connection, closed);
 }
@@ -89,9 +82,7 @@ Result<> log_as_closed(Connection& connection)
 Result<> log_as_writer(Connection& connection)
 {
     const auto now = read_domain(connection);
-    if (!now) {
-        return now.error();
-    }
+    RETURN_IF_ERROR(now);
     const auto writers = model::writers_domain(now->domain, now->server_id);
     return now->is_open && writers != now->domain ? change_domain(connection, *now, writers)
                                                   : Result<>();
@@ -100,16 +91,15 @@ Result<> log_as_writer(Connection& connection)
 Result<> open_as_writer(Connection& connection)
 {
     const auto now = read_domain(connection);
-    if (!now) {
-        return now.error();
-    }
+    RETURN_IF_ERROR(now);
     const auto writers = model::writers_domain(now->domain, now->server_id);
     if (writers != now->domain && !now->applies_in_parallel) {
         return connection.execute(
             cat("SET GLOBAL gtid_domain_id=", writers, ", GLOBAL read_only=OFF"));
     }
     auto changed = writers == now->domain ? Result<>() : change_domain(connection, *now, writers);
-    return changed ? connection.execute("SET GLOBAL read_only=OFF") : std::move(changed);
+    RETURN_IF_ERROR(changed);
+    return connection.execute("SET GLOBAL read_only=OFF");
 }
 
 /// A server counts on from the position that it is told to have replicated, even when it is told
@@ -117,15 +107,11 @@ Result<> open_as_writer(Connection& connection)
 Result<> leave_out_numbers(Connection& connection)
 {
     const auto now = read_domain(connection);
-    if (!now) {
-        return now.error();
-    }
+    RETURN_IF_ERROR(now);
     auto rows = connection.query("SELECT @@global.gtid_current_pos AS position");
-    const auto position = rows ? model::MariadbPosition::parse(rows->text(0, "position"))
-                               : Result<model::MariadbPosition>(std::move(rows).error());
-    if (!position) {
-        return position.error();
-    }
+    RETURN_IF_ERROR(rows);
+    const auto position = model::MariadbPosition::parse(rows->text(0, "position"));
+    RETURN_IF_ERROR(position);
     const auto domain = model::writers_domain(now->domain, now->server_id);
     const auto last = position->domains().find(domain);
     const auto end =

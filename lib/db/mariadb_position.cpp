@@ -31,15 +31,15 @@ Result<Rows> read_positions(Connection& connection)
 Result<std::optional<std::string>> read_correction(Connection& connection)
 {
     auto positions = read_positions(connection);
-    return positions ? corrected_position(*positions)
-                     : Result<std::optional<std::string>>(std::move(positions).error());
+    RETURN_IF_ERROR(positions);
+    return corrected_position(*positions);
 }
 
 Result<MariadbPosition> read_current_position(Connection& connection)
 {
     auto rows = connection.query("SELECT @@global.gtid_current_pos AS position");
-    return rows ? MariadbPosition::parse(rows->text(0, "position"))
-                : Result<MariadbPosition>(std::move(rows).error());
+    RETURN_IF_ERROR(rows);
+    return MariadbPosition::parse(rows->text(0, "position"));
 }
 
 Result<MariadbPosition> position_for(const MariadbPosition& current, const Source& source)
@@ -47,7 +47,8 @@ Result<MariadbPosition> position_for(const MariadbPosition& current, const Sourc
     const auto left_out = MariadbPosition::parse(source.left_out.to_text());
     const auto known_own = MariadbPosition::parse(source.known_own.to_text());
     if (!left_out || !known_own) {
-        return left_out ? known_own : left_out;
+        RETURN_IF_ERROR(left_out);
+        return known_own;
     }
     const auto& replaced = known_own->domains();
     return current.merged_with(*left_out)
@@ -74,13 +75,9 @@ std::string set_earlier_position(const std::string& quoted)
 
 Result<> set_position(Connection& connection, const Source& source)
 {
-    if (auto done = pass_over_copies_of_feeds(connection); !done) {
-        return done;
-    }
+    RETURN_IF_ERROR(pass_over_copies_of_feeds(connection));
     const auto corrected = read_correction(connection);
-    if (!corrected) {
-        return corrected.error();
-    }
+    RETURN_IF_ERROR(corrected);
     if (!*corrected && !source.after_own_writes) {
         return {};
     }
@@ -93,10 +90,9 @@ Result<> set_position(Connection& connection, const Source& source)
     }
     const auto current =
         *corrected ? MariadbPosition::parse(**corrected) : read_current_position(connection);
-    const auto position = current ? position_for(*current, source) : current;
-    if (!position) {
-        return position.error();
-    }
+    RETURN_IF_ERROR(current);
+    const auto position = position_for(*current, source);
+    RETURN_IF_ERROR(position);
     const auto quoted = connection.quoted(position->to_text());
     return execute_without_replication(
         connection,
@@ -107,19 +103,14 @@ Result<> set_position(Connection& connection, const Source& source)
 Result<> forget_taken_back(Connection& connection, const std::vector<std::string>& gtids)
 {
     const auto rows = read_positions(connection);
-    if (!rows) {
-        return rows.error();
-    }
+    RETURN_IF_ERROR(rows);
     const auto corrected = corrected_position(*rows);
-    if (!corrected) {
-        return corrected.error();
-    }
+    RETURN_IF_ERROR(corrected);
     const auto noted =
         MariadbPosition::parse(*corrected ? **corrected : rows->text(0, "gtid_slave_pos"));
     const auto logged = MariadbPosition::parse(rows->text(0, "gtid_binlog_pos"));
-    if (!noted || !logged) {
-        return noted ? logged.error() : noted.error();
-    }
+    RETURN_IF_ERROR(noted);
+    RETURN_IF_ERROR(logged);
     // Of a domain that the log knows nothing of, nothing else tells what is true.
     const auto right = noted->only([&](std::uint32_t domain, std::uint32_t server) {
         const auto gtid = cat(domain, "-", server, "-", noted->domains().at(domain).sequence);

@@ -72,8 +72,8 @@ public:
     Result<model::SemiSync> read_semi_sync_status() override
     {
         model::SemiSync semi_sync;
-        const auto read = add_semi_sync_status(semi_sync);
-        return read ? Result(semi_sync) : read.error();
+        RETURN_IF_ERROR(add_semi_sync_status(semi_sync));
+        return semi_sync;
     }
 
     Result<> set_scheduled_event(const model::ScheduledEvent& event, bool enabled) override
@@ -131,9 +131,7 @@ Result<model::ServerFacts> MariadbServer::read_facts()
     }
     auto facts = parse_facts(connection().server_version(), *rows, *status);
     if (facts && facts->semi_sync.source_enabled) {
-        if (auto read = add_semi_sync_status(facts->semi_sync); !read) {
-            return std::move(read).error();
-        }
+        RETURN_IF_ERROR(add_semi_sync_status(facts->semi_sync));
     }
     return facts;
 }
@@ -155,9 +153,7 @@ Result<> MariadbServer::read_relay_log(model::ServerFacts& facts, Deadline deadl
         return {};
     }
     auto oldest = oldest_relay_log(connection());
-    if (!oldest) {
-        return std::move(oldest).error();
-    }
+    RETURN_IF_ERROR(oldest);
     link->relay_log_lost = oldest->empty();
     if (link->relay_log_lost) {
         return {};
@@ -172,9 +168,7 @@ Result<> MariadbServer::read_relay_log(model::ServerFacts& facts, Deadline deadl
         scan = RelayLogScan(facts.executed);
         read = scan_relay_log(connection(), scan, beginning, deadline);
     }
-    if (!read) {
-        return read;
-    }
+    RETURN_IF_ERROR(read);
     link->received = link->received.merged_with(scan.received());
     link->first_unapplied = scan.first_unapplied();
     link->relay_log_read = true;
@@ -200,16 +194,15 @@ Result<model::ServerSettings> MariadbServer::read_variables()
     const auto read = facts && facts->semi_sync.waiting == 0
                           ? read_log_filters(connection(), "SHOW MASTER STATUS", settings)
                           : Result<>();
-    return read ? Result(std::move(settings)) : read.error();
+    RETURN_IF_ERROR(read);
+    return settings;
 }
 
 Result<model::ServerSettings> MariadbServer::read_settings()
 {
     auto settings = read_variables();
     if (settings && !settings->variables.contains("binlog_do_db")) {
-        if (auto read = read_log_filters(connection(), "SHOW MASTER STATUS", *settings); !read) {
-            return std::move(read).error();
-        }
+        RETURN_IF_ERROR(read_log_filters(connection(), "SHOW MASTER STATUS", *settings));
     }
     return with_accounts_and_tables(std::move(settings), connection(), "INNODB_SYS_TABLES");
 }
@@ -224,9 +217,7 @@ Result<> MariadbServer::close_for_writes(std::chrono::seconds lock_wait)
 {
     auto bounded = connection().execute(
         cat("SET SESSION lock_wait_timeout=", std::max<long>(lock_wait.count(), 1)));
-    if (!bounded) {
-        return bounded;
-    }
+    RETURN_IF_ERROR(bounded);
     auto done = connection().execute("SET GLOBAL read_only=ON");
     if (!done && connection().last_error_number() == lock_wait_timeout) {
         return Error{
@@ -244,9 +235,7 @@ Result<> MariadbServer::require_acknowledgement(
     model::Durability durability, std::chrono::milliseconds timeout)
 {
     // The cluster may have taken a server as the writer that somebody has opened by hand.
-    if (auto writes = log_as_writer(connection()); !writes) {
-        return writes;
-    }
+    RETURN_IF_ERROR(log_as_writer(connection()));
     const bool lossless = durability == model::Durability::lossless;
     for (const auto& setting :
          {std::string("rpl_semi_sync_master_wait_point='AFTER_SYNC'"),
@@ -282,9 +271,7 @@ Result<> MariadbServer::apply_relay_log(const model::LogPlace& from)
             connection().quoted(from.file),
             ", RELAY_LOG_POS=",
             from.position));
-    if (!placed) {
-        return placed;
-    }
+    RETURN_IF_ERROR(placed);
     return connection().execute(cat("START SLAVE SQL_THREAD", until_tear(connection(), from)));
 }
 
@@ -294,10 +281,11 @@ Result<> MariadbServer::start_replication(Receipt receipt)
     // the source may be lost, and nobody else may have what was received.
     const auto stopping = is_replication_being_stopped(connection());
     if (!stopping || *stopping) {
-        return stopping ? Error{Errc::conflict,
-                                "replication is still being stopped, as its applier is in the "
-                                "middle of a statement; the next monitor tries again"}
-                        : Error(stopping.error());
+        RETURN_IF_ERROR(stopping);
+        return Error{
+            Errc::conflict,
+            "replication is still being stopped, as its applier is in the "
+            "middle of a statement; the next monitor tries again"};
     }
     // Before the receiver starts: it tells its source then whether it acknowledges.
     if (auto acknowledging = set_receipts(connection(), receipt == Receipt::acknowledged);

@@ -94,9 +94,7 @@ Result<model::ReplicationLink> parse_link(const StatusRow& row)
     link.executed_place = row.place("Relay_@_Log_File", "Exec_@_Log_Pos");
     link.applier_place = row.place("Relay_Log_File", "Relay_Log_Pos");
     auto received = parse_set(row.text("Retrieved_Gtid_Set"), "Retrieved_Gtid_Set");
-    if (!received) {
-        return std::move(received).error();
-    }
+    RETURN_IF_ERROR(received);
     link.received = std::move(*received);
     return link;
 }
@@ -273,9 +271,7 @@ Result<model::ServerFacts> parse_mysql_facts(
     if (const auto row = default_channel(answers.replica_status)) {
         const StatusRow status(answers.replica_status, *row, dialect);
         auto link = parse_link(status);
-        if (!link) {
-            return std::move(link).error();
-        }
+        RETURN_IF_ERROR(link);
         link->filter = parse_filter(answers.replica_status, *row, variables);
         link->tls = parse_tls(answers.replica_status, *row, dialect.source_column);
         if (!link->source_host.empty()) { // else it was reset
@@ -289,14 +285,10 @@ Result<model::ServerFacts> parse_mysql_facts(
         return facts;
     }
     auto executed = parse_set(variables.text(0, "gtid_executed"), "gtid_executed");
-    if (!executed) {
-        return std::move(executed).error();
-    }
+    RETURN_IF_ERROR(executed);
     facts.executed = std::move(*executed);
     auto purged = parse_set(variables.text(0, "gtid_purged"), "gtid_purged");
-    if (!purged) {
-        return std::move(purged).error();
-    }
+    RETURN_IF_ERROR(purged);
     facts.purged = std::move(*purged);
     facts.fed_in = fed_by_channels(answers.replica_status, dialect, facts);
     return facts;

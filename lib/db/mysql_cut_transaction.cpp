@@ -76,13 +76,9 @@ Result<> give_up_cut_transaction(Connection& connection, const MysqlDialect& dia
     if (!waits_for_lost_end(connection, dialect)) {
         return {};
     }
-    if (auto stopped = connection.execute(cat("STOP ", dialect.replica, " IO_THREAD")); !stopped) {
-        return stopped;
-    }
+    RETURN_IF_ERROR(connection.execute(cat("STOP ", dialect.replica, " IO_THREAD")));
     const auto sessions = connection.query("SHOW PROCESSLIST");
-    if (!sessions) {
-        return sessions.error();
-    }
+    RETURN_IF_ERROR(sessions);
     std::vector<std::string> threads;
     for (std::size_t row = 0; row < sessions->size(); ++row) {
         if (sessions->text(row, "User") == "system user") {
@@ -99,7 +95,8 @@ Result<> give_up_cut_transaction(Connection& connection, const MysqlDialect& dia
     // A STOP that comes before the applier has noticed would wait all the same.
     const auto ended =
         wait_until_applier_stops(connection, dialect, Deadline::after(time_to_roll_back));
-    return ended ? Result<>() : ended.error();
+    RETURN_IF_ERROR(ended);
+    return {};
 }
 
 } // namespace mmm::db

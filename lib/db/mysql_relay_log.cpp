@@ -18,9 +18,7 @@ namespace {
 Result<std::vector<RelayLogFile>> list_files(Connection& connection, Deadline deadline)
 {
     auto oldest = oldest_relay_log(connection);
-    if (!oldest) {
-        return std::move(oldest).error();
-    }
+    RETURN_IF_ERROR(oldest);
     std::vector<RelayLogFile> files;
     for (auto name = *oldest; !name.empty(); name = next_log_file(name)) {
         if (deadline.passed()) {
@@ -51,9 +49,7 @@ Result<bool> has_nothing_to_open(Connection& connection, const model::LogPlace& 
         return false;
     }
     const auto log = read_binary_log(connection);
-    if (!log) {
-        return log.error();
-    }
+    RETURN_IF_ERROR(log);
     const auto name = log->relay_base.substr(log->relay_base.rfind('/') + 1);
     return name.empty() || applier_place.file.starts_with(cat(name, "."));
 }
@@ -96,18 +92,14 @@ Result<bool> scan_mysql_relay_log(
     Deadline deadline)
 {
     auto files = list_files(connection, deadline);
-    if (!files) {
-        return std::move(files).error();
-    }
+    RETURN_IF_ERROR(files);
     if (files->empty()) {
         return has_nothing_to_open(connection, applier_place);
     }
     for (const auto& name : files_to_scan(*files, executed)) {
         const auto from =
             name == applier_place.file ? applier_place.position : first_event_position;
-        if (auto found = scan_relay_log_file(connection, scan, {name, from}, deadline); !found) {
-            return std::move(found).error();
-        }
+        RETURN_IF_ERROR(scan_relay_log_file(connection, scan, {name, from}, deadline));
     }
     return true;
 }

@@ -28,10 +28,12 @@ Result<> make_active(Connection& connection, const std::string& plugin)
 {
     const auto status = read_mysql_semi_sync_status(connection);
     if (!status || status->source_active) {
-        return status ? Result<>() : status.error();
+        RETURN_IF_ERROR(status);
+        return {};
     }
     auto off = set_global(connection, plugin + "_enabled", "OFF");
-    return off ? set_global(connection, plugin + "_enabled", "ON") : std::move(off);
+    RETURN_IF_ERROR(off);
+    return set_global(connection, plugin + "_enabled", "ON");
 }
 
 } // namespace
@@ -57,9 +59,8 @@ Result<model::SemiSync> read_mysql_semi_sync_status(Connection& connection)
 Result<> switch_semi_sync_off(Connection& connection)
 {
     const auto variables = read_semi_sync_variables(connection);
-    return variables
-               ? set_global(connection, semi_sync_names(*variables).source + "_enabled", "OFF")
-               : variables.error();
+    RETURN_IF_ERROR(variables);
+    return set_global(connection, semi_sync_names(*variables).source + "_enabled", "OFF");
 }
 
 Result<> require_acknowledgement(
@@ -69,9 +70,7 @@ Result<> require_acknowledgement(
     std::chrono::milliseconds timeout)
 {
     auto variables = read_semi_sync_variables(connection);
-    if (!variables) {
-        return std::move(variables).error();
-    }
+    RETURN_IF_ERROR(variables);
     const auto names = semi_sync_names(*variables);
     const auto& source = names.source;
     if (source.empty() || names.replica.empty()) {
@@ -105,9 +104,7 @@ Result<> require_acknowledgement(
 Result<> stop_acknowledgement(Connection& connection, const MysqlDialect& dialect)
 {
     auto variables = read_semi_sync_variables(connection);
-    if (!variables) {
-        return std::move(variables).error();
-    }
+    RETURN_IF_ERROR(variables);
     const auto names = semi_sync_names(*variables);
     if (names.source.empty()) {
         return {};
@@ -116,16 +113,14 @@ Result<> stop_acknowledgement(Connection& connection, const MysqlDialect& dialec
         return set_global(connection, names.source + "_enabled", "OFF");
     }
     auto shortened = set_global(connection, names.source + "_timeout", moment_ms);
-    return shortened ? set_global(connection, names.wait_without_replica(), "OFF")
-                     : std::move(shortened);
+    RETURN_IF_ERROR(shortened);
+    return set_global(connection, names.wait_without_replica(), "OFF");
 }
 
 Result<> acknowledge_received(Connection& connection, bool acknowledges)
 {
     auto variables = read_semi_sync_variables(connection);
-    if (!variables) {
-        return std::move(variables).error();
-    }
+    RETURN_IF_ERROR(variables);
     const auto names = semi_sync_names(*variables);
     if (names.replica.empty()) {
         return {};

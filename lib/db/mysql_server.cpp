@@ -94,7 +94,8 @@ public:
     Result<> stop_replication() override
     {
         auto given_up = give_up_cut_transaction(connection(), dialect_);
-        return given_up ? tell("STOP") : std::move(given_up);
+        RETURN_IF_ERROR(given_up);
+        return tell("STOP");
     }
 
     Result<> stop_receiver() override { return tell("STOP", " IO_THREAD"); }
@@ -134,9 +135,7 @@ private:
 Result<model::ServerFacts> MysqlServer::read_facts()
 {
     auto semi_sync = read_semi_sync_variables(connection());
-    if (!semi_sync) {
-        return std::move(semi_sync).error();
-    }
+    RETURN_IF_ERROR(semi_sync);
     auto waiting = parse_mysql_semi_sync(*semi_sync).source_enabled
                        ? connection().query("SHOW GLOBAL STATUS LIKE 'Rpl\\_semi\\_sync\\_%'")
                        : Result<Rows>();
@@ -182,15 +181,11 @@ Result<> MysqlServer::read_relay_log(model::ServerFacts& facts, Deadline deadlin
         return {};
     }
     const auto executed = model::MysqlGtidSet::parse(facts.executed.to_text());
-    if (!executed) {
-        return Error(executed.error());
-    }
+    RETURN_IF_ERROR(executed);
     RelayLogScan scan(facts.executed);
     const auto opened =
         scan_mysql_relay_log(connection(), scan, link->applier_place, *executed, deadline);
-    if (!opened) {
-        return opened.error();
-    }
+    RETURN_IF_ERROR(opened);
     link->relay_log_lost = !*opened;
     if (link->relay_log_lost) {
         return {};
@@ -206,9 +201,7 @@ Result<> MysqlServer::read_relay_log(model::ServerFacts& facts, Deadline deadlin
 Result<> MysqlServer::start_replication(Receipt receipt)
 {
     const auto status = connection().query(std::string(dialect_.show_replica_status));
-    if (!status) {
-        return status.error();
-    }
+    RETURN_IF_ERROR(status);
     const auto others = receiving_channels(*status, dialect_);
     const auto before = others.empty() ? Result(model::ServerFacts{}) : read_facts();
     auto done =
@@ -221,7 +214,8 @@ Result<> MysqlServer::start_replication(Receipt receipt)
             done = done ? connection().execute(cat("START ", receiver)) : std::move(done);
         }
     }
-    return done ? tell("START") : std::move(done);
+    RETURN_IF_ERROR(done);
+    return tell("START");
 }
 
 Result<model::ServerSettings> MysqlServer::read_variables()
@@ -266,9 +260,7 @@ Result<model::ServerSettings> MysqlServer::read_variables()
             settings.persisted[to_lower(stored->text(row, "name"))] = stored->text(row, "value");
         }
     }
-    if (auto read = read_log_filters(connection(), dialect_.show_binlog_status, settings); !read) {
-        return std::move(read).error();
-    }
+    RETURN_IF_ERROR(read_log_filters(connection(), dialect_.show_binlog_status, settings));
     return settings;
 }
 
@@ -298,9 +290,7 @@ Result<> MysqlServer::close_for_writes(std::chrono::seconds lock_wait)
 {
     auto bounded = connection().execute(
         cat("SET SESSION lock_wait_timeout=", std::max<long>(lock_wait.count(), 1)));
-    if (!bounded) {
-        return bounded;
-    }
+    RETURN_IF_ERROR(bounded);
     // super_read_only sets read_only as well.
     auto done = connection().execute(
         cat("SET GLOBAL ", dialect_.has_super_read_only ? "super_read_only" : "read_only", "=ON"));
@@ -314,9 +304,7 @@ Result<> MysqlServer::close_for_writes(std::chrono::seconds lock_wait)
 Result<> MysqlServer::accept_as_empty(const model::Transactions& transactions)
 {
     const auto set = model::MysqlGtidSet::parse(transactions.to_text());
-    if (!set) {
-        return Error(set.error());
-    }
+    RETURN_IF_ERROR(set);
     for (const auto& gtid : set->each()) {
         for (const auto& statement :
              {cat("SET SESSION gtid_next=", connection().quoted(gtid)),
@@ -346,9 +334,7 @@ Result<bool> MysqlServer::is_closed_to_administrators()
 Result<> MysqlServer::set_scheduled_event(const model::ScheduledEvent& event, bool enabled)
 {
     const auto closed = is_closed_to_administrators();
-    if (!closed) {
-        return Error(closed.error());
-    }
+    RETURN_IF_ERROR(closed);
     if (!*closed) {
         return db::set_scheduled_event(connection(), event, enabled);
     }
@@ -358,7 +344,8 @@ Result<> MysqlServer::set_scheduled_event(const model::ScheduledEvent& event, bo
     }
     auto done = db::set_scheduled_event(connection(), event, enabled);
     auto closed_again = connection().execute("SET GLOBAL super_read_only=ON");
-    return done ? std::move(closed_again) : std::move(done);
+    RETURN_IF_ERROR(done);
+    return closed_again;
 }
 
 Result<> MysqlServer::apply_relay_log(const model::LogPlace& from)

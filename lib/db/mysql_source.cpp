@@ -64,9 +64,7 @@ Result<> fill_gaps(Connection& connection, const MysqlDialect& dialect)
         return std::move(started).error().during("filling the gaps of the applier");
     }
     auto stopped = wait_until_applier_stops(connection, dialect, Deadline::after(gaps_limit));
-    if (!stopped) {
-        return std::move(stopped).error();
-    }
+    RETURN_IF_ERROR(stopped);
     return *stopped ? Result<>()
                     : Result<>(Error{Errc::timeout, "the applier did not fill its gaps in time"});
 }
@@ -111,9 +109,7 @@ std::string change_source_statement(const MysqlDialect& dialect, const SourceOpt
 Result<> point_at_source(Connection& connection, const MysqlDialect& dialect, const Source& source)
 {
     const auto by_gtid = uses_gtid(connection);
-    if (!by_gtid) {
-        return Error(by_gtid.error());
-    }
+    RETURN_IF_ERROR(by_gtid);
     if (!*by_gtid && !source.place) {
         return Error{
             Errc::refused,
@@ -123,9 +119,7 @@ Result<> point_at_source(Connection& connection, const MysqlDialect& dialect, co
                 "on all hosts")};
     }
     const auto tls = source.tls.empty() ? both_offer_tls(connection, source) : Result(true);
-    if (!tls) {
-        return Error(tls.error());
-    }
+    RETURN_IF_ERROR(tls);
     SourceOptions options{
         connection.quoted(source.address),
         source.port,

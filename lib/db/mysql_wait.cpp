@@ -90,9 +90,7 @@ Result<bool> wait_for_gtids(
                 ", ",
                 seconds_to_wait(dialect, deadline.remaining()),
                 ")"));
-        if (!waited) {
-            return Error(waited.error());
-        }
+        RETURN_IF_ERROR(waited);
         if (*waited == "0") {
             return true;
         }
@@ -103,9 +101,7 @@ Result<bool> wait_for_gtids(
             return executed;
         }
         const auto applier = read_applier(connection, dialect);
-        if (!applier) {
-            return Error(applier.error());
-        }
+        RETURN_IF_ERROR(applier);
         if (!applier->running) {
             return is_executed(connection, gtids);
         }
@@ -130,16 +126,12 @@ Result<bool> wait_for_place(
                 seconds_to_wait(dialect, deadline.remaining()),
                 dialect.own_channel.empty() ? "" : ", ''",
                 ")"));
-        if (!waited) {
-            return Error(waited.error());
-        }
+        RETURN_IF_ERROR(waited);
         if (!waited->empty() && *waited != "-1") {
             return true; // the number of events it waited for
         }
         const auto applier = read_applier(connection, dialect);
-        if (!applier) {
-            return Error(applier.error());
-        }
+        RETURN_IF_ERROR(applier);
         if (applier->executed.known() && applier->executed >= place) {
             return true;
         }
@@ -154,16 +146,12 @@ wait_until_applier_stops(Connection& connection, const MysqlDialect& dialect, De
 {
     for (;;) {
         const auto applier = read_applier(connection, dialect);
-        if (!applier) {
-            return Error(applier.error());
-        }
+        RETURN_IF_ERROR(applier);
         if (!applier->running || deadline.passed()) {
             return !applier->running;
         }
         // There is no function that waits for this: the server is asked twenty times a second.
-        if (auto rested = connection.execute("DO SLEEP(0.05)"); !rested) {
-            return std::move(rested).error();
-        }
+        RETURN_IF_ERROR(connection.execute("DO SLEEP(0.05)"));
     }
 }
 

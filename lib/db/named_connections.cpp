@@ -21,9 +21,7 @@ struct NamedConnection {
 Result<std::vector<NamedConnection>> list_named(Connection& connection)
 {
     const auto links = connection.query("SHOW ALL SLAVES STATUS");
-    if (!links) {
-        return links.error();
-    }
+    RETURN_IF_ERROR(links);
     std::vector<NamedConnection> named;
     for (std::size_t row = 0; row < links->size(); ++row) {
         if (const auto& name = links->text(row, "Connection_name"); !name.empty()) {
@@ -63,7 +61,8 @@ Result<bool> switch_in_a_pause(
 {
     const auto named = list_named(connection);
     if (!named || std::ranges::none_of(*named, concerns)) {
-        return named ? Result(false) : named.error();
+        RETURN_IF_ERROR(named);
+        return false;
     }
     const auto now = connection.query(cat("SELECT @@global.", variable, " AS is_on"));
     const auto done =
@@ -71,7 +70,8 @@ Result<bool> switch_in_a_pause(
             ? Result<>()
             : execute_in_a_pause(
                   connection, *named, cat("SET GLOBAL ", variable, is_on ? "=ON" : "=OFF"));
-    return done ? Result(true) : done.error();
+    RETURN_IF_ERROR(done);
+    return true;
 }
 
 } // namespace
@@ -91,7 +91,8 @@ Result<> pass_over_copies_of_feeds(Connection& connection)
 {
     const auto switched = switch_in_a_pause(
         connection, &NamedConnection::has_received, "gtid_ignore_duplicates", true);
-    return switched ? Result<>() : switched.error();
+    RETURN_IF_ERROR(switched);
+    return {};
 }
 
 Result<> set_receipts(Connection& connection, bool is_on)
@@ -100,7 +101,8 @@ Result<> set_receipts(Connection& connection, bool is_on)
     const auto switched =
         switch_in_a_pause(connection, &NamedConnection::receives, variable, false);
     if (!switched || *switched) {
-        return switched ? Result<>() : switched.error();
+        RETURN_IF_ERROR(switched);
+        return {};
     }
     return connection.execute(cat("SET GLOBAL ", variable, is_on ? "=ON" : "=OFF"));
 }

@@ -121,17 +121,15 @@ Result<std::vector<std::string>> read_tables_without_key(Connection& connection)
 Result<model::ServerSettings> with_accounts_and_tables(
     Result<model::ServerSettings> settings, Connection& connection, std::string_view catalogue)
 {
-    if (!settings) {
-        return settings;
-    }
+    RETURN_IF_ERROR(settings);
     auto privileges = read_privileges(connection);
-    if (!privileges) {
-        return std::move(privileges).error();
-    }
+    RETURN_IF_ERROR(privileges);
     settings->privileges = std::move(*privileges);
     auto read = read_memory_tables(connection, *settings);
-    read = read ? read_table_names(connection, catalogue, *settings) : std::move(read);
-    return read ? std::move(settings) : std::move(read).error();
+    RETURN_IF_ERROR(read);
+    read = read_table_names(connection, catalogue, *settings);
+    RETURN_IF_ERROR(read);
+    return settings;
 }
 
 } // namespace mmm::db

@@ -80,9 +80,7 @@ Result<> scan_relay_log(
     auto place = from;
     for (;;) {
         auto found = scan_relay_log_file(connection, scan, place, deadline);
-        if (!found) {
-            return std::move(found).error();
-        }
+        RETURN_IF_ERROR(found);
         if (!*found) {
             return {};
         }

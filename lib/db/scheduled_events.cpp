@@ -42,9 +42,7 @@ Result<EventLanguage> read_language(Connection& connection, const model::Schedul
             connection.quoted(event.schema),
             " AND EVENT_NAME=",
             connection.quoted(event.name)));
-    if (!rows) {
-        return std::move(rows).error();
-    }
+    RETURN_IF_ERROR(rows);
     if (rows->empty()) {
         return Error{Errc::query_failed, "there is no such event any more"};
     }
@@ -65,8 +63,8 @@ encoded(Connection& connection, std::string_view statement, std::string_view cha
             " USING ",
             character_set,
             ") AS BINARY) AS statement"));
-    return rows ? Result<std::string>(rows->text(0, "statement"))
-                : Result<std::string>(std::move(rows).error());
+    RETURN_IF_ERROR(rows);
+    return rows->text(0, "statement");
 }
 
 /// The event's definition as it is, with another status, here only.
@@ -84,17 +82,13 @@ alter_quietly(Connection& connection, std::string_view statement, const EventLan
                 collation);
         };
     auto text = encoded(connection, statement, language.character_set);
-    if (!text) {
-        return std::move(text).error();
-    }
-    if (auto quiet = connection.execute(session(0, language.character_set, language.collation));
-        !quiet) {
-        return quiet;
-    }
+    RETURN_IF_ERROR(text);
+    RETURN_IF_ERROR(connection.execute(session(0, language.character_set, language.collation)));
     auto done = connection.execute(*text);
     auto as_before =
         connection.execute(session(1, language.own_character_set, language.own_collation));
-    return done ? std::move(as_before) : std::move(done);
+    RETURN_IF_ERROR(done);
+    return as_before;
 }
 
 } // namespace

@@ -30,9 +30,7 @@ Result<std::unique_ptr<Server>>
 connect_server(const Endpoint& endpoint, const Account& account, Deadline deadline)
 {
     auto connection = Connection::open(endpoint, account, deadline);
-    if (!connection) {
-        return std::move(connection).error();
-    }
+    RETURN_IF_ERROR(connection);
     const auto& version = connection->server_version();
     if (version.find("MariaDB") != std::string::npos) {
         if (series(version) >= std::pair{10, 5}) {

@@ -154,13 +154,12 @@ Result<> end_sessions(Connection& connection, const std::vector<model::ClientSes
 Result<int> end_client_sessions(Connection& connection)
 {
     auto sessions = read_client_sessions(connection);
-    if (!sessions) {
-        return std::move(sessions).error();
-    }
+    RETURN_IF_ERROR(sessions);
     const auto count = static_cast<int>(sessions->size());
     end_by_users(connection, *sessions);
     const auto ended = end_sessions(connection, *sessions);
-    return ended ? Result(count) : ended.error();
+    RETURN_IF_ERROR(ended);
+    return count;
 }
 
 Result<> end_sessions_of_applications(Connection& connection, const std::string& replication_user)
@@ -173,9 +172,7 @@ Result<> end_sessions_of_applications(Connection& connection, const std::string&
         pause_for(std::chrono::milliseconds(1));
         sessions = read_client_sessions(connection);
     }
-    if (!sessions) {
-        return sessions.error();
-    }
+    RETURN_IF_ERROR(sessions);
     std::erase_if(*sessions, [&](const model::ClientSession& session) {
         return session.shares_user || session.user == replication_user;
     });
@@ -192,9 +189,7 @@ Result<model::ApplierWork> read_applier_work(Connection& connection)
     model::ApplierWork work;
     work.doing = longest_work_of_applier(*sessions);
     auto tables = read_tables_without_key(connection);
-    if (!tables) {
-        return std::move(tables).error();
-    }
+    RETURN_IF_ERROR(tables);
     const auto is_named = [&](const std::string& table) {
         return work.doing.find(table.substr(table.find('.') + 1)) != std::string::npos;
     };
@@ -229,9 +224,7 @@ Result<std::vector<std::string>> read_log_readers(Connection& connection)
 Result<bool> is_replication_being_stopped(Connection& connection)
 {
     const auto sessions = list_processes(connection);
-    if (!sessions) {
-        return sessions.error();
-    }
+    RETURN_IF_ERROR(sessions);
     for (std::size_t row = 0; row < sessions->size(); ++row) {
         if (stops_replication(*sessions, row)) {
             return true;

@@ -58,16 +58,17 @@ Result<bool> has_local_agent(Connection& connection, const std::string& agent_us
         cat("SELECT 1 FROM mysql.user WHERE Host = 'localhost' AND User IN ('mmm_agent', ",
             connection.quoted(agent_user),
             ")"));
-    return rows ? Result(!rows->empty()) : rows.error();
+    RETURN_IF_ERROR(rows);
+    return !rows->empty();
 }
 
 Result<> close_foreign_server(Connection& connection)
 {
     const auto bounded = connection.execute("SET SESSION lock_wait_timeout=3");
-    return bounded ? connection.execute(
-                         is_mysql_since(connection, 5, 7) ? "SET GLOBAL super_read_only=ON"
-                                                          : "SET GLOBAL read_only=ON")
-                   : bounded;
+    RETURN_IF_ERROR(bounded);
+    return connection.execute(
+        is_mysql_since(connection, 5, 7) ? "SET GLOBAL super_read_only=ON"
+                                         : "SET GLOBAL read_only=ON");
 }
 
 Result<> stop_foreign_events(Connection& connection)

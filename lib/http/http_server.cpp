@@ -231,9 +231,7 @@ std::optional<Endpoint> parse_endpoint(std::string_view text)
 Result<> serve(const Endpoint& endpoint, const Handler& handler)
 {
     auto listener = open_listener(endpoint);
-    if (!listener) {
-        return std::move(listener).error();
-    }
+    RETURN_IF_ERROR(listener);
     Service service{handler};
     // The library's limit leaves room for the connections that come before the oldest have gone.
     std::array options{

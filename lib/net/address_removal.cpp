@@ -21,9 +21,7 @@ bool is_same_place(const InterfaceAddress& one, const InterfaceAddress& other)
 Result<> put_back_missing(Netlink& netlink, const std::vector<InterfaceAddress>& endangered)
 {
     const auto present = netlink.addresses();
-    if (!present) {
-        return present.error();
-    }
+    RETURN_IF_ERROR(present);
     for (const auto& address : endangered) {
         const auto same = [&](const InterfaceAddress& other) {
             return is_same_place(address, other);
@@ -60,17 +58,13 @@ Result<> remove_keeping_others(
     Netlink& netlink, const InterfaceAddress& victim, const std::string& link_name)
 {
     const auto present = netlink.addresses();
-    if (!present) {
-        return present.error();
-    }
+    RETURN_IF_ERROR(present);
     const auto endangered = endangered_by_removal(victim, *present);
     if (endangered.empty()) {
         return netlink.remove(victim);
     }
     const SecondariesPromoted while_it_is_removed(link_name);
-    if (auto removed = netlink.remove(victim); !removed) {
-        return removed;
-    }
+    RETURN_IF_ERROR(netlink.remove(victim));
     return put_back_missing(netlink, endangered);
 }
 

@@ -64,9 +64,7 @@ Result<> announce(PacketSocket& socket, const IpAddress& address, const Link& li
         return {};
     }
     for (const auto& frame : announcement(address, link.mac)) {
-        if (auto sent = socket.send(link, frame); !sent) {
-            return sent;
-        }
+        RETURN_IF_ERROR(socket.send(link, frame));
     }
     return {};
 }

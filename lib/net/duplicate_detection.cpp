@@ -45,15 +45,11 @@ Result<PacketSocket> open_socket(const Enquiry& enquiry)
         return PacketSocket::hearing_arp(enquiry.link);
     }
     auto socket = PacketSocket::hearing_neighbours(enquiry.link);
-    if (!socket) {
-        return socket;
-    }
+    RETURN_IF_ERROR(socket);
     auto groups = std::vector{all_nodes_address()};
     std::ranges::transform(enquiry.addresses, std::back_inserter(groups), solicited_node_address);
     for (const auto& group : groups) {
-        if (const auto joined = socket->join(enquiry.link, multicast_mac(group)); !joined) {
-            return joined.error();
-        }
+        RETURN_IF_ERROR(socket->join(enquiry.link, multicast_mac(group)));
     }
     return socket;
 }
@@ -67,9 +63,7 @@ Frame question(const IpAddress& address, const MacAddress& own)
 Result<> ask(PacketSocket& socket, const Enquiry& enquiry)
 {
     for (const auto& address : enquiry.addresses) {
-        if (auto sent = socket.send(enquiry.link, question(address, enquiry.link.mac)); !sent) {
-            return sent;
-        }
+        RETURN_IF_ERROR(socket.send(enquiry.link, question(address, enquiry.link.mac)));
     }
     return {};
 }
@@ -129,9 +123,7 @@ Result<std::optional<Duplicate>> run(const Search& search, Deadline deadline)
     const auto window = deadline.remaining() / probes;
     for (int probe = 1; probe <= probes; ++probe) {
         for (std::size_t i = 0; i < search.sockets.size(); ++i) {
-            if (const auto asked = ask(search.sockets[i], search.enquiries[i]); !asked) {
-                return asked.error();
-            }
+            RETURN_IF_ERROR(ask(search.sockets[i], search.enquiries[i]));
         }
         if (auto duplicate = listen(search, probe == probes ? deadline : deadline.within(window))) {
             return duplicate;
@@ -174,9 +166,7 @@ Result<std::optional<Duplicate>> find_duplicate(
     const auto first = sockets.size();
     for (const auto& enquiry : enquiries) {
         auto socket = open_socket(enquiry);
-        if (!socket) {
-            return socket.error();
-        }
+        RETURN_IF_ERROR(socket);
         sockets.push_back(std::move(*socket));
     }
     return run(Search{enquiries, own, std::span(sockets).subspan(first)}, deadline);

@@ -168,9 +168,7 @@ std::optional<EchoSocket::Reply> EchoSocket::receive() const
 Result<bool> answers_ping(const IpAddress& address, Deadline deadline)
 {
     auto socket = EchoSocket::open(address.family);
-    if (!socket) {
-        return std::move(socket).error();
-    }
+    RETURN_IF_ERROR(socket);
     for (int left = tries; left > 0; --left) {
         auto sent = socket->send(address, static_cast<std::uint16_t>(left));
         if (!sent && sent.error().code != Errc::unreachable) {

@@ -101,9 +101,7 @@ Result<> reset_lost_connections(const std::vector<Client>& clients, Holder holde
         }
         if (from != client.server.address) {
             auto opened = open_socket(client.server.address, holder);
-            if (!opened) {
-                return std::move(opened).error();
-            }
+            RETURN_IF_ERROR(opened);
             socket = std::move(*opened);
             from = client.server.address;
         }

@@ -14,9 +14,7 @@ namespace mmm::net {
 Result<Netlink> Netlink::open()
 {
     auto socket = NetlinkSocket::open(NETLINK_ROUTE);
-    if (!socket) {
-        return std::move(socket).error();
-    }
+    RETURN_IF_ERROR(socket);
     return Netlink(std::move(*socket));
 }
 

@@ -127,43 +127,27 @@ Result<> PacketSocket::bind(const Link& link, std::uint16_t ethertype)
 Result<PacketSocket> PacketSocket::hearing_arp(const Link& link)
 {
     auto socket = for_sending();
-    if (!socket) {
-        return socket;
-    }
-    if (const auto bound = socket->bind(link, ethertype_arp); !bound) {
-        return bound.error();
-    }
+    RETURN_IF_ERROR(socket);
+    RETURN_IF_ERROR(socket->bind(link, ethertype_arp));
     return socket;
 }
 
 Result<PacketSocket> PacketSocket::hearing_neighbours(const Link& link)
 {
     auto socket = for_sending();
-    if (!socket) {
-        return socket;
-    }
-    if (const auto filtered = socket->filter(neighbour_filter); !filtered) {
-        return filtered.error();
-    }
-    if (const auto bound = socket->bind(link, ethertype_ipv6); !bound) {
-        return bound.error();
-    }
+    RETURN_IF_ERROR(socket);
+    RETURN_IF_ERROR(socket->filter(neighbour_filter));
+    RETURN_IF_ERROR(socket->bind(link, ethertype_ipv6));
     return socket;
 }
 
 Result<PacketSocket> PacketSocket::hearing_tcp_for(const IpAddress& address, const Link& link)
 {
     auto socket = for_sending();
-    if (!socket) {
-        return socket;
-    }
-    if (const auto filtered = socket->filter(tcp_filter(address)); !filtered) {
-        return filtered.error();
-    }
+    RETURN_IF_ERROR(socket);
+    RETURN_IF_ERROR(socket->filter(tcp_filter(address)));
     const auto type = address.family == Family::ipv4 ? ethertype_ipv4 : ethertype_ipv6;
-    if (const auto bound = socket->bind(link, type); !bound) {
-        return bound.error();
-    }
+    RETURN_IF_ERROR(socket->bind(link, type));
     return socket;
 }
 

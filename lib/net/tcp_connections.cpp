@@ -20,9 +20,7 @@ TcpConnections::TcpConnections(NetlinkSocket socket)
 Result<TcpConnections> TcpConnections::open()
 {
     auto socket = NetlinkSocket::open(NETLINK_SOCK_DIAG);
-    if (!socket) {
-        return std::move(socket).error();
-    }
+    RETURN_IF_ERROR(socket);
     return TcpConnections(std::move(*socket));
 }
 

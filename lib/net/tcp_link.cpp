@@ -126,9 +126,7 @@ connect_to(const IpAddress& address, std::uint16_t port, const IpAddress& own, D
         return Error{
             Errc::unreachable, cat("could not connect to ", where, ": ", errno_text(errno))};
     }
-    if (auto connected = finish_connecting(socket, where, deadline); !connected) {
-        return std::move(connected).error();
-    }
+    RETURN_IF_ERROR(finish_connecting(socket, where, deadline));
     ::fcntl(socket.get(), F_SETFL, flags);
     return socket;
 }

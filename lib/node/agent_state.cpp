@@ -216,9 +216,7 @@ change_agent_state(const std::string& resource, const std::function<void(AgentSt
     if (state == before) {
         return {}; // most looks find nothing new
     }
-    if (!lock) {
-        return lock.error();
-    }
+    RETURN_IF_ERROR(lock);
     if (state.host.flaps != before.host.flaps) {
         log::failure(write_flap_window(resource, state.host.flaps));
     }

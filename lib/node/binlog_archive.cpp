@@ -82,9 +82,7 @@ keep_crashed_log(const std::string& resource, const WritersTransactions& writers
         return kept;
     }
     auto directory = make_archive(cat("crash-", wall_clock()));
-    if (!directory) {
-        return std::move(directory).error();
-    }
+    RETURN_IF_ERROR(directory);
     const auto target = *directory / file.filename();
     std::optional<model::LogGap> needless;
     if (size_of(file).value_or(0) > model::least_kept_end) {
@@ -98,11 +96,8 @@ keep_crashed_log(const std::string& resource, const WritersTransactions& writers
         return std::move(copied).error();
     }
     CrashedLog log{file.string(), target.string()};
-    if (auto written =
-            change_notes(resource, [&](model::HostNotes& notes) { notes.crashed_log = log; });
-        !written) {
-        return std::move(written).error();
-    }
+    RETURN_IF_ERROR(
+        change_notes(resource, [&](model::HostNotes& notes) { notes.crashed_log = log; }));
     return std::optional(std::move(log));
 }
 
@@ -242,13 +237,9 @@ Result<std::string> keep_binlog_tail(const std::string& log_base)
         files.erase(files.begin(), files.end() - files_in_tail);
     }
     auto directory = make_archive(cat("tail-", files.back().filename().string()));
-    if (!directory) {
-        return std::move(directory).error();
-    }
+    RETURN_IF_ERROR(directory);
     for (const auto& file : files) {
-        if (auto kept = link_log(file, *directory / file.filename()); !kept) {
-            return std::move(kept).error();
-        }
+        RETURN_IF_ERROR(link_log(file, *directory / file.filename()));
     }
     return directory->string();
 }

@@ -47,21 +47,20 @@ Result<model::CatchUp>
 CatchUpWatch::look(db::Server& writer, db::Server& candidate, Deadline deadline)
 {
     const auto before = candidate.read_facts();
-    const auto first = before ? writer.read_facts() : before;
-    if (!first) {
-        return first.error();
-    }
+    RETURN_IF_ERROR(before);
+    const auto first = writer.read_facts();
+    RETURN_IF_ERROR(first);
     const auto now_ms = uptime_ms();
     round_ = round_ ? std::move(round_) : Round{*first, now_ms};
     const auto& goal = round_->goal;
     const auto until = deadline.within(length_of_a_look);
     const auto applied = wait_for_goal(candidate, *before, goal, until);
     const auto ended_at_ms = uptime_ms();
-    const auto after = applied ? candidate.read_facts() : applied.error();
-    const auto last = after ? writer.read_facts() : after;
-    if (!last) {
-        return last.error();
-    }
+    RETURN_IF_ERROR(applied);
+    const auto after = candidate.read_facts();
+    RETURN_IF_ERROR(after);
+    const auto last = writer.read_facts();
+    RETURN_IF_ERROR(last);
     if (!*applied && !(after->link && after->link->running())) {
         return Error{Errc::refused, "it does not replicate"};
     }

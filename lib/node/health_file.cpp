@@ -73,9 +73,7 @@ Result<> write_health_report(const std::string& resource, const model::HealthRep
 Result<model::HealthReport> read_health_report(const std::string& resource)
 {
     const auto values = load_state_file(cat(health_folder, "/", resource));
-    if (!values) {
-        return values.error();
-    }
+    RETURN_IF_ERROR(values);
     if (values->empty()) {
         return Error{
             Errc::unreachable,

@@ -127,9 +127,7 @@ Result<> remove_server_uuid(const std::string& datadir)
 {
     const auto path = fs::path(datadir) / "auto.cnf";
     const auto removed = remove_guarded(path);
-    if (!removed) {
-        return removed.error();
-    }
+    RETURN_IF_ERROR(removed);
     return *removed ? sync(path.parent_path()) : Result<>();
 }
 
@@ -320,13 +318,9 @@ Result<> remove_files_behind(const fs::path& file)
         }
     }
     // The index first: no server starts without a file that the index names.
-    if (auto shortened = change_end(index, end, {}); !shortened) {
-        return shortened;
-    }
+    RETURN_IF_ERROR(change_end(index, end, {}));
     for (auto one = files.rbegin(); one != files.rend() && *one != file; ++one) {
-        if (const auto removed = remove_guarded(*one); !removed) {
-            return removed.error();
-        }
+        RETURN_IF_ERROR(remove_guarded(*one));
     }
     return {};
 }

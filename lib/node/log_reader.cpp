@@ -67,9 +67,7 @@ private:
                     cat("reading the log from ", from.to_text(), " on takes too long")};
             }
             auto rows = server_.read_log_events(kind_, from, page);
-            if (!rows) {
-                return std::move(rows).error();
-            }
+            RETURN_IF_ERROR(rows);
             // A page begins with the last event of the one before, as nothing else is known to be
             // the beginning of one.
             for (std::size_t i = again ? 1 : 0; i < rows->size(); ++i) {
@@ -113,9 +111,7 @@ Result<model::LogExcerpt> read_binary_part(
 {
     auto events =
         LogWalk(*host.server, model::LogKind::binary, too_much, deadline).read(from, until);
-    if (!events) {
-        return std::move(events).error();
-    }
+    RETURN_IF_ERROR(events);
     return model::LogExcerpt{
         model::LogKind::binary, host.facts.identity.server_id, std::move(*events), until, {}, from};
 }
@@ -142,9 +138,7 @@ Result<model::LogExcerpt> read_relay_log(const LogHost& host, int files, Deadlin
     }
     auto events = LogWalk(*host.server, model::LogKind::relay, TooMuch::forget_the_first, deadline)
                       .read({file, beginning_of_file}, link.applier_place);
-    if (!events) {
-        return std::move(events).error();
-    }
+    RETURN_IF_ERROR(events);
     return model::LogExcerpt{
         model::LogKind::relay,
         host.facts.identity.server_id,
@@ -287,15 +281,11 @@ Result<> complete_received_place(db::Server& server, model::ServerFacts& facts, 
     if (!events && events.error().code == Errc::conflict) {
         // The applier went on meanwhile, and its file was purged behind it.
         auto now = server.read_facts();
-        if (!now) {
-            return std::move(now).error();
-        }
+        RETURN_IF_ERROR(now);
         facts = std::move(*now);
         events = read_unapplied(server, facts, deadline);
     }
-    if (!events) {
-        return std::move(events).error();
-    }
+    RETURN_IF_ERROR(events);
     auto& link = facts.link;
     if (link && !facts.uses_gtid && link->executed_place != link->received_place) {
         link->received_place = model::last_complete_place(

@@ -152,9 +152,7 @@ Result<model::HostNotes> read_host_notes(const std::string& resource)
     NoteFiles files;
     for (const auto& file : note_files) {
         auto values = load_state_file(path_of_notes(resource, file));
-        if (!values) {
-            return std::move(values).error();
-        }
+        RETURN_IF_ERROR(values);
         files.*file.values = *std::move(values);
     }
     return parse_notes(files);
@@ -164,21 +162,17 @@ Result<>
 change_notes(const std::string& resource, const std::function<void(model::HostNotes&)>& change)
 {
     const auto lock = lock_notes(resource, Deadline::after(notes_lock_budget));
-    auto notes = lock ? read_host_notes(resource) : lock.error();
-    if (!notes) {
-        return std::move(notes).error();
-    }
+    RETURN_IF_ERROR(lock);
+    auto notes = read_host_notes(resource);
+    RETURN_IF_ERROR(notes);
     const auto before = print_notes(*notes);
     change(*notes);
     const auto after = print_notes(*notes);
     for (const auto& file : note_files) {
         const auto& values = after.*file.values;
-        auto written =
-            values == before.*file.values
-                ? Result<>()
-                : write_state_file(path_of_notes(resource, file), values, Lasting::durable);
-        if (!written) {
-            return written;
+        if (values != before.*file.values) {
+            RETURN_IF_ERROR(
+                write_state_file(path_of_notes(resource, file), values, Lasting::durable));
         }
     }
     return {};
@@ -201,15 +195,14 @@ Result<> set_quarantine(const std::string& resource, const std::optional<std::st
         notes.quarantine =
             reason ? std::optional(model::Quarantine{*reason, this_boot()}) : std::nullopt;
     });
-    return known ? std::move(noted) : std::move(known);
+    RETURN_IF_ERROR(known);
+    return noted;
 }
 
 Result<> recall_quarantine(const std::string& resource)
 {
     const auto notes = read_host_notes(resource);
-    if (!notes) {
-        return notes.error();
-    }
+    RETURN_IF_ERROR(notes);
     // Within one boot the role counts: older versions end a quarantine without a word to the notes.
     const auto& quarantine = notes->quarantine;
     return quarantine && quarantine->boot != this_boot()

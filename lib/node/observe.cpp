@@ -48,9 +48,7 @@ Result<std::unique_ptr<db::Server>>
 connect_local(const Settings& settings, Deadline deadline, std::chrono::milliseconds patience)
 {
     auto accounts = read_accounts(settings);
-    if (!accounts) {
-        return std::move(accounts).error();
-    }
+    RETURN_IF_ERROR(accounts);
     const auto connect = [&](const db::Endpoint& endpoint) {
         return connect_when_there_is_room(
             endpoint, accounts->agent, deadline, deadline.within(patience));
@@ -74,12 +72,10 @@ Result<std::unique_ptr<db::Server>> connect_over_network(
     const Settings& settings, const std::string& host, Deadline deadline, Deadline patience)
 {
     auto accounts = read_accounts(settings);
-    if (!accounts) {
-        return std::move(accounts).error();
-    }
+    RETURN_IF_ERROR(accounts);
     const auto endpoint = endpoint_of(settings, host);
-    return endpoint ? connect_when_there_is_room(*endpoint, accounts->agent, deadline, patience)
-                    : endpoint.error();
+    RETURN_IF_ERROR(endpoint);
+    return connect_when_there_is_room(*endpoint, accounts->agent, deadline, patience);
 }
 
 } // namespace
@@ -87,9 +83,7 @@ Result<std::unique_ptr<db::Server>> connect_over_network(
 Result<db::Endpoint> endpoint_of(const Settings& settings, const std::string& host)
 {
     const auto address = host_address(settings, host);
-    if (!address) {
-        return address.error();
-    }
+    RETURN_IF_ERROR(address);
     auto endpoint = endpoint_at(settings, *address);
     endpoint.port = port_of(settings, host);
     return endpoint;

@@ -12,9 +12,8 @@ Result<db::Connection> log_in(const Settings& settings, const std::string& host,
     const auto accounts = read_accounts(settings);
     const auto endpoint = host.empty() ? db::Endpoint{.socket = settings.socket, .address = {}}
                                        : endpoint_of(settings, host);
-    if (!accounts || !endpoint) {
-        return accounts ? endpoint.error() : accounts.error();
-    }
+    RETURN_IF_ERROR(accounts);
+    RETURN_IF_ERROR(endpoint);
     return db::Connection::open(*endpoint, accounts->agent, deadline);
 }
 
@@ -22,7 +21,8 @@ Result<model::SiteTerm>
 site_term_at(const Settings& settings, const std::string& host, Deadline deadline)
 {
     auto connection = log_in(settings, host, deadline);
-    return connection ? db::read_site_term(*connection) : connection.error();
+    RETURN_IF_ERROR(connection);
+    return db::read_site_term(*connection);
 }
 
 } // namespace mmm::mysql

@@ -19,10 +19,12 @@ namespace {
 Result<std::optional<model::WriterRecord>> record_in(const Result<std::string>& text)
 {
     if (!text || text->empty()) {
-        return text ? Result<std::optional<model::WriterRecord>>() : text.error();
+        RETURN_IF_ERROR(text);
+        return Result<std::optional<model::WriterRecord>>();
     }
     auto record = model::WriterRecord::parse(*text);
-    return record ? Result(std::optional(*std::move(record))) : std::move(record).error();
+    RETURN_IF_ERROR(record);
+    return std::optional(*std::move(record));
 }
 
 } // namespace
@@ -52,16 +54,13 @@ TermStore::read(Deadline deadline, const std::vector<std::string>& others) const
     for_each_in_parallel(tasks, [](const std::function<void()>& task) { task(); });
     model::Terms terms;
     for (auto& record : records) {
-        if (!record) {
-            return std::move(record).error();
-        }
+        RETURN_IF_ERROR(record);
         if (*record) {
             terms.recorded.push_back(**std::move(record));
         }
     }
-    if (!openings || !sources) {
-        return openings ? sources.error() : openings.error();
-    }
+    RETURN_IF_ERROR(openings);
+    RETURN_IF_ERROR(sources);
     terms.recorded.insert(terms.recorded.end(), sources->begin(), sources->end());
     terms.told = *std::move(openings);
     // Of a late record the history may be all that is left. One that cannot be read tells nothing.
@@ -77,7 +76,8 @@ TermStore::read(Deadline deadline, const std::vector<std::string>& others) const
 Result<std::optional<model::WriterRecord>> TermStore::read_last(Deadline deadline) const
 {
     const auto terms = read(deadline);
-    return terms ? Result(terms->last()) : terms.error();
+    RETURN_IF_ERROR(terms);
+    return terms->last();
 }
 
 Result<std::optional<model::WriterRecord>>
@@ -132,8 +132,8 @@ Result<> TermStore::amend(
 {
     const auto before = read_record(host, deadline);
     if (!before || !*before) {
-        return before ? Error{Errc::conflict, cat("no term of ", host, " is on record")}
-                      : before.error();
+        RETURN_IF_ERROR(before);
+        return Error{Errc::conflict, cat("no term of ", host, " is on record")};
     }
     auto term = **before;
     change(term);
@@ -173,9 +173,7 @@ Result<std::vector<model::WriterRecord>> TermStore::read_sources(Deadline deadli
     for (const auto& master : has_source_ ? masters_ : std::vector<std::string>()) {
         auto term = record_in(tools_.read_permanent_attribute(
             model::attribute_name("standby", resource_), master, deadline));
-        if (!term) {
-            return std::move(term).error();
-        }
+        RETURN_IF_ERROR(term);
         if (*term) {
             terms.push_back(**std::move(term));
         }
@@ -187,15 +185,11 @@ Result<std::vector<model::WriterRecord>> TermStore::read_openings(Deadline deadl
 {
     const auto told =
         tools_.read_attribute_of_all(model::attribute_name("opened", resource_), deadline);
-    if (!told) {
-        return told.error();
-    }
+    RETURN_IF_ERROR(told);
     std::vector<model::WriterRecord> openings;
     for (const auto& [host, text] : *told) {
         auto opening = record_in(text);
-        if (!opening) {
-            return std::move(opening).error();
-        }
+        RETURN_IF_ERROR(opening);
         if (*opening) {
             openings.push_back(**std::move(opening));
         }

@@ -112,9 +112,7 @@ Result<Stream> Stream::open(
         [&] { return side == Side::server ? SSL_accept(ssl) : SSL_connect(ssl); },
         "agree on TLS with the other host",
         deadline);
-    if (!shaken) {
-        return shaken.error();
-    }
+    RETURN_IF_ERROR(shaken);
     return stream;
 }
 
@@ -161,8 +159,8 @@ Result<std::size_t> Stream::again_until_done(
 
 Result<> Stream::write(std::span<const std::byte> bytes)
 {
-    const auto put = queue(bytes);
-    return put ? flush() : put;
+    RETURN_IF_ERROR(queue(bytes));
+    return flush();
 }
 
 Result<> Stream::queue(std::span<const std::byte> bytes)
@@ -175,9 +173,7 @@ Result<> Stream::queue(std::span<const std::byte> bytes)
             },
             "send to the other host",
             Deadline::after(parts_->patience.silence));
-        if (!sent) {
-            return sent.error();
-        }
+        RETURN_IF_ERROR(sent);
         if (*sent == 0) {
             return Error{Errc::unreachable, "the other host has closed the connection"};
         }
@@ -231,9 +227,7 @@ Result<> Stream::read_all(std::span<std::byte> into)
 {
     while (!into.empty()) {
         const auto got = read(into);
-        if (!got) {
-            return got.error();
-        }
+        RETURN_IF_ERROR(got);
         if (*got == 0) {
             return Error{Errc::unreachable, "the other host has closed the connection"};
         }

@@ -41,9 +41,7 @@ Result<std::string> claim_archive(const BackupContext& context, const std::strin
 Result<std::int64_t> last_restorable(const copies::Store& store, const model::ArchiveIndex& head)
 {
     auto list = copies::list_backups(store);
-    if (!list) {
-        return std::move(list).error();
-    }
+    RETURN_IF_ERROR(list);
     auto& backups = list->backups;
     std::erase_if(
         backups, [&](const auto& each) { return each.is_apart || each.taken_at >= head.until; });
@@ -54,11 +52,9 @@ Result<std::int64_t> last_restorable(const copies::Store& store, const model::Ar
         return first.until < backups.back().taken_at &&
                backups.back().position.transactions.covers(first.before.of_writers());
     });
-    const auto missing =
-        archive ? copies::find_missing_pieces(store, archive->index) : archive.error();
-    if (!missing) {
-        return missing.error();
-    }
+    RETURN_IF_ERROR(archive);
+    const auto missing = copies::find_missing_pieces(store, archive->index);
+    RETURN_IF_ERROR(missing);
     const auto spans = model::restorable_spans(backups, archive->index, *missing);
     return spans.empty() ? 0 : spans.back().to;
 }

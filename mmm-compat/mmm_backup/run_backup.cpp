@@ -107,10 +107,9 @@ Result<> remove_old(const BackupContext& context, const std::string& mark)
 {
     const auto& store = context.store;
     const auto lock = copies::lock_backups(store);
-    auto list = lock ? copies::list_backups(store) : lock.error();
-    if (!list) {
-        return std::move(list).error();
-    }
+    RETURN_IF_ERROR(lock);
+    auto list = copies::list_backups(store);
+    RETURN_IF_ERROR(list);
     auto& backups = list->backups;
     const auto marks = copies::marks_of_cluster(context.host);
     const auto is_foreign = [&](const std::string& cluster) {
@@ -122,7 +121,8 @@ Result<> remove_old(const BackupContext& context, const std::string& mark)
         old, [&](const std::string& name) { return copies::remove_backup(store, name); });
     const auto archive = removed ? copies::read_archive(store) : removed.error();
     if (!archive || is_foreign(archive->index.cluster)) {
-        return archive ? Result<>() : archive.error();
+        RETURN_IF_ERROR(archive);
+        return {};
     }
     if (!archive->damage.empty() || !list->damaged.empty()) {
         return Error{

@@ -61,9 +61,7 @@ translate_mmm_arguments(const std::vector<std::string>& arguments, const std::st
         return std::optional<TranslatedArguments>();
     }
     const auto options = read_options(arguments);
-    if (!options) {
-        return options.error();
-    }
+    RETURN_IF_ERROR(options);
     const auto value = [&](std::string_view name) {
         const auto found = options->find(name);
         return found == options->end() ? std::string() : found->second;

@@ -54,31 +54,24 @@ public:
 
     Result<> run()
     {
-        if (auto seen = look_at_cluster(); !seen) {
-            return seen;
-        }
+        RETURN_IF_ERROR(look_at_cluster());
         if (!command_.dry_run) {
             const auto goes_on = find_transfer_under_way();
-            if (!goes_on) {
-                return goes_on.error();
-            }
+            RETURN_IF_ERROR(goes_on);
             if (*goes_on) {
                 explain(cat("A transfer to ", wish_.to, " is under way; this shows how it goes."));
                 return watch({});
             }
         }
-        if (auto possible = check_target(view_, roles_, wish_); !possible) {
-            return possible;
-        }
-        if (auto woken = wake_target(); !woken) {
-            return woken;
-        }
+        RETURN_IF_ERROR(check_target(view_, roles_, wish_));
+        RETURN_IF_ERROR(wake_target());
         auto plan = make_plan();
         auto begun = plan ? begin(*plan) : Result<bool>(std::move(plan).error());
         auto ended = end_look();
         if (!begun || !*begun) {
             put_target_back();
-            return begun ? std::move(ended) : Result<>(std::move(begun).error());
+            RETURN_IF_ERROR(begun);
+            return ended;
         }
         return watch(transfer_);
     }
@@ -87,11 +80,9 @@ private:
     Result<> look_at_cluster()
     {
         auto view = cluster_.read_view();
-        auto roles = view ? model::view_roles(*view, command_.database)
-                          : Result<model::MmmView>(view.error());
-        if (!roles) {
-            return std::move(roles).error();
-        }
+        RETURN_IF_ERROR(view);
+        auto roles = model::view_roles(*view, command_.database);
+        RETURN_IF_ERROR(roles);
         view_ = std::move(*view);
         roles_ = std::move(*roles);
         transfer_ = cluster_.new_name();
@@ -115,9 +106,8 @@ private:
             }
             cluster_.pause(pause.next());
             auto goes_on = look_whether_it_goes_on();
-            if (auto seen = goes_on ? look_at_cluster() : goes_on; !seen) {
-                return std::move(seen).error();
-            }
+            RETURN_IF_ERROR(goes_on);
+            RETURN_IF_ERROR(look_at_cluster());
         }
         return false;
     }
@@ -182,10 +172,7 @@ private:
                 asked_.push_back(host.name);
             }
         }
-        auto put = cluster_.put({resource(names_.look, asked_, {{"work", "look"}})}, {});
-        if (!put) {
-            return std::move(put).error();
-        }
+        RETURN_IF_ERROR(cluster_.put({resource(names_.look, asked_, {{"work", "look"}})}, {}));
         is_looking_ = true;
         return gather_looks(asked_.size());
     }
@@ -240,7 +227,8 @@ private:
     Result<ClonePlan> make_plan()
     {
         const auto looks = ask_hosts();
-        return looks ? plan_clone(roles_, *looks, wish_) : Result<ClonePlan>(looks.error());
+        RETURN_IF_ERROR(looks);
+        return plan_clone(roles_, *looks, wish_);
     }
 
     /// False when that was all.
@@ -273,12 +261,9 @@ private:
             {"from_standby", was_in_standby_ ? "true" : "false"},
             {"limit_rate", std::to_string(wish_.limit_rate)},
             {"port", std::to_string(wish_.port)}};
-        auto put = cluster_.put(
+        RETURN_IF_ERROR(cluster_.put(
             {resource(names_.to, {wish_.to}, own), resource(names_.from, {plan.from}, own)},
-            {names_.look});
-        if (!put) {
-            return std::move(put).error();
-        }
+            {names_.look}));
         is_looking_ = false;
         return true;
     }
@@ -305,9 +290,7 @@ private:
     Result<std::optional<TransferState>> read_state(const std::string& transfer)
     {
         const auto values = cluster_.read_attribute(model::transfer_attribute(wish_.to));
-        if (!values) {
-            return values.error();
-        }
+        RETURN_IF_ERROR(values);
         const auto found = values->find(wish_.to);
         auto state = found == values->end() ? Result<TransferState>(Error{})
                                             : TransferState::parse(found->second);
@@ -345,9 +328,7 @@ private:
                 return Error{Errc::timeout, cat(wish_.to, " still takes it back: mmm_control why")};
             }
             if (!ending && round % attribute_looks == 0) {
-                if (auto goes_on = look_whether_it_goes_on(); !goes_on) {
-                    return goes_on;
-                }
+                RETURN_IF_ERROR(look_whether_it_goes_on());
             }
         }
     }

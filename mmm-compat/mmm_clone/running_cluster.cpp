@@ -57,13 +57,9 @@ RunningCluster::RunningCluster()
 Result<model::ClusterView> RunningCluster::read_view()
 {
     auto status = cluster::read_cluster_status(tools_, soon());
-    if (!status) {
-        return std::move(status).error();
-    }
+    RETURN_IF_ERROR(status);
     auto configuration = cluster::read_cluster_configuration(tools_, soon());
-    if (!configuration) {
-        return std::move(configuration).error();
-    }
+    RETURN_IF_ERROR(configuration);
     return model::ClusterView{std::move(*status), std::move(*configuration)};
 }
 

@@ -97,9 +97,7 @@ Result<Preflight::Findings>
 AgentPreflight::look(const model::ClusterDescription& description, const std::string& name)
 {
     const auto call = database_call(description, name);
-    if (!call) {
-        return call.error();
-    }
+    RETURN_IF_ERROR(call);
     auto settings = mysql::settings_of(call->parameters);
     take_lease_of_cluster(call->environment.resource, settings);
     Findings findings;
@@ -123,9 +121,7 @@ Result<Preflight::Comparison> AgentPreflight::compare_data(
     const model::ClusterDescription& description, const std::vector<std::string>& hosts)
 {
     const auto call = database_call(description, "");
-    if (!call) {
-        return call.error();
-    }
+    RETURN_IF_ERROR(call);
     const auto seen = mysql::observe_for_preflight(
         mysql::settings_of(call->parameters), hosts, Deadline::after(patience));
     const auto first = std::ranges::find_if(

@@ -33,9 +33,7 @@ struct Comparison {
 Result<Comparison> compare_with(const Wanted& wanted, ConfigCluster& cluster)
 {
     auto cib = cluster.read_cib();
-    if (!cib) {
-        return std::move(cib).error();
-    }
+    RETURN_IF_ERROR(cib);
     auto current = cluster::describe_cib(*cib);
     if (!current) {
         return std::move(current).error().during("could not read the cluster's configuration");
@@ -98,7 +96,8 @@ Result<>
 put(const std::string& cib, const model::ClusterDifference& difference, ConfigCluster& cluster)
 {
     const auto changed = cluster::change_cib(cib, difference);
-    return changed ? cluster.change_cib(cib, *changed) : Result<>(changed.error());
+    RETURN_IF_ERROR(changed);
+    return cluster.change_cib(cib, *changed);
 }
 
 /// Servers that systemd has started run without the agent's options. So the cluster stops what runs
@@ -109,16 +108,13 @@ Result<> put_new_database(
     const auto database = std::ranges::find_if(difference.resources, is_database);
     const auto started = *database;
     model::set_pair(database->clone_meta, wanted_role, "Stopped");
-    if (auto done = put(cib, difference, cluster); !done) {
-        return done;
-    }
-    if (auto settled = cluster.wait_until_settled(); !settled) {
-        return settled;
-    }
+    RETURN_IF_ERROR(put(cib, difference, cluster));
+    RETURN_IF_ERROR(cluster.wait_until_settled());
     model::ClusterDifference start;
     start.resources = {started};
     const auto now = cluster.read_cib();
-    return now ? put(*now, start, cluster) : Result<>(now.error());
+    RETURN_IF_ERROR(now);
+    return put(*now, start, cluster);
 }
 
 bool has_no_database(const Comparison& comparison)
@@ -159,11 +155,8 @@ Result<> grant_new_tickets(const model::ClusterDifference& difference, ThisHost&
 {
     for (const auto& constraint : difference.constraints) {
         if (const auto* spec = std::get_if<model::TicketSpec>(&constraint)) {
-            const auto granted =
-                host.run({"crm_ticket", "--ticket", spec->ticket, "--grant", "--force"});
-            if (!granted) {
-                return granted.error();
-            }
+            RETURN_IF_ERROR(
+                host.run({"crm_ticket", "--ticket", spec->ticket, "--grant", "--force"}));
         }
     }
     return {};

@@ -267,9 +267,7 @@ private:
               std::pair{&slaves_, &command.cluster.slaves}}) {
             for (const auto& word : *words) {
                 auto host = parse_named_host(word);
-                if (!host) {
-                    return host.error();
-                }
+                RETURN_IF_ERROR(host);
                 hosts->push_back(std::move(*host));
             }
         }
@@ -280,9 +278,7 @@ private:
                 continue;
             }
             auto host = parse_named_host(*word);
-            if (!host) {
-                return host.error();
-            }
+            RETURN_IF_ERROR(host);
             *vote = std::move(*host);
         }
         if (!durability_.empty()) {

@@ -56,9 +56,7 @@ Result<std::optional<HostStep>> step_for_accounts(
     const std::vector<std::string> users{accounts.agent.user, accounts.replication.user};
     const model::AccountNames names{
         .agent = users[0], .replication = users[1], .network = network_of(config)};
-    if (const auto checked = model::account_statements(situation.series, names); !checked) {
-        return checked.error();
-    }
+    RETURN_IF_ERROR(model::account_statements(situation.series, names));
     std::vector<WantedAccount> wanted;
     for (const auto& name : wanted_accounts(config).value_or({})) {
         const bool is_agent = name.starts_with(cat("'", users[0], "'@"));
@@ -254,9 +252,7 @@ std::string network_of(const model::MmmConfig& config)
 Result<std::vector<std::string>> wanted_accounts(const model::MmmConfig& config)
 {
     const auto accounts = accounts_of(config);
-    if (!accounts) {
-        return accounts.error();
-    }
+    RETURN_IF_ERROR(accounts);
     const auto network = network_of(config);
     return std::vector<std::string>{
         cat("'", accounts->agent.user, "'@'localhost'"),
@@ -267,9 +263,7 @@ Result<std::vector<std::string>> wanted_accounts(const model::MmmConfig& config)
 Result<std::string> agent_login(const model::MmmConfig& config)
 {
     const auto accounts = accounts_of(config);
-    if (!accounts) {
-        return accounts.error();
-    }
+    RETURN_IF_ERROR(accounts);
     auto text = credentials_text({accounts->agent});
     text.replace(0, text.find('\n'), cat("[client]\nuser = ", accounts->agent.user));
     return text;
@@ -279,15 +273,11 @@ Result<std::vector<HostStep>>
 plan_host(const model::MmmConfig& config, const HostSituation& situation)
 {
     const auto accounts = accounts_of(config);
-    if (!accounts) {
-        return accounts.error();
-    }
+    RETURN_IF_ERROR(accounts);
     std::vector<HostStep> steps;
     const auto passwords = credentials_text({accounts->agent, accounts->replication});
     auto for_accounts = step_for_accounts(config, *accounts, situation);
-    if (!for_accounts) {
-        return for_accounts.error();
-    }
+    RETURN_IF_ERROR(for_accounts);
     if (*for_accounts) {
         steps.push_back(std::move(**for_accounts));
     }
@@ -308,9 +298,7 @@ plan_host(const model::MmmConfig& config, const HostSituation& situation)
                 cat("ALTER USER ", join(expiring, ", "), " PASSWORD EXPIRE NEVER;\n"))});
     }
     const auto skips_names = skips_name_resolve(config, situation);
-    if (!skips_names) {
-        return skips_names.error();
-    }
+    RETURN_IF_ERROR(skips_names);
     const auto logs = log_names(situation.logs, situation.replicates || situation.unit.empty());
     auto place = place_of(config, situation);
     place.skips_name_resolve = *skips_names;

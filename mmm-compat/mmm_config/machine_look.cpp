@@ -42,9 +42,7 @@ bool is_called(std::string_view own, std::string_view name)
 Result<> check_own_address(ThisHost& host, const std::string& name, const std::string& address)
 {
     const auto shown = host.run({"ip", "-oneline", "address", "show"});
-    if (!shown) {
-        return shown.error();
-    }
+    RETURN_IF_ERROR(shown);
     std::vector<std::string> own;
     for (const auto& line : split(*shown, "\n")) {
         const auto words = split(line); // "2: eth0 inet 192.168.0.65/24 brd ..."

@@ -31,7 +31,8 @@ public:
     Result<model::ClusterStatus> read_status() override
     {
         const auto xml = cluster::PacemakerTools().read_status_xml(Deadline::after(tool_limit));
-        return xml ? cluster::parse_crm_mon(*xml) : Result<model::ClusterStatus>(xml.error());
+        RETURN_IF_ERROR(xml);
+        return cluster::parse_crm_mon(*xml);
     }
 
     Result<> change_cib(std::string_view original, std::string_view changed) override
@@ -42,9 +43,9 @@ public:
     Result<> wait_until_settled() override
     {
         constexpr std::chrono::minutes patience{3};
-        const auto done = run_program(
-            {"/usr/sbin/crm_resource", "--wait", "--timeout=120"}, Deadline::after(patience));
-        return done ? Result<>() : Result<>(done.error());
+        RETURN_IF_ERROR(run_program(
+            {"/usr/sbin/crm_resource", "--wait", "--timeout=120"}, Deadline::after(patience)));
+        return {};
     }
 
 private:

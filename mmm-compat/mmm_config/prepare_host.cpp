@@ -56,7 +56,8 @@ Result<> start_unit(ThisHost& host, const std::string& verb, const std::string& 
     if (done && is_masked) {
         done = host.run({"systemctl", "mask", unit});
     }
-    return done ? Result<>() : Result<>(done.error());
+    RETURN_IF_ERROR(done);
+    return {};
 }
 
 /// Looks at the host; the server runs, or is started.
@@ -85,9 +86,7 @@ public:
               &Look::read_files,
               &Look::look_at_machine,
               &Look::find_running_member}) {
-            if (auto done = (this->*step)(); !done) {
-                return std::move(done).error();
-            }
+            RETURN_IF_ERROR((this->*step)());
         }
         return std::move(situation_);
     }
@@ -206,15 +205,14 @@ private:
         const auto plugin = ask("SELECT PLUGIN_STATUS FROM information_schema.PLUGINS WHERE "
                                 "PLUGIN_NAME = 'clone'");
         situation_.lacks_clone = plugin && trim(*plugin).empty();
-        return plugin ? Result<>() : plugin.error();
+        RETURN_IF_ERROR(plugin);
+        return {};
     }
 
     Result<> find_files()
     {
         const auto answer = ask("SHOW GLOBAL VARIABLES");
-        if (!answer) {
-            return answer.error();
-        }
+        RETURN_IF_ERROR(answer);
         auto& values = situation_.server.variables;
         for (const auto& line : split(*answer, "\n")) {
             const auto tab = std::min(line.find('\t'), line.size());
@@ -239,22 +237,17 @@ private:
     {
         const auto wanted = wanted_accounts(config_);
         const auto login = agent_login(config_);
-        if (!wanted || !login) {
-            return wanted ? login.error() : wanted.error();
-        }
+        RETURN_IF_ERROR(wanted);
+        RETURN_IF_ERROR(login);
         const auto there = ask(std::string(all_accounts));
-        if (!there) {
-            return there.error();
-        }
+        RETURN_IF_ERROR(there);
         account_of_replicas_ = wanted->back();
         const auto lines = split(*there, "\n");
         situation_.server.accounts = lines;
         const auto schemas =
             ask("SELECT SCHEMA_NAME FROM information_schema.SCHEMATA WHERE SCHEMA_NAME NOT IN "
                 "('mysql', 'sys', 'information_schema', 'performance_schema', 'test') LIMIT 1");
-        if (!schemas) {
-            return schemas.error();
-        }
+        RETURN_IF_ERROR(schemas);
         situation_.server.has_own_schemas = !trim(*schemas).empty();
         std::ranges::copy_if(
             *wanted, std::back_inserter(situation_.accounts), [&](const std::string& account) {
@@ -283,14 +276,10 @@ private:
         const auto native = dislikes_native
                                 ? ask(cat(all_accounts, " WHERE plugin = 'mysql_native_password'"))
                                 : Result(std::string());
-        if (!native) {
-            return native.error();
-        }
+        RETURN_IF_ERROR(native);
         for (const auto& account : situation_.accounts) {
             const auto grants = ask(cat("SHOW GRANTS FOR ", account));
-            if (!grants) {
-                return grants.error();
-            }
+            RETURN_IF_ERROR(grants);
             std::vector<std::string> granted;
             for (const auto& line : split(*grants, "\n")) {
                 std::ranges::move(model::privileges_in_grant(line), std::back_inserter(granted));
@@ -316,9 +305,7 @@ private:
                 ? cat(all_accounts, " WHERE password_lifetime IS NULL")
                 : std::string("SELECT CONCAT(QUOTE(User), '@', QUOTE(Host)) FROM mysql.global_priv "
                               "WHERE IFNULL(JSON_VALUE(Priv, '$.password_lifetime'), -1) = -1"));
-        if (!by_default) {
-            return by_default.error();
-        }
+        RETURN_IF_ERROR(by_default);
         const auto lines = split(*by_default, "\n");
         std::ranges::copy_if(
             situation_.accounts,
@@ -500,9 +487,7 @@ struct Doer {
             if (is_socket) {
                 words.insert(words.begin() + 2, "--now");
             }
-            if (auto done = said_nothing(host.run(words)); !done) {
-                return done;
-            }
+            RETURN_IF_ERROR(said_nothing(host.run(words)));
         }
         return {};
     }
@@ -529,7 +514,8 @@ struct Doer {
 
     static Result<> said_nothing(const Result<std::string>& done)
     {
-        return done ? Result<>() : Result<>(done.error());
+        RETURN_IF_ERROR(done);
+        return {};
     }
 };
 

@@ -21,9 +21,7 @@ bool is_device(const model::ThirdVote& vote)
 
 Result<> check_machine(const model::MmmConfig& config, const model::ThirdVote& vote, ThisHost& host)
 {
-    if (auto own = check_own_address(host, vote.name, vote.address); !own) {
-        return own;
-    }
+    RETURN_IF_ERROR(check_own_address(host, vote.name, vote.address));
     if (!is_device(vote)) {
         return check_cluster_programs(config, host);
     }

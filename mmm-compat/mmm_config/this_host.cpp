@@ -55,9 +55,7 @@ Result<> RealHost::write(const std::string& path, std::string_view text, bool is
     constexpr mode_t for_all = 0644;
     const auto mode = is_secret ? for_owner : for_all;
     if (const auto replaced = read(path)) {
-        if (auto kept = replace_file(cat(path, ".old"), *replaced, mode, Lasting::durable); !kept) {
-            return kept;
-        }
+        RETURN_IF_ERROR(replace_file(cat(path, ".old"), *replaced, mode, Lasting::durable));
     }
     make_directory_of(path);
     return replace_file(path, text, mode, Lasting::durable);
@@ -69,9 +67,7 @@ Result<std::string> RealHost::run(const std::vector<std::string>& argv, std::str
     std::vector<std::string> words{"/usr/bin/env"};
     words.insert(words.end(), argv.begin(), argv.end());
     const auto done = run_program(words, Deadline::after(patience), input);
-    if (!done) {
-        return done.error();
-    }
+    RETURN_IF_ERROR(done);
     if (done->exit_status == not_found) {
         return Error{Errc::missing_software, cat("\"", argv.front(), "\" is not installed here")};
     }

@@ -126,14 +126,11 @@ private:
     {
         const auto deadline = Deadline::after(limits_.read);
         const auto now = cluster_.wall_clock_ms();
-        auto done = cluster_.set_private_attribute(
+        RETURN_IF_ERROR(cluster_.set_private_attribute(
             attribute("accept-loss"),
             to_text(model::accept_loss(who, now / 1000)),
             host_,
-            deadline);
-        if (!done) {
-            return done;
-        }
+            deadline));
         // For the history only.
         static_cast<void>(cluster_.set_private_attribute(
             attribute("request"), to_text(model::MoveRequest{to_text(who), now}), host_, deadline));

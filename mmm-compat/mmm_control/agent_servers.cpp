@@ -43,9 +43,8 @@ Result<model::CatchUp> watch_catch_up(
 {
     const auto writer = mysql::connect_host(settings, situation.writer, deadline);
     const auto candidate = mysql::connect_host(settings, situation.candidate.name, deadline);
-    if (!writer || !candidate) {
-        return writer ? candidate.error() : writer.error();
-    }
+    RETURN_IF_ERROR(writer);
+    RETURN_IF_ERROR(candidate);
     auto seen = watch.look(**writer, **candidate, deadline);
     if (seen && !model::is_near_enough_to_move(*seen)) {
         seen->work = (*candidate)->read_applier_work().value_or({});
@@ -86,9 +85,7 @@ Result<model::MoveSituation> AgentServers::observe_move(
         return Error{Errc::conflict, "the configuration has changed meanwhile"};
     }
     const auto settings = mysql::configured_settings(*database);
-    if (auto accounts = mysql::read_accounts(settings); !accounts) {
-        return std::move(accounts).error();
-    }
+    RETURN_IF_ERROR(mysql::read_accounts(settings));
     model::MoveSituation situation;
     situation.rules = model::remembered_rules(cluster, roles, settings.durability, plan.host).rules;
     situation.max_backlog = settings.rules.max_backlog;

@@ -47,9 +47,7 @@ pack_report(const ReportMaterial& material, const std::string& work, const std::
                 cat(folder, "/", file), model::without_secrets(*text, material.secrets));
         }
     }
-    if (!done) {
-        return done;
-    }
+    RETURN_IF_ERROR(done);
     const auto packed = run_program(
         {"/usr/bin/env",
          "tar",
@@ -63,7 +61,8 @@ pack_report(const ReportMaterial& material, const std::string& work, const std::
     if (packed && packed->exit_status != 0) {
         return Error{Errc::tool_failed, cat("tar failed: ", trim(packed->standard_error))};
     }
-    return packed ? Result<>() : packed.error();
+    RETURN_IF_ERROR(packed);
+    return {};
 }
 
 /// NFS has no renaming that spares a file of that name, but it has links.

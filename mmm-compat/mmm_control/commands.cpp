@@ -132,18 +132,12 @@ look_at_cluster(ControlCluster& cluster, const std::string& name, const Limits& 
 {
     const auto deadline = Deadline::after(limits.read);
     auto status = cluster.read_status(deadline);
-    if (!status) {
-        return std::move(status).error();
-    }
+    RETURN_IF_ERROR(status);
     auto configuration = cluster.read_configuration(deadline);
-    if (!configuration) {
-        return std::move(configuration).error();
-    }
+    RETURN_IF_ERROR(configuration);
     ClusterLook look{{std::move(*status), std::move(*configuration)}, {}};
     auto roles = model::view_roles(look.cluster, name);
-    if (!roles) {
-        return std::move(roles).error();
-    }
+    RETURN_IF_ERROR(roles);
     look.roles = std::move(*roles);
     for (auto& warning : model::urgent_findings(look.cluster, look.roles)) {
         look.roles.warnings.push_back(std::move(warning));

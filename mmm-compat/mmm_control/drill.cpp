@@ -79,9 +79,7 @@ private:
     Result<> look()
     {
         auto seen = look_at_cluster(cluster_, name_, limits_);
-        if (!seen) {
-            return std::move(seen).error();
-        }
+        RETURN_IF_ERROR(seen);
         look_ = *std::move(seen);
         return {};
     }
@@ -89,9 +87,7 @@ private:
     Result<model::DrillPlan> decide()
     {
         const auto node = rehearsal_.node_name(Deadline::after(limits_.read));
-        if (!node) {
-            return node.error();
-        }
+        RETURN_IF_ERROR(node);
         now_ = rehearsal_.observe(look_.cluster, look_.roles, Deadline::after(limits_.read));
         forecast_ = forecast_of(rehearsal_, now_, {model::present_writer(now_.roles)}, limits_);
         return model::plan_drill(kind_of_drill(command_.verb), now_, forecast_, *node);
@@ -109,25 +105,22 @@ private:
         if (plan && *plan != result_.plan) {
             return Error{Errc::conflict, "the cluster has changed meanwhile. Next: type it again"};
         }
-        return plan ? Result<>() : plan.error();
+        RETURN_IF_ERROR(plan);
+        return {};
     }
 
     Result<> begin()
     {
         auto plan = decide();
-        if (!plan) {
-            return std::move(plan).error();
-        }
+        RETURN_IF_ERROR(plan);
         result_.plan = *std::move(plan);
         const auto& files = command_.arguments;
         auto probe = rehearsal_.prepare_probe(
             files.empty() ? std::string(usual_drill_account) : files.front(), now_, result_.plan);
-        if (!probe) {
-            return std::move(probe).error();
-        }
+        RETURN_IF_ERROR(probe);
         probe_ = *std::move(probe);
-        if (auto agreed = command_.yes ? Result<>() : ask(); !agreed) {
-            return agreed;
+        if (!command_.yes) {
+            RETURN_IF_ERROR(ask());
         }
         return cluster_.interrupted() != 0 ? Error{Errc::refused, "interrupted"} : probe_->start();
     }

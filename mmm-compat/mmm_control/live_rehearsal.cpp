@@ -113,9 +113,7 @@ void ask_servers(const mysql::Settings& settings, model::LossSituation& now, Dea
 Result<std::string> output_of(const std::vector<std::string>& argv, Deadline deadline)
 {
     auto output = run_program(argv, deadline);
-    if (!output) {
-        return std::move(output).error();
-    }
+    RETURN_IF_ERROR(output);
     if (output->exit_status != 0) {
         const auto lines = split(output->standard_error, "\n");
         return Error{
@@ -154,8 +152,10 @@ model::LossSituation LiveRehearsal::observe(
 Result<model::Schedule>
 LiveRehearsal::schedule(const model::LossQuestion& question, Deadline deadline)
 {
-    const auto xml = cib_ ? cluster::simulate_loss(tools_, *cib_, question, deadline) : cib_;
-    return xml ? cluster::parse_schedule(*xml) : xml.error();
+    RETURN_IF_ERROR(cib_);
+    const auto xml = cluster::simulate_loss(tools_, *cib_, question, deadline);
+    RETURN_IF_ERROR(xml);
+    return cluster::parse_schedule(*xml);
 }
 
 Result<std::string> LiveRehearsal::node_name(Deadline deadline)
@@ -189,11 +189,9 @@ Result<> LiveRehearsal::kill_server(const model::LossSituation& now, Deadline de
     const auto accounts = mysql::read_accounts(settings);
     db::Endpoint local;
     local.socket = settings.socket;
-    auto connection =
-        accounts ? db::Connection::open(local, accounts->agent, deadline) : accounts.error();
-    if (!connection) {
-        return connection.error();
-    }
+    RETURN_IF_ERROR(accounts);
+    auto connection = db::Connection::open(local, accounts->agent, deadline);
+    RETURN_IF_ERROR(connection);
     ucred peer{};
     socklen_t length = sizeof(peer);
     if (::getsockopt(connection->socket(), SOL_SOCKET, SO_PEERCRED, &peer, &length) != 0) {
@@ -213,8 +211,8 @@ Result<> LiveRehearsal::kill_server(const model::LossSituation& now, Deadline de
 
 Result<> LiveRehearsal::fence(const std::string& host, Deadline deadline)
 {
-    const auto done = output_of({cat(tools_, "/stonith_admin"), cat("--reboot=", host)}, deadline);
-    return done ? Result<>() : done.error();
+    RETURN_IF_ERROR(output_of({cat(tools_, "/stonith_admin"), cat("--reboot=", host)}, deadline));
+    return {};
 }
 
 } // namespace mmm::control

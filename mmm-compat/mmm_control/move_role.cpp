@@ -263,14 +263,10 @@ private:
     Result<> refresh()
     {
         auto status = cluster_.read_status(Deadline::after(limits_.read));
-        if (!status) {
-            return std::move(status).error();
-        }
+        RETURN_IF_ERROR(status);
         look_.cluster.status = std::move(*status);
         auto roles = model::view_roles(look_.cluster, name_);
-        if (!roles) {
-            return std::move(roles).error();
-        }
+        RETURN_IF_ERROR(roles);
         look_.roles = std::move(*roles);
         return {};
     }

@@ -29,9 +29,7 @@ constexpr std::chrono::seconds row_answer_limit{60};
 Result<db::Account> account_in(const std::string& path)
 {
     auto groups = config::read_secret_option_file(path);
-    if (!groups) {
-        return std::move(groups).error();
-    }
+    RETURN_IF_ERROR(groups);
     auto& client = (*groups)["client"];
     return db::Account{client["user"].empty() ? "root" : client["user"], client["password"]};
 }
@@ -52,7 +50,8 @@ row_connection(const db::Endpoint& endpoint, const Result<db::Account>& account)
         account ? db::Connection::open(endpoint, *account, Deadline::after(row_answer_limit))
                 : account.error();
     const auto prepared = connection ? prepare_row_session(*connection) : Result<>();
-    return prepared ? std::move(connection) : prepared.error();
+    RETURN_IF_ERROR(prepared);
+    return connection;
 }
 
 Result<> read_own_tables(const mysql::Settings& settings, model::StrandedReview& review)
@@ -132,11 +131,11 @@ review_host(const copies::ThisHost& host, const Command& command, const Limits& 
     }
     model::StrandedReview review{host.name, writer};
     const auto log = copies::read_own_binary_log(host.server);
-    auto read = log ? read_stranded(*log, of_writer, review) : log.error();
-    read = read ? read_own_tables(settings, review) : read;
-    if (!read) {
-        return std::move(read).error();
-    }
+    RETURN_IF_ERROR(log);
+    auto read = read_stranded(*log, of_writer, review);
+    RETURN_IF_ERROR(read);
+    read = read_own_tables(settings, review);
+    RETURN_IF_ERROR(read);
     if (const auto received = own.unapplied().beyond(of_writer); !received.empty()) {
         review.gaps.push_back(cat("its relay log has ", received, ", which are not listed"));
     }
@@ -169,10 +168,9 @@ Result<> lift(
 {
     const auto& database = host.roles.database;
     const auto lock = mysql::lock_replication(database, Deadline::after(limits.read));
-    const auto look = lock ? look_at_cluster(cluster, line.cluster, limits) : lock.error();
-    if (!look) {
-        return look.error();
-    }
+    RETURN_IF_ERROR(lock);
+    const auto look = look_at_cluster(cluster, line.cluster, limits);
+    RETURN_IF_ERROR(look);
     if (auto obstacle = model::obstacle_to_ending_quarantine(
             look->cluster.status, look->roles, *host.roles.find_host(host.name))) {
         return Error{Errc::refused, std::move(*obstacle)};

@@ -166,9 +166,7 @@ private:
         }
         argv.insert(argv.begin(), "/usr/bin/env");
         const auto done = run_program(argv, Deadline::after(report_tool_limit));
-        if (!done) {
-            return done.error();
-        }
+        RETURN_IF_ERROR(done);
         if (done->exit_status != 0 && !is_verdict) {
             const auto said =
                 trim(done->standard_error.empty() ? done->standard_output : done->standard_error);

@@ -78,9 +78,7 @@ private:
     Result<> refresh()
     {
         auto look = look_at_cluster(cluster_, line_.cluster, limits_);
-        if (!look) {
-            return std::move(look).error();
-        }
+        RETURN_IF_ERROR(look);
         for (const auto& name : left_) {
             if (look->roles.find_host(name) == nullptr) {
                 return not_restarted(cat("'", name, "' is no host of the cluster any more"));
@@ -166,9 +164,7 @@ private:
             return not_restarted("interrupted before its turn");
         }
         if (phase() != RestartPhase::starting) {
-            if (auto stopped = stop(); !stopped) {
-                return stopped;
-            }
+            RETURN_IF_ERROR(stop());
             if (command_.pause) {
                 tell(cat("is stopped. Press Enter when it shall start again"));
                 is_paused_ = !context_.wait_for_operator();
@@ -183,9 +179,7 @@ private:
     Result<> stop()
     {
         if (!host().standby || phase() != RestartPhase::stopping) {
-            if (auto begun = begin_standby(); !begun) {
-                return begun;
-            }
+            RETURN_IF_ERROR(begin_standby());
         }
         auto stopped = wait([&]() -> std::string {
             return model::is_stopped(scene(), host_) ? "" : "its server has not stopped";
@@ -194,10 +188,9 @@ private:
             return stopped;
         }
         // Nobody would be there to end the standby.
-        auto undone = write("standby", "");
-        undone = undone ? mark(std::nullopt) : undone;
-        return undone ? not_restarted("interrupted; the cluster lets its server run again")
-                      : undone;
+        RETURN_IF_ERROR(write("standby", ""));
+        RETURN_IF_ERROR(mark(std::nullopt));
+        return not_restarted("interrupted; the cluster lets its server run again");
     }
 
     Result<> begin_standby()
@@ -205,8 +198,8 @@ private:
         if (auto obstacle = model::obstacle_to_restart(scene(), host())) {
             return not_restarted(std::move(*obstacle));
         }
-        if (auto moved = host().promoted ? move_writer() : Result<>(); !moved) {
-            return moved;
+        if (host().promoted) {
+            RETURN_IF_ERROR(move_writer());
         }
         // Noted first and then looked at again: of two such commands one sees the other.
         auto free = mark(RestartPhase::stopping);
@@ -229,9 +222,7 @@ private:
     Result<> move_writer()
     {
         const auto successor = model::successor_for_restart(scene(), host());
-        if (!successor) {
-            return successor.error();
-        }
+        RETURN_IF_ERROR(successor);
         tell(cat("moving the writer to ", *successor));
         const auto role =
             std::ranges::find_if(look_.roles.roles, &model::ClusterRole::follows_promoted)->name;
@@ -239,9 +230,7 @@ private:
         if (!reply.error.empty()) {
             cluster_.tell_progress(reply.error);
         }
-        if (auto seen = refresh(); !seen) {
-            return seen;
-        }
+        RETURN_IF_ERROR(refresh());
         if (host().promoted || !look_.roles.find_role(role)->is_on(*successor)) {
             cluster_.tell_progress(reply.output);
             return not_restarted(
@@ -275,7 +264,8 @@ private:
         }
         tell("is ONLINE and has caught up");
         done = mark(RestartPhase::done);
-        return done ? refresh() : done;
+        RETURN_IF_ERROR(done);
+        return refresh();
     }
 
     [[nodiscard]] bool has_failures() const
@@ -295,10 +285,7 @@ private:
         }
         if (comeback.state == needs_order) {
             const model::AdminOrder order{model::AdminOrder::Kind::online, *host().state_since};
-            if (auto given = write(model::admin_attribute(look_.roles.database), to_text(order));
-                !given) {
-                return std::move(given).error();
-            }
+            RETURN_IF_ERROR(write(model::admin_attribute(look_.roles.database), to_text(order)));
         }
         if (comeback.state != online || host().promoted) {
             return std::move(comeback.reason);
@@ -308,7 +295,8 @@ private:
             return is_near ? std::string() : cat("it is ", model::lag_behind_source(host()));
         }
         const auto seen = observe();
-        return seen ? Result<std::string>(model::missing_catch_up(*seen)) : seen.error();
+        RETURN_IF_ERROR(seen);
+        return model::missing_catch_up(*seen);
     }
 
     Result<model::MoveSituation> observe()
@@ -358,9 +346,7 @@ private:
         all.insert(all.end(), skipped_.begin(), skipped_.end());
         for (const auto& name : all) {
             host_ = name;
-            if (auto done = mark(std::nullopt); !done) {
-                return done;
-            }
+            RETURN_IF_ERROR(mark(std::nullopt));
         }
         return {};
     }

@@ -40,9 +40,7 @@ Result<std::size_t> first_file_of(
 {
     for (auto index = log.files.size() - 1;; --index) {
         const auto reader = copies::TransactionReader::open(log.files[index]);
-        if (!reader) {
-            return reader.error();
-        }
+        RETURN_IF_ERROR(reader);
         const auto earlier = reader->before().beyond(of_writer);
         if (earlier.empty()) {
             return index;
@@ -63,23 +61,17 @@ Result<> read_stranded(
     model::StrandedReview& review)
 {
     const auto first = first_file_of(log, of_writer, review);
-    if (!first) {
-        return first.error();
-    }
+    RETURN_IF_ERROR(first);
     auto room = most_stranded_bytes;
     for (auto index = *first; index < log.files.size(); ++index) {
         const auto& path = log.files[index];
         const auto file = open_guarded(path, O_RDONLY);
         auto reader = copies::TransactionReader::open(path);
-        if (!reader) {
-            return std::move(reader).error();
-        }
+        RETURN_IF_ERROR(reader);
         const bool have_checksums = model::events_have_checksums(reader->beginning());
         for (;;) {
             const auto next = reader->next();
-            if (!next) {
-                return next.error();
-            }
+            RETURN_IF_ERROR(next);
             if (!*next) {
                 break;
             }

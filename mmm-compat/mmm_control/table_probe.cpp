@@ -80,10 +80,8 @@ public:
     Result<> start() override
     {
         auto connection = login_.open(long_patience);
-        if (auto cleared = connection ? check_leftover(*connection) : connection.error();
-            !cleared) {
-            return cleared;
-        }
+        RETURN_IF_ERROR(connection);
+        RETURN_IF_ERROR(check_leftover(*connection));
         // Also an account that may not drop the table is found out before there is one.
         for (const auto& statement :
              {cat("DROP TABLE IF EXISTS ", table_),
@@ -91,9 +89,7 @@ public:
                   table_,
                   " (n BIGINT UNSIGNED PRIMARY KEY) ENGINE=InnoDB COMMENT=",
                   connection->quoted(probe_mark))}) {
-            if (auto done = connection->execute(statement); !done) {
-                return done;
-            }
+            RETURN_IF_ERROR(connection->execute(statement));
         }
         // A terminal that has gone must not keep the drill from removing the table.
         static_cast<void>(std::signal(SIGPIPE, SIG_IGN));
@@ -116,12 +112,9 @@ public:
     {
         // FOR UPDATE: a proxy sends that to the writer, and not to a replica that may be behind.
         auto connection = login_.open(long_patience);
-        const auto rows = connection
-                              ? connection->query(cat("SELECT n FROM ", table_, " FOR UPDATE"))
-                              : connection.error();
-        if (!rows) {
-            return rows.error();
-        }
+        RETURN_IF_ERROR(connection);
+        const auto rows = connection->query(cat("SELECT n FROM ", table_, " FOR UPDATE"));
+        RETURN_IF_ERROR(rows);
         std::vector<std::uint64_t> numbers;
         for (std::size_t row = 0; row < rows->size(); ++row) {
             numbers.push_back(parse_number<std::uint64_t>(rows->text(row, "n")).value_or(0));
@@ -133,8 +126,8 @@ public:
     {
         stop();
         auto connection = login_.open(long_patience);
-        return connection ? connection->execute(cat("DROP TABLE IF EXISTS ", table_))
-                          : connection.error();
+        RETURN_IF_ERROR(connection);
+        return connection->execute(cat("DROP TABLE IF EXISTS ", table_));
     }
 
 private:
@@ -146,7 +139,8 @@ private:
                 " AND TABLE_NAME = ",
                 connection.quoted(probe_table)));
         if (!found || found->empty()) {
-            return found ? Result<>() : found.error();
+            RETURN_IF_ERROR(found);
+            return {};
         }
         if (found->text(0, "mark") != probe_mark) {
             return Error{
@@ -164,7 +158,8 @@ private:
         if (after && after->text(0, "n") != before->text(0, "n")) {
             return Error{Errc::conflict, "another drill is under way. Next: wait for its end"};
         }
-        return after ? Result<>() : after.error();
+        RETURN_IF_ERROR(after);
+        return {};
     }
 
     enum class Attempt { acknowledged, failed, given_up };
@@ -295,14 +290,12 @@ read_probe_login(const std::string& file, const std::string& address, unsigned p
 Result<> check_probe_login(const ProbeLogin& login, const model::HostFacts& writer)
 {
     auto connection = login.open(long_patience);
-    const auto privileges = connection ? db::read_privileges(*connection) : connection.error();
+    RETURN_IF_ERROR(connection);
+    const auto privileges = db::read_privileges(*connection);
+    RETURN_IF_ERROR(privileges);
     const auto server =
-        privileges ? connection->query(
-                         "SELECT @@global.server_id AS id, @@global.read_only = 0 AS is_open")
-                   : privileges.error();
-    if (!server) {
-        return server.error();
-    }
+        connection->query("SELECT @@global.server_id AS id, @@global.read_only = 0 AS is_open");
+    RETURN_IF_ERROR(server);
     if (const auto mighty = model::privilege_beyond_read_only(*privileges); !mighty.empty()) {
         return Error{
             Errc::refused,
@@ -333,9 +326,8 @@ Result<std::unique_ptr<WriteProbe>> prepare_table_probe(
     const model::HostFacts& writer)
 {
     auto login = read_probe_login(account_file, address, port);
-    if (auto usable = login ? check_probe_login(*login, writer) : login.error(); !usable) {
-        return std::move(usable).error();
-    }
+    RETURN_IF_ERROR(login);
+    RETURN_IF_ERROR(check_probe_login(*login, writer));
     return std::unique_ptr<WriteProbe>(std::make_unique<TableProbe>(*std::move(login)));
 }
 

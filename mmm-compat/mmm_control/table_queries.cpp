@@ -28,9 +28,7 @@ public:
               &TableDescriber::read_foreign_keys,
               &TableDescriber::read_referenced,
               &TableDescriber::read_peculiarity}) {
-            if (auto done = (this->*step)(); !done) {
-                return std::move(done).error();
-            }
+            RETURN_IF_ERROR((this->*step)());
         }
         return std::move(table_);
     }
@@ -69,8 +67,10 @@ private:
                 is_ours(),
                 " ORDER BY ORDINAL_POSITION"));
         if (!rows || rows->empty()) {
-            return rows ? Error{Errc::access_denied, cat("the account sees no table ", name_.schema, ".", name_.name)}
-                        : rows.error();
+            RETURN_IF_ERROR(rows);
+            return Error{
+                Errc::access_denied,
+                cat("the account sees no table ", name_.schema, ".", name_.name)};
         }
         for (std::size_t row = 0; row < rows->size(); ++row) {
             const auto& type = rows->text(row, "type");
@@ -108,7 +108,8 @@ private:
             table_.unique_keys.back().push_back(
                 {*column, parse_number<std::size_t>(rows->text(row, "prefix")).value_or(0)});
         }
-        return rows ? Result<>() : rows.error();
+        RETURN_IF_ERROR(rows);
+        return {};
     }
 
     Result<> read_foreign_keys()
@@ -130,7 +131,8 @@ private:
                 keys.back().parent_columns.push_back(rows->text(row, "parent_column"));
             }
         }
-        return rows ? Result<>() : rows.error();
+        RETURN_IF_ERROR(rows);
+        return {};
     }
 
     Result<> read_referenced()
@@ -144,7 +146,8 @@ private:
                 table_.referenced.push_back(*column);
             }
         }
-        return rows ? Result<>() : rows.error();
+        RETURN_IF_ERROR(rows);
+        return {};
     }
 
     /// The log has the rows that a trigger wrote, and a statement would write them again.
@@ -156,9 +159,7 @@ private:
                 is_ours("EVENT_OBJECT_"),
                 ") AS triggers FROM information_schema.TABLES",
                 is_ours()));
-        if (!rows) {
-            return rows.error();
-        }
+        RETURN_IF_ERROR(rows);
         if (rows->text(0, "triggers") != "0") {
             table_.peculiarity = "has triggers";
         } else if (rows->text(0, "type") != "BASE TABLE") {
@@ -178,8 +179,8 @@ private:
 
 Result<> prepare_row_session(db::Connection& connection)
 {
-    auto done = connection.execute(std::string(model::row_session));
-    return done ? connection.execute("SET SESSION TRANSACTION READ ONLY") : done;
+    RETURN_IF_ERROR(connection.execute(std::string(model::row_session)));
+    return connection.execute("SET SESSION TRANSACTION READ ONLY");
 }
 
 Result<model::TableDefinition>
@@ -193,7 +194,8 @@ has_row(db::Connection& connection, const model::TableName& table, const std::st
 {
     const auto rows =
         connection.query(cat("SELECT 1 FROM ", sql_name(table), " WHERE ", condition, " LIMIT 1"));
-    return rows ? Result<bool>(!rows->empty()) : rows.error();
+    RETURN_IF_ERROR(rows);
+    return !rows->empty();
 }
 
 } // namespace mmm::control

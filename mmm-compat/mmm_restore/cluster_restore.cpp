@@ -216,7 +216,8 @@ private:
                 return now ? check_takes_part(*now, step, host) : Result<>();
             });
             if (!goes_on || context_.stopped()) {
-                return goes_on ? copies::was_stopped() : std::move(goes_on).error();
+                RETURN_IF_ERROR(goes_on);
+                return copies::was_stopped();
             }
         }
         return done;
@@ -228,11 +229,11 @@ private:
             cat("making the data on ", join(hosts_.present, ", "), "; the database goes on"));
         const bool is_left = find(context_.host, RestoreStep::prepare) != nullptr;
         auto begun = is_left ? drop({name_of(RestoreStep::prepare)}) : Result<>();
-        begun = begun ? put(RestoreStep::prepare, parameters_of("restore")) : begun;
-        const auto words = begun ? wait_for_hosts(RestoreStep::prepare) : begun.error();
-        if (!words) {
-            return words.error();
-        }
+        RETURN_IF_ERROR(begun);
+        begun = put(RestoreStep::prepare, parameters_of("restore"));
+        RETURN_IF_ERROR(begun);
+        const auto words = wait_for_hosts(RestoreStep::prepare);
+        RETURN_IF_ERROR(words);
         return for_each_step(*words, [&](const auto& word) -> Result<> {
             const auto note = model::RestoreNote::parse(word.second);
             if (!note ||
@@ -269,7 +270,8 @@ private:
                 });
             }
         }
-        return set ? Error{Errc::timeout, "the database was not stopped: mmm_control why"} : set;
+        RETURN_IF_ERROR(set);
+        return Error{Errc::timeout, "the database was not stopped: mmm_control why"};
     }
 
     [[nodiscard]] Result<> start_database() const

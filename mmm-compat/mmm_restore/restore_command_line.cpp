@@ -98,7 +98,8 @@ take_end(const command::Program& program, const RestoreWords& words, model::Rest
     if (program.has("--to-time")) {
         const auto time = copies::parse_local_time(words.time);
         end.time = time.value_or(0);
-        return time ? Result<>() : time.error();
+        RETURN_IF_ERROR(time);
+        return {};
     }
     if (program.has("--to-gtid")) {
         const auto last = model::Transactions::parse(words.gtid);

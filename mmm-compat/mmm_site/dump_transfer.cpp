@@ -65,7 +65,8 @@ Result<std::string> as_root(const ThisSite& site, const std::string& statements)
     const auto done =
         run_program(roots_client(site), Deadline::after(statements_limit), statements);
     if (!done || done->exit_status == 0) {
-        return done ? Result(done->standard_output) : done.error();
+        RETURN_IF_ERROR(done);
+        return done->standard_output;
     }
     return Error{
         Errc::tool_failed,
@@ -77,8 +78,8 @@ Result<std::string> as_root(const ThisSite& site, const std::string& statements)
 
 Result<> change_locally(const ThisSite& site, const DumpOrder& order, const std::string& statements)
 {
-    const auto done = as_root(site, model::on_this_server_only(order.series, statements));
-    return done ? Result<>() : done.error();
+    RETURN_IF_ERROR(as_root(site, model::on_this_server_only(order.series, statements)));
+    return {};
 }
 
 std::vector<std::string> dump_command(const ThisSite& site, const DumpOrder& order)
@@ -126,9 +127,7 @@ Result<> pipe_dump(const ThisSite& site, const DumpOrder& order, DumpFilter& fil
 {
     const auto login =
         copies::secret_file(copies::secret_options({}, "client", site.accounts.agent));
-    if (!login) {
-        return login.error();
-    }
+    RETURN_IF_ERROR(login);
     std::uint64_t copied = 0;
     auto next_line = Deadline::after(progress_interval);
     const auto load = [&](int client) {
@@ -202,7 +201,8 @@ Result<> copy_accounts(const ThisSite& site, const DumpOrder& order)
     const auto now = source ? db::read_accounts_to_copy(*source, {agent.user, replication.user})
                             : source.error();
     if (!now || *now != order.accounts) {
-        return now ? refusal("the source's accounts were changed during the dump") : now.error();
+        RETURN_IF_ERROR(now);
+        return refusal("the source's accounts were changed during the dump");
     }
     const auto address = model::parse_outside_source(site.settings.source).value_or({}).host;
     return change_locally(
@@ -226,7 +226,8 @@ gtids_of_dump(const ThisSite& site, const DumpOrder& order, const DumpFilter& fi
         return filter.gtids() ? Result(*filter.gtids()) : refusal("the dump names no GTIDs");
     }
     auto source = mysql::log_in(site.settings, site.settings.source, Deadline::after(lock_limit));
-    return source ? db::read_gtids_at(*source, filter.place()) : source.error();
+    RETURN_IF_ERROR(source);
+    return db::read_gtids_at(*source, filter.place());
 }
 
 /// By GTID the agent sets replication up. By file and position the link itself is the position.
@@ -267,7 +268,8 @@ Result<std::vector<std::string>> local_schemas(const ThisSite& site, bool filled
                         : "SCHEMA_NAME AS name FROM information_schema.SCHEMATA",
             " HAVING name NOT IN ('mysql', 'sys', 'information_schema', 'performance_schema') AND "
             "name NOT LIKE '#mysql50#%'"));
-    return lines ? Result(split(*lines, "\n")) : lines.error();
+    RETURN_IF_ERROR(lines);
+    return split(*lines, "\n");
 }
 
 Result<> load_dump(const ThisSite& site, const DumpOrder& order)

@@ -33,9 +33,7 @@ bool follows(const model::HostFacts& host, const model::HostFacts& source)
 Result<> check_server_ids(const model::CutOverSituation& seen, db::Connection& source)
 {
     auto ids = db::read_replica_ids(source);
-    if (!ids) {
-        return ids.error();
-    }
+    RETURN_IF_ERROR(ids);
     if (const auto& link = seen.source.facts->link) {
         ids->push_back(link->source.server_id);
     }
@@ -67,15 +65,14 @@ Result<DumpOrder> order_dump(
     db::Connection& source)
 {
     auto present = local_schemas(site, true);
-    const auto loose = present ? db::read_tables_without_snapshot(source) : present;
-    auto schemas = loose ? db::read_schemas(source) : loose;
-    auto accounts = schemas
-                        ? db::read_accounts_to_copy(
-                              source, {site.accounts.agent.user, site.accounts.replication.user})
-                        : schemas.error();
-    if (!accounts) {
-        return std::move(accounts).error();
-    }
+    RETURN_IF_ERROR(present);
+    const auto loose = db::read_tables_without_snapshot(source);
+    RETURN_IF_ERROR(loose);
+    auto schemas = db::read_schemas(source);
+    RETURN_IF_ERROR(schemas);
+    auto accounts = db::read_accounts_to_copy(
+        source, {site.accounts.agent.user, site.accounts.replication.user});
+    RETURN_IF_ERROR(accounts);
     std::erase(*present, "mmm");
     if (!present->empty() && !wish.discard) {
         return refusal(
@@ -116,7 +113,8 @@ Result<> wait_until_online(const ThisSite& site)
         },
         between_looks);
     if (!is_online || *is_online) {
-        return is_online ? Result<>() : is_online.error();
+        RETURN_IF_ERROR(is_online);
+        return {};
     }
     return refusal(
         cat(site.host.name,
@@ -133,11 +131,10 @@ Result<> fill_this_host(
 {
     const auto& name = site.settings.source;
     auto source = mysql::log_in(site.settings, name, Deadline::after(joining_limit));
-    const auto checked = source ? check_server_ids(seen, *source) : source.error();
-    const auto order = checked ? order_dump(site, wish, *self.facts, *source) : checked.error();
-    if (!order) {
-        return order.error();
-    }
+    RETURN_IF_ERROR(source);
+    RETURN_IF_ERROR(check_server_ids(seen, *source));
+    const auto order = order_dump(site, wish, *self.facts, *source);
+    RETURN_IF_ERROR(order);
     say(
         cat("# ",
             self.name,
@@ -173,10 +170,9 @@ Result<> fill(const ThisSite& site, const SiteWish& wish)
     if (last && (!site.promoted().empty() || !*last || !model::is_outside((*last)->writer))) {
         return refusal("this cluster is no standby, or not yet: mmm_control why");
     }
-    const auto seen = last ? observe_cut_over(site) : last.error();
-    if (!seen) {
-        return seen.error();
-    }
+    RETURN_IF_ERROR(last);
+    const auto seen = observe_cut_over(site);
+    RETURN_IF_ERROR(seen);
     const auto self = std::ranges::find(seen->hosts, site.host.name, &model::HostFacts::name);
     if (!seen->source.facts) {
         return refusal(
@@ -189,10 +185,8 @@ Result<> fill(const ThisSite& site, const SiteWish& wish)
     if (self == seen->hosts.end() || !self->facts) {
         return refusal(cat("the server of ", site.host.name, " does not run: mmm_control why"));
     }
-    if (auto filled =
-            follows(*self, seen->source) ? Result<>() : fill_this_host(site, wish, *seen, *self);
-        !filled) {
-        return filled;
+    if (!follows(*self, seen->source)) {
+        RETURN_IF_ERROR(fill_this_host(site, wish, *seen, *self));
     }
     std::vector<std::string> left;
     for (const auto& known : site.host.roles.hosts) {

@@ -25,37 +25,30 @@ constexpr std::string_view opening_by_hand =
 Result<> become_standby(const ThisSite& site, const std::string& writer)
 {
     const auto last = last_term(site);
-    const auto revoked =
-        last ? cluster::PacemakerTools().set_ticket(site.ticket, false, soon()) : last.error();
-    return revoked ? mysql::TermStore(site.settings)
-                         .record_source(
-                             model::term_of_source(site.settings.source, *last, wall_clock_ms()),
-                             writer,
-                             soon())
-                   : revoked;
+    RETURN_IF_ERROR(last);
+    RETURN_IF_ERROR(cluster::PacemakerTools().set_ticket(site.ticket, false, soon()));
+    return mysql::TermStore(site.settings)
+        .record_source(
+            model::term_of_source(site.settings.source, *last, wall_clock_ms()), writer, soon());
 }
 
 Result<> open_source(const ThisSite& site)
 {
     auto server = mysql::connect_host(site.settings, site.settings.source, soon());
-    const auto events = server ? (*server)->read_scheduled_events() : server.error();
-    if (!events) {
-        return events.error();
-    }
-    return copies::run_steps(
-        {[&] { return (*server)->stop_replication(); },
-         [&] { return (*server)->forget_source(); },
-         [&] { return (*server)->open_for_writes(); },
-         [&] { return events->empty() ? Result<>() : (*server)->run_scheduled_events(true); }});
+    RETURN_IF_ERROR(server);
+    const auto events = (*server)->read_scheduled_events();
+    RETURN_IF_ERROR(events);
+    RETURN_IF_ERROR((*server)->stop_replication());
+    RETURN_IF_ERROR((*server)->forget_source());
+    RETURN_IF_ERROR((*server)->open_for_writes());
+    return events->empty() ? Result<>() : (*server)->run_scheduled_events(true);
 }
 
 /// What a hand-back that was broken off has left, and the way on from there.
 Error without_writer(const ThisSite& site, const model::HostFacts& source)
 {
     const auto last = last_term(site);
-    if (!last) {
-        return last.error();
-    }
+    RETURN_IF_ERROR(last);
     constexpr std::string_view nothing = "this cluster has no writer, and so nothing to hand back";
     if (*last && !model::is_outside((*last)->writer)) {
         return refusal(cat(nothing, "; it has written last: first mmm_site reopen"));
@@ -116,9 +109,8 @@ Result<> hand_back(const ThisSite& site, const SiteWish& wish)
     const auto& source = site.settings.source;
     const auto writer = site.promoted();
     const auto seen = observe_cut_over(site);
-    if (auto checked = seen ? check_way_back(site, *seen, writer) : seen.error(); !checked) {
-        return checked;
-    }
+    RETURN_IF_ERROR(seen);
+    RETURN_IF_ERROR(check_way_back(site, *seen, writer));
     say(cat("# let ", source, " catch up; close ", writer, "; open ", source, " when it has all"));
     if (wish.dry_run) {
         return {};
@@ -156,9 +148,7 @@ Result<> reopen(const ThisSite& site, const SiteWish& wish)
         return {};
     }
     const auto last = last_term(site);
-    if (!last) {
-        return last.error();
-    }
+    RETURN_IF_ERROR(last);
     if (!*last || model::is_outside((*last)->writer)) {
         return refusal(cat("this cluster is a standby of ", name, "; see mmm_site promote"));
     }
@@ -203,7 +193,8 @@ Result<> reopen(const ThisSite& site, const SiteWish& wish)
     if (writer) {
         say(cat("OK: ", *writer, " is the writer"));
     }
-    return writer ? Result<>() : writer.error();
+    RETURN_IF_ERROR(writer);
+    return {};
 }
 
 } // namespace mmm::site

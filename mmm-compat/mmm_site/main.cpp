@@ -35,9 +35,7 @@ Result<> print_grants(const ThisSite& site, const SiteWish& wish)
     std::vector<std::string> addresses;
     for (const auto& host : site.host.roles.hosts) {
         auto address = mysql::host_address(site.settings, host.name);
-        if (!address) {
-            return std::move(address).error();
-        }
+        RETURN_IF_ERROR(address);
         addresses.push_back(*std::move(address));
     }
     const auto& [agent, replication] = site.accounts;

@@ -92,7 +92,8 @@ Result<> apply_all_of(
                                      : now.facts->link->executed_place >= goal.facts->binlog_place;
     });
     if (!has_all || *has_all) {
-        return has_all ? Result<>() : has_all.error();
+        RETURN_IF_ERROR(has_all);
+        return {};
     }
     return Error{Errc::timeout, cat(replica, " has not caught up with ", origin, " in time")};
 }
@@ -118,10 +119,9 @@ Result<> ask_to_close(const ThisSite& site, const std::string& writer)
 {
     const auto log_in = [&] { return mysql::log_in(site.settings, writer, soon()); };
     auto connection = log_in();
-    const auto last = connection ? db::read_site_term(*connection) : connection.error();
-    if (!last) {
-        return last.error();
-    }
+    RETURN_IF_ERROR(connection);
+    const auto last = db::read_site_term(*connection);
+    RETURN_IF_ERROR(last);
     // Beyond a term that the writer has begun, and not yet written into its data.
     const model::SiteTerm handover{last->number + 2, true};
     const auto asked = db::write_site_term(*connection, handover);
@@ -152,9 +152,7 @@ Result<> ask_to_close(const ThisSite& site, const std::string& writer)
 Result<std::string> open_cluster(const ThisSite& site)
 {
     const cluster::PacemakerTools tools;
-    if (auto granted = tools.set_ticket(site.ticket, true, soon()); !granted) {
-        return std::move(granted).error();
-    }
+    RETURN_IF_ERROR(tools.set_ticket(site.ticket, true, soon()));
     std::string writer;
     std::optional<model::FailedAction> refused;
     auto next_look = Deadline::after(between_looks_at_failures);

@@ -32,10 +32,9 @@ Result<> close_by_statement(const ThisSite& site)
 {
     const auto& source = site.settings.source;
     auto server = mysql::connect_host(site.settings, source, Deadline::after(turning_limit));
-    auto connection = server ? mysql::log_in(site.settings, source, soon()) : server.error();
-    if (!connection) {
-        return connection.error();
-    }
+    RETURN_IF_ERROR(server);
+    auto connection = mysql::log_in(site.settings, source, soon());
+    RETURN_IF_ERROR(connection);
     auto closed = db::close_foreign_server(*connection);
     for (int tries = 1; !closed && tries < most_closings; ++tries) {
         static_cast<void>((*server)->end_client_sessions());
@@ -111,23 +110,20 @@ Result<> point_source_at(const ThisSite& site, const model::WriterRecord& term, 
                      })
                : former.error();
     if (!turned || !*turned) {
-        return turned ? refusal("a host of this cluster still follows it, or does not answer; type "
-                                "the command again")
-                      : turned.error();
+        RETURN_IF_ERROR(turned);
+        return refusal("a host of this cluster still follows it, or does not answer; type "
+                       "the command again");
     }
     auto server = mysql::connect_host(settings, settings.source, soon());
-    if (!server) {
-        return server.error();
-    }
+    RETURN_IF_ERROR(server);
     const db::Source source{
         .address = uses_gtid && !site.writer_address().empty() ? site.writer_address() : *own,
         .port = settings.port,
         .account = site.accounts.replication,
         .place = uses_gtid ? std::nullopt : std::optional(term.opened_place)};
-    return copies::run_steps(
-        {[&] { return (*server)->stop_replication(); },
-         [&] { return (*server)->set_source(source); },
-         [&] { return (*server)->start_replication(db::Receipt::silent); }});
+    RETURN_IF_ERROR((*server)->stop_replication());
+    RETURN_IF_ERROR((*server)->set_source(source));
+    return (*server)->start_replication(db::Receipt::silent);
 }
 
 bool follows_this_site(const ThisSite& site, const model::ServerFacts& source)
@@ -143,10 +139,9 @@ Result<std::string> turn_source(const ThisSite& site)
 {
     const auto& name = site.settings.source;
     const auto last = last_term(site);
-    const auto seen = last ? observe_cut_over(site) : last.error();
-    if (!seen) {
-        return seen.error();
-    }
+    RETURN_IF_ERROR(last);
+    const auto seen = observe_cut_over(site);
+    RETURN_IF_ERROR(seen);
     const auto& source = seen->source.facts;
     if (!source || seen->is_of_cluster) {
         return cat(
@@ -232,25 +227,20 @@ Result<> promote(const ThisSite& site, const SiteWish& wish)
         return refusal("this cluster is no standby: it has written last; if the other site has not "
                        "been promoted since: mmm_site reopen");
     }
-    auto seen = last ? observe_cut_over(site) : last.error();
-    if (!seen) {
-        return std::move(seen).error();
-    }
+    RETURN_IF_ERROR(last);
+    auto seen = observe_cut_over(site);
+    RETURN_IF_ERROR(seen);
     seen->may_close_source = wish.close_source;
     seen->accepts_loss = wish.accept_loss;
     const auto plan = model::plan_cut_over(*seen);
-    if (!plan) {
-        return plan.error();
-    }
+    RETURN_IF_ERROR(plan);
     for (const auto& step : plan->steps) {
         say(cat("# ", step));
     }
     if (wish.dry_run) {
         return {};
     }
-    if (auto closed = close_source(site, *plan); !closed) {
-        return closed;
-    }
+    RETURN_IF_ERROR(close_source(site, *plan));
     const auto writer = open_in_place_of_source(site, *plan);
     if (plan->closing == Closing::unknown) {
         if (writer) {
@@ -259,7 +249,8 @@ Result<> promote(const ThisSite& site, const SiteWish& wish)
                 *writer,
                 " is the writer; mmm_control history tells from where on writes may be missing"));
         }
-        return writer ? Result<>() : writer.error();
+        RETURN_IF_ERROR(writer);
+        return {};
     }
     if (!writer) {
         return refusal(

@@ -38,9 +38,7 @@ std::string ThisSite::writer_address() const
 Result<ThisSite> read_this_site(const std::string& database)
 {
     auto host = copies::read_this_host(database, soon());
-    if (!host) {
-        return std::move(host).error();
-    }
+    RETURN_IF_ERROR(host);
     auto settings = mysql::configured_settings(*std::ranges::find(
         host->view.configuration.resources, host->roles.database, &model::ResourceDefinition::id));
     auto ticket = model::site_ticket(settings.resource);
@@ -54,9 +52,7 @@ Result<ThisSite> read_this_site(const std::string& database)
         return refusal("this part of the cluster has no quorum");
     }
     auto accounts = mysql::read_accounts(settings);
-    if (!accounts) {
-        return std::move(accounts).error();
-    }
+    RETURN_IF_ERROR(accounts);
     return ThisSite{*std::move(host), std::move(settings), *std::move(accounts), std::move(ticket)};
 }
 

@@ -59,17 +59,12 @@ public:
     /// Until something fails.
     Result<> run()
     {
-        if (auto noted = mysql::note_lost_hosts(resource_, lost_); !noted) {
-            return noted;
-        }
+        RETURN_IF_ERROR(mysql::note_lost_hosts(resource_, lost_));
         for (;;) {
-            const auto told = is_due_ ? tell() : Result<>();
-            if (!told) {
-                return told;
+            if (is_due_) {
+                RETURN_IF_ERROR(tell());
             }
-            if (auto heard = wait(); !heard) {
-                return heard;
-            }
+            RETURN_IF_ERROR(wait());
         }
     }
 
@@ -77,15 +72,11 @@ private:
     Result<> tell()
     {
         const auto present = connections_.to_port(port_);
-        if (!present) {
-            return present.error();
-        }
+        RETURN_IF_ERROR(present);
         const auto now = cat(node_, "\n", to_text(net::clients_among(*present, fixed_)));
         if (now != told_) {
             const auto taken = group_.send(now);
-            if (!taken) {
-                return taken.error();
-            }
+            RETURN_IF_ERROR(taken);
             if (!*taken) {
                 return {};
             }
@@ -110,13 +101,9 @@ private:
     Result<> listen()
     {
         const auto messages = group_.receive();
-        if (!messages) {
-            return messages.error();
-        }
+        RETURN_IF_ERROR(messages);
         for (const auto& message : *messages) {
-            if (auto kept = keep(message); !kept) {
-                return kept;
-            }
+            RETURN_IF_ERROR(keep(message));
         }
         return note_changes();
     }
@@ -171,13 +158,9 @@ Result<> share(const ocf::Call& call, const mysql::Settings& settings, int news)
 {
     const auto& resource = call.environment.resource;
     auto group = cluster::ProcessGroup::join(cat("mmm-clients-", resource));
-    if (!group) {
-        return std::move(group).error();
-    }
+    RETURN_IF_ERROR(group);
     auto connections = net::TcpConnections::open();
-    if (!connections) {
-        return std::move(connections).error();
-    }
+    RETURN_IF_ERROR(connections);
     // Replicas and agents come to the host's own address, which nobody takes over.
     const auto name = mysql::host_address(settings, call.environment.node);
     const auto fixed = name ? net::parse_ip_address(*name) : std::nullopt;

@@ -36,8 +36,8 @@ Result<std::vector<std::string>> find_elements(std::string xpath, Deadline deadl
 {
     const auto found = run_program(
         {"/usr/sbin/cibadmin", "--query", "--node-path", "--xpath", std::move(xpath)}, deadline);
-    return found ? Result<std::vector<std::string>>(split(found->standard_output, "\n"))
-                 : Result<std::vector<std::string>>(found.error());
+    RETURN_IF_ERROR(found);
+    return split(found->standard_output, "\n");
 }
 
 Result<std::vector<model::ResourceDefinition>>
@@ -45,9 +45,7 @@ find_resources(std::string_view agent, Deadline deadline)
 {
     const auto found = find_elements(
         cat("//primitive[@provider='", provider, "' and @type='", agent, "']"), deadline);
-    if (!found) {
-        return found.error();
-    }
+    RETURN_IF_ERROR(found);
     std::vector<model::ResourceDefinition> resources;
     for (const auto& line : *found) {
         if (auto resource = parse_resource_path(trim(line))) {
@@ -82,9 +80,8 @@ Result<> add_ordering(
             database.id,
             "']"),
         deadline);
-    if (!orders || !named) {
-        return orders ? named.error() : orders.error();
-    }
+    RETURN_IF_ERROR(orders);
+    RETURN_IF_ERROR(named);
     for (const auto& path : *orders) {
         if (auto id = id_in(path, "rsc_order"); !id.empty()) {
             orderings.push_back({std::move(id), database.clone, "promote", address.id, "start"});
@@ -104,10 +101,7 @@ Result<> add_orderings(model::ClusterConfiguration& configuration, Deadline dead
             if (database.agent != database_agent || address.agent != address_agent) {
                 continue;
             }
-            auto added = add_ordering(database, address, configuration.orderings, deadline);
-            if (!added) {
-                return added;
-            }
+            RETURN_IF_ERROR(add_ordering(database, address, configuration.orderings, deadline));
         }
     }
     return {};
@@ -130,30 +124,22 @@ Result<model::ClusterConfiguration> read_cluster_settings(Deadline deadline)
     for (const std::string_view name :
          {"load-threshold", "transition-delay", "priority-fencing-delay"}) {
         auto value = tools.read_cluster_option(name, deadline);
-        if (!value) {
-            return std::move(value).error();
-        }
+        RETURN_IF_ERROR(value);
         configuration.properties.emplace(name, std::move(*value));
     }
     for (const std::string_view agent : {"mysql", "vip"}) {
         auto resources = find_resources(agent, deadline);
-        if (!resources) {
-            return std::move(resources).error();
-        }
+        RETURN_IF_ERROR(resources);
         for (auto& resource : *resources) {
             for (const std::string_view name : {"failure-timeout", "priority"}) {
                 auto value = tools.read_meta_attribute(resource.id, name, deadline);
-                if (!value) {
-                    return std::move(value).error();
-                }
+                RETURN_IF_ERROR(value);
                 resource.meta.emplace(name, std::move(*value));
             }
             configuration.resources.push_back(std::move(resource));
         }
     }
-    if (auto added = add_orderings(configuration, deadline); !added) {
-        return std::move(added).error();
-    }
+    RETURN_IF_ERROR(add_orderings(configuration, deadline));
     return configuration;
 }
 

@@ -59,9 +59,7 @@ Result<> close_server(const ocf::Call& call, const Settings& settings, db::Serve
         return {};
     }
     auto had = close_writer(call, settings, server, candidate(call));
-    if (!had) {
-        return std::move(had).error();
-    }
+    RETURN_IF_ERROR(had);
     // One whose promotion has failed is demoted as well: what it has is not the writer's last word.
     if (before && !before->read_only) {
         tell_closing(call, *had);

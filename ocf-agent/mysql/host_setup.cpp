@@ -73,14 +73,11 @@ std::string why_unreachable(const ocf::Call& call, const Settings& settings)
 Result<PreflightReport> look_at_setup(const ocf::Call& call, const Settings& settings)
 {
     auto server = connect_local(settings, call.deadline);
-    if (!server) {
-        return std::move(server).error();
-    }
+    RETURN_IF_ERROR(server);
     auto facts = (*server)->read_facts();
     auto read = (*server)->read_settings();
-    if (!facts || !read) {
-        return facts ? std::move(read).error() : std::move(facts).error();
-    }
+    RETURN_IF_ERROR(facts);
+    RETURN_IF_ERROR(read);
     const auto address = host_address(settings, call.environment.node);
     const model::PreflightHost self{
         call.environment.node,
@@ -115,9 +112,7 @@ Result<PreflightReport> look_at_setup(const ocf::Call& call, const Settings& set
 Result<std::vector<std::string>> run_preflight(const ocf::Call& call, const Settings& settings)
 {
     auto report = look_at_setup(call, settings);
-    if (!report) {
-        return std::move(report).error();
-    }
+    RETURN_IF_ERROR(report);
     return std::move(report->faults);
 }
 

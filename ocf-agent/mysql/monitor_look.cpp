@@ -44,10 +44,7 @@ Result<> close_again(
     log::error(cat(
         call.environment.node,
         " was open for writes without being promoted: closing it; find out who set read_only=OFF"));
-    auto closed = server.close_for_writes(settings.kill_grace);
-    if (!closed) {
-        return closed;
-    }
+    RETURN_IF_ERROR(server.close_for_writes(settings.kill_grace));
     facts.read_only = true;
     return {};
 }

@@ -99,7 +99,8 @@ Result<std::optional<model::WriterRecord>> welcome(
     done = done ? begin_new_life(call.environment.resource, writer) : std::move(done);
     done = done ? look_for_power_loss(call, settings, server) : std::move(done);
     if (!done || !call.environment.promotable) {
-        return done ? Result<std::optional<model::WriterRecord>>() : done.error();
+        RETURN_IF_ERROR(done);
+        return Result<std::optional<model::WriterRecord>>();
     }
     auto term = announce_return(call, settings);
     return term
@@ -142,14 +143,12 @@ Result<> settle_late(
     std::optional<pid_t> running)
 {
     const auto writer = read_agent_state(call.environment.resource).role.writer;
-    if (auto welcomed = welcome(call, settings, server, running, writer); !welcomed) {
-        return std::move(welcomed).error();
-    }
+    RETURN_IF_ERROR(welcome(call, settings, server, running, writer));
     if (writer.empty()) {
         apply_what_was_received(call, settings, server);
     }
-    auto judged = look_and_judge(call, settings, {});
-    return judged ? Result<>() : Result<>(std::move(judged).error());
+    RETURN_IF_ERROR(look_and_judge(call, settings, {}));
+    return {};
 }
 
 Outcome start_failed(Error error)

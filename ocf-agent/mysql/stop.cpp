@@ -56,9 +56,9 @@ Result<> close_open_server(const ocf::Call& call, const Settings& settings)
     auto closing = call;
     closing.deadline = time_to_kill(call);
     const auto server = connect_local(settings, closing.deadline, {});
-    const auto closed = server ? close_writer(closing, settings, **server, {})
-                               : Result<model::Transactions>(server.error());
-    return closed ? Result<>() : Result<>(closed.error());
+    RETURN_IF_ERROR(server);
+    RETURN_IF_ERROR(close_writer(closing, settings, **server, {}));
+    return {};
 }
 
 /// One that hangs is not asked to end: it would not, and a failover would wait for the time-out.
@@ -95,9 +95,7 @@ Result<> end_all(const ocf::Call& call, const Settings& settings, std::optional<
 {
     while (pid) {
         end_supervisor(*pid);
-        if (auto ended = end_in_time(call, settings, *pid); !ended) {
-            return ended;
-        }
+        RETURN_IF_ERROR(end_in_time(call, settings, *pid));
         log::info(cat("the server (pid ", *pid, ") has ended"));
         pid = find_server(settings);
         if (pid && call.deadline.passed()) {

@@ -54,9 +54,7 @@ Result<> send_tables(tls::Stream& stream, const model::TableFiles& files)
     for (const auto& file : files) {
         lines += cat(file, "\n");
         if (lines.size() > largest_frame / 2) {
-            if (auto sent = send_text(stream, FrameKind::facts, std::exchange(lines, "")); !sent) {
-                return sent;
-            }
+            RETURN_IF_ERROR(send_text(stream, FrameKind::facts, std::exchange(lines, "")));
         }
     }
     return send_text(stream, FrameKind::end, lines);
@@ -66,9 +64,7 @@ Result<model::TableFiles> receive_tables(tls::Stream& stream)
 {
     model::TableFiles files;
     for (Frame frame; frame.kind != FrameKind::end;) {
-        if (auto got = receive_frame(stream, frame); !got) {
-            return std::move(got).error();
-        }
+        RETURN_IF_ERROR(receive_frame(stream, frame));
         if (frame.kind == FrameKind::failure) {
             return Error{Errc::tool_failed, frame.text()};
         }

@@ -47,9 +47,7 @@ std::string Frame::text() const
 
 Result<> send_frame(tls::Stream& stream, FrameKind kind, std::span<const std::byte> content)
 {
-    if (auto sent = stream.queue(head_of(kind, content.size())); !sent) {
-        return sent;
-    }
+    RETURN_IF_ERROR(stream.queue(head_of(kind, content.size())));
     return stream.write(content);
 }
 
@@ -76,7 +74,8 @@ Result<> receive_frame(tls::Stream& stream, Frame& frame)
     if (got) {
         got = prepare_frame(head, frame);
     }
-    return got ? stream.read_all(frame.content) : got;
+    RETURN_IF_ERROR(got);
+    return stream.read_all(frame.content);
 }
 
 std::string lines_of(const StateValues& values)

@@ -66,9 +66,7 @@ void look_at_source(const Order& order, model::TransferLook& look)
 Result<copies::LocalServer> local_server(const Order& order)
 {
     auto accounts = mysql::read_accounts(order.database);
-    if (!accounts) {
-        return std::move(accounts).error();
-    }
+    RETURN_IF_ERROR(accounts);
     return copies::LocalServer{
         .binary = order.database.binary,
         .config = order.database.config,
@@ -90,9 +88,7 @@ Result<model::ServerFacts> read_local_facts(const copies::LocalServer& server)
 Result<net::IpAddress> address_of(const Order& order, const std::string& host)
 {
     const auto text = mysql::host_address(order.database, host);
-    if (!text) {
-        return text.error();
-    }
+    RETURN_IF_ERROR(text);
     const auto address = net::parse_ip_address(*text);
     return address ? Result<net::IpAddress>(*address)
                    : Result<net::IpAddress>(Error{

@@ -127,11 +127,9 @@ send_pieces(tls::Stream& stream, const Fd& from, std::uint64_t limit_rate, const
         if (piece && piece->empty()) {
             return {};
         }
-        auto sent = piece ? send_frame(stream, FrameKind::data, *piece)
-                          : send_text(stream, FrameKind::alive, "");
-        if (!sent) {
-            return sent;
-        }
+        RETURN_IF_ERROR(
+            piece ? send_frame(stream, FrameKind::data, *piece)
+                  : send_text(stream, FrameKind::alive, ""));
         throttle.count(piece ? piece->size() : 0);
     }
     return Error{Errc::conflict, "the transfer was stopped"};
@@ -164,9 +162,7 @@ public:
     {
         Frame frame;
         for (;;) {
-            if (auto got = receive_frame(stream_, frame); !got) {
-                return std::move(got).error();
-            }
+            RETURN_IF_ERROR(receive_frame(stream_, frame));
             if (frame.kind == FrameKind::end) {
                 to_.reset();
                 return copy_;
@@ -175,9 +171,7 @@ public:
                 copy_.failure = frame.text();
                 return copy_;
             }
-            if (auto taken = take(frame); !taken) {
-                return std::move(taken).error();
-            }
+            RETURN_IF_ERROR(take(frame));
         }
     }
 
@@ -186,9 +180,7 @@ private:
     {
         const auto now = Clock::now();
         if (frame.kind == FrameKind::data) {
-            if (auto written = write_to_work(to_, frame.content); !written) {
-                return written;
-            }
+            RETURN_IF_ERROR(write_to_work(to_, frame.content));
             copy_.bytes += frame.content.size();
             last_data_ = now;
         } else if (now - last_data_ > stall_) {
@@ -231,15 +223,11 @@ Result<> send_copy_once(
     bool& work_failed)
 {
     auto pipe = copies::make_pipe();
-    if (!pipe) {
-        return std::move(pipe).error();
-    }
+    RETURN_IF_ERROR(pipe);
     Working work(produce, std::move(pipe->in), stopped);
     auto sent = send_pieces(stream, pipe->out, limit_rate, stopped);
     pipe->out.reset(); // the work ends when nobody reads any more
-    if (!sent) {
-        return sent;
-    }
+    RETURN_IF_ERROR(sent);
     if (auto made = work.wait(); !made) {
         work_failed = send_text(stream, FrameKind::failure, made.error().message).has_value();
         return made;
@@ -283,9 +271,7 @@ Result<ReceivedCopy> receive_copy(
     const OnProgress& on_progress)
 {
     auto pipe = copies::make_pipe();
-    if (!pipe) {
-        return std::move(pipe).error();
-    }
+    RETURN_IF_ERROR(pipe);
     std::atomic<bool> broken = false;
     Working work(consume, std::move(pipe->out), [&] { return broken || stopped(); });
     auto taken = Taking(stream, std::move(pipe->in), stall, on_progress).run();

@@ -65,21 +65,13 @@ public:
     /// Until the host replicates with the new data.
     Result<> run()
     {
-        if (auto found = replacement_.find_places(); !found) {
-            return found;
-        }
-        if (auto begun = replacement_.begin(); !begun) {
-            return begun;
-        }
+        RETURN_IF_ERROR(replacement_.find_places());
+        RETURN_IF_ERROR(replacement_.begin());
         auto stream = open_connection();
-        if (!stream) {
-            return std::move(stream).error();
-        }
-        if (auto copied = copy(*stream); !copied) {
-            return copied;
-        }
-        const auto finished = finish();
-        return finished ? replacement_.put_in_place() : finished;
+        RETURN_IF_ERROR(stream);
+        RETURN_IF_ERROR(copy(*stream));
+        RETURN_IF_ERROR(finish());
+        return replacement_.put_in_place();
     }
 
 private:
@@ -90,26 +82,21 @@ private:
         const auto peer = address_of(order_, order_.from);
         auto identity = tls::Identity::make();
         if (!own || !peer || !identity) {
-            return !own ? own.error() : (!peer ? peer.error() : identity.error());
+            RETURN_IF_ERROR(own);
+            return (!peer ? peer.error() : identity.error());
         }
         auto listener = net::listen_at(*own, order_.port == 0 ? usual_port : order_.port);
         if (!listener && order_.port == 0) {
             listener = net::listen_at(*own, 0);
         }
-        if (!listener) {
-            return std::move(listener).error();
-        }
+        RETURN_IF_ERROR(listener);
         progress_.tell_place(net::to_text(*own), listener->port, identity->fingerprint());
         const auto deadline = Deadline::after(other_host_budget);
         const auto other = cluster_.wait_for_other(order_.from, stopped_, deadline);
-        if (!other) {
-            return other.error();
-        }
+        RETURN_IF_ERROR(other);
         for (;;) {
             auto socket = net::accept_from(*listener, *peer, stopped_, deadline);
-            if (!socket) {
-                return std::move(socket).error();
-            }
+            RETURN_IF_ERROR(socket);
             auto stream = tls::Stream::open(
                 std::move(*socket),
                 tls::Side::server,
@@ -127,25 +114,17 @@ private:
     Result<> copy(tls::Stream& stream)
     {
         Frame frame;
-        if (auto got = receive_frame(stream, frame); !got) {
-            return got;
-        }
+        RETURN_IF_ERROR(receive_frame(stream, frame));
         if (frame.kind == FrameKind::failure) {
             return Error{Errc::tool_failed, cat(order_.from, ": ", frame.text())};
         }
         const auto facts = CopyFacts::parse(frame.text());
-        if (!facts) {
-            return facts.error();
-        }
+        RETURN_IF_ERROR(facts);
         way_ = facts->way;
         lists_tables_ = facts->lists_tables;
         progress_.expect(facts->source.bytes);
-        if (auto fits = check_facts(*facts); !fits) {
-            return fits;
-        }
-        if (auto room = make_room(facts->source.bytes); !room) {
-            return room;
-        }
+        RETURN_IF_ERROR(check_facts(*facts));
+        RETURN_IF_ERROR(make_room(facts->source.bytes));
         return take(stream);
     }
 
@@ -165,9 +144,7 @@ private:
                 return taken;
             }
             log::warning(cat(taken.error().message, "; beginning again"));
-            if (auto removed = copies::remove_new_data(replacement_.places()); !removed) {
-                return removed;
-            }
+            RETURN_IF_ERROR(copies::remove_new_data(replacement_.places()));
         }
     }
 
@@ -204,9 +181,7 @@ private:
     Result<> fetch()
     {
         const auto address = address_of(order_, order_.from);
-        if (!address) {
-            return address.error();
-        }
+        RETURN_IF_ERROR(address);
         // CLONE takes no IPv6 address, but a name for one.
         const auto text = net::to_text(*address);
         const copies::CloneDonor donor{
@@ -236,9 +211,7 @@ private:
     [[nodiscard]] Result<> check_facts(const CopyFacts& facts) const
     {
         const auto version = copies::installed_version(replacement_.server().binary);
-        if (!version) {
-            return version.error();
-        }
+        RETURN_IF_ERROR(version);
         const auto obstacle = model::copy_obstacle(facts.source, facts.way, *version);
         return obstacle.empty() ? Result<>() : Result<>(Error{Errc::refused, obstacle});
     }
@@ -246,9 +219,7 @@ private:
     Result<> make_room(std::uint64_t expected)
     {
         if (order_.discard) {
-            if (auto emptied = replacement_.discard_old_data(); !emptied) {
-                return emptied;
-            }
+            RETURN_IF_ERROR(replacement_.discard_old_data());
         }
         const auto needed = model::room_for_copy(expected);
         const auto free = free_bytes(order_.database.datadir);
@@ -272,24 +243,16 @@ private:
     Result<> finish()
     {
         progress_.tell(TransferPhase::preparing);
-        if (auto ready = copies::prepare_copy(
-                replacement_.server(), way_, replacement_.places().incoming, stopped_);
-            !ready) {
-            return ready;
-        }
-        if (auto same = copies::compare_with_source(tables_, replacement_.places().incoming);
-            !same) {
-            return same;
-        }
+        RETURN_IF_ERROR(copies::prepare_copy(
+            replacement_.server(), way_, replacement_.places().incoming, stopped_));
+        RETURN_IF_ERROR(copies::compare_with_source(tables_, replacement_.places().incoming));
         const auto position = copies::finish_copy(
             replacement_.server(),
             way_,
             replacement_.places().incoming,
             mysql::transactions_of_writer(order_.database, Deadline::after(server_answer_limit)),
             stopped_);
-        if (!position) {
-            return position.error();
-        }
+        RETURN_IF_ERROR(position);
         log::notice(cat("the data of ", order_.from, " is here up to ", position->to_text()));
         return way_ == model::CopyWay::mysql_clone
                    ? copies::check_clone_is_whole(replacement_.places().incoming)

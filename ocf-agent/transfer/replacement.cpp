@@ -31,14 +31,10 @@ Replacement::Replacement(
 Result<> Replacement::find_places()
 {
     auto server = local_server(order_);
-    if (!server) {
-        return std::move(server).error();
-    }
+    RETURN_IF_ERROR(server);
     server_ = std::move(*server);
     auto places = copies::places_of(server_);
-    if (!places) {
-        return std::move(places).error();
-    }
+    RETURN_IF_ERROR(places);
     places_ = std::move(*places);
     procedure_.emplace(replacement_order());
     return {};
@@ -47,9 +43,7 @@ Result<> Replacement::find_places()
 Result<> Replacement::begin()
 {
     // What an earlier transfer has left when its host was lost for good.
-    if (auto removed = copies::remove_new_data(places_); !removed) {
-        return removed;
-    }
+    RETURN_IF_ERROR(copies::remove_new_data(places_));
     // A host whose data was removed for an earlier transfer still has none.
     const bool is_empty = replace::read_journal(order_.database.resource).step == Step::emptied;
     return procedure_->record(is_empty ? Step::emptied : Step::copying);
@@ -125,9 +119,7 @@ Result<> Replacement::exchange()
     }
     if (state == copies::Exchange::incoming) {
         // Kept by an earlier transfer, after which this host was not well.
-        if (auto removed = copies::remove_old_data(places_); !removed) {
-            return removed;
-        }
+        RETURN_IF_ERROR(copies::remove_old_data(places_));
     }
     return copies::exchange_data(places_);
 }
@@ -135,7 +127,8 @@ Result<> Replacement::exchange()
 Result<> Replacement::let_server_join()
 {
     const auto back = cluster_.ban().let_server_start(Deadline::after(cluster_budget));
-    return back ? join() : back;
+    RETURN_IF_ERROR(back);
+    return join();
 }
 
 Result<> Replacement::join()

@@ -54,28 +54,22 @@ Result<std::string> make_restored_data(
         : order.restore
             ? copies::Restoration::plan(server, copies::Store(*settings, stopped), *order.restore)
             : order.restore.error();
-    if (!restoration) {
-        return std::move(restoration).error();
-    }
-    auto done = copies::run_steps(
+    RETURN_IF_ERROR(restoration);
+    RETURN_IF_ERROR(copies::run_steps(
         {[&] { return copies::check_no_old_data(places); },
          [&] { return restoration->check_places(places, false); },
          [&] {
              return replace::write_journal(restore_notes(order), {order.transfer, Step::copying});
          },
          [&] { return copies::remove_new_data(places); },
-         [&] { return restoration->gather_logs(places.incoming); }});
-    const auto data = done ? restoration->make_data(places.incoming, {}, tell) : done.error();
-    done = !data ? data.error()
-                 : copies::run_steps(
-                       {[&] { return mysql::write_back(places.incoming); },
-                        [&] {
-                            return replace::write_journal(
-                                restore_notes(order), {order.transfer, Step::replacing});
-                        }});
-    if (!done) {
-        return std::move(done).error();
-    }
+         [&] { return restoration->gather_logs(places.incoming); }}));
+    const auto data = restoration->make_data(places.incoming, {}, tell);
+    RETURN_IF_ERROR(data);
+    RETURN_IF_ERROR(copies::run_steps(
+        {[&] { return mysql::write_back(places.incoming); },
+         [&] {
+             return replace::write_journal(restore_notes(order), {order.transfer, Step::replacing});
+         }}));
     return model::RestoreNote{0, data->position.transactions, data->last_piece}.to_text();
 }
 

@@ -38,18 +38,15 @@ connect_to_receiver(const Order& order, const TransferCluster& cluster, const St
 {
     const auto own = address_of(order, order.from);
     auto identity = tls::Identity::make();
-    if (!own || !identity) {
-        return !own ? own.error() : identity.error();
-    }
+    RETURN_IF_ERROR(own);
+    RETURN_IF_ERROR(identity);
     cluster.tell(
         {.phase = model::TransferPhase::waiting,
          .since = wall_clock(),
          .fingerprint = identity->fingerprint()});
     const auto deadline = Deadline::after(receiver_budget);
     const auto other = cluster.wait_for_other(order.to, stopped, deadline);
-    if (!other) {
-        return other.error();
-    }
+    RETURN_IF_ERROR(other);
     const auto address = net::parse_ip_address(other->address);
     if (!address) {
         return Error{Errc::malformed_input, cat(order.to, " tells no address")};
@@ -78,13 +75,9 @@ connect_to_receiver(const Order& order, const TransferCluster& cluster, const St
 Result<CopyFacts> choose_copy(const Order& order, const copies::LocalServer& server)
 {
     auto source = copies::observe_source(server, order.self, Deadline::after(server_answer_budget));
-    if (!source) {
-        return std::move(source).error();
-    }
+    RETURN_IF_ERROR(source);
     const auto choice = copies::choose_way(server, *source, Deadline::after(server_answer_budget));
-    if (!choice) {
-        return choice.error();
-    }
+    RETURN_IF_ERROR(choice);
     const bool is_fetched = choice->way == model::CopyWay::mysql_clone;
     const auto way = is_fetched && order.packed ? model::CopyWay::packed_clone : choice->way;
     return CopyFacts{way, std::move(*source), way != model::CopyWay::mysql_clone};
@@ -160,19 +153,17 @@ check_own_writes(const Order& order, const copies::LocalServer& server, const St
 Result<> give_data(const Order& order, const TransferCluster& cluster, const Stopped& stopped)
 {
     const auto server = local_server(order);
-    const auto caught_up = server ? catch_up_for_master(order, *server, stopped) : server.error();
-    auto stream = caught_up ? connect_to_receiver(order, cluster, stopped) : caught_up.error();
-    if (!stream) {
-        return std::move(stream).error();
-    }
+    RETURN_IF_ERROR(server);
+    const auto caught_up = catch_up_for_master(order, *server, stopped);
+    RETURN_IF_ERROR(caught_up);
+    auto stream = connect_to_receiver(order, cluster, stopped);
+    RETURN_IF_ERROR(stream);
     const auto facts = choose_copy(order, *server);
     if (!facts) {
         static_cast<void>(send_text(*stream, FrameKind::failure, facts.error().message));
         return facts.error();
     }
-    if (auto told = send_text(*stream, FrameKind::facts, facts->to_text()); !told) {
-        return told;
-    }
+    RETURN_IF_ERROR(send_text(*stream, FrameKind::facts, facts->to_text()));
     if (facts->way == model::CopyWay::mysql_clone) {
         return {}; // the other host fetches it from this one's server
     }

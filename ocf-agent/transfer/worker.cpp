@@ -115,9 +115,7 @@ Result<> start_worker(const Order& order)
     if (find_worker(order.resource)) {
         return {};
     }
-    if (auto begun = run_in_background("mmm_transfer", {}, [&order] { work(order); }); !begun) {
-        return begun;
-    }
+    RETURN_IF_ERROR(run_in_background("mmm_transfer", {}, [&order] { work(order); }));
     if (!wait_for(
             Deadline::after(begin_limit), poll_pause, [&] { return is_active(order.resource); })) {
         return Error{Errc::timeout, "the transfer did not begin; the log says why"};

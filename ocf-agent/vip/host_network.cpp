@@ -23,9 +23,7 @@ Result<net::Netlink> open_network(const Settings& settings)
                 "there is no such namespace on this host",
                 "make it before the cluster starts this resource (\"ip netns add\")");
         }
-        if (!entered) {
-            return entered.error();
-        }
+        RETURN_IF_ERROR(entered);
     }
     return net::Netlink::open();
 }
@@ -52,9 +50,7 @@ std::string sysctl_name(std::string link_name)
 Result<StartPlan> plan_start_here(const Settings& settings, const NetworkView& view)
 {
     auto plan = plan_start(settings, view);
-    if (!plan) {
-        return plan;
-    }
+    RETURN_IF_ERROR(plan);
     for (const auto& one : plan->to_add) {
         const auto& address = one.address.address;
         if (address.family == net::Family::ipv6 && net::is_ipv6_disabled(one.link.name)) {

@@ -30,9 +30,7 @@ constexpr std::chrono::milliseconds pause_after_removal{500};
 Result<> end_each(net::TcpConnections& kernel, const Connections& connections)
 {
     for (const auto& connection : connections) {
-        if (auto ended = kernel.end(connection); !ended) {
-            return ended;
-        }
+        RETURN_IF_ERROR(kernel.end(connection));
     }
     return {};
 }
@@ -74,14 +72,11 @@ std::vector<net::IpAddress> absent(std::vector<net::IpAddress> addresses)
 Result<> end_those_left(const std::vector<net::IpAddress>& addresses)
 {
     auto kernel = net::TcpConnections::open();
-    const auto left = kernel ? kernel->at(absent(addresses)) : kernel.error();
-    if (!left) {
-        return left.error();
-    }
-    const auto ended = end_each(*kernel, *left);
-    return ended ? net::reset_lost_connections(
-                       net::clients_among(*left, {}), net::Holder::another_host)
-                 : ended;
+    RETURN_IF_ERROR(kernel);
+    const auto left = kernel->at(absent(addresses));
+    RETURN_IF_ERROR(left);
+    RETURN_IF_ERROR(end_each(*kernel, *left));
+    return net::reset_lost_connections(net::clients_among(*left, {}), net::Holder::another_host);
 }
 
 } // namespace

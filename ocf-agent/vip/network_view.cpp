@@ -16,9 +16,7 @@ Result<> read_networks(net::Netlink& netlink, const Settings& settings, NetworkV
             continue;
         }
         const auto networks = netlink.connected_networks(family);
-        if (!networks) {
-            return networks.error();
-        }
+        RETURN_IF_ERROR(networks);
         view.networks.insert(view.networks.end(), networks->begin(), networks->end());
     }
     return {};
@@ -53,9 +51,7 @@ Result<> read_links(net::Netlink& netlink, const Settings& settings, NetworkView
             continue;
         }
         const auto link = netlink.link_by_index(index);
-        if (!link) {
-            return link.error();
-        }
+        RETURN_IF_ERROR(link);
         if (*link) {
             view.links.push_back(**link);
         }
@@ -68,15 +64,11 @@ Result<NetworkView> read_nic_and_addresses(net::Netlink& netlink, const Settings
     NetworkView view;
     if (!settings.nic.empty()) {
         auto nic = netlink.link_by_name(settings.nic);
-        if (!nic) {
-            return nic.error();
-        }
+        RETURN_IF_ERROR(nic);
         view.nic = std::move(*nic);
     }
     auto addresses = netlink.addresses();
-    if (!addresses) {
-        return addresses.error();
-    }
+    RETURN_IF_ERROR(addresses);
     view.addresses = std::move(*addresses);
     return view;
 }
@@ -86,29 +78,19 @@ Result<NetworkView> read_nic_and_addresses(net::Netlink& netlink, const Settings
 Result<NetworkView> read_addresses_view(net::Netlink& netlink, const Settings& settings)
 {
     auto view = read_nic_and_addresses(netlink, settings);
-    if (!view) {
-        return view;
-    }
-    if (const auto read = read_links(netlink, settings, *view); !read) {
-        return read.error();
-    }
+    RETURN_IF_ERROR(view);
+    RETURN_IF_ERROR(read_links(netlink, settings, *view));
     return view;
 }
 
 Result<NetworkView> read_network_view(net::Netlink& netlink, const Settings& settings)
 {
     auto view = read_nic_and_addresses(netlink, settings);
-    if (!view) {
-        return view;
-    }
+    RETURN_IF_ERROR(view);
     if (settings.needs_routes()) {
-        if (const auto read = read_networks(netlink, settings, *view); !read) {
-            return read.error();
-        }
+        RETURN_IF_ERROR(read_networks(netlink, settings, *view));
     }
-    if (const auto read = read_links(netlink, settings, *view); !read) {
-        return read.error();
-    }
+    RETURN_IF_ERROR(read_links(netlink, settings, *view));
     return view;
 }
 

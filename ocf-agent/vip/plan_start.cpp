@@ -72,9 +72,7 @@ Result<AddressToAdd>
 describe(const WantedAddress& wanted, const Settings& settings, const NetworkView& view)
 {
     const auto place = choose_place(wanted, settings, view);
-    if (!place) {
-        return place.error();
-    }
+    RETURN_IF_ERROR(place);
     const auto* link = view.find_link(place->link_index);
     if (link == nullptr) {
         return Error{Errc::internal, cat("interface number ", place->link_index, " has gone")};
@@ -126,9 +124,7 @@ Result<StartPlan> plan_start(const Settings& settings, const NetworkView& view)
             continue;
         }
         auto target = describe(wanted, settings, view);
-        if (!target) {
-            return target.error();
-        }
+        RETURN_IF_ERROR(target);
         remember_link(plan.links, target->link);
         plan.to_remove.insert(plan.to_remove.end(), copies.begin(), copies.end());
         plan.to_add.push_back(std::move(*target));

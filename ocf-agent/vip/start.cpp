@@ -31,9 +31,7 @@ Result<> bring_up(net::Netlink& netlink, const net::Link& link, Deadline deadlin
     auto now = link;
     if (!link.administratively_up) {
         log::notice(cat("switching interface ", link.name, " on"));
-        if (auto done = netlink.set_up(link); !done) {
-            return done;
-        }
+        RETURN_IF_ERROR(netlink.set_up(link));
         const auto until = deadline.within(time_for_carrier);
         while (net::why_down(now) && !until.passed()) {
             std::this_thread::sleep_for(milliseconds{2});
@@ -81,17 +79,13 @@ Result<> refuse_duplicates(
         }
     }
     const auto links = netlink.links();
-    if (!links) {
-        return links.error();
-    }
+    RETURN_IF_ERROR(links);
     std::vector<net::MacAddress> own;
     for (const auto& link : *links) {
         own.push_back(link.mac);
     }
     const auto duplicate = net::find_duplicate(wanted, own, deadline, sockets);
-    if (!duplicate) {
-        return duplicate.error();
-    }
+    RETURN_IF_ERROR(duplicate);
     if (*duplicate) {
         return duplicate_error(**duplicate);
     }
@@ -105,16 +99,12 @@ Result<> remove_misplaced(
         return {};
     }
     const auto lock = net::lock_network_namespace(deadline);
-    if (!lock) {
-        return lock.error();
-    }
+    RETURN_IF_ERROR(lock);
     for (const auto& copy : plan.to_remove) {
         const auto* link = view.find_link(copy.link_index);
         const auto name = link == nullptr ? std::string() : link->name;
         log::warning(cat("removing ", net::to_text(copy), " from ", name, ", where it is wrong"));
-        if (auto removed = net::remove_keeping_others(netlink, copy, name); !removed) {
-            return removed;
-        }
+        RETURN_IF_ERROR(net::remove_keeping_others(netlink, copy, name));
     }
     return {};
 }
@@ -124,9 +114,7 @@ Result<>
 add_all(net::Netlink& netlink, const StartPlan& plan, Deadline deadline, const ProcessLock* waiting)
 {
     const auto lock = net::lock_network_namespace(deadline);
-    if (!lock) {
-        return lock.error();
-    }
+    RETURN_IF_ERROR(lock);
     if (waiting != nullptr && !waiting->still_in_place()) {
         return Error{Errc::refused, "the address was stopped before the server opened"};
     }
@@ -150,9 +138,7 @@ constexpr milliseconds time_to_work{100};
 Result<std::vector<net::InterfaceAddress>> read_back(net::Netlink& netlink, const StartPlan& plan)
 {
     const auto present = netlink.addresses();
-    if (!present) {
-        return present.error();
-    }
+    RETURN_IF_ERROR(present);
     std::vector<net::InterfaceAddress> added;
     for (const auto& one : plan.to_add) {
         const auto found = std::ranges::find_if(*present, [&](const net::InterfaceAddress& other) {
@@ -239,13 +225,9 @@ add(net::Netlink& netlink,
     Deadline deadline,
     const ProcessLock* waiting)
 {
-    if (auto done = add_all(netlink, plan, deadline, waiting); !done) {
-        return std::move(done).error();
-    }
+    RETURN_IF_ERROR(add_all(netlink, plan, deadline, waiting));
     auto added = wait_until_they_work(netlink, plan, deadline);
-    if (!added) {
-        return added;
-    }
+    RETURN_IF_ERROR(added);
     announce_once(plan, socket);
     tell_clients(*added);
     for (const auto& one : plan.to_add) {
@@ -264,9 +246,7 @@ Result<> add_now(
     std::vector<net::PacketSocket>& sockets)
 {
     const auto added = add(netlink, plan, sockets.front(), call.deadline, nullptr);
-    if (!added) {
-        return added.error();
-    }
+    RETURN_IF_ERROR(added);
     const auto repeated =
         net::announce_in_background(*added, further_announcements(settings), sockets);
     if (!repeated) {
@@ -278,9 +258,7 @@ Result<> add_now(
 Result<std::vector<net::PacketSocket>> sending_sockets()
 {
     auto sender = net::PacketSocket::for_sending();
-    if (!sender) {
-        return sender.error();
-    }
+    RETURN_IF_ERROR(sender);
     std::vector<net::PacketSocket> sockets;
     sockets.push_back(std::move(*sender));
     return sockets;
@@ -351,9 +329,7 @@ Result<>
 take(const ocf::Call& call, net::Netlink& netlink, const StartPlan& plan, const Settings& settings)
 {
     auto sockets = sending_sockets();
-    if (!sockets) {
-        return sockets.error();
-    }
+    RETURN_IF_ERROR(sockets);
     const bool waits = has_to_wait(settings);
     bool are_free = true;
     if (settings.detects_duplicates) {
@@ -382,37 +358,25 @@ Result<NetworkView> prepare(net::Netlink& netlink, const Settings& settings, Dea
     if (!view || !view->nic || view->nic->administratively_up) {
         return view;
     }
-    if (auto up = bring_up(netlink, *view->nic, deadline); !up) {
-        return up.error();
-    }
+    RETURN_IF_ERROR(bring_up(netlink, *view->nic, deadline));
     return read_network_view(netlink, settings); // its networks have appeared
 }
 
 Result<> carry_out(const ocf::Call& call, const Settings& settings)
 {
     auto netlink = open_network(settings);
-    if (!netlink) {
-        return netlink.error();
-    }
+    RETURN_IF_ERROR(netlink);
     const auto view = prepare(*netlink, settings, call.deadline);
-    if (!view) {
-        return view.error();
-    }
+    RETURN_IF_ERROR(view);
     const auto plan = plan_start_here(settings, *view);
-    if (!plan) {
-        return plan.error();
-    }
+    RETURN_IF_ERROR(plan);
     for (const auto& link : plan->links) {
-        if (auto up = bring_up(*netlink, link, call.deadline); !up) {
-            return up;
-        }
+        RETURN_IF_ERROR(bring_up(*netlink, link, call.deadline));
     }
     if (plan->to_add.empty()) {
         return {};
     }
-    if (auto removed = remove_misplaced(*netlink, *plan, *view, call.deadline); !removed) {
-        return removed;
-    }
+    RETURN_IF_ERROR(remove_misplaced(*netlink, *plan, *view, call.deadline));
     return take(call, *netlink, *plan, settings);
 }
 

@@ -65,9 +65,7 @@ Result<> remove_all(net::Netlink& netlink, const Settings& settings, Deadline de
 {
     const Fd lock = lock_if_possible(deadline);
     const auto view = read_addresses_view(netlink, settings);
-    if (!view) {
-        return view.error();
-    }
+    RETURN_IF_ERROR(view);
     if (!settings.nic.empty() && !view->nic) {
         log::info(cat("interface \"", settings.nic, "\" does not exist on this host"));
     }
@@ -82,9 +80,7 @@ Result<> remove_all(net::Netlink& netlink, const Settings& settings, Deadline de
     for (const auto& copy : copies) {
         const auto* link = view->find_link(copy.link_index);
         const auto name = link == nullptr ? std::string() : link->name;
-        if (auto removed = net::remove_keeping_others(netlink, copy, name); !removed) {
-            return removed;
-        }
+        RETURN_IF_ERROR(net::remove_keeping_others(netlink, copy, name));
         log::notice(cat("removed ", net::to_text(copy), " from ", name));
     }
     parting.begin();

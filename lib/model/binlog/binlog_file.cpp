@@ -60,9 +60,7 @@ Result<> for_each_event(const LogBytes& binlog, const Take& take)
     }
     auto at = log_magic.size();
     while (const auto event = event_at(binlog, at)) {
-        if (auto taken = take(*event); !taken) {
-            return taken;
-        }
+        RETURN_IF_ERROR(take(*event));
         at = event->end();
     }
     if (contains_event(binlog.substr(at), at, binlog.size())) {
@@ -87,9 +85,7 @@ is_written_by(const LogBytes& binlog, const FileEvent& event, const ServerIdenti
         return has_own_id;
     }
     const auto decoded = gtid_at(binlog, event);
-    if (!decoded) {
-        return decoded.error();
-    }
+    RETURN_IF_ERROR(decoded);
     return is_mariadb ? is_closed_domain(decoded->numbers->domain, server.server_id)
                       : decoded->origin.substr(0, decoded->origin.find(':')) == server.uuid;
 }
@@ -115,7 +111,7 @@ Result<LastTransactions> last_transactions(const LogBytes& binlog)
     constexpr std::size_t most_transactions = 50000;
     LastTransactions found;
     auto& last = found.last;
-    const auto read = for_each_event(binlog, [&](const FileEvent& event) -> Result<> {
+    RETURN_IF_ERROR(for_each_event(binlog, [&](const FileEvent& event) -> Result<> {
         if (event.head.is_gtid()) {
             found.first_at = last.empty() ? event.at : found.first_at;
             last.push_back({event});
@@ -129,10 +125,7 @@ Result<LastTransactions> last_transactions(const LogBytes& binlog)
             transaction.last_type = event.head.type;
         }
         return {};
-    });
-    if (!read) {
-        return read.error();
-    }
+    }));
     return found;
 }
 
@@ -195,35 +188,26 @@ bool is_of_mysql(const LogBytes& binlog)
 Result<std::vector<std::string>> transactions_from(const LogBytes& binlog, std::size_t offset)
 {
     std::vector<std::string> gtids;
-    const auto read = for_each_event(binlog, [&](const FileEvent& event) -> Result<> {
+    RETURN_IF_ERROR(for_each_event(binlog, [&](const FileEvent& event) -> Result<> {
         if (event.at >= offset && event.head.is_gtid()) {
             const auto decoded = gtid_at(binlog, event);
-            if (!decoded) {
-                return decoded.error();
-            }
+            RETURN_IF_ERROR(decoded);
             gtids.push_back(decoded->to_text());
         }
         return {};
-    });
-    if (!read) {
-        return read.error();
-    }
+    }));
     return gtids;
 }
 
 Result<Transactions> last_transaction(const LogBytes& binlog)
 {
     const auto found = last_transactions(binlog);
-    if (!found) {
-        return found.error();
-    }
+    RETURN_IF_ERROR(found);
     if (found->last.empty()) {
         return Transactions();
     }
     auto decoded = gtid_at(binlog, found->last.back().begin);
-    if (!decoded) {
-        return decoded.error();
-    }
+    RETURN_IF_ERROR(decoded);
     return std::move(decoded->gtid);
 }
 
@@ -309,19 +293,14 @@ Result<std::vector<std::uint64_t>>
 transactions_of(const LogBytes& binlog, const ServerIdentity& server)
 {
     std::vector<std::uint64_t> offsets;
-    const auto read = for_each_event(binlog, [&](const FileEvent& event) -> Result<> {
+    RETURN_IF_ERROR(for_each_event(binlog, [&](const FileEvent& event) -> Result<> {
         const auto is_own = event.head.is_gtid() ? is_written_by(binlog, event, server) : false;
-        if (!is_own) {
-            return is_own.error();
-        }
+        RETURN_IF_ERROR(is_own);
         if (*is_own) {
             offsets.push_back(event.at);
         }
         return {};
-    });
-    if (!read) {
-        return read.error();
-    }
+    }));
     return offsets;
 }
 

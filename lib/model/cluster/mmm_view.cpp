@@ -489,9 +489,7 @@ bool MmmView::has_resource(std::string_view id) const
 Result<MmmView> view_roles(const ClusterView& view, std::string_view name)
 {
     const auto database = choose_database(view.configuration, name);
-    if (!database) {
-        return database.error();
-    }
+    RETURN_IF_ERROR(database);
     MmmView roles;
     roles.database = (*database)->id;
     roles.database_clone = (*database)->clone.empty() ? roles.database : (*database)->clone;

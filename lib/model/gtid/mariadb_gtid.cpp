@@ -64,9 +64,7 @@ std::string print_gtid(std::uint32_t domain, std::uint32_t server, std::uint64_t
 Result<MariadbPosition> MariadbPosition::parse(std::string_view text)
 {
     auto list = parse_list(text);
-    if (!list) {
-        return std::move(list).error();
-    }
+    RETURN_IF_ERROR(list);
     MariadbPosition position;
     for (const auto& gtid : *list) {
         position.last_[gtid.domain] = Last{gtid.server, gtid.sequence};
@@ -166,9 +164,7 @@ std::string to_text(const std::vector<GtidRange>& ranges)
 Result<MariadbState> MariadbState::parse(std::string_view text)
 {
     auto list = parse_list(text);
-    if (!list) {
-        return std::move(list).error();
-    }
+    RETURN_IF_ERROR(list);
     MariadbState state;
     for (const auto& gtid : *list) {
         auto& last = state.last_[Origin{gtid.domain, gtid.server}];

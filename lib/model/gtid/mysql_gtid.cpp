@@ -84,9 +84,7 @@ Result<MysqlGtidSet> MysqlGtidSet::parse(std::string_view text)
         if (piece.empty()) {
             continue; // servers print none, operators leave one at the end
         }
-        if (auto parsed = parse_server(piece, set.members_); !parsed) {
-            return std::move(parsed).error();
-        }
+        RETURN_IF_ERROR(parse_server(piece, set.members_));
     }
     for (auto& [origin, intervals] : set.members_) {
         intervals = merged(std::move(intervals));
@@ -107,9 +105,7 @@ Result<> MysqlGtidSet::parse_server(std::string_view text, Members& members)
     for (std::size_t i = 1; i < parts.size(); ++i) {
         if (parts[i].empty() || is_digit(parts[i].front())) {
             auto interval = parse_interval(parts[i]);
-            if (!interval) {
-                return std::move(interval).error();
-            }
+            RETURN_IF_ERROR(interval);
             members[origin].push_back(*interval);
             is_interval_missing = false;
             continue;

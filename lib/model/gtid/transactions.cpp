@@ -62,12 +62,12 @@ Result<Transactions> Transactions::parse(std::string_view text)
 {
     if (text.find(':') != std::string_view::npos) {
         auto set = MysqlGtidSet::parse(text);
-        return set ? Result<Transactions>(Transactions(std::move(*set)))
-                   : Result<Transactions>(std::move(set).error());
+        RETURN_IF_ERROR(set);
+        return Transactions(std::move(*set));
     }
     auto position = MariadbPosition::parse(text);
-    return position ? Result<Transactions>(up_to(*position))
-                    : Result<Transactions>(std::move(position).error());
+    RETURN_IF_ERROR(position);
+    return up_to(*position);
 }
 
 std::optional<Transactions> Transactions::begun_by(std::string_view info)

@@ -183,9 +183,7 @@ Result<HealthQuestion> parse_health_question(std::string_view path, const QueryA
                 Errc::bad_parameter, "the only argument is one lag, of /replica and /read-only"};
         }
         const auto lag = parse_lag(value);
-        if (!lag) {
-            return lag.error();
-        }
+        RETURN_IF_ERROR(lag);
         question.most_lag_seconds = *lag;
     }
     return question;

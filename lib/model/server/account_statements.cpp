@@ -62,14 +62,10 @@ Result<> check_user(const ServerSeries& series, std::string_view name)
 Result<> check(const ServerSeries& series, const AccountNames& names)
 {
     for (const auto& name : {names.agent, names.replication}) {
-        if (auto checked = check_user(series, name); !checked) {
-            return checked;
-        }
+        RETURN_IF_ERROR(check_user(series, name));
     }
     if (!names.monitor.empty()) {
-        if (auto checked = check_user(series, names.monitor); !checked) {
-            return checked;
-        }
+        RETURN_IF_ERROR(check_user(series, names.monitor));
     }
     if (names.monitor == names.agent || names.monitor == names.replication) {
         return Error{
@@ -165,9 +161,7 @@ std::string password_placeholder(std::string_view user)
 
 Result<std::string> account_statements(const ServerSeries& series, const AccountNames& names)
 {
-    if (auto checked = check(series, names); !checked) {
-        return std::move(checked).error();
-    }
+    RETURN_IF_ERROR(check(series, names));
     const auto agent = accounts_of_agent(names);
     const Accounts replication{at_network(names, names.replication)};
     return cat(

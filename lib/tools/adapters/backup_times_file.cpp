@@ -46,9 +46,7 @@ Result<> change_backup_times(
 {
     const auto path = backup_times_path(resource, directory);
     const auto lock = FileLock::take(cat(path, ".lock"), Deadline::after(std::chrono::seconds(10)));
-    if (!lock) {
-        return lock.error();
-    }
+    RETURN_IF_ERROR(lock);
     auto times = read_backup_times(resource, directory);
     change(times);
     StateValues values;

@@ -69,9 +69,7 @@ Result<model::Votes> read_votes(const std::string& tools, std::string_view cib, 
     constexpr int without_quorum = 2;
     const auto output =
         run_program({cat(tools, "/corosync-quorumtool"), "-s", "-p", "-i"}, deadline);
-    if (!output) {
-        return output.error();
-    }
+    RETURN_IF_ERROR(output);
     if (output->exit_status != 0 && output->exit_status != without_quorum) {
         const auto lines = split(output->standard_error, "\n");
         return Error{

@@ -16,9 +16,7 @@ constexpr std::string_view servers_own_schemas =
 Result<std::vector<std::string>> column_of(Connection& connection, const std::string& statement)
 {
     const auto rows = connection.query(statement);
-    if (!rows) {
-        return rows.error();
-    }
+    RETURN_IF_ERROR(rows);
     std::vector<std::string> values;
     for (std::size_t row = 0; row < rows->size(); ++row) {
         values.push_back(rows->first_text(row));
@@ -77,9 +75,7 @@ read_accounts_to_copy(Connection& connection, const std::vector<std::string>& le
     const bool is_mariadb = series.family == model::ServerFamily::mariadb;
     const bool has_mysql_roles = !is_mariadb && series.major >= 8;
     if (has_mysql_roles) { // the hash of a password has any bytes
-        if (auto set = connection.execute("SET SESSION print_identified_with_as_hex = ON"); !set) {
-            return std::move(set).error();
-        }
+        RETURN_IF_ERROR(connection.execute("SET SESSION print_identified_with_as_hex = ON"));
     }
     const auto rows = connection.query(cat(
         "SELECT User AS user, Host AS host, ",
@@ -104,9 +100,7 @@ read_accounts_to_copy(Connection& connection, const std::vector<std::string>& le
         if (contains(left_out, account.user)) {
             continue;
         }
-        if (auto described = describe_account(connection, series, account); !described) {
-            return std::move(described).error();
-        }
+        RETURN_IF_ERROR(describe_account(connection, series, account));
         accounts.push_back(std::move(account));
     }
     return accounts;
@@ -122,9 +116,9 @@ Result<std::string> read_gtids_at(Connection& connection, const model::LogPlace&
             ") AS gtids"));
     const auto gtids = rows ? rows->value(0, "gtids") : std::nullopt;
     if (!gtids) {
-        return rows
-                   ? Error{Errc::conflict, cat("the source has purged its binary log at ", place.to_text())}
-                   : rows.error();
+        RETURN_IF_ERROR(rows);
+        return Error{
+            Errc::conflict, cat("the source has purged its binary log at ", place.to_text())};
     }
     return *gtids;
 }

@@ -5,9 +5,9 @@
 #include "lib/base/cat.h"
 #include "lib/base/random_word.h"
 #include "lib/base/text.h"
+#include "lib/tls/digest.h"
 #include "lib/tools/copies/steps.h"
 #include "lib/tools/copies/stored_stream.h"
-#include "lib/tls/digest.h"
 
 #include <algorithm>
 #include <array>
@@ -60,8 +60,8 @@ Result<ArchiveIndex> read_index_file(const Store& store, const std::string& path
 {
     const auto text = store.read_text(path);
     if (!text || !*text) {
-        return text ? Error{Errc::malformed_input, cat(store.where(path), " is gone")}
-                    : text.error();
+        RETURN_IF_ERROR(text);
+        return Error{Errc::malformed_input, cat(store.where(path), " is gone")};
     }
     const auto content = (*text)->substr(0, (*text)->rfind(seal_word));
     if (sealed(content) != **text) {
@@ -74,9 +74,8 @@ Result<ArchiveIndex> read_index_file(const Store& store, const std::string& path
 Result<std::uint64_t> first_kept_piece(const Store& store)
 {
     const auto text = store.read_text(expired_path);
-    return text ? Result<std::uint64_t>(
-                      parse_number<std::uint64_t>(trim(text->value_or(""))).value_or(0))
-                : text.error();
+    RETURN_IF_ERROR(text);
+    return parse_number<std::uint64_t>(trim(text->value_or(""))).value_or(0);
 }
 
 Result<> expire_in_page(const Store& store, std::uint64_t page, std::uint64_t first_kept)
@@ -87,7 +86,8 @@ Result<> expire_in_page(const Store& store, std::uint64_t page, std::uint64_t fi
     }
     const auto names =
         page == page_of(first_kept) ? store.list(folder) : std::vector<std::string>();
-    return !names ? names.error() : for_each_step(*names, [&](const std::string& name) {
+    RETURN_IF_ERROR(names);
+    return for_each_step(*names, [&](const std::string& name) {
         const auto number = parse_number<std::uint64_t>(name.substr(0, name.find('-')));
         return number && *number < first_kept ? store.remove(cat(folder, "/", name)) : Result<>();
     });
@@ -99,17 +99,16 @@ Result<std::optional<ArchiveIndex>> read_archive_head(const Store& store)
 {
     auto head = read_index_file(store, head_paths[0]);
     if (head || head.error().code != Errc::malformed_input) {
-        return head ? Result<std::optional<ArchiveIndex>>(std::move(*head))
-                    : std::move(head).error();
+        RETURN_IF_ERROR(head);
+        return std::move(*head);
     }
     if (auto copy = read_index_file(store, head_paths[1])) {
         return std::optional(std::move(*copy));
     }
     const auto there = store.has(archive_folder);
     const auto names = there && *there ? store.list(archive_folder) : std::vector<std::string>();
-    if (!there || !names) {
-        return there ? names.error() : there.error();
-    }
+    RETURN_IF_ERROR(there);
+    RETURN_IF_ERROR(names);
     // The index is written before the first piece.
     const bool has_pieces = std::ranges::any_of(*names, [](const std::string& name) {
         return parse_number<std::uint64_t>(name).has_value();
@@ -132,9 +131,7 @@ Result<Archive> read_archive_behind(
     const std::function<bool(const model::Piece&)>& is_enough)
 {
     const auto first_kept = first_kept_piece(store);
-    if (!first_kept) {
-        return first_kept.error();
-    }
+    RETURN_IF_ERROR(first_kept);
     Archive archive{std::move(head)};
     auto& index = archive.index;
     auto& pieces = index.pieces;
@@ -166,7 +163,8 @@ Result<Archive> read_archive(const Store& store)
 {
     auto head = read_archive_head(store);
     if (!head || !*head) {
-        return head ? Result<Archive>(Archive{}) : std::move(head).error();
+        RETURN_IF_ERROR(head);
+        return Archive{};
     }
     return read_archive_behind(store, std::move(**head));
 }
@@ -182,9 +180,7 @@ Result<> add_piece(const Store& store, ArchiveIndex& head, model::Piece piece)
     if (!head.pieces.empty() && page_of(head.pieces.back().number) != page_of(piece.number)) {
         const ArchiveIndex page{
             .cluster = head.cluster, .earlier = head.earlier, .pieces = head.pieces};
-        if (auto written = store.write_text(page_path(page), sealed(page.to_text())); !written) {
-            return written;
-        }
+        RETURN_IF_ERROR(store.write_text(page_path(page), sealed(page.to_text())));
         head.earlier = page_path(page);
         head.pieces.clear();
     }
@@ -230,9 +226,10 @@ Result<> expire_pieces(const Store& store, std::uint64_t first_kept)
     if (first_kept <= 1) {
         return {};
     }
-    const auto noted = store.write_text(expired_path, cat(first_kept, "\n"));
-    const auto names = noted ? store.list(archive_folder) : noted.error();
-    return !names ? names.error() : for_each_step(*names, [&](const std::string& name) {
+    RETURN_IF_ERROR(store.write_text(expired_path, cat(first_kept, "\n")));
+    const auto names = store.list(archive_folder);
+    RETURN_IF_ERROR(names);
+    return for_each_step(*names, [&](const std::string& name) {
         const auto page = parse_number<std::uint64_t>(name);
         return page ? expire_in_page(store, *page, first_kept) : Result<>();
     });

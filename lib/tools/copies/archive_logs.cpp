@@ -130,9 +130,7 @@ private:
             is_resumed
                 ? Archive{run_.head}
                 : read_archive_behind(store_, run_.head, [&](const auto&) { return pages-- <= 0; });
-        if (!archive) {
-            return std::move(archive).error();
-        }
+        RETURN_IF_ERROR(archive);
         known_ = std::move(archive->index);
         auto lines = model::lines_of(known_);
         line_ = lines.empty() ? model::ArchiveLine() : std::move(lines.back());
@@ -175,9 +173,7 @@ private:
         const model::ArchiveLine none;
         model::LogSorter sorter(start_.is_on_line ? line_ : none, start_.before, log_.executed);
         for (auto file = start_.file; file < log_.files.size(); ++file) {
-            if (auto sorted = sort_file(file, sorter); !sorted) {
-                return sorted;
-            }
+            RETURN_IF_ERROR(sort_file(file, sorter));
         }
         before_ = sorter.before();
         run_.has_begun = line_.steps.empty() || !start_.is_on_line || sorter.leaves_hole();
@@ -198,16 +194,15 @@ private:
     {
         using Sort = model::LogSorter::Sort;
         auto reader = TransactionReader::open(log_.files[file]);
-        if (!reader) {
-            return std::move(reader).error();
-        }
+        RETURN_IF_ERROR(reader);
         const auto offset = file == start_.file ? start_.offset : 0;
         reader->keep_to(offset, file + 1 == log_.files.size() ? log_.end : reader->size());
         bookmark_ = is_held_up_ ? bookmark_ : model::LogBookmark{reader->mark(), offset};
         WantedPart part{log_.files[file]};
         for (auto next = reader->next(); !next || *next; next = reader->next()) {
             if (!next || (store_.stopped() && store_.stopped()())) {
-                return next ? was_stopped() : std::move(next).error();
+                RETURN_IF_ERROR(next);
+                return was_stopped();
             }
             const auto sort = sorter.sort(**next);
             is_held_up_ = is_held_up_ || sort == Sort::uncommitted;
@@ -228,10 +223,9 @@ private:
         if (!run_.hole.empty()) {
             head.lacks_since = head.lacks_since == 0 ? log_.asked_at : head.lacks_since;
             if (log_.asked_at < head.lacks_since + wish_.patience.count()) {
-                const auto noted = write_archive_head(store_, head);
-                return noted
-                           ? Error{Errc::conflict, cat(run_.hole, "; another host may add what is between")}
-                           : noted;
+                RETURN_IF_ERROR(write_archive_head(store_, head));
+                return Error{
+                    Errc::conflict, cat(run_.hole, "; another host may add what is between")};
             }
         }
         const bool turns = run_.has_begun || !before_.covers(head.pieces.back().after);
@@ -239,9 +233,7 @@ private:
         if (parts_.empty() && turns) {
             parts_.push_back({});
         }
-        if (auto added = add_parts(); !added) {
-            return added;
-        }
+        RETURN_IF_ERROR(add_parts());
         head.until = std::max(head.until, log_.asked_at);
         head.lacks_since = 0;
         head.bookmark = bookmark_;
@@ -256,7 +248,8 @@ private:
         }
         const auto added = add_parts();
         run_.head.bookmark = {};
-        return added ? write_archive_head(store_, run_.head) : added;
+        RETURN_IF_ERROR(added);
+        return write_archive_head(store_, run_.head);
     }
 
     Result<> add_parts()
@@ -274,9 +267,7 @@ private:
                 .runs = part.runs};
             before_ = piece.after;
             auto file = part.bytes.empty() ? model::StoredFile() : store_part(part, piece.number);
-            if (!file) {
-                return std::move(file).error();
-            }
+            RETURN_IF_ERROR(file);
             piece.file = std::move(*file);
             return add_piece(store_, head, std::move(piece));
         });
@@ -286,9 +277,7 @@ private:
     store_part(const WantedPart& part, std::uint64_t number) const
     {
         auto reader = TransactionReader::open(part.path);
-        if (!reader) {
-            return std::move(reader).error();
-        }
+        RETURN_IF_ERROR(reader);
         return write_stored(
             store_, new_piece_path(number, wish_.host), best_compression(), [&](int output) {
                 const auto begun = write_all(output, reader->beginning());
@@ -317,25 +306,20 @@ Result<ArchiveRun>
 archive_logs(const LocalServer& server, const Store& store, const ArchiveWish& wish)
 {
     auto head = read_archive_head(store);
-    if (!head) {
-        return std::move(head).error();
-    }
+    RETURN_IF_ERROR(head);
     if (!wish.is_writer && (!*head || (*head)->lacks_since == 0)) {
         return ArchiveRun();
     }
     auto log = read_own_binary_log(server);
     if (!log || (wish.is_writer && !log->is_open)) {
-        return log ? Result<ArchiveRun>(ArchiveRun()) : std::move(log).error();
+        RETURN_IF_ERROR(log);
+        return ArchiveRun();
     }
     const auto mark = wish.claim(*head ? (*head)->cluster : "");
-    if (!mark) {
-        return mark.error();
-    }
+    RETURN_IF_ERROR(mark);
     if (!*head) {
         *head = model::ArchiveIndex{.cluster = *mark};
-        if (auto begun = write_archive_head(store, **head); !begun) {
-            return std::move(begun).error();
-        }
+        RETURN_IF_ERROR(write_archive_head(store, **head));
     }
     return Archiver(store, wish, std::move(*log), std::move(**head)).run();
 }

@@ -117,9 +117,7 @@ Result<> add_backup(const Store& store, const std::string& name, BackupList& lis
 {
     const auto path = cat(name, "/about");
     const auto about = store.read_text(path);
-    if (!about) {
-        return about.error();
-    }
+    RETURN_IF_ERROR(about);
     if (auto backup = backup_of(name, about->value_or(""))) {
         list.backups.push_back(std::move(*backup));
     } else if (has_form_of_backup(name)) {
@@ -159,15 +157,15 @@ Result<BackupList> list_backups(const Store& store)
             Errc::bad_on_this_host, cat("no backups can be found: ", names.error().message)};
     }
     BackupList list;
-    auto read = for_each_step(*names, [&](const std::string& name) {
+    RETURN_IF_ERROR(for_each_step(*names, [&](const std::string& name) {
         // In a directory an operator may have given a backup another name.
         const bool may_be_one =
             store.settings().directory.empty()
                 ? has_form_of_backup(name)
                 : !name.ends_with(old_unfinished) && store.has(cat(name, "/data")).value_or(false);
         return may_be_one || has_form_of_backup(name) ? add_backup(store, name, list) : Result<>();
-    });
-    return read ? Result<BackupList>(std::move(list)) : std::move(read).error();
+    }));
+    return list;
 }
 
 Result<FileLock> lock_backups(const Store& store)
@@ -184,19 +182,16 @@ Result<FileLock> lock_backups(const Store& store)
 Result<std::string> begin_backup(const Store& store, const std::string& host)
 {
     const auto names = store.list("");
-    auto cleared = !names ? names.error() : for_each_step(*names, [&](const std::string& name) {
-        return remove_if_left(store, name, host);
-    });
-    if (!cleared) {
-        return std::move(cleared).error();
-    }
+    RETURN_IF_ERROR(names);
+    RETURN_IF_ERROR(for_each_step(
+        *names, [&](const std::string& name) { return remove_if_left(store, name, host); }));
     auto second = wall_clock();
     while (contains(*names, backup_name(second))) {
         ++second;
     }
     auto name = backup_name(second);
-    auto begun = store.write_text(cat(name, "/", unfinished), host);
-    return begun ? Result<std::string>(std::move(name)) : std::move(begun).error();
+    RETURN_IF_ERROR(store.write_text(cat(name, "/", unfinished), host));
+    return name;
 }
 
 Result<> complete_backup(const Store& store, const Backup& backup)
@@ -205,22 +200,21 @@ Result<> complete_backup(const Store& store, const Backup& backup)
     for (const auto& [name, value] : values_of(backup)) {
         about += cat(name, "=", value, "\n");
     }
-    const auto written = store.write_text(cat(backup.name, "/about"), about);
-    return written ? store.remove(cat(backup.name, "/", unfinished)) : written;
+    RETURN_IF_ERROR(store.write_text(cat(backup.name, "/about"), about));
+    return store.remove(cat(backup.name, "/", unfinished));
 }
 
 Result<> remove_backup(const Store& store, const std::string& name)
 {
     // Half a backup must look neither like one nor like one that is damaged.
     const auto about = cat(name, "/about");
-    return run_steps(
-        {[&] {
-             return store.has(about).value_or(true)
-                        ? store.write_text(cat(name, "/", unfinished), "")
-                        : Result<>();
-         },
-         [&] { return store.has(about).value_or(true) ? store.remove(about) : Result<>(); },
-         [&] { return store.remove_folder(name, unfinished); }});
+    if (store.has(about).value_or(true)) {
+        RETURN_IF_ERROR(store.write_text(cat(name, "/", unfinished), ""));
+    }
+    if (store.has(about).value_or(true)) {
+        RETURN_IF_ERROR(store.remove(about));
+    }
+    return store.remove_folder(name, unfinished);
 }
 
 std::string backup_name(std::int64_t seconds_since_epoch)

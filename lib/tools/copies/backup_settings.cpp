@@ -81,9 +81,7 @@ Result<> take_setting(BackupSettings& settings, const std::string& name, const s
             "is no setting; there are directory, put, get, list, remove, encrypt and decrypt");
     }
     auto words = words_of(name, value);
-    if (!words) {
-        return std::move(words).error();
-    }
+    RETURN_IF_ERROR(words);
     if (!name.ends_with("crypt") && value.find("{}") == std::string::npos) {
         return wrong_setting(name, "needs {} in the place of the file's name");
     }
@@ -100,9 +98,7 @@ Result<BackupSettings> backup_settings_in(const config::OptionGroups& groups)
     }
     BackupSettings settings;
     for (const auto& [name, value] : groups.begin()->second) {
-        if (auto taken = take_setting(settings, name, value); !taken) {
-            return std::move(taken).error();
-        }
+        RETURN_IF_ERROR(take_setting(settings, name, value));
     }
     const auto missing = std::ranges::count(
         std::array{settings.put, settings.get, settings.list, settings.remove}, Command());
@@ -121,9 +117,7 @@ Result<BackupSettings> read_backup_settings(
     if (!file.empty() || is_there(path)) {
         // Its commands run as root.
         const auto groups = config::read_secret_option_file(path);
-        if (!groups) {
-            return groups.error();
-        }
+        RETURN_IF_ERROR(groups);
         settings = backup_settings_in(*groups);
         if (!settings) {
             return std::move(settings).error().during(cat("could not use \"", path, "\""));

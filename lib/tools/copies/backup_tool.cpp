@@ -68,9 +68,7 @@ std::optional<std::string> version_of_tool(const LocalServer& server, model::Cop
 Result<std::string> installed_version(const std::string& binary)
 {
     const auto said = run_program({binary, "--version"}, Deadline::after(version_limit));
-    if (!said) {
-        return said.error();
-    }
+    RETURN_IF_ERROR(said);
     // "mariadbd  Ver 10.11.6-MariaDB for debian-linux-gnu ..."
     const auto version = version_in(said->standard_output);
     return version ? Result<std::string>(*version)

@@ -50,13 +50,9 @@ Result<TableCheck>
 check_tables(const ScratchServer& server, CheckDepth depth, const Stopped& stopped)
 {
     auto connection = server.connect(Deadline::after(longest_check));
-    if (!connection) {
-        return std::move(connection).error();
-    }
+    RETURN_IF_ERROR(connection);
     const auto tables = connection->query(std::string(list_tables));
-    if (!tables) {
-        return tables.error();
-    }
+    RETURN_IF_ERROR(tables);
     TableCheck check;
     for (std::size_t row = 0; row < tables->size(); ++row) {
         if (stopped && stopped()) {
@@ -78,7 +74,8 @@ Result<> open_all_tables(const ScratchServer& server, const Stopped& stopped)
 {
     const auto checked = check_tables(server, CheckDepth::opens, stopped);
     if (!checked || checked->faults.empty()) {
-        return checked ? Result<>() : checked.error();
+        RETURN_IF_ERROR(checked);
+        return {};
     }
     return Error{Errc::tool_failed, cat("the copy is damaged: ", join(checked->faults, "; "))};
 }

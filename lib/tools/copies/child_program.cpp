@@ -188,9 +188,8 @@ Result<ChildProgram> ChildProgram::start(const ChildCommand& command)
 {
     const auto identity = identity_of(command.user);
     const auto sandbox = OpenSandbox::open(command.sandbox.value_or(Sandbox()));
-    if (!identity || !sandbox) {
-        return identity ? sandbox.error() : identity.error();
-    }
+    RETURN_IF_ERROR(identity);
+    RETURN_IF_ERROR(sandbox);
     std::array<int, 2> errors{};
     std::array<int, 2> failure{};
     if (::pipe2(errors.data(), O_CLOEXEC) != 0) {
@@ -308,13 +307,9 @@ Result<ChildProgram::End> ChildProgram::end(Deadline deadline)
 Result<> run_to_end(const ChildCommand& command, const Stopped& stopped)
 {
     auto child = ChildProgram::start(command);
-    if (!child) {
-        return std::move(child).error();
-    }
+    RETURN_IF_ERROR(child);
     const auto ended = child->wait(stopped);
-    if (!ended) {
-        return ended.error();
-    }
+    RETURN_IF_ERROR(ended);
     if (ended->exit_status != 0) {
         return Error{Errc::tool_failed, failure_text(command, *ended)};
     }

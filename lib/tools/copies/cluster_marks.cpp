@@ -5,9 +5,9 @@
 #include "lib/base/cat.h"
 #include "lib/base/random_word.h"
 #include "lib/cluster/pacemaker_tools.h"
-#include "lib/tools/copies/steps.h"
 #include "lib/model/host/attribute_names.h"
 #include "lib/node/term_store.h"
+#include "lib/tools/copies/steps.h"
 
 #include <array>
 #include <set>
@@ -54,8 +54,8 @@ Result<std::string> own_mark(const ThisHost& host)
         return marks.front();
     }
     auto mark = random_word(12);
-    const auto set = set_on_nodes(host, "backups", mark);
-    return set ? Result<std::string>(std::move(mark)) : set.error();
+    RETURN_IF_ERROR(set_on_nodes(host, "backups", mark));
+    return mark;
 }
 
 std::string adoption_command(const ThisHost& host, const std::string& mark)

@@ -36,10 +36,11 @@ Result<bool> can_note_its_source(const LocalServer& server, CopyWay way)
     }
     constexpr std::chrono::seconds answer_limit{30};
     auto connection = server.connect(Deadline::after(answer_limit));
-    const auto rows = !connection ? connection.error()
-                                  : connection->query("SELECT @@global.gtid_slave_pos <> '' OR "
-                                                      "@@global.slave_parallel_threads = 0 AS can");
-    return rows ? Result<bool>(rows->text(0, "can") == "1") : rows.error();
+    RETURN_IF_ERROR(connection);
+    const auto rows = connection->query("SELECT @@global.gtid_slave_pos <> '' OR "
+                                        "@@global.slave_parallel_threads = 0 AS can");
+    RETURN_IF_ERROR(rows);
+    return rows->text(0, "can") == "1";
 }
 
 /// The tools log in by the socket, and read from the option file where the server's files are.
@@ -51,18 +52,12 @@ Result<> take_by_tool(
     const TakeOptions& wishes)
 {
     const auto tool = find_backup_tool(server, way);
-    if (!tool) {
-        return tool.error();
-    }
+    RETURN_IF_ERROR(tool);
     const auto group = way == CopyWay::mariadb_backup ? "mariadb-backup" : "xtrabackup";
     const auto options = secret_file(secret_options(server.config, group, server.account));
-    if (!options) {
-        return options.error();
-    }
+    RETURN_IF_ERROR(options);
     const auto notes_source = can_note_its_source(server, way);
-    if (!notes_source) {
-        return notes_source.error();
-    }
+    RETURN_IF_ERROR(notes_source);
     std::vector<std::string> argv{
         tool->backup,
         cat("--defaults-file=", child_options),
@@ -113,9 +108,7 @@ Result<>
 take_clone(const LocalServer& server, int output, const Stopped& stopped, const TakeOptions& wishes)
 {
     const auto places = places_of(server);
-    if (!places) {
-        return places.error();
-    }
+    RETURN_IF_ERROR(places);
     const auto directory = cat(places->incoming, "-backup");
     auto done = run_steps(
         {[&] { return remove_tree(directory); },
@@ -131,7 +124,8 @@ take_clone(const LocalServer& server, int output, const Stopped& stopped, const 
          [&] { return pack(directory, places->keys, output, stopped); }});
     const auto removed = remove_tree(directory);
     remove_if_empty(std::filesystem::path(directory).parent_path().string());
-    return done ? removed : done;
+    RETURN_IF_ERROR(done);
+    return removed;
 }
 
 /// As the server's account, and in a sandbox: the stream and the files say where the program
@@ -143,9 +137,7 @@ Result<> run_on_copy(
     const Stopped& stopped)
 {
     auto sandbox = sandbox_for(server, directory);
-    if (!sandbox) {
-        return std::move(sandbox).error();
-    }
+    RETURN_IF_ERROR(sandbox);
     command.user = server.user;
     command.sandbox = std::move(*sandbox);
     return run_to_end(command, stopped);
@@ -183,9 +175,7 @@ Result<CopyNotes> read_notes(const std::string& directory)
     auto position = own.empty() ? model::parse_backup_info(first_present(
                                       directory, {"mariadb_backup_info", "xtrabackup_info"}))
                                 : model::parse_binlog_info(own);
-    if (!position) {
-        return std::move(position).error();
-    }
+    RETURN_IF_ERROR(position);
     CopyNotes notes{std::move(*position), {}};
     const auto points =
         first_present(directory, {"mariadb_backup_checkpoints", "xtrabackup_checkpoints"});
@@ -205,15 +195,11 @@ Result<> unpack_copy(
     const std::string& directory,
     const Stopped& stopped)
 {
-    if (auto made = make_directory_of(server.user, directory); !made) {
-        return made;
-    }
+    RETURN_IF_ERROR(make_directory_of(server.user, directory));
     const EarlyWriting writes(directory);
     const auto place = place_in_sandbox(server, directory);
     const auto tool = has_tool(way) ? find_backup_tool(server, way) : BackupTool();
-    if (!tool) {
-        return tool.error();
-    }
+    RETURN_IF_ERROR(tool);
     auto argv =
         has_tool(way)
             ? std::vector<std::string>{tool->stream, "-x", "-C", place}
@@ -232,9 +218,7 @@ Result<> prepare_copy(
         return {};
     }
     const auto tool = find_backup_tool(server, way);
-    if (!tool) {
-        return tool.error();
-    }
+    RETURN_IF_ERROR(tool);
     const auto place = place_in_sandbox(server, directory);
     const std::vector<std::string> prepare{
         tool->backup, "--prepare", cat("--target-dir=", place), cat("--tmpdir=", place)};
@@ -266,14 +250,10 @@ Result<model::CopyPosition> read_copy_position(const std::string& directory)
 {
     auto position = model::parse_binlog_info(first_present(
         directory, {own_info, "mariadb_backup_binlog_info", "xtrabackup_binlog_info"}));
-    if (!position) {
-        return position;
-    }
+    RETURN_IF_ERROR(position);
     auto place = model::parse_slave_info(
         first_present(directory, {"mariadb_backup_slave_info", "xtrabackup_slave_info"}));
-    if (!place) {
-        return std::move(place).error();
-    }
+    RETURN_IF_ERROR(place);
     position->source_log = std::move(*place);
     return position;
 }

@@ -59,8 +59,8 @@ Result<> bring_part_to_mount(const std::string& part, const std::string& mount)
 
 Result<> clear_mount(const std::string& mount)
 {
-    const auto made = make_directory(old_part_of(mount));
-    return made ? move_entries(mount, old_part_of(mount), is_data) : made;
+    RETURN_IF_ERROR(make_directory(old_part_of(mount)));
+    return move_entries(mount, old_part_of(mount), is_data);
 }
 
 Result<> fill_mount(const std::string& mount)
@@ -68,8 +68,8 @@ Result<> fill_mount(const std::string& mount)
     if (!is_there(new_part_of(mount))) {
         return {};
     }
-    const auto moved = move_entries(new_part_of(mount), mount, is_data);
-    return moved ? remove_tree(new_part_of(mount)) : moved;
+    RETURN_IF_ERROR(move_entries(new_part_of(mount), mount, is_data));
+    return remove_tree(new_part_of(mount));
 }
 
 std::string old_part_of(const std::string& mount)

@@ -8,13 +8,13 @@
 #include "lib/base/fd.h"
 #include "lib/base/guarded_path.h"
 #include "lib/base/text.h"
+#include "lib/node/half_exchange.h"
 #include "lib/tools/copies/data_mounts.h"
 #include "lib/tools/copies/file_moves.h"
 #include "lib/tools/copies/host_files.h"
 #include "lib/tools/copies/server_files.h"
 #include "lib/tools/copies/steps.h"
 #include "lib/tools/copies/table_inventory.h"
-#include "lib/node/half_exchange.h"
 
 #include <fcntl.h>
 #include <sys/stat.h>
@@ -60,11 +60,10 @@ Result<> clear_place(const DataPlaces& places)
     const auto can_move = [&](std::string_view name) {
         return is_data(name) && !contains(places.mounts, name);
     };
-    return run_steps(
-        {[&] { return for_each_mount(places, clear_mount); },
-         [&] { return make_directory(leaving(places)); },
-         [&] { return move_entries(places.datadir, leaving(places), can_move); },
-         [&] { return rename_file(leaving(places), places.outgoing); }});
+    RETURN_IF_ERROR(for_each_mount(places, clear_mount));
+    RETURN_IF_ERROR(make_directory(leaving(places)));
+    RETURN_IF_ERROR(move_entries(places.datadir, leaving(places), can_move));
+    return rename_file(leaving(places), places.outgoing);
 }
 
 Result<> fill_place(const DataPlaces& places, const std::string& data)
@@ -72,10 +71,9 @@ Result<> fill_place(const DataPlaces& places, const std::string& data)
     if (!places.inside) {
         return rename_file(data, places.datadir);
     }
-    return run_steps(
-        {[&] { return for_each_mount(places, fill_mount); },
-         [&] { return move_entries(data, places.datadir, is_data); },
-         [&] { return remove_tree(data); }});
+    RETURN_IF_ERROR(for_each_mount(places, fill_mount));
+    RETURN_IF_ERROR(move_entries(data, places.datadir, is_data));
+    return remove_tree(data);
 }
 
 /// Goes on by what is on the disk.
@@ -138,7 +136,8 @@ Result<> remove_tables_elsewhere(const std::string& data, const std::string& in_
 Result<> empty_folder(const DataPlaces& places, const std::string& folder)
 {
     const auto names = names_in(cat(places.datadir, "/", folder));
-    return !names ? names.error() : for_each_step(*names, [&](const std::string& name) {
+    RETURN_IF_ERROR(names);
+    return for_each_step(*names, [&](const std::string& name) {
         const auto inner = cat(folder, name);
         const auto path = cat(places.datadir, "/", inner);
         const bool has_key = std::ranges::any_of(
@@ -186,15 +185,11 @@ Result<> begin_exchange(const DataPlaces& places)
     auto folders = places.folders;
     std::erase_if(
         folders, [&](const std::string& folder) { return contains(places.mounts, folder); });
-    auto kept = run_steps(
-        {[&] { return keep_host_files(places.datadir, places.incoming); },
-         [&] { return keep_mode(places); },
-         [&] { return label_like(places.datadir, places.incoming); },
-         [&] { return for_each_step(folders, make_folder); },
-         [&] { return for_each_step(places.mounts, bring_part); }});
-    if (!kept) {
-        return kept;
-    }
+    RETURN_IF_ERROR(keep_host_files(places.datadir, places.incoming));
+    RETURN_IF_ERROR(keep_mode(places));
+    RETURN_IF_ERROR(label_like(places.datadir, places.incoming));
+    RETURN_IF_ERROR(for_each_step(folders, make_folder));
+    RETURN_IF_ERROR(for_each_step(places.mounts, bring_part));
     const auto data = open_guarded(places.incoming, O_RDONLY | O_DIRECTORY);
     if (::syncfs(data.get()) != 0) {
         return system_error("write the new data to the disk");
@@ -224,9 +219,7 @@ Result<DataPlaces> places_of(const LocalServer& server)
     DataPlaces places;
     places.datadir = resolve_datadir(server.datadir);
     auto mounts = mounts_below(places.datadir);
-    if (!mounts) {
-        return std::move(mounts).error();
-    }
+    RETURN_IF_ERROR(mounts);
     places.mounts = std::move(*mounts);
     places.inside = is_mount(places.datadir) || !places.mounts.empty();
     const auto stem = places.inside ? stem_inside(places.datadir) : stem_beside(places.datadir);
@@ -241,9 +234,7 @@ Result<DataPlaces> places_of(const LocalServer& server)
             cat("the data directory \"", server.datadir, "\" is no directory")};
     }
     const auto files = read_server_files(server);
-    if (!files) {
-        return files.error();
-    }
+    RETURN_IF_ERROR(files);
     if (!files->data_elsewhere.empty()) {
         return Error{
             Errc::refused,
@@ -273,9 +264,7 @@ Exchange exchange_state(const DataPlaces& places)
 Result<> exchange_data(const DataPlaces& places)
 {
     if (exchange_state(places) != Exchange::interrupted) {
-        if (auto begun = begin_exchange(places); !begun) {
-            return begun;
-        }
+        RETURN_IF_ERROR(begin_exchange(places));
     }
     return finish_exchange(places);
 }
@@ -307,18 +296,18 @@ Result<> remove_old_data(const DataPlaces& places)
 
 Result<> empty_data(const DataPlaces& places)
 {
-    const auto removed = remove_tables_elsewhere(places.datadir, places.incoming);
-    return removed ? empty_folder(places, "") : removed;
+    RETURN_IF_ERROR(remove_tables_elsewhere(places.datadir, places.incoming));
+    return empty_folder(places, "");
 }
 
 Result<> remove_new_data(const DataPlaces& places)
 {
     // Once an exchange has begun, what is on the mounts is a part of the data.
-    const auto removed =
-        exchange_state(places) == Exchange::interrupted
-            ? Result<>()
-            : for_each_mount(places, [](auto mount) { return remove_tree(new_part_of(mount)); });
-    return removed ? remove_tree(frame_of(places)) : removed;
+    if (exchange_state(places) != Exchange::interrupted) {
+        RETURN_IF_ERROR(
+            for_each_mount(places, [](auto mount) { return remove_tree(new_part_of(mount)); }));
+    }
+    return remove_tree(frame_of(places));
 }
 
 } // namespace mmm::copies

@@ -197,14 +197,10 @@ Result<> move_entries(
     const std::function<bool(std::string_view name)>& wanted)
 {
     const auto names = names_in(from);
-    if (!names) {
-        return names.error();
-    }
+    RETURN_IF_ERROR(names);
     for (const auto& name : *names) {
-        auto moved =
-            wanted(name) ? rename_file(cat(from, "/", name), cat(to, "/", name)) : Result<>();
-        if (!moved) {
-            return moved;
+        if (wanted(name)) {
+            RETURN_IF_ERROR(rename_file(cat(from, "/", name), cat(to, "/", name)));
         }
     }
     return {};
@@ -229,9 +225,7 @@ Result<> make_directory_of(const std::string& user, const std::string& path)
         return Error{
             Errc::bad_on_this_host, cat("there is no account \"", user, "\" on this host")};
     }
-    if (auto made = make_directory(path); !made) {
-        return made;
-    }
+    RETURN_IF_ERROR(make_directory(path));
     const auto made = make_entry(entry_at(path));
     return told_of(
         made.valid() && ::fchown(made.get(), owner->pw_uid, owner->pw_gid) == 0,
@@ -280,7 +274,8 @@ Result<> write_all(int file, std::string_view bytes)
 Result<> write_file(const std::string& path, std::string_view text)
 {
     const auto file = create_file(path);
-    return file ? told_of(write_all(file->get(), text).has_value(), "write", path) : file.error();
+    RETURN_IF_ERROR(file);
+    return told_of(write_all(file->get(), text).has_value(), "write", path);
 }
 
 Result<> copy_tree(const std::string& from, const std::string& to)

@@ -30,7 +30,8 @@ Result<> write_log_state(
 {
     const auto files = read_server_files(server);
     if (!files || files->binary_log.empty()) {
-        return files ? Result<>() : files.error();
+        RETURN_IF_ERROR(files);
+        return {};
     }
     const std::filesystem::path log(files->binary_log);
     const auto state = cat((log.is_absolute() ? log.filename() : log).string(), ".state");
@@ -38,8 +39,8 @@ Result<> write_log_state(
     if (position.empty()) {
         return remove_tree(path);
     }
-    const auto made = make_directories_in(directory, std::filesystem::path(state).parent_path());
-    return made ? write_file(path, cat(join(split(position.to_text(), ","), "\n"), "\n")) : made;
+    RETURN_IF_ERROR(make_directories_in(directory, std::filesystem::path(state).parent_path()));
+    return write_file(path, cat(join(split(position.to_text(), ","), "\n"), "\n"));
 }
 
 /// The position of MySQL's data is in the data itself.
@@ -47,13 +48,10 @@ Result<CopyPosition> position_of_mysql(const ScratchServer& scratch, Deadline de
 {
     auto agent = scratch.connect_server(deadline);
     auto connection = scratch.connect(deadline);
-    if (!agent || !connection) {
-        return agent ? std::move(connection).error() : std::move(agent).error();
-    }
+    RETURN_IF_ERROR(agent);
+    RETURN_IF_ERROR(connection);
     const auto facts = (*agent)->read_facts();
-    if (!facts) {
-        return facts.error();
-    }
+    RETURN_IF_ERROR(facts);
     CopyPosition position;
     position.transactions = facts->executed;
     if (facts->link) {
@@ -74,7 +72,8 @@ Result<CopyPosition> position_of_mysql(const ScratchServer& scratch, Deadline de
 Result<> point_mysql(const ScratchServer& scratch, Deadline deadline)
 {
     auto agent = scratch.connect_server(deadline);
-    return agent ? (*agent)->forget_source() : Result<>(std::move(agent).error());
+    RETURN_IF_ERROR(agent);
+    return (*agent)->forget_source();
 }
 
 /// XtraBackup copies no binary log, and the data knows its GTIDs only up to the last full file of
@@ -83,9 +82,7 @@ Result<> tell_mysql_its_position(const ScratchServer& scratch, const model::Tran
 {
     const auto deadline = Deadline::after(statement_limit);
     auto connection = scratch.connect(deadline);
-    if (!connection) {
-        return std::move(connection).error();
-    }
+    RETURN_IF_ERROR(connection);
     return run_statements(
         *connection,
         {"RESET MASTER", cat("SET GLOBAL gtid_purged=", connection->quoted(position.to_text()))});
@@ -98,9 +95,7 @@ Result<ScratchWish> wish_to_keep_gtids(const LocalServer& server, const std::str
         return ScratchWish();
     }
     const auto files = read_server_files(server);
-    if (!files) {
-        return files.error();
-    }
+    RETURN_IF_ERROR(files);
     const auto& log = files->binary_log;
     if (log.empty() || log.starts_with('/') || files->binary_index.starts_with('/')) {
         return Error{
@@ -108,14 +103,13 @@ Result<ScratchWish> wish_to_keep_gtids(const LocalServer& server, const std::str
             "a copy by xtrabackup keeps the GTIDs of MySQL 5.6 only on a host whose binary log is "
             "in its data directory; set log_bin and log_bin_index so"};
     }
-    const auto made = make_directories_in(directory, std::filesystem::path(log).parent_path());
-    return made ? Result<ScratchWish>(ScratchWish{
-                      .arguments =
-                          {"--gtid-mode=ON",
-                           "--enforce-gtid-consistency=ON",
-                           "--log-slave-updates",
-                           cat("--log-bin=", log, ".log")}})
-                : made.error();
+    RETURN_IF_ERROR(make_directories_in(directory, std::filesystem::path(log).parent_path()));
+    return ScratchWish{
+        .arguments = {
+            "--gtid-mode=ON",
+            "--enforce-gtid-consistency=ON",
+            "--log-slave-updates",
+            cat("--log-bin=", log, ".log")}};
 }
 
 Result<CopyPosition> finish_mariadb(
@@ -125,54 +119,41 @@ Result<CopyPosition> finish_mariadb(
     const Stopped& stopped)
 {
     auto position = read_copy_position(directory);
-    if (!position) {
-        return position;
-    }
+    RETURN_IF_ERROR(position);
     // No GTID is right for data that is older than the log.
     if (position->transactions.empty() && !position->own_log.known()) {
         return Error{
             Errc::refused, "the copy has no GTID: the binary log of its source is switched off"};
     }
     auto scratch = ScratchServer::start_with_engines(server, directory, stopped);
-    if (!scratch) {
-        return std::move(scratch).error();
-    }
+    RETURN_IF_ERROR(scratch);
     const auto replicated = scratch->replicated(Deadline::after(statement_limit));
-    if (!replicated) {
-        return replicated.error();
-    }
+    RETURN_IF_ERROR(replicated);
     position->transactions = position->transactions.merged_with(*replicated);
     if (at_writer) {
         position->transactions = position->transactions.without_closed_beyond(*at_writer);
     }
-    auto done = run_steps(
-        {[&] { return open_all_tables(*scratch, stopped); },
-         [&] { return place_mariadb(server, *scratch, directory, position->transactions); },
-         [&] { return scratch->end(Deadline::after(statement_limit)); }});
-    return done ? position : Result<CopyPosition>(std::move(done).error());
+    RETURN_IF_ERROR(open_all_tables(*scratch, stopped));
+    RETURN_IF_ERROR(place_mariadb(server, *scratch, directory, position->transactions));
+    RETURN_IF_ERROR(scratch->end(Deadline::after(statement_limit)));
+    return position;
 }
 
 Result<CopyPosition> finish_mysql(
     const LocalServer& server, CopyWay way, const std::string& directory, const Stopped& stopped)
 {
     auto position = way == CopyWay::xtrabackup ? read_copy_position(directory) : CopyPosition();
-    if (!position) {
-        return position;
-    }
+    RETURN_IF_ERROR(position);
     const bool is_told = !position->transactions.empty();
     const auto wish = is_told ? wish_to_keep_gtids(server, directory) : ScratchWish();
-    auto scratch =
-        wish ? ScratchServer::start_with_engines(server, directory, stopped, *wish) : wish.error();
-    if (!scratch) {
-        return std::move(scratch).error();
-    }
+    RETURN_IF_ERROR(wish);
+    auto scratch = ScratchServer::start_with_engines(server, directory, stopped, *wish);
+    RETURN_IF_ERROR(scratch);
     if (way != CopyWay::xtrabackup) {
         position = position_of_mysql(*scratch, Deadline::after(statement_limit));
     }
-    if (!position) {
-        return position;
-    }
-    auto done = run_steps(
+    RETURN_IF_ERROR(position);
+    RETURN_IF_ERROR(run_steps(
         {[&] { return open_all_tables(*scratch, stopped); },
          [&] {
              return is_told ? tell_mysql_its_position(*scratch, position->transactions)
@@ -184,8 +165,8 @@ Result<CopyPosition> finish_mysql(
              return needs_link ? Result<>()
                                : point_mysql(*scratch, Deadline::after(statement_limit));
          },
-         [&] { return scratch->end(Deadline::after(statement_limit)); }});
-    return done ? position : Result<CopyPosition>(std::move(done).error());
+         [&] { return scratch->end(Deadline::after(statement_limit)); }}));
+    return position;
 }
 
 } // namespace
@@ -208,12 +189,11 @@ Result<> place_mariadb(
     const model::Transactions& position)
 {
     auto connection = scratch.connect(Deadline::after(statement_limit));
-    if (!connection) {
-        return std::move(connection).error();
-    }
+    RETURN_IF_ERROR(connection);
     const auto set = connection->execute(
         cat("SET GLOBAL gtid_slave_pos=", connection->quoted(position.to_text())));
-    return set ? write_log_state(server, directory, position) : set;
+    RETURN_IF_ERROR(set);
+    return write_log_state(server, directory, position);
 }
 
 } // namespace mmm::copies

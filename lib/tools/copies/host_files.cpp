@@ -7,11 +7,11 @@
 #include "lib/base/guarded_path.h"
 #include "lib/base/log.h"
 #include "lib/base/text.h"
+#include "lib/node/half_exchange.h"
 #include "lib/tools/copies/file_moves.h"
 #include "lib/tools/copies/server_files.h"
 #include "lib/tools/copies/steps.h"
 #include "lib/tools/model/copies/data_files.h"
-#include "lib/node/half_exchange.h"
 
 #include <algorithm>
 #include <filesystem>
@@ -50,9 +50,7 @@ std::vector<std::string> keyrings_of(const LocalServer& server, const ServerFile
 Result<std::vector<std::string>> files_needed_to_start(const LocalServer& server)
 {
     const auto files = read_server_files(server);
-    if (!files) {
-        return files.error();
-    }
+    RETURN_IF_ERROR(files);
     auto needed = names_in(server.datadir).value_or({});
     std::erase_if(needed, [](const std::string& name) { return !model::is_needed_to_start(name); });
     for (const auto& more : {files->keys, keyrings_of(server, *files)}) {
@@ -69,9 +67,7 @@ Result<std::vector<std::string>> files_needed_to_start(const LocalServer& server
 Result<> lend_host_files(const LocalServer& server, const std::string& directory)
 {
     const auto needed = files_needed_to_start(server);
-    if (!needed) {
-        return needed.error();
-    }
+    RETURN_IF_ERROR(needed);
     return for_each_step(*needed, [&](const std::string& path) {
         const auto copy = cat(directory, "/", path);
         if (is_there(copy)) {
@@ -85,9 +81,7 @@ Result<> lend_host_files(const LocalServer& server, const std::string& directory
 Result<> keep_host_files(const std::string& datadir, const std::string& directory)
 {
     const auto names = names_in(datadir);
-    if (!names) {
-        return names.error();
-    }
+    RETURN_IF_ERROR(names);
     return for_each_step(*names, [&](const std::string& name) {
         const auto own = cat(datadir, "/", name);
         const auto kept = cat(directory, "/", name);
@@ -112,9 +106,7 @@ std::string place_in_sandbox(const LocalServer& server, const std::string& direc
 Result<Sandbox> sandbox_for(const LocalServer& server, const std::string& directory)
 {
     const auto files = read_server_files(server);
-    if (!files) {
-        return files.error();
-    }
+    RETURN_IF_ERROR(files);
     Sandbox sandbox;
     for (const auto& keyring : keyrings_of(server, *files)) {
         std::error_code failed;

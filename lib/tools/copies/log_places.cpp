@@ -41,11 +41,10 @@ auto files_of(const std::string& log)
 /// To another file system as a rule, for the same owner.
 Result<> move_state(const std::string& from, const std::string& to)
 {
-    return run_steps(
-        {[&] { return remove_tree(to); },
-         [&] { return copy_tree(from, to); },
-         [&] { return sync_file(to); },
-         [&] { return remove_tree(from); }});
+    RETURN_IF_ERROR(remove_tree(to));
+    RETURN_IF_ERROR(copy_tree(from, to));
+    RETURN_IF_ERROR(sync_file(to));
+    return remove_tree(from);
 }
 
 Result<> move_aside(const std::string& log)
@@ -53,8 +52,8 @@ Result<> move_aside(const std::string& log)
     if (!is_there(directory_of(log))) {
         return {};
     }
-    auto made = make_directory(aside(log));
-    return made ? move_entries(directory_of(log), aside(log), files_of(log)) : made;
+    RETURN_IF_ERROR(make_directory(aside(log)));
+    return move_entries(directory_of(log), aside(log), files_of(log));
 }
 
 } // namespace

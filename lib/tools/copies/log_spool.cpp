@@ -40,18 +40,14 @@ public:
         std::uint64_t end = 0;
         for (;;) {
             auto next = stopped && stopped() ? was_stopped() : reader.next();
-            if (!next) {
-                return std::move(next).error();
-            }
+            RETURN_IF_ERROR(next);
             const auto is_taken = *next ? choose(**next) : std::optional<bool>();
             if (!is_taken || !*is_taken) {
-                return is_taken ? write(reader, begin, end) : is_taken.error();
+                RETURN_IF_ERROR(is_taken);
+                return write(reader, begin, end);
             }
             if (**is_taken && (*next)->begin != end) {
-                if (auto written = write(reader, std::exchange(begin, (*next)->begin), end);
-                    !written) {
-                    return written;
-                }
+                RETURN_IF_ERROR(write(reader, std::exchange(begin, (*next)->begin), end));
             }
             end = **is_taken ? (*next)->end : end;
         }
@@ -69,9 +65,7 @@ private:
             beginning_ = reader.beginning();
             files_.push_back(cat(directory_, "/", files_.size() + 1));
             auto file = create_file(files_.back());
-            if (!file) {
-                return std::move(file).error();
-            }
+            RETURN_IF_ERROR(file);
             file_ = std::move(*file);
             if (auto begun = write_all(file_.get(), beginning_); !begun) {
                 return std::move(begun).error().during(files_.back());
@@ -93,20 +87,17 @@ Result<std::optional<bool>> choice_of(ReplayCourse& course, const LoggedTransact
         return std::optional<bool>();
     }
     const auto takes = course.takes(transaction);
-    return takes ? Result<std::optional<bool>>(std::optional(*takes)) : takes.error();
+    RETURN_IF_ERROR(takes);
+    return std::optional(*takes);
 }
 
 Result<LogSpool>
 spool_of(const ReplayCourse& course, const SpoolWriter& writer, std::uint64_t last_piece)
 {
     const auto whole = course.check_end();
-    return whole ? Result<LogSpool>(LogSpool{
-                       writer.files(),
-                       course.count(),
-                       course.position(),
-                       course.last_time(),
-                       last_piece})
-                 : whole.error();
+    RETURN_IF_ERROR(whole);
+    return LogSpool{
+        writer.files(), course.count(), course.position(), course.last_time(), last_piece};
 }
 
 Result<TransactionReader>
@@ -114,10 +105,8 @@ fetch_piece(const Store& store, const model::Piece& piece, const std::string& di
 {
     const auto path = cat(directory, "/piece");
     auto file = create_file(path);
-    if (!file) {
-        return std::move(file).error();
-    }
-    const auto got = run_steps(
+    RETURN_IF_ERROR(file);
+    RETURN_IF_ERROR(run_steps(
         {[&] { return remove_tree(path); },
          [&] {
              return read_stored(store, piece.file, [&](int input) {
@@ -125,9 +114,8 @@ fetch_piece(const Store& store, const model::Piece& piece, const std::string& di
                      return write_all(file->get(), bytes);
                  });
              });
-         }});
-    return got ? TransactionReader::open(std::move(*file), store.where(piece.file.name))
-               : got.error();
+         }}));
+    return TransactionReader::open(std::move(*file), store.where(piece.file.name));
 }
 
 /// A name says enough only of a file that is too short to say it itself.
@@ -193,14 +181,13 @@ Result<LogSpool> spool_archive(
         };
         last_piece = piece.number;
         auto reader = fetch_piece(store, piece, directory);
-        return !reader ? reader.error()
-                       : run_steps(
-                             {[&] { return check(piece.before); },
-                              [&] { return writer.add(*reader, choose, store.stopped()); },
-                              [&] { return check(piece.after); }});
+        RETURN_IF_ERROR(reader);
+        RETURN_IF_ERROR(check(piece.before));
+        RETURN_IF_ERROR(writer.add(*reader, choose, store.stopped()));
+        return check(piece.after);
     };
-    const auto added = for_each_step(plan.pieces, add);
-    return added ? spool_of(course, writer, last_piece) : added.error();
+    RETURN_IF_ERROR(for_each_step(plan.pieces, add));
+    return spool_of(course, writer, last_piece);
 }
 
 Result<LogSpool> spool_logs(
@@ -217,9 +204,7 @@ Result<LogSpool> spool_logs(
             return {};
         }
         auto reader = TransactionReader::open(path);
-        if (!reader) {
-            return std::move(reader).error();
-        }
+        RETURN_IF_ERROR(reader);
         if (auto passed = course.check_passed(reader->before()); !passed) {
             return std::move(passed).error().during(cat("before ", path));
         }
@@ -241,7 +226,8 @@ Result<LogSpool> spool_logs(
         }
         return read;
     });
-    return added ? spool_of(course, writer, 0) : added.error();
+    RETURN_IF_ERROR(added);
+    return spool_of(course, writer, 0);
 }
 
 Result<LogSpool>
@@ -262,7 +248,8 @@ spool_again(const LogSpool& spool, const model::Transactions& had, const std::st
         return read ? remove_tree(path) : read;
     });
     again.files = writer.files();
-    return added ? Result<LogSpool>(std::move(again)) : added.error();
+    RETURN_IF_ERROR(added);
+    return again;
 }
 
 } // namespace mmm::copies

@@ -4,13 +4,13 @@
 
 #include "lib/base/cat.h"
 #include "lib/base/text.h"
+#include "lib/db/grants.h"
+#include "lib/model/server/local_changes.h"
 #include "lib/tools/copies/file_moves.h"
 #include "lib/tools/copies/host_files.h"
 #include "lib/tools/copies/scratch_server.h"
 #include "lib/tools/copies/server_files.h"
 #include "lib/tools/copies/steps.h"
-#include "lib/db/grants.h"
-#include "lib/model/server/local_changes.h"
 
 #include <algorithm>
 #include <atomic>
@@ -52,8 +52,8 @@ public:
 
     [[nodiscard]] Result<> make(const std::string& user) const
     {
-        const auto removed = remove_tree(directory_);
-        return removed ? make_directory_of(user, directory_) : removed;
+        RETURN_IF_ERROR(remove_tree(directory_));
+        return make_directory_of(user, directory_);
     }
 
 private:
@@ -65,10 +65,9 @@ Result<>
 install_server(const LocalServer& server, const std::string& workshop, const Stopped& stopped)
 {
     const auto options = read_options_of_empty_server(server);
-    auto sandbox = options ? sandbox_for(server, workshop) : options.error();
-    if (!sandbox) {
-        return std::move(sandbox).error();
-    }
+    RETURN_IF_ERROR(options);
+    auto sandbox = sandbox_for(server, workshop);
+    RETURN_IF_ERROR(sandbox);
     const auto place = place_in_sandbox(server, workshop);
     std::vector<std::string> argv{server.binary, "--no-defaults"};
     argv.insert(argv.end(), options->begin(), options->end());
@@ -86,7 +85,8 @@ install_server(const LocalServer& server, const std::string& workshop, const Sto
 Result<> hand_keys_on(const LocalServer& server, const Workshop& workshop)
 {
     const auto keys = files_needed_to_start(server);
-    return !keys ? keys.error() : for_each_step(*keys, [&](const std::string& key) {
+    RETURN_IF_ERROR(keys);
+    return for_each_step(*keys, [&](const std::string& key) {
         const auto made =
             make_directories_in(workshop.data(), std::filesystem::path(key).parent_path());
         return made ? rename_file(cat(workshop.path(), "/", key), cat(workshop.data(), "/", key))
@@ -176,18 +176,13 @@ Result<> clone_with(
 {
     auto cloning_connection = scratch.connect(Deadline::after(longest_clone));
     auto watching = scratch.connect(Deadline::after(longest_clone));
-    if (!cloning_connection || !watching) {
-        return cloning_connection ? std::move(watching).error()
-                                  : std::move(cloning_connection).error();
-    }
-    auto allowed = watching->execute(
+    RETURN_IF_ERROR(cloning_connection);
+    RETURN_IF_ERROR(watching);
+    RETURN_IF_ERROR(watching->execute(
         cat("SET GLOBAL clone_valid_donor_list=",
             watching->quoted(cat(donor.address, ":", donor.port)),
             ", GLOBAL clone_max_network_bandwidth=",
-            bandwidth_of(donor)));
-    if (!allowed) {
-        return allowed;
-    }
+            bandwidth_of(donor))));
     auto statement = clone_statement(*watching, donor, directory);
     Cloning cloning(std::move(*cloning_connection), std::move(statement));
     bool was_ended = false;
@@ -213,23 +208,17 @@ Result<> clone_with(
 Result<> check_clone_donor(const LocalServer& server, Deadline deadline)
 {
     auto connection = server.connect(deadline);
-    if (!connection) {
-        return std::move(connection).error();
-    }
+    RETURN_IF_ERROR(connection);
     const auto plugin = connection->query(
         "SELECT PLUGIN_STATUS AS status FROM information_schema.PLUGINS WHERE PLUGIN_NAME='clone'");
-    if (!plugin) {
-        return plugin.error();
-    }
+    RETURN_IF_ERROR(plugin);
     if (plugin->text(0, "status") != "ACTIVE") {
         return Error{
             Errc::missing_software,
             cat("the server has no plugin \"clone\"; ", model::advice_to_load_clone())};
     }
     const auto granted = db::read_privileges(*connection);
-    if (!granted) {
-        return granted.error();
-    }
+    RETURN_IF_ERROR(granted);
     const auto has = [&](std::string_view name) {
         return std::ranges::find(*granted, name) != granted->end();
     };
@@ -263,27 +252,20 @@ Result<> fetch_clone(
         workshop.path(),
         stopped,
         {.data_folder = seed_folder, .arguments = {"--plugin-load-add=mysql_clone.so"}});
-    if (!scratch) {
-        return std::move(scratch).error();
-    }
+    RETURN_IF_ERROR(scratch);
     const auto data = cat(place_in_sandbox(server, workshop.path()), "/data");
-    return run_steps(
-        {[&] { return clone_with(*scratch, donor, data, progress, stopped); },
-         [&] { return hand_keys_on(server, workshop); },
-         [&] { return rename_file(workshop.data(), directory); }});
+    RETURN_IF_ERROR(clone_with(*scratch, donor, data, progress, stopped));
+    RETURN_IF_ERROR(hand_keys_on(server, workshop));
+    return rename_file(workshop.data(), directory);
 }
 
 Result<>
 clone_locally(const LocalServer& server, const std::string& directory, const Stopped& stopped)
 {
     const Workshop workshop(directory);
-    if (auto made = workshop.make(server.user); !made) {
-        return made;
-    }
+    RETURN_IF_ERROR(workshop.make(server.user));
     auto connection = server.connect(Deadline::after(longest_clone));
-    if (!connection) {
-        return std::move(connection).error();
-    }
+    RETURN_IF_ERROR(connection);
     const auto session = connection->query("SELECT CONNECTION_ID() AS id");
     auto statement = cat("CLONE LOCAL DATA DIRECTORY=", connection->quoted(workshop.data()));
     Cloning cloning(std::move(*connection), std::move(statement));
@@ -299,7 +281,8 @@ clone_locally(const LocalServer& server, const std::string& directory, const Sto
     if (was_ended) {
         return was_stopped();
     }
-    return done ? rename_file(workshop.data(), directory) : done;
+    RETURN_IF_ERROR(done);
+    return rename_file(workshop.data(), directory);
 }
 
 } // namespace mmm::copies

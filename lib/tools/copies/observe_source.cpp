@@ -2,12 +2,12 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "lib/base/cat.h"
 #include "lib/base/text.h"
+#include "lib/db/server.h"
 #include "lib/tools/copies/backup_tool.h"
 #include "lib/tools/copies/copy.h"
 #include "lib/tools/copies/mysql_clone.h"
 #include "lib/tools/copies/server_files.h"
 #include "lib/tools/copies/table_inventory.h"
-#include "lib/db/server.h"
 
 #include <filesystem>
 
@@ -33,7 +33,8 @@ add_tablespaces_elsewhere(const LocalServer& server, model::CopySource& source, 
             source.elsewhere.insert(cat(rows->text(row, "NAME"), ".ibd"));
         }
     }
-    return rows ? Result<>() : rows.error();
+    RETURN_IF_ERROR(rows);
+    return {};
 }
 
 } // namespace
@@ -65,17 +66,17 @@ Result<model::ServerFacts> read_local_facts(const LocalServer& server, Deadline 
     db::Endpoint endpoint;
     endpoint.socket = server.socket;
     const auto connected = db::connect_server(endpoint, server.account, deadline);
-    return connected ? (*connected)->read_facts() : connected.error();
+    RETURN_IF_ERROR(connected);
+    return (*connected)->read_facts();
 }
 
 Result<model::CopySource>
 observe_source(const LocalServer& server, const std::string& host, Deadline deadline)
 {
     const auto facts = read_local_facts(server, deadline);
-    const auto inventory = facts ? read_inventory(server.datadir) : facts.error();
-    if (!inventory) {
-        return inventory.error();
-    }
+    RETURN_IF_ERROR(facts);
+    const auto inventory = read_inventory(server.datadir);
+    RETURN_IF_ERROR(inventory);
     model::CopySource source{
         .host = host,
         .version = facts->version,
@@ -90,8 +91,8 @@ observe_source(const LocalServer& server, const std::string& host, Deadline dead
         source.bytes += gone || !file.ends_with(".ibd") ? 0 : bytes;
         source.elsewhere.insert(file);
     }
-    const auto added = add_tablespaces_elsewhere(server, source, deadline);
-    return added ? Result<model::CopySource>(std::move(source)) : added.error();
+    RETURN_IF_ERROR(add_tablespaces_elsewhere(server, source, deadline));
+    return source;
 }
 
 Result<model::CopyChoice>
@@ -102,7 +103,8 @@ choose_way(const LocalServer& server, const model::CopySource& source, Deadline 
         return choice;
     }
     auto able = check_clone_donor(server, deadline);
-    return able ? choice : Result<model::CopyChoice>(std::move(able).error());
+    RETURN_IF_ERROR(able);
+    return choice;
 }
 
 } // namespace mmm::copies

@@ -28,20 +28,20 @@ Result<std::string> read_committed_end(db::Connection& connection, OwnBinaryLog&
                 log.end = parse_number<std::uint64_t>(rows->text(row, "Value")).value_or(0);
             }
         }
-        return rows ? Result<std::string>(file) : rows.error();
+        RETURN_IF_ERROR(rows);
+        return file;
     }
     const auto rows =
         connection.query("SELECT @@global.gtid_mode AS mode, @@global.gtid_purged AS purged,"
                          " @@global.gtid_executed AS executed");
     if (!rows || rows->text(0, "mode") != "ON") {
-        return rows ? Error{Errc::unsupported, "logs are archived by their GTIDs: set gtid_mode=ON"}
-                    : rows.error();
+        RETURN_IF_ERROR(rows);
+        return Error{Errc::unsupported, "logs are archived by their GTIDs: set gtid_mode=ON"};
     }
     const auto executed = model::Transactions::parse(rows->text(0, "executed"));
     const auto purged = model::Transactions::parse(rows->text(0, "purged"));
-    if (!executed || !purged) {
-        return executed ? purged.error() : executed.error();
-    }
+    RETURN_IF_ERROR(executed);
+    RETURN_IF_ERROR(purged);
     log.executed = *executed;
     log.purged = *purged;
     return std::string();
@@ -52,9 +52,7 @@ Result<std::string> read_committed_end(db::Connection& connection, OwnBinaryLog&
 Result<OwnBinaryLog> read_own_binary_log(const LocalServer& server)
 {
     auto connection = server.connect(Deadline::after(log_answer_limit));
-    if (!connection) {
-        return std::move(connection).error();
-    }
+    RETURN_IF_ERROR(connection);
     OwnBinaryLog log{.files = {}, .asked_at = wall_clock()};
     const auto last = read_committed_end(*connection, log);
     log.answered_at = wall_clock();

@@ -61,9 +61,8 @@ Result<model::ClusterView> read_view(Deadline deadline)
     const cluster::PacemakerTools tools;
     auto configuration = cluster::read_cluster_configuration(tools, deadline);
     auto status = cluster::read_cluster_status(tools, deadline);
-    if (!configuration || !status) {
-        return configuration ? std::move(status).error() : std::move(configuration).error();
-    }
+    RETURN_IF_ERROR(configuration);
+    RETURN_IF_ERROR(status);
     return model::ClusterView{std::move(*status), std::move(*configuration)};
 }
 
@@ -72,13 +71,9 @@ Result<model::ClusterView> read_view(Deadline deadline)
 Result<ThisHost> read_this_host(const std::string& database, Deadline deadline)
 {
     const auto view = read_view(deadline);
-    if (!view) {
-        return view.error();
-    }
+    RETURN_IF_ERROR(view);
     auto roles = model::view_roles(*view, database);
-    if (!roles) {
-        return std::move(roles).error();
-    }
+    RETURN_IF_ERROR(roles);
     const auto* self = find_self(*roles);
     const auto* resource = find_resource(view->configuration, roles->database);
     if (self == nullptr || resource == nullptr) {
@@ -88,9 +83,7 @@ Result<ThisHost> read_this_host(const std::string& database, Deadline deadline)
     }
     const auto settings = mysql::configured_settings(*resource);
     auto accounts = mysql::read_accounts(settings);
-    if (!accounts) {
-        return std::move(accounts).error();
-    }
+    RETURN_IF_ERROR(accounts);
     return ThisHost{
         self->name,
         {.binary = settings.binary,

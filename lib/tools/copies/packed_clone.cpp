@@ -26,9 +26,7 @@ Result<>
 clone_beside(const LocalServer& server, const std::string& directory, const Stopped& stopped)
 {
     const auto places = places_of(server);
-    if (!places) {
-        return places.error();
-    }
+    RETURN_IF_ERROR(places);
     if (!places->inside || server.address.empty()) {
         auto cloned = clone_locally(server, directory, stopped);
         if (cloned || cloned.error().code != Errc::query_failed || server.address.empty()) {
@@ -56,9 +54,7 @@ Result<> clone_with_others(
         return std::move(locked).error().during("holding the server's commits");
     }
     const auto inventory = read_inventory(server.datadir);
-    if (!inventory) {
-        return inventory.error();
-    }
+    RETURN_IF_ERROR(inventory);
     const auto copy_file = [&](const std::string& file) {
         const auto made = make_directories_in(others, std::filesystem::path(file).parent_path());
         return made ? copy_tree(cat(server.datadir, "/", file), cat(others, "/", file)) : made;
@@ -85,11 +81,10 @@ Result<> fill_others(
     const Stopped& stopped)
 {
     auto first = ScratchServer::start(server, directory, stopped);
-    const auto ended = first ? first->end(Deadline::after(first_end_limit)) : first.error();
-    const auto inventory = ended ? read_inventory(others) : ended.error();
-    if (!inventory) {
-        return inventory.error();
-    }
+    RETURN_IF_ERROR(first);
+    RETURN_IF_ERROR(first->end(Deadline::after(first_end_limit)));
+    const auto inventory = read_inventory(others);
+    RETURN_IF_ERROR(inventory);
     return for_each_step(inventory->all(), [&](const std::string& file) {
         return rename_file(cat(others, "/", file), cat(directory, "/", file));
     });
@@ -101,9 +96,7 @@ Result<model::CopyPosition>
 make_whole_clone(const LocalServer& server, const std::string& directory, const Stopped& stopped)
 {
     const auto inventory = read_inventory(server.datadir);
-    if (!inventory) {
-        return inventory.error();
-    }
+    RETURN_IF_ERROR(inventory);
     const bool has_others = !inventory->not_innodb().empty();
     const auto others = cat(directory, "-others");
     Result<model::CopyPosition> position;
@@ -121,14 +114,16 @@ make_whole_clone(const LocalServer& server, const std::string& directory, const 
          [&] { return has_others ? Result<>() : check_clone_is_whole(directory); }});
     const auto removed = remove_tree(others);
     done = done ? removed : done;
-    return done ? position : std::move(done).error();
+    RETURN_IF_ERROR(done);
+    return position;
 }
 
 Result<> check_clone_is_whole(const std::string& directory)
 {
     const auto inventory = read_inventory(directory);
     if (!inventory || inventory->not_innodb().empty()) {
-        return inventory ? Result<>() : inventory.error();
+        RETURN_IF_ERROR(inventory);
+        return {};
     }
     return Error{
         Errc::tool_failed,

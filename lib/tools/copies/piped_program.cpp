@@ -23,16 +23,12 @@ run_beside(ChildCommand command, bool program_writes, const Stopped& stopped, co
 {
     constexpr int nobody_reads = 128 + SIGPIPE;
     auto pipe = make_pipe();
-    if (!pipe) {
-        return std::move(pipe).error();
-    }
+    RETURN_IF_ERROR(pipe);
     auto& ours = program_writes ? pipe->out : pipe->in;
     auto& theirs = program_writes ? pipe->in : pipe->out;
     (program_writes ? command.output : command.input) = theirs.get();
     auto program = ChildProgram::start(command);
-    if (!program) {
-        return std::move(program).error();
-    }
+    RETURN_IF_ERROR(program);
     theirs.reset();
     auto done = work(ours.get());
     if (done && program_writes) { // tar, for one, does not read to the end
@@ -41,7 +37,8 @@ run_beside(ChildCommand command, bool program_writes, const Stopped& stopped, co
     ours.reset();
     const auto ended = program->wait(stopped);
     if (!ended) {
-        return done ? Result<>(ended.error()) : done;
+        RETURN_IF_ERROR(done);
+        return ended.error();
     }
     if (ended->exit_status == 0 || (ended->exit_status == nobody_reads && !done)) {
         return done;
@@ -91,9 +88,7 @@ read_to_end(int file, const Stopped& stopped, const std::function<Result<>(std::
             return got == 0 ? Result<>() : system_error("read");
         }
         auto taken = got < 0 ? Result<>() : take({buffer.data(), static_cast<std::size_t>(got)});
-        if (!taken) {
-            return taken;
-        }
+        RETURN_IF_ERROR(taken);
     }
     return was_stopped();
 }

@@ -5,14 +5,14 @@
 #include "lib/base/cat.h"
 #include "lib/base/guarded_path.h"
 #include "lib/base/text.h"
+#include "lib/model/server/privileges.h"
+#include "lib/model/server/server_text.h"
 #include "lib/tools/copies/file_moves.h"
 #include "lib/tools/copies/finish_copy.h"
 #include "lib/tools/copies/host_files.h"
 #include "lib/tools/copies/scratch_server.h"
 #include "lib/tools/copies/steps.h"
 #include "lib/tools/model/copies/logged_transaction.h"
-#include "lib/model/server/privileges.h"
-#include "lib/model/server/server_text.h"
 
 #include <fcntl.h>
 #include <unistd.h>
@@ -108,9 +108,7 @@ public:
     Result<> begin(const std::string& folder, const std::string& seen_at)
     {
         // The server reads the index of its relay log anew when it is given a source.
-        if (auto reset = connection_.execute(cat("RESET ", words_.replica, " ALL")); !reset) {
-            return reset;
-        }
+        RETURN_IF_ERROR(connection_.execute(cat("RESET ", words_.replica, " ALL")));
         folder_ = folder;
         std::vector<std::string> names;
         std::string index;
@@ -128,12 +126,11 @@ public:
                 {cat(words_.change, ", RELAY_LOG_FILE=", first, ", RELAY_LOG_POS=4"),
                  cat("START ", words_.replica, " SQL_THREAD")});
         };
-        return run_steps(
-            {[&] { return find_memory_tables(); },
-             [&] { return for_each_step(spool_.files, place); },
-             [&] { return write_file(cat(folder, "/relay.index"), index); },
-             [&] { return run_statements(connection_, words_.without_filters); },
-             start});
+        RETURN_IF_ERROR(find_memory_tables());
+        RETURN_IF_ERROR(for_each_step(spool_.files, place));
+        RETURN_IF_ERROR(write_file(cat(folder, "/relay.index"), index));
+        RETURN_IF_ERROR(run_statements(connection_, words_.without_filters));
+        return start();
     }
 
     Result<> wait(const Stopped& stopped)
@@ -143,17 +140,13 @@ public:
                 return stopped && stopped() ? was_stopped() : failure(scratch_.errors());
             }
             const auto status = connection_.query(cat("SHOW ", words_.replica, " STATUS"));
-            const auto has =
-                status ? scratch_.replicated(Deadline::after(replay_answer_limit)) : status.error();
-            if (!has) {
-                return has.error();
-            }
+            RETURN_IF_ERROR(status);
+            const auto has = scratch_.replicated(Deadline::after(replay_answer_limit));
+            RETURN_IF_ERROR(has);
             if (has->covers(spool_.end) || was_at_end) {
                 return compare(*has);
             }
-            if (auto goes_on = look_at_applier(*status); !goes_on) {
-                return goes_on;
-            }
+            RETURN_IF_ERROR(look_at_applier(*status));
             was_at_end = is_at_end(*status);
         }
     }
@@ -181,7 +174,8 @@ private:
         for (std::size_t row = 0; rows && row < rows->size(); ++row) {
             memory_tables_.push_back(rows->text(row, "name"));
         }
-        return rows ? Result<>() : rows.error();
+        RETURN_IF_ERROR(rows);
+        return {};
     }
 
     /// In a strict mode MariaDB makes an error of its warning that it ignores the DATA DIRECTORY of
@@ -273,28 +267,23 @@ Result<model::Transactions> replay_logs(
 {
     auto scratch = ScratchServer::start(
         server, directory, stopped, {.with_accounts = true, .arguments = replay_arguments});
-    auto connection =
-        scratch ? scratch->connect(Deadline::after(replay_answer_limit)) : scratch.error();
-    if (!connection) {
-        return std::move(connection).error();
-    }
+    RETURN_IF_ERROR(scratch);
+    auto connection = scratch->connect(Deadline::after(replay_answer_limit));
+    RETURN_IF_ERROR(connection);
     const bool mariadb = is_mariadb(connection->server_version());
     const auto position = at_writer ? spool.end.without_closed_beyond(*at_writer) : spool.end;
     Replay replay(*scratch, std::move(*connection), spool);
-    auto done = run_steps(
-        {[&] {
-             return replay.begin(
-                 cat(directory, "/", scratch_folder),
-                 cat(place_in_sandbox(server, directory), "/", scratch_folder));
-         },
-         [&] { return replay.wait(stopped); },
-         [&] { return replay.end(); },
-         [&] { return open_all_tables(*scratch, stopped); },
-         [&] {
-             return mariadb ? place_mariadb(server, *scratch, directory, position) : Result<>();
-         },
-         [&] { return scratch->end(Deadline::after(replay_answer_limit)); }});
-    return done ? Result<model::Transactions>(position) : std::move(done).error();
+    RETURN_IF_ERROR(replay.begin(
+        cat(directory, "/", scratch_folder),
+        cat(place_in_sandbox(server, directory), "/", scratch_folder)));
+    RETURN_IF_ERROR(replay.wait(stopped));
+    RETURN_IF_ERROR(replay.end());
+    RETURN_IF_ERROR(open_all_tables(*scratch, stopped));
+    if (mariadb) {
+        RETURN_IF_ERROR(place_mariadb(server, *scratch, directory, position));
+    }
+    RETURN_IF_ERROR(scratch->end(Deadline::after(replay_answer_limit)));
+    return position;
 }
 
 } // namespace mmm::copies

@@ -57,27 +57,23 @@ Restoration::plan(const LocalServer& server, const Store& store, RestoreOrder or
     const auto is_there_whole = [&](const model::Backup& backup) {
         return check_stored(store, backup.data);
     };
-    auto possible = run_steps(
-        {[&] { return made.choose(); },
-         [&] { return made.check_host(); },
-         [&] { return for_each_step(made.plan_.chain, is_there_whole); }});
-    return possible ? Result<Restoration>(std::move(made)) : std::move(possible).error();
+    RETURN_IF_ERROR(made.choose());
+    RETURN_IF_ERROR(made.check_host());
+    RETURN_IF_ERROR(for_each_step(made.plan_.chain, is_there_whole));
+    return made;
 }
 
 Result<> Restoration::choose()
 {
     const auto& wish = order_.wish;
     const auto list = list_backups(store_);
-    if (!list) {
-        return list.error();
-    }
+    RETURN_IF_ERROR(list);
     const bool has_end = wish.end.time || wish.end.transactions;
     const bool reads_archive = order_.logs.empty() && (has_end || wish.backup.empty());
     const auto archive = reads_archive ? read_archive(store_) : Archive();
     const auto logs = order_.logs.empty() ? std::vector<std::string>() : logs_in(order_.logs);
-    if (!archive || !logs) {
-        return archive ? logs.error() : archive.error();
-    }
+    RETURN_IF_ERROR(archive);
+    RETURN_IF_ERROR(logs);
     logs_ = *logs;
     for (const auto& [name, damage] : list->damaged) {
         warnings_.push_back(damage);
@@ -107,9 +103,7 @@ Result<> Restoration::check_host() const
 {
     const auto& taken = backup();
     const auto version = installed_version(server_.binary);
-    if (!version) {
-        return version.error();
-    }
+    RETURN_IF_ERROR(version);
     const auto obstacle = model::copy_obstacle(
         {.host = cat("the backup ", taken.name), .version = taken.version},
         model::CopyWay::files,
@@ -121,7 +115,8 @@ Result<> Restoration::check_host() const
         return Error{Errc::unsupported, "logs are replayed from MySQL 5.7 on"};
     }
     const auto tool = has_tool(taken.way) ? find_backup_tool(server_, taken.way) : BackupTool();
-    return tool ? Result<>() : tool.error();
+    RETURN_IF_ERROR(tool);
+    return {};
 }
 
 Result<> Restoration::check_places(const DataPlaces& places, bool discards) const
@@ -166,17 +161,15 @@ std::string Restoration::logs_text() const
 Result<> Restoration::gather_logs(const std::string& directory)
 {
     const auto folder = spool_folder(directory);
-    auto made = for_each_step(std::array{directory, folder}, [&](const std::string& path) {
+    RETURN_IF_ERROR(for_each_step(std::array{directory, folder}, [&](const std::string& path) {
         return make_directory_of(server_.user, path);
-    });
-    if (!made) {
-        return made;
-    }
+    }));
     auto spool = logs_.empty()
                      ? spool_archive(store_, plan_, order_.wish.end, folder)
                      : spool_logs(logs_, backup(), order_.wish.end, folder, store_.stopped());
     spool_ = spool.value_or({});
-    return spool ? Result<>() : std::move(spool).error();
+    RETURN_IF_ERROR(spool);
+    return {};
 }
 
 Result<> Restoration::read_backup() const
@@ -239,7 +232,8 @@ Result<> Restoration::compare_tables(const std::string& directory) const
         });
     });
     const auto files = split(text, "\n");
-    return read ? compare_with_source({files.begin(), files.end()}, directory) : read;
+    RETURN_IF_ERROR(read);
+    return compare_with_source({files.begin(), files.end()}, directory);
 }
 
 /// The data of a replica may have a few transactions more than the copying tool was told.
@@ -266,7 +260,8 @@ Result<> Restoration::leave_out(const model::Transactions& had, const std::strin
     const auto made = make_directory_of(server_.user, folder);
     auto again = made ? spool_again(spool_, had, folder) : made.error();
     spool_ = again.value_or({});
-    return again ? Result<>() : std::move(again).error();
+    RETURN_IF_ERROR(again);
+    return {};
 }
 
 Result<RestoredData> Restoration::make_data(
@@ -275,26 +270,21 @@ Result<RestoredData> Restoration::make_data(
     const Tell& tell)
 {
     tell(cat("unpacking ", backup().name));
-    auto done =
-        run_steps({[&] { return unpack(directory); }, [&] { return compare_tables(directory); }});
-    if (!done) {
-        return std::move(done).error();
-    }
+    RETURN_IF_ERROR(
+        run_steps({[&] { return unpack(directory); }, [&] { return compare_tables(directory); }}));
     tell("checking the data");
     const bool goes_on = spool_.transactions > 0;
     auto position = finish_copy(
         server_, backup().way, directory, goes_on ? std::nullopt : at_writer, store_.stopped());
-    done = position ? leave_out(position->transactions, directory) : position.error();
+    auto done = position ? leave_out(position->transactions, directory) : position.error();
     if (done && spool_.transactions > 0) {
         tell(cat("replaying ", spool_.transactions, " transactions"));
         const auto end = replay_logs(server_, directory, spool_, at_writer, store_.stopped());
         position->transactions = end.value_or({});
         done = end ? note_position(directory, *position) : end.error();
     }
-    done = done ? remove_tree(spool_folder(directory)) : done;
-    if (!done) {
-        return std::move(done).error();
-    }
+    RETURN_IF_ERROR(done);
+    RETURN_IF_ERROR(remove_tree(spool_folder(directory)));
     return RestoredData{
         std::move(*position), spool_.transactions, spool_.last_time, spool_.last_piece};
 }
@@ -306,14 +296,13 @@ Result<TableCheck> prove_backup(
     const Stopped& stopped)
 {
     const auto check = [&]() -> Result<TableCheck> {
-        const auto gathered = run_steps(
-            {[&] { return remove_tree(directory); },
-             [&] { return restoration.gather_logs(directory); }});
-        const auto data = gathered ? restoration.make_data(directory, {}, [](const std::string&) {})
-                                   : gathered.error();
-        const auto scratch =
-            data ? ScratchServer::start_with_engines(server, directory, stopped) : data.error();
-        return scratch ? check_tables(*scratch, CheckDepth::all_rows, stopped) : scratch.error();
+        RETURN_IF_ERROR(remove_tree(directory));
+        RETURN_IF_ERROR(restoration.gather_logs(directory));
+        const auto data = restoration.make_data(directory, {}, [](const std::string&) {});
+        RETURN_IF_ERROR(data);
+        const auto scratch = ScratchServer::start_with_engines(server, directory, stopped);
+        RETURN_IF_ERROR(scratch);
+        return check_tables(*scratch, CheckDepth::all_rows, stopped);
     };
     auto checked = check();
     const auto removed = remove_tree(directory);

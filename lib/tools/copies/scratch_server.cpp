@@ -101,9 +101,7 @@ std::string account_statements(const db::Account& account)
 Result<> adopt_tables(const std::string& directory, Sandbox& sandbox)
 {
     const auto inventory = read_inventory(directory);
-    if (!inventory) {
-        return inventory.error();
-    }
+    RETURN_IF_ERROR(inventory);
     return for_each_step(inventory->elsewhere, [&](const auto& table) {
         const auto folder = std::filesystem::path(table.second).parent_path();
         if (folder.is_absolute() && !contains(sandbox.hidden, folder.string())) {
@@ -170,18 +168,15 @@ Result<ScratchServer> ScratchServer::start_with_engines(
     ScratchWish wish)
 {
     auto scratch = start(server, directory, stopped, wish);
-    if (!scratch) {
-        return scratch;
-    }
+    RETURN_IF_ERROR(scratch);
     auto connection = scratch->connect(Deadline::after(restart_limit));
     const auto plugins =
         connection ? connection->query("SELECT name FROM mysql.plugin") : connection.error();
     if (!plugins || plugins->empty()) {
-        return plugins ? std::move(scratch) : plugins.error();
+        RETURN_IF_ERROR(plugins);
+        return scratch;
     }
-    if (auto ended = scratch->end(Deadline::after(restart_limit)); !ended) {
-        return std::move(ended).error();
-    }
+    RETURN_IF_ERROR(scratch->end(Deadline::after(restart_limit)));
     wish.with_accounts = true;
     return start(server, directory, stopped, wish);
 }
@@ -193,9 +188,7 @@ Result<ScratchServer> ScratchServer::start_once(
     const ScratchWish& wish)
 {
     auto sandbox = sandbox_for(server, directory);
-    if (!sandbox) {
-        return std::move(sandbox).error();
-    }
+    RETURN_IF_ERROR(sandbox);
     auto folder = cat(directory, "/", scratch_folder);
     auto account = wish.with_accounts ? new_account() : db::Account{"root", ""};
     auto ready = run_steps(
@@ -207,9 +200,7 @@ Result<ScratchServer> ScratchServer::start_once(
                         ? write_file(cat(folder, "/account.sql"), account_statements(account))
                         : Result<>();
          }});
-    if (!ready) {
-        return std::move(ready).error();
-    }
+    RETURN_IF_ERROR(ready);
     auto opened = open_guarded(folder, O_PATH | O_DIRECTORY);
     auto program =
         !opened.valid()
@@ -218,14 +209,12 @@ Result<ScratchServer> ScratchServer::start_once(
                   {.argv = arguments_of(server, place_in_sandbox(server, directory), wish),
                    .user = server.user,
                    .sandbox = std::move(*sandbox)});
-    if (!program) {
-        return std::move(program).error();
-    }
+    RETURN_IF_ERROR(program);
     ScratchServer scratch(
         std::move(folder), std::move(opened), std::move(account), std::move(*program));
     ready = scratch.wait_until_ready(stopped);
-    return ready ? Result<ScratchServer>(std::move(scratch))
-                 : Result<ScratchServer>(std::move(ready).error());
+    RETURN_IF_ERROR(ready);
+    return scratch;
 }
 
 Result<> ScratchServer::wait_until_ready(const Stopped& stopped)
@@ -297,33 +286,26 @@ Result<std::unique_ptr<db::Server>> ScratchServer::connect_server(Deadline deadl
 Result<model::Transactions> ScratchServer::replicated(Deadline deadline) const
 {
     auto connection = connect(deadline);
-    if (!connection) {
-        return std::move(connection).error();
-    }
+    RETURN_IF_ERROR(connection);
     const auto rows = connection->query(
         cat("SELECT @@global.",
             is_mariadb(connection->server_version()) ? "gtid_slave_pos" : "gtid_executed",
             " AS position"));
-    return rows ? model::Transactions::parse(rows->text(0, "position"))
-                : Result<model::Transactions>(rows.error());
+    RETURN_IF_ERROR(rows);
+    return model::Transactions::parse(rows->text(0, "position"));
 }
 
 Result<> ScratchServer::end(Deadline deadline)
 {
     if (!account_.password.empty()) {
         auto connection = connect(deadline);
-        auto dropped = !connection ? connection.error()
-                                   : run_statements(
-                                         *connection,
-                                         {"SET SESSION sql_log_bin=0", "DROP USER CURRENT_USER()"});
-        if (!dropped) {
-            return dropped;
-        }
+        RETURN_IF_ERROR(connection);
+        auto dropped =
+            run_statements(*connection, {"SET SESSION sql_log_bin=0", "DROP USER CURRENT_USER()"});
+        RETURN_IF_ERROR(dropped);
     }
     const auto ended = program_.end(deadline);
-    if (!ended) {
-        return ended.error();
-    }
+    RETURN_IF_ERROR(ended);
     if (ended->exit_status != 0) {
         return Error{
             Errc::tool_failed,

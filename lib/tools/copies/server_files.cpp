@@ -75,9 +75,7 @@ Result<std::string> read_defaults(const LocalServer& server)
     const auto defaults = run_program(
         {server.binary, cat("--defaults-file=", server.config), "--print-defaults"},
         Deadline::after(defaults_limit));
-    if (!defaults) {
-        return defaults.error();
-    }
+    RETURN_IF_ERROR(defaults);
     if (defaults->exit_status != 0) {
         return Error{
             Errc::tool_failed,
@@ -157,15 +155,15 @@ std::vector<std::string> options_of_empty_server(std::string_view defaults)
 Result<ServerFiles> read_server_files(const LocalServer& server)
 {
     const auto defaults = read_defaults(server);
-    return defaults ? Result<ServerFiles>(server_files_in(*defaults, server))
-                    : Result<ServerFiles>(defaults.error());
+    RETURN_IF_ERROR(defaults);
+    return server_files_in(*defaults, server);
 }
 
 Result<std::vector<std::string>> read_options_of_empty_server(const LocalServer& server)
 {
     const auto defaults = read_defaults(server);
-    return defaults ? Result<std::vector<std::string>>(options_of_empty_server(*defaults))
-                    : Result<std::vector<std::string>>(defaults.error());
+    RETURN_IF_ERROR(defaults);
+    return options_of_empty_server(*defaults);
 }
 
 } // namespace mmm::copies

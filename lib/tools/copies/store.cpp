@@ -61,9 +61,7 @@ Result<> put_into_directory(const std::string& top, const std::string& path, con
                 {[&] { return make_directory(inner); }, [&] { return sync_file(outer); }});
         }
     }
-    if (!made) {
-        return made;
-    }
+    RETURN_IF_ERROR(made);
     const auto whole = cat(top, "/", path);
     const auto part = cat(whole, ".", random_word(8), ".part");
     const auto entry = entry_at(part);
@@ -125,13 +123,10 @@ Result<std::vector<std::string>> Store::list(const std::string& folder) const
         return names_in(where(folder));
     }
     std::string text;
-    const auto listed = read_through(
+    RETURN_IF_ERROR(read_through(
         {.argv = command_for(settings_.list, folder.empty() ? folder : cat(folder, "/"))},
         stopped_,
-        gather_into(text, stopped_));
-    if (!listed) {
-        return listed.error();
-    }
+        gather_into(text, stopped_)));
     std::vector<std::string> names;
     for (const auto& line : split(text, "\r\n")) {
         // Some programs print whole paths, or sizes and times in front. Our names have no blank.
@@ -156,7 +151,8 @@ Result<bool> Store::has(const std::string& path) const
     for (const auto& name : split(path, "/")) {
         const auto names = list(folder);
         if (!names || !contains(*names, name)) {
-            return names ? Result<bool>(false) : names.error();
+            RETURN_IF_ERROR(names);
+            return false;
         }
         folder += cat(folder.empty() ? "" : "/", name);
     }
@@ -172,9 +168,7 @@ Result<> Store::remove(const std::string& path) const
 Result<> Store::remove_folder(const std::string& folder, std::string_view last) const
 {
     auto names = list(folder);
-    if (!names) {
-        return std::move(names).error();
-    }
+    RETURN_IF_ERROR(names);
     std::stable_partition(
         names->begin(), names->end(), [&](const std::string& name) { return name != last; });
     const auto removed = for_each_step(
@@ -192,7 +186,8 @@ Result<std::optional<std::string>> Store::read_text(const std::string& path) con
     // Some commands print nothing for a file that is not there, and call that a success.
     const auto there = has(path);
     if (!there || (*there && !got)) {
-        return there ? got.error() : there.error();
+        RETURN_IF_ERROR(there);
+        return got.error();
     }
     return *there ? std::optional(std::move(text)) : std::nullopt;
 }

@@ -3,8 +3,8 @@
 #include "lib/tools/copies/stored_stream.h"
 
 #include "lib/base/cat.h"
-#include "lib/tools/copies/file_moves.h"
 #include "lib/tls/digest.h"
+#include "lib/tools/copies/file_moves.h"
 
 #include <unistd.h>
 
@@ -100,11 +100,9 @@ Result<StoredFile> write_stored(
     const auto& stopped = store.stopped();
     const auto& encrypt = store.settings().encrypt;
     Passed passed;
-    auto done = store.put(path, [&](int output) -> Result<> {
+    RETURN_IF_ERROR(store.put(path, [&](int output) -> Result<> {
         auto pipe = make_pipe();
-        if (!pipe) {
-            return std::move(pipe).error();
-        }
+        RETURN_IF_ERROR(pipe);
         std::jthread passing([&] {
             passed = pass_on(pipe->out.get(), output, false, stopped);
             pipe->out.reset();
@@ -117,25 +115,18 @@ Result<StoredFile> write_stored(
         pipe->in.reset();
         passing.join();
         return passed.reading ? written : Error(passed.reading.error()).during(store.where(path));
-    });
-    if (!done) {
-        return std::move(done).error();
-    }
+    }));
     return StoredFile{path, compression, !encrypt.empty(), passed.bytes, passed.sha256};
 }
 
 Result<> read_stored(const Store& store, const StoredFile& file, const FileWork& work)
 {
-    if (auto possible = check_stored(store, file); !possible) {
-        return possible;
-    }
+    RETURN_IF_ERROR(check_stored(store, file));
     Passed passed;
     Result<> used;
     auto got = store.get(file.name, [&](int input) -> Result<> {
         auto pipe = make_pipe();
-        if (!pipe) {
-            return std::move(pipe).error();
-        }
+        RETURN_IF_ERROR(pipe);
         std::jthread passing([&] {
             passed = pass_on(input, pipe->in.get(), true, store.stopped());
             pipe->in.reset();
@@ -151,9 +142,7 @@ Result<> read_stored(const Store& store, const StoredFile& file, const FileWork&
     if (!got) {
         return std::move(got).error().during(store.where(file.name));
     }
-    if (auto whole = check_size(store, file, passed.bytes); !whole) {
-        return whole;
-    }
+    RETURN_IF_ERROR(check_size(store, file, passed.bytes));
     if (!file.sha256.empty() && passed.sha256 != file.sha256) {
         return damaged_file(store, file, "is not the file that was stored: its checksum differs");
     }

@@ -70,9 +70,7 @@ add_schema(TableInventory& inventory, const std::string& directory, const std::s
         return allowed && is_there(path) ? files.error() : allowed;
     }
     for (const auto& file : *files) {
-        if (auto added = add_file(inventory, directory, cat(name, "/", file)); !added) {
-            return added;
-        }
+        RETURN_IF_ERROR(add_file(inventory, directory, cat(name, "/", file)));
     }
     return {};
 }
@@ -107,17 +105,13 @@ model::TableFiles TableInventory::lasting_until(const TableInventory& later) con
 Result<TableInventory> read_inventory(const std::string& directory)
 {
     const auto names = names_in(directory);
-    if (!names) {
-        return names.error();
-    }
+    RETURN_IF_ERROR(names);
     TableInventory inventory;
     for (const auto& name : *names) {
         std::error_code gone;
         if (model::may_be_schema(name) &&
             std::filesystem::is_directory(cat(directory, "/", name), gone)) {
-            if (auto added = add_schema(inventory, directory, name); !added) {
-                return std::move(added).error();
-            }
+            RETURN_IF_ERROR(add_schema(inventory, directory, name));
         }
     }
     return inventory;
@@ -126,9 +120,7 @@ Result<TableInventory> read_inventory(const std::string& directory)
 Result<> compare_with_source(const model::TableFiles& source, const std::string& copy)
 {
     const auto copied = read_inventory(copy);
-    if (!copied) {
-        return copied.error();
-    }
+    RETURN_IF_ERROR(copied);
     auto files = copied->all();
     // The note of a table's place is not the table.
     std::erase_if(files, [&](const std::string& file) {

@@ -5,13 +5,13 @@
 #include "lib/base/cat.h"
 #include "lib/base/clock.h"
 #include "lib/base/random_word.h"
+#include "lib/node/log_files.h"
 #include "lib/tools/copies/backup_folder.h"
 #include "lib/tools/copies/copy.h"
 #include "lib/tools/copies/file_moves.h"
 #include "lib/tools/copies/stored_stream.h"
 #include "lib/tools/copies/table_inventory.h"
 #include "lib/tools/model/copies/transfer_state.h"
-#include "lib/node/log_files.h"
 
 #include <algorithm>
 #include <filesystem>
@@ -50,9 +50,7 @@ Result<>
 write_data(const LocalServer& server, const Store& store, const BackupPlan& plan, Backup& backup)
 {
     const auto folder = cat("/run/mmm-ha/backup-notes-", random_word(8));
-    if (auto made = make_directory(folder); !made) {
-        return made;
-    }
+    RETURN_IF_ERROR(make_directory(folder));
     auto data =
         write_stored(store, cat(backup.name, "/data"), backup.data.compression, [&](int output) {
             return take_copy(
@@ -64,9 +62,7 @@ write_data(const LocalServer& server, const Store& store, const BackupPlan& plan
         });
     auto notes = data ? read_notes(folder) : data.error();
     auto removed = remove_tree(folder);
-    if (!notes) {
-        return std::move(notes).error();
-    }
+    RETURN_IF_ERROR(notes);
     backup.taken_at = wall_clock();
     backup.data = std::move(*data);
     backup.position = std::move(notes->position);
@@ -81,17 +77,14 @@ Result<>
 write_backup(const LocalServer& server, const Store& store, const BackupPlan& plan, Backup& backup)
 {
     const auto before = read_inventory(server.datadir);
-    auto written = before ? write_data(server, store, plan, backup) : before.error();
-    const auto after = written ? read_inventory(server.datadir) : written.error();
-    if (!after) {
-        return after.error();
-    }
+    RETURN_IF_ERROR(before);
+    RETURN_IF_ERROR(write_data(server, store, plan, backup));
+    const auto after = read_inventory(server.datadir);
+    RETURN_IF_ERROR(after);
     auto inventory = write_stored(store, cat(backup.name, "/tables"), "", [&](int output) {
         return write_all(output, cat(join(before->lasting_until(*after), "\n"), "\n"));
     });
-    if (!inventory) {
-        return std::move(inventory).error();
-    }
+    RETURN_IF_ERROR(inventory);
     backup.inventory = std::move(*inventory);
     return complete_backup(store, backup);
 }
@@ -102,15 +95,11 @@ Result<BackupPlan>
 plan_backup(const LocalServer& server, const Store& store, const BackupWish& wish)
 {
     auto facts = read_local_facts(server, Deadline::after(observe_limit));
-    auto source =
-        facts ? observe_source(server, wish.host, Deadline::after(observe_limit)) : facts.error();
-    if (!source) {
-        return std::move(source).error();
-    }
+    RETURN_IF_ERROR(facts);
+    auto source = observe_source(server, wish.host, Deadline::after(observe_limit));
+    RETURN_IF_ERROR(source);
     auto choice = choose_way(server, *source, Deadline::after(observe_limit));
-    if (!choice) {
-        return std::move(choice).error();
-    }
+    RETURN_IF_ERROR(choice);
     if (choice->stops_server) {
         return Error{Errc::refused, choice->reasons.front()};
     }
@@ -127,17 +116,17 @@ plan_backup(const LocalServer& server, const Store& store, const BackupWish& wis
         plan.after_lsn = base->lsn;
     }
     auto room = check_room(store, plan, wish);
-    return room ? Result<BackupPlan>(std::move(plan)) : Result<BackupPlan>(std::move(room).error());
+    RETURN_IF_ERROR(room);
+    return plan;
 }
 
 Result<Backup> take_backup(
     const LocalServer& server, const Store& store, const BackupWish& wish, const BackupPlan& plan)
 {
     const auto lock = lock_backups(store);
-    const auto name = lock ? begin_backup(store, wish.host) : lock.error();
-    if (!name) {
-        return name.error();
-    }
+    RETURN_IF_ERROR(lock);
+    const auto name = begin_backup(store, wish.host);
+    RETURN_IF_ERROR(name);
     Backup backup;
     backup.name = *name;
     backup.host = wish.host;

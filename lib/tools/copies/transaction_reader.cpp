@@ -78,7 +78,8 @@ Result<> TransactionReader::read_beginning()
     offset_ = beginning_.size();
     auto before = model::logged_before(event);
     before_ = before.value_or({});
-    return before ? Result<>() : std::move(before).error();
+    RETURN_IF_ERROR(before);
+    return {};
 }
 
 std::string TransactionReader::mark() const
@@ -125,9 +126,7 @@ Result<> TransactionReader::check_torn_end()
 {
     for (auto at = offset_; at < size_; at += window_size - model::event_head_size) {
         const auto bytes = bytes_at(at, window_size);
-        if (!bytes) {
-            return bytes.error();
-        }
+        RETURN_IF_ERROR(bytes);
         if (model::contains_event(*bytes, at, size_)) {
             return model::damaged_event_at(offset_);
         }
@@ -143,9 +142,7 @@ Result<> TransactionReader::copy(std::uint64_t begin, std::uint64_t end, int out
             return of_file(
                 bytes ? Error{Errc::malformed_input, "it has become shorter"} : bytes.error());
         }
-        if (auto written = write_all(output, *bytes); !written) {
-            return written;
-        }
+        RETURN_IF_ERROR(write_all(output, *bytes));
         begin += bytes->size();
     }
     return {};

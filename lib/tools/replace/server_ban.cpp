@@ -26,9 +26,7 @@ Result<ServerThere> ServerBan::read_server(Deadline deadline) const
 {
     const auto status =
         cluster::read_cluster_status(cluster::PacemakerTools(), deadline.within(one_call_limit));
-    if (!status) {
-        return status.error();
-    }
+    RETURN_IF_ERROR(status);
     return find_server(*status, database, host);
 }
 
@@ -36,12 +34,9 @@ Result<> ServerBan::stop_server(Deadline deadline) const
 {
     const cluster::PacemakerTools tools;
     const auto soon = deadline.within(one_call_limit);
-    const auto banned = constraint.empty()
-                            ? tools.ban_resource(expiring_location(*this), soon)
-                            : tools.put_constraint(cluster::ban_xml(constraint, clone, host), soon);
-    if (!banned) {
-        return banned.error();
-    }
+    RETURN_IF_ERROR(
+        constraint.empty() ? tools.ban_resource(expiring_location(*this), soon)
+                           : tools.put_constraint(cluster::ban_xml(constraint, clone, host), soon));
     GrowingPause pause(std::chrono::milliseconds(300));
     while (!deadline.passed()) {
         if (const auto server = read_server(deadline); server && !server->active) {
@@ -60,11 +55,9 @@ Result<> ServerBan::let_server_start(Deadline deadline) const
 {
     const cluster::PacemakerTools tools;
     const auto soon = deadline.within(one_call_limit);
-    const auto removed = constraint.empty() ? tools.clear_resource(expiring_location(*this), soon)
-                                            : tools.delete_location(constraint, soon);
-    if (!removed) {
-        return removed.error();
-    }
+    RETURN_IF_ERROR(
+        constraint.empty() ? tools.clear_resource(expiring_location(*this), soon)
+                           : tools.delete_location(constraint, soon));
     return tools.clean_up_resource(
         {.resource = database, .node = host}, deadline.within(one_call_limit));
 }

@@ -190,9 +190,7 @@ private:
     {
         auto connection = db::Connection::open(
             endpoint, account, Deadline::after(settings_.login_timeout()), number);
-        if (!connection) {
-            return connection.error();
-        }
+        RETURN_IF_ERROR(connection);
         if (auto answered = connection->execute("SELECT 1"); !answered) {
             number = connection->last_error_number();
             return answered;

@@ -61,21 +61,17 @@ Result<bool> ask_whether_absent(const ocf::Call& call, const std::string& writer
     const cluster::PacemakerTools tools;
     const auto deadline = call.deadline.within(tool_budget);
     const auto nodes = tools.read_nodes(deadline);
-    if (!nodes) {
-        return nodes.error();
-    }
+    RETURN_IF_ERROR(nodes);
     if (std::ranges::count(*nodes, cluster::ListedNode{writer, true}) == 0) {
         return tools.has_quorum(deadline); // else this host is the one that is lost
     }
     // Corosync lists a lost node until its token and consensus time-outs are over.
-    if (const auto answered = tools.has_joined(writer, deadline.within(hearsay_budget));
-        !answered) {
-        return answered.error();
-    }
+    RETURN_IF_ERROR(tools.has_joined(writer, deadline.within(hearsay_budget)));
     // A writer withdraws its score when its server has failed, and has none after a boot.
     const auto score =
         tools.read_node_attribute(cat("master-", call.environment.resource), writer, deadline);
-    return score ? Result(score->empty() || score->starts_with('-')) : score.error();
+    RETURN_IF_ERROR(score);
+    return score->empty() || score->starts_with('-');
 }
 
 } // namespace

@@ -55,7 +55,8 @@ Result<> note_and_tell(
     auto told = had_doubt || !doubt.empty()
                     ? publish_for_sure(call, settings, model::unproven_attribute(resource), doubt)
                     : Result<>();
-    return noted ? std::move(told) : std::move(noted);
+    RETURN_IF_ERROR(noted);
+    return told;
 }
 
 void warn_of_restart(
@@ -99,9 +100,7 @@ bool may_have_lost_received(const std::string& resource)
 Result<> look_for_power_loss(const ocf::Call& call, const Settings& settings, db::Server& server)
 {
     const auto before = read_host_notes(call.environment.resource);
-    if (!before) {
-        return before.error();
-    }
+    RETURN_IF_ERROR(before);
     const auto facts = server.read_facts();
     const auto log = server.read_binary_log();
     model::ServerStart start{

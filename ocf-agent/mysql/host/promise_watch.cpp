@@ -168,9 +168,7 @@ Result<std::optional<std::string>> find_lease_fault(const Settings& settings, De
 {
     const auto said =
         run_program({"/usr/sbin/corosync-cmapctl", "-g", "runtime.config.totem.token"}, deadline);
-    if (!said) {
-        return said.error();
-    }
+    RETURN_IF_ERROR(said);
     const auto words = split(said->standard_output); // "NAME (u32) = 3000"
     const auto token = words.empty() ? std::nullopt : parse_number<std::int64_t>(words.back());
     if (said->exit_status != 0 || !token) {

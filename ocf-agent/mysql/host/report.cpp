@@ -235,8 +235,8 @@ Result<> publish_for_sure(
             return {};
         }
     }
-    return wanted ? Error{Errc::tool_failed, cat("could not set the node attribute ", name)}
-                  : std::move(wanted);
+    RETURN_IF_ERROR(wanted);
+    return Error{Errc::tool_failed, cat("could not set the node attribute ", name)};
 }
 
 void want_if_any(const std::string& name, const std::string& value, AgentState& state)

@@ -47,7 +47,8 @@ Result<std::string> promotable_last_writer(const ocf::Call& call, const Settings
     const auto deadline = call.deadline.within(2 * tool_budget);
     const auto term = TermStore(settings).read_last(deadline);
     if (!term || !*term) {
-        return term ? Result(std::string()) : term.error();
+        RETURN_IF_ERROR(term);
+        return std::string();
     }
     const auto& writer = (*term)->writer;
     if (writer == call.environment.node || !settings.is_master(writer)) {
@@ -59,7 +60,8 @@ Result<std::string> promotable_last_writer(const ocf::Call& call, const Settings
     const auto score =
         tools.read_node_attribute(cat("master-", call.environment.resource), writer, deadline);
     if (!nodes || !standby || !score) {
-        return !nodes ? nodes.error() : (!standby ? standby.error() : score.error());
+        RETURN_IF_ERROR(nodes);
+        return (!standby ? standby.error() : score.error());
     }
     const bool is_promotable = std::ranges::count(*nodes, cluster::ListedNode{writer, true}) > 0 &&
                                !parse_boolean(*standby).value_or(false) && !score->starts_with('-');

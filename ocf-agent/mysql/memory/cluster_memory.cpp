@@ -19,16 +19,12 @@ constexpr std::string_view loss_separator = ";";
 template<typename Value>
 Result<std::optional<Value>> parsed(Result<std::string> text)
 {
-    if (!text) {
-        return std::move(text).error();
-    }
+    RETURN_IF_ERROR(text);
     if (text->empty()) {
         return std::optional<Value>();
     }
     auto value = Value::parse(*text);
-    if (!value) {
-        return std::move(value).error();
-    }
+    RETURN_IF_ERROR(value);
     return std::optional<Value>(std::move(*value));
 }
 
@@ -75,9 +71,7 @@ Result<> ClusterMemory::write_departure(
 Result<> ClusterMemory::forget_departure(const std::string& host, Deadline deadline) const
 {
     auto there = tools_.read_permanent_attribute(name("gone"), host, deadline);
-    if (!there) {
-        return std::move(there).error();
-    }
+    RETURN_IF_ERROR(there);
     return there->empty() ? Result<>()
                           : tools_.delete_permanent_attribute(name("gone"), host, deadline);
 }
@@ -85,9 +79,7 @@ Result<> ClusterMemory::forget_departure(const std::string& host, Deadline deadl
 Result<std::uint64_t> ClusterMemory::read_return(const std::string& host, Deadline deadline) const
 {
     auto text = tools_.read_permanent_attribute(name("back"), host, deadline);
-    if (!text) {
-        return std::move(text).error();
-    }
+    RETURN_IF_ERROR(text);
     return parse_number<std::uint64_t>(*text).value_or(0);
 }
 
@@ -107,8 +99,8 @@ Result<Closing> Closing::parse(std::string_view text)
     const auto words = text.substr(blank + 1);
     auto had = words == no_transactions ? Result<model::Transactions>()
                                         : model::Transactions::parse(words);
-    return had ? Result<Closing>(Closing{std::move(*had), *at})
-               : Result<Closing>(std::move(had).error());
+    RETURN_IF_ERROR(had);
+    return Closing{std::move(*had), *at};
 }
 
 std::string Closing::to_text() const
@@ -166,7 +158,8 @@ Result<std::optional<model::LossAcceptance>>
 ClusterMemory::read_acceptance(const std::string& host, Deadline deadline) const
 {
     const auto text = tools_.read_node_attribute(name("accept-loss"), host, deadline);
-    return text ? Result(model::parse_loss_acceptance(*text)) : text.error();
+    RETURN_IF_ERROR(text);
+    return model::parse_loss_acceptance(*text);
 }
 
 std::optional<model::MoveRequest>
@@ -188,7 +181,8 @@ Result<bool> is_cluster_idle(Deadline deadline)
 {
     const cluster::PacemakerTools tools;
     auto coordinator = tools.read_coordinator(deadline);
-    return coordinator ? tools.is_idle(*coordinator, deadline) : std::move(coordinator).error();
+    RETURN_IF_ERROR(coordinator);
+    return tools.is_idle(*coordinator, deadline);
 }
 
 } // namespace mmm::mysql

@@ -23,7 +23,8 @@ Result<> restore_own_record(const Settings& settings, const model::Terms& terms,
     const auto notes = read_host_notes(settings.resource);
     const auto known = terms.last();
     if (!notes || !notes->term.record || !known) {
-        return notes ? Result<>() : notes.error();
+        RETURN_IF_ERROR(notes);
+        return {};
     }
     const auto& own = *notes->term.record;
     // This host may know of the move from its own history alone.
@@ -44,19 +45,17 @@ announce_return(const ocf::Call& call, const Settings& settings)
     // While hosts boot, Pacemaker's tools are slow, and a failure here restarts the server.
     const auto deadline = call.deadline.within(std::max(tool_budget, call.environment.timeout / 4));
     // A closing that stayed would pass for the bound of a server that has been started since.
-    auto done = memory.forget_closing(deadline);
-    done = done ? memory.forget_departure(node, deadline) : std::move(done);
-    const auto terms =
-        done ? TermStore(settings).read(deadline, call.environment.lists.all) : done.error();
-    if (!terms) {
-        return terms.error();
-    }
+    RETURN_IF_ERROR(memory.forget_closing(deadline));
+    RETURN_IF_ERROR(memory.forget_departure(node, deadline));
+    const auto terms = TermStore(settings).read(deadline, call.environment.lists.all);
+    RETURN_IF_ERROR(terms);
     auto last = terms->last();
-    done = restore_own_record(settings, *terms, deadline);
+    auto done = restore_own_record(settings, *terms, deadline);
     if (done && last && contains(last->absent, node)) {
         done = memory.write_return(node, last->move, deadline);
     }
-    return done ? Result(std::move(last)) : done.error();
+    RETURN_IF_ERROR(done);
+    return last;
 }
 
 Result<> forget_outdated_departure(const ocf::Call& call)

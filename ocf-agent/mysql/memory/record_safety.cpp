@@ -32,7 +32,8 @@ Result<bool> has_confirmed(const ocf::Call& call, const std::string& host)
         model::attribute_name("continue", call.environment.resource),
         host,
         call.deadline.within(tool_budget));
-    return value ? Result(!value->empty()) : value.error();
+    RETURN_IF_ERROR(value);
+    return !value->empty();
 }
 
 Result<> check_quorum(const ocf::Call& call)
@@ -41,7 +42,8 @@ Result<> check_quorum(const ocf::Call& call)
     if (has && !*has) {
         return Error{Errc::refused, "this part of the cluster has no quorum"};
     }
-    return has ? Result<>() : has.error();
+    RETURN_IF_ERROR(has);
+    return {};
 }
 
 /// A node that does not answer is unknown.
@@ -49,9 +51,7 @@ Result<std::vector<NodeStanding>> ask_other_nodes(const ocf::Call& call)
 {
     const cluster::PacemakerTools tools;
     const auto nodes = tools.read_nodes(call.deadline.within(tool_budget));
-    if (!nodes) {
-        return nodes.error();
-    }
+    RETURN_IF_ERROR(nodes);
     std::vector<std::pair<cluster::ListedNode, NodeStanding>> asked;
     for (const auto& node : *nodes) {
         if (node.name != call.environment.node) {
@@ -85,7 +85,8 @@ Result<bool> is_marked_current(const ocf::Call& call)
         model::attribute_name("current", call.environment.resource),
         call.environment.node,
         call.deadline.within(tool_budget));
-    return mark ? Result(!mark->empty()) : mark.error();
+    RETURN_IF_ERROR(mark);
+    return !mark->empty();
 }
 
 /// False while the host has nothing to do with a writer. That the other node has joined is not
@@ -99,11 +100,11 @@ Result<bool> mark_current(const ocf::Call& call, const model::ServerFacts& facts
     if (!marked || *marked || (facts.read_only && !follows)) {
         return marked;
     }
-    const auto set = cluster::PacemakerTools().set_private_attribute(
+    RETURN_IF_ERROR(cluster::PacemakerTools().set_private_attribute(
         model::attribute_name("current", call.environment.resource),
         "1",
-        call.deadline.within(tool_budget));
-    return set ? Result(true) : set.error();
+        call.deadline.within(tool_budget)));
+    return true;
 }
 
 Result<> set_confirmation(const ocf::Call& call, bool confirms)
@@ -111,12 +112,11 @@ Result<> set_confirmation(const ocf::Call& call, bool confirms)
     const auto& node = call.environment.node;
     const auto has = has_confirmed(call, node);
     if (!has || *has == confirms) {
-        return has ? Result<>() : has.error();
+        RETURN_IF_ERROR(has);
+        return {};
     }
     // Without quorum this node's configuration could replace a newer one later.
-    if (auto quorate = check_quorum(call); !quorate) {
-        return quorate;
-    }
+    RETURN_IF_ERROR(check_quorum(call));
     const cluster::PacemakerTools tools;
     const auto name = model::attribute_name("continue", call.environment.resource);
     const auto deadline = call.deadline.within(tool_budget);
@@ -151,18 +151,14 @@ Result<std::vector<std::string>>
 members_that_confirm(const ocf::Call& call, const Settings& settings)
 {
     const auto nodes = cluster::PacemakerTools().read_nodes(call.deadline.within(tool_budget));
-    if (!nodes) {
-        return nodes.error();
-    }
+    RETURN_IF_ERROR(nodes);
     std::vector<std::string> members;
     for (const auto& node : *nodes) {
         if (contains(settings.voters, node.name) && !settings.is_master(node.name)) {
             continue;
         }
         const auto confirmed = has_confirmed(call, node.name);
-        if (!confirmed) {
-            return confirmed.error();
-        }
+        RETURN_IF_ERROR(confirmed);
         if (!*confirmed) {
             return Error{
                 Errc::refused,
@@ -178,9 +174,7 @@ members_that_confirm(const ocf::Call& call, const Settings& settings)
 Result<> check_alone_is_known(const ocf::Call& call, const Settings& settings)
 {
     const auto others = ask_other_nodes(call);
-    if (!others) {
-        return others.error();
-    }
+    RETURN_IF_ERROR(others);
     if (!model::is_record_safe(*others)) {
         return Error{
             Errc::refused,
@@ -191,8 +185,8 @@ Result<> check_alone_is_known(const ocf::Call& call, const Settings& settings)
     const auto term =
         TermStore(settings).read_record(call.environment.node, call.deadline.within(tool_budget));
     if (!term || !*term || !(*term)->is_alone()) {
-        return term ? Error{Errc::conflict, "the record of the writer's term was changed meanwhile"}
-                    : term.error();
+        RETURN_IF_ERROR(term);
+        return Error{Errc::conflict, "the record of the writer's term was changed meanwhile"};
     }
     return check_quorum(call);
 }
@@ -207,9 +201,7 @@ Result<std::string> find_unheard_node(const ocf::Call& call, const Settings& set
     // The other node goes by this host's confirmation, and this node's parameters may be outdated.
     const auto matters = settings.continues_alone ? Result(true) : has_confirmed(call, node);
     const auto is_current = !matters ? matters.error() : *matters ? is_marked_current(call) : true;
-    if (!is_current) {
-        return is_current.error();
-    }
+    RETURN_IF_ERROR(is_current);
     return *is_current ? std::string() : all.at(all.front() == node ? 1 : 0);
 }
 

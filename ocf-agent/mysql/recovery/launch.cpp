@@ -78,8 +78,10 @@ Result<Launched> launch(const ocf::Call& call, const Settings& settings)
             cat("no room is left in ", settings.datadir, "; make room, then it is started again")};
     }
     const auto recovery = prepare_recovery(call, settings);
-    const auto pid = recovery ? launch_server(settings, *recovery) : recovery.error();
-    return pid ? Result<Launched>({*pid, *recovery}) : Result<Launched>(pid.error());
+    RETURN_IF_ERROR(recovery);
+    const auto pid = launch_server(settings, *recovery);
+    RETURN_IF_ERROR(pid);
+    return {*pid, *recovery};
 }
 
 Arrival await(const Settings& settings, pid_t pid, std::vector<LogEnd> logs, Deadline deadline)
@@ -167,9 +169,7 @@ bring_up_server(const ocf::Call& call, const Settings& settings, std::optional<p
     auto logs = ends_of_logs(settings);
     const auto launched =
         running ? Result<Launched>({*running, Recovery::commit}) : launch(call, settings);
-    if (!launched) {
-        return launched.error();
-    }
+    RETURN_IF_ERROR(launched);
     auto arrival = await(settings, launched->pid, std::move(logs), call.deadline);
     if (!arrival.server && launched->recovery == Recovery::roll_back && !is_alive(arrival.pid)) {
         return await_without_roll_back(call, settings, std::move(arrival));

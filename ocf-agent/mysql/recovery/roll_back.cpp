@@ -38,9 +38,7 @@ writers_transactions(const ocf::Call& call, const Settings& settings)
 Result<> put_back_committed(db::Server& server, const CrashedLog& log)
 {
     const auto facts = server.read_facts();
-    if (!facts) {
-        return facts.error();
-    }
+    RETURN_IF_ERROR(facts);
     return facts->family == model::ServerFamily::mysql ? put_back(log, facts->executed)
                                                        : Result<>();
 }
@@ -149,17 +147,17 @@ Result<bool> make_ready_to_roll_back(
         return false;
     }
     if (!kept || !*kept) {
-        return kept ? Result<bool>(false) : kept.error();
+        RETURN_IF_ERROR(kept);
+        return false;
     }
-    if (auto noted = change_notes(resource, &model::HostNotes::begins_roll_back); !noted) {
-        return std::move(noted).error();
-    }
+    RETURN_IF_ERROR(change_notes(resource, &model::HostNotes::begins_roll_back));
     if (!end) {
         return true;
     }
     write_under_new_names(settings); // first: once the log is cut off, nothing tells that it was
     const auto cut = cut_off(**kept, *end);
-    return cut ? Result<bool>(true) : cut.error();
+    RETURN_IF_ERROR(cut);
+    return true;
 }
 
 } // namespace
@@ -168,9 +166,7 @@ Result<Recovery> prepare_recovery(const ocf::Call& call, const Settings& setting
 {
     const auto& environment = call.environment;
     const auto notes = read_host_notes(environment.resource);
-    if (!notes) {
-        return notes.error();
-    }
+    RETURN_IF_ERROR(notes);
     if (notes->has_lost_end(this_boot())) {
         write_under_new_names(settings);
     }
@@ -190,7 +186,8 @@ Result<Recovery> prepare_recovery(const ocf::Call& call, const Settings& setting
     const auto ready = model::shall_roll_back(situation)
                            ? make_ready_to_roll_back(call, settings, situation)
                            : false;
-    return ready ? Result(*ready ? Recovery::roll_back : Recovery::commit) : ready.error();
+    RETURN_IF_ERROR(ready);
+    return *ready ? Recovery::roll_back : Recovery::commit;
 }
 
 Result<> finish_recovery(const ocf::Call& call, const Settings& settings, db::Server& server)

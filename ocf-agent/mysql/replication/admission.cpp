@@ -92,9 +92,7 @@ Result<bool> gets_in(db::Server& server, Deadline deadline)
 {
     for (;;) {
         const auto facts = server.read_facts();
-        if (!facts) {
-            return facts.error();
-        }
+        RETURN_IF_ERROR(facts);
         const bool is_in = facts->link && facts->link->receiver == model::Receiver::running;
         if (is_in || deadline.passed()) {
             return is_in;
@@ -110,18 +108,15 @@ Result<bool> renew_login(
 {
     const auto accounts = read_accounts(settings);
     const auto endpoint = endpoint_of(settings, writer);
-    if (!accounts || !endpoint) {
-        return accounts ? endpoint.error() : accounts.error();
-    }
+    RETURN_IF_ERROR(accounts);
+    RETURN_IF_ERROR(endpoint);
     const auto let_in =
         db::connect_server(*endpoint, accounts->replication, call.deadline.within(entry_budget));
     if (!let_in) {
         return false;
     }
     const auto facts = server.read_facts();
-    if (!facts) {
-        return facts.error();
-    }
+    RETURN_IF_ERROR(facts);
     // Another account empties the relay log. What is in it may have been acknowledged, and the
     // writer may be lost before it is fetched again.
     if (!has_applied_all(*facts)) {
@@ -145,17 +140,14 @@ Result<bool> let_receiver_in(
     const ocf::Call& call, const Settings& settings, db::Server& server, const std::string& writer)
 {
     auto source = connect_host(settings, writer, call.deadline.within(peer_budget));
-    if (!source) {
-        return std::move(source).error();
-    }
+    RETURN_IF_ERROR(source);
     // Else it would only try again when its pause is over.
-    if (auto stopped = server.stop_receiver(); !stopped) {
-        return std::move(stopped).error();
-    }
+    RETURN_IF_ERROR(server.stop_receiver());
     const MoreRoom room(**source);
     auto started = server.start_replication(receipt_of(call.environment.resource));
     if (!started || !room.made()) {
-        return started ? room.made().error() : std::move(started).error();
+        RETURN_IF_ERROR(started);
+        return room.made().error();
     }
     return gets_in(server, call.deadline.within(entry_budget));
 }
@@ -165,16 +157,15 @@ acknowledge_for_replicas(const ocf::Call& call, const Settings& settings, db::Se
 {
     const auto accounts = read_accounts(settings);
     const auto address = host_address(settings, call.environment.node);
-    if (!accounts || !address) {
-        return accounts ? address.error() : accounts.error();
-    }
+    RETURN_IF_ERROR(accounts);
+    RETURN_IF_ERROR(address);
     const auto log = server.read_binary_log();
     // Not what the server says: asked for the end of its log it waits as well.
     const auto place = log ? end_of(log->base) : model::LogPlace{};
     const auto written = server.read_facts();
     if (!place.known() || !written) {
-        return written ? Result<>(Error{Errc::no_permission, "could not find the binary log"})
-                       : Result<>(written.error());
+        RETURN_IF_ERROR(written);
+        return Error{Errc::no_permission, "could not find the binary log"};
     }
     const auto others = other_hosts(call, settings);
     const auto hosts = observe_hosts(settings, others, call.deadline.within(entry_budget));

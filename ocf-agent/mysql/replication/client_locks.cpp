@@ -40,9 +40,7 @@ bool waits_for_client(db::Server& server)
 Result<> end_suspects(db::Server& server, bool is_first_try, const std::string& why)
 {
     auto sessions = server.read_client_sessions();
-    if (!sessions) {
-        return std::move(sessions).error();
-    }
+    RETURN_IF_ERROR(sessions);
     const auto suspects = model::suspects_of_lock(*std::move(sessions), is_first_try);
     std::set<std::string> users;
     for (const auto& session : suspects) {
@@ -86,11 +84,11 @@ public:
     {
         const auto server =
             connect_local(settings_, call_.deadline.within(settings_.check_timeout));
-        const auto hold_up = server ? (*server)->read_applier_hold_up() : server.error();
-        const auto facts = hold_up ? (*server)->read_facts() : hold_up.error();
-        if (!facts) {
-            return facts.error();
-        }
+        RETURN_IF_ERROR(server);
+        const auto hold_up = (*server)->read_applier_hold_up();
+        RETURN_IF_ERROR(hold_up);
+        const auto facts = (*server)->read_facts();
+        RETURN_IF_ERROR(facts);
         const auto relief = model::plan_relief(*hold_up, facts->family);
         if (relief == model::Relief::nothing || !do_commits_wait_on(call_, settings_, writer_)) {
             return {};
@@ -98,7 +96,8 @@ public:
         // What was in the way before the question to the writer may have ended.
         const auto still = (*server)->read_applier_hold_up();
         if (!still || model::plan_relief(*still, facts->family) != relief) {
-            return still ? Result<>() : still.error();
+            RETURN_IF_ERROR(still);
+            return {};
         }
         const auto cause = cat("commits on ", writer_, " wait for ", call_.environment.node);
         if (relief == model::Relief::end_clients) {

@@ -18,13 +18,9 @@ Result<model::Transactions> close_writer(
     const std::string& candidate)
 {
     auto before = server.read_facts();
-    if (!before) {
-        return std::move(before).error();
-    }
+    RETURN_IF_ERROR(before);
     const auto plan = model::plan_demotion(*before, candidate);
-    if (auto done = run_plan(plan, call, settings, server); !done) {
-        return std::move(done).error();
-    }
+    RETURN_IF_ERROR(run_plan(plan, call, settings, server));
     auto facts = server.read_facts();
     if (!facts || !facts->read_only) {
         return Error{Errc::internal, "read_only was set, but the server does not say so"};

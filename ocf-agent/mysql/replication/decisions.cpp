@@ -110,9 +110,8 @@ public:
     {
         auto term = read_term_of(call_, settings_, writer_.name);
         const auto notes = read_host_notes(settings_.resource);
-        if (!term || !notes) {
-            return term ? notes.error() : term.error();
-        }
+        RETURN_IF_ERROR(term);
+        RETURN_IF_ERROR(notes);
         rules_.record = *std::move(term);
         // A place in the former writer's log means nothing in the log of the data that replaced it.
         if (rules_.record && rules_.record->former == self_.name && notes->has_other_data) {
@@ -123,9 +122,7 @@ public:
                 host_address(settings_, rules_.record->former).value_or(std::string());
         }
         if (const auto stand = model::plan_to_leave_former(self_, writer_, rules_)) {
-            if (auto stood = run_plan(*stand, call_, settings_, server_); !stood) {
-                return std::move(stood).error();
-            }
+            RETURN_IF_ERROR(run_plan(*stand, call_, settings_, server_));
             self_ = observe_fully(settings_, self_.name, server_, call_.deadline);
             if (!self_.facts) {
                 return Error{Errc::query_failed, self_.error};
@@ -251,9 +248,7 @@ Result<> complete_inputs(
         return {};
     }
     if (const auto stand = model::plan_to_stand(inputs.self)) {
-        if (auto stood = run_plan(*stand, call, settings, server); !stood) {
-            return std::move(stood).error();
-        }
+        RETURN_IF_ERROR(run_plan(*stand, call, settings, server));
         const auto address = inputs.self.address;
         const auto quarantined = inputs.self.quarantined;
         inputs.self = observe_fully(settings, inputs.self.name, server, call.deadline);

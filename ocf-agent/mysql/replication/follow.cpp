@@ -87,7 +87,8 @@ Result<model::Transactions> left_in_relay_log(db::Server& server, const model::S
         before.link && !before.link->stands_still() &&
         (before.link->receiver != model::Receiver::stopped || !before.unapplied().empty());
     const auto now = may_differ ? server.read_facts() : Result(before);
-    return now ? Result(now->unapplied().of_writers().without(now->fed_in)) : now.error();
+    RETURN_IF_ERROR(now);
+    return now->unapplied().of_writers().without(now->fed_in);
 }
 
 /// As they were seen when the plan was made.
@@ -104,13 +105,12 @@ Result<> give_up_relay_log(
     const auto& [self, writer] = hosts;
     const auto left = left_in_relay_log(server, *self.facts);
     if (!left || left->empty()) {
-        return left ? Result<>() : left.error();
+        RETURN_IF_ERROR(left);
+        return {};
     }
     // What came from a former writer is in the record of the move.
     if (self.replicates_from(writer) || (self.facts->link && self.facts->link->relay_log_read)) {
-        if (auto noted = note_fetching_again(call, settings, *left); !noted) {
-            return noted;
-        }
+        RETURN_IF_ERROR(note_fetching_again(call, settings, *left));
     }
     const auto seen = observe_hosts(settings, {writer.name}, call.deadline.within(peer_budget));
     const auto against = model::why_nobody_follows(seen.front());
@@ -139,13 +139,11 @@ Result<> run_follow_plan(
     const auto& link = hosts.self.facts->link;
     if (const auto all = hosts.writer.facts->executed.of_writers();
         link && link->relay_log_lost && !all.empty()) {
-        if (auto noted = note_fetching_again(call, settings, all); !noted) {
-            return noted;
-        }
+        RETURN_IF_ERROR(note_fetching_again(call, settings, all));
     }
-    auto done = run(plan);
-    done = done ? give_up_relay_log(call, settings, server, hosts) : std::move(done);
-    return done ? run(rest) : std::move(done);
+    RETURN_IF_ERROR(run(plan));
+    RETURN_IF_ERROR(give_up_relay_log(call, settings, server, hosts));
+    return run(rest);
 }
 
 /// Carries the plan out, and notes what has come of it.
@@ -176,9 +174,7 @@ Result<> follow_by_plan(
         role.followed_address = done ? hosts.writer.address : "";
         role.followed_server = model::server_name(hosts.writer.facts->identity);
     }));
-    if (!done) {
-        return done;
-    }
+    RETURN_IF_ERROR(done);
     log::failure(change_notes(resource, [&](model::HostNotes& notes) {
         notes.saw_writer(hosts.writer.facts->executed);
     }));
@@ -213,9 +209,7 @@ Result<> check_source(
                 self.name,
                 " may be wrong"));
         stand_still(call, server);
-        if (auto forgotten = server.forget_source(); !forgotten) {
-            return forgotten;
-        }
+        RETURN_IF_ERROR(server.forget_source());
         self.facts->link.reset();
     }
     const auto refusal = model::refuse_source(self, source);
@@ -243,15 +237,11 @@ Result<> follow_writer(
         }
     }
     auto writers = observe_hosts(settings, {writer}, call.deadline.within(peer_budget));
-    if (auto checked = model::is_outside(writer) ? check_source(call, server, self, writers.front())
-                                                 : Result<>();
-        !checked) {
-        return checked;
+    if (model::is_outside(writer)) {
+        RETURN_IF_ERROR(check_source(call, server, self, writers.front()));
     }
     const auto ended = end_needless_salvage(call, server, *self.facts, writers.front());
-    if (!ended) {
-        return ended.error();
-    }
+    RETURN_IF_ERROR(ended);
     if (*ended) {
         self = observe_fully(settings, call.environment.node, server, call.deadline);
         if (!self.facts) {
@@ -266,9 +256,7 @@ Result<> follow_writer(
     }
     settle_fetched_writes(call, settings, server, self, writers.front());
     auto decision = decide_follow(call, settings, server, self, writers.front());
-    if (!decision) {
-        return std::move(decision).error();
-    }
+    RETURN_IF_ERROR(decision);
     if (auto* refusal = std::get_if<model::Refusal>(&*decision)) {
         leave_alone(call, *refusal);
         if (!refusal->quarantine) {

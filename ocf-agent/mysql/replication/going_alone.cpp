@@ -63,16 +63,15 @@ Result<> note_record_to_lift(const std::string& resource)
 
 Result<> record_alone(const ocf::Call& call, const Settings& settings)
 {
-    if (auto noted = note_record_to_lift(settings.resource); !noted) {
-        return noted;
-    }
+    RETURN_IF_ERROR(note_record_to_lift(settings.resource));
     const auto recorded = TermStore(settings).amend(
         call.environment.node,
         [](model::WriterRecord& term) {
             term.alone_since = term.is_alone() ? term.alone_since : wall_clock();
         },
         call.deadline.within(tool_budget));
-    return recorded ? check_alone_is_known(call, settings) : recorded;
+    RETURN_IF_ERROR(recorded);
+    return check_alone_is_known(call, settings);
 }
 
 /// Only after check_alone_is_known().
@@ -85,9 +84,7 @@ release_commits_alone(const ocf::Call& call, db::Server& server, const model::Se
         state.alone.obstacle.clear();
         want_if_any(model::attribute_name("alone", resource), std::to_string(wall_clock()), state);
     });
-    if (!noted) {
-        return noted;
-    }
+    RETURN_IF_ERROR(noted);
     log::warning(
         cat("no replica acknowledges commits: ",
             call.environment.node,
@@ -105,18 +102,14 @@ Result<> go_alone(
     milliseconds waited)
 {
     const auto names = members_that_confirm(call, settings);
-    if (!names) {
-        return names.error();
-    }
+    RETURN_IF_ERROR(names);
     const auto members =
         observe_hosts(settings, *names, call.deadline.within(replica_answer_budget));
     if (waited < model::patience_with_members(with_own_address(settings, self), members)) {
         return {};
     }
     fault_point(settings.resource, "alone", 0);
-    if (auto recorded = record_alone(call, settings); !recorded) {
-        return recorded;
-    }
+    RETURN_IF_ERROR(record_alone(call, settings));
     fault_point(settings.resource, "alone", 1);
     return release_commits_alone(call, server, *self.facts);
 }
@@ -158,9 +151,8 @@ Result<> wait_for_replica_again(const Settings& settings, db::Server& server)
     auto required =
         server.require_acknowledgement(settings.durability, settings.acknowledgement_timeout);
     fault_point(settings.resource, "alone", 3);
-    return required ? change_role(
-                          settings.resource, [](model::Role& role) { role.commits_alone = false; })
-                    : std::move(required);
+    RETURN_IF_ERROR(required);
+    return change_role(settings.resource, [](model::Role& role) { role.commits_alone = false; });
 }
 
 } // namespace

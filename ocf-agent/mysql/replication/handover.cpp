@@ -198,17 +198,17 @@ Result<> Handover::end_sessions()
             return !read || std::ranges::none_of(*read, &model::ClientSession::commits);
         });
     if (!sessions || sessions->empty()) {
-        return sessions ? Result<>() : sessions.error();
+        RETURN_IF_ERROR(sessions);
+        return {};
     }
     if (sessions->size() > model::few_sessions && is_closed_to_everybody(server_)) {
         end_later(*std::move(sessions));
         return {};
     }
     const auto first = server_.end_client_sessions();
-    const auto second = first ? server_.end_client_sessions() : first;
-    if (!second) {
-        return second.error();
-    }
+    RETURN_IF_ERROR(first);
+    const auto second = server_.end_client_sessions();
+    RETURN_IF_ERROR(second);
     log::info(cat(*first + *second, " client connections ended"));
     return {};
 }

@@ -38,9 +38,7 @@ Result<std::optional<std::string>> lost_writer(const ocf::Call& call, const Sett
 {
     const ClusterMemory memory(call.environment.resource);
     auto record = TermStore(settings).read_last(call.deadline);
-    if (!record) {
-        return std::move(record).error();
-    }
+    RETURN_IF_ERROR(record);
     if (!*record || model::is_outside((*record)->writer) || in_hand(call, (*record)->writer)) {
         return std::optional<std::string>();
     }
@@ -57,9 +55,7 @@ Result<bool> is_fencing(const ocf::Call& call)
         auto enabled = insist(call.deadline, [&] {
             return cluster::PacemakerTools().read_cluster_option(option, call.deadline);
         });
-        if (!enabled) {
-            return std::move(enabled).error();
-        }
+        RETURN_IF_ERROR(enabled);
         if (!parse_boolean(*enabled).value_or(true)) {
             return false;
         }
@@ -120,7 +116,8 @@ outlast_lost_writer(const ocf::Call& call, const Settings& settings)
         return std::optional<std::string>();
     }
     if (auto fencing = is_fencing(call); !fencing || *fencing) {
-        return fencing ? Result(std::optional<std::string>()) : std::move(fencing).error();
+        RETURN_IF_ERROR(fencing);
+        return std::optional<std::string>();
     }
     auto lost = insist(call.deadline, [&] { return lost_writer(call, settings); });
     return lost && *lost ? wait_for(call, settings, **lost) : lost;

@@ -49,7 +49,8 @@ Result<> observe_own_site(const Settings& settings, model::SiteSituation& seen)
         observe_hosts(settings, settings.masters, Deadline::after(peer_budget)),
         [](const model::HostFacts& host) { return host.facts && !host.facts->read_only; });
     seen.has_ticket = ticket.value_or(false);
-    return ticket ? Result<>() : ticket.error();
+    RETURN_IF_ERROR(ticket);
+    return {};
 }
 
 /// Gives the doubts that are left.
@@ -58,19 +59,16 @@ Result<std::vector<model::Doubt>> look_at_source(const ocf::Call& call, const Se
     using Doubts = std::vector<model::Doubt>;
     const TermStore terms(settings);
     const auto last = terms.read_last(Deadline::after(tool_budget));
-    if (!last) {
-        return last.error();
-    }
+    RETURN_IF_ERROR(last);
     const bool has_written = *last && !model::is_outside((*last)->writer);
     auto seen = has_written ? observe_sites(settings)
                             : model::SiteSituation{.source_name = settings.source};
     if (!seen || (has_written && !seen->source)) {
-        return seen ? Result(Doubts()) : seen.error();
+        RETURN_IF_ERROR(seen);
+        return Doubts();
     }
     seen->last = *last;
-    if (auto observed = observe_own_site(settings, *seen); !observed) {
-        return std::move(observed).error();
-    }
+    RETURN_IF_ERROR(observe_own_site(settings, *seen));
     Result<> done;
     switch (model::plan_site(*seen)) {
     case model::SiteChore::nothing:
@@ -94,7 +92,8 @@ Result<std::vector<model::Doubt>> look_at_source(const ocf::Call& call, const Se
             Deadline::after(tool_budget));
         break;
     }
-    return done ? Result(Doubts()) : done.error();
+    RETURN_IF_ERROR(done);
+    return Doubts();
 }
 
 /// The other site reads there that this one has taken over.
@@ -102,11 +101,11 @@ Result<> keep_site_term_in_data(const ocf::Call& call, const Settings& settings)
 {
     const auto deadline = Deadline::after(tool_budget);
     const auto own = TermStore(settings).read_record(call.environment.node, deadline);
-    auto connection = own ? log_in(settings, {}, deadline) : own.error();
-    const auto in_data = connection ? db::read_site_term(*connection) : connection.error();
-    if (!in_data) {
-        return in_data.error();
-    }
+    RETURN_IF_ERROR(own);
+    auto connection = log_in(settings, {}, deadline);
+    RETURN_IF_ERROR(connection);
+    const auto in_data = db::read_site_term(*connection);
+    RETURN_IF_ERROR(in_data);
     return *own && (*own)->site > in_data->number ? db::write_site_term(*connection, {(*own)->site})
                                                   : Result<>();
 }
@@ -162,7 +161,8 @@ Result<> close_for_other_site(
     const auto lock = lock_replication(settings.resource, call.deadline);
     const auto closed = noted ? close_writer(call, settings, server, {}) : noted.error();
     facts.read_only = closed.has_value();
-    return closed ? Result<>() : closed.error();
+    RETURN_IF_ERROR(closed);
+    return {};
 }
 
 } // namespace

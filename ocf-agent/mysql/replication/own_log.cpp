@@ -75,13 +75,11 @@ public:
     Result<std::vector<model::OwnWrite>> read(std::uint64_t count)
     {
         const auto log = server_.read_binary_log();
-        if (!log) {
-            return log.error();
-        }
+        RETURN_IF_ERROR(log);
         const auto files = files_of(log->base);
         const auto places = last_places(files, count);
-        const auto done = places ? read_at(*places) : read_all(files);
-        return done ? Result(scan_.found()) : Result<std::vector<model::OwnWrite>>(done.error());
+        RETURN_IF_ERROR(places ? read_at(*places) : read_all(files));
+        return scan_.found();
     }
 
 private:
@@ -111,9 +109,7 @@ private:
     {
         for (std::size_t next = 0; next < places.size();) {
             const auto events = read_page(places[next]);
-            if (!events) {
-                return events.error();
-            }
+            RETURN_IF_ERROR(events);
             if (events->empty()) { // it is in the file, and about to be shown
                 return Error{
                     Errc::timeout, "the binary log does not show yet what was written last"};
@@ -150,9 +146,7 @@ private:
             return Error{Errc::refused, "the binary log that has them is purged"};
         }
         for (auto file = first.base() - 1; file != files.end(); ++file) {
-            if (auto read = read_file(file->filename()); !read) {
-                return read;
-            }
+            RETURN_IF_ERROR(read_file(file->filename()));
         }
         return {};
     }
@@ -179,9 +173,7 @@ private:
         model::LogPlace from{file, first_event_at};
         for (bool again = false;; again = true) {
             const auto events = read_page(from);
-            if (!events) {
-                return events.error();
-            }
+            RETURN_IF_ERROR(events);
             for (std::size_t i = again ? 1 : 0; i < events->size(); ++i) {
                 scan_.add((*events)[i]);
             }

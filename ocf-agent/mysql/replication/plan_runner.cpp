@@ -41,7 +41,8 @@ take_over_events(db::Server& server, const std::optional<std::vector<std::string
 {
     auto events = server.read_scheduled_events();
     if (!events || events->empty()) {
-        return events ? Result<>() : Result<>(std::move(events).error());
+        RETURN_IF_ERROR(events);
+        return {};
     }
     for (const auto& event : *events) {
         const bool wanted = enabled
@@ -50,9 +51,7 @@ take_over_events(db::Server& server, const std::optional<std::vector<std::string
         if (wanted == event.enabled) {
             continue;
         }
-        if (auto set = server.set_scheduled_event(event, wanted); !set) {
-            return set;
-        }
+        RETURN_IF_ERROR(server.set_scheduled_event(event, wanted));
     }
     return server.run_scheduled_events(true);
 }
@@ -79,13 +78,9 @@ public:
     /// Where it stands is exact only once it has stopped.
     Result<> operator()(const model::ApplyDelayedRelayLog&) const
     {
-        if (auto stopped = stop_replication_at_once(server_); !stopped) {
-            return stopped;
-        }
+        RETURN_IF_ERROR(stop_replication_at_once(server_));
         auto facts = server_.read_facts();
-        if (!facts) {
-            return std::move(facts).error();
-        }
+        RETURN_IF_ERROR(facts);
         return facts->link ? server_.apply_relay_log(facts->link->applier_place)
                            : Result<>(Error{Errc::refused, "replication is not set up any more"});
     }
@@ -121,13 +116,9 @@ public:
 
     Result<> operator()(const model::DrainRelayLog&) const
     {
-        if (auto stopped = stop_receiver_at_once(server_); !stopped) {
-            return stopped;
-        }
+        RETURN_IF_ERROR(stop_receiver_at_once(server_));
         auto facts = server_.read_facts();
-        if (!facts) {
-            return std::move(facts).error();
-        }
+        RETURN_IF_ERROR(facts);
         return facts->uses_gtid ? drain(facts->unapplied()) : drain_by_place(*facts);
     }
 
@@ -139,13 +130,9 @@ public:
     Result<> operator()(const model::ReplicateFrom& step)
     {
         auto accounts = read_accounts(settings_);
-        if (!accounts) {
-            return std::move(accounts).error();
-        }
+        RETURN_IF_ERROR(accounts);
         const auto facts = server_.read_facts();
-        if (!facts) {
-            return facts.error();
-        }
+        RETURN_IF_ERROR(facts);
         keep_relay_file_open(*facts);
         auto pointed = server_.set_source(
             {step.address,
@@ -157,28 +144,27 @@ public:
              step.left_out,
              step.known_own,
              remember_link_tls(settings_, *facts)});
-        pointed = pointed ? change_role(
-                                settings_.resource,
-                                [](model::Role& role) { role.has_emptied_relay_log = true; })
-                          : std::move(pointed);
-        return pointed ? (*this)(model::StartReplication{}) : std::move(pointed);
+        RETURN_IF_ERROR(pointed);
+        pointed = change_role(
+            settings_.resource, [](model::Role& role) { role.has_emptied_relay_log = true; });
+        RETURN_IF_ERROR(pointed);
+        return (*this)(model::StartReplication{});
     }
 
     Result<> operator()(const model::MoveReceiver& step) const
     {
         const auto accounts = read_accounts(settings_);
-        const auto stopped = accounts ? stop_receiver_at_once(server_) : accounts.error();
-        const auto facts = stopped ? server_.read_facts() : stopped.error();
-        if (!facts) {
-            return facts.error();
-        }
-        const auto pointed = server_.set_source(
+        RETURN_IF_ERROR(accounts);
+        RETURN_IF_ERROR(stop_receiver_at_once(server_));
+        const auto facts = server_.read_facts();
+        RETURN_IF_ERROR(facts);
+        RETURN_IF_ERROR(server_.set_source(
             {.address = step.address,
              .port = port_of(settings_, step.host),
              .account = accounts->replication,
              .tls = remember_link_tls(settings_, *facts),
-             .is_for_receiver = true});
-        return pointed ? (*this)(model::StartReplication{}) : pointed;
+             .is_for_receiver = true}));
+        return (*this)(model::StartReplication{});
     }
 
     Result<> operator()(const model::StartReplication&) const
@@ -257,14 +243,13 @@ public:
         auto closed = server_.close_for_writes(settings_.kill_grace);
         while (!closed && closed.error().code == Errc::timeout &&
                !call_.deadline.minus(reserve()).passed()) {
-            if (auto ended = end_what_is_in_the_way(closed.error()); !ended) {
-                return ended;
-            }
+            RETURN_IF_ERROR(end_what_is_in_the_way(closed.error()));
             closed = server_.close_for_writes(settings_.kill_grace);
         }
         // Only now: a load balancer that hears of it ends the sessions whose commits are held.
         ocf::note_closed_server(call_.environment.resource);
-        return closed ? handover_.release_commits() : closed;
+        RETURN_IF_ERROR(closed);
+        return handover_.release_commits();
     }
 
     Result<> operator()(const model::EndClientSessions&) { return handover_.end_sessions(); }
@@ -310,9 +295,7 @@ private:
     static Result<>
     applied_or_error(Result<bool> applied, const std::string& what, const std::string& from)
     {
-        if (!applied) {
-            return std::move(applied).error();
-        }
+        RETURN_IF_ERROR(applied);
         if (!*applied) {
             return Error{
                 Errc::timeout,
@@ -335,9 +318,7 @@ private:
             if (!applied || *applied || call_.deadline.passed()) {
                 return applied_or_error(std::move(applied), transactions.to_text(), from);
             }
-            if (auto alive = look_at_link(patience); !alive) {
-                return alive;
-            }
+            RETURN_IF_ERROR(look_at_link(patience));
             end_locks_of_clients(call_, server_);
             end_locks_at_source(call_, settings_, from);
         }
@@ -390,13 +371,9 @@ private:
     [[nodiscard]] Result<> end_what_is_in_the_way(const Error& why) const
     {
         const auto first = server_.read_facts();
-        if (!first) {
-            return first.error();
-        }
+        RETURN_IF_ERROR(first);
         auto second = watch_waiting_commits(server_, *first, call_.deadline);
-        if (!second) {
-            return std::move(second).error();
-        }
+        RETURN_IF_ERROR(second);
         if (model::judge_blocked_closing(*first, *second) == model::InTheWay::end_server) {
             return Error{
                 Errc::refused,
@@ -405,8 +382,8 @@ private:
                     "what no other host has")};
         }
         log::warning(cat(why.message, ": ending them"));
-        auto ended = server_.end_client_sessions();
-        return ended ? Result<>() : Result<>(std::move(ended).error());
+        RETURN_IF_ERROR(server_.end_client_sessions());
+        return {};
     }
 
     const ocf::Call& call_;

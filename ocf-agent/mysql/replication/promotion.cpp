@@ -141,10 +141,10 @@ Result<model::PromotionInputs> gather_inputs(
     const std::vector<std::string>& peers)
 {
     auto inputs = gather_promotion_inputs(call, settings, server, peers);
-    const auto completed = inputs && inputs->unread_memory.empty()
-                               ? complete_inputs(call, settings, server, *inputs)
-                               : Result<>();
-    return completed ? std::move(inputs) : completed.error();
+    if (inputs && inputs->unread_memory.empty()) {
+        RETURN_IF_ERROR(complete_inputs(call, settings, server, *inputs));
+    }
+    return inputs;
 }
 
 model::WriterRecord record_of(
@@ -187,9 +187,7 @@ Result<Promotion>
 decide_patiently(const ocf::Call& call, const Settings& settings, db::Server& server)
 {
     const auto lost_writer = outlast_lost_writer(call, settings);
-    if (!lost_writer) {
-        return lost_writer.error();
-    }
+    RETURN_IF_ERROR(lost_writer);
     auto peers = call.environment.running_peers();
     if (*lost_writer) {
         peers.push_back(**lost_writer);
@@ -198,9 +196,7 @@ decide_patiently(const ocf::Call& call, const Settings& settings, db::Server& se
     std::map<std::string, model::Transactions> most_held;
     for (bool told = false;; told = true) {
         auto inputs = gather_inputs(call, settings, server, peers);
-        if (!inputs) {
-            return std::move(inputs).error();
-        }
+        RETURN_IF_ERROR(inputs);
         doubt_those_with_less(most_held, *inputs);
         auto choice = choose(call, settings, server, *inputs, patience);
         if (choice.next == Next::open) {
@@ -221,8 +217,8 @@ Result<model::PromotionChoice>
 decide_on_trial(const ocf::Call& call, const Settings& settings, db::Server& server)
 {
     auto inputs = gather_inputs(call, settings, server, call.environment.running_peers());
-    return inputs ? Result(choose(call, settings, server, *inputs, Deadline::after({})))
-                  : inputs.error();
+    RETURN_IF_ERROR(inputs);
+    return choose(call, settings, server, *inputs, Deadline::after({}));
 }
 
 Result<model::WriterRecord> begin_term(
@@ -234,11 +230,9 @@ Result<model::WriterRecord> begin_term(
 {
     const auto& resource = call.environment.resource;
     const auto log = server.read_binary_log();
-    const auto site =
-        log ? site_number_to_open(call, settings, promotion.inputs.rules.record) : log.error();
-    if (!site) {
-        return site.error();
-    }
+    RETURN_IF_ERROR(log);
+    const auto site = site_number_to_open(call, settings, promotion.inputs.rules.record);
+    RETURN_IF_ERROR(site);
     auto record = record_of(call, settings, promotion, facts);
     record.site = *site;
     if (auto recorded = TermStore(settings).record(record, call.deadline.within(2 * tool_budget));
@@ -272,7 +266,8 @@ Result<model::WriterRecord> begin_term(
     if (known && record.is_alone()) {
         known = prepare_opening_alone(call, settings, server, facts);
     }
-    return known ? Result(std::move(record)) : std::move(known).error();
+    RETURN_IF_ERROR(known);
+    return record;
 }
 
 } // namespace mmm::mysql

@@ -111,7 +111,8 @@ ask_for_state(const ocf::Call& call, const cluster::PacemakerTools& tools, model
     const auto state = tools.read_node_attribute(names.state, peer.name, call.deadline);
     peer.quarantined =
         state && model::parse_host_state(*state) == model::HostState::awaiting_recovery;
-    return state ? Result<>() : state.error();
+    RETURN_IF_ERROR(state);
+    return {};
 }
 
 /// The host waits for an operator's decision about what it has: for that its promotion was refused.
@@ -146,9 +147,7 @@ Result<std::optional<model::Transactions>> greatest_of(
         return had;
     }
     const auto back = memory.read_return(host, call.deadline);
-    if (!back) {
-        return back.error();
-    }
+    RETURN_IF_ERROR(back);
     return *back < rules.record->move ? std::optional(rules.record->opened) : std::nullopt;
 }
 
@@ -246,7 +245,8 @@ ask_for_closing(const ocf::Call& call, const ClusterMemory& memory, model::Promo
     if (closing && *closing && (*closing)->at_ms >= rules.record->opened_at_ms) {
         rules.closed = std::move((*closing)->had);
     }
-    return closing ? Result<>() : closing.error();
+    RETURN_IF_ERROR(closing);
+    return {};
 }
 
 } // namespace
@@ -278,7 +278,8 @@ Result<PromotionInputs> gather_promotion_inputs(
     for_each_in_parallel(tasks, [](const std::function<void()>& task) { task(); });
     const auto notes = read_host_notes(resource);
     if (!notes || (!terms && terms.error().code == Errc::malformed_input)) {
-        return notes ? terms.error() : notes.error();
+        RETURN_IF_ERROR(notes);
+        return terms.error();
     }
     // After the others, which may have taken a while: what has arrived here until now counts.
     inputs.self = observe_fully(settings, call.environment.node, server, call.deadline);

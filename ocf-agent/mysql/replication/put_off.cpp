@@ -79,10 +79,12 @@ outlast_applier(const ocf::Call& call, db::Server& server, const model::ServerFa
     const auto patience = std::min(patience_with_applier, call.environment.timeout / 3);
     const auto applied = wait_for_applier(call, server, *work, call.deadline.within(patience));
     if (!applied || *applied) {
-        return applied ? Result<std::optional<model::HostProgress>>() : applied.error();
+        RETURN_IF_ERROR(applied);
+        return Result<std::optional<model::HostProgress>>();
     }
     const auto now = server.read_facts();
-    return now ? Result(model::progress_of(*work, *now, wall_clock())) : now.error();
+    RETURN_IF_ERROR(now);
+    return model::progress_of(*work, *now, wall_clock());
 }
 
 ocf::Outcome put_off_promotion(const ocf::Call& call, const Settings& settings, const PutOff& why)

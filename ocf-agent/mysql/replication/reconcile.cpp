@@ -151,8 +151,8 @@ Result<model::ServerFacts> restart_receiver(const std::string& resource, db::Ser
 {
     const auto stopped = stop_receiver_at_once(server);
     auto facts = stopped ? server.read_facts() : stopped.error();
-    const auto started = server.start_replication(receipt_of(resource));
-    return started ? std::move(facts) : started.error();
+    RETURN_IF_ERROR(server.start_replication(receipt_of(resource)));
+    return facts;
 }
 
 /// For the proof a bystander is as good as a host that has left.
@@ -162,7 +162,8 @@ Result<> stop_acknowledging(
     const auto& resource = call.environment.resource;
     const auto facts = restart_receiver(resource, server);
     if (!facts || is_unproven) {
-        return facts ? Result<>() : facts.error();
+        RETURN_IF_ERROR(facts);
+        return {};
     }
     // First: a note that may have been written must be taken back before the host acknowledges.
     auto told = change_role(resource, [](model::Role& role) { role.has_told_bound = true; });
@@ -183,9 +184,10 @@ Result<> take_back_bound(const ocf::Call& call, db::Server& server)
     done = done ? change_role(resource, [](model::Role& role) { role.has_told_bound = false; })
                 : std::move(done);
     const auto facts = done ? server.read_facts() : done.error();
-    const auto restarted =
-        facts && facts->link && facts->link->running() ? restart_receiver(resource, server) : facts;
-    return restarted ? Result<>() : restarted.error();
+    RETURN_IF_ERROR(
+        facts && facts->link && facts->link->running() ? restart_receiver(resource, server)
+                                                       : facts);
+    return {};
 }
 
 Result<> tend_receiver(
@@ -207,7 +209,8 @@ Result<> tend_receiver(
         if (is_in && !*is_in) {
             log::warning("other clients were faster; replication tries again");
         }
-        return is_in ? Result<>() : is_in.error();
+        RETURN_IF_ERROR(is_in);
+        return {};
     }
     if (chore == Chore::renew_login) {
         note_try(settings.resource, &AgentState::login_renewed_at_ms);
@@ -218,10 +221,11 @@ Result<> tend_receiver(
                     writer,
                     " with the account that the file credentials has now"));
         }
-        return renewed ? Result<>() : renewed.error();
+        RETURN_IF_ERROR(renewed);
+        return {};
     }
-    const auto restarted = restart_receiver(settings.resource, server);
-    return restarted ? Result<>() : restarted.error();
+    RETURN_IF_ERROR(restart_receiver(settings.resource, server));
+    return {};
 }
 
 model::ReplicaSituation situation_of(
@@ -275,10 +279,9 @@ Result<Chore> do_next_chore(
 {
     const auto& resource = call.environment.resource;
     const auto standing = note_standing(resource, self);
-    const auto notes = standing ? read_host_notes(resource) : standing.error();
-    if (!notes) {
-        return notes.error();
-    }
+    RETURN_IF_ERROR(standing);
+    const auto notes = read_host_notes(resource);
+    RETURN_IF_ERROR(notes);
     auto at = situation_of(resource, self, *notes);
     at.is_news = is_news;
     auto next = model::plan_reconcile(at);
@@ -304,7 +307,8 @@ Result<Chore> do_next_chore(
                           resource, [&](model::Role& role) { role.followed = at.role.followed; })
                     : std::move(done);
     }
-    return done ? Result(next.chore) : done.error();
+    RETURN_IF_ERROR(done);
+    return next.chore;
 }
 
 } // namespace
@@ -317,13 +321,12 @@ reconcile_with_news(const ocf::Call& call, const Settings& settings, db::Server&
         return false;
     }
     const auto lock = lock_replication(call.environment.resource, call.deadline);
-    if (!lock) {
-        return lock.error();
-    }
+    RETURN_IF_ERROR(lock);
     const auto self = observe_local(settings, call.environment.node, server);
     const auto done = self.facts ? do_next_chore(call, settings, server, self, true)
                                  : Error{Errc::query_failed, self.error};
-    return done ? Result(*done == Chore::follow) : done.error();
+    RETURN_IF_ERROR(done);
+    return *done == Chore::follow;
 }
 
 void reconcile(

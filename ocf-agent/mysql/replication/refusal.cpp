@@ -24,13 +24,10 @@ Result<ocf::Call> with_lists_of_nodes(ocf::Call call)
     const cluster::PacemakerTools tools;
     const auto deadline = call.deadline.within(tool_budget);
     const auto nodes = tools.read_nodes(deadline);
-    const auto running =
-        nodes ? tools.read_attribute_of_all(
-                    model::attribute_name("version", call.environment.resource), deadline)
-              : nodes.error();
-    if (!running) {
-        return running.error();
-    }
+    RETURN_IF_ERROR(nodes);
+    const auto running = tools.read_attribute_of_all(
+        model::attribute_name("version", call.environment.resource), deadline);
+    RETURN_IF_ERROR(running);
     auto& lists = call.environment.lists;
     for (const auto& node : *nodes) {
         lists.all.push_back(node.name);

@@ -149,9 +149,7 @@ Result<> apply_kept_relay_log(
     const std::string& next_writer)
 {
     const auto lock = lock_replication(call.environment.resource, call.deadline);
-    if (!lock) {
-        return lock.error();
-    }
+    RETURN_IF_ERROR(lock);
     const auto& node = call.environment.node;
     const auto seen = observe_local(settings, node, server);
     // Before each promotion, too, when clients wait: the cluster is asked last.
@@ -256,9 +254,7 @@ Result<bool> end_needless_salvage(
     if (!is_salvaging(self) || !is_open || (work && !writer.facts->executed.covers(work->goal))) {
         return false;
     }
-    if (auto stopped = stop_replication_at_once(server); !stopped) {
-        return std::move(stopped).error();
-    }
+    RETURN_IF_ERROR(stop_replication_at_once(server));
     update_agent_state(resource, [](AgentState& state) { state.progress.reset(); });
     return true;
 }
@@ -278,7 +274,8 @@ Result<> halt_salvage(const ocf::Call& call, db::Server& server)
     const auto facts = server.read_facts();
     if (!facts || !is_salvaging(*facts) || !facts->link->applier_running ||
         read_agent_state(call.environment.resource).progress) {
-        return facts ? Result<>() : Result<>(facts.error());
+        RETURN_IF_ERROR(facts);
+        return {};
     }
     return server.stop_replication();
 }

@@ -47,11 +47,12 @@ Result<bool> close_if_open(
 {
     const auto facts = server.read_facts();
     if (!facts || facts->read_only) {
-        return facts ? Result(false) : facts.error();
+        RETURN_IF_ERROR(facts);
+        return false;
     }
     log::warning(cat(call.environment.node, why));
-    auto closed = close_writer(call, settings, server, {});
-    return closed ? Result(true) : std::move(closed).error();
+    RETURN_IF_ERROR(close_writer(call, settings, server, {}));
+    return true;
 }
 
 ocf::Outcome put_off_closed(

@@ -36,14 +36,16 @@ Result<> restore_term(const ocf::Call& call, const Settings& settings)
 {
     const auto notes = read_host_notes(settings.resource);
     if (!notes || !notes->term.is_last || !notes->term.record) {
-        return notes ? Result<>() : notes.error();
+        RETURN_IF_ERROR(notes);
+        return {};
     }
     const TermStore store(settings);
     const auto terms = store.read(call.deadline.within(tool_budget));
     const auto again =
         terms ? model::term_to_record_again(*notes->term.record, *terms) : std::nullopt;
     if (!again) {
-        return terms ? Result<>() : terms.error();
+        RETURN_IF_ERROR(terms);
+        return {};
     }
     log::warning(
         cat("the cluster's configuration is of the time before move ",

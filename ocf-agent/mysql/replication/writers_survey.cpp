@@ -46,9 +46,7 @@ Result<model::WriterSurvey> ask_members(
 {
     const auto addresses = cluster::PacemakerTools().read_attribute_of_all(
         model::ReportAttributes(settings.resource).address, call.deadline.within(hearsay_budget));
-    if (!addresses) {
-        return addresses.error();
-    }
+    RETURN_IF_ERROR(addresses);
     model::WriterSurvey survey{self, {}, {}, {}, split(known_hosts)};
     survey.self.address = host_address(settings, self.name).value_or({});
     const auto know = [&](const std::string& name) {
@@ -74,9 +72,7 @@ Result<model::WriterSurvey> ask_members(
     known_hosts = join(survey.known_hosts, " ");
     survey.members = observe_hosts(settings, members, call.deadline.within(members_budget));
     auto after = server.read_facts();
-    if (!after) {
-        return std::move(after).error();
-    }
+    RETURN_IF_ERROR(after);
     survey.after = *std::move(after);
     return survey;
 }
@@ -119,16 +115,13 @@ Result<std::optional<std::vector<model::Doubt>>> judge_and_record(
     const auto log_fault = read_agent_state(settings.resource).promise.log_fault;
     const auto confirmed = watch.is_suspicious ? model::WriterFindings{} : findings;
     model::WriterRecord term;
-    const auto amended = TermStore(settings).amend(
+    RETURN_IF_ERROR(TermStore(settings).amend(
         survey.self.name,
         [&](model::WriterRecord& record) {
             term = record =
                 model::amend_term(record, confirmed, {settings.durability, waits}, log_fault);
         },
-        call.deadline.within(tool_budget));
-    if (!amended) {
-        return amended.error();
-    }
+        call.deadline.within(tool_budget)));
     if (watch.is_alone && !term.is_alone()) {
         log::notice("a replica has all that was committed alone: there are two copies again");
     }

@@ -236,9 +236,7 @@ Result<> check_without_replica(const std::string& text)
 Result<> check_credentials(const Settings& settings)
 {
     auto accounts = read_accounts(settings);
-    if (!accounts) {
-        return std::move(accounts).error();
-    }
+    RETURN_IF_ERROR(accounts);
     return {};
 }
 
@@ -328,9 +326,7 @@ Result<> check_settings(const ocf::Call& call, const Settings& settings)
             "the clone lacks the meta attribute notify=true, by which hosts learn of a new writer; "
             "set it (pcs resource meta <clone> notify=true)"};
     }
-    if (auto wrong = check_host_map(settings, call.parameters.text("host_map")); !wrong) {
-        return wrong;
-    }
+    RETURN_IF_ERROR(check_host_map(settings, call.parameters.text("host_map")));
     for (auto check :
          {check_durability(call.parameters.text("durability")),
           check_without_replica(call.parameters.text("without_replica")),
@@ -347,9 +343,7 @@ Result<> check_settings(const ocf::Call& call, const Settings& settings)
           check_config(settings),
           check_datadir(settings),
           check_credentials(settings)}) {
-        if (!check) {
-            return check;
-        }
+        RETURN_IF_ERROR(check);
     }
     return {};
 }

@@ -146,18 +146,17 @@ Result<Fd> relay_to(const Fd& file, const Settings& settings, const passwd* acco
     if (lock) {
         kept.push_back(lock->file());
     }
-    auto begun = run_in_background(
-        "mmm-server-log", kept, [from = from.get(), to = file.get()] { copy_until_end(from, to); });
-    return begun ? Result<Fd>(std::move(for_server)) : std::move(begun).error();
+    RETURN_IF_ERROR(run_in_background("mmm-server-log", kept, [from = from.get(), to = file.get()] {
+        copy_until_end(from, to);
+    }));
+    return for_server;
 }
 
 } // namespace
 
 Result<Fd> open_server_output(const Settings& settings)
 {
-    if (auto made = make_output_folder(); !made) {
-        return std::move(made).error();
-    }
+    RETURN_IF_ERROR(make_output_folder());
     const auto path = output_file(settings);
     if (end_of_log(path).size > largest_output) {
         static_cast<void>(std::rename(path.c_str(), cat(path, ".old").c_str()));

@@ -325,9 +325,7 @@ std::string installed_version(const Settings& settings)
 Result<pid_t> launch_server(const Settings& settings, Recovery recovery)
 {
     for (const auto& file : {settings.socket, settings.pid_file}) {
-        if (auto made = make_run_directory(file, settings); !made) {
-            return std::move(made).error();
-        }
+        RETURN_IF_ERROR(make_run_directory(file, settings));
     }
     const auto output = open_server_output(settings);
     if (!output) {

@@ -136,9 +136,7 @@ std::string why_no_way_back(const ServerFacts& source, const ServerFacts& host)
 Result<CutOverPlan> plan_cut_over(const CutOverSituation& situation)
 {
     const auto closing = closing_of(situation);
-    if (!closing) {
-        return closing.error();
-    }
+    RETURN_IF_ERROR(closing);
     const auto& source = situation.source;
     CutOverPlan plan{*closing};
     const ServerFacts* master = nullptr;

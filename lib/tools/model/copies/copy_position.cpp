@@ -64,9 +64,7 @@ Result<CopyPosition> parse_binlog_info(std::string_view text)
         gtids += fields[i];
     }
     auto transactions = Transactions::parse(gtids);
-    if (!transactions) {
-        return std::move(transactions).error();
-    }
+    RETURN_IF_ERROR(transactions);
     result.transactions = std::move(*transactions);
     return result;
 }

@@ -69,8 +69,8 @@ EventGrouper::add(const EventHead& head, std::string_view event, std::uint64_t o
     if (head.is_gtid()) {
         auto before = std::exchange(open_, std::nullopt);
         auto opened = open(head, event, offset);
-        return opened ? Result<std::optional<LoggedTransaction>>(std::move(before))
-                      : std::move(opened).error();
+        RETURN_IF_ERROR(opened);
+        return before;
     }
     if (!open_ || is_closed_) {
         incident_ = head.type == event_type::incident ? incident_.value_or(offset) : incident_;
@@ -84,9 +84,7 @@ Result<> EventGrouper::open(const EventHead& head, std::string_view event, std::
 {
     constexpr std::uint64_t second = 1000000;
     auto decoded = decode_gtid_event(head, event);
-    if (!decoded) {
-        return decoded.error();
-    }
+    RETURN_IF_ERROR(decoded);
     open_ = LoggedTransaction{
         .gtid = std::move(decoded->gtid),
         .numbers = decoded->numbers,

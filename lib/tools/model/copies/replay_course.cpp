@@ -3,9 +3,9 @@
 #include "lib/tools/model/copies/replay_course.h"
 
 #include "lib/base/cat.h"
-#include "lib/tools/model/copies/archive_line.h"
 #include "lib/model/gtid/closed_domain.h"
 #include "lib/model/gtid/number_gap.h"
+#include "lib/tools/model/copies/archive_line.h"
 
 #include <algorithm>
 #include <utility>
@@ -62,9 +62,7 @@ Result<bool> ReplayCourse::takes(const LoggedTransaction& transaction)
         return false;
     }
     if (logs_ == Logs::loose && transaction.numbers) {
-        if (auto follows = check_number(*transaction.numbers); !follows) {
-            return std::move(follows).error();
-        }
+        RETURN_IF_ERROR(check_number(*transaction.numbers));
     }
     passed_ = passed_.merged_with(transaction.gtid);
     if (!is_wanted(transaction)) {

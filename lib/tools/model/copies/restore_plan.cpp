@@ -66,7 +66,8 @@ std::vector<Backup> candidates_for(const std::vector<Backup>& backups, const Res
 Result<RestorePlan> plan_of_backup(const std::vector<Backup>& backups, const std::string& name)
 {
     auto chain = chain_of(backups, name);
-    return chain ? Result<RestorePlan>(RestorePlan{std::move(*chain)}) : std::move(chain).error();
+    RETURN_IF_ERROR(chain);
+    return RestorePlan{std::move(*chain)};
 }
 
 class RestorePlanner {
@@ -220,9 +221,7 @@ Result<RestorePlan> plan_restore(
 {
     auto alone = plan_restore_with_logs(backups, wish);
     const auto& [time, transactions] = wish.end;
-    if (!alone) {
-        return alone;
-    }
+    RETURN_IF_ERROR(alone);
     const bool is_enough = transactions
                                ? alone->chain.back().position.transactions.covers(*transactions)
                                : !time && (!wish.backup.empty() || archive.pieces.empty());
