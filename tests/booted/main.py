@@ -117,9 +117,9 @@ def run_all(options, chosen):
         make_image()
     with open(STATE, encoding="utf-8") as file:
         state = file.read()
-    for three in dict.fromkeys(scenario.three for scenario in chosen):
+    for number, three in enumerate(dict.fromkeys(scenario.three for scenario in chosen)):
         site = sites.Site(three)
-        if options.resume:
+        if options.resume and number == 0:
             in_network(site.recover)
         else:
             bring_up(site)

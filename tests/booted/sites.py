@@ -73,6 +73,16 @@ class Site:
         print(f"    {machine.name}# {command}", *(f"    {line}" for line in said.splitlines()), sep="\n", flush=True)
         return said
 
+    def type_again_if_told(self, machine, command, tries=3):
+        """On an emulated host pcsd may take a slow answer of systemd for a missing service."""
+        try:
+            return self.type(machine, command)
+        except LabError as error:
+            if tries == 1 or f'type "{command}" again' not in str(error):
+                raise
+            print(f"    {error}", flush=True)
+            return self.type_again_if_told(machine, command, tries - 1)
+
     def add_fencing_devices(self):
         """Without cipher=3 each call waits 10 s for the simulator."""
         for host in self.hosts:
@@ -96,7 +106,7 @@ class Site:
                 on_each(self.machines, lambda machine, step=step: self.type(machine, step.command))
             else:
                 pair = re.sub(r"--slaves \S+", f"--quorum-device arbiter={network.ADDRESSES['arbiter']} --watchdog /dev/watchdog", step.command)
-                self.type(self[step.host], step.command if self.three else pair)
+                self.type_again_if_told(self[step.host], step.command if self.three else pair)
         self[self.wait_until_online()].type(f'mariadb -e "{clients.ACCOUNT}"')
         for name, value in PARAMETERS.items():
             self.hosts[0].type(f"crm_resource --resource mysql --set-parameter {name} --parameter-value {value}")
