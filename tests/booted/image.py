@@ -28,6 +28,16 @@ for name in corosync corosync-qdevice pacemaker pcsd sbd; do rm -f /etc/init.d/$
 find /lib/systemd/system-generators /etc/apparmor.d -maxdepth 1 -type f ! -name '*fstab*' -delete   # slow at each reload or boot
 sed -i /pam_systemd/d /etc/pam.d/common-session
 sed -i 's/^default_request_timeout = .*/default_request_timeout = 300/' /usr/lib/python3/dist-packages/pcs/settings.py   # for "cluster setup"
+cat >/usr/local/bin/systemctl-for-pcs <<'END'   # an emulated systemd takes half a minute for each of these questions
+#!/bin/sh
+case $1 in
+list-unit-files) cd /lib/systemd/system && printf '%s static\n' *.service *.socket ;;
+is-enabled) ls /etc/systemd/system/*.wants/"$2" /etc/systemd/system/*.requires/"$2" 2>/dev/null | grep -q . ;;
+*) exec /bin/systemctl "$@" ;;
+esac
+END
+chmod +x /usr/local/bin/systemctl-for-pcs
+sed -i 's|^systemctl_binary = .*|systemctl_binary = "/usr/local/bin/systemctl-for-pcs"|' /usr/lib/python3/dist-packages/pcs/settings.py
 """
 # One disk for all: the name comes from the kernel's command line, the address from the network card.
 ANY_HOST = r"""
