@@ -70,7 +70,7 @@ Success is one line. *mmm_restore*(8) brings the data back.
 	Only says what would be done.
 
 *--json*
-	The answer as a JSON object, one a line.
+	The answer as a JSON object, one a line. A failure is an object whose _event_ is _failed_, with its _text_.
 
 MMM's options *--host* (has to be this host), *--config* and *--copy-method* (has no effect) are accepted.
 

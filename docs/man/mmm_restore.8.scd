@@ -78,7 +78,7 @@ the next one names the command that lets the server start.
 	Only says what would be done.
 
 *--json*
-	The answer as a JSON object.
+	The answer as a JSON object. A failure is an object whose _event_ is _failed_, with its _text_.
 
 MMM's options *--mode* and *--config* are accepted. *--mode data-only* needs *--dest-dir*; with the others the cluster
 says whom the host follows.
