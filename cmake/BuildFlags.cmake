@@ -4,7 +4,8 @@
 # never breaks a user's build.
 add_library(mmm_build_flags INTERFACE)
 target_compile_features(mmm_build_flags INTERFACE cxx_std_20)
-target_compile_definitions(mmm_build_flags INTERFACE _GLIBCXX_ASSERTIONS)
+# Some libraries define _REENTRANT, and a precompiled header needs the same definitions everywhere.
+target_compile_definitions(mmm_build_flags INTERFACE _GLIBCXX_ASSERTIONS _REENTRANT)
 # Without -Wnull-dereference: optimised, g++ 12 sees some in its own library.
 target_compile_options(mmm_build_flags INTERFACE
     -Wall -Wextra -Wpedantic -Wconversion -Wsign-conversion -Wold-style-cast

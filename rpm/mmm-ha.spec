@@ -145,7 +145,7 @@ administrator starts it.
 
 %build
 %cmake -DBUILD_TESTING=%{?with_check:ON}%{!?with_check:OFF} -DMMM_DEFAULT_MYSQLD=%{_libexecdir}/mysqld \
-    -DMMM_LIBEXEC_DIR=%{mmm_libdir} -DMMM_SYSTEMD_DIR=%{_unitdir} -DCMAKE_UNITY_BUILD=ON -DCMAKE_UNITY_BUILD_BATCH_SIZE=12
+    -DMMM_LIBEXEC_DIR=%{mmm_libdir} -DMMM_SYSTEMD_DIR=%{_unitdir} -DCMAKE_UNITY_BUILD=ON -DCMAKE_UNITY_BUILD_BATCH_SIZE=24
 %cmake_build
 
 %install

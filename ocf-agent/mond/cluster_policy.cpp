@@ -29,7 +29,7 @@ constexpr char said_unmanaged = 'u';
 constexpr char said_ordered = 'o';
 constexpr char said_quorum_ignored = 'q';
 
-constexpr std::chrono::milliseconds pause_before_restart{1000};
+constexpr std::chrono::milliseconds pause_before_policy_restart{1000};
 
 bool is(const model::NameValues& values, std::string_view name, bool wanted)
 {
@@ -104,7 +104,7 @@ void ClusterPolicy::start()
 
 void ClusterPolicy::start_later()
 {
-    again_.set(pause_before_restart, [this] { start(); });
+    again_.set(pause_before_policy_restart, [this] { start(); });
 }
 
 /// What could not be read leaves the last word in force.

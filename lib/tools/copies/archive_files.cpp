@@ -100,7 +100,7 @@ Result<std::optional<ArchiveIndex>> read_archive_head(const Store& store)
     auto head = read_index_file(store, head_paths[0]);
     if (head || head.error().code != Errc::malformed_input) {
         RETURN_IF_ERROR(head);
-        return std::move(*head);
+        return std::optional(std::move(*head));
     }
     if (auto copy = read_index_file(store, head_paths[1])) {
         return std::optional(std::move(*copy));

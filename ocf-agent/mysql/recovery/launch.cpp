@@ -81,7 +81,7 @@ Result<Launched> launch(const ocf::Call& call, const Settings& settings)
     RETURN_IF_ERROR(recovery);
     const auto pid = launch_server(settings, *recovery);
     RETURN_IF_ERROR(pid);
-    return {*pid, *recovery};
+    return Launched{*pid, *recovery};
 }
 
 Arrival await(const Settings& settings, pid_t pid, std::vector<LogEnd> logs, Deadline deadline)

@@ -1,8 +1,8 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "lib/base/cat.h"
-#include "lib/model/binlog/binlog_file.h"
 #include "lib/model/binlog/binlog_event.h"
+#include "lib/model/binlog/binlog_file.h"
 
 #include <gtest/gtest.h>
 
@@ -10,7 +10,6 @@
 
 namespace mmm::model {
 namespace {
-
 
 std::string little_endian(std::uint64_t number, int size)
 {
@@ -86,8 +85,7 @@ TEST(ABinaryLog, TellsWhereAnotherServerWroteWhoseUuidIsKnown)
     const auto by = [](char uuid_byte) {
         return event(33, 9, "\x01" + std::string(16, uuid_byte) + little_endian(5, 8));
     };
-    const auto log =
-        magic + event(15, 3, "format") + by('\x11') + by('\x22');
+    const auto log = magic + event(15, 3, "format") + by('\x11') + by('\x22');
     const model::ServerIdentity second{0, "22222222-2222-2222-2222-222222222222"};
     EXPECT_EQ(*transactions_of(log, second), std::vector<std::uint64_t>{log.find(by('\x22'))});
     EXPECT_TRUE(transactions_of(log, {0, "33333333-3333-3333-3333-333333333333"})->empty());
@@ -263,20 +261,28 @@ TEST(ALogOfMysql, IsCutBeforeATransactionThatIsTorn)
     }
 }
 
-/// TAGGED_GTID, as MySQL 8.4 logged it, and its commit.
+/// The event of tagged_gtid as MySQL 8.4.2 logged it, and its commit.
 std::string tagged_transaction()
 {
     using namespace std::string_literals;
-    return event(42, 1, TAGGED_BYTES) + event(16, 1, "end");
+    return event(
+               42,
+               1,
+               "\x02\x6e\x00\x00\x00\x02\x06\xb1\x02\x78\xea\x06\x31\x02\x22\xc9\x03\x8d\x02\xda"
+               "\x04\xf1\x03\x00\x00\x00\x02\x04\x04\x06\x08\x73\x68\x6f\x70\x08\x08\x0a\x0c\x0c"
+               "\x7f\x27\x10\xe2\xd3\xc5\x63\x06\x10\x21\x04\x12\x93\xd0\x09\x20\xae\xb5\x7e"s) +
+           event(16, 1, "end");
 }
 
-const std::string tagged_gtid = "TAGGED_GTID";
+const std::string tagged_gtid = "03ac3c75-038c-11f2-a36d-02fc00000001:shop:1";
 
 TEST(ALogOfMysql, NamesTransactionsWithATag)
 {
     const auto log = mysql_log(mysql_transaction(7) + tagged_transaction());
     EXPECT_EQ(last_transaction(log)->to_text(), tagged_gtid);
-    EXPECT_EQ(join(*transactions_from(log + mysql_transaction(8), 0), ","), cat(uuid, ":7,", tagged_gtid, ",", uuid, ":8"));
+    EXPECT_EQ(
+        join(*transactions_from(log + mysql_transaction(8), 0), ","),
+        cat(uuid, ":7,", tagged_gtid, ",", uuid, ":8"));
     EXPECT_EQ(end_to_roll_back(log, up_to(7)), log.find(tagged_transaction()));
 }
 
@@ -296,7 +302,8 @@ TEST(ALogOfMysql, IsLeftAloneWhereRecoveryWouldNotRollBack)
         EXPECT_EQ(end_to_roll_back(log, up_to(8)), log.find(mysql_transaction(9))) << last;
     }
     const auto unreadable = event(42, 1, "short") + event(16, 1, "end");
-    EXPECT_EQ(end_to_roll_back(mysql_log(mysql_transaction(8) + unreadable), up_to(7)), std::nullopt);
+    EXPECT_EQ(
+        end_to_roll_back(mysql_log(mysql_transaction(8) + unreadable), up_to(7)), std::nullopt);
     EXPECT_EQ(end_to_roll_back(log_with_three(), {}), std::nullopt) << "MariaDB does it itself";
 }
 
