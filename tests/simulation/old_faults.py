@@ -41,7 +41,7 @@ OLD_FAULTS = (
         "a promotion that takes long fails, the server is restarted, and the statement begins anew",
         ((PROMOTE, "return work ? put_off_closed(call, settings, server, **work)",
           'return work ? promotion_failed(Error{Errc::timeout, "it takes long"})'),
-         (PROMOTE, "return put_off_or_fail(call, settings, server, plan, done.error());", "return promotion_failed(done.error());"))),
+         (PROMOTE, "return put_off_or_fail(call, settings, server, plan, error);", "return promotion_failed(error);"))),
     OldFault(
         "rolled-back-writes-count-as-executed",
         "own writes that a crash has taken back are noted as applied, over the ring, and are never fetched again",
@@ -61,7 +61,7 @@ OLD_FAULTS = (
     OldFault(
         "old-departure-counts",
         "what a host had when it left once is taken for what it has at most, although it has been back",
-        (("ocf-agent/mysql/memory/homecoming.cpp", "done = done ? memory.forget_departure(node, deadline) : std::move(done);", ""),)),
+        (("ocf-agent/mysql/memory/homecoming.cpp", "RETURN_IF_ERROR(memory.forget_departure(node, deadline));", ""),)),
     OldFault(
         "silent-hosts-are-ignored",
         "a master is promoted while a host that may have acknowledged more does not answer",
@@ -93,7 +93,7 @@ OLD_FAULTS = (
     OldFault(
         "forgotten-writer",
         "a new writer that loses its power within seconds does not know that it was one",
-        (("lib/node/note_store.cpp", "values, Lasting::durable);", "values);"),)),
+        (("lib/node/note_store.cpp", "values, Lasting::durable)", "values)"),)),
     OldFault(
         "unread-memory-counts-as-empty",
         "a doubt that the promotion could not read from the cluster is taken for no doubt",
@@ -102,7 +102,7 @@ OLD_FAULTS = (
     OldFault(
         "nobody-to-ask",
         "a former writer of MySQL that is back while the new one is away keeps what nobody had acknowledged, and is set apart",
-        (("ocf-agent/mysql/recovery/roll_back.cpp", "term->durability == model::Durability::lossless ?", "term->writer.empty() ?"),)),
+        (("ocf-agent/mysql/recovery/roll_back.cpp", "model::needs_proof(term->durability) ?", "term->writer.empty() ?"),)),
     OldFault(
         "lease-ends-with-pacemaker",
         "mmm_mond ends with the executor while a promotion goes on, and nobody closes that writer",

@@ -4,8 +4,8 @@
 #pragma once
 
 #include "lib/base/result.h"
-#include "lib/tools/copies/local_server.h"
 #include "lib/model/gtid/transactions.h"
+#include "lib/tools/copies/local_server.h"
 
 #include <cstdint>
 #include <limits>

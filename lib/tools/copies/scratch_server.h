@@ -7,10 +7,10 @@
 #pragma once
 
 #include "lib/base/result.h"
-#include "lib/tools/copies/child_program.h"
-#include "lib/tools/copies/local_server.h"
 #include "lib/db/connection.h"
 #include "lib/db/server.h"
+#include "lib/tools/copies/child_program.h"
+#include "lib/tools/copies/local_server.h"
 
 #include <cstddef>
 #include <memory>

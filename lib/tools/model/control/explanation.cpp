@@ -5,9 +5,9 @@
 #include "lib/base/cat.h"
 #include "lib/base/text.h"
 #include "lib/model/cluster/cluster_fencing.h"
+#include "lib/model/host/host_state.h"
 #include "lib/tools/model/control/prospects.h"
 #include "lib/tools/model/control/situation.h"
-#include "lib/model/host/host_state.h"
 
 #include <algorithm>
 #include <utility>

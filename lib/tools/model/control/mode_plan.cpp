@@ -4,8 +4,8 @@
 
 #include "lib/base/cat.h"
 #include "lib/base/text.h"
-#include "lib/tools/model/control/move_plan.h"
 #include "lib/model/host/host_state.h"
+#include "lib/tools/model/control/move_plan.h"
 
 #include <algorithm>
 

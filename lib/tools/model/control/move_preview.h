@@ -3,12 +3,12 @@
 // What a planned move of the writer would do, and what the servers have against it. Pure.
 #pragma once
 
-#include "lib/tools/model/control/left_behind.h"
-#include "lib/tools/model/control/move_plan.h"
 #include "lib/model/promotion/decide.h"
 #include "lib/model/server/server_activity.h"
 #include "lib/model/writer/backlog.h"
 #include "lib/model/writer/writer_plans.h"
+#include "lib/tools/model/control/left_behind.h"
+#include "lib/tools/model/control/move_plan.h"
 
 #include <chrono>
 #include <cstdint>

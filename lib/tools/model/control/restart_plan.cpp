@@ -4,9 +4,9 @@
 
 #include "lib/base/cat.h"
 #include "lib/base/text.h"
-#include "lib/tools/model/control/transfer_findings.h"
 #include "lib/model/host/attribute_names.h"
 #include "lib/model/server/waiting_settings.h"
+#include "lib/tools/model/control/transfer_findings.h"
 
 #include <algorithm>
 #include <array>

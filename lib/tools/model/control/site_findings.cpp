@@ -1,8 +1,8 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "lib/base/cat.h"
-#include "lib/tools/model/control/situation.h"
 #include "lib/model/server/outside_source.h"
+#include "lib/tools/model/control/situation.h"
 
 #include <algorithm>
 

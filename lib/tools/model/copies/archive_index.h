@@ -5,8 +5,8 @@
 #pragma once
 
 #include "lib/base/result.h"
-#include "lib/tools/model/copies/stored_file.h"
 #include "lib/model/gtid/transactions.h"
+#include "lib/tools/model/copies/stored_file.h"
 
 #include <cstdint>
 #include <string>

@@ -6,10 +6,10 @@
 
 #include "lib/base/result.h"
 #include "lib/model/cluster/mmm_view.h"
+#include "lib/model/gtid/transactions.h"
 #include "lib/tools/model/copies/copy_position.h"
 #include "lib/tools/model/copies/copy_way.h"
 #include "lib/tools/model/copies/stored_file.h"
-#include "lib/model/gtid/transactions.h"
 
 #include <cstddef>
 #include <cstdint>

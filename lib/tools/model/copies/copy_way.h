@@ -4,8 +4,8 @@
 #pragma once
 
 #include "lib/base/result.h"
-#include "lib/tools/model/copies/data_files.h"
 #include "lib/model/server/privileges.h"
+#include "lib/tools/model/copies/data_files.h"
 
 #include <cstdint>
 #include <optional>

@@ -3,8 +3,8 @@
 // Commits and the replicas that acknowledge them: what would be missing, and who would be left.
 #include "lib/base/cat.h"
 #include "lib/model/following/follow_by_gtid.h"
-#include "lib/tools/model/forecast/loss_case.h"
 #include "lib/model/promotion/proof.h"
+#include "lib/tools/model/forecast/loss_case.h"
 
 #include <limits>
 

@@ -4,8 +4,8 @@
 #pragma once
 
 #include "lib/base/text.h"
-#include "lib/tools/model/forecast/loss_forecast.h"
 #include "lib/model/promotion/promotion_view.h"
+#include "lib/tools/model/forecast/loss_forecast.h"
 
 #include <algorithm>
 #include <string>

@@ -4,10 +4,10 @@
 
 #include "lib/base/cat.h"
 #include "lib/model/cluster/cluster_fencing.h"
+#include "lib/model/host/voters.h"
 #include "lib/tools/model/control/prospects.h"
 #include "lib/tools/model/control/remembered_rules.h"
 #include "lib/tools/model/forecast/loss_case.h"
-#include "lib/model/host/voters.h"
 
 #include <functional>
 

@@ -5,10 +5,10 @@
 #pragma once
 
 #include "lib/model/cluster/mmm_view.h"
-#include "lib/tools/model/forecast/votes.h"
 #include "lib/model/server/server_activity.h"
 #include "lib/model/writer/backlog.h"
 #include "lib/model/writer/host_facts.h"
+#include "lib/tools/model/forecast/votes.h"
 
 #include <chrono>
 #include <map>

@@ -3,8 +3,8 @@
 // Puts the agent's own decision before the servers as they would be after the loss.
 #include "lib/base/cat.h"
 #include "lib/model/following/place_plans.h"
-#include "lib/tools/model/forecast/loss_case.h"
 #include "lib/model/promotion/decide.h"
+#include "lib/tools/model/forecast/loss_case.h"
 
 #include <variant>
 

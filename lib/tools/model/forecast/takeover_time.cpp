@@ -3,9 +3,9 @@
 // About how long a takeover leaves clients without writes.
 #include "lib/base/cat.h"
 #include "lib/model/cluster/watchdog.h"
+#include "lib/model/writer/writer_lease.h"
 #include "lib/tools/model/control/prospects.h"
 #include "lib/tools/model/forecast/loss_case.h"
-#include "lib/model/writer/writer_lease.h"
 
 namespace mmm::model {
 

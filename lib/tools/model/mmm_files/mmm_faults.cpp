@@ -4,9 +4,9 @@
 #include "lib/base/cat.h"
 #include "lib/base/ip_address.h"
 #include "lib/base/text.h"
+#include "lib/model/server/outside_source.h"
 #include "lib/tools/model/mmm_files/mmm_config.h"
 #include "lib/tools/model/mmm_files/votes_and_fencing.h"
-#include "lib/model/server/outside_source.h"
 
 #include <algorithm>
 #include <limits>

@@ -3,8 +3,8 @@
 #include "lib/tools/model/monitoring/cluster_snapshot.h"
 
 #include "lib/model/cluster/cluster_fencing.h"
-#include "lib/tools/model/control/explanation.h"
 #include "lib/model/host/host_state.h"
+#include "lib/tools/model/control/explanation.h"
 
 #include <algorithm>
 #include <utility>

@@ -4,10 +4,10 @@
 #pragma once
 
 #include "lib/model/cluster/mmm_view.h"
-#include "lib/tools/model/forecast/outcome.h"
 #include "lib/model/history/move_history.h"
-#include "lib/tools/model/monitoring/backup_times.h"
 #include "lib/model/server/server_facts.h"
+#include "lib/tools/model/forecast/outcome.h"
+#include "lib/tools/model/monitoring/backup_times.h"
 
 #include <cstdint>
 #include <map>

@@ -1,10 +1,10 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
-#include "lib/tools/model/control/cut_over.h"
 #include "lib/model/following/chores.h"
 #include "lib/model/following/follow_source.h"
 #include "lib/model/promotion/decide.h"
 #include "lib/model/term/site_terms.h"
+#include "lib/tools/model/control/cut_over.h"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>

@@ -2,9 +2,9 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 // What the displays say of commits that wait, of a writer that is alone, and of a refusal.
 #include "lib/base/cat.h"
+#include "lib/model/host/promotion_score.h"
 #include "lib/tools/model/control/explanation.h"
 #include "lib/tools/model/control/forced_promotion.h"
-#include "lib/model/host/promotion_score.h"
 #include "lib/tools/model/monitoring/cluster_snapshot.h"
 #include "tests/unit/model/cluster/a_cluster.h"
 

@@ -4,8 +4,8 @@
 // whom the test names.
 #pragma once
 
-#include "lib/tools/model/forecast/loss_forecast.h"
 #include "lib/model/term/writer_record.h"
+#include "lib/tools/model/forecast/loss_forecast.h"
 #include "tests/unit/model/cluster/a_cluster.h"
 #include "tests/unit/tools/model/control/a_move_situation.h"
 
