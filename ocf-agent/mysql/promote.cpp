@@ -36,7 +36,7 @@ constexpr std::chrono::milliseconds put_off_reserve{10000};
 void log_phase(int number, std::string_view what)
 {
     constexpr int phases = 6;
-    log::debug(cat("promotion, phase ", number, " of ", phases, ": ", what));
+    log::info(cat("promotion, phase ", number, " of ", phases, ": ", what));
 }
 
 /// Keeps time in reserve, so that a promotion that takes too long can still be postponed.

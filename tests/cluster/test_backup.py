@@ -116,6 +116,7 @@ class MariaDB1011(Backups):
         writer, other = self.masters()
         backups, inode = self.on_disk("promoted"), ("stat", "-c", "%i", f"{DATA}/ibdata1")
         self.run_on("slave1", "mmm_backup", "--dest-dir", backups, within=300)
+        self.run_on(other, "mmm_restore", "--remove-old")
         before = self.run_on(other, *inode)
         self.run_on(other, "sh", "-ec", 'cp /usr/sbin/crm_resource /tmp/crm_resource; printf %s "$1" >/tmp/late; chmod +x /tmp/late; '
                                         "mount --bind /tmp/late /usr/sbin/crm_resource", "sh", PROMOTED_BEFORE_BAN.format(host=other))
