@@ -9,20 +9,21 @@ from faults.host import switch_on
 from faults.scenario import BOTH, scenario
 from support.stage import REPOSITORY, STAGE
 
-RELEASE = "b6d790f"
+RELEASE = "9624d3a"
+AGENT = "usr/lib/ocf/resource.d/mmm/mysql"
 PROGRAMS = ("usr/sbin", "usr/lib/mmm-ha", "usr/lib/ocf/resource.d/mmm")
 
 
-def released_stage():
+def released_stage(release=RELEASE):
     """Built once, from the repository's history. MMM_RELEASED_STAGE names a stage that is there."""
     if given := os.environ.get("MMM_RELEASED_STAGE"):
         return given
-    checkout = os.path.join(REPOSITORY, "build", RELEASE)
+    checkout = os.path.join(REPOSITORY, "build", release)
     os.makedirs(checkout, exist_ok=True)
     with open(f"{checkout}.lock", "w", encoding="utf-8") as lock:
         fcntl.flock(lock, fcntl.LOCK_EX)
         subprocess.run(["sh", "-c", 'test -e build/stage/usr/sbin/mmm_control || { git -C "$1" archive "$2" | tar -x && tests/build; }',
-                        "sh", REPOSITORY, RELEASE], cwd=checkout, check=True, capture_output=True)
+                        "sh", REPOSITORY, release], cwd=checkout, check=True, capture_output=True)
     return os.path.join(checkout, "build", "stage")
 
 
@@ -63,7 +64,8 @@ def an_upgrade_from_the_last_release(scene):
     restart(scene, scene.other)
     kill_the_writer(scene)
     move(scene)
-    assert "first=" not in scene.run_on("slave1", "pcs", "node", "attribute"), "the records are not those of the release"
+    assert scene.run_on("slave1", "sha256sum", f"/{AGENT}")[:64] != scene.run_on("slave1", "sha256sum", f"{STAGE}/{AGENT}")[:64], \
+        "the agent is not that of the release"
 
     install(scene, scene.other, STAGE)
     move(scene)

@@ -1,6 +1,6 @@
 # SPDX-FileCopyrightText: mmm-ha contributors
 # SPDX-License-Identifier: GPL-2.0-or-later
-"""A cluster of the last release, made by that release's lab and with its packages, gets this version from a repository."""
+"""A cluster of the release b6d790f, made by that release's lab and with its packages, gets this version from a repository."""
 import glob
 import os
 import shutil
@@ -30,11 +30,11 @@ def released_packages(checkout):
     return folder
 
 
-@unittest.skipUnless(os.environ.get("MMM_EVERYTHING"), "compiles the last release: MMM_EVERYTHING=1")
+@unittest.skipUnless(os.environ.get("MMM_EVERYTHING"), "compiles a release: MMM_EVERYTHING=1")
 class AClusterOfTheLastRelease(LabCluster, unittest.TestCase):
     @classmethod
     def setUpClass(cls):
-        cls.stage = released_stage()
+        cls.stage = released_stage("b6d790f")
         cls.checkout = os.path.dirname(os.path.dirname(cls.stage))
         cls.older = released_packages(cls.checkout)
 
