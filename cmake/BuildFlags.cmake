@@ -4,8 +4,7 @@
 # never breaks a user's build.
 add_library(mmm_build_flags INTERFACE)
 target_compile_features(mmm_build_flags INTERFACE cxx_std_20)
-# Some libraries define _REENTRANT, and a precompiled header needs the same definitions everywhere.
-target_compile_definitions(mmm_build_flags INTERFACE _GLIBCXX_ASSERTIONS _REENTRANT)
+target_compile_definitions(mmm_build_flags INTERFACE _GLIBCXX_ASSERTIONS)
 # Without -Wnull-dereference: optimised, g++ 12 sees some in its own library.
 target_compile_options(mmm_build_flags INTERFACE
     -Wall -Wextra -Wpedantic -Wconversion -Wsign-conversion -Wold-style-cast
@@ -28,6 +27,11 @@ endif()
 
 # Headers that nearly every source includes are compiled once. Only in a unity build: the others show a missing include.
 if(CMAKE_UNITY_BUILD)
+    # Some libraries ask for -pthread, and a precompiled header needs the same options everywhere.
+    target_compile_options(mmm_build_flags INTERFACE -pthread)
+    # With a precompiled header, g++ 12 warns of overflows in std::string that cannot happen.
+    target_compile_options(mmm_build_flags INTERFACE
+        "$<$<CXX_COMPILER_ID:GNU>:-Wno-array-bounds;-Wno-stringop-overflow;-Wno-stringop-overread>")
     add_library(mmm_common_headers OBJECT ${PROJECT_SOURCE_DIR}/cmake/common_headers.cpp)
     target_link_libraries(mmm_common_headers PRIVATE mmm_build_flags)
     target_precompile_headers(mmm_common_headers PRIVATE
