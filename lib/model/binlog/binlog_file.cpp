@@ -188,14 +188,15 @@ bool is_of_mysql(const LogBytes& binlog)
 Result<std::vector<std::string>> transactions_from(const LogBytes& binlog, std::size_t offset)
 {
     std::vector<std::string> gtids;
-    RETURN_IF_ERROR(for_each_event(binlog, [&](const FileEvent& event) -> Result<> {
+    const auto read = for_each_event(binlog, [&](const FileEvent& event) -> Result<> {
         if (event.at >= offset && event.head.is_gtid()) {
             const auto decoded = gtid_at(binlog, event);
             RETURN_IF_ERROR(decoded);
             gtids.push_back(decoded->to_text());
         }
         return {};
-    }));
+    });
+    RETURN_IF_ERROR(read);
     return gtids;
 }
 
@@ -293,14 +294,15 @@ Result<std::vector<std::uint64_t>>
 transactions_of(const LogBytes& binlog, const ServerIdentity& server)
 {
     std::vector<std::uint64_t> offsets;
-    RETURN_IF_ERROR(for_each_event(binlog, [&](const FileEvent& event) -> Result<> {
+    const auto read = for_each_event(binlog, [&](const FileEvent& event) -> Result<> {
         const auto is_own = event.head.is_gtid() ? is_written_by(binlog, event, server) : false;
         RETURN_IF_ERROR(is_own);
         if (*is_own) {
             offsets.push_back(event.at);
         }
         return {};
-    }));
+    });
+    RETURN_IF_ERROR(read);
     return offsets;
 }
 

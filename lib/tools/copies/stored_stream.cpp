@@ -100,7 +100,7 @@ Result<StoredFile> write_stored(
     const auto& stopped = store.stopped();
     const auto& encrypt = store.settings().encrypt;
     Passed passed;
-    RETURN_IF_ERROR(store.put(path, [&](int output) -> Result<> {
+    const auto stored = store.put(path, [&](int output) -> Result<> {
         auto pipe = make_pipe();
         RETURN_IF_ERROR(pipe);
         std::jthread passing([&] {
@@ -115,7 +115,8 @@ Result<StoredFile> write_stored(
         pipe->in.reset();
         passing.join();
         return passed.reading ? written : Error(passed.reading.error()).during(store.where(path));
-    }));
+    });
+    RETURN_IF_ERROR(stored);
     return StoredFile{path, compression, !encrypt.empty(), passed.bytes, passed.sha256};
 }
 
