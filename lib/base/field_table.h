@@ -221,10 +221,11 @@ private:
             return value.has_value();
         } else {
             auto parsed = Value::parse(text);
-            if (parsed) {
-                value = *std::move(parsed);
+            if (!parsed) {
+                return false;
             }
-            return parsed.has_value();
+            value = *std::move(parsed);
+            return true;
         }
     }
 

@@ -21,7 +21,7 @@ struct FileEvent {
 
     [[nodiscard]] std::size_t end() const { return at + head.size; }
 
-    [[nodiscard]] std::string_view bytes_in(std::string_view binlog) const
+    [[nodiscard]] std::string_view bytes_in(const LogBytes& binlog) const
     {
         return binlog.substr(at, head.size);
     }
