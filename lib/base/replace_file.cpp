@@ -51,7 +51,8 @@ bool overwrite(const std::string& path, std::string text)
 
     struct stat status {};
 
-    const Fd fd(::open(path.c_str(), O_WRONLY | O_CLOEXEC));
+    // Other accounts may write in the directory, and could have put a link or a pipe there.
+    const Fd fd(::open(path.c_str(), O_WRONLY | O_NOFOLLOW | O_NONBLOCK | O_CLOEXEC));
     if (!fd.valid() || ::fstat(fd.get(), &status) != 0) {
         return false;
     }
