@@ -53,6 +53,23 @@ groups:
           summary: "Commits on the writer of {{ $labels.resource }} wait"
           description: "No write of the application returns. mmm_control why names the cause and the next step."
 
+      - alert: MmmDataDiffers
+        expr: max by (resource, host) (mmm_host_data_compared_timestamp_seconds{result="differs"})
+        labels:
+          severity: critical
+        annotations:
+          summary: "The data of {{ $labels.host }} differs from the writer's"
+          description: "mmm_control compare {{ $labels.host }} lists the rows."
+
+      - alert: MmmCrashedTables
+        expr: max by (resource, host) (mmm_host_unchecked_crash_timestamp_seconds)
+        for: 15m
+        labels:
+          severity: warning
+        annotations:
+          summary: "A crash may have changed MyISAM or Aria tables on {{ $labels.host }}"
+          description: "mmm_control compare checks these tables."
+
       - alert: MmmOneCopyOnly
         expr: max by (resource) (mmm_cluster_has_one_copy) == 1
         for: 1m

@@ -28,6 +28,7 @@ struct ClientLibrary {
     decltype(&::mysql_real_query) real_query;
     decltype(&::mysql_store_result) store_result;
     decltype(&::mysql_thread_id) thread_id;
+    decltype(&::mysql_use_result) use_result;
 };
 
 /// Exits the program if the library is not installed, as the loader does for a linked library.

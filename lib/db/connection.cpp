@@ -6,6 +6,8 @@
 #include "lib/db/client_library.h"
 #include "lib/model/server/server_text.h"
 
+#include <sys/socket.h>
+
 #include <algorithm>
 #include <array>
 #include <cstring>
@@ -90,6 +92,23 @@ struct ResultCloser {
     void operator()(MYSQL_RES* result) const { client_library().free_result(result); }
 };
 
+/// False behind the last row, and after an error.
+bool fetch_values(MYSQL_RES* result, Rows::Row& values)
+{
+    MYSQL_ROW row = client_library().fetch_row(result);
+    if (row == nullptr) {
+        return false;
+    }
+    const unsigned long* lengths = client_library().fetch_lengths(result);
+    values.resize(client_library().num_fields(result));
+    for (std::size_t i = 0; i < values.size(); ++i) {
+        values[i] = row[i] == nullptr
+                        ? std::nullopt
+                        : std::optional<std::string>(std::in_place, row[i], lengths[i]);
+    }
+    return true;
+}
+
 Rows read_rows(MYSQL_RES* result)
 {
     const unsigned count = client_library().num_fields(result);
@@ -99,14 +118,8 @@ Rows read_rows(MYSQL_RES* result)
         columns.emplace_back(fields[i].name);
     }
     std::vector<Rows::Row> rows;
-    while (MYSQL_ROW row = client_library().fetch_row(result)) {
-        const unsigned long* lengths = client_library().fetch_lengths(result);
-        auto& values = rows.emplace_back();
-        for (unsigned i = 0; i < count; ++i) {
-            values.push_back(
-                row[i] == nullptr ? std::nullopt
-                                  : std::optional<std::string>(std::in_place, row[i], lengths[i]));
-        }
+    for (Rows::Row values; fetch_values(result, values);) {
+        rows.push_back(std::exchange(values, {}));
     }
     return {std::move(columns), std::move(rows)};
 }
@@ -268,13 +281,7 @@ Result<Rows> Connection::query(const std::string& sql)
 {
     MYSQL* mysql = &handle_->mysql;
     if (client_library().real_query(mysql, sql.data(), sql.size()) != 0) {
-        return Error{
-            kind_of(client_library().number_of_error(mysql)),
-            cat("statement failed: ",
-                message_of_error(mysql),
-                " (error ",
-                client_library().number_of_error(mysql),
-                ")")};
+        return failure();
     }
     const std::unique_ptr<MYSQL_RES, ResultCloser> result(client_library().store_result(mysql));
     if (result == nullptr) {
@@ -293,6 +300,34 @@ Result<> Connection::execute(const std::string& sql)
     auto rows = query(sql);
     RETURN_IF_ERROR(rows);
     return {};
+}
+
+Result<> Connection::for_each_row(
+    const std::string& sql, const std::function<Result<>(const Rows::Row&)>& take)
+{
+    MYSQL* mysql = &handle_->mysql;
+    if (client_library().real_query(mysql, sql.data(), sql.size()) != 0) {
+        return failure();
+    }
+    const std::unique_ptr<MYSQL_RES, ResultCloser> result(client_library().use_result(mysql));
+    for (Rows::Row values; result != nullptr && fetch_values(result.get(), values);) {
+        if (auto taken = take(values); !taken) {
+            ::shutdown(socket(), SHUT_RDWR); // or the library would read all further rows
+            return taken;
+        }
+    }
+    return last_error_number() == 0 ? Result<>() : failure();
+}
+
+Error Connection::failure() const
+{
+    return Error{
+        kind_of(last_error_number()),
+        cat("statement failed: ",
+            message_of_error(&handle_->mysql),
+            " (error ",
+            last_error_number(),
+            ")")};
 }
 
 unsigned Connection::last_error_number() const

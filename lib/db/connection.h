@@ -9,6 +9,7 @@
 
 #include <chrono>
 #include <cstdint>
+#include <functional>
 #include <memory>
 #include <string>
 #include <string_view>
@@ -81,6 +82,11 @@ public:
     /// Runs one statement whose rows, if any, do not matter.
     Result<> execute(const std::string& sql);
 
+    /// Runs one statement, and hands its rows to `take` one by one, without keeping them. An error
+    /// of `take` ends the connection. Errors: those of query() and of `take`.
+    Result<>
+    for_each_row(const std::string& sql, const std::function<Result<>(const Rows::Row&)>& take);
+
     /// The server's error number of the last failed statement; 0 after success.
     [[nodiscard]] unsigned last_error_number() const;
 
@@ -102,6 +108,9 @@ public:
 private:
     struct Handle;
     explicit Connection(std::unique_ptr<Handle> handle);
+
+    /// The error of the statement that has just failed.
+    [[nodiscard]] Error failure() const;
     static Result<Connection> connect(
         const Endpoint& endpoint,
         const Account& account,

@@ -6,8 +6,8 @@ mmm_library(mmm_model
     server/outside_source.cpp server/preflight.cpp server/preflight_data.cpp server/privileges.cpp server/server_text.cpp
     server/variable_table.cpp server/version_rule.cpp server/waiting_settings.cpp
     history/move_history.cpp history/move_history_text.cpp
-    host/admin_order.cpp host/commit_wait.cpp host/doubts.cpp host/expiry.cpp host/failed_logins.cpp host/health.cpp
-    host/host_checks.cpp host/host_progress.cpp host/host_reason.cpp host/host_report.cpp host/host_state.cpp
+    host/admin_order.cpp host/commit_wait.cpp host/data_standing.cpp host/doubts.cpp host/expiry.cpp host/failed_logins.cpp
+    host/health.cpp host/host_checks.cpp host/host_progress.cpp host/host_reason.cpp host/host_report.cpp host/host_state.cpp
     host/host_verdict.cpp host/operator_request.cpp host/unreached_server.cpp host/version_standing.cpp
     log/event_groups.cpp log/log_relocation.cpp log/own_writes.cpp log/placed_events.cpp
     binlog/binlog_event.cpp binlog/binlog_file.cpp

@@ -70,6 +70,8 @@ void list_cached_fields(auto& table, auto& state)
         table.field("order_configuration", state.order->configuration);
         table.field("order_at_ms", state.order->at_ms);
     }
+    table.field("differs", state.difference.differs);
+    table.field("differs_configuration", state.difference.configuration);
     table.field("missed", state.missed.hosts);
     table.field("missed_at_ms", state.missed.at_ms);
     table.field("versions.older_series", state.versions.older_series);

@@ -65,6 +65,15 @@ struct CachedOrder {
     bool operator==(const CachedOrder&) const = default;
 };
 
+/// Whether the cluster's configuration says that this host's data differs from the writer's.
+struct CachedDifference {
+    /// The configuration that was read; empty if its file cannot be seen.
+    std::string configuration;
+    bool differs = false;
+
+    bool operator==(const CachedDifference&) const = default;
+};
+
 /// When this host last checked that the cluster still has its report (report_check.h).
 struct ReportCheck {
     std::string daemons;         ///< the process ids of Pacemaker's daemons, as last seen
@@ -163,6 +172,7 @@ struct AgentState {
     std::optional<CachedPing> ping;
     std::optional<CachedNeighbours> neighbours;
     std::optional<CachedOrder> order;
+    CachedDifference difference;
     std::optional<CachedReach> reach;
     MissedNeighbours missed;
     model::VersionStanding versions;

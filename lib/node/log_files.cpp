@@ -27,8 +27,6 @@ namespace {
 
 namespace fs = std::filesystem;
 
-constexpr std::string_view archive_root = "/var/lib/mmm-ha/archive";
-
 Error file_error(std::string_view what, const fs::path& path, const std::error_code& code)
 {
     const bool full = code == std::errc::no_space_on_device;

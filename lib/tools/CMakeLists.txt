@@ -3,15 +3,17 @@
 mmm_tool_code()
 
 mmm_library(mmm_tools_model
+    model/compare/catalog.cpp model/compare/comparison_report.cpp model/compare/exact_rows.cpp model/compare/row_differences.cpp
     model/copies/archive_index.cpp model/copies/archive_line.cpp model/copies/backup_set.cpp model/copies/cluster_restore_plan.cpp
     model/copies/copy_position.cpp model/copies/copy_way.cpp model/copies/data_files.cpp model/copies/log_sorter.cpp
     model/copies/logged_transaction.cpp model/copies/replay_course.cpp model/copies/restore_plan.cpp
     model/copies/transfer_look.cpp model/copies/transfer_state.cpp
-    model/control/admin_plan.cpp model/control/cluster_findings.cpp model/control/cut_over.cpp model/control/explanation.cpp
-    model/control/forced_promotion.cpp model/control/left_behind.cpp model/control/mode_plan.cpp model/control/move_plan.cpp
-    model/control/move_preview.cpp model/control/promise_findings.cpp model/control/prospects.cpp model/control/quarantine_end.cpp
-    model/control/reader_findings.cpp model/control/remembered_rules.cpp model/control/restart_plan.cpp
-    model/control/site_findings.cpp model/control/transfer_findings.cpp model/control/version_findings.cpp
+    model/control/admin_plan.cpp model/control/cluster_findings.cpp model/control/cut_over.cpp model/control/data_findings.cpp
+    model/control/explanation.cpp model/control/forced_promotion.cpp model/control/left_behind.cpp model/control/mode_plan.cpp
+    model/control/move_plan.cpp model/control/move_preview.cpp model/control/promise_findings.cpp model/control/prospects.cpp
+    model/control/quarantine_end.cpp model/control/reader_findings.cpp model/control/remembered_rules.cpp
+    model/control/restart_plan.cpp model/control/site_findings.cpp model/control/transfer_findings.cpp
+    model/control/version_findings.cpp
     model/forecast/commit_forecast.cpp model/forecast/drill_plan.cpp model/forecast/loss_forecast.cpp
     model/forecast/promotion_forecast.cpp model/forecast/takeover_time.cpp model/forecast/votes.cpp
     model/mmm_files/haproxy_text.cpp model/mmm_files/mmm_accounts.cpp model/mmm_files/mmm_cluster_plan.cpp
@@ -22,22 +24,22 @@ mmm_library(mmm_tools_model
     model/monitoring/metric_text.cpp model/monitoring/mib_values.cpp
     model/report/log_hours.cpp model/report/redaction.cpp
     model/stranded/binary_json.cpp model/stranded/cell_values.cpp model/stranded/row_conflicts.cpp model/stranded/row_events.cpp
-    model/stranded/row_statements.cpp model/stranded/stranded_text.cpp)
+    model/stranded/row_statements.cpp model/stranded/sql_text.cpp model/stranded/stranded_text.cpp)
 target_link_libraries(mmm_tools_model PUBLIC mmm_model)
 
 mmm_library(mmm_tool_adapters
-    adapters/backup_times_file.cpp adapters/corosync_tools.cpp adapters/dump_questions.cpp adapters/mmm_config_file.cpp
-    adapters/mmm_config_grammar.cpp adapters/scheduler.cpp)
+    adapters/backup_times_file.cpp adapters/catalog_queries.cpp adapters/corosync_tools.cpp adapters/dump_questions.cpp
+    adapters/mmm_config_file.cpp adapters/mmm_config_grammar.cpp adapters/scheduler.cpp)
 target_link_libraries(mmm_tool_adapters PUBLIC mmm_tools_model mmm_cluster_view mmm_config mmm_db)
 
 mmm_library(mmm_copies
-    copies/archive_files.cpp copies/archive_logs.cpp copies/backup_folder.cpp copies/backup_settings.cpp copies/backup_tool.cpp
-    copies/check_tables.cpp copies/child_program.cpp copies/cluster_marks.cpp copies/copy.cpp copies/data_mounts.cpp
-    copies/data_places.cpp copies/early_writing.cpp copies/file_moves.cpp copies/finish_copy.cpp copies/host_files.cpp
-    copies/local_server.cpp copies/local_time.cpp copies/log_places.cpp copies/log_spool.cpp copies/mmm_tools_file.cpp
-    copies/mysql_clone.cpp copies/observe_source.cpp copies/own_binary_log.cpp copies/own_database.cpp copies/packed_clone.cpp
-    copies/piped_program.cpp copies/replay.cpp copies/restored_data.cpp copies/sandbox.cpp copies/scratch_server.cpp
-    copies/secret_options.cpp copies/server_files.cpp copies/store.cpp copies/stored_stream.cpp copies/table_inventory.cpp
-    copies/take_backup.cpp copies/transaction_reader.cpp
+    copies/archive_files.cpp copies/archive_logs.cpp copies/backup_folder.cpp copies/backup_mount.cpp copies/backup_settings.cpp
+    copies/backup_tool.cpp copies/check_tables.cpp copies/child_program.cpp copies/cluster_marks.cpp copies/copy.cpp
+    copies/data_mounts.cpp copies/data_places.cpp copies/early_writing.cpp copies/file_moves.cpp copies/finish_copy.cpp
+    copies/host_files.cpp copies/local_server.cpp copies/local_time.cpp copies/log_places.cpp copies/log_spool.cpp
+    copies/mmm_tools_file.cpp copies/mysql_clone.cpp copies/observe_source.cpp copies/own_binary_log.cpp copies/own_database.cpp
+    copies/packed_clone.cpp copies/piped_program.cpp copies/replay.cpp copies/restored_data.cpp copies/sandbox.cpp
+    copies/scratch_server.cpp copies/secret_options.cpp copies/server_files.cpp copies/store.cpp copies/stored_stream.cpp
+    copies/table_inventory.cpp copies/take_backup.cpp copies/transaction_reader.cpp
     replace/data_replacement.cpp replace/journal.cpp replace/server_ban.cpp replace/server_there.cpp)
 target_link_libraries(mmm_copies PUBLIC mmm_node mmm_tool_adapters PRIVATE mmm_tls)

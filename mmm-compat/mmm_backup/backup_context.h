@@ -4,6 +4,7 @@
 #pragma once
 
 #include "lib/tools/adapters/backup_times_file.h"
+#include "lib/tools/copies/backup_mount.h"
 #include "lib/tools/copies/own_database.h"
 #include "lib/tools/copies/store.h"
 #include "mmm-compat/mmm_backup/run_backup.h"
@@ -16,6 +17,13 @@ struct BackupContext {
     const BackupCommand& command;
     const copies::ThisHost& host;
     copies::Store store;
+
+    /// Call this before anything is written into the store.
+    [[nodiscard]] Result<> check_mount() const
+    {
+        const auto& directory = store.settings().directory;
+        return directory.empty() ? Result<>() : copies::check_backup_mount(directory);
+    }
 
     /// For monitoring. What cannot be noted is a warning of the outcome.
     void note(Outcome& outcome, const std::function<void(model::BackupTimes&)>& change) const

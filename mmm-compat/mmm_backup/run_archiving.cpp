@@ -127,13 +127,17 @@ Outcome run_archiving(const BackupContext& context)
     if (!lock) {
         return failed(lock.error());
     }
-    const auto run = copies::archive_logs(
-        host.server,
-        context.store,
-        {.host = host.name,
-         .is_writer = self->promoted,
-         .claim = [&](const std::string& mark) { return claim_archive(context, mark); },
-         .restored = copies::last_restore(host)});
+    const auto mounted = context.check_mount();
+    const auto run =
+        !mounted
+            ? mounted.error()
+            : copies::archive_logs(
+                  host.server,
+                  context.store,
+                  {.host = host.name,
+                   .is_writer = self->promoted,
+                   .claim = [&](const std::string& mark) { return claim_archive(context, mark); },
+                   .restored = copies::last_restore(host)});
     auto outcome = run ? outcome_of(context, *run) : failed(run.error());
     if (run && run->had_part && self->promoted) {
         note_restorable(context, *run, outcome);

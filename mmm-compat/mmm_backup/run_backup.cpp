@@ -182,7 +182,9 @@ Outcome take(const BackupContext& context)
         .incremental = context.command.incremental,
         .is_apart = context.host.roles.find_host(context.host.name)->why() ==
                     model::HostReason::quarantine};
-    const auto plan = copies::plan_backup(context.host.server, context.store, wish);
+    const auto mounted = context.check_mount();
+    const auto plan =
+        mounted ? copies::plan_backup(context.host.server, context.store, wish) : mounted.error();
     if (context.command.dry_run) {
         return plan ? tell_plan(context, *plan) : failed(plan.error());
     }

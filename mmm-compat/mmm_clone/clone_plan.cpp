@@ -121,6 +121,9 @@ std::string obstacle(const Host& host, const Looks& looks, const model::Transfer
     if (!host.bystander.empty()) {
         return cat("is a bystander: ", host.bystander);
     }
+    if (host.is_known_to_differ() && !host.promoted) {
+        return model::describe_difference(*host.comparison);
+    }
     if (look == looks.end()) {
         return "tells nothing of its data (is mmm-ha up to date there?)";
     }

@@ -90,6 +90,10 @@ Result<model::MoveSituation> AgentServers::observe_move(
     situation.rules = model::remembered_rules(cluster, roles, settings.durability, plan.host).rules;
     situation.max_backlog = settings.rules.max_backlog;
     situation.grace = settings.kill_grace;
+    if (const auto* host = roles.find_host(plan.host);
+        host != nullptr && host->is_known_to_differ()) {
+        situation.difference = model::describe_difference(*host->comparison);
+    }
     std::vector<std::string> replicas{plan.host};
     for (const auto& host : roles.hosts) {
         if (host.promoted && host.name != plan.host) {

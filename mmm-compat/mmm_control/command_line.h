@@ -36,6 +36,7 @@ enum class Verb {
     quarantine,
     end_quarantine,
     report,
+    compare,
     why,
     plan_move_role,
     plan_lose,
@@ -57,6 +58,8 @@ struct Command {
     bool sql = false;                                         ///< quarantine --sql
     std::string login = {};                                   ///< quarantine --login FILE
     int hours = 6;                                            ///< report --hours N
+    bool with_kept = false;                                   ///< quarantine --with-kept
+    std::vector<std::string> tables = {};                     ///< compare --tables LIST
 };
 
 struct CommandLine {

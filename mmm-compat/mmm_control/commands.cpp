@@ -200,6 +200,7 @@ Reply run_command(const CommandLine& line, const CommandContext& context, const 
     case Verb::quarantine:
     case Verb::end_quarantine:
     case Verb::report:
+    case Verb::compare:
         return context.on_this_host(line, cluster, limits);
     case Verb::why:
         return why(line, cluster, limits);

@@ -38,7 +38,7 @@ struct CommandContext {
     Rehearsal* rehearsal = nullptr; ///< "plan lose" and "drill" need one
     /// Until the operator has typed a line. False when none will come, and after a signal.
     std::function<bool()> wait_for_operator = [] { return false; };
-    /// Carries out the commands that work on this host's own files.
+    /// Carries out the commands that read this host's own files, or the servers' rows.
     std::function<Reply(const CommandLine&, ControlCluster&, const Limits&)> on_this_host = {};
 };
 

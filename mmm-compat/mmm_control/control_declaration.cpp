@@ -22,6 +22,7 @@ ControlDeclaration::ControlDeclaration(std::function<model::MmmView()> view)
     add_drill_and_history();
     add_promote_and_restart();
     add_quarantine_and_report();
+    add_compare();
     add_new_forms_of_mmm_commands();
 }
 
@@ -168,6 +169,8 @@ void ControlDeclaration::add_quarantine_and_report()
     usages_.push_back(
         {"quarantine --login <file> <host>", "read the writer's rows with the account in <file>"});
     usages_.push_back(
+        {"quarantine --with-kept <host>", "include what was rolled back, or given up before"});
+    usages_.push_back(
         {"quarantine --end <host>", "let the data of <host> count, while there is no writer"});
     auto& quarantine = add(program_, "quarantine", Verb::quarantine, [this] {
         parsed_.verb = flag_ ? Verb::end_quarantine : Verb::quarantine;
@@ -176,7 +179,8 @@ void ControlDeclaration::add_quarantine_and_report()
     const auto& sql = quarantine.add("--sql", &parsed_.sql);
     quarantine.add("--json", &parsed_.json).excludes(sql);
     const auto& login = quarantine.add("--login", &parsed_.login).takes_file();
-    quarantine.add("--end", &flag_).excludes(sql, login);
+    const auto& kept = quarantine.add("--with-kept", &parsed_.with_kept);
+    quarantine.add("--end", &flag_).excludes(sql, login, kept);
     add_argument(quarantine, "host", hosts()).required();
 
     usages_.push_back({"report [--hours <n>] [<file>]", "write an archive for a bug report"});
@@ -188,6 +192,22 @@ void ControlDeclaration::add_quarantine_and_report()
     report.add("--hours", &value_);
     report.add("--json", &parsed_.json);
     add_argument(report, "file");
+}
+
+void ControlDeclaration::add_compare()
+{
+    usages_.push_back(
+        {"compare [--json] [<host>...]", "compare the hosts' data with the writer's"});
+    usages_.push_back({"compare --tables <db>[.<t>],...", "compare only these schemas and tables"});
+    usages_.push_back({"compare --login <file>", "read the rows with the account in <file>"});
+    auto& compare = add(program_, "compare", Verb::compare, [this] {
+        parsed_.tables = split(value_, ",");
+        return has("--tables") != parsed_.tables.empty();
+    });
+    compare.add("--json", &parsed_.json);
+    compare.add("--login", &parsed_.login).takes_file();
+    compare.add("--tables", &value_);
+    compare.add("hosts", &parsed_.arguments).suggests(hosts());
 }
 
 /// MMM's part of the help must stay as it was, so these forms stand at the end.

@@ -60,6 +60,7 @@ private:
     void add_drill_and_history();
     void add_promote_and_restart();
     void add_quarantine_and_report();
+    void add_compare();
     void add_new_forms_of_mmm_commands();
     [[nodiscard]] command::Suggestions hosts(command::Words more = {}) const;
     [[nodiscard]] command::Suggestions roles() const;

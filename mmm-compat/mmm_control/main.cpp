@@ -7,6 +7,7 @@
 #include "mmm-compat/mmm_control/agent_servers.h"
 #include "mmm-compat/mmm_control/bug_report.h"
 #include "mmm-compat/mmm_control/commands.h"
+#include "mmm-compat/mmm_control/compare.h"
 #include "mmm-compat/mmm_control/live_rehearsal.h"
 #include "mmm-compat/mmm_control/pacemaker_cluster.h"
 #include "mmm-compat/mmm_control/quarantine.h"
@@ -53,7 +54,7 @@ mmm::control::Limits read_limits()
 bool changes_something(mmm::control::Verb verb)
 {
     using enum mmm::control::Verb;
-    if (verb == restart || verb == end_quarantine || verb == report) {
+    if (verb == restart || verb == end_quarantine || verb == report || verb == compare) {
         return true;
     }
     return verb == move_role || verb == move_role_by_force || verb == move_role_now ||
@@ -82,6 +83,9 @@ mmm::control::Reply on_this_host(
     mmm::control::ControlCluster& cluster,
     const mmm::control::Limits& limits)
 {
+    if (line.command->verb == mmm::control::Verb::compare) {
+        return mmm::control::compare(line, cluster, limits);
+    }
     return line.command->verb == mmm::control::Verb::report
                ? mmm::control::write_bug_report(line, cluster, limits)
                : mmm::control::quarantine(line, cluster, limits);

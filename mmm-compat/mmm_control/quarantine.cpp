@@ -4,13 +4,13 @@
 
 #include "lib/base/cat.h"
 #include "lib/base/json.h"
-#include "lib/config/option_file.h"
 #include "lib/node/agent_state.h"
 #include "lib/node/configured_settings.h"
 #include "lib/node/note_store.h"
 #include "lib/node/observe.h"
 #include "lib/tools/copies/own_database.h"
 #include "lib/tools/model/control/quarantine_end.h"
+#include "mmm-compat/mmm_control/login_file.h"
 #include "mmm-compat/mmm_control/stranded_log.h"
 #include "mmm-compat/mmm_control/table_queries.h"
 #include "mmm-compat/mmm_control/watch.h"
@@ -25,14 +25,6 @@ namespace mmm::control {
 namespace {
 
 constexpr std::chrono::seconds row_answer_limit{60};
-
-Result<db::Account> account_in(const std::string& path)
-{
-    auto groups = config::read_secret_option_file(path);
-    RETURN_IF_ERROR(groups);
-    auto& client = (*groups)["client"];
-    return db::Account{client["user"].empty() ? "root" : client["user"], client["password"]};
-}
 
 /// As the server's own client logs in.
 Result<db::Account> usual_account()
@@ -81,8 +73,9 @@ Result<> read_own_tables(const mysql::Settings& settings, model::StrandedReview&
 }
 
 void compare_with_writer(
-    const db::Endpoint& writer, const std::string& login, model::StrandedReview& review)
+    const db::Endpoint& writer, const Command& command, model::StrandedReview& review)
 {
+    const auto& login = command.login;
     auto connection = row_connection(writer, login.empty() ? usual_account() : account_in(login));
     if (!connection) {
         review.gaps.push_back(
@@ -102,7 +95,11 @@ void compare_with_writer(
             [&](const model::TableName& table, const std::string& condition) {
                 return has_row(*connection, table, condition);
             }};
-    review.verdicts = model::judge_stranded(review.transactions, review.tables, rows);
+    review.verdicts = model::judge_stranded(
+        review.transactions,
+        review.tables,
+        rows,
+        command.with_kept ? model::KeptTransactions::judged : model::KeptTransactions::listed);
 }
 
 Result<model::StrandedReview>
@@ -137,11 +134,22 @@ review_host(const copies::ThisHost& host, const Command& command, const Limits& 
     read = read_own_tables(settings, review);
     RETURN_IF_ERROR(read);
     if (const auto received = own.unapplied().beyond(of_writer); !received.empty()) {
-        review.gaps.push_back(cat("its relay log has ", received, ", which are not listed"));
+        review.gaps.push_back(
+            cat("its relay log has ",
+                received,
+                ", which are not listed; mysqlbinlog --verbose shows them, and mmm_clone would "
+                "remove them"));
+    }
+    if (const auto& crash = host.roles.find_host(host.name)->crash) {
+        review.gaps.push_back(
+            cat(model::describe_crash(*crash),
+                "; such rows are in no log. \"mmm_control compare ",
+                host.name,
+                "\" finds them"));
     }
     auto endpoint = mysql::endpoint_at(settings, seen.back().address);
     endpoint.port = mysql::port_of(settings, writer);
-    compare_with_writer(endpoint, command.login, review);
+    compare_with_writer(endpoint, command, review);
     return review;
 }
 

@@ -1,6 +1,7 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
-// Finds in this host's binary log the transactions that the writer lacks.
+// Finds the transactions that the writer lacks: in this host's binary log, and in the copies that
+// the agent has kept of earlier logs.
 #pragma once
 
 #include "lib/tools/copies/own_binary_log.h"

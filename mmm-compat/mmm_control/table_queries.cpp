@@ -4,6 +4,7 @@
 
 #include "lib/base/cat.h"
 #include "lib/base/text.h"
+#include "lib/tools/adapters/catalog_queries.h"
 
 #include <algorithm>
 #include <utility>
@@ -61,9 +62,9 @@ private:
     Result<> read_columns()
     {
         const auto rows = connection_.query(
-            cat("SELECT COLUMN_NAME AS name, DATA_TYPE AS type, COLUMN_TYPE AS whole,"
-                " CHARACTER_SET_NAME AS charset, CHARACTER_OCTET_LENGTH AS octets,"
-                " IS_NULLABLE AS nullable, EXTRA AS extra FROM information_schema.COLUMNS",
+            cat("SELECT ",
+                db::column_fields,
+                " FROM information_schema.COLUMNS",
                 is_ours(),
                 " ORDER BY ORDINAL_POSITION"));
         if (!rows || rows->empty()) {
@@ -73,18 +74,7 @@ private:
                 cat("the account sees no table ", name_.schema, ".", name_.name)};
         }
         for (std::size_t row = 0; row < rows->size(); ++row) {
-            const auto& type = rows->text(row, "type");
-            const auto& charset = rows->text(row, "charset");
-            table_.columns.push_back(
-                {.name = rows->text(row, "name"),
-                 .type = type,
-                 .is_unsigned =
-                     type.ends_with("int") && contains(split(rows->text(row, "whole")), "unsigned"),
-                 .charset = charset == "utf8mb3" ? "utf8" : charset,
-                 .octets = parse_number<std::size_t>(rows->text(row, "octets")).value_or(0),
-                 .is_nullable = rows->text(row, "nullable") == "YES",
-                 // MySQL's DEFAULT_GENERATED is a column like any other.
-                 .is_generated = contains(split(rows->text(row, "extra"), " ,"), "GENERATED")});
+            table_.columns.push_back(db::column_in(*rows, row));
         }
         return {};
     }

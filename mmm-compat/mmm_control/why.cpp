@@ -3,6 +3,7 @@
 #include "mmm-compat/mmm_control/why.h"
 
 #include "lib/base/cat.h"
+#include "lib/tools/model/control/data_findings.h"
 #include "lib/tools/model/control/explanation.h"
 #include "lib/tools/model/control/restart_plan.h"
 #include "lib/tools/model/control/transfer_findings.h"
@@ -35,6 +36,10 @@ Reply why(const CommandLine& line, ControlCluster& cluster, const Limits& limits
     });
     std::ranges::copy_if(
         model::explain_restarts(look->cluster, look->roles),
+        std::back_inserter(findings),
+        [&](const auto& finding) { return host.empty() || finding.subject == host; });
+    std::ranges::copy_if(
+        model::explain_data(look->roles, cluster.wall_clock_ms() / 1000),
         std::back_inserter(findings),
         [&](const auto& finding) { return host.empty() || finding.subject == host; });
     std::string text;

@@ -14,14 +14,16 @@
 #include "lib/node/note_store.h"
 #include "lib/node/observe.h"
 #include "lib/node/site_store.h"
+#include "lib/tools/adapters/catalog_queries.h"
 #include "lib/tools/copies/piped_program.h"
 #include "lib/tools/copies/program_signals.h"
 #include "lib/tools/copies/secret_options.h"
 #include "lib/tools/copies/steps.h"
+#include "lib/tools/model/compare/exact_rows.h"
 #include "lib/tools/model/copies/transfer_state.h"
 #include "lib/tools/replace/data_replacement.h"
-#include "mmm-compat/mmm_site/dump_filter.h"
 #include "mmm-compat/mmm_site/fill_statements.h"
+#include "mmm-compat/mmm_site/row_copy.h"
 
 #include <unistd.h>
 
@@ -53,6 +55,8 @@ std::vector<std::string> roots_client(const ThisSite& site)
          "--raw",
          "--skip-column-names",
          "--binary-mode",
+         "--comments", // those in routines and triggers
+
          "--init-command=SET autocommit=1, sql_select_limit=18446744073709551615, "
          "sql_safe_updates=0 /*M! , max_statement_time=0 */",
          "--default-character-set=utf8mb4",
@@ -82,7 +86,8 @@ Result<> change_locally(const ThisSite& site, const DumpOrder& order, const std:
     return {};
 }
 
-std::vector<std::string> dump_command(const ThisSite& site, const DumpOrder& order)
+std::vector<std::string>
+dump_command(const ThisSite& site, const DumpOrder& order, DumpedDefinitions part)
 {
     const auto& settings = site.settings;
     const auto source = model::parse_outside_source(settings.source).value_or({});
@@ -98,6 +103,9 @@ std::vector<std::string> dump_command(const ThisSite& site, const DumpOrder& ord
         argv.emplace_back(
             order.series.family == model::ServerFamily::mariadb ? "--ssl-verify-server-cert"
                                                                 : "--ssl-mode=VERIFY_IDENTITY");
+    } else if (order.series.family == model::ServerFamily::mariadb) {
+        argv.emplace_back(
+            "--skip-ssl-verify-server-cert"); // from 11.4 on the program would demand TLS
     }
     if (!settings.tls.certificate.empty()) {
         argv.insert(
@@ -105,7 +113,7 @@ std::vector<std::string> dump_command(const ThisSite& site, const DumpOrder& ord
             {cat("--ssl-cert=", settings.tls.certificate), cat("--ssl-key=", settings.tls.key)});
     }
     for (const auto& words :
-         {dump_options(order.series, order.locks_tables), {"--databases", "--"}, order.schemas}) {
+         {dump_options(order.series, part), {"--databases", "--"}, order.schemas}) {
         argv.insert(argv.end(), words.begin(), words.end());
     }
     return argv;
@@ -123,40 +131,79 @@ Result<> send(int file, std::string_view bytes)
     return bytes.empty() ? Result<>() : copies::was_stopped();
 }
 
-Result<> pipe_dump(const ThisSite& site, const DumpOrder& order, DumpFilter& filter)
+/// A definition that has changed would not fit the position, or the rows.
+Result<> check_definitions(db::Connection& source, const DumpOrder& order)
 {
-    const auto login =
-        copies::secret_file(copies::secret_options({}, "client", site.accounts.agent));
-    RETURN_IF_ERROR(login);
+    const auto schemas = db::read_schemas(source);
+    RETURN_IF_ERROR(schemas);
+    if (*schemas != order.schemas) {
+        return refusal("a schema was created or dropped on the source while the copy began");
+    }
+    for (std::size_t i = 0; i < schemas->size(); ++i) {
+        const auto now = db::read_catalog(source, order.schemas[i]);
+        RETURN_IF_ERROR(now);
+        if (const auto changed = model::compare_definitions(order.catalogs.at(i), *now, true);
+            !changed.empty()) {
+            return refusal(
+                cat("the definition of ",
+                    changed.begin()->first.to_text(),
+                    " was changed on the source while the copy began"));
+        }
+    }
+    return {};
+}
+
+Result<db::SnapshotPosition> pipe_rows(const ThisSite& site, const DumpOrder& order)
+{
+    auto source = open_source_rows(site);
+    RETURN_IF_ERROR(source);
+    auto position = db::begin_snapshot(*source, order.locks_tables);
+    RETURN_IF_ERROR(position);
+    RETURN_IF_ERROR(check_definitions(*source, order));
     std::uint64_t copied = 0;
     auto next_line = Deadline::after(progress_interval);
-    const auto load = [&](int client) {
-        const auto hand_on = [&](std::string_view piece) {
-            copied += piece.size();
+    const auto load = [&](int client) -> Result<> {
+        RETURN_IF_ERROR(send(client, "SET sql_log_bin = 0;\n"));
+        return copy_rows(*source, order.tables, [&](std::string_view statement) {
+            copied += statement.size();
             if (next_line.passed()) {
                 say(cat("# ", model::size_text(copied), " so far"));
                 next_line = Deadline::after(progress_interval);
             }
-            return send(client, filter.pass(piece));
-        };
-        return copies::run_steps(
-            {[&] {
-                 return send(
-                     client, "SET sql_log_bin = 0;\n/*!50708 SET GLOBAL super_read_only = 0 */;\n");
-             },
-             [&] {
-                 return copies::read_through(
-                     {.argv = dump_command(site, order), .options = login->get()},
-                     copies::was_told_to_end,
-                     [&](int dump) {
-                         return copies::read_to_end(dump, copies::was_told_to_end, hand_on);
-                     });
-             },
-             [&] { return send(client, filter.finish()); }});
+            return send(client, statement);
+        });
     };
-    auto done = copies::write_through({.argv = roots_client(site)}, copies::was_told_to_end, load);
-    const auto closed = as_root(site, "/*!50708 SET GLOBAL super_read_only = 1 */;\n");
-    return done && !closed ? closed.error() : std::move(done);
+    RETURN_IF_ERROR(
+        copies::write_through({.argv = roots_client(site)}, copies::was_told_to_end, load));
+    return position;
+}
+
+/// The definitions come first, so that one which this server refuses fails within seconds.
+Result<db::SnapshotPosition> load_schemas(const ThisSite& site, const DumpOrder& order)
+{
+    // The source has accepted its functions and its largest rows, whatever this server's settings.
+    const auto former = as_root(
+        site,
+        "SELECT CONCAT('SET GLOBAL log_bin_trust_function_creators = ', "
+        "@@GLOBAL.log_bin_trust_function_creators + 0,"
+        " ', GLOBAL max_allowed_packet = ', @@GLOBAL.max_allowed_packet, ';');\n"
+        "SET GLOBAL log_bin_trust_function_creators = 1, GLOBAL max_allowed_packet = "
+        "1073741824;\n");
+    RETURN_IF_ERROR(former);
+    const auto load = [&]() -> Result<db::SnapshotPosition> {
+        RETURN_IF_ERROR(change_locally(
+            site, order, definer_statements(order.accounts, order.function_schemas)));
+        RETURN_IF_ERROR(change_locally(site, order, order.definitions));
+        RETURN_IF_ERROR(as_root(site, "/*!50708 SET GLOBAL super_read_only = 0 */;\n"));
+        auto position = pipe_rows(site, order);
+        RETURN_IF_ERROR(position);
+        RETURN_IF_ERROR(change_locally(site, order, order.triggers));
+        return position;
+    };
+    auto position = load();
+    const auto restored =
+        as_root(site, cat(*former, "/*!50708 SET GLOBAL super_read_only = 1 */;\n"));
+    return position && !restored ? restored.error() : std::move(position);
 }
 
 /// The server keeps running. It is quarantined instead, until it has all of the dump.
@@ -219,29 +266,14 @@ Result<> copy_accounts(const ThisSite& site, const DumpOrder& order)
             model::site_table_statements(agent.user)));
 }
 
-Result<std::string>
-gtids_of_dump(const ThisSite& site, const DumpOrder& order, const DumpFilter& filter)
-{
-    if (order.series.family == model::ServerFamily::mysql) {
-        return filter.gtids() ? Result(*filter.gtids()) : refusal("the dump names no GTIDs");
-    }
-    auto source = mysql::log_in(site.settings, site.settings.source, Deadline::after(lock_limit));
-    RETURN_IF_ERROR(source);
-    return db::read_gtids_at(*source, filter.place());
-}
-
 /// By GTID the agent sets replication up. By file and position the link itself is the position.
-Result<> tell_position(const ThisSite& site, const DumpOrder& order, const DumpFilter& filter)
+Result<>
+tell_position(const ThisSite& site, const DumpOrder& order, const db::SnapshotPosition& position)
 {
     const auto& settings = site.settings;
-    if (!filter.place().known()) {
-        return refusal("the dump names no place in the source's binary log");
-    }
     Result<> told;
     if (order.uses_gtid) {
-        const auto gtids = gtids_of_dump(site, order, filter);
-        told = gtids ? change_locally(site, order, position_statements(order.series, *gtids))
-                     : gtids.error();
+        told = change_locally(site, order, position_statements(order.series, position.gtids));
     } else {
         const auto source = model::parse_outside_source(settings.source).value_or({});
         auto server = mysql::connect_local(settings, soon());
@@ -249,7 +281,7 @@ Result<> tell_position(const ThisSite& site, const DumpOrder& order, const DumpF
                             {.address = source.host,
                              .port = source.port,
                              .account = site.accounts.replication,
-                             .place = filter.place(),
+                             .place = position.place,
                              .tls = settings.tls})
                       : server.error();
     }
@@ -272,6 +304,41 @@ Result<std::vector<std::string>> local_schemas(const ThisSite& site, bool filled
     return split(*lines, "\n");
 }
 
+Result<db::Connection> open_source_rows(const ThisSite& site)
+{
+    auto source =
+        mysql::log_in(site.settings, site.settings.source, Deadline::after(statements_limit));
+    RETURN_IF_ERROR(source);
+    // The source waits while this host loads a statement.
+    RETURN_IF_ERROR(source->execute(cat(model::exact_session, ", net_write_timeout = 3600")));
+    return source;
+}
+
+Result<> dump_definitions(const ThisSite& site, const model::ServerSeries& source, DumpOrder& order)
+{
+    for (const auto part : {DumpedDefinitions::before_rows, DumpedDefinitions::triggers}) {
+        auto& text = part == DumpedDefinitions::triggers ? order.triggers : order.definitions;
+        text = definition_session(source, order.series);
+        if (order.schemas.empty()) {
+            continue;
+        }
+        const auto login =
+            copies::secret_file(copies::secret_options({}, "client", site.accounts.agent));
+        RETURN_IF_ERROR(login);
+        const auto gather = [&](int dump) {
+            return copies::read_to_end(dump, copies::was_told_to_end, [&](std::string_view piece) {
+                text += piece;
+                return Result<>();
+            });
+        };
+        RETURN_IF_ERROR(copies::read_through(
+            {.argv = dump_command(site, order, part), .options = login->get()},
+            copies::was_told_to_end,
+            gather));
+    }
+    return {};
+}
+
 Result<> load_dump(const ThisSite& site, const DumpOrder& order)
 {
     const auto& settings = site.settings;
@@ -280,8 +347,8 @@ Result<> load_dump(const ThisSite& site, const DumpOrder& order)
     RETURN_IF_ERROR(replacement);
     std::optional<FileLock> lock; // held until the quarantine has ended
     return replacement->install([&]() -> Result<> {
-        DumpFilter filter;
-        RETURN_IF_ERROR(pipe_dump(site, order, filter));
+        const auto position = load_schemas(site, order);
+        RETURN_IF_ERROR(position);
         const auto now = observe(site, settings.source).facts;
         if (!source || !now || source->identity != now->identity) {
             return refusal("another server, or none, answers as the source since the dump began");
@@ -290,7 +357,7 @@ Result<> load_dump(const ThisSite& site, const DumpOrder& order)
         auto locked = mysql::lock_replication(settings.resource, Deadline::after(lock_limit));
         RETURN_IF_ERROR(locked);
         lock.emplace(*std::move(locked));
-        return tell_position(site, order, filter);
+        return tell_position(site, order, *position);
     });
 }
 

@@ -1,19 +1,24 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "lib/base/cat.h"
+#include "lib/base/clock.h"
 #include "lib/base/text.h"
 #include "lib/db/site_statements.h"
 #include "lib/model/following/follow_source.h"
 #include "lib/node/site_store.h"
+#include "lib/tools/adapters/catalog_queries.h"
 #include "lib/tools/copies/child_program.h"
 #include "lib/tools/copies/program_signals.h"
 #include "mmm-compat/mmm_site/dump_transfer.h"
+#include "mmm-compat/mmm_site/fill_statements.h"
+#include "mmm-compat/mmm_site/row_copy.h"
 #include "mmm-compat/mmm_site/site_commands.h"
 #include "mmm-compat/mmm_site/site_steps.h"
 
 #include <unistd.h>
 
 #include <algorithm>
+#include <iterator>
 
 namespace mmm::site {
 
@@ -58,6 +63,44 @@ Result<> check_server_ids(const model::CutOverSituation& seen, db::Connection& s
     return {};
 }
 
+/// Adds the source's tables to the order. Errors: refused for one that would not arrive exactly.
+Result<> order_tables(db::Connection& source, const model::ServerSeries& series, DumpOrder& order)
+{
+    std::vector<std::string> without_snapshot;
+    for (const auto& schema : order.schemas) {
+        auto catalog = db::read_catalog(source, schema);
+        RETURN_IF_ERROR(catalog);
+        for (const auto& [name, table] : catalog->tables) {
+            if (auto obstacle = obstacle_to_copying(table, series, order.series);
+                !obstacle.empty()) {
+                return refusal(std::move(obstacle));
+            }
+            if (table.has_own_rows()) {
+                order.tables.push_back(table);
+            }
+            if (table.has_own_rows() && table.engine != "InnoDB" && without_snapshot.size() < 10) {
+                without_snapshot.push_back(model::SchemaObject{name}.to_text());
+            }
+        }
+        order.catalogs.push_back(*std::move(catalog));
+    }
+    if (!without_snapshot.empty() && !order.locks_tables) {
+        return refusal(
+            cat("the tables ",
+                join(without_snapshot, ", "),
+                " on the source are not InnoDB, so the copy would be inconsistent; convert them, "
+                "or let all writes wait during the copy: mmm_site fill --lock-tables"));
+    }
+    for (const auto& table : order.tables) {
+        RETURN_IF_ERROR(check_json_values(source, table));
+    }
+    auto zones = read_time_zone_tables(source);
+    RETURN_IF_ERROR(zones);
+    std::ranges::move(*zones, std::back_inserter(order.tables));
+    return {};
+}
+
+/// Finds all that can be found before this host gives up its data.
 Result<DumpOrder> order_dump(
     const ThisSite& site,
     const SiteWish& wish,
@@ -66,13 +109,6 @@ Result<DumpOrder> order_dump(
 {
     auto present = local_schemas(site, true);
     RETURN_IF_ERROR(present);
-    const auto loose = db::read_tables_without_snapshot(source);
-    RETURN_IF_ERROR(loose);
-    auto schemas = db::read_schemas(source);
-    RETURN_IF_ERROR(schemas);
-    auto accounts = db::read_accounts_to_copy(
-        source, {site.accounts.agent.user, site.accounts.replication.user});
-    RETURN_IF_ERROR(accounts);
     std::erase(*present, "mmm");
     if (!present->empty() && !wish.discard) {
         return refusal(
@@ -81,19 +117,58 @@ Result<DumpOrder> order_dump(
                 join(*present, ", "),
                 "); to give it up: mmm_site fill --discard"));
     }
-    if (!loose->empty() && !wish.lock_tables) {
-        return refusal(
-            cat("no snapshot holds the source's tables ",
-                join(*loose, ", "),
-                " still; make them InnoDB's, or let all writes wait during the dump: mmm_site fill "
-                "--lock-tables"));
-    }
-    return DumpOrder{
+    auto schemas = db::read_schemas(source);
+    RETURN_IF_ERROR(schemas);
+    auto accounts = db::read_accounts_to_copy(
+        source, {site.accounts.agent.user, site.accounts.replication.user});
+    RETURN_IF_ERROR(accounts);
+    auto definers = db::read_function_definers(source);
+    RETURN_IF_ERROR(definers);
+    DumpOrder order{
         model::series_of_version(self.version).value_or(model::ServerSeries{}),
         self.uses_gtid,
         wish.lock_tables,
         *std::move(schemas),
-        *std::move(accounts)};
+        *std::move(accounts),
+        *std::move(definers)};
+    const auto series = model::series_of_version(source.server_version()).value_or(order.series);
+    auto rows = open_source_rows(site);
+    RETURN_IF_ERROR(rows);
+    RETURN_IF_ERROR(order_tables(*rows, series, order));
+    if (auto dumped = dump_definitions(site, series, order); !dumped) {
+        return refusal(
+            cat(dumped.error().message,
+                "; nothing was changed. Mend or drop that object on the source, then type the "
+                "command again"));
+    }
+    return order;
+}
+
+/// Ends with "OK" only for what the comparison has checked.
+Result<> compare_with_source(const ThisSite& site)
+{
+    const auto& name = site.settings.source;
+    const auto began_at = wall_clock();
+    say(cat("# comparing all hosts with ", name));
+    RETURN_IF_ERROR(copies::run_to_end(
+        {.argv = {program_path("mmm_control"), cat("@", site.settings.resource), "compare"},
+         .output = STDOUT_FILENO},
+        copies::was_told_to_end));
+    const auto now = copies::read_this_host(site.settings.resource, soon());
+    RETURN_IF_ERROR(now);
+    if (std::ranges::any_of(now->roles.hosts, &model::Host::is_known_to_differ)) {
+        return refusal(
+            cat("the data differs from that of ", name, "; do not switch over to this cluster"));
+    }
+    const bool is_equal = std::ranges::all_of(now->roles.hosts, [&](const model::Host& host) {
+        return host.comparison && host.comparison->at >= began_at &&
+               host.comparison->result == model::DataResult::equal;
+    });
+    say(
+        cat("OK: all hosts follow ",
+            name,
+            is_equal ? "" : ", but not all of their data was compared; see above"));
+    return {};
 }
 
 /// mmm_clone copies only from a host that the cluster calls ONLINE.
@@ -185,13 +260,17 @@ Result<> fill(const ThisSite& site, const SiteWish& wish)
     if (self == seen->hosts.end() || !self->facts) {
         return refusal(cat("the server of ", site.host.name, " does not run: mmm_control why"));
     }
-    if (!follows(*self, seen->source)) {
+    const auto is_good = [&](const model::HostFacts& host) {
+        return follows(host, seen->source) &&
+               !(wish.discard && site.host.roles.find_host(host.name)->is_known_to_differ());
+    };
+    if (!is_good(*self)) {
         RETURN_IF_ERROR(fill_this_host(site, wish, *seen, *self));
     }
     std::vector<std::string> left;
     for (const auto& known : site.host.roles.hosts) {
         const auto host = std::ranges::find(seen->hosts, known.name, &model::HostFacts::name);
-        if (host == self || (host != seen->hosts.end() && follows(*host, seen->source))) {
+        if (host == self || (host != seen->hosts.end() && is_good(*host))) {
             continue;
         }
         if (host == seen->hosts.end() || !host->facts ||
@@ -218,10 +297,7 @@ Result<> fill(const ThisSite& site, const SiteWish& wish)
             cat(join(left, ", "),
                 ": away, or with data that does not follow the source; for each: mmm_clone HOST"));
     }
-    if (!wish.dry_run) {
-        say(cat("OK: all hosts follow ", name));
-    }
-    return {};
+    return wish.dry_run ? Result<>() : compare_with_source(site);
 }
 
 } // namespace mmm::site

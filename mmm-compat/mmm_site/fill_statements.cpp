@@ -17,15 +17,6 @@ bool has_new_words(const model::ServerSeries& series)
            series >= model::ServerSeries{ServerFamily::mysql, 8, 2};
 }
 
-std::string identifier(std::string_view name)
-{
-    std::string quoted = "`";
-    for (const char letter : name) {
-        quoted.append(letter == '`' ? 2 : 1, letter);
-    }
-    return quoted + "`";
-}
-
 } // namespace
 
 std::string
@@ -38,7 +29,7 @@ emptying_statements(const model::ServerSeries& series, const std::vector<std::st
     }
     text += "SET SESSION foreign_key_checks = 0;\n";
     for (const auto& schema : schemas) {
-        text += cat("DROP DATABASE IF EXISTS ", identifier(schema), ";\n");
+        text += cat("DROP DATABASE IF EXISTS ", model::sql_name(schema), ";\n");
     }
     return text;
 }
@@ -48,6 +39,9 @@ std::string copying_statements(const std::vector<db::CopiedAccount>& accounts)
     std::string text = "SET SESSION sql_mode = '';\n";
     for (const auto& account : accounts) {
         const auto user = model::sql_string(account.user);
+        if (account.creation.empty()) {
+            continue;
+        }
         text +=
             account.is_role
                 ? cat("DROP ROLE IF EXISTS ", user, ";\n")
@@ -74,22 +68,84 @@ std::string position_statements(const model::ServerSeries& series, const std::st
                                                   : cat("SET GLOBAL gtid_purged = ", quoted, ";\n");
 }
 
-std::vector<std::string> dump_options(const model::ServerSeries& series, bool locks_tables)
+std::string definer_statements(
+    std::vector<db::CopiedAccount> accounts,
+    const std::multimap<std::string, std::string>& function_schemas)
+{
+    for (auto& account : accounts) {
+        account.grants.clear();
+        const auto [first, end] =
+            function_schemas.equal_range(cat(account.user, "@", account.host));
+        for (auto each = first; each != end; ++each) {
+            account.grants.push_back(
+                cat("GRANT EXECUTE ON ",
+                    model::sql_name(each->second),
+                    ".* TO ",
+                    model::sql_string(account.user),
+                    account.is_role ? "" : cat("@", model::sql_string(account.host))));
+        }
+    }
+    return copying_statements(accounts);
+}
+
+std::string definition_session(const model::ServerSeries& source, const model::ServerSeries& own)
+{
+    // An older server names no collation where it means its default, and a newer has another
+    // default.
+    if (own.family == ServerFamily::mariadb) {
+        return "/*M!110201 SET SESSION character_set_collations = '' */;\n";
+    }
+    return source.major < 8 && own.major >= 8
+               ? "SET SESSION default_collation_for_utf8mb4 = utf8mb4_general_ci;\n"
+               : "";
+}
+
+std::vector<std::string> dump_options(const model::ServerSeries& series, DumpedDefinitions part)
 {
     std::vector<std::string> options{
-        locks_tables ? "--lock-all-tables" : "--single-transaction",
-        has_new_words(series) ? "--source-data=2" : "--master-data=2",
-        "--routines",
-        "--events",
-        "--triggers",
-        "--hex-blob",
+        "--no-data",
+        "--skip-lock-tables",
+        "--skip-comments",
         "--no-tablespaces",
-        "--default-character-set=utf8mb4",
-        "--max-allowed-packet=1G"};
+        "--default-character-set=utf8mb4"};
+    if (part == DumpedDefinitions::before_rows) {
+        options.insert(options.end(), {"--routines", "--events", "--skip-triggers"});
+    } else {
+        options.insert(options.end(), {"--triggers", "--no-create-info", "--no-create-db"});
+    }
+    if (series.family == ServerFamily::mysql) {
+        options.emplace_back("--set-gtid-purged=OFF");
+    }
     if (series.family == ServerFamily::mysql && series.major >= 8) {
         options.emplace_back("--column-statistics=0"); // which an older source does not have
     }
     return options;
+}
+
+std::string obstacle_to_copying(
+    const model::StoredTable& table,
+    const model::ServerSeries& source,
+    const model::ServerSeries& own)
+{
+    constexpr model::ServerSeries loads_history{ServerFamily::mariadb, 10, 11};
+    constexpr model::ServerSeries later_end_of_time{ServerFamily::mariadb, 11, 5};
+    std::string_view why;
+    if (table.versioning == model::Versioning::by_transaction) {
+        why = "has a history by transaction ids, which mean nothing on another server";
+    } else if (table.versioning == model::Versioning::by_time && own < loads_history) {
+        why = "has a history, which only MariaDB 10.11 and later can load";
+    } else if (
+        table.versioning == model::Versioning::by_time && source < later_end_of_time &&
+        own >= later_end_of_time) {
+        why = "has a history, and from 11.5 on MariaDB would take its current rows for old ones";
+    }
+    return why.empty() ? std::string()
+                       : cat(model::SchemaObject{table.name}.to_text(),
+                             " ",
+                             why,
+                             "; to give the history up, type on the source: ALTER TABLE ",
+                             model::sql_name(table.name),
+                             " DROP SYSTEM VERSIONING");
 }
 
 } // namespace mmm::site

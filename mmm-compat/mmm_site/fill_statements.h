@@ -5,7 +5,9 @@
 
 #include "lib/model/server/privileges.h"
 #include "lib/tools/adapters/dump_questions.h"
+#include "lib/tools/model/compare/catalog.h"
 
+#include <map>
 #include <string>
 #include <vector>
 
@@ -21,7 +23,27 @@ std::string copying_statements(const std::vector<db::CopiedAccount>& accounts);
 /// Tells the server that it has these transactions.
 std::string position_statements(const model::ServerSeries& series, const std::string& gtids);
 
+/// Makes the accounts with no other right than that of calling their own functions. The server
+/// checks this right when it creates a view that calls such a function.
+std::string definer_statements(
+    std::vector<db::CopiedAccount> accounts,
+    const std::multimap<std::string, std::string>& function_schemas);
+
+/// Makes the session read the source's definitions as the source means them.
+std::string definition_session(const model::ServerSeries& source, const model::ServerSeries& own);
+
+enum class DumpedDefinitions {
+    before_rows, ///< schemas, tables, views, routines and events
+    triggers
+};
+
 /// The options of the dump's program, without the login and the schemas.
-std::vector<std::string> dump_options(const model::ServerSeries& series, bool locks_tables);
+std::vector<std::string> dump_options(const model::ServerSeries& series, DumpedDefinitions part);
+
+/// Why the rows of this table would not arrive exactly, with the next step; empty if they would.
+std::string obstacle_to_copying(
+    const model::StoredTable& table,
+    const model::ServerSeries& source,
+    const model::ServerSeries& own);
 
 } // namespace mmm::site

@@ -3,6 +3,7 @@
 #include "lib/base/cat.h"
 #include "lib/base/clock.h"
 #include "lib/cluster/pacemaker_tools.h"
+#include "lib/db/site_statements.h"
 #include "lib/model/term/site_terms.h"
 #include "lib/node/observe.h"
 #include "lib/node/site_store.h"
@@ -12,6 +13,7 @@
 #include "mmm-compat/mmm_site/site_steps.h"
 
 #include <algorithm>
+#include <array>
 
 namespace mmm::site {
 
@@ -27,6 +29,9 @@ Result<> become_standby(const ThisSite& site, const std::string& writer)
     const auto last = last_term(site);
     RETURN_IF_ERROR(last);
     RETURN_IF_ERROR(cluster::PacemakerTools().set_ticket(site.ticket, false, soon()));
+    if (*last && model::is_outside((*last)->writer)) {
+        return {};
+    }
     return mysql::TermStore(site.settings)
         .record_source(
             model::term_of_source(site.settings.source, *last, wall_clock_ms()), writer, soon());
@@ -44,6 +49,12 @@ Result<> open_source(const ThisSite& site)
     return events->empty() ? Result<>() : (*server)->run_scheduled_events(true);
 }
 
+bool is_own_address(const ThisSite& site, const std::string& address)
+{
+    return address == site.writer_address() ||
+           std::ranges::count(site.host.roles.hosts, address, &model::Host::address) != 0;
+}
+
 /// What a hand-back that was broken off has left, and the way on from there.
 Error without_writer(const ThisSite& site, const model::HostFacts& source)
 {
@@ -58,9 +69,7 @@ Error without_writer(const ThisSite& site, const model::HostFacts& source)
         return refusal(std::string(nothing));
     }
     // A replica of another server is closed for good reason: opened, it would be a second writer.
-    if (const auto& link = source.facts->link;
-        link && link->source_host != site.writer_address() &&
-        std::ranges::count(site.host.roles.hosts, link->source_host, &model::Host::address) == 0) {
+    if (const auto& link = source.facts->link; link && !is_own_address(site, link->source_host)) {
         return refusal(cat(nothing, "; its source follows ", link->source_host));
     }
     return refusal(
@@ -69,6 +78,70 @@ Error without_writer(const ThisSite& site, const model::HostFacts& source)
             source.name,
             ": ",
             opening_by_hand));
+}
+
+/// The source has all writes, and the cluster is closed. Each step may be repeated.
+Result<> finish_hand_back(const ThisSite& site, const std::string& writer, bool uses_gtid)
+{
+    const auto& source = site.settings.source;
+    if (const auto done = copies::run_steps(
+            {[&] { return become_standby(site, writer); },
+             [&] { return open_source(site); },
+             [&] { return forget_hand_back(site); }});
+        !done) {
+        return refusal(
+            cat(done.error().message,
+                "; ",
+                source,
+                " has all writes, and may still be read-only: type the command again"));
+    }
+    say(
+        cat("OK: ",
+            source,
+            " is open; ",
+            uses_gtid ? "this cluster follows it"
+                      : "for this cluster to follow it: mmm_site fill --discard"));
+    return {};
+}
+
+/// True if a hand-back was interrupted in its last steps, and nothing has happened since.
+bool can_finish_hand_back(const ThisSite& site, const model::CutOverSituation& seen)
+{
+    const auto& source = seen.source.facts;
+    if (!source || seen.is_of_cluster || !site.promoted().empty() ||
+        site.host.view.status.tickets.at(site.ticket)) {
+        return false;
+    }
+    const auto has_more = [&](const model::HostFacts& host) {
+        return host.facts && !host.quarantined &&
+               !source->executed.covers(host.facts->executed.of_writers());
+    };
+    return std::ranges::none_of(seen.hosts, has_more) &&
+           (!source->link || is_own_address(site, source->link->source_host));
+}
+
+/// A term that cannot be read may be the handover which this site has to get beyond.
+Result<std::uint64_t> read_highest_site_term(const ThisSite& site)
+{
+    constexpr std::array no_such_table{1049U, 1146U};
+    std::optional<std::uint64_t> highest;
+    for (const auto& host : observe_running(site)) {
+        auto connection = mysql::log_in(site.settings, host.name, soon());
+        const auto term = connection ? db::read_site_term(*connection) : connection.error();
+        if (!term && !(connection &&
+                       std::ranges::count(no_such_table, connection->last_error_number()) > 0)) {
+            return refusal(
+                cat("could not read the site term of ",
+                    host.name,
+                    ": ",
+                    term.error().message,
+                    connection && term.error().code == Errc::access_denied
+                        ? "; type there: mmm_config host"
+                        : "; type the command again when it answers, or is in standby"));
+        }
+        highest = std::max(highest.value_or(0), term.value_or({}).number);
+    }
+    return highest ? Result(*highest) : refusal("no server of this cluster runs: mmm_control why");
 }
 
 Result<>
@@ -110,34 +183,32 @@ Result<> hand_back(const ThisSite& site, const SiteWish& wish)
     const auto writer = site.promoted();
     const auto seen = observe_cut_over(site);
     RETURN_IF_ERROR(seen);
+    if (const auto former =
+            model::host_handing_back(site.host.view.configuration, site.settings.resource);
+        !former.empty() && can_finish_hand_back(site, *seen)) {
+        say(cat("# finish the hand-back that was interrupted: open ", source));
+        return wish.dry_run ? Result<>()
+                            : finish_hand_back(site, former, seen->source.facts->uses_gtid);
+    }
     RETURN_IF_ERROR(check_way_back(site, *seen, writer));
     say(cat("# let ", source, " catch up; close ", writer, "; open ", source, " when it has all"));
     if (wish.dry_run) {
         return {};
     }
-    auto done = copies::run_steps(
+    const auto done = copies::run_steps(
         {[&] { return catch_up(site, writer, source); },
          [&] { return open_master(site).empty() ? Result<>() : ask_to_close(site, writer); },
          [&] { return apply_all_of(site, writer, source, Deadline::after(last_writes_limit)); },
-         [&] { return become_standby(site, writer); }});
+         [&] {
+             return cluster::PacemakerTools().set_permanent_attribute(
+                 model::hand_back_attribute(site.settings.resource), "1", writer, soon());
+         }});
     if (!done) {
         return refusal(
             cat(done.error().message,
                 "; if this cluster is closed: type the command again, or mmm_site reopen"));
     }
-    // Only a cluster that has given up its ticket may advise to open the source by hand.
-    done = open_source(site);
-    if (!done) {
-        return refusal(cat(
-            done.error().message, "; ", source, " has all writes: type there ", opening_by_hand));
-    }
-    say(cat(
-        "OK: ",
-        source,
-        " is open; ",
-        seen->source.facts->uses_gtid ? "this cluster follows it"
-                                      : "for this cluster to follow it: mmm_site fill --discard"));
-    return {};
+    return finish_hand_back(site, writer, seen->source.facts->uses_gtid);
 }
 
 Result<> reopen(const ThisSite& site, const SiteWish& wish)
@@ -159,20 +230,8 @@ Result<> reopen(const ThisSite& site, const SiteWish& wish)
             name,
             source.denied ? " lives, and does not let this cluster look" : " is open for writes"));
     }
-    std::uint64_t highest = 0;
-    for (const auto& host : observe_running(site)) {
-        const auto term = mysql::site_term_at(site.settings, host.name, soon());
-        // No handover has reached a server whose agent cannot use the table.
-        if (!term && term.error().code != Errc::access_denied) {
-            return refusal(
-                cat("could not read the site term of ",
-                    host.name,
-                    ": ",
-                    term.error().message,
-                    "; type the command again when it answers, or is in standby"));
-        }
-        highest = std::max(highest, term.value_or({}).number);
-    }
+    const auto highest = read_highest_site_term(site);
+    RETURN_IF_ERROR(highest);
     say(source.facts ? cat("# ", name, " is closed")
                      : cat("# ",
                            name,
@@ -182,11 +241,11 @@ Result<> reopen(const ThisSite& site, const SiteWish& wish)
         return {};
     }
     // Beyond the term that the other site would begin after the handover.
-    const auto raised = highest > (*last)->site
+    const auto raised = *highest > (*last)->site
                             ? mysql::TermStore(site.settings)
                                   .amend(
                                       (*last)->writer,
-                                      [&](model::WriterRecord& term) { term.site = highest + 2; },
+                                      [&](model::WriterRecord& term) { term.site = *highest + 2; },
                                       soon())
                             : Result<>();
     const auto writer = raised ? open_cluster(site) : raised.error();

@@ -9,6 +9,7 @@
 #include "lib/db/site_statements.h"
 #include "lib/node/observe.h"
 #include "lib/node/site_store.h"
+#include "lib/tools/copies/steps.h"
 
 #include <algorithm>
 
@@ -149,9 +150,20 @@ Result<> ask_to_close(const ThisSite& site, const std::string& writer)
                    : "; it may be closed now: type the command again, or there: mmm_site reopen"));
 }
 
+Result<> forget_hand_back(const ThisSite& site)
+{
+    return copies::for_each_step(site.host.roles.hosts, [&](const model::Host& host) {
+        return cluster::PacemakerTools().delete_permanent_attribute(
+            model::hand_back_attribute(site.settings.resource), host.name, soon());
+    });
+}
+
 Result<std::string> open_cluster(const ThisSite& site)
 {
     const cluster::PacemakerTools tools;
+    if (!model::host_handing_back(site.host.view.configuration, site.settings.resource).empty()) {
+        RETURN_IF_ERROR(forget_hand_back(site));
+    }
     RETURN_IF_ERROR(tools.set_ticket(site.ticket, true, soon()));
     std::string writer;
     std::optional<model::FailedAction> refused;

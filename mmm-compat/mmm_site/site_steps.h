@@ -25,6 +25,9 @@ Result<> catch_up(const ThisSite& site, const std::string& origin, const std::st
 /// has closed it. Takes the wish back when the agent does not.
 Result<> ask_to_close(const ThisSite& site, const std::string& writer);
 
+/// Removes the mark of an unfinished hand-back (model::hand_back_attribute()) from all hosts.
+Result<> forget_hand_back(const ThisSite& site);
+
 /// Grants the ticket, and waits for a writer, whose name it gives. A promotion that the agent
 /// refuses takes the ticket away again.
 Result<std::string> open_cluster(const ThisSite& site);

@@ -12,6 +12,7 @@
 #include "lib/node/observe.h"
 #include "lib/node/site_store.h"
 #include "lib/tools/copies/steps.h"
+#include "lib/tools/model/control/data_findings.h"
 #include "mmm-compat/mmm_site/site_commands.h"
 #include "mmm-compat/mmm_site/site_steps.h"
 
@@ -199,6 +200,22 @@ Result<> finish(const ThisSite& site, const std::string& writer)
     return {};
 }
 
+/// A host's GTID set does not prove that its rows are those of the source.
+void tell_last_comparison(const ThisSite& site)
+{
+    for (const auto& finding : model::explain_data(site.host.roles, wall_clock())) {
+        say(cat("# ", model::to_text(finding)));
+    }
+    for (const auto& host : site.host.roles.hosts) {
+        if (!host.comparison) {
+            say(
+                cat("# ",
+                    host.name,
+                    ": its data was never compared with the source's (mmm_control compare)"));
+        }
+    }
+}
+
 Result<> close_source(const ThisSite& site, const model::CutOverPlan& plan)
 {
     const auto& source = site.settings.source;
@@ -237,6 +254,7 @@ Result<> promote(const ThisSite& site, const SiteWish& wish)
     for (const auto& step : plan->steps) {
         say(cat("# ", step));
     }
+    tell_last_comparison(site);
     if (wish.dry_run) {
         return {};
     }

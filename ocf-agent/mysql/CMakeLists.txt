@@ -8,7 +8,7 @@ mmm_agent(mysql
         memory/cluster_memory.cpp memory/homecoming.cpp memory/lease_notes.cpp memory/lost_hosts.cpp memory/openings.cpp memory/record_safety.cpp
         memory/first_commit.cpp memory/recorder.cpp
         host/failed_server.cpp host/judge.cpp host/neighbours.cpp host/power_notes.cpp host/progress.cpp host/promise_watch.cpp
-        host/login_watch.cpp host/option_watch.cpp host/reach.cpp host/report.cpp host/report_check.cpp host/versions.cpp
+        host/data_doubts.cpp host/login_watch.cpp host/option_watch.cpp host/reach.cpp host/report.cpp host/report_check.cpp host/versions.cpp
         recovery/launch.cpp recovery/roll_back.cpp recovery/slow_start.cpp
         replication/admission.cpp replication/going_alone.cpp replication/client_locks.cpp replication/closing.cpp replication/decisions.cpp
         replication/early_turn.cpp replication/fault_point.cpp replication/follow.cpp replication/handover.cpp replication/lost_writer.cpp

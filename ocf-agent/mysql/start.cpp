@@ -46,6 +46,7 @@ Result<> begin_new_life(const std::string& resource, const std::string& writer)
         }
         begun.host = std::move(state.host);
         begun.order = state.order;
+        begun.difference = state.difference;
         begun.host.checks.fresh = true;
         begun.host.checks.failing_since.clear();
         for (const std::string_view what :

@@ -58,6 +58,7 @@ ROOMS = {
         "mmm_files": set(),
         "report": set(),
         "stranded": set(),
+        "compare": {"stranded"},
         "control": {"copies"},
         "forecast": {"control"},
         "monitoring": {"control", "forecast"},

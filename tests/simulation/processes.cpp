@@ -7,6 +7,7 @@
 #include "lib/base/in_parallel.h"
 #include "lib/node/observe.h"
 #include "lib/node/server_connections.h"
+#include "ocf-agent/mysql/host/data_doubts.h"
 #include "ocf-agent/mysql/host/promise_watch.h"
 #include "ocf-agent/mysql/replication/fault_point.h"
 #include "ocf-agent/mysql/server/disk_room.h"
@@ -181,6 +182,17 @@ void look_at_promise(
     db::Server& /*server*/,
     const model::HostFacts& /*self*/)
 {
+}
+
+// The simulated servers have InnoDB tables only, and nobody compares them.
+void note_unchecked_crash(const ocf::Call& /*call*/, const Settings& /*settings*/)
+{
+}
+
+CachedDifference ask_for_difference(
+    const ocf::Call& /*call*/, const CachedDifference& known, const std::string& /*configuration*/)
+{
+    return known;
 }
 
 Result<std::vector<std::string>> find_tables_without_transactions(const std::string& /*datadir*/)

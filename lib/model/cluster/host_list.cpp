@@ -66,7 +66,10 @@ private:
         host.reason = value_of(node.attributes, attributes_.reason);
         host.maintenance = node.maintenance;
         host.standby = node.standby;
-        host.order = parse_admin_order(read_order(node));
+        host.order = parse_admin_order(read_permanent(node, admin_attribute(database_.id)));
+        host.comparison =
+            LastComparison::parse(read_permanent(node, comparison_attribute(database_.id)));
+        host.crash = UncheckedCrash::parse(read_permanent(node, crash_attribute(database_.id)));
         host.offline_reported = parse_host_state(value_of(node.attributes, attributes_.state)) ==
                                 HostState::admin_offline;
         host.state_since = parse_number<std::int64_t>(value_of(node.attributes, attributes_.since));
@@ -107,12 +110,11 @@ private:
     }
 
     /// From the configuration, where it also stands when the node is away.
-    [[nodiscard]] std::string read_order(const ClusterNode& node) const
+    [[nodiscard]] std::string read_permanent(const ClusterNode& node, const std::string& name) const
     {
         const auto& all = view_.configuration.permanent_attributes;
         const auto found = all.find(node.name);
-        return found == all.end() ? std::string{}
-                                  : value_of(found->second, admin_attribute(database_.id));
+        return found == all.end() ? std::string{} : value_of(found->second, name);
     }
 
     /// Fills in what the database does on that host; true when the cluster holds it for failed.

@@ -7,6 +7,7 @@
 #include "lib/model/cluster/cluster_view.h"
 #include "lib/model/host/admin_order.h"
 #include "lib/model/host/commit_wait.h"
+#include "lib/model/host/data_standing.h"
 #include "lib/model/host/doubts.h"
 #include "lib/model/host/expiry.h"
 #include "lib/model/host/host_progress.h"
@@ -65,9 +66,18 @@ struct Host {
     std::string refusal = {};
     /// Expiry dates of the passwords and certificates that the cluster needs on this host.
     std::vector<Expiry> expiries = {};
+    /// Empty if the host's data was not compared since the host got that data.
+    std::optional<LastComparison> comparison = std::nullopt;
+    /// Set until the host's MyISAM and Aria tables have been compared.
+    std::optional<UncheckedCrash> crash = std::nullopt;
 
     /// The category of `reason`.
     [[nodiscard]] HostReason why() const { return parse_reason(state, reason); }
+
+    [[nodiscard]] bool is_known_to_differ() const
+    {
+        return comparison && comparison->result == DataResult::differs;
+    }
 };
 
 /// Returns the cluster nodes on which the database may run, sorted bytewise by name. Leaves out

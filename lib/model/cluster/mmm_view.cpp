@@ -389,6 +389,13 @@ std::vector<std::string> list_warnings(const ClusterView& view, const MmmView& r
         if (host.kept_out) {
             warnings.push_back(cat("host ", host.name, " ", host.reason));
         }
+        if (host.is_known_to_differ()) {
+            warnings.push_back(
+                cat("host ", host.name, ": ", describe_difference(*host.comparison)));
+        }
+        if (host.crash) {
+            warnings.push_back(cat("host ", host.name, ": ", describe_crash(*host.crash)));
+        }
         for (const auto& doubt : host.doubts) {
             if (doubt.is_gap) {
                 warnings.push_back(cat("host ", host.name, ": ", doubt.text));

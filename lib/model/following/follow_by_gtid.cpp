@@ -106,7 +106,7 @@ Refusal set_apart(
                 extra,
                 "; ",
                 now,
-                "; save what you need of them, then mmm_clone ",
+                "; to see them: mmm_control quarantine ",
                 self.name),
         .quarantine = true,
         .extra = extra,

@@ -54,6 +54,8 @@ struct HostObservation {
     bool is_refused = false;
     /// True if another host has reported that a new login to this server fails.
     bool refuses_logins = false;
+    /// True if "mmm_control compare" has found that the host's data differs from the writer's.
+    bool has_other_data = false;
     /// Set if the host is the writer and its clients' commits wait.
     std::optional<CommitWait> commit_wait;
     /// From place_among_masters(). The lowest rank is preferred among otherwise equal masters.

@@ -190,7 +190,11 @@ score_of(const HostMemory& memory, const HostObservation& seen, const StateRules
     }
     const int score =
         is_set_aside(memory, seen, rules) ? score::never : candidates_score(memory, seen);
-    return score == score::never ? score : score - std::clamp(seen.rank, 0, score::most_for_rank);
+    if (score == score::never) {
+        return score;
+    }
+    const int ranked = score - std::clamp(seen.rank, 0, score::most_for_rank);
+    return seen.has_other_data ? std::min(ranked, score::differing) : ranked;
 }
 
 } // namespace mmm::model

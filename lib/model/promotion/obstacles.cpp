@@ -178,9 +178,8 @@ std::optional<std::string> quarantined_self(const HostFacts& self)
     }
     return cat(
         self.name,
-        " is quarantined with transactions no other host has; mmm_clone ",
-        self.name,
-        " before it may become the writer");
+        " is quarantined with transactions no other host has; to see them: mmm_control quarantine ",
+        self.name);
 }
 
 } // namespace mmm::model

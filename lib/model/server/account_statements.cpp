@@ -227,10 +227,7 @@ std::string source_statements(
     const NamedAccount& replication,
     const std::vector<std::string>& addresses)
 {
-    auto privileges = agent_privileges(series);
-    for (const std::string_view name : {"SELECT", "SHOW VIEW", "TRIGGER", "LOCK TABLES"}) {
-        privileges.push_back({name, "*.*", "the dump that fills a standby cluster"});
-    }
+    const auto privileges = agent_privileges(series);
     std::string text = "SET SESSION sql_mode = '';\n";
     for (const auto& address : addresses) {
         const auto at = cat("@", sql_string(address));

@@ -90,6 +90,11 @@ constexpr std::array<Need, 2> expiry_needs{{
     {mysql, "SELECT", for_expiry, {5, 7}, for_ever, "mysql.user"},
 }};
 
+constexpr std::string_view for_comparison =
+    "comparing data (mmm_control compare); the cluster runs without it";
+constexpr std::array<std::string_view, 4> comparison_needs{
+    "SELECT", "SHOW VIEW", "TRIGGER", "LOCK TABLES"};
+
 /// Commits that wait for a replica keep their clients' connections. When these are all, the replica
 /// that would end the waiting must still get in.
 constexpr std::array<Need, 4> replication_needs{{
@@ -217,6 +222,9 @@ std::string Privilege::to_text() const
 std::vector<Privilege> agent_privileges(const ServerSeries& series)
 {
     auto privileges = those_of(agent_needs, series);
+    for (const auto name : comparison_needs) {
+        privileges.push_back({name, everything, for_comparison});
+    }
     if (applies(filter_need, series)) {
         privileges.push_back(privilege_of(filter_need));
     }
@@ -261,6 +269,15 @@ not_granted(std::vector<Privilege> wanted, const std::vector<std::string>& grant
     return wanted;
 }
 
+std::vector<Privilege> comparison_privileges()
+{
+    std::vector<Privilege> privileges{{"EVENT", everything, for_comparison}};
+    for (const auto name : comparison_needs) {
+        privileges.push_back({name, everything, for_comparison});
+    }
+    return privileges;
+}
+
 bool is_for_copies(const Privilege& privilege)
 {
     return privilege.name == for_copies;
@@ -271,7 +288,8 @@ missing_privileges(const ServerSeries& series, const std::vector<std::string>& g
 {
     auto privileges = not_granted(agent_privileges(series), granted);
     std::erase_if(privileges, [](const Privilege& privilege) {
-        return is_for_copies(privilege) || privilege.why == for_expiry;
+        return is_for_copies(privilege) || privilege.why == for_expiry ||
+               privilege.why == for_comparison;
     });
     return privileges;
 }

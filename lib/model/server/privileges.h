@@ -66,6 +66,9 @@ std::vector<std::string> privileges_in_grant(std::string_view line);
 std::vector<Privilege>
 not_granted(std::vector<Privilege> wanted, const std::vector<std::string>& granted);
 
+/// What an account needs to see and compare all definitions and rows.
+std::vector<Privilege> comparison_privileges();
+
 /// True if only mmm_clone and mmm_backup need the privilege; the cluster runs without it.
 bool is_for_copies(const Privilege& privilege);
 

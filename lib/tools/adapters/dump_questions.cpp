@@ -24,6 +24,42 @@ Result<std::vector<std::string>> column_of(Connection& connection, const std::st
     return values;
 }
 
+Result<SnapshotPosition> read_mariadb_snapshot(Connection& connection)
+{
+    const auto status =
+        connection.query("SHOW STATUS LIKE 'binlog_snapshot_%'"); // file, then position
+    RETURN_IF_ERROR(status);
+    const model::LogPlace place{
+        status->text(0, "Value"),
+        parse_number<std::uint64_t>(status->text(1, "Value")).value_or(0)};
+    const auto rows = connection.query(
+        cat("SELECT BINLOG_GTID_POS(",
+            connection.quoted(place.file),
+            ", ",
+            place.position,
+            ") AS gtids"));
+    RETURN_IF_ERROR(rows);
+    const auto gtids = rows->value(0, "gtids");
+    if (!gtids) {
+        return Error{Errc::conflict, cat("the source has no binary log at ", place.to_text())};
+    }
+    return SnapshotPosition{place, *gtids};
+}
+
+/// Needs the global read lock.
+Result<SnapshotPosition>
+read_mysql_snapshot(Connection& connection, const model::ServerSeries& series)
+{
+    const bool has_new_words = series >= model::ServerSeries{model::ServerFamily::mysql, 8, 2};
+    const auto status =
+        connection.query(has_new_words ? "SHOW BINARY LOG STATUS" : "SHOW MASTER STATUS");
+    RETURN_IF_ERROR(status);
+    return SnapshotPosition{
+        {status->text(0, "File"),
+         parse_number<std::uint64_t>(status->text(0, "Position")).value_or(0)},
+        join(split(status->text(0, "Executed_Gtid_Set")), "")};
+}
+
 /// MySQL 5.6 has no SHOW CREATE USER: there the first grant has the password.
 Result<>
 describe_account(Connection& connection, const model::ServerSeries& series, CopiedAccount& account)
@@ -54,17 +90,6 @@ Result<std::vector<std::string>> read_schemas(Connection& connection)
         cat("SELECT SCHEMA_NAME FROM information_schema.SCHEMATA WHERE SCHEMA_NAME NOT IN ",
             servers_own_schemas,
             " AND SCHEMA_NAME NOT LIKE '#mysql50#%' ORDER BY 1"));
-}
-
-Result<std::vector<std::string>> read_tables_without_snapshot(Connection& connection)
-{
-    return column_of(
-        connection,
-        cat("SELECT CONCAT(TABLE_SCHEMA, '.', TABLE_NAME) FROM information_schema.TABLES WHERE "
-            "TABLE_TYPE = 'BASE TABLE'"
-            " AND ENGINE NOT IN ('InnoDB', 'BLACKHOLE') AND TABLE_SCHEMA NOT IN ",
-            servers_own_schemas,
-            " LIMIT 10"));
 }
 
 Result<std::vector<CopiedAccount>>
@@ -103,24 +128,56 @@ read_accounts_to_copy(Connection& connection, const std::vector<std::string>& le
         RETURN_IF_ERROR(describe_account(connection, series, account));
         accounts.push_back(std::move(account));
     }
+    if (is_mariadb && series >= model::ServerSeries{model::ServerFamily::mariadb, 10, 11}) {
+        auto grants = column_of(connection, "SHOW GRANTS FOR PUBLIC");
+        RETURN_IF_ERROR(grants);
+        if (!grants->empty()) {
+            accounts.push_back({"PUBLIC", "", "", *std::move(grants), true});
+        }
+    }
     return accounts;
 }
 
-Result<std::string> read_gtids_at(Connection& connection, const model::LogPlace& place)
+Result<std::multimap<std::string, std::string>> read_function_definers(Connection& connection)
 {
     const auto rows = connection.query(
-        cat("SELECT BINLOG_GTID_POS(",
-            connection.quoted(place.file),
-            ", ",
-            place.position,
-            ") AS gtids"));
-    const auto gtids = rows ? rows->value(0, "gtids") : std::nullopt;
-    if (!gtids) {
-        RETURN_IF_ERROR(rows);
-        return Error{
-            Errc::conflict, cat("the source has purged its binary log at ", place.to_text())};
+        cat("SELECT DISTINCT DEFINER AS definer, ROUTINE_SCHEMA AS name FROM "
+            "information_schema.ROUTINES"
+            " WHERE ROUTINE_TYPE = 'FUNCTION' AND ROUTINE_SCHEMA NOT IN ",
+            servers_own_schemas));
+    RETURN_IF_ERROR(rows);
+    std::multimap<std::string, std::string> schemas;
+    for (std::size_t row = 0; row < rows->size(); ++row) {
+        schemas.emplace(rows->text(row, "definer"), rows->text(row, "name"));
     }
-    return *gtids;
+    return schemas;
+}
+
+Result<SnapshotPosition> begin_snapshot(Connection& connection, bool keeps_lock)
+{
+    const auto series =
+        model::series_of_version(connection.server_version()).value_or(model::ServerSeries{});
+    const bool is_mariadb = series.family == model::ServerFamily::mariadb;
+    RETURN_IF_ERROR(connection.execute("SET SESSION TRANSACTION ISOLATION LEVEL REPEATABLE READ"));
+    // Clients queue up behind a lock that waits for a long statement.
+    RETURN_IF_ERROR(connection.execute("SET SESSION lock_wait_timeout = 10"));
+    if (keeps_lock || !is_mariadb) {
+        if (auto locked = connection.execute("FLUSH TABLES WITH READ LOCK"); !locked) {
+            return std::move(locked).error().during(
+                "could not lock the source for its snapshot (does a long statement run there?)");
+        }
+    }
+    RETURN_IF_ERROR(connection.execute("START TRANSACTION WITH CONSISTENT SNAPSHOT"));
+    auto position =
+        is_mariadb ? read_mariadb_snapshot(connection) : read_mysql_snapshot(connection, series);
+    if (!keeps_lock && !is_mariadb) {
+        RETURN_IF_ERROR(connection.execute("UNLOCK TABLES"));
+    }
+    RETURN_IF_ERROR(connection.execute("SET SESSION lock_wait_timeout = 3600"));
+    if (position && !position->place.known()) {
+        return Error{Errc::refused, "the source has no binary log"};
+    }
+    return position;
 }
 
 } // namespace mmm::db

@@ -7,6 +7,7 @@
 #include "lib/db/connection.h"
 #include "lib/model/server/server_facts.h"
 
+#include <map>
 #include <string>
 #include <vector>
 
@@ -15,26 +16,33 @@ namespace mmm::db {
 /// Returns all schemas except the system schemas.
 Result<std::vector<std::string>> read_schemas(Connection& connection);
 
-/// Returns up to ten non-InnoDB tables ("schema.table") of those schemas. A dump cannot read such
-/// tables from a consistent snapshot.
-Result<std::vector<std::string>> read_tables_without_snapshot(Connection& connection);
-
 struct CopiedAccount {
     std::string user;
     std::string host;
-    std::string creation; ///< one statement
+    std::string creation; ///< one statement; empty for PUBLIC
     std::vector<std::string> grants;
     bool is_role = false; ///< MariaDB only; in MySQL a role is an ordinary account
 
     bool operator==(const CopiedAccount&) const = default;
 };
 
-/// Returns roles first. Leaves out system accounts, anonymous accounts, local root accounts, and
-/// the users in `left_out`.
+/// Returns roles first, and last the role PUBLIC if there are grants to it. Leaves out system
+/// accounts, anonymous accounts, local root accounts, and the users in `left_out`.
 Result<std::vector<CopiedAccount>>
 read_accounts_to_copy(Connection& connection, const std::vector<std::string>& left_out);
 
-/// Returns MariaDB's GTID position at a binlog file and position.
-Result<std::string> read_gtids_at(Connection& connection, const model::LogPlace& place);
+/// The schemas of the stored functions, by their definers ("user@host").
+Result<std::multimap<std::string, std::string>> read_function_definers(Connection& connection);
+
+/// Where the binary log stood at a snapshot.
+struct SnapshotPosition {
+    model::LogPlace place;
+    std::string gtids; ///< empty without GTID
+};
+
+/// Begins a transaction that sees the InnoDB tables as they are at one position. On MySQL writes
+/// wait for that moment. With `keeps_lock` they wait until the connection ends.
+/// Errors: those of a query, also when a long statement is in the way.
+Result<SnapshotPosition> begin_snapshot(Connection& connection, bool keeps_lock);
 
 } // namespace mmm::db

@@ -65,8 +65,7 @@ public:
     {
         auto done = run_steps(
             {[&] { return note_restore(); },
-             [&] { return find_start(); },
-             [&] { return sort_log(); },
+             [&] { return read_log(); },
              [&] { return wish_.is_writer ? add_as_writer() : add_as_helper(); }});
         return done ? Result<ArchiveRun>(std::move(run_)) : std::move(done).error();
     }
@@ -168,10 +167,46 @@ private:
         return backups.empty() ? std::nullopt : std::optional(backups.back().position.transactions);
     }
 
+    /// The log counts only behind its last damaged file. Other hosts may add what is before.
+    Result<> read_log()
+    {
+        for (;;) {
+            RETURN_IF_ERROR(find_start());
+            auto sorted = sort_log();
+            if (sorted || sorted.error().code != Errc::malformed_input || !wish_.is_writer) {
+                return sorted;
+            }
+            damage_ = sorted.error().message;
+            if (file_at_hand_ + 1 == log_.files.size()) {
+                return ask_other_hosts();
+            }
+            log_.files.erase(
+                log_.files.begin(),
+                log_.files.begin() + static_cast<std::ptrdiff_t>(file_at_hand_ + 1));
+            parts_.clear();
+            is_held_up_ = false;
+        }
+    }
+
+    /// For damage in the file that the writer still writes.
+    Result<> ask_other_hosts()
+    {
+        auto& head = run_.head;
+        head.lacks_since = head.lacks_since == 0 ? log_.asked_at : head.lacks_since;
+        RETURN_IF_ERROR(write_archive_head(store_, head));
+        return Error{
+            Errc::malformed_input,
+            cat(damage_,
+                ". The other hosts archive their logs meanwhile. Next: check the disk of ",
+                wish_.host,
+                ", and type FLUSH LOCAL BINARY LOGS there")};
+    }
+
     Result<> sort_log()
     {
         const model::ArchiveLine none;
         model::LogSorter sorter(start_.is_on_line ? line_ : none, start_.before, log_.executed);
+        passed_ = start_.before;
         for (auto file = start_.file; file < log_.files.size(); ++file) {
             RETURN_IF_ERROR(sort_file(file, sorter));
         }
@@ -185,7 +220,8 @@ private:
                     ", and the binary log of ",
                     wish_.host,
                     " does not go on from there: it begins after ",
-                    before_.to_text());
+                    before_.to_text(),
+                    damage_.empty() ? "" : cat(" (", damage_, ")"));
         }
         return {};
     }
@@ -194,15 +230,31 @@ private:
     {
         using Sort = model::LogSorter::Sort;
         auto reader = TransactionReader::open(log_.files[file]);
+        // The sorter finds a hole in MySQL's GTID sets. MariaDB's positions show none.
+        if (reader && file != start_.file && !log_.executed &&
+            !passed_.covers(reader->before().of_writers())) {
+            return Error{
+                Errc::malformed_input,
+                cat(log_.files[file_at_hand_], ": the end of the file is missing")};
+        }
+        file_at_hand_ = file;
         RETURN_IF_ERROR(reader);
+        passed_ = passed_.merged_with(reader->before());
         const auto offset = file == start_.file ? start_.offset : 0;
-        reader->keep_to(offset, file + 1 == log_.files.size() ? log_.end : reader->size());
+        if (file + 1 == log_.files.size()) {
+            reader->keep_to(offset, log_.end);
+        } else {
+            reader->keep_to(offset);
+        }
         bookmark_ = is_held_up_ ? bookmark_ : model::LogBookmark{reader->mark(), offset};
         WantedPart part{log_.files[file]};
         for (auto next = reader->next(); !next || *next; next = reader->next()) {
             if (!next || (store_.stopped() && store_.stopped()())) {
                 RETURN_IF_ERROR(next);
                 return was_stopped();
+            }
+            if (!log_.executed) {
+                passed_ = passed_.merged_with((*next)->gtid);
             }
             const auto sort = sorter.sort(**next);
             is_held_up_ = is_held_up_ || sort == Sort::uncommitted;
@@ -296,6 +348,9 @@ private:
     LogStart start_;
     std::vector<WantedPart> parts_;
     Transactions before_; ///< the next piece
+    Transactions passed_; ///< MariaDB: how far the log has been read
+    std::size_t file_at_hand_ = 0;
+    std::string damage_; ///< why earlier files of the log were left out
     model::LogBookmark bookmark_;
     bool is_held_up_ = false; ///< the next run has to read a transaction again
 };

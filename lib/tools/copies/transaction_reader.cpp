@@ -2,10 +2,12 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "lib/tools/copies/transaction_reader.h"
 
+#include "lib/base/byte_cursor.h"
 #include "lib/base/cat.h"
 #include "lib/base/errno_text.h"
 #include "lib/base/guarded_path.h"
 #include "lib/tools/copies/file_moves.h"
+#include "lib/tools/model/stranded/row_events.h"
 
 #include <fcntl.h>
 #include <sys/stat.h>
@@ -74,6 +76,8 @@ Result<> TransactionReader::read_beginning()
     }
     auto& flags = beginning_.at(model::log_magic.size() + model::in_use_flag_at);
     is_in_use_ = (flags & 1) != 0;
+    may_be_torn_ = is_in_use_;
+    has_checksums_ = model::events_have_checksums(beginning_);
     flags = static_cast<char>(flags & ~1); // the event's checksum is that without the flag
     offset_ = beginning_.size();
     auto before = model::logged_before(event);
@@ -95,18 +99,23 @@ std::string TransactionReader::mark() const
 void TransactionReader::keep_to(std::uint64_t offset, std::uint64_t end)
 {
     offset_ = std::max(offset_, offset);
+    may_be_torn_ = may_be_torn_ && end > size_; // a server names an end only behind a whole event
     size_ = std::min(size_, end);
 }
 
 Result<std::optional<model::LoggedTransaction>> TransactionReader::next()
 {
     while (offset_ + model::event_head_size <= size_) {
-        const auto bytes = bytes_at(offset_, model::EventGrouper::enough);
+        const auto head =
+            model::head_of_event(bytes_at(offset_, model::event_head_size).value_or({}));
+        const auto is_whole =
+            head && head->size <= size_ - offset_ ? has_right_checksum(*head) : false;
+        const auto bytes =
+            is_whole ? bytes_at(offset_, model::EventGrouper::enough) : is_whole.error();
         if (!bytes) {
             return of_file(bytes.error());
         }
-        const auto head = model::head_of_event(*bytes);
-        if (!head || head->size > size_ - offset_) {
+        if (!*is_whole) {
             if (auto torn = check_torn_end(); !torn) {
                 return of_file(std::move(torn).error());
             }
@@ -121,10 +130,30 @@ Result<std::optional<model::LoggedTransaction>> TransactionReader::next()
     return std::optional<model::LoggedTransaction>();
 }
 
+Result<bool> TransactionReader::has_right_checksum(const model::EventHead& head)
+{
+    if (!has_checksums_ || head.type == model::event_type::ignorable) { // see model::filler_of()
+        return true;
+    }
+    const auto end = offset_ + head.size - model::event_checksum_size;
+    std::uint32_t sum = 0;
+    for (auto at = offset_; at < end; at += window_size) {
+        const auto bytes = bytes_at(at, std::min<std::uint64_t>(end - at, window_size));
+        RETURN_IF_ERROR(bytes);
+        sum = model::extend_checksum(sum, *bytes);
+    }
+    const auto stored = bytes_at(end, model::event_checksum_size);
+    RETURN_IF_ERROR(stored);
+    return ByteCursor(*stored).little(model::event_checksum_size) == sum;
+}
+
 /// A crash leaves any bytes at the end of a file. Whole events behind unreadable bytes mean damage.
 Result<> TransactionReader::check_torn_end()
 {
-    for (auto at = offset_; at < size_; at += window_size - model::event_head_size) {
+    if (!may_be_torn_) {
+        return model::damaged_event_at(offset_);
+    }
+    for (auto at = offset_ + 1; at < size_; at += window_size - model::event_head_size) {
         const auto bytes = bytes_at(at, window_size);
         RETURN_IF_ERROR(bytes);
         if (model::contains_event(*bytes, at, size_)) {

@@ -36,7 +36,8 @@ public:
     void
     keep_to(std::uint64_t offset, std::uint64_t end = std::numeric_limits<std::uint64_t>::max());
 
-    /// Empty at the end of the file, which may be torn. Damage before the end is an error.
+    /// Empty at the end of the file, which may be torn if the server has not closed the file. Other
+    /// damage, like a wrong checksum, is an error.
     Result<std::optional<model::LoggedTransaction>> next();
 
     /// At the end: its server has closed the file, and what the server wrote last is not there.
@@ -48,6 +49,7 @@ public:
 private:
     TransactionReader(Fd file, std::string name, std::uint64_t size);
     Result<> read_beginning();
+    Result<bool> has_right_checksum(const model::EventHead& head);
     Result<> check_torn_end();
     /// Fewer at the end of the file. They are there until the next call.
     Result<std::string_view> bytes_at(std::uint64_t offset, std::size_t count);
@@ -63,6 +65,8 @@ private:
     model::EventHead first_;
     model::Transactions before_;
     bool is_in_use_ = false;
+    bool may_be_torn_ = false;
+    bool has_checksums_ = false;
     model::EventGrouper grouper_;
 };
 

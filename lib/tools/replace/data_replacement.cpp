@@ -4,6 +4,8 @@
 
 #include "lib/base/cat.h"
 #include "lib/base/log.h"
+#include "lib/cluster/pacemaker_tools.h"
+#include "lib/model/host/data_standing.h"
 #include "lib/node/agent_state.h"
 #include "lib/node/binlog_archive.h"
 #include "lib/tools/copies/server_files.h"
@@ -71,6 +73,12 @@ Result<> DataReplacement::exchange_and_finish(const Action& exchange) const
     const auto& database = order_.database;
     RETURN_IF_ERROR(record(Step::replacing));
     RETURN_IF_ERROR(exchange());
+    // These were about the old data. One that stays only warns, until the next comparison.
+    for (const auto& name :
+         {model::comparison_attribute(database), model::crash_attribute(database)}) {
+        log::failure(cluster::PacemakerTools().delete_permanent_attribute(
+            name, order_.host, Deadline::after(std::chrono::seconds(30))));
+    }
     if (order_.new_data == NewData::goes_back_on_all_hosts) {
         RETURN_IF_ERROR(mysql::change_notes(database, &model::HostNotes::cluster_restored));
     }

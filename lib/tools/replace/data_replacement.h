@@ -9,7 +9,7 @@
 // 4. Check that the host has not been promoted meanwhile.
 // 5. Drop the agent's notes on the old data.
 // 6. Put the new data in place.
-// 7. End the quarantine.
+// 7. End the quarantine, and forget the last comparison.
 //
 // A failure up to step 5 leaves the old data untouched. The notes go before the data, so that no
 // interruption leaves new data with old notes. The caller then lets the server start.

@@ -12,6 +12,7 @@
 #include "lib/model/host/attribute_names.h"
 #include "lib/node/look_file.h"
 #include "lib/node/observe.h"
+#include "ocf-agent/mysql/host/data_doubts.h"
 #include "ocf-agent/mysql/host/neighbours.h"
 #include "ocf-agent/mysql/host/progress.h"
 #include "ocf-agent/mysql/host/reach.h"
@@ -53,6 +54,7 @@ struct Answers {
     std::optional<bool> ping_answered;
     CachedNeighbours neighbours;
     CachedReach reach;
+    CachedDifference difference;
     /// Nothing when the cluster was not asked.
     std::optional<model::VersionStanding> versions;
     bool other_masters_there = false;
@@ -78,6 +80,11 @@ Answers gather(
         const auto versions = ask_versions(call, settings, state, *facts, answers.reach);
         answers.versions = versions == state.versions ? std::nullopt : std::optional(versions);
     }
+    const bool is_candidate =
+        facts != nullptr && facts->read_only && settings.is_master(call.environment.node);
+    answers.difference = is_candidate
+                             ? ask_for_difference(call, state.difference, configuration_stamp())
+                             : state.difference;
     answers.other_masters_there = other_masters_there(call, settings, state);
     // Last: on a slow host the trap period may end while the other questions are answered.
     answers.is_writer_absent = facts != nullptr && is_writer_absent(call, settings, state, *facts);
@@ -103,6 +110,7 @@ observe_host(const ocf::Call& call, const Settings& settings, const AgentState& 
     seen.why_not_following = state.role.why_not_following;
     seen.is_refused = !state.refusal.empty() && state.role.writer.empty();
     seen.refuses_logins = state.logins.is_refusing;
+    seen.has_other_data = state.difference.differs;
     seen.now = wall_clock();
     seen.uptime_ms = uptime_ms();
     seen.order = last_known_order(state);
@@ -195,6 +203,7 @@ void judge_look(
     update_agent_state(call.environment.resource, [&](AgentState& state) {
         is_first_look = answers.versions && state.versions.asked_at_ms == 0;
         state.versions = answers.versions.value_or(state.versions);
+        state.difference = answers.difference;
         auto seen = observe_host(call, settings, state);
         if (look.facts != nullptr) {
             want_version(call, look.facts->version, state);

@@ -7,6 +7,7 @@
 #include "lib/base/wait.h"
 #include "lib/node/binlog_archive.h"
 #include "lib/node/observe.h"
+#include "ocf-agent/mysql/host/data_doubts.h"
 #include "ocf-agent/mysql/recovery/roll_back.h"
 #include "ocf-agent/mysql/recovery/slow_start.h"
 #include "ocf-agent/mysql/server/disk_room.h"
@@ -77,6 +78,7 @@ Result<Launched> launch(const ocf::Call& call, const Settings& settings)
             Errc::refused,
             cat("no room is left in ", settings.datadir, "; make room, then it is started again")};
     }
+    note_unchecked_crash(call, settings);
     const auto recovery = prepare_recovery(call, settings);
     RETURN_IF_ERROR(recovery);
     const auto pid = launch_server(settings, *recovery);

@@ -90,7 +90,9 @@ Result<SourceClosing> closing_of(const CutOverSituation& at)
                 " is closed, and its cluster may open it again at any "
                 "moment; when it has a writer: mmm_site promote --close-source"));
     }
-    return SourceClosing::is_closed;
+    // An earlier try may have set read_only, and failed to stop the events and the sessions.
+    return at.may_close_source && !at.is_of_cluster ? SourceClosing::by_statement
+                                                    : SourceClosing::is_closed;
 }
 
 std::string closing_step(SourceClosing closing, const std::string& source)
@@ -131,6 +133,21 @@ std::string why_no_way_back(const ServerFacts& source, const ServerFacts& host)
                                                    : cat(old ? display_name(*old) : source.version,
                                                          " cannot follow ",
                                                          ours ? display_name(*ours) : host.version);
+}
+
+std::string hand_back_attribute(std::string_view resource)
+{
+    return cat("mmm-hand-back-", resource);
+}
+
+std::string host_handing_back(const ClusterConfiguration& configuration, std::string_view resource)
+{
+    for (const auto& [host, attributes] : configuration.permanent_attributes) {
+        if (!value_of(attributes, hand_back_attribute(resource)).empty()) {
+            return host;
+        }
+    }
+    return {};
 }
 
 Result<CutOverPlan> plan_cut_over(const CutOverSituation& situation)

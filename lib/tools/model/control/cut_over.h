@@ -5,6 +5,7 @@
 #pragma once
 
 #include "lib/base/result.h"
+#include "lib/model/cluster/cluster_view.h"
 #include "lib/model/server/durability.h"
 #include "lib/model/writer/host_facts.h"
 
@@ -46,6 +47,13 @@ struct CutOverPlan {
 
 /// Errors: refused, with the reason and the next step.
 Result<CutOverPlan> plan_cut_over(const CutOverSituation& situation);
+
+/// A permanent attribute of the last writer. It is set from when the source of a hand-back has all
+/// writes until that source, or this cluster, is writable.
+std::string hand_back_attribute(std::string_view resource);
+
+/// The host that has that attribute; empty if none has.
+std::string host_handing_back(const ClusterConfiguration& configuration, std::string_view resource);
 
 /// Why the source cannot follow a writer with the server of `host`; empty when it can.
 std::string why_no_way_back(const ServerFacts& source, const ServerFacts& host);

@@ -232,6 +232,15 @@ std::vector<std::string> find_objections(const MoveSituation& situation)
                 " s behind, more than max_backlog=",
                 situation.max_backlog));
     }
+    if (!situation.difference.empty()) {
+        objections.push_back(
+            cat(candidate.name,
+                ": ",
+                situation.difference,
+                " (mmm_control compare ",
+                candidate.name,
+                ")"));
+    }
     std::ranges::move(objections_to_clients(situation), std::back_inserter(objections));
     if (situation.is_login_refused) {
         std::ranges::copy(situation.failed_logins, std::back_inserter(objections));

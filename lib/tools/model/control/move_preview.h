@@ -26,6 +26,8 @@ struct MoveSituation {
     /// Clients' work on the writer; none when the writer did not say.
     std::optional<std::vector<Blocker>> blockers;
     std::string blockers_error; ///< why not
+    /// describe_difference(), if the candidate is known to have other data than the writer.
+    std::string difference;
     /// How the candidate keeps up; nothing when one of the two servers did not say.
     std::optional<CatchUp> catch_up;
     std::string catch_up_error; ///< why not, when both had answered the other questions

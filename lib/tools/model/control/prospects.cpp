@@ -464,6 +464,9 @@ std::string_view meaning_of_score(int score)
     if (score > score::flapping) {
         return "it waits for its recovery";
     }
+    if (score == score::differing) {
+        return "its data differs from the writer's";
+    }
     if (score > score::cut_off_writer) {
         return "it left ONLINE too often of late";
     }

@@ -2,6 +2,8 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "lib/base/cat.h"
 #include "lib/model/server/outside_source.h"
+#include "lib/tools/model/control/cut_over.h"
+#include "lib/tools/model/control/prospects.h"
 #include "lib/tools/model/control/situation.h"
 
 #include <algorithm>
@@ -22,7 +24,12 @@ bool explain_site(Situation& at)
         return false;
     }
     const auto source = at.roles.standby_of();
-    if (source.empty()) {
+    if (!host_handing_back(at.view.configuration, at.roles.database).empty()) {
+        at.add(
+            "writer",
+            "a hand-back has not finished, so this cluster and its source may both be read-only",
+            "mmm_site hand-back");
+    } else if (source.empty()) {
         at.add(
             "writer",
             cat("no host is promoted, since the cluster does not have the ticket ",
@@ -46,7 +53,15 @@ bool explain_site(Situation& at)
         if (host.state != HostState::online) {
             at.add(
                 host.name,
-                cat("is ", to_text(host.state), host.reason.empty() ? "" : ": ", host.reason));
+                cat("is ", to_text(host.state), host.reason.empty() ? "" : ": ", host.reason),
+                way_to_replicate(host));
+        } else if (!source.empty() && !host.source_lag) {
+            at.add(
+                host.name,
+                cat("does not replicate from ",
+                    source,
+                    ": its replication is stopped, or the source is not reached"),
+                cat("SHOW SLAVE STATUS on ", host.name, " names the cause"));
         } else if (!source.empty()) {
             at.add(host.name, cat("is ", lag_behind_source(host)));
         }

@@ -15,6 +15,9 @@
 
 namespace mmm::model {
 
+/// The CRC-32 of events. `sum` is that of the bytes before, or 0.
+std::uint32_t extend_checksum(std::uint32_t sum, std::string_view bytes);
+
 /// A whole query event, without the strict modes in its sql_mode. Nothing for any
 /// other event, or one that has no such mode. A damaged event stays one with a wrong checksum.
 std::optional<std::string> without_strict_mode(std::string event);

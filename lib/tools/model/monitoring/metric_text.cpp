@@ -327,6 +327,34 @@ const std::array host_metrics{
             }
         }},
     Metric{
+        "mmm_host_data_compared_timestamp_seconds",
+        "gauge",
+        "host, result",
+        "When mmm_control compare last compared the host's data; the result is equal, differs or "
+        "incomplete.",
+        [](const Snapshot& seen, Samples& out) {
+            for (const auto& each : seen.hosts) {
+                if (const auto& last = each.host.comparison) {
+                    out.add(
+                        {{"host", each.host.name}, {"result", std::string(to_text(last->result))}},
+                        last->at);
+                }
+            }
+        }},
+    Metric{
+        "mmm_host_unchecked_crash_timestamp_seconds",
+        "gauge",
+        "host",
+        "When the server restarted after a crash, until its MyISAM and Aria tables have been "
+        "compared.",
+        [](const Snapshot& seen, Samples& out) {
+            for (const auto& each : seen.hosts) {
+                if (each.host.crash) {
+                    out.add({{"host", each.host.name}}, each.host.crash->at);
+                }
+            }
+        }},
+    Metric{
         "mmm_host_is_bystander",
         "gauge",
         "host",

@@ -5,6 +5,7 @@
 #include "lib/base/cat.h"
 #include "lib/base/json.h"
 #include "lib/tools/model/stranded/cell_values.h"
+#include "lib/tools/model/stranded/sql_text.h"
 
 #include <bit>
 
@@ -16,7 +17,7 @@ class BinaryJson {
 public:
     /// Offsets can point at the same bytes again and again, so the text has a limit.
     explicit BinaryJson(std::size_t size)
-        : longest_(8 * size + 64)
+        : longest_(16 * size + 64)
     {
     }
 
@@ -35,6 +36,8 @@ public:
     }
 
     std::string text;
+    std::string expression;
+    bool is_text_exact = true;
 
 private:
     enum Type : unsigned {
@@ -50,24 +53,55 @@ private:
         int64,
         uint64,
         floating,
-        string
+        string,
+        opaque = 15
     };
+
+    void write(std::string_view as_text, std::string_view as_expression)
+    {
+        text += as_text;
+        expression += as_expression;
+    }
+
+    /// For a value that only the expression has.
+    bool write_typed(const std::optional<std::string>& as_expression)
+    {
+        is_text_exact = false;
+        write(as_expression.value_or(""), as_expression.value_or(""));
+        return as_expression.has_value();
+    }
+
+    void write_string(
+        std::string_view characters,
+        std::string_view in_text = "",
+        std::string_view in_expression = "")
+    {
+        write(
+            cat(json_text(characters), in_text),
+            cat(string_literal(characters, "utf8mb4"), in_expression));
+    }
 
     bool add_scalar(std::uint64_t type, ByteCursor& value)
     {
         if (type == word) {
             const auto which = value.little(1);
-            text += which == 0 ? "null" : (which == 1 ? "true" : "false");
+            const auto* name = which == 0 ? "null" : (which == 1 ? "true" : "false");
+            write(name, cat("CAST('", name, "' AS JSON)"));
         } else if (type <= uint64) {
             const auto size = std::size_t{2} << ((type - int16) / 2);
             const auto bits = value.little(size);
-            text += (type - int16) % 2 == 0 ? cat(signed_number(bits, size)) : cat(bits);
-        } else if (type == floating) {
-            const auto number = floating_text(std::bit_cast<double>(value.little(8)));
-            text += number.value_or("");
-            return number.has_value();
+            if ((type - int16) % 2 != 0) {
+                return write_typed(cat("CAST(", bits, " AS UNSIGNED)"));
+            }
+            const auto number = cat(signed_number(bits, size));
+            write(number, cat("CAST(", number, " AS SIGNED)"));
+        } else if (type == floating) { // MySQL's JSON parser may change the last bit
+            return write_typed(floating_text(std::bit_cast<double>(value.little(8))));
         } else if (type == string) {
-            text += json_text(value.bytes(string_length(value)));
+            write_string(value.bytes(string_length(value)));
+        } else if (type == opaque) {
+            const auto inner = static_cast<unsigned>(value.little(1));
+            return write_typed(typed_json_value(inner, value.bytes(string_length(value))));
         }
         return type <= string;
     }
@@ -98,12 +132,12 @@ private:
         const auto count = entries.little(width);
         entries.bytes(width);
         ByteCursor keys(entries.bytes(is_object ? count * (width + 2) : 0));
-        text += is_object ? "{" : "[";
+        write(is_object ? "{" : "[", is_object ? "JSON_OBJECT(" : "JSON_ARRAY(");
         for (std::uint64_t i = 0; i < count; ++i) {
-            text += i == 0 ? "" : ",";
+            write(i == 0 ? "" : ",", i == 0 ? "" : ", ");
             if (is_object) {
                 const auto key = from(keys.little(width));
-                text += cat(json_text(key.substr(0, keys.little(2))), ":");
+                write_string(key.substr(0, keys.little(2)), ":", ", ");
             }
             const auto inner = entries.little(1);
             const auto entry = entries.bytes(width);
@@ -113,7 +147,7 @@ private:
                 return false;
             }
         }
-        text += is_object ? "}" : "]";
+        write(is_object ? "}" : "]", ")");
         return !entries.has_failed();
     }
 
@@ -122,15 +156,18 @@ private:
 
 } // namespace
 
-std::optional<std::string> binary_json_text(std::string_view bytes)
+std::optional<Cell> json_cell(std::string_view bytes)
 {
     if (bytes.empty()) {
-        return "null";
+        return Cell{Cell::Kind::json, "null"};
     }
     BinaryJson document(bytes.size());
-    return document.add(static_cast<unsigned char>(bytes.front()), bytes.substr(1), 0)
-               ? std::optional(std::move(document.text))
-               : std::nullopt;
+    if (!document.add(static_cast<unsigned char>(bytes.front()), bytes.substr(1), 0)) {
+        return std::nullopt;
+    }
+    return document.is_text_exact
+               ? Cell{Cell::Kind::json, std::move(document.text)}
+               : Cell{Cell::Kind::literal, cat("CAST(", document.expression, " AS JSON)")};
 }
 
 } // namespace mmm::model

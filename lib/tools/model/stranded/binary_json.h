@@ -4,14 +4,15 @@
 // json_binary.h.
 #pragma once
 
+#include "lib/tools/model/stranded/cell_values.h"
+
 #include <optional>
-#include <string>
 #include <string_view>
 
 namespace mmm::model {
 
-/// The document as text. Nothing for damaged bytes, and for a document with a value that text
-/// cannot give back with its type (a decimal number, a date).
-std::optional<std::string> binary_json_text(std::string_view bytes);
+/// The document as text, if MySQL's parser gives the same types and bits again. Otherwise a literal
+/// of JSON_OBJECT and JSON_ARRAY. Nothing for damaged bytes, and for a value that SQL cannot write.
+std::optional<Cell> json_cell(std::string_view bytes);
 
 } // namespace mmm::model

@@ -4,6 +4,7 @@
 
 #include "lib/base/cat.h"
 #include "lib/tools/model/stranded/binary_json.h"
+#include "lib/tools/model/stranded/sql_text.h"
 
 #include <array>
 #include <bit>
@@ -259,10 +260,46 @@ std::optional<Cell> read_cell(const LoggedColumn& column, ByteCursor& row)
     case logged_blob:
     case logged_geometry:
         return counted_bytes(row, low);
-    case logged_json: {
-        auto text = binary_json_text(counted_bytes(row, low).text);
-        return text ? std::optional(Cell{Cell::Kind::json, std::move(*text)}) : std::nullopt;
+    case logged_json:
+        return json_cell(counted_bytes(row, low).text);
+    default:
+        return std::nullopt;
     }
+}
+
+std::optional<std::string> typed_json_value(unsigned type, std::string_view bytes)
+{
+    enum Temporal : unsigned { timestamp = 7, date = 10, time = 11, datetime = 12 };
+
+    ByteCursor value(bytes);
+    if (type == logged_varchar) {
+        return cat("CAST(", string_literal(bytes, ""), " AS BINARY)");
+    }
+    if (type == logged_decimal) {
+        const auto precision = static_cast<unsigned>(value.little(1));
+        const auto scale = static_cast<unsigned>(value.little(1));
+        const auto number = decimal_text(value, precision, scale);
+        return number ? std::optional(cat("CAST(", *number, " AS DECIMAL(65, ", scale, "))"))
+                      : std::nullopt;
+    }
+    const auto bits = value.little(8);
+    const bool is_negative = bits >> 63U != 0;
+    const auto amount = is_negative ? ~bits + 1 : bits;
+    const auto seconds = amount >> 24U;
+    const auto months = seconds >> 22U;
+    const auto day = day_text(months / 13, months % 13, seconds >> 17U & 31U);
+    const auto clock =
+        cat(clock_text(
+                seconds >> 12U & (type == time ? 0x3ffU : 31U), seconds >> 6U & 63U, seconds & 63U),
+            fraction_text(amount & 0xffffffU, 3));
+    switch (value.has_failed() ? 0 : type) {
+    case date:
+        return cat("CAST('", day, "' AS DATE)");
+    case time:
+        return cat("CAST('", is_negative ? "-" : "", clock, "' AS TIME(6))");
+    case timestamp: // to MySQL's JSON functions the same as a DATETIME
+    case datetime:
+        return cat("CAST('", day, " ", clock, "' AS DATETIME(6))");
     default:
         return std::nullopt;
     }

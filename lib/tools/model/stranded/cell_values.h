@@ -44,6 +44,10 @@ std::optional<Cell> read_cell(const LoggedColumn& column, ByteCursor& row);
 /// Nothing for infinity and NaN.
 std::optional<std::string> floating_text(double value);
 
+/// A value of one of the types that MySQL keeps as they are in a JSON document, as SQL. Nothing
+/// for a type that no SQL expression gives.
+std::optional<std::string> typed_json_value(unsigned type, std::string_view bytes);
+
 /// The number that has so many bytes, in two's complement.
 std::int64_t signed_number(std::uint64_t bits, std::size_t size);
 

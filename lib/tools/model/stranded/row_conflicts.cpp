@@ -3,6 +3,7 @@
 #include "lib/tools/model/stranded/row_conflicts.h"
 
 #include "lib/base/cat.h"
+#include "lib/base/text.h"
 
 #include <algorithm>
 #include <map>
@@ -57,6 +58,20 @@ public:
         : tables_(tables)
         , writer_(writer)
     {
+    }
+
+    /// Call this with all transactions, before the first is judged.
+    void look_ahead(const StrandedTransaction& transaction)
+    {
+        own_.clear();
+        for (const auto& change : transaction.changes.rows) {
+            if (!rows_of(change).empty()) {
+                note(change);
+            }
+        }
+        for (const auto& [row, image] : own_) {
+            last_[row] = image;
+        }
     }
 
     FitVerdict judge(const StrandedTransaction& transaction)
@@ -264,12 +279,18 @@ private:
             if (repeated_.contains(outcome.first)) {
                 return false;
             }
-            return outcome.second == nullptr
-                       ? !writer_has(name, key)
-                       : writer_has(
-                             name,
-                             cat(key, " AND ", image_condition(tables_.at(name), *outcome.second)));
+            // A later transaction may have changed the row again, and have been repeated, too.
+            const auto* last = last_.at(outcome.first);
+            return has_image(name, key, outcome.second) ||
+                   (last != outcome.second && has_image(name, key, last));
         });
+    }
+
+    bool has_image(const TableName& name, const std::string& key, const RowImage* image)
+    {
+        return image == nullptr
+                   ? !writer_has(name, key)
+                   : writer_has(name, cat(key, " AND ", image_condition(tables_.at(name), *image)));
     }
 
     const TableDefinitions& tables_;
@@ -277,6 +298,7 @@ private:
     std::map<TableName, Result<TableDefinition>> described_;
     Outcomes repeated_;                     ///< by the free transactions so far
     Outcomes own_;                          ///< by the transaction that is judged
+    Outcomes last_;                         ///< by all transactions
     std::map<RowId, std::string> left_out_; ///< by which transaction
     std::optional<std::string> failure_;
 };
@@ -301,13 +323,27 @@ std::string_view to_text(RowFit fit)
 std::vector<FitVerdict> judge_stranded(
     const std::vector<StrandedTransaction>& transactions,
     const TableDefinitions& tables,
-    const WritersRows& writer)
+    const WritersRows& writer,
+    KeptTransactions kept)
 {
+    const auto is_judged = [kept](const StrandedTransaction& transaction) {
+        return transaction.kept_in.empty() || kept == KeptTransactions::judged;
+    };
     ConflictFinder finder(tables, writer);
+    for (const auto& transaction : transactions) {
+        if (is_judged(transaction)) {
+            finder.look_ahead(transaction);
+        }
+    }
     std::vector<FitVerdict> verdicts;
     verdicts.reserve(transactions.size());
     for (const auto& transaction : transactions) {
-        verdicts.push_back(finder.judge(transaction));
+        verdicts.push_back(
+            is_judged(transaction)
+                ? finder.judge(transaction)
+                : FitVerdict{
+                      RowFit::unknown,
+                      "the host no longer has this transaction; --with-kept includes it"});
     }
     return verdicts;
 }
@@ -329,7 +365,9 @@ std::string key_text(const TableDefinitions& tables, const RowChange& change)
     for (const auto& part : key) {
         auto column = table == nullptr ? TableColumn{cat("@", part.column + 1), ""}
                                        : table->columns.at(part.column);
-        column.type = column.type == "binary" ? "binary" : "blob"; // any bytes can be shown
+        if (!contains({"binary", "enum", "set"}, column.type)) {
+            column.type = "blob"; // any bytes can be shown
+        }
         parts.push_back(
             cat(column.name, "=", sql_value(column, image.at(part.column)).value_or("?")));
     }

@@ -34,12 +34,17 @@ struct WritersRows {
     std::function<Result<bool>(const TableName&, const std::string& condition)> has;
 };
 
+/// What becomes of transactions that only a copy of an earlier log has. Clients may have been told
+/// that these failed, or an operator has given them up before.
+enum class KeptTransactions { listed, judged };
+
 /// One for each transaction. They are in the order of the log, and each is judged as if the free
 /// ones before it had been repeated. `tables` are those of the quarantined host.
 std::vector<FitVerdict> judge_stranded(
     const std::vector<StrandedTransaction>& transactions,
     const TableDefinitions& tables,
-    const WritersRows& writer);
+    const WritersRows& writer,
+    KeptTransactions kept = KeptTransactions::listed);
 
 /// "id=42", for people; the first columns of a table without a key.
 std::string key_text(const TableDefinitions& tables, const RowChange& change);

@@ -43,6 +43,8 @@ struct StrandedTransaction {
     std::string gtid;
     std::int64_t time = 0; ///< seconds since the epoch
     LoggedChanges changes;
+    /// The copy of a binary log that has the transaction, if the host's own log no longer has it.
+    std::string kept_in = {};
 };
 
 /// Whether the events of a file end with a checksum, by the beginning of that file.

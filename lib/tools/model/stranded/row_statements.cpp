@@ -6,6 +6,7 @@
 #include "lib/base/text.h"
 
 #include <algorithm>
+#include <utility>
 
 namespace mmm::model {
 
@@ -28,32 +29,39 @@ bool is_string_type(const std::string& type)
            type.ends_with("blob") || contains(shapes, type);
 }
 
-std::string hexadecimal_literal(std::string_view bytes)
+/// The members in "enum('new','it''s')".
+std::vector<std::string> members_in(std::string_view full_type)
 {
-    constexpr std::string_view digits = "0123456789ABCDEF";
-    std::string text = "X'";
-    for (const char each : bytes) {
-        const auto byte = static_cast<unsigned char>(each);
-        text += {digits[byte >> 4U], digits[byte & 0xfU]};
+    std::vector<std::string> members;
+    bool is_inside = false;
+    for (std::size_t i = 0; i < full_type.size(); ++i) {
+        if (is_inside && (full_type[i] != '\'' || full_type.substr(i).starts_with("''"))) {
+            members.back() += full_type[i];
+            i += full_type[i] == '\'' ? 1U : 0U;
+        } else if (full_type[i] == '\'' && !std::exchange(is_inside, !is_inside)) {
+            members.emplace_back();
+        }
     }
-    return text + "'";
+    return members;
 }
 
-/// Readable where that is the same in every character set and sql_mode.
-std::string string_literal(std::string_view bytes, const std::string& charset)
+/// The number of an ENUM or SET as its members' names. Empty where only the number is exact:
+/// information_schema shows some characters as '?', and a name of digits may be taken for a number.
+std::optional<std::string> named_members(const TableColumn& column, std::uint64_t number)
 {
-    const bool is_plain =
-        (charset.empty() || charset.starts_with("utf8") || charset == "latin1" ||
-         charset == "ascii") &&
-        std::ranges::all_of(bytes, [](char c) { return c >= ' ' && c <= '~' && c != '\\'; });
-    if (!is_plain) {
-        return cat(charset.empty() ? "" : cat("_", charset, " "), hexadecimal_literal(bytes));
+    const auto members = members_in(column.full_type);
+    std::vector<std::string> names;
+    for (std::size_t i = 0; i < members.size(); ++i) {
+        if (column.type == "enum" ? number == i + 1 : i < 64 && (number >> i & 1U) != 0) {
+            names.push_back(members[i]);
+        }
     }
-    std::string text = "'";
-    for (const char c : bytes) {
-        text.append(c == '\'' ? 2 : 1, c);
-    }
-    return text + "'";
+    const bool are_exact = std::ranges::all_of(names, [](const std::string& name) {
+        return is_readable_text(name) && name.find('?') == std::string::npos &&
+               name.find_first_not_of("0123456789") != std::string::npos;
+    });
+    return names.empty() || !are_exact ? std::nullopt
+                                       : std::optional(string_literal(join(names, ","), "utf8mb4"));
 }
 
 std::string value_at(const TableDefinition& table, const RowImage& row, std::size_t column)
@@ -84,13 +92,18 @@ const UniqueKey* TableDefinition::row_key() const
     return found == unique_keys.end() ? nullptr : &*found;
 }
 
-std::string sql_name(std::string_view name)
+std::string comparable_type(std::string column_type)
 {
-    std::string text = "`";
-    for (const char c : name) {
-        text.append(c == '`' ? 2 : 1, c);
+    const auto open = column_type.find('(');
+    const auto name = column_type.substr(0, open);
+    if (name == "enum" || name == "set") {
+        return column_type;
     }
-    return text + "`";
+    if (open != std::string::npos && (name.ends_with("int") || name == "year")) {
+        column_type.erase(open, column_type.find(')') + 1 - open);
+    }
+    column_type.erase(std::min(column_type.find(" /* "), column_type.size())); // the storage format
+    return column_type == "geometrycollection" ? "geomcollection" : column_type;
 }
 
 std::string sql_name(const TableName& table)
@@ -110,7 +123,10 @@ std::optional<std::string> sql_value(const TableColumn& column, const Cell& cell
         return column.is_unsigned ? cat(bits) : cat(signed_number(bits, cell.text.size()));
     }
     case Cell::Kind::literal:
-        return cell.text;
+        return column.type == "enum" || column.type == "set"
+                   ? named_members(column, parse_number<std::uint64_t>(cell.text).value_or(0))
+                         .value_or(cell.text)
+                   : cell.text;
     case Cell::Kind::json:
         return cat("CAST(", string_literal(cell.text, "utf8mb4"), " AS JSON)");
     case Cell::Kind::bytes:
@@ -174,6 +190,17 @@ std::string change_statement(const TableDefinition& table, const RowChange& chan
         key_condition(table, *table.row_key(), change.before),
         " AND ",
         image_condition(table, change.before));
+}
+
+bool needs_lax_session(const TableDefinition& table, const RowChange& change)
+{
+    for (std::size_t i = 0; i < change.after.size(); ++i) {
+        if (table.columns.at(i).type == "enum" &&
+            change.after[i] == Cell{Cell::Kind::literal, "0"}) {
+            return true;
+        }
+    }
+    return false;
 }
 
 } // namespace mmm::model

@@ -4,6 +4,7 @@
 #pragma once
 
 #include "lib/tools/model/stranded/row_events.h"
+#include "lib/tools/model/stranded/sql_text.h"
 
 #include <map>
 #include <optional>
@@ -20,6 +21,7 @@ struct TableColumn {
     std::size_t octets = 0;   ///< the most that a string can have
     bool is_nullable = false;
     bool is_generated = false;
+    std::string full_type = {}; ///< "enum('new','paid')"; as comparable_type() gives it
 
     bool operator==(const TableColumn&) const = default;
 };
@@ -53,16 +55,23 @@ struct TableDefinition {
 
 using TableDefinitions = std::map<TableName, TableDefinition>;
 
-/// Every statement below is meant for a session that has run this one. It is ASCII but for names,
-/// and has no backslash of its own.
+/// Every statement below is meant for a session that has run this one. No statement has a backslash
+/// of its own.
 constexpr std::string_view row_session =
-    "SET NAMES utf8mb4, time_zone = '+00:00', sql_mode = 'STRICT_ALL_TABLES,NO_AUTO_VALUE_ON_ZERO'";
+    "SET NAMES utf8mb4, time_zone = '+00:00', sql_mode = "
+    "'STRICT_ALL_TABLES,NO_AUTO_VALUE_ON_ZERO,ALLOW_INVALID_DATES'";
+
+/// The session for a change that needs_lax_session().
+constexpr std::string_view lax_row_session =
+    "SET sql_mode = 'NO_AUTO_VALUE_ON_ZERO,ALLOW_INVALID_DATES'";
 
 /// Fails unless the statement before has changed one row, so that the client ends without a commit.
 constexpr std::string_view one_row_guard =
     "SET @one_row = (SELECT 1 UNION ALL SELECT 2 FROM DUAL WHERE ROW_COUNT() <> 1)";
 
-std::string sql_name(std::string_view name);
+/// COLUMN_TYPE without what differs between versions of a server: "int(11)" is "int".
+std::string comparable_type(std::string column_type);
+
 std::string sql_name(const TableName& table);
 
 /// Nothing for a value that the log lacks, or whose type is not known well enough.
@@ -78,5 +87,8 @@ std::string image_condition(const TableDefinition& table, const RowImage& row);
 
 /// Changes a row only if that is still as the log had it before. The table has a row_key().
 std::string change_statement(const TableDefinition& table, const RowChange& change);
+
+/// True if the change writes the empty value of an ENUM, which a strict sql_mode refuses.
+bool needs_lax_session(const TableDefinition& table, const RowChange& change);
 
 } // namespace mmm::model

@@ -43,7 +43,9 @@ std::string headline_of(const StrandedReview& review, std::size_t index, TimeTex
         "  ",
         to_text(verdict.fit),
         verdict.reason.empty() ? "" : ": ",
-        on_one_line(verdict.reason));
+        on_one_line(verdict.reason),
+        transaction.kept_in.empty() ? ""
+                                    : cat(" (kept in ", on_one_line(transaction.kept_in), ")"));
 }
 
 auto count_of(const StrandedReview& review, RowFit fit)
@@ -109,8 +111,9 @@ std::string stranded_listing(const StrandedReview& review, TimeText time_text)
         summary_of(review),
         "\nNext: carry over what counts",
         count_of(review, RowFit::free) == 0 ? "" : " (--sql prints the free ones)",
-        ", then mmm_clone ",
-        review.host);
+        review.gaps.empty() ? cat(", then mmm_clone ", review.host)
+                            : ". This list is incomplete: do not rebuild the host before you have "
+                              "followed the warnings");
 }
 
 std::string stranded_json(const StrandedReview& review)
@@ -124,11 +127,15 @@ std::string stranded_json(const StrandedReview& review)
                  {"schema", row.table.schema},
                  {"table", row.table.name},
                  {"key", key_text(review.tables, row)},
-                 {"sql", is_free ? change_statement(review.tables.at(row.table), row) : Json()}});
+                 {"sql", is_free ? change_statement(review.tables.at(row.table), row) : Json()},
+                 {"session",
+                  is_free && needs_lax_session(review.tables.at(row.table), row) ? lax_row_session
+                                                                                 : Json()}});
         };
         return Json::object(
             {{"gtid", each.gtid},
              {"time", each.time},
+             {"kept_in", Json::text_or_null(each.kept_in)},
              {"verdict", to_text(fit)},
              {"reason", Json::text_or_null(reason)},
              {"rows", Json::array(each.changes.rows, row_json)},
@@ -160,10 +167,14 @@ std::string stranded_sql(const StrandedReview& review, TimeText time_text)
         }
         text += "\nBEGIN;\n";
         for (const auto& change : review.transactions[i].changes.rows) {
-            text += cat(change_statement(review.tables.at(change.table), change), ";\n");
+            const auto& table = review.tables.at(change.table);
+            const bool is_lax = needs_lax_session(table, change);
+            text += cat(
+                is_lax ? cat(lax_row_session, ";\n") : "", change_statement(table, change), ";\n");
             if (!change.before.empty() && change.before != change.after) {
                 text += cat(one_row_guard, ";\n");
             }
+            text += is_lax ? cat(row_session, ";\n") : "";
         }
         text += "COMMIT;";
     }

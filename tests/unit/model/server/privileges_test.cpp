@@ -63,21 +63,23 @@ TEST(TheAgent, NeedsWhatWasFoundByTrying)
         names_of(agent_privileges(series("mysql-9.7"))),
         "REPLICATION CLIENT, REPLICATION SLAVE, PROCESS, RELOAD, EVENT, REPLICATION_SLAVE_ADMIN, "
         "SYSTEM_VARIABLES_ADMIN, CONNECTION_ADMIN, SYSTEM_USER, SET_ANY_DEFINER, "
-        "ALLOW_NONEXISTENT_DEFINER, BACKUP_ADMIN, "
+        "ALLOW_NONEXISTENT_DEFINER, BACKUP_ADMIN, SELECT, SHOW VIEW, TRIGGER, LOCK TABLES, "
         "SELECT ON performance_schema.replication_applier_global_filters, SELECT ON mysql.user");
     EXPECT_EQ(
         names_of(agent_privileges(series("mysql-5.6"))),
-        "REPLICATION CLIENT, REPLICATION SLAVE, PROCESS, RELOAD, EVENT, SUPER");
+        "REPLICATION CLIENT, REPLICATION SLAVE, PROCESS, RELOAD, EVENT, SUPER, SELECT, SHOW VIEW, "
+        "TRIGGER, LOCK TABLES");
     EXPECT_EQ(
         names_of(agent_privileges(series("mariadb-10.11"))),
         "BINLOG MONITOR, SLAVE MONITOR, PROCESS, RELOAD, EVENT, REPLICATION SLAVE ADMIN, "
-        "REPLICATION MASTER ADMIN, READ_ONLY ADMIN, CONNECTION ADMIN, BINLOG ADMIN, SUPER, SELECT "
+        "REPLICATION MASTER ADMIN, READ_ONLY ADMIN, CONNECTION ADMIN, BINLOG ADMIN, SUPER, SELECT, "
+        "SHOW VIEW, TRIGGER, LOCK TABLES, SELECT "
         "ON mysql.global_priv");
     EXPECT_EQ(
         names_of(agent_privileges(series("mariadb-11.8"))),
         "BINLOG MONITOR, SLAVE MONITOR, PROCESS, RELOAD, EVENT, REPLICATION SLAVE ADMIN, "
         "REPLICATION MASTER ADMIN, READ_ONLY ADMIN, CONNECTION ADMIN, BINLOG ADMIN, SET USER, "
-        "SUPER, SELECT ON mysql.global_priv");
+        "SUPER, SELECT, SHOW VIEW, TRIGGER, LOCK TABLES, SELECT ON mysql.global_priv");
 }
 
 TEST(TheAgent, HasNoPrivilegeThatAVersionDoesNotKnow)
@@ -99,7 +101,8 @@ TEST(APrivilege, IsMissingWhenNothingGrantsIt)
     }
 
     EXPECT_EQ(names_of(missing_privileges(mysql, granted)), "");
-    granted.pop_back(); // an account of an older version cannot read the dates of expiry
+    std::erase(granted, "SELECT"); // an account of an older version cannot compare data,
+    granted.pop_back();            // nor read the dates of expiry
     EXPECT_EQ(names_of(missing_privileges(mysql, granted)), "");
     granted.pop_back();
     EXPECT_EQ(
@@ -108,7 +111,7 @@ TEST(APrivilege, IsMissingWhenNothingGrantsIt)
     granted.emplace_back("SELECT ON performance_schema.*");
     EXPECT_EQ(names_of(missing_privileges(mysql, granted)), "");
     EXPECT_EQ(names_of(missing_privileges(mysql, {"ALL PRIVILEGES"})), "");
-    EXPECT_EQ(missing_privileges(mariadb, {}).size(), agent_privileges(mariadb).size() - 1);
+    EXPECT_EQ(missing_privileges(mariadb, {}).size(), agent_privileges(mariadb).size() - 5);
 }
 
 TEST(APrivilege, ThatOnlyCopiesNeedIsNotMissed)

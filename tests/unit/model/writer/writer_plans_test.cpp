@@ -84,7 +84,7 @@ INSTANTIATE_TEST_SUITE_P(
                 "strict mode is enabled'"),
             Host("m2").has("0-2-1000000007").open(),
             "quarantine: s1 has transactions that the writer m2 lacks: 0-2-105; they are kept "
-            "here, and the writer refuses this host; save what you need of them, then mmm_clone "
+            "here, and the writer refuses this host; to see them: mmm_control quarantine "
             "s1\n"},
         Following{
             "KeepTheRelayLogWhenOnlyTheReceiverStopped",
@@ -148,33 +148,33 @@ INSTANTIATE_TEST_SUITE_P(
             Host("m1").has("0-1-105"),
             m2_writer,
             "quarantine: m1 has transactions that the writer m2 lacks: 0-1-101..105; they are kept "
-            "here and not replicated; save what you need of them, then mmm_clone m1\n"},
+            "here and not replicated; to see them: mmm_control quarantine m1\n"},
         Following{
             "QuarantineItselfEvenWhileReplicationRuns",
             Host("m1").has("0-1-100,0-2-105,0-1-106").follows("m2"),
             m2_writer,
             "quarantine: m1 has transactions that the writer m2 lacks: 0-1-106; they are kept "
-            "here and not replicated; save what you need of them, then mmm_clone m1\n"},
+            "here and not replicated; to see them: mmm_control quarantine m1\n"},
         Following{
             "QuarantineARelayLogTheWriterLacks",
             Host("s1").has("0-1-90").follows("m1").received("0-1-105").connecting(),
             m2_writer,
             "quarantine: s1 received transactions that the writer m2 lacks: 0-1-101..105; its "
-            "relay log is kept and replication stays stopped; save what you need of them, then "
-            "mmm_clone s1\n"},
+            "relay log is kept and replication stays stopped; to see them: mmm_control quarantine "
+            "s1\n"},
         Following{// 0-1-105 is not what m2 has as 0-2-105, although m2 is at a higher number.
                   "NotTakeAnotherTransactionOfThatNumberForItsOwn",
                   Host("s1").has("0-1-100").follows("m1").received("0-1-105").connecting(),
                   Host("m2").has("0-1-104,0-2-110").open(),
                   "quarantine: s1 received transactions that the writer m2 lacks: 0-1-105; its "
-                  "relay log is kept and replication stays stopped; save what you need of them, "
-                  "then mmm_clone s1\n"},
+                  "relay log is kept and replication stays stopped; to see them: mmm_control "
+                  "quarantine s1\n"},
         Following{
             "QuarantineASlaveThatWroteItself",
             Host("s1").has("0-1-100,0-11-101").follows("m1"),
             Host("m1").has("0-1-105").open(),
             "quarantine: s1 has transactions that the writer m1 lacks: 0-11-101; they are kept "
-            "here and not replicated; save what you need of them, then mmm_clone s1\n"},
+            "here and not replicated; to see them: mmm_control quarantine s1\n"},
         Following{
             "FollowAWriterThatWasMadeFromACopy",
             // Of what m2 wrote once, m1 knows nothing but the data.

@@ -49,8 +49,42 @@ TEST(ARowEvent, GivesItsTableAndItsImages)
 
 TEST(BinaryJson, ThatContainsItselfIsNotRead)
 {
-    EXPECT_EQ(binary_json_text("\2\1\0\7\0\5\xff\xff"s), "[-1]");
-    EXPECT_EQ(binary_json_text("\2\1\0\7\0\2\0\0"s), std::nullopt);
+    EXPECT_EQ(json_cell("\2\1\0\7\0\5\xff\xff"s), (Cell{Cell::Kind::json, "[-1]"}));
+    EXPECT_EQ(json_cell("\2\1\0\7\0\2\0\0"s), std::nullopt);
+}
+
+TEST(BinaryJson, KeepsTheTypeOfADecimal)
+{
+    EXPECT_EQ(
+        json_cell("\x0f\xf6\4\3\2\x81\x32"s).value_or(Cell{}).text,
+        "CAST(CAST(1.50 AS DECIMAL(65, 2)) AS JSON)");
+}
+
+TEST(AString, IsReadableInAnyLanguage)
+{
+    EXPECT_EQ(string_literal("Łódź it's", "utf8mb4"), "'Łódź it''s'");
+    EXPECT_EQ(string_literal("M\xfc \x80", "latin1"), "_latin1 X'4DFC2080' /* Mü € */");
+    EXPECT_EQ(string_literal("\x93\xfa", "sjis"), "_sjis X'93FA' /* 日 */");
+}
+
+TEST(AString, NeitherEndsItsCommentNorSteersATerminal)
+{
+    EXPECT_EQ(string_literal("*/\x1b\\", "utf8mb4"), "_utf8mb4 X'2A2F1B5C' /*  /   */");
+    EXPECT_FALSE(
+        is_readable_text("\xe2\x80\xae")); // NOLINT(misc-misleading-bidirectional): the test
+    EXPECT_FALSE(is_readable_text("\xc0\xa7"));
+}
+
+TEST(AnEnum, IsWrittenByNameWhereThatIsExact)
+{
+    const TableColumn column{.name = "e", .type = "enum", .full_type = "enum('it''s','2','?')"};
+    const auto value = [&](const char* number) {
+        return sql_value(column, {Cell::Kind::literal, number});
+    };
+    EXPECT_EQ(value("1"), "'it''s'");
+    EXPECT_EQ(value("2"), "2");
+    EXPECT_EQ(value("3"), "3");
+    EXPECT_EQ(value("0"), "0");
 }
 
 class StrandedRows : public testing::Test {

@@ -1,0 +1,120 @@
+// SPDX-FileCopyrightText: mmm-ha contributors
+// SPDX-License-Identifier: GPL-2.0-or-later
+#include "lib/model/host/data_standing.h"
+
+#include "lib/base/cat.h"
+#include "lib/base/field_table.h"
+#include "lib/base/percent_text.h"
+#include "lib/base/text.h"
+
+#include <array>
+
+namespace mmm::model {
+namespace {
+
+constexpr std::array<std::string_view, 3> data_result_words{"equal", "differs", "incomplete"};
+
+/// A table's name may have any character, and an attribute may not.
+std::string print_table_names(const std::vector<std::string>& names)
+{
+    std::vector<std::string> encoded;
+    encoded.reserve(names.size());
+    for (const auto& name : names) {
+        encoded.push_back(percent_encode(name, [](char c) {
+            const bool is_letter = (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z');
+            return !is_letter && (c < '0' || c > '9') && c != '.' && c != '_';
+        }));
+    }
+    return join(encoded, ",");
+}
+
+std::vector<std::string> parse_table_names(std::string_view text)
+{
+    auto names = split(text, ",");
+    for (auto& name : names) {
+        name = percent_decode(name);
+    }
+    return names;
+}
+
+void list_comparison_fields(auto& table, auto& comparison)
+{
+    table.required_field("at", comparison.at);
+    table.field("result", comparison.result, as_words<DataResult>(data_result_words));
+    table.field("with", comparison.reference);
+    table.field_if_set(
+        "tables", comparison.differing, FieldFormat{print_table_names, parse_table_names});
+    table.field_if_set("more", comparison.has_more);
+}
+
+void list_crash_fields(auto& table, auto& crash)
+{
+    table.required_field("at", crash.at);
+    table.field("tables", crash.tables, FieldFormat{print_table_names, parse_table_names});
+}
+
+} // namespace
+
+std::string_view to_text(DataResult result)
+{
+    return data_result_words.at(static_cast<std::size_t>(result));
+}
+
+std::string LastComparison::to_text() const
+{
+    FieldWriter writer;
+    list_comparison_fields(writer, *this);
+    return writer.line();
+}
+
+std::optional<LastComparison> LastComparison::parse(std::string_view text)
+{
+    LastComparison comparison;
+    FieldReader reader(text);
+    list_comparison_fields(reader, comparison);
+    return reader.damaged().empty() ? std::optional(comparison) : std::nullopt;
+}
+
+std::string UncheckedCrash::to_text() const
+{
+    FieldWriter writer;
+    list_crash_fields(writer, *this);
+    return writer.line();
+}
+
+std::optional<UncheckedCrash> UncheckedCrash::parse(std::string_view text)
+{
+    UncheckedCrash crash;
+    FieldReader reader(text);
+    list_crash_fields(reader, crash);
+    return reader.damaged().empty() ? std::optional(crash) : std::nullopt;
+}
+
+std::string comparison_attribute(std::string_view resource)
+{
+    return cat("mmm-compared-", resource);
+}
+
+std::string crash_attribute(std::string_view resource)
+{
+    return cat("mmm-crashed-", resource);
+}
+
+std::string describe_difference(const LastComparison& comparison)
+{
+    auto names = comparison.differing;
+    if (comparison.has_more) {
+        names.emplace_back("further tables");
+    }
+    return cat("its data differs from ", comparison.reference, " in ", join(names, ", "));
+}
+
+std::string describe_crash(const UncheckedCrash& crash)
+{
+    return cat(
+        "its server has crashed, so its MyISAM and Aria tables (",
+        join(crash.tables, ", "),
+        ") may differ from those of the other hosts");
+}
+
+} // namespace mmm::model

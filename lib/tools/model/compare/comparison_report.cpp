@@ -1,0 +1,254 @@
+// SPDX-FileCopyrightText: mmm-ha contributors
+// SPDX-License-Identifier: GPL-2.0-or-later
+#include "lib/tools/model/compare/comparison_report.h"
+
+#include "lib/base/cat.h"
+#include "lib/base/json.h"
+#include "lib/base/text.h"
+
+#include <algorithm>
+#include <array>
+
+namespace mmm::model {
+namespace {
+
+std::string counted(std::uint64_t count, std::string_view thing)
+{
+    return cat(count, " ", thing, count == 1 ? "" : "s");
+}
+
+/// Names are clients' text, which must not steer a terminal.
+std::string report_line(std::string text)
+{
+    std::ranges::replace_if(
+        text, [](char c) { return static_cast<unsigned char>(c) < ' ' || c == '\x7f'; }, ' ');
+    return cat("  ", text, "\n");
+}
+
+std::string run_text(const RowRun& run)
+{
+    constexpr std::array faults{" with other values", " missing", " only on this host"};
+    return cat(
+        run.first,
+        run.rows == 1 ? "" : cat(" to ", run.last),
+        ": ",
+        counted(run.rows, "row"),
+        faults.at(static_cast<std::size_t>(run.fault)));
+}
+
+std::string difference_lines(const DataDifference& difference)
+{
+    constexpr std::size_t most_runs = 10;
+    const auto name = difference.object.to_text();
+    std::string text;
+    for (std::size_t i = 0; i < std::min(difference.runs.size(), most_runs); ++i) {
+        text += report_line(cat(name, ": ", run_text(difference.runs[i])));
+    }
+    if (difference.runs.size() > most_runs) {
+        text += report_line(
+            cat(name,
+                ": and ",
+                counted(difference.runs.size() - most_runs, "more range"),
+                "; --json lists them"));
+    }
+    return difference.what.empty() ? text : text + report_line(cat(name, " ", difference.what));
+}
+
+std::string host_lines(const ComparisonReport& report, const HostComparison& host)
+{
+    constexpr std::array verdicts{"equal to ", "differs from ", "not fully compared with "};
+    auto text =
+        cat(host.host,
+            ": ",
+            verdicts.at(static_cast<std::size_t>(host.result())),
+            report.reference,
+            " (",
+            counted(host.tables, "table"),
+            ", ",
+            counted(host.rows, "row"),
+            ")\n");
+    for (const auto& difference : host.differences) {
+        text += difference_lines(difference);
+    }
+    for (const auto& [object, reason] : host.omissions) {
+        text +=
+            report_line(cat("not compared: ", object ? cat(object->to_text(), ": ") : "", reason));
+    }
+    if (host.is_apart && !host.differences.empty()) {
+        text += report_line(
+            cat(host.host,
+                " is quarantined, so later changes on ",
+                report.reference,
+                " are among these"));
+    }
+    return text;
+}
+
+std::string comparison_verdict(const ComparisonReport& report)
+{
+    std::vector<std::string> names;
+    for (const auto& host : report.hosts) {
+        if (host.result() == report.result()) {
+            names.push_back(host.host);
+        }
+    }
+    const auto hosts = join(names, ", ");
+    switch (report.result()) {
+    case DataResult::equal:
+        return cat(
+            "OK: ",
+            report.is_limited ? "These tables" : "All tables",
+            " on ",
+            hosts,
+            " equal those of ",
+            report.reference,
+            ".");
+    case DataResult::incomplete:
+        return cat("UNKNOWN: No difference was found, but parts of ", hosts, " were not compared.");
+    case DataResult::differs:
+        break;
+    }
+    const bool is_all = names.size() == report.hosts.size();
+    return cat(
+        "ERROR: The data of ",
+        hosts,
+        " differs from ",
+        report.reference,
+        ".\nNext: look at these rows on both servers, and save what you need. If ",
+        report.reference,
+        " is right: ",
+        report.is_standby && is_all ? "mmm_site fill --discard"
+                                    : cat("mmm_clone ", names.size() == 1 ? hosts : "HOST"));
+}
+
+Json object_json(const std::optional<SchemaObject>& object, Json::Members more)
+{
+    Json::Members members{
+        {"kind", object ? Json(object->kind) : Json()},
+        {"schema", object ? Json(object->name.schema) : Json()},
+        {"name", object ? Json(object->name.name) : Json()}};
+    members.insert(members.end(), more.begin(), more.end());
+    return Json::object(members);
+}
+
+Json host_comparison_json(const HostComparison& host)
+{
+    const auto run_json = [](const RowRun& run) {
+        constexpr std::array faults{"changed", "missing", "extra"};
+        return Json::object(
+            {{"fault", faults.at(static_cast<std::size_t>(run.fault))},
+             {"first", run.first},
+             {"last", run.last},
+             {"rows", run.rows}});
+    };
+    const auto difference_json = [&](const DataDifference& each) {
+        return object_json(
+            each.object,
+            {{"text", Json::text_or_null(each.what)},
+             {"ranges", Json::array(each.runs, run_json)}});
+    };
+    const auto omission_json = [](const Omission& each) {
+        return object_json(each.object, {{"reason", each.reason}});
+    };
+    return Json::object(
+        {{"host", host.host},
+         {"result", to_text(host.result())},
+         {"quarantined", host.is_apart},
+         {"tables", host.tables},
+         {"rows", host.rows},
+         {"differences", Json::array(host.differences, difference_json)},
+         {"not_compared", Json::array(host.omissions, omission_json)}});
+}
+
+} // namespace
+
+DataResult HostComparison::result() const
+{
+    if (!differences.empty()) {
+        return DataResult::differs;
+    }
+    return omissions.empty() ? DataResult::equal : DataResult::incomplete;
+}
+
+DataResult ComparisonReport::result() const
+{
+    for (const auto worst : {DataResult::differs, DataResult::incomplete}) {
+        if (std::ranges::count(hosts, worst, &HostComparison::result) > 0) {
+            return worst;
+        }
+    }
+    return DataResult::equal;
+}
+
+bool is_selected(const std::vector<std::string>& patterns, const TableName& name)
+{
+    return patterns.empty() || contains(patterns, name.schema) ||
+           contains(patterns, cat(name.schema, ".*")) ||
+           contains(patterns, cat(name.schema, ".", name.name));
+}
+
+std::string comparison_text(const ComparisonReport& report)
+{
+    std::string text;
+    for (const auto& host : report.hosts) {
+        text += host_lines(report, host);
+    }
+    for (const auto& warning : report.warnings) {
+        text += cat("# Warning: ", warning, "\n");
+    }
+    return text + comparison_verdict(report);
+}
+
+std::string comparison_json(const ComparisonReport& report)
+{
+    return Json::object({{"reference", report.reference},
+                         {"result", to_text(report.result())},
+                         {"time", report.began_at},
+                         {"seconds", report.seconds},
+                         {"warnings", report.warnings},
+                         {"hosts", Json::array(report.hosts, host_comparison_json)}})
+        .compact();
+}
+
+std::optional<LastComparison> comparison_to_record(
+    const std::optional<LastComparison>& before,
+    const ComparisonReport& report,
+    const HostComparison& host)
+{
+    constexpr std::size_t most_names = 10;
+    const bool is_whole =
+        !report.is_limited && std::ranges::all_of(host.omissions, [](const Omission& each) {
+            return each.object.has_value();
+        });
+    const bool differed = before && before->result == DataResult::differs;
+    const bool has_news = !host.differences.empty() || is_whole ||
+                          (!host.equal.empty() && (differed || !report.is_limited));
+    if (host.is_apart || !has_news) {
+        return before;
+    }
+    LastComparison after{report.began_at, report.reference};
+    auto& names = after.differing;
+    for (const auto& difference : host.differences) {
+        if (auto name = difference.object.to_text(); !contains(names, name)) {
+            names.push_back(std::move(name));
+        }
+    }
+    for (const auto& name : differed ? before->differing : std::vector<std::string>()) {
+        const bool is_omitted = std::ranges::any_of(host.omissions, [&](const Omission& each) {
+            return each.object && each.object->to_text() == name;
+        });
+        if (!contains(names, name) && !host.equal.contains(name) && (!is_whole || is_omitted)) {
+            names.push_back(name);
+        }
+    }
+    after.has_more = names.size() > most_names || (differed && before->has_more && !is_whole);
+    names.resize(std::min(names.size(), most_names));
+    if (!names.empty() || after.has_more) {
+        after.result = DataResult::differs;
+    } else if (is_whole && host.omissions.empty()) {
+        after.result = DataResult::equal;
+    }
+    return after;
+}
+
+} // namespace mmm::model

@@ -1,0 +1,71 @@
+// SPDX-FileCopyrightText: mmm-ha contributors
+// SPDX-License-Identifier: GPL-2.0-or-later
+// The result of "mmm_control compare": for people, for programs, and for the cluster's memory.
+// Pure.
+#pragma once
+
+#include "lib/model/host/data_standing.h"
+#include "lib/tools/model/compare/row_differences.h"
+
+#include <cstdint>
+#include <optional>
+#include <set>
+#include <string>
+#include <vector>
+
+namespace mmm::model {
+
+struct DataDifference {
+    SchemaObject object;
+    std::string what = {}; ///< a phrase; may be empty if there are runs
+    std::vector<RowRun> runs = {};
+};
+
+/// Something that was not compared.
+struct Omission {
+    std::optional<SchemaObject> object; ///< empty if it is unknown which objects were left out
+    std::string reason;
+};
+
+struct HostComparison {
+    std::string host;
+    /// The host is quarantined and does not replicate, so the writer's later changes differ, too.
+    bool is_apart = false;
+    std::vector<DataDifference> differences = {};
+    std::vector<Omission> omissions = {};
+    std::set<std::string> equal = {}; ///< SchemaObject::to_text() of what was found equal
+    std::uint64_t tables = 0;         ///< whose rows were read to the end
+    std::uint64_t rows = 0;
+    /// False if a MyISAM or Aria table was left out.
+    bool covers_crash = true;
+
+    [[nodiscard]] DataResult result() const;
+};
+
+struct ComparisonReport {
+    std::string reference;
+    bool is_standby = false;
+    bool is_limited = false; ///< by --tables
+    std::int64_t began_at = 0;
+    std::int64_t seconds = 0;
+    std::vector<HostComparison> hosts = {};
+    std::vector<std::string> warnings = {}; ///< about recording the result
+
+    /// The worst of the hosts' results.
+    [[nodiscard]] DataResult result() const;
+};
+
+/// True if `patterns` is empty, or has "SCHEMA", "SCHEMA.*" or "SCHEMA.NAME".
+bool is_selected(const std::vector<std::string>& patterns, const TableName& name);
+
+std::string comparison_text(const ComparisonReport& report);
+std::string comparison_json(const ComparisonReport& report);
+
+/// What the cluster shall remember of the host from now on. An earlier difference stays until a
+/// comparison has covered that object.
+std::optional<LastComparison> comparison_to_record(
+    const std::optional<LastComparison>& before,
+    const ComparisonReport& report,
+    const HostComparison& host);
+
+} // namespace mmm::model

@@ -1,0 +1,222 @@
+// SPDX-FileCopyrightText: mmm-ha contributors
+// SPDX-License-Identifier: GPL-2.0-or-later
+#include "mmm-compat/mmm_control/compare.h"
+
+#include "lib/base/cat.h"
+#include "lib/base/json.h"
+#include "lib/base/text.h"
+#include "lib/model/server/outside_source.h"
+#include "lib/node/configured_settings.h"
+#include "mmm-compat/mmm_control/login_file.h"
+#include "mmm-compat/mmm_control/schema_comparison.h"
+#include "mmm-compat/mmm_control/watch.h"
+
+#include <algorithm>
+
+namespace mmm::control {
+namespace {
+
+/// The hosts that the command names, or all but the writer.
+Result<std::vector<const model::Host*>>
+hosts_to_compare(const model::MmmView& roles, const Command& command, const std::string& reference)
+{
+    for (const auto& name : command.arguments) {
+        if (roles.find_host(name) == nullptr || name == reference) {
+            return Error{
+                Errc::bad_parameter,
+                name == reference ? cat(name, " is the writer; name the hosts to compare with it")
+                                  : cat("there is no host '", name, "'")};
+        }
+    }
+    std::vector<const model::Host*> hosts;
+    for (const auto& host : roles.hosts) {
+        if (host.name != reference &&
+            (command.arguments.empty() || contains(command.arguments, host.name))) {
+            hosts.push_back(&host);
+        }
+    }
+    if (hosts.empty()) {
+        return Error{Errc::refused, "the cluster has no other host"};
+    }
+    return hosts;
+}
+
+void note_missing_privileges(
+    const ComparedServer& server, const Command& command, model::HostComparison& found)
+{
+    if (server.missing_privileges.empty()) {
+        return;
+    }
+    const auto* remedy = model::is_outside(server.name)
+                             ? "type the statements of \"mmm_site grants\" there"
+                             : "mmm_config host, on that host";
+    found.covers_crash = false;
+    found.omissions.push_back(
+        {std::nullopt,
+         cat("whatever the account cannot see: on ",
+             server.name,
+             " it lacks ",
+             join(server.missing_privileges, ", "),
+             " on *.*. Next: ",
+             command.login.empty() ? remedy : "grant these")});
+}
+
+Result<db::Account> comparing_account(const mysql::Settings& settings, const Command& command)
+{
+    const auto accounts = mysql::read_accounts(settings);
+    RETURN_IF_ERROR(accounts);
+    return command.login.empty() ? accounts->agent : account_in(command.login);
+}
+
+Result<> fill_report(
+    model::ComparisonReport& report,
+    const ClusterLook& look,
+    const Command& command,
+    const CompareMonitor& monitor)
+{
+    const auto wanted = hosts_to_compare(look.roles, command, report.reference);
+    RETURN_IF_ERROR(wanted);
+    const auto settings = mysql::configured_settings(*std::ranges::find(
+        look.cluster.configuration.resources, look.roles.database, &model::ResourceDefinition::id));
+    const auto account = comparing_account(settings, command);
+    RETURN_IF_ERROR(account);
+    auto reference = open_compared_server(settings, report.reference, *account);
+    RETURN_IF_ERROR(reference);
+
+    std::vector<ComparedHost> hosts;
+    for (const auto* host : *wanted) {
+        model::HostComparison found{host->name, host->why() == model::HostReason::quarantine};
+        auto server = host->running ? open_compared_server(settings, host->name, *account)
+                                    : Error{Errc::unreachable, "its server does not run"};
+        if (server && found.is_apart && command.arguments.empty()) {
+            server = Error{
+                Errc::refused,
+                cat("the host is quarantined; \"mmm_control compare ",
+                    host->name,
+                    "\" compares it as it is")};
+        }
+        if (!server) {
+            found.omissions.push_back({std::nullopt, server.error().message});
+            found.covers_crash = false;
+            report.hosts.push_back(std::move(found));
+            continue;
+        }
+        server->is_apart = found.is_apart;
+        note_missing_privileges(*reference, command, found);
+        note_missing_privileges(*server, command, found);
+        hosts.push_back({*std::move(server), std::move(found)});
+    }
+    if (!hosts.empty()) {
+        RETURN_IF_ERROR(compare_schemas(*reference, hosts, command.tables, monitor));
+    }
+    for (auto& host : hosts) {
+        report.hosts.push_back(std::move(host.found));
+    }
+    std::ranges::sort(report.hosts, {}, &model::HostComparison::host);
+    return {};
+}
+
+/// A crash during the comparison stays in doubt: `before` is the cluster at the beginning.
+void record_results(
+    model::ComparisonReport& report,
+    const model::MmmView& before,
+    const model::MmmView& now,
+    ControlCluster& cluster,
+    const Limits& limits)
+{
+    const auto write = [&](const std::string& name,
+                           const std::string& value,
+                           const std::string& host) {
+        if (const auto written =
+                cluster.set_permanent_attribute(name, value, host, Deadline::after(limits.read));
+            !written) {
+            report.warnings.push_back(
+                cat("the result for ", host, " was not recorded: ", written.error().message));
+        }
+    };
+    const auto end_crash = [&](const model::Host& host) {
+        if (const auto* earlier = before.find_host(host.name);
+            host.crash && earlier != nullptr && host.crash == earlier->crash) {
+            write(model::crash_attribute(now.database), "", host.name);
+        }
+    };
+    for (const auto& found : report.hosts) {
+        const auto* host = now.find_host(found.host);
+        if (host == nullptr) {
+            continue;
+        }
+        if (const auto last = model::comparison_to_record(host->comparison, report, found);
+            last && last != host->comparison) {
+            write(model::comparison_attribute(now.database), last->to_text(), host->name);
+        }
+        if (found.covers_crash && !found.is_apart) {
+            end_crash(*host);
+        }
+    }
+    // What is known of the writer ends when all other hosts have been measured against the writer.
+    const auto* writer = now.find_host(report.reference);
+    const bool covers_all = writer != nullptr && report.hosts.size() + 1 == now.hosts.size() &&
+                            std::ranges::all_of(report.hosts, &model::HostComparison::covers_crash);
+    if (covers_all) {
+        end_crash(*writer);
+    }
+    if (covers_all && writer->comparison && !report.is_limited) {
+        write(model::comparison_attribute(now.database), "", writer->name);
+    }
+}
+
+Reply comparison_failure(const Command& command, const std::string& reason)
+{
+    return Reply{
+        .output = command.json ? Json::object({{"result", "failed"}, {"text", reason}}).compact()
+                               : cat("ERROR: Can't compare: ", reason, "."),
+        .is_bad_news = true};
+}
+
+} // namespace
+
+Reply compare(const CommandLine& line, ControlCluster& cluster, const Limits& limits)
+{
+    const auto& command = *line.command;
+    const auto look = look_at_cluster(cluster, line.cluster, limits);
+    if (!look) {
+        return blind_reply(look.error());
+    }
+    const auto writer = std::ranges::find_if(look->roles.hosts, &model::Host::promoted);
+    const bool has_writer = writer != look->roles.hosts.end();
+    model::ComparisonReport report{
+        has_writer ? writer->name : look->roles.standby_of(),
+        !has_writer,
+        !command.tables.empty(),
+        cluster.wall_clock_ms() / 1000};
+    if (report.reference.empty()) {
+        return comparison_failure(
+            command, "there is no writer to compare with. Next: mmm_control why");
+    }
+    constexpr std::chrono::seconds progress_interval{5};
+    auto next_line = Deadline::after(progress_interval);
+    const CompareMonitor monitor{
+        .tell =
+            [&](const std::string& progress) {
+                if (next_line.passed()) {
+                    cluster.tell_progress(cat("# ", progress));
+                    next_line = Deadline::after(progress_interval);
+                }
+            },
+        .is_interrupted = [&] { return cluster.interrupted() != 0; }};
+    if (const auto filled = fill_report(report, *look, command, monitor); !filled) {
+        return comparison_failure(command, filled.error().message);
+    }
+    report.seconds = cluster.wall_clock_ms() / 1000 - report.began_at;
+    if (const auto now = look_at_cluster(cluster, line.cluster, limits)) {
+        record_results(report, look->roles, now->roles, cluster, limits);
+    } else {
+        report.warnings.push_back(cat("the result was not recorded: ", now.error().message));
+    }
+    return Reply{
+        .output = command.json ? model::comparison_json(report) : model::comparison_text(report),
+        .exit_status = exit_status(cluster),
+        .is_bad_news = report.result() != model::DataResult::equal};
+}
+
+} // namespace mmm::control

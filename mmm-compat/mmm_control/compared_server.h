@@ -1,0 +1,53 @@
+// SPDX-FileCopyrightText: mmm-ha contributors
+// SPDX-License-Identifier: GPL-2.0-or-later
+// One server in a comparison: its rows, and how far it has replicated.
+#pragma once
+
+#include "lib/base/deadline.h"
+#include "lib/base/result.h"
+#include "lib/db/connection.h"
+#include "lib/db/server.h"
+#include "lib/node/settings.h"
+
+#include <functional>
+#include <memory>
+#include <string>
+#include <vector>
+
+namespace mmm::control {
+
+/// For a session that holds no lock.
+constexpr std::string_view patient_session =
+    "SET SESSION lock_wait_timeout = 30, wait_timeout = 28800";
+
+struct ComparedServer {
+    std::string name;
+    db::Connection rows; ///< has run model::exact_session
+    std::unique_ptr<db::Server> replication;
+    /// What the account lacks to see and lock everything.
+    std::vector<std::string> missing_privileges;
+    /// A quarantined host, which is compared as it is.
+    bool is_apart = false;
+};
+
+/// Reads rows with `account`, and the state of replication with the agent's account.
+/// Errors: those of a login.
+Result<ComparedServer> open_compared_server(
+    const mysql::Settings& settings, const std::string& name, const db::Account& account);
+
+/// Waits until `host` has applied all that `reference` has now. False at the deadline.
+/// Errors: those of a query; refused if the host does not replicate, or the writer has moved.
+Result<bool> wait_for_replica(ComparedServer& reference, ComparedServer& host, Deadline deadline);
+
+/// How a comparison meets its operator.
+struct CompareMonitor {
+    /// Shows a line of progress, unless one was shown a moment ago.
+    std::function<void(const std::string&)> tell;
+    std::function<bool()> is_interrupted;
+};
+
+/// wait_for_replica() with minutes of patience. Errors: as above; timeout; refused after Ctrl-C.
+Result<>
+let_catch_up(ComparedServer& reference, ComparedServer& host, const CompareMonitor& monitor);
+
+} // namespace mmm::control

@@ -1,0 +1,116 @@
+// SPDX-FileCopyrightText: mmm-ha contributors
+// SPDX-License-Identifier: GPL-2.0-or-later
+#include "mmm-compat/mmm_site/row_copy.h"
+
+#include "lib/base/cat.h"
+#include "lib/tools/adapters/catalog_queries.h"
+#include "lib/tools/model/compare/exact_rows.h"
+
+#include <utility>
+
+namespace mmm::site {
+namespace {
+
+using Sender = std::function<Result<>(std::string_view)>;
+
+/// The source has checked its rows already.
+constexpr std::string_view loading_session =
+    ";\nSET foreign_key_checks = 0 /*M! , check_constraint_checks = 0 */ /*M!101100 , "
+    "system_versioning_insert_history = 1 */;\n";
+
+Result<> copy_table(db::Connection& source, const model::StoredTable& table, const Sender& send)
+{
+    constexpr std::size_t statement_size = 1U << 20U;
+    const auto columns = model::stored_columns(table);
+    std::vector<std::string> names;
+    names.reserve(columns.size());
+    for (const auto& column : columns) {
+        names.push_back(model::sql_name(column.name));
+    }
+    const auto beginning =
+        cat("INSERT INTO ", model::sql_name(table.name), " (", join(names, ","), ") VALUES ");
+    std::string statement;
+    const auto flush = [&] {
+        return statement.empty() ? Result<>() : send(std::exchange(statement, {}) + ";\n");
+    };
+    RETURN_IF_ERROR(source.for_each_row(
+        cat("SELECT ", model::exact_values(columns), " FROM ", model::all_rows_of(table)),
+        [&](const db::Rows::Row& row) {
+            statement += statement.empty() ? beginning : ",";
+            model::append_exact_row(statement, columns, row);
+            return statement.size() < statement_size ? Result<>() : flush();
+        }));
+    return flush();
+}
+
+} // namespace
+
+Result<std::vector<model::StoredTable>> read_time_zone_tables(db::Connection& source)
+{
+    const auto catalog = db::read_catalog(source, "mysql");
+    RETURN_IF_ERROR(catalog);
+    const auto zones = source.query("SELECT 1 FROM mysql.time_zone LIMIT 1");
+    RETURN_IF_ERROR(zones);
+    std::vector<model::StoredTable> tables;
+    for (const auto& [name, table] : catalog->tables) {
+        // A host keeps its own zones if the source has none.
+        if (name.name.starts_with("time_zone") && !zones->empty()) {
+            tables.push_back(table);
+        }
+    }
+    return tables;
+}
+
+Result<> check_json_values(db::Connection& source, const model::StoredTable& table)
+{
+    for (const auto& column : model::stored_columns(table)) {
+        if (column.type != "json") {
+            continue;
+        }
+        const auto inexact =
+            cat(" WHERE NOT ", model::json_survives_text(column, db::has_json_sizes(source)));
+        const auto rows =
+            source.query(cat("SELECT 1 FROM ", model::sql_name(table.name), inexact, " LIMIT 1"));
+        RETURN_IF_ERROR(rows);
+        if (!rows->empty()) {
+            const auto name = model::sql_name(column.name);
+            return Error{
+                Errc::refused,
+                cat(model::SchemaObject{table.name}.to_text(),
+                    " has JSON values in the column ",
+                    column.name,
+                    " that no SQL text can copy exactly, such as a DECIMAL or a date in a "
+                    "document; if plain JSON numbers and strings will do, type on the source: "
+                    "UPDATE ",
+                    model::sql_name(table.name),
+                    " SET ",
+                    name,
+                    " = CAST(",
+                    name,
+                    " AS CHAR)",
+                    inexact)};
+        }
+    }
+    return {};
+}
+
+Result<>
+copy_rows(db::Connection& source, const std::vector<model::StoredTable>& tables, const Sender& send)
+{
+    RETURN_IF_ERROR(send(cat(model::exact_session, loading_session)));
+    // Going back to the savepoint releases a table, which DDL on the source would wait for.
+    RETURN_IF_ERROR(source.execute("SAVEPOINT snapshot"));
+    for (const auto& table : tables) {
+        if (table.name.schema == "mysql") {
+            RETURN_IF_ERROR(send(cat("TRUNCATE TABLE ", model::sql_name(table.name), ";\n")));
+        }
+        if (auto copied = copy_table(source, table, send); !copied) {
+            return std::move(copied).error().during(
+                cat("copying ", model::SchemaObject{table.name}.to_text()));
+        }
+        RETURN_IF_ERROR(source.execute("ROLLBACK TO SAVEPOINT snapshot"));
+    }
+    return {};
+}
+
+} // namespace mmm::site

@@ -1,0 +1,61 @@
+// SPDX-FileCopyrightText: mmm-ha contributors
+// SPDX-License-Identifier: GPL-2.0-or-later
+#include "ocf-agent/mysql/host/data_doubts.h"
+
+#include "lib/base/cat.h"
+#include "lib/base/clock.h"
+#include "lib/base/log.h"
+#include "lib/cluster/pacemaker_tools.h"
+#include "lib/model/host/data_standing.h"
+#include "lib/node/note_store.h"
+#include "ocf-agent/mysql/host/promise_watch.h"
+#include "ocf-agent/mysql/server/budgets.h"
+
+#include <unistd.h>
+
+namespace mmm::mysql {
+
+void note_unchecked_crash(const ocf::Call& call, const Settings& settings)
+{
+    const auto& environment = call.environment;
+    const auto notes = read_host_notes(environment.resource);
+    // A server removes its pid file as the last step of a clean shutdown.
+    const bool has_crashed = ::access(settings.pid_file.c_str(), F_OK) == 0 || !notes ||
+                             notes->has_lost_power(this_boot());
+    if (!has_crashed || !environment.promotable) {
+        return;
+    }
+    const auto tables = find_tables_without_transactions(settings.datadir);
+    if (!tables || tables->empty()) {
+        return; // the monitor reports a data directory that cannot be read
+    }
+    const model::UncheckedCrash crash{wall_clock(), *tables};
+    log::warning(
+        cat(environment.node, ": ", model::describe_crash(crash), ". Next: mmm_control compare"));
+    log::failure(cluster::PacemakerTools().set_permanent_attribute(
+        model::crash_attribute(environment.resource),
+        crash.to_text(),
+        environment.node,
+        call.deadline.within(tool_budget)));
+}
+
+CachedDifference ask_for_difference(
+    const ocf::Call& call, const CachedDifference& known, const std::string& configuration)
+{
+    const auto& environment = call.environment;
+    if (!environment.promotable || configuration == known.configuration) {
+        return known;
+    }
+    const auto text = cluster::PacemakerTools().read_permanent_attribute(
+        model::comparison_attribute(environment.resource),
+        environment.node,
+        call.deadline.within(tool_budget));
+    if (!text) {
+        log::info(text.error().message);
+        return known;
+    }
+    const auto comparison = model::LastComparison::parse(*text);
+    return {configuration, comparison && comparison->result == model::DataResult::differs};
+}
+
+} // namespace mmm::mysql

@@ -1,0 +1,23 @@
+// SPDX-FileCopyrightText: mmm-ha contributors
+// SPDX-License-Identifier: GPL-2.0-or-later
+// The agent's part in what the cluster knows about this host's rows
+// (lib/model/host/data_standing.h).
+#pragma once
+
+#include "lib/node/agent_state.h"
+#include "lib/node/settings.h"
+#include "ocf-agent/runtime/agent.h"
+
+#include <string>
+
+namespace mmm::mysql {
+
+/// Call this before the server starts. If the server has crashed, and has tables without
+/// transactions, records in the cluster that these tables are in doubt. A failure is logged.
+void note_unchecked_crash(const ocf::Call& call, const Settings& settings);
+
+/// Asks the cluster only if `configuration`, a configuration_stamp(), is not that of `known`.
+CachedDifference ask_for_difference(
+    const ocf::Call& call, const CachedDifference& known, const std::string& configuration);
+
+} // namespace mmm::mysql
