@@ -26,8 +26,9 @@ again after an interruption.
 	the table _mmm.site_terms_. They stay out of the binary log.
 
 *fill*
-	Load a dump of the source, and its accounts, into this host; then give the data to the other hosts by *mmm_clone*(8).
-	Hosts that follow the source are left alone. root must get into this host's server with the *mysql* client.
+	Copy the source's data and accounts into this host, give the data to the other hosts by *mmm_clone*(8), and compare all
+	hosts with the source. Hosts that follow the source are left alone, unless their data differs and *--discard* is given.
+	root must get into this host's server with the *mysql* client.
 
 *promote*
 	Take over from the source, which must be closed. The new writer proves that it has all that the source has. Then the

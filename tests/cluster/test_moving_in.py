@@ -7,6 +7,7 @@ import unittest
 from mmmlab import servers
 from support import documents
 from support.cluster import ADDRESSES, REPOSITORY
+from support.every_type import TYPED_JSON, create_every_type, stored_bits
 from support.first_steps import ACCOUNTS
 from support.restores import EVERYTHING
 from support.two_sites import TwoSites
@@ -109,6 +110,16 @@ class FromOneServerOfMariadb(OntoNewHosts):
         for host in (165, 166, 167):
             self.first.sql("M1", f"SET sql_log_bin = 0; ALTER USER mmm_agent@'192.168.0.{host}', mmm_replication@'192.168.0.{host}' REQUIRE SSL")
 
+    def hand_back_in_two_tries(self):
+        """The first try ends after the cluster has given up its ticket, and before the source is open."""
+        agent = "mmm_agent@'192.168.0.167'"
+        self.first.sql("M1", f"SET sql_log_bin = 0; REVOKE RELOAD ON *.* FROM {agent}")
+        self.assertIn("type the command again", self.second.told("N3", "mmm_site", "hand-back")[1])
+        self.assertIn("a hand-back has not finished", self.second.run_on("N3", "mmm_control", "why"))
+        self.first.sql("M1", f"SET sql_log_bin = 0; GRANT RELOAD ON *.* TO {agent}")
+        self.wait_for("no writer", lambda: "Promoted" not in self.second.run_on("N3", "crm_mon", "-1"))
+        self.shell("N3", "mmm_site hand-back")
+
     def test_there_is_a_way_back(self):
         first, second = self.first, self.second
         self.give_all_a_certificate()
@@ -118,13 +129,13 @@ class FromOneServerOfMariadb(OntoNewHosts):
         runs = self.fill_and_cut_over(before, command)
         self.assert_has_all(first, *runs)
         first.writer_ip = SOURCE
-        runs = self.cut_over(second, first, lambda: self.shell("N3", "mmm_site hand-back"))
+        runs = self.cut_over(second, first, self.hand_back_in_two_tries)
         second.wait_until_standby_of(SOURCE)
         self.assertIn("Master_SSL_Verify_Server_Cert: Yes", second.sql("N3", "SHOW SLAVE STATUS\\G"))
         for site in (first, second):
             self.assert_has_all(site, *runs)
         self.assertNotIn("read_only=OFF", second.told("N3", "mmm_site", "hand-back")[1])
-        first.sql("M1", "SET GLOBAL read_only = 1")  # as a hand-back leaves the source when it is killed before its last step
+        first.sql("M1", "SET GLOBAL read_only = 1")  # by somebody else than a hand-back
         status, told = second.told("N3", "mmm_site", "hand-back")
         self.assertEqual(status, 1, told)
         self.assertIn(f"type on {SOURCE}:3306: STOP SLAVE; RESET SLAVE ALL; SET GLOBAL read_only=OFF", told)
@@ -132,6 +143,65 @@ class FromOneServerOfMariadb(OntoNewHosts):
         told = second.told("N3", "mmm_site", "hand-back")[1]
         self.assertIn(f"its source follows {ADDRESSES['M2']}", told)
         self.assertNotIn("read_only=OFF", told)
+
+
+class EveryTypeOfMariadb(OntoNewHosts):
+    lab_arguments = ("--no-configure", "--nodes", "M1")
+    nodes = ("M1",)
+    unit = "mariadb"
+    # What fill must refuse before it begins, what its message names, and the remedy.
+    obstacle = ("CREATE TABLE app.exact (id INT PRIMARY KEY, s BIGINT UNSIGNED AS ROW START, e BIGINT UNSIGNED AS ROW END, "
+                "PERIOD FOR SYSTEM_TIME (s, e)) WITH SYSTEM VERSIONING", "app.exact has a history by transaction ids", "DROP TABLE app.exact")
+    more = "GRANT SELECT ON app.keyless TO PUBLIC"
+    questions = ("SHOW GRANTS FOR PUBLIC", "SELECT *, row_start, row_end FROM app.prices FOR SYSTEM_TIME ALL ORDER BY row_end, id")
+
+    def source(self, statements):
+        return self.first.sql("M1", statements)
+
+    def assert_refuses_early(self, statements, reason, remedy):
+        self.source(statements)
+        status, told = self.second.told("N1", "mmm_site", "fill")
+        self.assertEqual((status, self.second.sql("N1", "SHOW DATABASES LIKE 'app'")), (1, ""), told)
+        self.assertIn(reason, told)
+        self.source(remedy or told.split("type on the source: ")[1])
+
+    def test_arrives_bit_for_bit(self):
+        self.start_old_servers()
+        create_every_type(self.source)
+        self.source("SET GLOBAL log_bin_trust_function_creators = 1; CREATE FUNCTION app.undeclared() RETURNS INT RETURN 1")
+        self.source(f"""{self.more}; INSERT INTO mysql.time_zone VALUES (1, 'N'); INSERT INTO mysql.time_zone_name VALUES ('Lab/Zone', 1);
+            INSERT INTO mysql.time_zone_transition_type VALUES (1, 0, 3600, 0, 'LAB')""")
+        before, command, _ = self.steps(FromOneServerOfMariadb.for_mariadb)
+        fill = [getattr(step, "text", "") for step in before].index("mmm_site fill")
+        self.type_steps(before[:fill])
+        self.assert_refuses_early(*self.obstacle)
+        self.assert_refuses_early("CREATE TABLE app.gone (id INT); CREATE VIEW app.broken AS SELECT id FROM app.gone; DROP TABLE app.gone",
+                                  "broken", "DROP VIEW app.broken")
+        run = self.write_to(self.first, SOURCE)
+        self.assertRegex(self.shell("N1", "mmm_site fill"), f"OK: All tables on N1, N2, N3 equal .*\nOK: all hosts follow {SOURCE}:3306\n$")
+        run.stop()
+        self.second.sql("N3", "STOP SLAVE SQL_THREAD")
+        self.wait_for("the cause", lambda: "SHOW SLAVE STATUS" in self.second.run_on("N1", "mmm_control", "why", "N3"), 60)
+        self.say(self.second.run_on("N1", "mmm_control", "why"))
+        self.second.sql("N3", "START SLAVE SQL_THREAD")
+        self.second.wait_until_standby_of(SOURCE)
+        self.assertIn(f"# N2: its data was equal to that of {SOURCE}:3306 at the last comparison", self.shell("N1", command[0].text))
+        self.assert_has_all(self.second, run)
+        for node in self.second.nodes:
+            self.assertEqual(stored_bits(lambda text, n=node: self.second.sql(n, text)), stored_bits(self.source))
+            for question in (*self.questions, "SHOW GRANTS FOR owner@'%'", "SELECT * FROM app.doubles ORDER BY v"):
+                self.assertEqual(self.second.sql(node, question), self.source(question))
+            self.assertEqual(self.second.sql(node, "SELECT CONVERT_TZ('2024-01-01 00:00:00', '+00:00', 'Lab/Zone')"), "2024-01-01 01:00:00")
+
+
+class EveryTypeOfMysql(EveryTypeOfMariadb):
+    lab_arguments = ("--no-configure", "--nodes", "M1", "--server", "mysql-8.0")
+    second_server = "mysql-8.0"
+    unit = "mysql"
+    obstacle = (f"INSERT INTO app.own (id, place, document) SELECT 2, place, {TYPED_JSON} FROM app.own",
+                "app.own has JSON values in the column document", None)
+    more = "CREATE ROLE reading; GRANT SELECT ON app.* TO reading; GRANT reading TO owner@'%'; SET DEFAULT ROLE reading TO owner@'%'"
+    questions = ("SELECT id, HEX(place), hidden, document FROM app.own ORDER BY id",)
 
 
 if __name__ == "__main__":

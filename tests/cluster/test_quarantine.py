@@ -9,25 +9,9 @@ import unittest
 
 from support.chores import LOGIN, MYSQL, ChoreTest
 from support.cluster import PROGRAM, lab
+from support.every_type import COLUMNS, LAX, TYPED_JSON, TYPES, kinds_row
 from support.restores import in_the_long_run
 
-# Each type, with two values: most are at an edge.
-TYPES = (
-    ("TINYINT", "-128", "127"), ("SMALLINT UNSIGNED", "65535", "0"), ("MEDIUMINT", "-8388608", "-1"),
-    ("INT UNSIGNED", "4294967295", "NULL"), ("BIGINT UNSIGNED", "18446744073709551615", "1"), ("BIGINT", "-9223372036854775808", "7"),
-    ("DECIMAL(30,11)", "-1234567890123456789.01234567891", "0.00000000001"), ("DECIMAL(9,0)", "999999999", "-1"),
-    ("FLOAT", "0.1", "-3.4e38"), ("FLOAT(7,2)", "12345.67", "0"), ("DOUBLE", "0.1e0 + 0.2e0", "1e-300"), ("BIT(13)", "8191", "5"), ("YEAR", "2155", "0"),
-    ("DATE", "'9999-12-31'", "'0000-00-00'"), ("TIME", "'-838:59:59'", "'01:02:03'"), ("TIME(1)", "'-00:00:00.1'", "'-01:02:03.9'"),
-    ("TIME(4)", "'-10:00:00.0001'", "'10:00:00.5'"), ("TIME(6)", "'-00:00:01.000001'", "'838:00:00.999999'"),
-    ("DATETIME(3)", "'2024-02-29 23:59:59.012'", "'1000-01-01'"), ("TIMESTAMP(6) NULL", "'2038-01-18 03:14:07.000001'", "'0000-00-00'"),
-    ("TIMESTAMP DEFAULT CURRENT_TIMESTAMP ON UPDATE CURRENT_TIMESTAMP", "'2001-01-01'", "'2001-01-01'"),
-    ("CHAR(100) CHARACTER SET utf8mb4", "_utf8mb4 X'F09F9880'", "'it''s; -- so'"), ("VARCHAR(300) CHARACTER SET latin1", "X'E45C0A27'", "''"),
-    ("VARCHAR(5) CHARACTER SET utf16", "'ab'", "'AB '"), ("BINARY(4)", "X'0100'", "'ab'"), ("VARBINARY(9)", "X'00FF'", "''"),
-    ("MEDIUMTEXT", "REPEAT('x', 70000)", "'x'"), ("TINYBLOB", "X'5C27'", "NULL"), ("ENUM('5','1')", "'1'", "'5'"),
-    ("SET('a','b','c')", "'a,c'", "''"), ("POINT", "POINT(1, 2.5)", "POINT(0, 0)"),
-    ("JSON", """'{"a": [1, -70000, 5000000000, 1.5, true, null, "x\\\\"y"], "b": {}}'""",
-     """CONCAT('[1, 70000, "', REPEAT('y', 70000), '"]')"""))
-COLUMNS = ", ".join(f"c{i} {kind}" for i, (kind, _, _) in enumerate(TYPES))
 TABLES = f"""
 CREATE TABLE app.kinds (id INT PRIMARY KEY, {COLUMNS}, twice BIGINT AS (id * 2) VIRTUAL);
 CREATE TABLE app.items (id INT PRIMARY KEY, name VARCHAR(20), code INT UNIQUE);
@@ -38,11 +22,8 @@ CREATE TABLE app.watched (id INT PRIMARY KEY);
 CREATE TRIGGER app.watch BEFORE INSERT ON app.watched FOR EACH ROW SET NEW.id = NEW.id + 1;
 INSERT INTO app.items VALUES (1, 'a', 1), (2, 'b', 2), (3, 'c', 3), (4, 'd', 4), (5, 'e', 5);
 INSERT INTO app.parents VALUES (1), (2);
+CREATE TABLE app.states (id INT PRIMARY KEY, state ENUM('new','paid'));
 """
-
-
-def kinds_row(number, which):
-    return f"INSERT INTO app.kinds VALUES ({number}, {', '.join(each[which] for each in TYPES)}, DEFAULT)"
 
 
 def kinds_update(number, which):
@@ -54,6 +35,8 @@ CASES = (
     (kinds_row(10, 1), "", "free", None), (kinds_row(11, 2), "", "free", None),
     (kinds_update(1, 2), "", "free", None), (kinds_update(2, 1), "", "free", None),
     ("DELETE FROM app.kinds WHERE id = 3", "", "free", None),
+    ("INSERT INTO app.kinds (id) VALUES (12)", "", "free", None), ("UPDATE app.kinds SET c0 = 1 WHERE id = 12", "", "free", None),
+    ("INSERT INTO app.states VALUES (1, 'new')", "ALTER TABLE app.states MODIFY state ENUM('paid','new')", "conflict", "other columns"),
     ("UPDATE app.items SET name = 'mine' WHERE id = 1", "UPDATE app.items SET name = 'A' WHERE id = 1", "conflict", "has changed the row"),
     ("UPDATE app.items SET code = 100 WHERE id = 1", "", "conflict", "it builds on"),
     ("UPDATE app.items SET name = 'x' WHERE id = 2", "DELETE FROM app.items WHERE id = 2", "conflict", "does not have the row"),
@@ -66,7 +49,6 @@ CASES = (
     ("INSERT INTO app.keyless VALUES (1)", "", "unknown", "no key"), ("INSERT INTO app.watched VALUES (1)", "", "unknown", "triggers"),
     ("CREATE TABLE app.late (id INT PRIMARY KEY)", "", "unknown", "as a statement"),
     ("BEGIN; INSERT INTO app.items VALUES (8, 'i', 8); UPDATE app.items SET name = 'late' WHERE id = 4; COMMIT", "", "free", None))
-LAX = "SET sql_mode = '', time_zone = '+05:30'; "
 
 
 class AQuarantinedHost(ChoreTest):
@@ -118,9 +100,25 @@ class AQuarantinedHost(ChoreTest):
             self.assertIn("Subquery returns more than 1 row", self.apply(script).stderr)
             self.assertEqual(self.sql("M2", "SELECT id, name FROM app.items WHERE id IN (4, 8)"), "4\tlater")
             self.assertEqual(self.kinds("M2"), self.kinds("M1"))
+            self.assertIn("OK: These tables on M1 equal", self.control("M2", "compare", "--tables", "app.kinds", "M1"))
+            self.assertIn("Łódź", script)
             self.assertEqual([each["verdict"] for each in self.verdicts("--login", LOGIN)],
                              [case[2].replace("free", "same") for case in CASES[:-1]] + ["conflict"])
         self.assert_nothing_lost(run, ("M2", "slave1"))
+
+    @in_the_long_run
+    def test_lists_what_it_had_before_a_rebuild(self):
+        self.sql("M1", "CREATE TABLE app.stranded (id INT PRIMARY KEY)")
+        self.wait("settled")
+        self.strand("INSERT INTO app.stranded VALUES (42)")
+        self.run_on("M1", "mmm_clone", "M1", within=400)
+        self.wait_until_whole()
+        self.control("M1", "move_role", "writer", "M1")
+        self.strand("INSERT INTO app.stranded VALUES (43)")
+        self.write_login("M1")
+        found = [(each["rows"][0]["key"], each["verdict"], bool(each["kept_in"])) for each in self.verdicts("--login", LOGIN)]
+        self.assertEqual(found, [("id=42", "unknown", True), ("id=43", "free", False)])
+        self.assertEqual([each["verdict"] for each in self.verdicts("--with-kept", "--login", LOGIN)], ["free", "free"])
 
     @in_the_long_run
     def test_becomes_the_writer_when_its_quarantine_is_ended(self):
@@ -146,6 +144,19 @@ class AQuarantinedHost(ChoreTest):
 @in_the_long_run
 class AQuarantinedHostOfMysql(AQuarantinedHost):
     lab_arguments = MYSQL
+
+    def test_carries_over_dates_and_decimals_in_json(self):
+        self.sql("M1", "CREATE TABLE app.documents (id INT PRIMARY KEY, document JSON)")
+        self.wait_for("the table", lambda: all(self.sql(node, "SHOW TABLES FROM app LIKE 'documents'") for node in ("M2", "slave1")))
+        self.strand(f"INSERT INTO app.documents VALUES (1, {TYPED_JSON}), (2, CAST(1.50 AS JSON)); "
+                    "UPDATE app.documents SET document = JSON_SET(document, '$.price', 2.50) WHERE id = 1")
+        self.write_login("M1")
+        applied = self.apply(self.control("M1", "quarantine", "--sql", "--login", LOGIN, "M1"))
+        self.assertEqual(applied.stderr, "")
+        types = "SELECT document, JSON_TYPE(document), JSON_TYPE(document->'$.price'), JSON_TYPE(document->'$.at') FROM app.documents"
+        self.assertEqual(self.sql("M2", types), self.sql("M1", types))
+        self.assertIn("DECIMAL\tDATETIME", self.sql("M2", types))
+        self.assertIn("OK: These tables on M1 equal", self.control("M2", "compare", "--tables", "app.documents", "M1"))
 
 
 if __name__ == "__main__":

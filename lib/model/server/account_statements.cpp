@@ -227,7 +227,8 @@ std::string source_statements(
     const NamedAccount& replication,
     const std::vector<std::string>& addresses)
 {
-    const auto privileges = agent_privileges(series);
+    auto privileges = agent_privileges(series);
+    privileges.push_back({"EXECUTE", "*.*", "dumping a view that calls a stored function"});
     std::string text = "SET SESSION sql_mode = '';\n";
     for (const auto& address : addresses) {
         const auto at = cat("@", sql_string(address));

@@ -84,6 +84,26 @@ class TheArchive(Archiving):
         self.restore(self.store)
         self.assertEqual(self.replica.value(ROWS), rows)
 
+    def test_does_not_get_past_a_damaged_event(self):
+        for name, from_end in (("a value", 45), ("the size of the last event", 20)):
+            with self.subTest(name):
+                self.store = self.new_folder()
+                self.back_up()
+                self.archive(self.writer, self.store)
+                self.insert()
+                log = self.writer.sql("SHOW BINARY LOGS")[-1]
+                path = os.path.join(os.path.dirname(self.writer.value("@@log_bin_basename")), log["Log_name"])
+                with open(path, "r+b") as file:
+                    file.seek(int(log["File_size"]) - from_end)
+                    file.write(b"\x7f")
+                self.assertRegex(self.refusal(self.writer, "archive", self.store, options()), r"is damaged.*FLUSH LOCAL BINARY LOGS")
+                self.writer.sql("FLUSH LOCAL BINARY LOGS")
+                self.insert()
+                behind = next_second()
+                self.assertRegex(self.archive(self.writer, self.store)["hole"], "does not go on from there.*is damaged")
+                self.assertIn("the archived logs have a hole", self.refusal(self.replica, "restore", self.store, options(time=behind)))
+        self.purge()
+
     def test_goes_on_after_a_restore_and_keeps_the_time_that_was_left(self):
         self.back_up()
         first, early = self.insert(), next_second()

@@ -20,7 +20,7 @@ mmm_unit_test(model_copies_test
         model/copies/restore_plan_test.cpp model/copies/transfer_state_test.cpp
     LIBRARIES mmm_tools_model)
 mmm_unit_test(model_chores_test
-    SOURCES model/control/quarantine_end_test.cpp model/report/redaction_test.cpp model/stranded/stranded_test.cpp
+    SOURCES model/compare/comparison_test.cpp model/control/quarantine_end_test.cpp model/report/redaction_test.cpp model/stranded/stranded_test.cpp
     LIBRARIES mmm_tools_model)
 mmm_unit_test(model_monitoring_test
     SOURCES model/monitoring/alert_event_test.cpp model/monitoring/metric_text_test.cpp

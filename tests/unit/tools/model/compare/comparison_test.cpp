@@ -1,0 +1,99 @@
+// SPDX-FileCopyrightText: mmm-ha contributors
+// SPDX-License-Identifier: GPL-2.0-or-later
+// Real servers are compared in tests/cluster/test_compare.py.
+#include "lib/tools/model/compare/comparison_report.h"
+
+#include <gmock/gmock.h>
+
+namespace mmm::model {
+namespace {
+
+const StoredTable two_part_key{
+    .name = {"shop", "lines"}, .engine = "InnoDB", .key = {{"a", "int"}, {"b", "int"}}};
+
+TEST(ARangeOfKeys, IsSpelledOutForTheIndex)
+{
+    EXPECT_EQ(
+        range_condition(two_part_key, {{"1", "2"}, {"3", "4"}}),
+        "(`a` > 1 OR `a` = 1 AND `b` > 2) AND (`a` < 3 OR `a` = 3 AND `b` <= 4)");
+    EXPECT_EQ(range_condition(two_part_key, {}), "TRUE AND TRUE");
+}
+
+TEST(RowsThatDiffer, AreJoinedWhereTheyAreNeighbours)
+{
+    const auto row = [](const char* b, const char* checksum) {
+        return RowChecksum{{"1", b}, checksum};
+    };
+    const auto suspects = find_suspects(
+        {row("1", "x"), row("2", "x"), row("3", "x"), row("4", "x"), row("5", "x")},
+        {row("3", "x"), row("4", "y"), row("6", "x")});
+    EXPECT_THAT(
+        runs_of(two_part_key, suspects),
+        testing::ElementsAre(
+            RowRun{RowFault::missing, "a=1,b=1", "a=1,b=2", 2},
+            RowRun{RowFault::other_values, "a=1,b=4", "a=1,b=4"},
+            RowRun{RowFault::missing, "a=1,b=5", "a=1,b=5"},
+            RowRun{RowFault::extra, "a=1,b=6", "a=1,b=6"}));
+}
+
+TEST(ADefinition, MayBePrintedDifferentlyByAnotherVersion)
+{
+    const SchemaObject table{{"shop", "t"}};
+    const Catalog one{{{table, {{{"column a", "int"}}, {{"column a", "CURRENT_TIMESTAMP"}}}}}};
+    const Catalog other{{{table, {{{"column a", "int"}}, {{"column a", "current_timestamp()"}}}}}};
+    EXPECT_TRUE(compare_definitions(one, other, false).empty());
+    EXPECT_EQ(compare_definitions(one, other, true).at(table), "has another definition (column a)");
+    EXPECT_EQ(comparable_type("int(10) unsigned"), "int unsigned");
+}
+
+class AKnownDifference : public testing::Test {
+protected:
+    [[nodiscard]] LastComparison recorded() const
+    {
+        return comparison_to_record(before, report, host).value_or(LastComparison{});
+    }
+
+    LastComparison before{1, "M1", DataResult::differs, {"shop.a;=b", "shop.c"}};
+    ComparisonReport report{.reference = "M1", .began_at = 2};
+    HostComparison host{.host = "M2", .equal = {"shop.c"}};
+};
+
+TEST_F(AKnownDifference, SurvivesItsAttribute)
+{
+    EXPECT_EQ(LastComparison::parse(before.to_text()), before);
+    EXPECT_EQ(LastComparison::parse(""), std::nullopt);
+}
+
+TEST_F(AKnownDifference, EndsWithAWholeComparison)
+{
+    EXPECT_EQ(recorded(), (LastComparison{2, "M1", DataResult::equal}));
+}
+
+TEST_F(AKnownDifference, StaysForATableThatWasNotCompared)
+{
+    const LastComparison rest{2, "M1", DataResult::differs, {"shop.a;=b"}};
+    host.omissions.push_back({SchemaObject{{"shop", "a;=b"}}, "no key"});
+    EXPECT_EQ(recorded(), rest);
+    host.omissions.clear();
+    report.is_limited = true;
+    EXPECT_EQ(recorded(), rest);
+}
+
+TEST_F(AKnownDifference, StaysWhenTheHostIsNotReached)
+{
+    host = {.host = "M2", .omissions = {{std::nullopt, "its server does not run"}}};
+    EXPECT_EQ(recorded(), before);
+}
+
+TEST(AComparisonOfSomeTables, DoesNotCountAsOneOfAll)
+{
+    EXPECT_EQ(
+        comparison_to_record(
+            std::nullopt,
+            {.reference = "M1", .is_limited = true},
+            {.host = "M2", .equal = {"shop.c"}}),
+        std::nullopt);
+}
+
+} // namespace
+} // namespace mmm::model
