@@ -31,7 +31,8 @@ Finding explain_comparison(const Host& host, const LastComparison& last, std::in
                 last.reference,
                 " at the last comparison, ",
                 when),
-            ""};
+            "",
+            false};
     case DataResult::incomplete:
         return {
             host.name,
@@ -40,7 +41,8 @@ Finding explain_comparison(const Host& host, const LastComparison& last, std::in
                 ", ",
                 when,
                 ", found no difference, but left out some data"),
-            cat("mmm_control compare ", host.name, " names that data")};
+            cat("mmm_control compare ", host.name, " names that data"),
+            false};
     case DataResult::differs:
         break;
     }

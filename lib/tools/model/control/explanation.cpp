@@ -111,7 +111,10 @@ void explain_writer(Situation& at, const Host& host)
             return !each.is_resource && !contains(each.hosts, host.name);
         });
         if (missing == role.addresses.end() && role.is_on(host.name)) {
-            at.add(writer, cat(host.name, " is the writer and has the role ", role.name, lost));
+            at.inform(
+                host.reachable,
+                writer,
+                cat(host.name, " is the writer and has the role ", role.name, lost));
         } else if (missing != role.addresses.end()) {
             at.add(
                 writer,
@@ -128,7 +131,10 @@ void explain_writer(Situation& at, const Host& host)
         explain_writers_resources(at, role, host);
         return;
     }
-    at.add(writer, cat(host.name, " is promoted", lost, "; no role follows the promoted database"));
+    at.inform(
+        host.reachable,
+        writer,
+        cat(host.name, " is promoted", lost, "; no role follows the promoted database"));
 }
 
 /// The host that the cluster would promote, if any.
@@ -181,7 +187,8 @@ void explain_successor(Situation& at, const Host& current)
             "see the lines of the hosts");
         return;
     }
-    at.add(
+    at.inform(
+        next->state == HostState::online,
         writer,
         cat(next->name,
             " would be promoted if ",
@@ -271,7 +278,8 @@ void look_at_preferences(Situation& at)
             is_roles_own(at.roles, location)) {
             continue;
         }
-        at.add(
+        at.inform(
+            !left_over,
             writer,
             cat("the constraint ",
                 location.id,
@@ -303,7 +311,9 @@ void look_at_hosts(Situation& at)
                                 ? cat("mmm_control move_role writer ", host.name, " moves it")
                                 : "see the lines of the cluster";
         }
-        at.add(host.name, std::move(prospect.cause), std::move(prospect.next));
+        const bool is_fine =
+            (prospect.possible || prospect.is_plain_slave) && host.state == HostState::online;
+        at.inform(is_fine, host.name, std::move(prospect.cause), std::move(prospect.next));
     }
 }
 

@@ -17,6 +17,8 @@ struct Finding {
     std::string subject; ///< "cluster", "writer", "readers", or a host
     std::string cause;
     std::string next; ///< what the operator can do; empty when nothing has to be done
+    /// True when something is wrong or needs the operator, false for plain information.
+    bool is_problem = true;
 
     bool operator==(const Finding&) const = default;
 };

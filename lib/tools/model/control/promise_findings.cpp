@@ -15,7 +15,8 @@ void explain_bystander(Situation& at, const Host& host)
     const auto served = std::ranges::find_if(at.roles.roles, [&](const ClusterRole& role) {
         return !role.exclusive && role.is_on(host.name);
     });
-    at.add(
+    at.inform(
+        true,
         host.name,
         cat("is a bystander, which acknowledges no commits and is no source for others: ",
             host.bystander),

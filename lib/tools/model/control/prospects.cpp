@@ -105,11 +105,13 @@ private:
             return std::nullopt;
         }
         auto way = way_to_replicate(host_);
-        return way.empty()
-                   ? impossible(
-                         "never becomes the writer: a slave, not named in the parameter masters")
-                   : impossible(
-                         cat("its state is ", to_text(host_.state), reason()), std::move(way));
+        if (!way.empty()) {
+            return impossible(cat("its state is ", to_text(host_.state), reason()), std::move(way));
+        }
+        auto slave =
+            impossible("never becomes the writer: a slave, not named in the parameter masters");
+        slave.is_plain_slave = true;
+        return slave;
     }
 
     [[nodiscard]] std::optional<Prospect> look_at_operator() const

@@ -17,6 +17,8 @@ struct Prospect {
     int score = 0;
     std::string cause; ///< after the name of the host: "is in standby"
     std::string next;
+    /// True when the only obstacle is that the host is configured as a slave.
+    bool is_plain_slave = false;
 };
 
 Prospect judge_prospect(

@@ -28,12 +28,17 @@ std::string next_step(const Situation& at, const Host& host)
                          : cat("see the line of ", host.name);
 }
 
-/// For a host that could have one.
-std::string why_there_is_none(const Situation& at, const ClusterRole& role)
+bool has_too_few_addresses(const Situation& at, const ClusterRole& role)
 {
     const auto hosts = std::ranges::count_if(
         at.roles.hosts, [](const Host& host) { return host.state == HostState::online; });
-    if (std::ssize(role.addresses) < hosts) {
+    return std::ssize(role.addresses) < hosts;
+}
+
+/// For a host that could have one.
+std::string why_there_is_none(const Situation& at, const ClusterRole& role)
+{
+    if (has_too_few_addresses(at, role)) {
         return "there are fewer addresses than hosts";
     }
     return at.roles.mode == MonitorMode::passive || !at.view.status.quorate
@@ -75,7 +80,8 @@ void explain_reader(Situation& at, const ClusterRole& role, const Host& host)
             cat(without, failed.substr(2)),
             cat("mend the cause, then pcs resource cleanup ", role.name));
     } else {
-        at.add(readers, cat(without, why_there_is_none(at, role)));
+        at.inform(
+            has_too_few_addresses(at, role), readers, cat(without, why_there_is_none(at, role)));
     }
 }
 
@@ -138,7 +144,7 @@ void explain_readers(Situation& at)
     }
     const bool has_readers = !std::ranges::all_of(at.roles.roles, &ClusterRole::exclusive);
     if (all_served && at.host.empty() && has_readers) {
-        at.add(readers, "every host has a reader address");
+        at.inform(true, readers, "every host has a reader address");
     }
 }
 

@@ -41,7 +41,8 @@ bool explain_site(Situation& at)
         const bool has_data = std::ranges::any_of(at.roles.hosts, [](const Host& host) {
             return host.running && host.why() != HostReason::quarantine;
         });
-        at.add(
+        at.inform(
+            has_data,
             "writer",
             cat("none, as it should be: the cluster is a standby of ", source),
             has_data ? "" : "no host can give its data to the others: mmm_site fill");
@@ -63,7 +64,7 @@ bool explain_site(Situation& at)
                     ": its replication is stopped, or the source is not reached"),
                 cat("SHOW SLAVE STATUS on ", host.name, " names the cause"));
         } else if (!source.empty()) {
-            at.add(host.name, cat("is ", lag_behind_source(host)));
+            at.inform(true, host.name, cat("is ", lag_behind_source(host)));
         }
     }
     return true;

@@ -18,9 +18,16 @@ struct Situation {
     LocalTime local_time;
     std::vector<Finding> findings = {};
 
+    /// Adds a problem: something is wrong, or needs the operator.
     void add(std::string_view subject, std::string cause, std::string next = {})
     {
         findings.push_back({std::string(subject), std::move(cause), std::move(next)});
+    }
+
+    /// Adds plain information when `is_fine`, and a problem otherwise.
+    void inform(bool is_fine, std::string_view subject, std::string cause, std::string next = {})
+    {
+        findings.push_back({std::string(subject), std::move(cause), std::move(next), !is_fine});
     }
 
     [[nodiscard]] bool is_wanted(std::string_view name) const
