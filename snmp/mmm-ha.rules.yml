@@ -90,17 +90,19 @@ groups:
           summary: "Nobody could take over if the writer of {{ $labels.resource }} were lost"
           description: "mmm_control why says what is in the way on each host."
 
-      # Unknown is not yes, but one node that knows is enough.
+      # Unknown is not yes, but one node that knows is enough. The monitoring account is optional, and without the account
+      # (no mmm_server_answers) the forecast is never yes: then only "writes would stop" counts.
       - alert: MmmWouldNotSurviveWriterLoss
         expr: >-
           max by (resource) (mmm_cluster_survives_writer_loss) == 0
           and on (resource) max by (resource) (mmm_cluster_has_writer) == 1
+          and on (resource) (mmm_server_answers or mmm_cluster_writer_loss_forecast{outcome="stops"} == 1)
         for: 5m
         labels:
           severity: warning
         annotations:
           summary: "The cluster of {{ $labels.resource }} is not known to survive the loss of its writer"
-          description: "mmm_control plan lose says why, and what to do. If that finds nothing, mmm_metrics lacks its account."
+          description: "mmm_control plan lose says why, and what to do. If that command finds nothing, read the log of mmm_metrics."
 
       - alert: MmmFencingDoesNotWork
         expr: max by (resource) (mmm_cluster_fencing_works) == 0

@@ -74,6 +74,8 @@ tests:
         values: "0x20"
       - series: 'mmm_cluster_survives_writer_loss{resource="mysql",instance="m2"}'
         values: "1x9 0x10"
+      - series: 'mmm_server_answers{resource="mysql",host="M1",instance="m1"}'
+        values: "0x20"
     alert_rule_test:
       - eval_time: 14m
         alertname: MmmWouldNotSurviveWriterLoss
@@ -83,7 +85,68 @@ tests:
           - exp_labels: {severity: warning, resource: mysql}
             exp_annotations:
               summary: "The cluster of mysql is not known to survive the loss of its writer"
-              description: "mmm_control plan lose says why, and what to do. If that finds nothing, mmm_metrics lacks its account."
+              description: "mmm_control plan lose says why, and what to do. If that command finds nothing, read the log of mmm_metrics."
+  - name: without a monitoring account an unknown forecast is no alert, and writes that would stop are one
+    interval: 1m
+    input_series:
+      - series: 'mmm_cluster_has_writer{resource="mysql",instance="m1"}'
+        values: "1x20"
+      - series: 'mmm_cluster_survives_writer_loss{resource="mysql",instance="m1"}'
+        values: "0x20"
+      - series: 'mmm_cluster_writer_loss_forecast{resource="mysql",outcome="unknown",instance="m1"}'
+        values: "1x9 0x10"
+      - series: 'mmm_cluster_writer_loss_forecast{resource="mysql",outcome="stops",instance="m1"}'
+        values: "0x9 1x10"
+      - series: 'mmm_server_answers{resource="another",host="M1",instance="m1"}'
+        values: "1x20"
+    alert_rule_test:
+      - eval_time: 9m
+        alertname: MmmWouldNotSurviveWriterLoss
+      - eval_time: 16m
+        alertname: MmmWouldNotSurviveWriterLoss
+        exp_alerts:
+          - exp_labels: {severity: warning, resource: mysql}
+            exp_annotations:
+              summary: "The cluster of mysql is not known to survive the loss of its writer"
+              description: "mmm_control plan lose says why, and what to do. If that command finds nothing, read the log of mmm_metrics."
+  - name: data that differs is an alert until a comparison finds the data equal
+    interval: 1m
+    input_series:
+      - series: 'mmm_host_data_compared_timestamp_seconds{resource="mysql",host="slave1",result="differs",instance="m1"}'
+        values: "30x4 stale"
+      - series: 'mmm_host_data_compared_timestamp_seconds{resource="mysql",host="slave1",result="differs",instance="m2"}'
+        values: "30x4 stale"
+      - series: 'mmm_host_data_compared_timestamp_seconds{resource="mysql",host="slave1",result="equal",instance="m1"}'
+        values: "_x5 300x5"
+      - series: 'mmm_host_data_compared_timestamp_seconds{resource="mysql",host="M2",result="incomplete",instance="m1"}'
+        values: "30x10"
+    alert_rule_test:
+      - eval_time: 1m
+        alertname: MmmDataDiffers
+        exp_alerts:
+          - exp_labels: {severity: critical, resource: mysql, host: slave1}
+            exp_annotations:
+              summary: "The data of slave1 differs from the writer's"
+              description: "mmm_control compare slave1 lists the rows."
+      - eval_time: 6m
+        alertname: MmmDataDiffers
+  - name: tables that nobody has compared after a crash are an alert after a quarter of an hour
+    interval: 1m
+    input_series:
+      - series: 'mmm_host_unchecked_crash_timestamp_seconds{resource="mysql",host="M1",instance="m1"}'
+        values: "1x20 stale"
+    alert_rule_test:
+      - eval_time: 14m
+        alertname: MmmCrashedTables
+      - eval_time: 16m
+        alertname: MmmCrashedTables
+        exp_alerts:
+          - exp_labels: {severity: warning, resource: mysql, host: M1}
+            exp_annotations:
+              summary: "A crash may have changed MyISAM or Aria tables on M1"
+              description: "mmm_control compare checks these tables."
+      - eval_time: 22m
+        alertname: MmmCrashedTables
   - name: quorum is lost when no part of the cluster has it
     interval: 15s
     input_series:
