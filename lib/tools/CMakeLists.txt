@@ -13,7 +13,7 @@ mmm_library(mmm_tools_model
     model/control/move_plan.cpp model/control/move_preview.cpp model/control/promise_findings.cpp model/control/prospects.cpp
     model/control/quarantine_end.cpp model/control/reader_findings.cpp model/control/remembered_rules.cpp
     model/control/restart_plan.cpp model/control/site_findings.cpp model/control/transfer_findings.cpp
-    model/control/version_findings.cpp
+    model/control/version_findings.cpp model/control/wrapped_text.cpp
     model/forecast/commit_forecast.cpp model/forecast/drill_plan.cpp model/forecast/loss_forecast.cpp
     model/forecast/promotion_forecast.cpp model/forecast/takeover_time.cpp model/forecast/votes.cpp
     model/mmm_files/haproxy_text.cpp model/mmm_files/mmm_accounts.cpp model/mmm_files/mmm_cluster_plan.cpp
@@ -21,7 +21,8 @@ mmm_library(mmm_tools_model
     model/mmm_files/mmm_faults.cpp model/mmm_files/mmm_merge.cpp model/mmm_files/mmm_refusals.cpp
     model/mmm_files/votes_and_fencing.cpp
     model/monitoring/alert_event.cpp model/monitoring/cluster_snapshot.cpp model/monitoring/hook_event.cpp
-    model/monitoring/metric_text.cpp model/monitoring/mib_values.cpp
+    model/monitoring/metric_text.cpp model/monitoring/mib_values.cpp model/monitoring/status_formats.cpp
+    model/monitoring/status_text.cpp model/monitoring/status_view.cpp
     model/report/log_hours.cpp model/report/redaction.cpp
     model/stranded/binary_json.cpp model/stranded/cell_values.cpp model/stranded/row_conflicts.cpp model/stranded/row_events.cpp
     model/stranded/row_statements.cpp model/stranded/sql_text.cpp model/stranded/stranded_text.cpp)

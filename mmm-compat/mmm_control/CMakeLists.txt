@@ -6,7 +6,7 @@ mmm_library(mmm_control_commands
 target_link_libraries(mmm_control_commands PUBLIC mmm_command mmm_tool_adapters)
 
 # It asks the servers with the code, and the settings, of the agent.
-mmm_program(mmm_control main.cpp agent_servers.cpp live_rehearsal.cpp table_probe.cpp)
+mmm_program(mmm_control main.cpp agent_servers.cpp live_rehearsal.cpp status.cpp table_probe.cpp)
 target_link_libraries(mmm_control PRIVATE mmm_control_commands mmm_node)
 # What works on this host's own files, or on the servers' rows.
 target_sources(mmm_control PRIVATE

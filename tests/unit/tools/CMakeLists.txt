@@ -24,7 +24,7 @@ mmm_unit_test(model_chores_test
     LIBRARIES mmm_tools_model)
 mmm_unit_test(model_monitoring_test
     SOURCES model/monitoring/alert_event_test.cpp model/monitoring/metric_text_test.cpp
-    ALONE model/monitoring/cluster_snapshot_test.cpp model/monitoring/mib_values_test.cpp
+    ALONE model/monitoring/cluster_snapshot_test.cpp model/monitoring/mib_values_test.cpp model/monitoring/status_view_test.cpp
     LIBRARIES mmm_tools_model)
 mmm_unit_test(tool_adapters_test
     SOURCES adapters/mmm_config_file_test.cpp adapters/scheduler_test.cpp

@@ -117,13 +117,14 @@ struct StatusExtras {
     /// Why no server was asked, and what to do about that; both empty when they were.
     std::string not_asked = {};
     std::string way_to_ask = {};
+    NameValues server_errors = {}; ///< by host: why its server gave no answer, where that is known
 };
 
-/// `snapshot` and `roles` are made of `cluster`. If the snapshot is not reachable, only the
+/// `snapshot` and `roles` are made of `cluster_view`. If the snapshot is not reachable, only the
 /// snapshot is read, so the other arguments may be empty values.
 StatusView make_status_view(
     const ClusterSnapshot& snapshot,
-    const ClusterView& cluster,
+    const ClusterView& cluster_view,
     const MmmView& roles,
     const StatusExtras& extras,
     LocalTime local_time);

@@ -1,0 +1,240 @@
+// SPDX-FileCopyrightText: mmm-ha contributors
+// SPDX-License-Identifier: GPL-2.0-or-later
+#include "lib/base/text.h"
+#include "lib/tools/model/monitoring/status_text.h"
+#include "lib/tools/model/monitoring/status_view.h"
+#include "tests/unit/tools/model/forecast/a_loss_situation.h"
+
+#include <gmock/gmock.h>
+
+namespace mmm::model {
+namespace {
+
+using testing::ContainsRegex;
+using testing::Each;
+using testing::HasSubstr;
+using testing::IsEmpty;
+using testing::Le;
+using testing::Not;
+using testing::SizeIs;
+using testing::StartsWith;
+
+constexpr std::int64_t checked_at = 1763719999;
+
+/// A healthy cluster whose servers have all answered.
+class AStatus {
+public:
+    AStatus()
+    {
+        for (auto& host : at.servers) {
+            at.cluster.runs(host.name, "10.11.6-MariaDB-log");
+            host.address = at.cluster.node(host.name).attributes["mmm-address-mysql"];
+            host.facts->version = "10.11.6-MariaDB-log";
+            if (host.facts->link) {
+                host.facts->link->source_host = "192.168.0.65";
+            }
+        }
+    }
+
+    [[nodiscard]] StatusView view() const
+    {
+        auto situation = at.now();
+        situation.not_asked = extras.not_asked;
+        situation.way_to_ask = extras.way_to_ask;
+        ServersSeen servers;
+        for (const auto& host : situation.servers) {
+            servers[host.name] = host.facts;
+        }
+        auto snapshot = make_snapshot(situation.cluster, situation.roles, servers, {}, checked_at);
+        snapshot.backups = backups;
+        auto all = extras;
+        if (has_votes) {
+            all.votes = at.votes;
+        }
+        if (snapshot.writer == "M1") {
+            all.writer_loss = forecast_loss(
+                situation, {"M1"}, at.scheduled({"M1"}, successor), ALossSituation::no_time);
+        }
+        return make_status_view(
+            snapshot, situation.cluster, situation.roles, all, ALossSituation::no_time);
+    }
+
+    [[nodiscard]] std::string text() const { return status_text(view()); }
+
+    ALossSituation at;
+    StatusExtras extras;
+    BackupTimes backups;
+    std::string successor = "M2";
+    bool has_votes = true;
+};
+
+TEST(TheStatus, OfAHealthyClusterIsOkAndShowsWhoReplicatesFromWhom)
+{
+    AStatus status;
+    status.at.server("slave1").facts->link->lag_seconds = 3;
+    status.backups.backed_up_at = checked_at - 10800;
+
+    EXPECT_THAT(status.view().warnings, IsEmpty());
+    EXPECT_EQ(
+        status.text(),
+        R"(OK: M1 is the writer. A failover to M2 would work now.
+
+Host    Role       State   Source  Lag  Acks  Version          Restart  Addresses
+M1      writer     ONLINE  -       -    -     MariaDB 10.11.6  no       reader(192.168.0.72)
+                                                                        writer(192.168.0.70)
+M2      candidate  ONLINE  M1      0 s  yes   MariaDB 10.11.6  no       reader(192.168.0.71)
+slave1  replica    ONLINE  M1      3 s  yes   MariaDB 10.11.6  no       reader(192.168.0.73)
+
+Votes:         3 of 3 present, 2 needed for quorum
+Fencing:       configured for every host
+Last backup:   3 h ago
+Data compared: never (mmm_control compare))");
+}
+
+TEST(TheStatus, ShowsASilentServerAsUnknownAndWarnsOnce)
+{
+    AStatus status;
+    status.at.server("M2").facts.reset();
+    status.extras.server_errors["M2"] = "no answer within 700 ms";
+    const auto view = status.view();
+
+    EXPECT_EQ(view.level, StatusLevel::warning);
+    EXPECT_EQ(view.failover, Outcome::unknown);
+    ASSERT_THAT(view.warnings, SizeIs(1));
+    EXPECT_THAT(view.warnings[0].cause, HasSubstr("no answer within 700 ms"));
+    EXPECT_THAT(status.text(), ContainsRegex("M2 +candidate +ONLINE +unknown +unknown +unknown "));
+    EXPECT_THAT(
+        status_json(view),
+        HasSubstr(R"("answers":false,"source":null,"replicating":null,"lag_seconds":null)"));
+}
+
+TEST(TheStatus, IsUnknownWhenNoServerWasAsked)
+{
+    AStatus status;
+    status.at.servers.clear();
+    status.extras.not_asked = "permission denied";
+    status.extras.way_to_ask = "run it as root";
+
+    EXPECT_THAT(status.text(), StartsWith("UNKNOWN: M1 is the writer. Whether a failover"));
+    EXPECT_THAT(status.text(), HasSubstr("not queried: permission denied\n    Next: run it"));
+}
+
+TEST(TheStatus, IsUnknownWithoutTheVotes)
+{
+    AStatus status;
+    status.has_votes = false;
+
+    EXPECT_EQ(status.view().level, StatusLevel::unknown);
+    EXPECT_THAT(status_json(status.view()), HasSubstr(R"("votes":null)"));
+}
+
+TEST(TheStatus, IsUnknownWhenPacemakerDoesNotAnswer)
+{
+    const auto snapshot = unreachable_snapshot("", "Pacemaker does not run", {}, checked_at);
+    const auto view = make_status_view(snapshot, {}, {}, {}, ALossSituation::no_time);
+
+    EXPECT_THAT(status_text(view), StartsWith("UNKNOWN: "));
+    EXPECT_THAT(status_text(view), HasSubstr("cluster: Pacemaker does not run"));
+    EXPECT_THAT(status_json(view), HasSubstr(R"("mode":null)"));
+}
+
+TEST(TheStatus, IsCriticalWithoutAWriter)
+{
+    AStatus status;
+    status.at.stopped("M1");
+
+    EXPECT_THAT(status.text(), StartsWith("CRITICAL: No host is the writer"));
+}
+
+TEST(TheStatus, IsCriticalWhenAReplicaIsWritableAndSaysThatFirst)
+{
+    AStatus status;
+    status.at.cluster.view.status.stonith_enabled = false;
+    status.at.server("slave1").facts->read_only = false;
+    const auto view = status.view();
+
+    EXPECT_EQ(view.level, StatusLevel::critical);
+    ASSERT_THAT(view.warnings, Not(IsEmpty()));
+    EXPECT_EQ(view.warnings[0].subject, "slave1");
+    EXPECT_EQ(view.fencing, StatusFencing::off);
+}
+
+TEST(TheStatus, WarnsWhenNoHostWouldTakeOver)
+{
+    AStatus status;
+    status.successor = "";
+
+    EXPECT_THAT(
+        status.text(),
+        StartsWith("WARNING: M1 is the writer. If M1 failed now, writes would stop."));
+}
+
+TEST(TheStatus, WarnsOfStoppedReplicationBeforeTheHostReportsIt)
+{
+    AStatus status;
+    status.at.server("slave1").facts->link->receiver = Receiver::stopped;
+
+    EXPECT_THAT(status.text(), ContainsRegex("slave1 +replica +ONLINE +M1 +stopped +no "));
+    EXPECT_THAT(status.text(), HasSubstr("slave1: replication is not running"));
+}
+
+TEST(TheStatus, CountsTheQuorumDeviceOnlyWhileItVotes)
+{
+    AStatus status;
+    status.at.votes.device = 1;
+    status.at.votes.expected = 4;
+    EXPECT_THAT(status.text(), HasSubstr("3 of 4 present"));
+    EXPECT_EQ(status.view().level, StatusLevel::warning);
+
+    status.at.votes.members[0].has_device = true;
+    EXPECT_THAT(status.text(), HasSubstr("4 of 4 present"));
+    EXPECT_EQ(status.view().level, StatusLevel::ok);
+}
+
+TEST(TheStatus, ShowsAPendingRestartAndDataThatDiffers)
+{
+    AStatus status;
+    status.at.cluster.node("M2").attributes["mmm-settings-mysql"] = "max_connections";
+    const LastComparison last{checked_at - 600, "M1", DataResult::differs, {"shop.orders"}};
+    status.at.cluster.view.configuration.permanent_attributes["slave1"]["mmm-compared-mysql"] =
+        last.to_text();
+
+    EXPECT_THAT(status.text(), ContainsRegex("M2 +candidate [^\n]* pending "));
+    EXPECT_THAT(status.text(), HasSubstr("slave1 DIFFERS from M1, 10 min ago; M2 never"));
+    EXPECT_THAT(status_json(status.view()), HasSubstr(R"("pending_restart":["max_connections"])"));
+}
+
+TEST(TheStatus, WarnsOfBackupsOnlyWhenAllHaveFailed)
+{
+    AStatus status;
+    EXPECT_THAT(status.text(), ContainsRegex("Last backup: +unknown"));
+    EXPECT_EQ(status.view().level, StatusLevel::ok);
+
+    status.backups.backed_up_at = 0;
+    EXPECT_EQ(status.view().level, StatusLevel::warning);
+}
+
+TEST(TheStatusText, FitsItsWidthAndLosesNoColumn)
+{
+    auto view = AStatus().view();
+    view.rows[1].host = "database-2.frankfurt.example.org";
+    view.rows[1].state = HostState::awaiting_recovery;
+    view.warnings.push_back({"M2", join(std::vector<std::string>(60, "word"), " "), "wait"});
+    const auto text = status_text(view);
+
+    EXPECT_THAT(split(text, "\n"), Each(SizeIs(Le(100U))));
+    EXPECT_THAT(text, HasSubstr("Addresses: reader(192.168.0.72) writer(192.168.0.70)"));
+}
+
+TEST(TheStatusText, HasOnlyItsOwnEscapeSequencesAndOnlyWithColour)
+{
+    auto view = AStatus().view();
+    view.warnings.push_back({"M2", "error \033[2J", ""});
+
+    EXPECT_THAT(status_text(view), Not(HasSubstr("\033")));
+    EXPECT_THAT(status_text(view, {.colour = true}), StartsWith("\033[1;32mOK:\033[0m M1"));
+    EXPECT_THAT(status_text(view, {.colour = true}), Not(HasSubstr("\033[2J")));
+}
+
+} // namespace
+} // namespace mmm::model
