@@ -5,7 +5,17 @@ mmm_tool_code()
 mmm_library(mmm_snapshots snapshot_reader.cpp writer_forecast.cpp)
 target_link_libraries(mmm_snapshots PUBLIC mmm_command mmm_tool_adapters Threads::Threads)
 
-mmm_library(mmm_metrics_parts metrics_command_line.cpp)
+# The status page is part of the program, so a package has no files for it, and page and JSON are of one version.
+set(page_folder ${CMAKE_CURRENT_SOURCE_DIR}/status_page)
+file(READ ${page_folder}/index.html page_html)
+file(READ ${page_folder}/status.css page_css)
+file(READ ${page_folder}/status.js page_js)
+set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS
+    ${page_folder}/index.html ${page_folder}/status.css ${page_folder}/status.js)
+configure_file(${page_folder}/files.cpp.in ${CMAKE_CURRENT_BINARY_DIR}/status_page_files.cpp @ONLY)
+
+mmm_library(mmm_metrics_parts loss_outlook.cpp metrics_command_line.cpp status_site.cpp
+    ${CMAKE_CURRENT_BINARY_DIR}/status_page_files.cpp)
 target_link_libraries(mmm_metrics_parts PUBLIC mmm_snapshots mmm_http)
 mmm_program(mmm_metrics mmm_metrics.cpp)
 target_link_libraries(mmm_metrics PRIVATE mmm_metrics_parts)

@@ -43,7 +43,7 @@ parse_metrics_command(const std::vector<std::string>& arguments, const std::stri
     const auto& output =
         program.add("--output", &parsed.file, "replace this file with the metrics");
     const auto& listen = program.add(
-        "--listen", &endpoint, "serve /metrics at this ADDRESS:PORT of the loopback interface");
+        "--listen", &endpoint, "serve the status page and /metrics at this loopback ADDRESS:PORT");
     program.add("--max-age", &max_age, "seconds for which the cluster's state is cached");
     const auto& table =
         program.add("--table", &wants_table, "print what each metric means, in Markdown");

@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
-// mmm_metrics: what Prometheus asks of a cluster.
+// mmm_metrics: what Prometheus asks of a cluster, and the status page.
 #include "lib/base/cat.h"
 #include "lib/base/log.h"
 #include "lib/base/replace_file.h"
@@ -9,6 +9,7 @@
 #include "lib/tools/model/monitoring/metric_text.h"
 #include "snmp/metrics_command_line.h"
 #include "snmp/snapshot_reader.h"
+#include "snmp/status_site.h"
 
 namespace {
 
@@ -32,8 +33,8 @@ Outcome run(const MetricsCommand& command)
     if (command.kind == Kind::write_file) {
         sources.schedule_file = command.file + ".schedule";
     }
-    mmm::monitoring::SnapshotCache cache(
-        mmm::monitoring::SnapshotReader(std::move(sources)), command.max_age);
+    mmm::monitoring::SnapshotCache cache(mmm::monitoring::SnapshotReader{sources}, command.max_age);
+    mmm::monitoring::StatusSite site(cache, sources.tools, MMM_VERSION);
     const auto page = [&cache] { return mmm::model::render_metrics(cache.get(), MMM_VERSION); };
     switch (command.kind) {
     case Kind::print:
@@ -42,10 +43,9 @@ Outcome run(const MetricsCommand& command)
         return told(mmm::replace_file(
             command.file, page(), mmm::readable_by_all, mmm::Lasting::until_reboot));
     case Kind::listen:
-        return told(mmm::http::serve(command.endpoint, [&page](const mmm::http::Request& request) {
-            return request.path == "/metrics"
-                       ? mmm::http::Response{200, metrics_type, page()}
-                       : mmm::http::Response{404, "text/plain", "the metrics are at /metrics\n"};
+        return told(mmm::http::serve(command.endpoint, [&](const mmm::http::Request& request) {
+            return request.path == "/metrics" ? mmm::http::Response{200, metrics_type, page()}
+                                              : site.answer(request);
         }));
     case Kind::table:
         break;

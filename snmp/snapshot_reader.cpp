@@ -92,6 +92,7 @@ SnapshotReader::SnapshotReader(SnapshotSources sources)
 model::ClusterSnapshot SnapshotReader::read()
 {
     const std::int64_t now = ::time(nullptr);
+    basis_ = {};
     const auto with_backups = [&](model::ClusterSnapshot snapshot) {
         snapshot.backups = config::read_backup_times(snapshot.resource, sources_.history_directory);
         return snapshot;
@@ -114,6 +115,9 @@ model::ClusterSnapshot SnapshotReader::read()
     }
     tell_once("cluster", "");
     const auto servers = ask_servers(*view, *roles);
+    basis_.cluster = *view;
+    basis_.roles = *roles;
+    basis_.servers = servers;
     auto snapshot =
         model::make_snapshot(*view, *roles, servers, read_history(roles->database), now);
     if (sources_.with_forecast) {
@@ -134,6 +138,7 @@ model::Outcome SnapshotReader::foresee(
                                                        : model::Outcome::unknown;
     }
     const auto forecast = forecast_.make(view, roles, servers);
+    basis_.writer_loss = forecast;
     const bool is_unknown = forecast.outcome == model::Outcome::unknown;
     tell_once("forecast", is_unknown ? to_text(forecast.objections.front()) : "");
     return forecast.outcome;
@@ -143,6 +148,7 @@ model::ServersSeen
 SnapshotReader::ask_servers(const model::ClusterView& view, const model::MmmView& roles)
 {
     const auto account = read_account();
+    basis_.has_account = account.has_value();
     if (!account) {
         return {};
     }
@@ -164,6 +170,9 @@ SnapshotReader::ask_servers(const model::ClusterView& view, const model::MmmView
     model::ServersSeen seen;
     for (const auto& each : asked) {
         tell_once(each.host, each.facts ? "" : each.facts.error().message);
+        if (!each.facts) {
+            basis_.server_errors[each.host] = each.facts.error().message;
+        }
         seen[each.host] = each.facts ? std::optional(*each.facts) : std::nullopt;
     }
     return seen;

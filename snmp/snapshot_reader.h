@@ -29,6 +29,16 @@ struct SnapshotSources {
     static SnapshotSources of_environment();
 };
 
+/// What a snapshot was made of. All is empty when the cluster did not answer.
+struct SnapshotBasis {
+    model::ClusterView cluster = {};
+    model::MmmView roles = {};
+    model::ServersSeen servers = {};
+    model::NameValues server_errors = {}; ///< by host: why its server gave no answer
+    bool has_account = false; ///< a usable monitoring account, without which no server is asked
+    std::optional<model::LossForecast> writer_loss = std::nullopt; ///< if the scheduler was asked
+};
+
 /// At most 3 s, however the cluster and the servers are; some 30 ms when they are well.
 class SnapshotReader {
 public:
@@ -36,6 +46,9 @@ public:
 
     /// Failures are part of the snapshot; why servers cannot be asked is logged when it changes.
     model::ClusterSnapshot read();
+
+    /// Of the last read().
+    [[nodiscard]] const SnapshotBasis& basis() const { return basis_; }
 
 private:
     model::ServersSeen ask_servers(const model::ClusterView& view, const model::MmmView& roles);
@@ -49,6 +62,7 @@ private:
 
     SnapshotSources sources_;
     WriterForecast forecast_;
+    SnapshotBasis basis_;
     std::map<std::string, std::string> told_;
 };
 
@@ -59,6 +73,9 @@ public:
 
     /// What was taken at the same moment stays the same object.
     const model::ClusterSnapshot& get();
+
+    /// Of the snapshot that get() returned last.
+    [[nodiscard]] const SnapshotBasis& basis() const { return reader_.basis(); }
 
     /// Changes with each new snapshot.
     [[nodiscard]] unsigned generation() const { return generation_; }

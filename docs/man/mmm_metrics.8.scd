@@ -2,7 +2,7 @@ mmm_metrics(8) "mmm-ha"
 
 # NAME
 
-mmm_metrics - the state of the cluster for Prometheus
+mmm_metrics - the state of the cluster for Prometheus and for a browser
 
 # SYNOPSIS
 
@@ -29,11 +29,12 @@ at 127.0.0.1:9867. Both are off until you enable them.
 	next run.
 
 *--listen* _ADDRESS:PORT_
-	Serves http://ADDRESS:PORT/metrics until it is ended. The address must be of the loopback interface: nobody is asked who
-	they are. The limits on connections and requests are those of *mmm_health*(8).
+	Serves the metrics at _/metrics_, a read-only status page at _/_, and the data of that page at _/status.json_. The address
+	must be of the loopback interface, because no password is asked for; use an SSH tunnel from another computer. The page
+	must be opened as localhost or by a loopback address. The limits on connections and requests are those of *mmm_health*(8).
 
 *--max-age* _SECONDS_
-	How old a page may be, 0 to 3600. Default: 5.
+	How old the metrics and the status may be, 0 to 3600. Default: 5.
 
 *--table*
 	Prints all metrics with their labels and meanings, in Markdown.

@@ -145,6 +145,9 @@ Request request_of(MHD_Connection* connection, const char* path)
         return MHD_YES;
     };
     ::MHD_get_connection_values(connection, MHD_GET_ARGUMENT_KIND, add, &request);
+    if (const char* host = ::MHD_lookup_connection_value(connection, MHD_HEADER_KIND, "Host")) {
+        request.host = host;
+    }
     return request;
 }
 
@@ -161,6 +164,9 @@ MHD_Result send_response(MHD_Connection* connection, Response response)
     ::MHD_add_response_header(made.get(), "Cache-Control", "no-store");
     ::MHD_add_response_header(made.get(), "Allow", "GET, HEAD, OPTIONS");
     ::MHD_add_response_header(made.get(), "Connection", "close");
+    for (const auto& [name, value] : response.headers) {
+        ::MHD_add_response_header(made.get(), name.c_str(), value.c_str());
+    }
     return ::MHD_queue_response(connection, response.status, made.get());
 }
 

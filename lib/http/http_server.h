@@ -40,12 +40,14 @@ std::optional<Endpoint> parse_endpoint(std::string_view text);
 struct Request {
     std::string path;
     std::vector<std::pair<std::string, std::string>> arguments; ///< after the "?", decoded
+    std::string host = {}; ///< the header Host; empty when the client sent none
 };
 
 struct Response {
     unsigned status = 200;
     std::string content_type;
-    std::string body; ///< sent only for GET
+    std::string body;                                              ///< sent only for GET
+    std::vector<std::pair<std::string, std::string>> headers = {}; ///< beside the usual ones
 };
 
 /// All clients wait while the handler runs.

@@ -187,7 +187,7 @@ class Listening(MetricsTest):
         self.assertIn("mmm_cluster_quorate", text)
         self.assertEqual(self.get("/metrics")[2], text)
         self.assertEqual(self.cluster.looks(), 1)
-        self.assertEqual(self.get("/")[0], 404)
+        self.assertEqual(self.get("/other")[0], 404)
 
     def test_is_not_held_up_by_a_client_that_says_nothing(self):
         with socket.create_connection(("127.0.0.1", self.port)):

@@ -1,0 +1,238 @@
+// SPDX-FileCopyrightText: mmm-ha contributors
+// SPDX-License-Identifier: GPL-2.0-or-later
+#include "snmp/status_site.h"
+
+#include "lib/base/cat.h"
+#include "lib/base/clock.h"
+#include "lib/base/json.h"
+#include "lib/base/text.h"
+#include "lib/cluster/cib_tools.h"
+#include "lib/tools/adapters/corosync_tools.h"
+#include "snmp/status_page_files.h"
+
+#include <unistd.h>
+
+#include <algorithm>
+#include <array>
+#include <span>
+#include <utility>
+
+namespace mmm::monitoring {
+
+namespace {
+
+/// Prometheus may be waiting meanwhile.
+constexpr std::chrono::milliseconds votes_budget{1000};
+constexpr std::size_t moves_on_page = 20;
+
+/// The page loads its own three files and nothing else, and the browser refuses to make markup of
+/// any text. The one image is the empty icon.
+constexpr std::string_view page_policy =
+    "default-src 'none'; script-src 'self'; style-src 'self'; connect-src 'self'; img-src data:; "
+    "base-uri 'none'; form-action 'none'; frame-ancestors 'none'; "
+    "require-trusted-types-for 'script'";
+
+http::Response page_response(unsigned status, std::string_view type, std::string_view body)
+{
+    return {
+        status,
+        cat(type, "; charset=utf-8"),
+        std::string(body),
+        {{"Content-Security-Policy", std::string(page_policy)},
+         {"X-Content-Type-Options", "nosniff"},
+         {"Referrer-Policy", "no-referrer"}}};
+}
+
+/// Any web site can point a name of its own at 127.0.0.1 (DNS rebinding), and a browser would then
+/// let that site read the status. `host` is the header Host, which only old clients leave out.
+bool names_loopback(std::string_view host)
+{
+    const auto name =
+        host.starts_with('[') ? host.substr(1, host.find(']') - 1) : host.substr(0, host.find(':'));
+    const auto address = net::parse_ip_address(name);
+    return host.empty() || to_lower(name) == "localhost" || (address && net::is_loopback(*address));
+}
+
+std::string name_of_this_node()
+{
+    std::array<char, 256> name{};
+    return ::gethostname(name.data(), name.size() - 1) == 0 ? name.data() : "this node";
+}
+
+std::vector<model::HostFacts> servers_for_outlook(const SnapshotBasis& basis)
+{
+    std::vector<model::HostFacts> all;
+    for (const auto& host : basis.roles.hosts) {
+        if (const auto asked = basis.servers.find(host.name); asked != basis.servers.end()) {
+            auto& seen = all.emplace_back();
+            seen.name = host.name;
+            seen.address = host.address;
+            seen.is_master = host.mode == model::HostMode::master;
+            // A failover depends on the agent's login, whatever the monitoring account sees.
+            seen.denied = host.kept_out;
+            seen.facts = host.kept_out ? std::nullopt : asked->second;
+            seen.error = host.kept_out ? host.reason : "asked with the monitoring account";
+        }
+    }
+    return all;
+}
+
+Json page_table(const model::StatusView& view)
+{
+    const auto cell = [](const model::StatusCell& each) {
+        return Json::object({{"text", each.text}, {"level", to_text(each.level)}});
+    };
+    const auto row = [&](const model::StatusRow& each) {
+        return Json::array(model::status_cells(each), cell);
+    };
+    return Json::object(
+        {{"columns",
+          Json::array(model::status_columns, [](std::string_view name) { return name; })},
+         {"rows", Json::array(view.rows, row)}});
+}
+
+Json page_fact(const model::StatusFact& fact)
+{
+    return Json::object(
+        {{"label", fact.label}, {"text", fact.text}, {"level", to_text(fact.level)}});
+}
+
+Json page_finding(const model::Finding& finding)
+{
+    return Json::object(
+        {{"subject", finding.subject},
+         {"cause", finding.cause},
+         {"next", Json::text_or_null(finding.next)}});
+}
+
+/// Without the time that writes would pause: that needs measurements which only "plan lose" takes.
+Json page_loss(const model::LossForecast& loss)
+{
+    auto findings = loss.objections;
+    findings.insert(findings.end(), loss.warnings.begin(), loss.warnings.end());
+    return Json::object(
+        {{"lost", join(loss.lost, ", ")},
+         {"outcome", to_text(loss.outcome)},
+         {"writer_before", Json::text_or_null(loss.writer_before)},
+         {"writer", Json::text_or_null(loss.writer)},
+         {"could_be_lost", loss.at_risk},
+         {"findings", Json::array(findings, page_finding)}});
+}
+
+Json page_forecast(const std::optional<Outlook>& outlook)
+{
+    if (!outlook) {
+        return {};
+    }
+    return Json::object(
+        {{"taken_at", outlook->taken_at}, {"losses", Json::array(outlook->losses, page_loss)}});
+}
+
+Json page_move(const model::MoveEntry& move)
+{
+    return Json::object(
+        {{"time_ms", move.time_ms},
+         {"kind", to_text(move.kind)},
+         {"from", Json::text_or_null(move.from)},
+         {"to", move.to},
+         {"who", move.who},
+         {"interruption_ms", move.interruption_ms},
+         {"possible_loss", move.possible_loss},
+         {"settled", Json::text_or_null(move.settled)},
+         {"overrides", move.overrides}});
+}
+
+Json page_history(const model::ClusterSnapshot& snapshot)
+{
+    const std::span<const model::MoveEntry> moves(snapshot.moves);
+    return Json::object(
+        {{"moves", Json::array(moves.last(std::min(moves.size(), moves_on_page)), page_move)},
+         {"total", snapshot.totals.moves},
+         {"rolled_back", snapshot.totals.rolled_back},
+         {"quarantined", snapshot.totals.quarantined}});
+}
+
+} // namespace
+
+StatusSite::StatusSite(SnapshotCache& cache, std::string tools, std::string version)
+    : cache_(cache)
+    , tools_(std::move(tools))
+    , version_(std::move(version))
+    , outlook_(tools_)
+{
+}
+
+http::Response StatusSite::answer(const http::Request& request)
+{
+    const auto& path = request.path;
+    if (path != "/" && path != "/status.css" && path != "/status.js" && path != "/status.json") {
+        return page_response(
+            404, "text/plain", "the status page is at /, and the metrics are at /metrics\n");
+    }
+    if (!names_loopback(request.host)) {
+        return page_response(403, "text/plain", "open the status page at localhost or 127.0.0.1\n");
+    }
+    if (path == "/status.json") {
+        return page_response(200, "application/json", json());
+    }
+    if (path == "/status.js") {
+        return page_response(200, "text/javascript", status_page_js());
+    }
+    return path == "/" ? page_response(200, "text/html", status_page_html())
+                       : page_response(200, "text/css", status_page_css());
+}
+
+void StatusSite::renew(const model::ClusterSnapshot& snapshot)
+{
+    const auto& basis = cache_.basis();
+    input_ = {.taken_at = snapshot.taken_at, .writer_loss = snapshot.writer_loss};
+    auto& now = input_.situation;
+    if (snapshot.reachable) {
+        const auto deadline = Deadline::after(votes_budget);
+        input_.cib = cluster::CibTools(tools_).read(deadline);
+        now.cluster = basis.cluster;
+        now.roles = basis.roles;
+        now.votes =
+            input_.cib ? cluster::read_votes(tools_, *input_.cib, deadline) : input_.cib.error();
+        now.servers = servers_for_outlook(basis);
+        if (!basis.has_account) {
+            now.not_asked = "mmm_metrics has no monitoring account";
+            now.way_to_ask =
+                "create the account and /etc/mmm-ha/monitor.cnf; see \"man mmm_agentx\"";
+        }
+    }
+    view_ = model::make_status_view(
+        snapshot,
+        now.cluster,
+        now.roles,
+        {.votes = now.votes,
+         .writer_loss = basis.writer_loss,
+         .not_asked = now.not_asked,
+         .way_to_ask = now.way_to_ask,
+         .server_errors = basis.server_errors},
+        node_time_text);
+}
+
+std::string StatusSite::json()
+{
+    const auto& snapshot = cache_.get();
+    if (generation_ != cache_.generation()) {
+        renew(snapshot);
+        generation_ = cache_.generation();
+    }
+    // A standby has no writer to lose.
+    const bool has_forecast = snapshot.reachable && snapshot.standby_of.empty();
+    const auto rest =
+        Json::object({{"node", name_of_this_node()},
+                      {"version", version_},
+                      {"age_seconds", std::max<std::int64_t>(wall_clock() - snapshot.taken_at, 0)},
+                      {"table", page_table(view_)},
+                      {"facts", Json::array(view_.facts, page_fact)},
+                      {"forecast", has_forecast ? page_forecast(outlook_.get(input_)) : Json()},
+                      {"history", page_history(snapshot)}})
+            .line();
+    // status_json() is finished text, so it is put in as the first member.
+    return cat("{\"status\":", model::status_json(view_), ",", std::string_view(rest).substr(1));
+}
+
+} // namespace mmm::monitoring
