@@ -20,6 +20,7 @@
 #include "ocf-agent/mysql/server/budgets.h"
 #include "ocf-agent/mysql/server/waiting_commits.h"
 
+#include <algorithm>
 #include <chrono>
 
 namespace mmm::mysql {
@@ -75,6 +76,19 @@ void keep_term(const ocf::Call& call, const Settings& settings)
     });
 }
 
+/// True if host_map names all of these masters, and none with the address that the link uses. Only
+/// host_map counts, because the name service must not delay every monitor.
+bool is_off_host_map(
+    const Settings& settings,
+    const std::vector<std::string>& masters,
+    const model::ReplicationLink& link)
+{
+    return !masters.empty() && std::ranges::all_of(masters, [&](const std::string& name) {
+        const auto mapped = settings.host_map.find(name);
+        return mapped != settings.host_map.end() && mapped->second != link.source_host;
+    });
+}
+
 /// The writer replicates from the other master as soon as that one follows it cleanly. Not tried at
 /// every monitor: a host that is cut off costs the whole budget.
 void keep_ring(
@@ -84,15 +98,23 @@ void keep_ring(
     const model::HostFacts& self)
 {
     const auto tried_at_ms = read_agent_state(settings.resource).ring_tried_at_ms;
-    if ((self.facts->link && self.facts->link->running()) ||
+    auto others = settings.masters;
+    std::erase(others, call.environment.node);
+    const auto& link = self.facts->link;
+    const bool runs = link && link->running();
+    if ((runs && !is_off_host_map(settings, others, *link)) ||
         (tried_at_ms != 0 && uptime_ms() - tried_at_ms < ring_interval_ms)) {
         return;
     }
     update_agent_state(
         settings.resource, [](AgentState& state) { state.ring_tried_at_ms = uptime_ms(); });
-    auto others = settings.masters;
-    std::erase(others, call.environment.node);
     const auto peers = observe_hosts(settings, others, call.deadline.within(ring_budget));
+    // A running link is replaced only if it leads to a master's old address, not to another server.
+    if (runs && std::ranges::none_of(peers, [&](const model::HostFacts& peer) {
+            return peer.facts && peer.facts->identity.server_id == link->source.server_id;
+        })) {
+        return;
+    }
     // Read after the others: under writes they would always seem to be ahead.
     auto us = observe_local(settings, self.name, server);
     if (!us.facts) {
