@@ -75,6 +75,10 @@ that everybody may read or write are refused.
 		As the parameter of *ocf_mmm_mysql*(7). When not given: lossless with three hosts or more; with two and a third
 		vote lossless and without_replica continue; otherwise available.
 
+	*--name* _NAME_
+		The name that *cluster* gives the cluster (cluster_name in the description): letters, digits, hyphens and underscores.
+		When not given: mmm. Clusters that share a quorum device need different names. A cluster that exists keeps its name.
+
 	*--output* _FILE_
 		Another place for the file.
 

@@ -139,6 +139,16 @@ private:
                 &cluster.is_without_gtid,
                 "that server is MySQL with gtid_mode=OFF")
             .needs(source);
+        add_votes_and_watchdog(added);
+        added.add("--name", &cluster.name, "the name of the cluster; mmm when not given")
+            .checked_by(check_one_word);
+        added.add("--output", &created_.output, "the file; /etc/mmm-ha/cluster.conf").takes_file();
+        add_yes_and_dry_run(added, "do not ask before another one is replaced");
+    }
+
+    void add_votes_and_watchdog(command::Command& added)
+    {
+        auto& cluster = created_.cluster;
         const auto& device = added.add(
             "--quorum-device",
             &quorum_device_,
@@ -158,8 +168,6 @@ private:
                 &cluster.watchdog_timeout,
                 "seconds until it resets a host; 5, with a quorum device 15")
             .needs(watchdog);
-        added.add("--output", &created_.output, "the file; /etc/mmm-ha/cluster.conf").takes_file();
-        add_yes_and_dry_run(added, "do not ask before another one is replaced");
     }
 
     void add_hosts()

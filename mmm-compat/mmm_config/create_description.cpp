@@ -135,6 +135,7 @@ description_of_mmm(const LoadedFiles& files, const NewPasswords& passwords, cons
         "holds\n"
         "# passwords: only root may read it.\n",
         own,
+        cluster_name_text(wish),
         votes_and_fencing_text(wish),
         wish.places.empty() ? "" : cat("<host default>\n", wish.places, "</host>\n"),
         files.text);
@@ -174,6 +175,9 @@ WantedText wanted_text(
         files.errors,
         model::vote_and_fencing_faults(
             model::mmm_config_of(parsed(text, command.output).assignments)));
+    if (files.errors.empty() && !wish.name.empty()) {
+        files.errors = faults_of(text, command.output); // the name is not in MMM's files
+    }
     return {std::move(text), std::move(files.errors)};
 }
 

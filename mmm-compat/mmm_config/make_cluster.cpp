@@ -16,7 +16,6 @@ namespace mmm::config_tool {
 
 namespace {
 
-constexpr const char* cluster_name = "mmm";
 /// pcs gives a node 60 s, which a slow or busy host may not keep. "cluster setup" has no such
 /// option.
 constexpr const char* request_timeout = "--request-timeout=600";
@@ -203,7 +202,7 @@ cluster_commands(const model::MmmConfig& config, const ClusterSetup& setup)
     }
     if (!setup.runs && !setup.is_joined) {
         auto& argv = commands.emplace_back().argv;
-        argv = {"pcs", "cluster", "setup", cluster_name};
+        argv = {"pcs", "cluster", "setup", config.top.text("cluster_name")};
         argv.insert(argv.end(), nodes.begin(), nodes.end());
     }
     if (!setup.runs && setup.is_joined && setup.is_new) {

@@ -105,6 +105,17 @@ DurabilityChoice suitable_durability(const NewCluster& cluster, std::size_t host
     return {durability, may_continue && durability == model::Durability::lossless};
 }
 
+std::string cluster_name_text(const NewCluster& cluster)
+{
+    if (cluster.name.empty()) {
+        return {};
+    }
+    return cat(
+        "\n# \"mmm_config cluster\" gives a new cluster this name.\ncluster_name            ",
+        cluster.name,
+        "\n");
+}
+
 std::string votes_and_fencing_text(const NewCluster& cluster)
 {
     std::string text;
@@ -173,6 +184,7 @@ durability              )",
 cluster_password        )",
             passwords.cluster,
             "\n",
+            cluster_name_text(cluster),
             votes_and_fencing_text(cluster),
             source_text(cluster),
             R"(

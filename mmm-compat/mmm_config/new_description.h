@@ -34,6 +34,7 @@ struct NewCluster {
     std::string source = {}; ///< that the cluster follows as a standby; empty for none
     bool is_without_gtid = false;
     std::string places = {}; ///< lines_for_places()
+    std::string name = {};   ///< of the cluster; empty for the default, "mmm"
 };
 
 /// "M1=192.168.0.65". Errors: bad_parameter, with the form that is right.
@@ -54,6 +55,9 @@ struct NewPasswords {
     std::string replication;
     std::string cluster;
 };
+
+/// The directive cluster_name; empty without a name, so that older versions can read the file.
+std::string cluster_name_text(const NewCluster& cluster);
 
 /// The directives of the third vote and of the watchdog; empty without them.
 std::string votes_and_fencing_text(const NewCluster& cluster);

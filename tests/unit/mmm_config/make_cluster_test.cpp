@@ -56,6 +56,29 @@ protected:
     NoCluster cluster;
 };
 
+TEST(TheNameOfANewCluster, ComesFromTheDescription)
+{
+    auto hosts = three_hosts();
+    EXPECT_THAT(description_text(hosts, {"a", "r", "c"}), Not(HasSubstr("cluster_name")));
+    hosts.name = "shop";
+    const auto config = wanted_by(description_text(hosts, {"a", "r", "c"})).config;
+
+    EXPECT_THAT(model::mmm_faults(config), IsEmpty());
+    EXPECT_EQ(cluster_commands(config, {}).at(1).argv.at(3), "shop");
+}
+
+TEST(TheNameOfANewCluster, IsNeitherAnOptionNorThatOfDebiansExample)
+{
+    for (const auto* name : {"--force", "a/b", "debian", "debian2"}) {
+        auto hosts = three_hosts();
+        hosts.name = name;
+        EXPECT_THAT(
+            model::mmm_faults(wanted_by(description_text(hosts, {"a", "r", "c"})).config),
+            ElementsAre(HasSubstr("cluster_name")))
+            << name;
+    }
+}
+
 TEST_F(TheHosts, BecomeACluster)
 {
     const auto outcome = make();

@@ -129,6 +129,13 @@ constexpr std::array table{
         .is_ours = true},
     MmmDirective{
         .section = Section::top,
+        .name = "cluster_name",
+        .default_value = "mmm",
+        .here = "the name that mmm_config cluster gives a new cluster",
+        .taken_over = true,
+        .is_ours = true},
+    MmmDirective{
+        .section = Section::top,
         .name = "cluster_password",
         .here = "the password of the user hacluster, by which pcs gets to the hosts",
         .taken_over = true,

@@ -81,6 +81,32 @@ public:
         }
     }
 
+    /// The name becomes an argument of pcs, and a line of corosync.conf.
+    void check_cluster_name()
+    {
+        if (!config_.top.given("cluster_name")) {
+            return;
+        }
+        const auto name = config_.top.text("cluster_name");
+        const bool has_other_signs =
+            to_lower(name).find_first_not_of("abcdefghijklmnopqrstuvwxyz0123456789-_") !=
+            std::string::npos;
+        if (name.empty() || name.front() == '-' || has_other_signs) {
+            wrong_value(
+                config_.top,
+                "cluster_name",
+                name,
+                "is no name; use letters, digits, '_' and '-', and do not begin with '-'");
+        } else if (name.starts_with("debian")) {
+            wrong_value(
+                config_.top,
+                "cluster_name",
+                name,
+                "would be taken for Debian's example cluster, which mmm_config host removes; "
+                "choose another name");
+        }
+    }
+
     /// A mode that is neither of the two is told once, by mmm_refusals().
     void check_peers()
     {
@@ -254,6 +280,7 @@ std::vector<std::string> mmm_faults(const MmmConfig& config)
     faults.check_list(config.checks);
     faults.check_addresses();
     faults.check_source();
+    faults.check_cluster_name();
     faults.check_peers();
     faults.check_roles();
     auto lines = std::move(faults).take();
