@@ -41,10 +41,12 @@ public:
         if (const auto seen = refresh(); !seen) {
             return blind_reply(seen.error());
         }
-        if (!is_of_all() && look_.roles.find_host(command_.arguments.front()) == nullptr) {
+        if (!names_unknown_host()) {
+            wait_for_end_of_transfer();
+        }
+        if (names_unknown_host()) { // also a host that was removed during the wait
             return Reply{cat("ERROR: Unknown host name '", command_.arguments.front(), "'!")};
         }
-        wait_for_end_of_transfer();
         choose_hosts();
         if (const auto possible = check_all(); !possible) {
             return failure(cat(possible.error().message, ". Nothing was changed"));
@@ -66,6 +68,11 @@ public:
 
 private:
     [[nodiscard]] bool is_of_all() const { return command_.arguments.empty(); }
+
+    [[nodiscard]] bool names_unknown_host() const
+    {
+        return !is_of_all() && look_.roles.find_host(command_.arguments.front()) == nullptr;
+    }
 
     model::RestartScene scene()
     {
@@ -231,7 +238,8 @@ private:
             cluster_.tell_progress(reply.error);
         }
         RETURN_IF_ERROR(refresh());
-        if (host().promoted || !look_.roles.find_role(role)->is_on(*successor)) {
+        const auto* moved = look_.roles.find_role(role); // the configuration may have lost it
+        if (host().promoted || moved == nullptr || !moved->is_on(*successor)) {
             cluster_.tell_progress(reply.output);
             return not_restarted(
                 cat("the writer was not moved to '",

@@ -115,6 +115,19 @@ TEST_F(ARestart, WaitsForATransferThatHasToldItsEnd)
     EXPECT_EQ(run("restart M2"), "OK: Restarted M2. The writer is on 'M1'.");
 }
 
+TEST_F(ARestart, IsRefusedForAHostThatIsRemovedDuringThatWait)
+{
+    patience = std::chrono::seconds(10);
+    transfer(model::TransferPhase::done);
+    cluster.on_pause = [this](int) {
+        std::erase_if(cluster.now.view.status.nodes, [](const model::ClusterNode& node) {
+            return node.name == "slave1";
+        });
+    };
+    EXPECT_EQ(run("restart slave1"), "ERROR: Unknown host name 'slave1'!");
+    EXPECT_THAT(cluster.calls, IsEmpty());
+}
+
 TEST_F(ARestart, DoesNotWaitForATransferThatIsUnderWay)
 {
     transfer(model::TransferPhase::copying);
