@@ -24,10 +24,16 @@ clone. The name of the cluster itself is accepted as well.
 
 # COMMANDS
 
-*help*, *--help*
-	Lists the commands; _command_ *--help* tells what one of them takes.
+*help* [_command_], [_command_] *--help*
+	Lists the commands, or explains the options of one command, with an example. A mistyped command
+	is answered with the nearest one.
 
-*ping*
+*status* [*--json*] [*--watch* [_seconds_]]
+	Says whether all is well and whether a failover would work now. Then lists each host with its role,
+	state, replication source and lag, and the warnings. *--watch* refreshes the view each second, or
+	each _seconds_.
+
+*ping* [*--json*]
 	Says whether the cluster answers.
 
 *show*
@@ -46,7 +52,7 @@ clone. The name of the cluster itself is accepted as well.
 *show --watch* [_seconds_]
 	Shows again whenever something has changed; looks each second, or each _seconds_. Ends by SIGINT.
 
-*mode*
+*mode* [*--json*]
 	_ACTIVE_; _MANUAL_: the writer stays where it is, also when it fails; _WAIT_: nobody is the writer
 	yet, because a master waits for the other one; _PASSIVE_: Pacemaker leaves the database and the
 	roles alone, because of *set_passive*, or because the cluster is in maintenance mode.
@@ -84,12 +90,13 @@ clone. The name of the cluster itself is accepted as well.
 	The same for the writer and a host whose state is REPLICATION_FAIL or REPLICATION_DELAY. It forces
 	no loss.
 
-*why* [_host_]
+*why* [*--json*] [_host_]
 	What the cluster would do now and why, or why it does not do what one expects: quorum, fencing,
 	maintenance, who is the writer, who would be next, and for every other host why not. One line for
-	each finding, with its cause and the next step.
+	each finding, with its cause and the next step; problems come first. Long lines are wrapped on a
+	terminal only.
 
-*plan move_role* _role_ _host_
+*plan move_role* [*--json*] _role_ _host_
 	What *move_role* would do, step by step, and what speaks against it. Changes nothing.
 
 *plan lose* [*--json*] [_host_ [_host_]]
@@ -116,22 +123,32 @@ clone. The name of the cluster itself is accepted as well.
 	it goes on there. *--pause* waits for Enter at each stopped host; without an answer the server stays
 	stopped. *why* tells which settings wait for a restart.
 
-*quarantine* [*--sql*|*--json*] [*--login* _file_] _host_
+*quarantine* [*--sql*|*--json*] [*--login* _file_] [*--with-kept*] _host_
 	On a quarantined host: the transactions that the writer lacks, by time, table and key, each _free_,
 	_same_, _conflict_ or _unknown_ beside the writer's rows. These are read with the account in the
 	group [client] of _file_, or else with root's. *--sql* prints the free ones. Nothing is applied.
+	*--with-kept* also checks the saved copies of transactions that were rolled back or given up earlier.
 
 *quarantine --end* [*--json*] _host_
 	On a quarantined host, while there is no writer: ends the quarantine, so that it may be promoted.
+
+*compare* [*--json*] [*--tables* _list_] [*--login* _file_] [_host_...]
+	Compares the data of these hosts, or of all replicas, with the writer's, while clients write. A standby
+	cluster is compared with its source. No data is changed. _list_ names schemas (db) and tables (db.table),
+	separated by commas. The rows are read with the account in the group [client] of _file_, or else with the
+	agent's. With *--strict* it ends with 1 unless the data is equal.
 
 *report* [*--hours* _n_] [*--json*] [_file_]
 	Writes a tar archive for a bug report: versions, configuration, states, history, the preflight, and
 	the last 6 or _n_ hours of this host's logs, without passwords. Needs root, and no cluster.
 
+*promote* [*--json*] _host_
+	Prints why the promotion of the host is refused. Changes nothing.
+
 *promote --accept-loss* _host_
 	Overrides the refusal of a promotion when there is no writer: what the refusal names is given up.
 	Prints it, has the cluster try again, waits, and leaves a line in the system's log. Never promotes
-	a host while another one is open for writes. Without the option it changes nothing.
+	a host while another one is open for writes.
 
 # A PREFERRED HOST
 
@@ -163,7 +180,7 @@ pcs constraint location mysql-clone rule constraint-id=mmm-prefer-writer role=Pr
 
 As with MySQL-MMM, 0 whenever there is a reply, whatever it says: the first word of the reply is "OK:"
 or "ERROR:". 1 when the cluster does not answer. 128 and the number of the signal when a command that
-waits, or *show --watch*, was interrupted. 255 without a command.
+waits, or *--watch*, was interrupted. 255 without a command.
 
 With *--strict*, or MMM_STRICT=1 in the environment, also 1 for a reply that begins with "ERROR:" or
 "Error:", and 2 for an invalid command.
@@ -203,6 +220,12 @@ _/etc/mmm-ha/drill.cnf_
 
 # mmm_control move_role writer M2
 OK: Role 'writer' has been moved from 'M1' to 'M2'. Now you can wait some time and check new roles info!
+```
+
+In a script:
+
+```
+mmm_control --strict move_role writer M2 || exit 1
 ```
 
 # SEE ALSO

@@ -3,8 +3,10 @@
 #include "mmm-compat/mmm_control/accept_loss.h"
 
 #include "lib/base/cat.h"
+#include "lib/base/json.h"
 #include "lib/tools/model/control/forced_promotion.h"
 
+#include <algorithm>
 #include <utility>
 #include <variant>
 
@@ -32,22 +34,43 @@ public:
     {
         auto found = find_refusal();
         if (auto* reply = std::get_if<Reply>(&found)) {
-            return std::move(*reply);
+            // Without an answer of the cluster there is nothing to report.
+            return reply->exit_status == 0 ? report(std::move(reply->output), {})
+                                           : std::move(*reply);
         }
         const auto& refused = std::get<RefusedPromotion>(found);
         if (line_.command->verb == Verb::promote) {
-            return Reply{
+            return report(
                 cat("ERROR: Can't promote '",
                     host_,
                     "': ",
                     refused.reason,
                     ". To give up what that names: mmm_control promote --accept-loss ",
-                    host_)};
+                    host_),
+                refused.reason);
         }
         return override_refusal(refused);
     }
 
 private:
+    /// The answer when nothing is changed. With --strict both forms end with the same status.
+    [[nodiscard]] Reply report(std::string sentence, std::string_view refusal) const
+    {
+        if (!line_.command->json) {
+            return Reply{std::move(sentence)};
+        }
+        const auto writer = std::ranges::find_if(look_.roles.hosts, &model::Host::promoted);
+        return Reply{
+            .output =
+                Json::object(
+                    {{"host", host_},
+                     {"writer", writer == look_.roles.hosts.end() ? Json() : Json(writer->name)},
+                     {"refusal", Json::text_or_null(refusal)},
+                     {"message", sentence}})
+                    .spaced(),
+            .is_bad_news = is_refusal(sentence)};
+    }
+
     /// The cluster tries again after failure-timeout, and meanwhile no refusal may be on record.
     std::variant<Reply, RefusedPromotion> find_refusal()
     {

@@ -5,9 +5,12 @@
 #include "lib/base/cat.h"
 #include "lib/base/text.h"
 #include "lib/command/command_frame.h"
+#include "lib/tools/model/control/wrapped_text.h"
 #include "mmm-compat/mmm_control/control_declaration.h"
 
 #include <algorithm>
+#include <numeric>
+#include <utility>
 
 namespace mmm::control {
 
@@ -46,6 +49,10 @@ std::optional<Command> find_command(command::Words words)
     if (!is_known) {
         return std::nullopt;
     }
+    // The options of "promote" stand before the host, but --json is harmless anywhere.
+    if (name == "promote" && words.back() == "--json") {
+        std::rotate(words.begin() + 1, words.end() - 1, words.end());
+    }
     auto parsed = declaration.parse(words);
     if (parsed || !declaration.takes_any_word(name)) {
         return parsed;
@@ -53,6 +60,94 @@ std::optional<Command> find_command(command::Words words)
     // MMM only counted the words: "set_online -x" is about a host named "-x".
     words.insert(words.begin() + 1, "--");
     return ControlDeclaration().parse(words);
+}
+
+constexpr std::size_t help_page_width = 100;
+/// Where the explanation begins in MMM's help.
+constexpr std::size_t help_text_column = 40;
+
+std::string help_line(std::string_view syntax, std::string_view help)
+{
+    constexpr std::string_view dash = " - ";
+    auto line = cat("    ", syntax);
+    line.resize(std::max(line.size(), help_text_column - dash.size()), ' ');
+    return cat(line, dash, help, "\n");
+}
+
+/// Of all commands if `name` is empty.
+std::string usage_lines(const ControlDeclaration& declaration, bool of_mmm, std::string_view name)
+{
+    std::string text;
+    for (const auto& usage : declaration.usages()) {
+        if (usage.is_of_mmm == of_mmm && (name.empty() || usage.name() == name)) {
+            text += help_line(usage.syntax, usage.help);
+        }
+    }
+    return text;
+}
+
+std::string forms_of(const ControlDeclaration& declaration, std::string_view name)
+{
+    return cat(usage_lines(declaration, true, name), usage_lines(declaration, false, name));
+}
+
+std::string details_text(const CommandDetails& details)
+{
+    auto text = cat(model::wrap_text(details.about, help_page_width, 0), "\n");
+    text += details.options.empty() ? "" : "\nOptions:\n";
+    for (const auto& option : details.options) {
+        text += model::wrap_text(
+            help_line(option.syntax, option.help), help_page_width, help_text_column);
+    }
+    text += details.examples.size() == 1 ? "\nExample:\n" : "\nExamples:\n";
+    for (const auto example : details.examples) {
+        text += cat("    mmm_control ", example, "\n");
+    }
+    return cat(
+        text,
+        "\nIn a script put --strict before the command: an error then gives an exit status other "
+        "than 0.\n"
+        "man 8 mmm_control tells more.\n");
+}
+
+/// Counts the letters that are missing, extra or wrong, and the pairs that are swapped.
+std::size_t typing_errors(std::string_view typed, std::string_view name)
+{
+    std::vector<std::size_t> row(name.size() + 1);
+    std::iota(row.begin(), row.end(), std::size_t{0});
+    auto above = row;
+    for (std::size_t i = 1; i <= typed.size(); ++i) {
+        const auto two_above = std::exchange(above, row);
+        row[0] = i;
+        for (std::size_t j = 1; j <= name.size(); ++j) {
+            const std::size_t wrong = typed[i - 1] == name[j - 1] ? 0 : 1;
+            row[j] = std::min({above[j] + 1, row[j - 1] + 1, above[j - 1] + wrong});
+            if (i > 1 && j > 1 && typed[i - 1] == name[j - 2] && typed[i - 2] == name[j - 1]) {
+                row[j] = std::min(row[j], two_above[j - 2] + 1);
+            }
+        }
+    }
+    return row.back();
+}
+
+/// Several if they are equally near. Upper case counts as wrong: MMM answers "SHOW" with its list.
+command::Words nearest_commands(const ControlDeclaration& declaration, std::string_view typed)
+{
+    // With two errors a short word would be near to anything.
+    std::size_t fewest = typed.size() > 4 ? 2 : 1;
+    command::Words nearest;
+    for (const auto& each : declaration.program().commands) {
+        const bool is_abbreviation = typed.size() >= 3 && each.name.starts_with(typed);
+        const std::size_t errors = is_abbreviation ? 1 : typing_errors(typed, each.name);
+        if (errors < fewest) {
+            fewest = errors;
+            nearest.clear();
+        }
+        if (errors == fewest) {
+            nearest.push_back(each.name);
+        }
+    }
+    return nearest;
 }
 
 } // namespace
@@ -80,29 +175,45 @@ complete_command_line(const std::vector<std::string>& arguments, const ViewOfClu
 std::string help_text(std::string_view name)
 {
     const ControlDeclaration declaration;
-    const auto line = [](std::string_view syntax, std::string_view help) {
-        constexpr std::size_t syntax_width = 33;
-        return cat(
-            "    ", syntax, std::string(syntax_width - syntax.size(), ' '), " - ", help, "\n");
-    };
-    const auto lines = [&](bool of_mmm) {
-        std::string text;
-        for (const auto& usage : declaration.usages()) {
-            if (usage.is_of_mmm == of_mmm && (name.empty() || usage.name() == name)) {
-                text += line(usage.syntax, usage.help);
-            }
-        }
-        return text;
-    };
-    if (!name.empty()) {
-        return cat(lines(true), lines(false), "\nman 8 mmm_control tells more.\n");
+    if (const auto* details = declaration.details(name)) {
+        return cat(forms_of(declaration, name), "\n", details_text(*details));
     }
     return cat(
         "Valid commands are:\n",
-        lines(true),
-        "\nMySQL-MMM had not:\n",
-        lines(false),
-        line("<command> --help", "show what <command> takes"));
+        usage_lines(declaration, true, {}),
+        "\nMore commands:\n",
+        usage_lines(declaration, false, {}),
+        help_line("<command> --json", "answer in JSON, for every command that reports"),
+        help_line("--strict <command>", "for scripts: exit with 1 on an error, 2 on wrong usage"),
+        help_line("help <command>", "explain the options of <command>, with an example"),
+        help_line("<command> --help", "the same"));
+}
+
+std::string help_for_invalid(std::string_view line)
+{
+    const ControlDeclaration declaration;
+    auto words = split(line);
+    if (words.size() > 1 && words.front() == "help") {
+        words.erase(words.begin());
+    }
+    const auto typed = words.empty() ? std::string() : words.front();
+    if (declaration.details(typed) != nullptr) {
+        return usage_lines(declaration, true, typed).empty() ? cat("Usage:\n",
+                                                                   forms_of(declaration, typed),
+                                                                   "\n'mmm_control help ",
+                                                                   typed,
+                                                                   "' explains the options.\n")
+                                                             : help_text();
+    }
+    const auto nearest = nearest_commands(declaration, typed);
+    if (nearest.empty()) {
+        return help_text();
+    }
+    auto text = cat("Did you mean '", join(nearest, "' or '"), "'?\n");
+    for (const auto& name : nearest) {
+        text += forms_of(declaration, name);
+    }
+    return cat(text, "\n'mmm_control help' lists all commands.\n");
 }
 
 } // namespace mmm::control

@@ -37,6 +37,7 @@ enum class Verb {
     end_quarantine,
     report,
     compare,
+    status,
     why,
     plan_move_role,
     plan_lose,
@@ -51,8 +52,8 @@ struct Command {
     Verb verb = Verb::help;
     std::vector<std::string> arguments; ///< without the command's name and without options
     std::optional<std::size_t> last = std::nullopt;           ///< history --last N
-    bool json = false;                                        ///< history, show and checks --json
-    std::optional<std::chrono::seconds> watch = std::nullopt; ///< show --watch [SECONDS]
+    bool json = false;                                        ///< --json
+    std::optional<std::chrono::seconds> watch = std::nullopt; ///< show, status --watch [SECONDS]
     bool yes = false;                                         ///< --yes: nobody is asked
     bool pause = false;                                       ///< restart --pause
     bool sql = false;                                         ///< quarantine --sql
@@ -81,8 +82,13 @@ using ViewOfCluster = std::function<model::MmmView(const std::string& name)>;
 std::string
 complete_command_line(const std::vector<std::string>& arguments, const ViewOfCluster& view_of);
 
-/// The text of "help", without the empty line after it: MMM's, and then the commands it had not. Of
-/// one command only when it is named.
+/// The text of "help", without the empty line after it: MMM's, and then the further commands. With
+/// a name: the forms of that command, its options and examples.
 std::string help_text(std::string_view name = {});
+
+/// What follows "Invalid command": the commands nearest to a mistyped word, or the forms of a
+/// command that got wrong arguments. The whole help, as from MMM, when no command is near, and for
+/// wrong arguments of MMM's own commands.
+std::string help_for_invalid(std::string_view line);
 
 } // namespace mmm::control

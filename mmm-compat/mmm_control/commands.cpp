@@ -26,10 +26,13 @@ namespace mmm::control {
 
 namespace {
 
-Reply ping(ControlCluster& cluster, const Limits& limits)
+Reply ping(const Command& command, ControlCluster& cluster, const Limits& limits)
 {
     const auto status = cluster.read_status(Deadline::after(limits.read));
-    return status ? Reply{std::string(pinged_reply)} : blind_reply(status.error());
+    if (!status) {
+        return blind_reply(status.error());
+    }
+    return Reply{command.json ? ping_json() : std::string(pinged_reply)};
 }
 
 std::string argument(const Command& command, std::size_t index)
@@ -52,9 +55,9 @@ std::string show(const ClusterLook& look, const Command& command)
     return command.json ? show_json(look.roles) : show_reply(look.roles);
 }
 
-std::string mode(const ClusterLook& look, const Command&)
+std::string mode(const ClusterLook& look, const Command& command)
 {
-    return mode_reply(look.roles);
+    return command.json ? mode_json(look.roles) : mode_reply(look.roles);
 }
 
 std::string checks(const ClusterLook& look, const Command& command)
@@ -168,11 +171,11 @@ Reply run_command(const CommandLine& line, const CommandContext& context, const 
     }
     switch (line.command->verb) {
     case Verb::help:
-        return Reply{help_text(
-            line.command->arguments.empty() ? std::string_view()
-                                            : std::string_view(line.command->arguments.front()))};
+        return Reply{
+            line.command->arguments.empty() ? help_text()
+                                            : help_text(line.command->arguments.front())};
     case Verb::ping:
-        return ping(cluster, limits);
+        return ping(*line.command, cluster, limits);
     case Verb::show:
         return line.command->watch ? watch_show(line, context, limits)
                                    : answer(line, cluster, limits, show);
@@ -202,8 +205,10 @@ Reply run_command(const CommandLine& line, const CommandContext& context, const 
     case Verb::report:
     case Verb::compare:
         return context.on_this_host(line, cluster, limits);
+    case Verb::status:
+        return context.status(line, context, limits);
     case Verb::why:
-        return why(line, cluster, limits);
+        return why(line, context, limits);
     case Verb::plan_move_role:
         return plan_move_role(line, context, limits);
     case Verb::plan_lose:

@@ -9,6 +9,7 @@
 #include "mmm-compat/mmm_control/replies.h"
 
 #include <chrono>
+#include <cstddef>
 #include <functional>
 #include <string>
 #include <string_view>
@@ -40,6 +41,10 @@ struct CommandContext {
     std::function<bool()> wait_for_operator = [] { return false; };
     /// Carries out the commands that read this host's own files, or the servers' rows.
     std::function<Reply(const CommandLine&, ControlCluster&, const Limits&)> on_this_host = {};
+    /// Carries out "status", which asks the servers with the agent's code.
+    std::function<Reply(const CommandLine&, const CommandContext&, const Limits&)> status = {};
+    /// The columns at which long lines are wrapped; 0 when the output is no terminal.
+    std::size_t width = 0;
 };
 
 Reply run_command(const CommandLine& line, const CommandContext& context, const Limits& limits);

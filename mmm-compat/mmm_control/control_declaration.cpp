@@ -17,54 +17,130 @@ ControlDeclaration::ControlDeclaration(std::function<model::MmmView()> view)
     program_.help = command::Help::own;
     program_.repetition = command::Repetition::refused;
     program_.own_options = {"--strict", "--version", "--help"};
-    add_commands_of_mmm();
-    add_why_and_plan();
+    // In the order, and in the words, of MMM's help.
+    add_help_and_ping();
+    add_show_and_checks();
+    add_states_and_modes();
+    add_moves();
+    // The commands that MMM did not have.
+    add_status_and_why();
+    add_plan();
     add_drill_and_history();
     add_promote_and_restart();
-    add_quarantine_and_report();
+    add_quarantine();
+    add_report();
     add_compare();
     add_new_forms_of_mmm_commands();
 }
 
-/// In the order, and in the words, of MMM's help.
-void ControlDeclaration::add_commands_of_mmm()
+void ControlDeclaration::add_help_and_ping()
 {
-    add_of_mmm(Verb::help, {"help", "show this message"});
-    add_of_mmm(Verb::ping, {"ping", "ping monitor"});
-
-    auto& show = add_of_mmm(Verb::show, {"show", "show status"}, [this] {
-        constexpr int longest = 3600;
-        const auto seconds = value_.empty() ? 1 : parse_number<int>(value_).value_or(0);
-        parsed_.watch =
-            has("--watch") ? std::optional(std::chrono::seconds(seconds)) : std::nullopt;
-        return seconds >= 1 && seconds <= longest;
+    describe(
+        "help",
+        "Lists the commands, or explains one command. Needs no cluster.",
+        {"help move_role"});
+    auto& help = add_of_mmm(Verb::help, {"help", "show this message"}, [this] {
+        const auto* named = program_.find_command(arguments_[0]);
+        return arguments_[0].empty() ||
+               (named != nullptr &&
+                (arguments_[1].empty() || named->find_command(arguments_[1]) != nullptr));
     });
-    const auto& json = show.add("--json", &parsed_.json);
-    show.add("--watch", &value_).value_optional().excludes(json);
+    add_argument(help, "command", [this] {
+        command::Words names;
+        for (const auto& each : program_.commands) {
+            names.push_back(each.name);
+        }
+        return names;
+    });
+    add_argument(help, "subcommand");
 
+    describe(
+        "ping",
+        "Checks that Pacemaker answers on this node. No database server is asked.",
+        {"ping"});
+    add_json(add_of_mmm(Verb::ping, {"ping", "ping monitor"}));
+}
+
+void ControlDeclaration::add_show_and_checks()
+{
+    describe(
+        "show",
+        "Lists each host with its state and its roles, in the format of MySQL-MMM. For replication "
+        "lag and failover readiness use 'status'.",
+        {"show", "--strict show --json"});
+    auto& show = add_of_mmm(Verb::show, {"show", "show status"}, [this] { return take_watch(); });
+    const auto& json = add_json(show);
+    add_watch(show).excludes(json);
+
+    describe(
+        "checks",
+        "Shows the results of the checks ping, mysql, rep_threads and rep_backlog, and when each "
+        "result last changed. Without arguments it shows all checks of all hosts.",
+        {"checks M2", "checks all rep_backlog"});
     auto& checks =
         add_of_mmm(Verb::checks, {"checks [<host>|all [<check>|all]]", "show checks status"});
     command::Words check_names{"all"};
     check_names.insert(check_names.end(), model::check_names.begin(), model::check_names.end());
     add_argument(checks, "host", hosts({"all"}));
     add_argument(checks, "check").suggests_words(check_names);
-    checks.add("--json", &parsed_.json);
+    add_json(checks);
+}
 
+void ControlDeclaration::add_states_and_modes()
+{
+    describe(
+        "set_online",
+        "Puts a host back into service after set_offline, or ends its state AWAITING_RECOVERY. "
+        "Waits until the host is ONLINE.",
+        {"set_online M2"});
     add_argument(
         add_of_mmm(Verb::set_online, {"set_online <host>", "set host <host> online"}),
         "host",
         hosts())
         .required();
+    describe(
+        "set_offline",
+        "Takes a host out of service until set_online. The host loses its roles and stops "
+        "replicating. Its database server keeps running.",
+        {"set_offline M2"});
     add_argument(
         add_of_mmm(Verb::set_offline, {"set_offline <host>", "set host <host> offline"}),
         "host",
         hosts())
         .required();
-    add_of_mmm(Verb::mode, {"mode", "print current mode."});
+    describe(
+        "mode",
+        "Prints ACTIVE (automatic failover), MANUAL (the writer stays on its host), PASSIVE (the "
+        "cluster changes nothing) or WAIT (a master waits for the other master).",
+        {"mode"});
+    add_json(add_of_mmm(Verb::mode, {"mode", "print current mode."}));
+    describe(
+        "set_active",
+        "Turns automatic failover on. This ends the modes MANUAL and PASSIVE.",
+        {"set_active"});
     add_of_mmm(Verb::set_active, {"set_active", "switch into active mode."});
+    describe(
+        "set_manual",
+        "Turns automatic failover off: the writer stays on its host, even if that host fails. "
+        "move_role still works, and reader addresses still move.",
+        {"set_manual"});
     add_of_mmm(Verb::set_manual, {"set_manual", "switch into manual mode."});
+    describe(
+        "set_passive",
+        "Makes the cluster leave the database servers and the addresses alone until set_active or "
+        "set_manual. There is no failover meanwhile.",
+        {"set_passive"});
     add_of_mmm(Verb::set_passive, {"set_passive", "switch into passive mode."});
+}
 
+void ControlDeclaration::add_moves()
+{
+    describe(
+        "move_role",
+        "Moves a role to <host>, and waits until the role is there. For the writer this is a "
+        "switchover; 'plan move_role' is its dry run. A balanced role (the readers) is moved off "
+        "<host> instead.",
+        {"move_role writer M2", "--strict move_role writer M2"});
     const Usage move_usage{
         "move_role [--force] <role> <host>",
         "move exclusive role <role> to host <host>\n"
@@ -77,27 +153,70 @@ void ControlDeclaration::add_commands_of_mmm()
         return true;
     });
     move.has_options_first = true;
-    const auto& force = move.add("--force", &flag_);
-    move.add("--now", &flag_).excludes(force);
+    const auto& force = add_option(
+        move,
+        {"--force",
+         "move the writer to a host in REPLICATION_FAIL or REPLICATION_DELAY; this accepts no data "
+         "loss"},
+        &flag_);
+    add_option(
+        move,
+        {"--now",
+         "skip the checks for replication lag and long transactions; clients may wait longer"},
+        &flag_)
+        .excludes(force);
     add_argument(move, "role", roles()).required();
     add_argument(move, "host", hosts()).required();
 
+    describe(
+        "set_ip",
+        "Only in PASSIVE mode: chooses the host for the exclusive role that has the address <ip>. "
+        "The role moves there at set_active or set_manual.",
+        {"set_ip 192.168.0.70 M2"});
     auto& set_ip =
         add_of_mmm(Verb::set_ip, {"set_ip <ip> <host>", "set role with ip <ip> to host <host>"});
     add_argument(set_ip, "ip", addresses()).required();
     add_argument(set_ip, "host", hosts()).required();
 }
 
-void ControlDeclaration::add_why_and_plan()
+void ControlDeclaration::add_status_and_why()
 {
     usages_.push_back(
-        {"why [<host>]", "tell why the cluster does what it does, and the next step"});
-    add_argument(add(program_, "why", Verb::why), "host", hosts());
+        {"status [--watch [<seconds>]]", "show health, replication and warnings in one view"});
+    describe(
+        "status",
+        "Says whether all is well and whether a failover would work now. Then it lists each host "
+        "with its role, state, replication source and lag, and the warnings.",
+        {"status", "status --watch 5", "--strict status --json"});
+    auto& status = add(program_, "status", Verb::status, [this] { return take_watch(); });
+    add_json(status);
+    add_watch(status);
 
+    usages_.push_back(
+        {"why [<host>]", "tell why the cluster does what it does, and the next step"});
+    describe(
+        "why",
+        "Lists what is wrong, each problem with its cause and the next step. Then it names the "
+        "writer and the failover candidate. With <host> the other hosts are left out.",
+        {"why", "why M2", "--strict why --json"});
+    auto& why = add(program_, "why", Verb::why);
+    add_json(why);
+    add_argument(why, "host", hosts());
+}
+
+void ControlDeclaration::add_plan()
+{
+    describe(
+        "plan",
+        "A dry run that changes nothing. 'plan move_role' lists the steps of a switchover and what "
+        "would prevent it. 'plan lose' says whether writes would go on if one or two hosts died "
+        "now, and whether data could be lost; without a host it tries each host in turn.",
+        {"plan move_role writer M2", "plan lose M1", "--strict plan lose --json"});
     auto& plan = program_.add_command("plan", "");
     usages_.push_back(
         {"plan move_role <role> <host>", "tell what a move would do, and what is against it"});
     auto& move = add(plan, "move_role", Verb::plan_move_role);
+    add_json(move);
     add_argument(move, "role", roles()).required();
     add_argument(move, "host", hosts()).required();
 
@@ -106,7 +225,7 @@ void ControlDeclaration::add_why_and_plan()
     auto& lose = add(plan, "lose", Verb::plan_lose, [this] {
         return arguments_[0].empty() || arguments_[0] != arguments_[1];
     });
-    lose.add("--json", &parsed_.json);
+    add_json(lose);
     add_argument(lose, "host", hosts());
     add_argument(lose, "second", hosts());
 }
@@ -116,6 +235,11 @@ void ControlDeclaration::add_drill_and_history()
     usages_.push_back({"drill [--kill|--fence] [--yes]", "fail over and back, and measure it"});
     usages_.push_back(
         {"drill --account <file> [--json]", "the same with this account, or for programs"});
+    describe(
+        "drill",
+        "Moves the writer to the other master and back, while a test client writes. Reports the "
+        "time without writes, and any lost write. Your clients are interrupted twice.",
+        {"drill", "--strict drill --yes --json"});
     auto& drill = add(program_, "drill", Verb::drill, [this] {
         if (flag_) {
             parsed_.verb = has("--kill") ? Verb::drill_kill : Verb::drill_fence;
@@ -123,19 +247,39 @@ void ControlDeclaration::add_drill_and_history()
         parsed_.arguments = split(value_);
         return has("--account") != value_.empty();
     });
-    const auto& kill = drill.add("--kill", &flag_);
-    drill.add("--fence", &flag_).excludes(kill);
-    drill.add("--account", &value_).takes_file();
-    drill.add("--yes", &parsed_.yes);
-    drill.add("--json", &parsed_.json);
+    const auto& kill = add_option(
+        drill,
+        {"--kill",
+         "kill the writer's server in place of the first move; run this on the writer's host"},
+        &flag_);
+    add_option(
+        drill,
+        {"--fence",
+         "reboot the writer's host by fencing in place of the first move; run this on another "
+         "host"},
+        &flag_)
+        .excludes(kill);
+    add_option(
+        drill,
+        {"--account <file>",
+         "the option file with the test client's account (default: /etc/mmm-ha/drill.cnf)"},
+        &value_)
+        .takes_file();
+    add_option(drill, {"--yes", "do not ask for confirmation"}, &parsed_.yes);
+    add_json(drill);
 
     usages_.push_back({"history [--last <n>] [--json]", "list the moves of the writer"});
+    describe(
+        "history",
+        "Lists the switchovers and failovers that this node has recorded, with the time without "
+        "writes and any possible data loss. Needs no cluster.",
+        {"history --last 5"});
     auto& history = add(program_, "history", Verb::history, [this] {
         parsed_.last = parse_number<std::size_t>(value_);
         return !has("--last") || parsed_.last.value_or(0) > 0;
     });
-    history.add("--last", &value_);
-    history.add("--json", &parsed_.json);
+    add_option(history, {"--last <n>", "list only the newest <n> moves"}, &value_);
+    add_json(history);
 }
 
 void ControlDeclaration::add_promote_and_restart()
@@ -143,26 +287,47 @@ void ControlDeclaration::add_promote_and_restart()
     usages_.push_back({"promote <host>", "tell why <host> does not become the writer"});
     usages_.push_back(
         {"promote --accept-loss <host>", "make <host> the writer, and give up what it lacks"});
+    describe(
+        "promote",
+        "For a cluster without a writer: prints why the promotion of <host> is refused. Without "
+        "--accept-loss nothing is changed. For a switchover use move_role.",
+        {"promote M2", "promote --accept-loss M2"});
     auto& promote = add(program_, "promote", Verb::promote, [this] {
         parsed_.verb = flag_ ? Verb::promote_accepting_loss : Verb::promote;
         return true;
     });
     promote.has_options_first = true;
-    promote.add("--accept-loss", &flag_);
+    const auto& accept = add_option(
+        promote,
+        {"--accept-loss",
+         "promote <host> anyway; the transactions that the refusal names are lost"},
+        &flag_);
+    add_option(
+        promote, {"--json", "print the answer as JSON; not with --accept-loss"}, &parsed_.json)
+        .excludes(accept);
     add_argument(promote, "host", hosts()).required();
 
     usages_.push_back(
         {"restart [--pause] <host>", "restart the server of <host>, after moving the writer away"});
     usages_.push_back({"restart [--pause] --all", "restart all servers, one after the other"});
+    describe(
+        "restart",
+        "Restarts a database server, and waits until it has caught up. The writer role is moved "
+        "away first. After an interruption the same command continues.",
+        {"restart M2", "--strict restart --all"});
     auto& restart = add(
         program_, "restart", Verb::restart, [this] { return flag_ == parsed_.arguments.empty(); });
-    restart.add("--all", &flag_);
-    restart.add("--pause", &parsed_.pause);
-    restart.add("--json", &parsed_.json);
+    add_option(restart, {"--all", "restart every server in turn, the writer last"}, &flag_);
+    add_option(
+        restart,
+        {"--pause",
+         "wait for Enter while each server is stopped, for instance to upgrade its packages"},
+        &parsed_.pause);
+    add_json(restart);
     add_argument(restart, "host", hosts());
 }
 
-void ControlDeclaration::add_quarantine_and_report()
+void ControlDeclaration::add_quarantine()
 {
     usages_.push_back(
         {"quarantine [--sql] <host>", "list what only <host> has, or print SQL for it"});
@@ -172,25 +337,59 @@ void ControlDeclaration::add_quarantine_and_report()
         {"quarantine --with-kept <host>", "include what was rolled back, or given up before"});
     usages_.push_back(
         {"quarantine --end <host>", "let the data of <host> count, while there is no writer"});
+    describe(
+        "quarantine",
+        "Lists the transactions that a quarantined host has and the writer lacks, and whether each "
+        "one conflicts with the writer's rows. Run this as root on <host>: it reads that host's "
+        "binary log. No transaction is applied.",
+        {"quarantine M1", "--strict quarantine --sql --login app.cnf M1"});
     auto& quarantine = add(program_, "quarantine", Verb::quarantine, [this] {
         parsed_.verb = flag_ ? Verb::end_quarantine : Verb::quarantine;
         return true;
     });
-    const auto& sql = quarantine.add("--sql", &parsed_.sql);
-    quarantine.add("--json", &parsed_.json).excludes(sql);
-    const auto& login = quarantine.add("--login", &parsed_.login).takes_file();
-    const auto& kept = quarantine.add("--with-kept", &parsed_.with_kept);
-    quarantine.add("--end", &flag_).excludes(sql, login, kept);
+    const auto& sql = add_option(
+        quarantine,
+        {"--sql", "print SQL that repeats the transactions without a conflict on the writer"},
+        &parsed_.sql);
+    add_json(quarantine).excludes(sql);
+    const auto& login = add_option(
+                            quarantine,
+                            {"--login <file>",
+                             "an option file (mode 600) with user and password in [client]; the "
+                             "account needs SELECT on the writer"},
+                            &parsed_.login)
+                            .takes_file();
+    const auto& kept = add_option(
+        quarantine,
+        {"--with-kept",
+         "also check the saved copies of transactions that were rolled back or given up earlier; "
+         "otherwise these are only listed"},
+        &parsed_.with_kept);
+    add_option(
+        quarantine,
+        {"--end",
+         "end the quarantine, so that <host> may be promoted; only while there is no writer"},
+        &flag_)
+        .excludes(sql, login, kept);
     add_argument(quarantine, "host", hosts()).required();
+}
 
+void ControlDeclaration::add_report()
+{
     usages_.push_back({"report [--hours <n>] [<file>]", "write an archive for a bug report"});
+    describe(
+        "report",
+        "Writes versions, configuration, states and this host's logs into a tar archive, without "
+        "passwords. Needs root. Look into the archive before you publish it.",
+        {"report --hours 24"});
     auto& report = add(program_, "report", Verb::report, [this] {
         constexpr int most_hours = 24 * 365;
         parsed_.hours = has("--hours") ? parse_number<int>(value_).value_or(0) : parsed_.hours;
         return parsed_.hours > 0 && parsed_.hours <= most_hours;
     });
-    report.add("--hours", &value_);
-    report.add("--json", &parsed_.json);
+    add_option(
+        report, {"--hours <n>", "include the last <n> hours of the logs (default: 6)"}, &value_);
+    add_json(report);
     add_argument(report, "file");
 }
 
@@ -200,13 +399,30 @@ void ControlDeclaration::add_compare()
         {"compare [--json] [<host>...]", "compare the hosts' data with the writer's"});
     usages_.push_back({"compare --tables <db>[.<t>],...", "compare only these schemas and tables"});
     usages_.push_back({"compare --login <file>", "read the rows with the account in <file>"});
+    describe(
+        "compare",
+        "Compares the data of the named hosts, or of all replicas, with the writer's, and lists "
+        "what differs. A standby cluster is compared with its source. Clients can write meanwhile, "
+        "and no data is changed. A row that seems to differ is locked on the writer for a second "
+        "at most.",
+        {"compare", "compare --tables shop,crm.users M2", "--strict compare --json"});
     auto& compare = add(program_, "compare", Verb::compare, [this] {
         parsed_.tables = split(value_, ",");
         return has("--tables") != parsed_.tables.empty();
     });
-    compare.add("--json", &parsed_.json);
-    compare.add("--login", &parsed_.login).takes_file();
-    compare.add("--tables", &value_);
+    add_json(compare);
+    add_option(
+        compare,
+        {"--login <file>",
+         "an option file (mode 600) with user and password in [client] (default: the agent's "
+         "account)"},
+        &parsed_.login)
+        .takes_file();
+    add_option(
+        compare,
+        {"--tables <list>",
+         "compare only these schemas (db) and tables (db.table), separated by commas"},
+        &value_);
     compare.add("hosts", &parsed_.arguments).suggests(hosts());
 }
 
@@ -238,6 +454,47 @@ command::Command& ControlDeclaration::add_of_mmm(Verb verb, Usage usage, OptionC
     usage.is_of_mmm = true;
     usages_.push_back(usage);
     return add(program_, std::string(usage.name()), verb, std::move(check));
+}
+
+void ControlDeclaration::describe(
+    std::string_view name, std::string about, std::vector<std::string_view> examples)
+{
+    described_ = name;
+    details_[name] = {std::move(about), {}, std::move(examples)};
+}
+
+command::Option&
+ControlDeclaration::add_option(command::Command& to, Usage usage, command::Variable variable)
+{
+    // The forms of "plan" share their options.
+    auto& listed = details_[described_].options;
+    if (std::ranges::count(listed, usage.syntax, &Usage::syntax) == 0) {
+        listed.push_back(usage);
+    }
+    return to.add(std::string(usage.name()), variable);
+}
+
+command::Option& ControlDeclaration::add_json(command::Command& to)
+{
+    return add_option(to, {"--json", "print the answer as JSON"}, &parsed_.json);
+}
+
+command::Option& ControlDeclaration::add_watch(command::Command& to)
+{
+    return add_option(
+               to,
+               {"--watch [<seconds>]",
+                "refresh every second, or every <seconds> (up to 3600), until Ctrl-C"},
+               &value_)
+        .value_optional();
+}
+
+bool ControlDeclaration::take_watch()
+{
+    constexpr int longest = 3600;
+    const auto seconds = value_.empty() ? 1 : parse_number<int>(value_).value_or(0);
+    parsed_.watch = has("--watch") ? std::optional(std::chrono::seconds(seconds)) : std::nullopt;
+    return seconds >= 1 && seconds <= longest;
 }
 
 command::Option& ControlDeclaration::add_argument(
@@ -281,6 +538,12 @@ command::Suggestions ControlDeclaration::addresses() const
         }
         return all;
     };
+}
+
+const CommandDetails* ControlDeclaration::details(std::string_view name) const
+{
+    const auto found = details_.find(name);
+    return found == details_.end() ? nullptr : &found->second;
 }
 
 bool ControlDeclaration::takes_any_word(std::string_view name) const

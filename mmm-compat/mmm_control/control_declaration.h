@@ -10,6 +10,7 @@
 
 #include <array>
 #include <functional>
+#include <map>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -26,6 +27,13 @@ struct Usage {
     [[nodiscard]] std::string_view name() const { return syntax.substr(0, syntax.find(' ')); }
 };
 
+/// What "help COMMAND" says below the command's lines of the help.
+struct CommandDetails {
+    std::string about;
+    std::vector<Usage> options;
+    std::vector<std::string_view> examples; ///< the words behind "mmm_control"
+};
+
 class ControlDeclaration {
 public:
     /// `view` is called for the Tab key only.
@@ -39,6 +47,9 @@ public:
     [[nodiscard]] const command::Program& program() const { return program_; }
 
     [[nodiscard]] const std::vector<Usage>& usages() const { return usages_; }
+
+    /// A null pointer for an unknown command.
+    [[nodiscard]] const CommandDetails* details(std::string_view name) const;
 
     /// True if the arguments of this command may look like options.
     [[nodiscard]] bool takes_any_word(std::string_view name) const;
@@ -55,11 +66,23 @@ private:
     command::Command& add_of_mmm(Verb verb, Usage usage, OptionCheck check = {});
     command::Option&
     add_argument(command::Command& to, const char* name, command::Suggestions suggestions = {});
-    void add_commands_of_mmm();
-    void add_why_and_plan();
+    /// Begins the details of a command; the options that are added next belong to that command.
+    void describe(std::string_view name, std::string about, std::vector<std::string_view> examples);
+    /// `usage` is the option with its value, such as "--last <n>", and the explanation.
+    command::Option& add_option(command::Command& to, Usage usage, command::Variable variable);
+    command::Option& add_json(command::Command& to);
+    command::Option& add_watch(command::Command& to);
+    bool take_watch();
+    void add_help_and_ping();
+    void add_show_and_checks();
+    void add_states_and_modes();
+    void add_moves();
+    void add_status_and_why();
+    void add_plan();
     void add_drill_and_history();
     void add_promote_and_restart();
-    void add_quarantine_and_report();
+    void add_quarantine();
+    void add_report();
     void add_compare();
     void add_new_forms_of_mmm_commands();
     [[nodiscard]] command::Suggestions hosts(command::Words more = {}) const;
@@ -72,6 +95,8 @@ private:
     std::function<model::MmmView()> view_;
     command::Program program_{{"mmm_control"}};
     std::vector<Usage> usages_;
+    std::map<std::string_view, CommandDetails> details_;
+    std::string_view described_; ///< the command that is being declared
     const command::Command* typed_ = nullptr;
     Command parsed_;
     std::array<std::string, 2> arguments_;

@@ -52,6 +52,17 @@ Json check_object(std::string_view host, std::string_view name, const model::Che
 
 } // namespace
 
+std::string ping_json()
+{
+    return Json::object({{"ok", true}}).spaced();
+}
+
+std::string mode_json(const model::MmmView& view)
+{
+    return Json::object({{"mode", mode_reply(view)}, {"cause", Json::text_or_null(view.cause)}})
+        .spaced();
+}
+
 std::string show_json(const model::MmmView& view)
 {
     Json::Members members{

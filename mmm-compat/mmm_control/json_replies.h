@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
-// What "show --json" and "checks --json" print, for programs: on one line.
+// What MMM's commands print with --json, for programs: on one line.
 #pragma once
 
 #include "lib/model/cluster/mmm_view.h"
@@ -9,6 +9,10 @@
 #include <string_view>
 
 namespace mmm::control {
+
+std::string ping_json();
+
+std::string mode_json(const model::MmmView& view);
 
 std::string show_json(const model::MmmView& view);
 

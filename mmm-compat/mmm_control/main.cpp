@@ -11,11 +11,14 @@
 #include "mmm-compat/mmm_control/live_rehearsal.h"
 #include "mmm-compat/mmm_control/pacemaker_cluster.h"
 #include "mmm-compat/mmm_control/quarantine.h"
+#include "mmm-compat/mmm_control/status.h"
 
 #include <poll.h>
+#include <sys/ioctl.h>
 #include <termios.h>
 #include <unistd.h>
 
+#include <algorithm>
 #include <cstdio>
 #include <cstdlib>
 
@@ -98,6 +101,18 @@ mmm::model::MmmView view_within_a_second(const std::string& name)
     return look_at_cluster(cluster, name, {.read = std::chrono::seconds(1)}).value_or({}).roles;
 }
 
+/// 0 unless the output is a terminal: scripts rely on one line for each finding.
+std::size_t width_of_terminal()
+{
+    constexpr std::size_t widest = 100;
+    constexpr std::size_t usual = 80; // a serial console reports no size
+    winsize size{};
+    if (::ioctl(STDOUT_FILENO, TIOCGWINSZ, &size) != 0) {
+        return 0;
+    }
+    return size.ws_col == 0 ? usual : std::min<std::size_t>(size.ws_col, widest);
+}
+
 void print(FILE* to, const std::string& text)
 {
     std::fputs(cat(text, "\n").c_str(), to);
@@ -139,7 +154,9 @@ int main(int argc, char** argv)
         .terminal = ::isatty(STDOUT_FILENO) == 1,
         .rehearsal = &rehearsal,
         .wait_for_operator = [&] { return wait_for_line(cluster); },
-        .on_this_host = on_this_host};
+        .on_this_host = on_this_host,
+        .status = mmm::control::status,
+        .width = width_of_terminal()};
     const auto reply = mmm::control::run_command(line, context, read_limits());
     if (!reply.silent) {
         print(stdout, reply.output);

@@ -30,9 +30,10 @@ constexpr std::chrono::seconds between_progress_lines{3};
 constexpr std::chrono::seconds safety_margin{60};
 
 enum class MoveManner {
-    asking, ///< the servers may object
-    now,    ///< they are not asked
-    forced  ///< MMM's --force: the same, to a host that is behind or broken
+    dry_run, ///< nothing is changed, so the cluster may be busy
+    asking,  ///< the servers may object
+    now,     ///< they are not asked
+    forced   ///< MMM's --force: the same, to a host that is behind or broken
 };
 
 class Move {
@@ -76,6 +77,12 @@ public:
         std::erase(notes, "");
         reply.error = join(notes, "; ");
         return reply;
+    }
+
+    DecidedMove only_decide(const std::string& role, const std::string& host) &&
+    {
+        auto decision = decide(role, host);
+        return {std::move(look_), std::move(decision)};
     }
 
 private:
@@ -218,7 +225,7 @@ private:
                 if (!std::exchange(has_told, true)) {
                     cluster_.tell_progress(cat("waiting for the promotion score of ", host));
                 }
-            } else if (is_quiet()) {
+            } else if (manner_ == MoveManner::dry_run || is_quiet()) {
                 return std::get<MovePlan>(std::move(decision));
             } else if (deadline.passed()) {
                 return Reply{
@@ -388,6 +395,14 @@ Reply move_role(const CommandLine& line, const CommandContext& context, const Li
                         : line.command->verb == Verb::move_role_now    ? MoveManner::now
                                                                        : MoveManner::asking;
     return Move(context, limits, line.cluster, manner).run(arguments.at(0), arguments.at(1));
+}
+
+DecidedMove
+decide_move(const CommandLine& line, const CommandContext& context, const Limits& limits)
+{
+    const auto& arguments = line.command->arguments;
+    return Move(context, limits, line.cluster, MoveManner::dry_run)
+        .only_decide(arguments.at(0), arguments.at(1));
 }
 
 Reply move_role_to(

@@ -3,7 +3,11 @@
 // Carries out "move_role <role> <host>".
 #pragma once
 
+#include "lib/tools/model/control/move_plan.h"
 #include "mmm-compat/mmm_control/commands.h"
+
+#include <string>
+#include <variant>
 
 namespace mmm::control {
 
@@ -13,7 +17,17 @@ namespace mmm::control {
 /// changes nothing; not with --now and --force. In MANUAL the writer is pinned to the new host.
 Reply move_role(const CommandLine& line, const CommandContext& context, const Limits& limits);
 
-/// The same for a role that set_ip has put elsewhere. `cluster` is what stood after the @.
+struct DecidedMove {
+    ClusterLook look;                              ///< on which the decision rests
+    std::variant<Reply, model::MovePlan> decision; ///< a reply if there is nothing to carry out
+};
+
+/// What move_role decides before it asks the servers; for the dry run. Waits for a late promotion
+/// score as move_role does, but not for a busy cluster. Changes nothing.
+DecidedMove
+decide_move(const CommandLine& line, const CommandContext& context, const Limits& limits);
+
+/// As move_role(), for a role that set_ip has put elsewhere. `cluster` is what stood after the @.
 Reply move_role_to(
     const std::string& cluster,
     const CommandContext& context,

@@ -96,7 +96,7 @@ bool is_refusal(std::string_view reply)
 
 std::string invalid_command_reply(std::string_view line)
 {
-    return cat("Invalid command '", line, "'\n\n", help_text());
+    return cat("Invalid command '", line, "'\n\n", help_for_invalid(line));
 }
 
 std::string mode_reply(const model::MmmView& view)

@@ -26,7 +26,7 @@ constexpr std::string_view pinged_reply = "OK: Pinged successfully!";
 /// True for MMM's "ERROR:" and its one "Error:".
 bool is_refusal(std::string_view reply);
 
-/// "Invalid command '<line>'", an empty line and the help.
+/// "Invalid command '<line>'", an empty line and help_for_invalid().
 std::string invalid_command_reply(std::string_view line);
 
 std::string mode_reply(const model::MmmView& view);

@@ -7,7 +7,8 @@
 
 namespace mmm::control {
 
-/// One line per finding; of one host when one is named.
-Reply why(const CommandLine& line, ControlCluster& cluster, const Limits& limits);
+/// One line per finding, the problems first; of one host when one is named. On a terminal long
+/// lines are wrapped.
+Reply why(const CommandLine& line, const CommandContext& context, const Limits& limits);
 
 } // namespace mmm::control

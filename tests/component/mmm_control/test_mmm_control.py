@@ -139,11 +139,18 @@ class Usage(MmmControlTest):
         self.install("crm_mon", DISCONNECTED)
         done = self.run_it("help")
         self.assertTrue(done.stdout.startswith("Valid commands are:\n    help      "))
-        self.assertIn(" - set role with ip <ip> to host <host>\n\nMySQL-MMM had not:\n    why [<host>] ", done.stdout)
-        self.assertTrue(done.stdout.endswith(" - show what <command> takes\n\n"))
+        self.assertIn(" - set role with ip <ip> to host <host>\n\nMore commands:\n    status [", done.stdout)
+        self.assertTrue(done.stdout.endswith(" - the same\n\n"))
+        self.assertIn("    --strict <command>  ", done.stdout)
         self.assertEqual(self.run_it("--help").stdout, done.stdout)
         self.assertIn("    why [<host>]  ", self.run_it("why", "--help").stdout)
+        self.assertEqual(self.run_it("help", "why").stdout, self.run_it("why", "--help").stdout)
         self.assertEqual((done.returncode, done.stderr), (0, ""))
+
+    def test_names_the_nearest_command_for_a_typo(self):
+        done = self.run_it("shwo")
+        self.assertTrue(done.stdout.startswith("Invalid command 'shwo'\n\nDid you mean 'show'?\n"), done.stdout)
+        self.assertEqual((done.returncode, self.run_it("--strict", "shwo").returncode), (0, 2))
 
     def test_repeats_an_invalid_command_before_the_help(self):
         help_text = self.run_it("help").stdout
@@ -173,6 +180,11 @@ class Usage(MmmControlTest):
         rows = json.loads(self.run_it("checks", "--json").stdout)["checks"]
         self.assertEqual(len(rows), 12)
         self.assertEqual({row["check"] for row in rows}, {"ping", "mysql", "rep_threads", "rep_backlog"})
+        self.assertEqual(json.loads(self.run_it("mode", "--json").stdout)["mode"], "ACTIVE")
+        findings = json.loads(self.run_it("why", "--json").stdout)["findings"]
+        self.assertEqual((findings[0]["is_problem"], findings[-1]["is_problem"]), (True, False))
+        self.assertEqual(json.loads(self.run_it("plan", "move_role", "--json", "writer", "M1").stdout)["outcome"], "unknown")
+        self.assertEqual(json.loads(self.run_it("promote", "M1", "--json").stdout)["writer"], "M2")
 
     def test_shows_again_when_something_has_changed_until_it_is_interrupted(self):
         with subprocess.Popen([PROGRAM, "show", "--watch"], env=self.env, text=True, stdout=subprocess.PIPE,
@@ -204,6 +216,11 @@ class Usage(MmmControlTest):
                 ("restart --pause s", ["slave1"]),
                 ("quarantine --e", ["--end"]),
                 ("report ", ["--hours", "--json"]),
+                ("quarantine --w", ["--with-kept"]),
+                ("compare --t", ["--tables"]),
+                ("compare M2 s", ["slave1"]),
+                ("status ", ["--json", "--watch"]),
+                ("help hi", ["history"]),
                 ("foo ", [])):
             words = " ".join(f"'{word}'" for word in [PROGRAM, *line.split(" ")])
             done = stage.run(["bash", "-c", f"source {script}; COMP_WORDS=({words}); COMP_CWORD=$((${{#COMP_WORDS[@]}} - 1)); "
@@ -317,7 +334,8 @@ class Moving(MmmControlTest):
                    "Plan: move role 'writer' from 'M2' to 'M1'. Nothing is changed.\n"
                    "the cluster has nothing against it\n"
                    + self.unasked.replace("mmm_control: the", "not known: the") + "\n")
-        self.assertEqual((self.calls("crm_resource"), self.calls("attrd_updater")), ([], []))
+        written = [call for call in self.calls("attrd_updater") if "--query" not in call]
+        self.assertEqual((self.calls("crm_resource"), written), ([], []))
 
 
 class SwitchingModes(MmmControlTest):
@@ -357,6 +375,7 @@ class Explaining(MmmControlTest):
         self.write("status", captured("standby.crm_mon.xml"))
         once = "never gets it again by itself (no failure-timeout)"
         self.check("why",
+                   "slave1: is in standby. Next: pcs node unstandby slave1\n"
                    "cluster: while a host is busy the whole cluster does one thing at a time, a failover too (load-threshold is "
                    "not set: 80 % of the processors). Next: pcs property set load-threshold=0%\n"
                    "cluster: when a host is lost, the cluster often stands still for one or two seconds more than it has to (no "
@@ -373,9 +392,7 @@ class Explaining(MmmControlTest):
                    ''''<rsc_order id="order-mysql-clone-writer-mandatory-1" kind="Optional"/>'\n'''
                    "writer: M2 is the writer and has the role writer\n"
                    "writer: M1 would be promoted if M2 were lost: score 100, it is more than max_backlog behind\n"
-                   "slave1: is in standby. Next: pcs node unstandby slave1\n"
-                   "readers: slave1 has no address of the role reader: its state is ADMIN_OFFLINE. Next: see the line "
-                   "of slave1\n\n")
+                   "readers: slave1 has no address of the role reader: its state is ADMIN_OFFLINE\n\n")
         self.assertNotIn("slave1", self.run_it("why", "M1").stdout)
         self.check("why M9", "ERROR: Unknown host name 'M9'!\n")
 

@@ -77,8 +77,7 @@ INSTANTIATE_TEST_SUITE_P(
             "writer: M1 would be promoted if M2 were lost: score 100, it is more than max_backlog "
             "behind\n"
             "slave1: is in standby. Next: pcs node unstandby slave1\n"
-            "readers: slave1 has no address of the role reader: its state is ADMIN_OFFLINE. Next: "
-            "see the line of slave1\n"},
+            "readers: slave1 has no address of the role reader: its state is ADMIN_OFFLINE\n"},
         Situation{
             "banned",
             "configuration",
@@ -88,8 +87,7 @@ INSTANTIATE_TEST_SUITE_P(
             "M1: the constraint cli-ban-mysql-clone-on-M1 keeps the database off it, left over "
             "from a ban or a move. Next: pcs resource clear mysql-clone M1\n"
             "slave1: never becomes the writer: a slave, not named in the parameter masters\n"
-            "readers: M1 has no address of the role reader: its state is ADMIN_OFFLINE. Next: see "
-            "the line of M1\n"},
+            "readers: M1 has no address of the role reader: its state is ADMIN_OFFLINE\n"},
         Situation{
             "maintenance",
             "configuration",
@@ -135,8 +133,7 @@ INSTANTIATE_TEST_SUITE_P(
             "(migration-threshold=1, failure-timeout=5s). Next: mend the cause, then pcs resource "
             "cleanup mysql node=M2\n"
             "slave1: never becomes the writer: a slave, not named in the parameter masters\n"
-            "readers: M2 has no address of the role reader: its state is HARD_OFFLINE. Next: see "
-            "the line of M2\n"},
+            "readers: M2 has no address of the role reader: its state is HARD_OFFLINE\n"},
         Situation{
             "fenced",
             "configuration",
@@ -162,7 +159,6 @@ INSTANTIATE_TEST_SUITE_P(
             "act. Next: see the lines of the cluster\n"
             "M1: is not in the cluster (offline). Next: boot it, or start its cluster daemons: pcs "
             "cluster start M1\n"
-            "slave1: is lost, and not fenced yet. Next: see the line of the cluster\n"
             "readers: M1 has no address of the role reader: it is not in the cluster\n"},
         Situation{
             "healthy",
@@ -200,7 +196,7 @@ INSTANTIATE_TEST_SUITE_P(
             "a ban or a move. Next: pcs resource clear mysql-clone M2\n"
             "slave1: never becomes the writer: a slave, not named in the parameter masters\n"
             "readers: M2 has no address of the role reader: its state is ADMIN_OFFLINE (the server "
-            "does not run). Next: see the line of M2\n",
+            "does not run)\n",
             "3.0.0"},
         Situation{
             "maintenance",

@@ -2,9 +2,12 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "lib/base/text.h"
 #include "mmm-compat/mmm_control/command_line.h"
+#include "mmm-compat/mmm_control/control_declaration.h"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
+
+#include <algorithm>
 
 namespace mmm::control {
 
@@ -132,6 +135,11 @@ INSTANTIATE_TEST_SUITE_P(
         "history --last x",
         "history --json --json",
         "why M1 M2",
+        "help foo",
+        "help why M1",
+        "status M1",
+        "status --watch 0",
+        "promote --json --accept-loss M1",
         "plan",
         "plan move_role writer",
         "plan show writer M1",
@@ -165,6 +173,13 @@ INSTANTIATE_TEST_SUITE_P(
         ValidCase{"--help", Verb::help, 0},
         ValidCase{"why --help", Verb::help, 1},
         ValidCase{"move_role writer -h", Verb::help, 1},
+        ValidCase{"help why", Verb::help, 1},
+        ValidCase{"help plan lose", Verb::help, 2},
+        ValidCase{"status", Verb::status, 0},
+        ValidCase{"status --watch 5", Verb::status, 0},
+        ValidCase{"why --json", Verb::why, 0},
+        ValidCase{"plan move_role --json writer M2", Verb::plan_move_role, 2},
+        ValidCase{"promote M2 --json", Verb::promote, 1},
         ValidCase{"ping", Verb::ping, 0},
         ValidCase{"show", Verb::show, 0},
         ValidCase{"checks", Verb::checks, 0},
@@ -234,7 +249,9 @@ TEST(TheHelp, IsMmmsAndThenWhatMmmHadNot)
         "doing!)\n"
         "    set_ip <ip> <host>                - set role with ip <ip> to host <host>\n"
         "\n"
-        "MySQL-MMM had not:\n"
+        "More commands:\n"
+        "    status [--watch [<seconds>]]      - show health, replication and warnings in one "
+        "view\n"
         "    why [<host>]                      - tell why the cluster does what it does, and the "
         "next step\n"
         "    plan move_role <role> <host>      - tell what a move would do, and what is against "
@@ -253,25 +270,82 @@ TEST(TheHelp, IsMmmsAndThenWhatMmmHadNot)
         "    quarantine [--sql] <host>         - list what only <host> has, or print SQL for it\n"
         "    quarantine --login <file> <host>  - read the writer's rows with the account in "
         "<file>\n"
+        "    quarantine --with-kept <host>     - include what was rolled back, or given up before\n"
         "    quarantine --end <host>           - let the data of <host> count, while there is no "
         "writer\n"
         "    report [--hours <n>] [<file>]     - write an archive for a bug report\n"
+        "    compare [--json] [<host>...]      - compare the hosts' data with the writer's\n"
+        "    compare --tables <db>[.<t>],...   - compare only these schemas and tables\n"
+        "    compare --login <file>            - read the rows with the account in <file>\n"
         "    move_role --now <role> <host>     - move the writer without asking the servers\n"
         "    show --watch [<seconds>]          - show status whenever it has changed\n"
         "    show --json                       - show status for programs\n"
         "    checks --json [<host> [<check>]]  - show checks status for programs\n"
-        "    <command> --help                  - show what <command> takes\n");
+        "    <command> --json                  - answer in JSON, for every command that reports\n"
+        "    --strict <command>                - for scripts: exit with 1 on an error, 2 on wrong "
+        "usage\n"
+        "    help <command>                    - explain the options of <command>, with an "
+        "example\n"
+        "    <command> --help                  - the same\n");
 }
 
-TEST(TheHelp, OfACommandHasAllItsForms)
+TEST(TheHelp, OfACommandHasItsFormsItsOptionsAndAnExample)
 {
-    EXPECT_EQ(
-        help_text("promote"),
-        "    promote <host>                    - tell why <host> does not become the writer\n"
-        "    promote --accept-loss <host>      - make <host> the writer, and give up what it "
-        "lacks\n"
-        "\n"
-        "man 8 mmm_control tells more.\n");
+    const auto text = help_text("history");
+
+    EXPECT_THAT(
+        text,
+        ::testing::StartsWith(
+            "    history [--last <n>] [--json]     - list the moves of the writer\n\nLists "));
+    EXPECT_THAT(
+        text,
+        ::testing::HasSubstr(
+            "\nOptions:\n"
+            "    --last <n>                        - list only the newest <n> moves\n"
+            "    --json                            - print the answer as JSON\n"
+            "\nExample:\n"
+            "    mmm_control history --last 5\n"));
+}
+
+TEST(TheHelp, ExplainsEveryOptionAndItsExamplesAreValid)
+{
+    const ControlDeclaration declaration;
+    for (const auto& each : declaration.program().commands) {
+        const auto* details = declaration.details(each.name);
+        ASSERT_NE(details, nullptr) << each.name;
+        for (const auto& option : each.options) {
+            EXPECT_TRUE(
+                option.is_positional() ||
+                std::ranges::count(details->options, option.name, &Usage::name) == 1)
+                << each.name << " " << option.name;
+        }
+        EXPECT_FALSE(details->examples.empty()) << each.name;
+        for (const auto example : details->examples) {
+            const auto line = parse_command_line(split(example));
+            EXPECT_TRUE(line.command && line.line.starts_with(each.name)) << example;
+        }
+    }
+}
+
+TEST(ATypo, GetsTheNearestCommand)
+{
+    using ::testing::StartsWith;
+    EXPECT_THAT(help_for_invalid("shwo"), StartsWith("Did you mean 'show'?\n    show  "));
+    EXPECT_THAT(help_for_invalid("move-role writer M2"), StartsWith("Did you mean 'move_role'?\n"));
+    EXPECT_THAT(help_for_invalid("hist"), StartsWith("Did you mean 'history'?\n"));
+    EXPECT_THAT(help_for_invalid("help stauts"), StartsWith("Did you mean 'status'?\n"));
+    EXPECT_THAT(
+        help_for_invalid("set_ofline M1"),
+        StartsWith("Did you mean 'set_online' or 'set_offline'?\n"));
+    EXPECT_THAT(help_for_invalid("history 3"), StartsWith("Usage:\n    history [--last <n>] "));
+}
+
+TEST(ATypo, GetsMmmsWholeListWhereMmmsTranscriptsHaveItOrNoCommandIsNear)
+{
+    for (const auto* line :
+         {"", "foo", "SHOW", "show extra", "set_online", "foo --help", "help foo"}) {
+        EXPECT_EQ(help_for_invalid(line), help_text()) << line;
+    }
 }
 
 } // namespace

@@ -1,6 +1,7 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "lib/base/text.h"
+#include "lib/tools/model/control/wrapped_text.h"
 #include "mmm-compat/mmm_control/commands.h"
 #include "tests/unit/mmm_control/a_fake_cluster.h"
 #include "tests/unit/mmm_control/some_fake_servers.h"
@@ -127,6 +128,68 @@ TEST(ACommand, AnswersProgramsInJson)
         R"({"checks": [{"host": "M2", "check": "ping", "ok": true, "since": 1763719200, )"
         R"("message": "OK"}]})");
     EXPECT_EQ(run("checks --json M2 foo").output, "ERROR: Unknown check 'foo'!");
+    EXPECT_EQ(run("mode --json").output, R"({"mode": "ACTIVE", "cause": null})");
+    EXPECT_EQ(run("ping --json").output, R"({"ok": true})");
+    EXPECT_THAT(
+        run("why --json").output,
+        ::testing::HasSubstr(
+            R"({"subject": "writer", "cause": "M1 is the writer and has the role writer", )"
+            R"("next": null, "is_problem": false})"));
+}
+
+TEST(ACommand, HasTheSameStrictStatusWithJson)
+{
+    const auto refused = run("promote M2 --json");
+    EXPECT_THAT(
+        refused.output,
+        StartsWith(R"({"host": "M2", "writer": "M1", "refusal": null, "message": "ERROR: )"));
+    EXPECT_EQ(strict_status(refused), 1);
+    EXPECT_EQ(strict_status(run("promote --json M1")), 0);
+    EXPECT_EQ(strict_status(run("plan move_role --json writer slave1")), 1);
+    EXPECT_EQ(strict_status(run("shwo")), 2);
+}
+
+TEST(TheAnswerToWhy, HasProblemsFirstThenAdviceThenInformation)
+{
+    AFakeCluster cluster;
+    cluster.now.node("slave1").standby = true;
+    cluster.now.view.configuration.properties.erase("load-threshold");
+
+    const auto text = run(cluster, "why").output;
+
+    const auto problem = text.find("slave1: is in standby");
+    const auto advice = text.find("load-threshold");
+    const auto information = text.find("writer: M1 is the writer");
+    EXPECT_LT(problem, advice) << text;
+    EXPECT_LT(advice, information) << text;
+    EXPECT_NE(information, std::string::npos) << text;
+}
+
+TEST(TheAnswerToWhy, IsWrappedOnATerminalWithTheNextStepOnItsOwnLine)
+{
+    AFakeCluster cluster;
+    SomeFakeServers servers;
+    cluster.now.node("slave1").standby = true;
+
+    const auto reply = run_command(
+        parse_command_line({"why"}),
+        CommandContext{.cluster = cluster, .servers = servers, .width = 40},
+        Limits{});
+
+    EXPECT_THAT(
+        reply.output,
+        ::testing::HasSubstr("slave1: is in standby.\n    Next: pcs node unstandby slave1\n"));
+    for (const auto& line : split(reply.output, "\n")) {
+        EXPECT_LE(line.size(), 40U) << line;
+    }
+}
+
+TEST(AWrappedText, BreaksAtBlanksAndKeepsLongWordsWhole)
+{
+    EXPECT_EQ(model::wrap_text("one two three four", 7, 2), "one two\n  three\n  four");
+    EXPECT_EQ(model::wrap_text("at 0-1-48211,0-2-5 now\n", 8, 0), "at\n0-1-48211,0-2-5\nnow\n");
+    EXPECT_EQ(model::wrap_text("  a  b\n\nc", 20, 4), "  a  b\n\nc");
+    EXPECT_EQ(model::wrap_text("one two", 0, 2), "one two");
 }
 
 TEST(ACommand, ShowsThePictureAnewWhenItChangesUntilItIsInterrupted)

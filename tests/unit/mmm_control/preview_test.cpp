@@ -38,6 +38,42 @@ TEST(APlanOfAMove, ChangesNothing)
     EXPECT_TRUE(cluster.attributes.empty());
 }
 
+TEST(APlanOfAMove, WaitsForALateScoreAsTheMoveDoes)
+{
+    AFakeCluster cluster;
+    SomeFakeServers servers;
+    cluster.idle = false;
+    cluster.at_attribute_daemon["master-mysql"]["M2"] = "-1000000";
+    cluster.on_pause = [&](int) { cluster.at_attribute_daemon["master-mysql"]["M2"] = "500"; };
+
+    EXPECT_THAT(
+        preview(cluster, servers, "plan move_role writer M2").output,
+        ::testing::EndsWith("\nnothing speaks against it\n"));
+    EXPECT_THAT(cluster.said, ::testing::ElementsAre("waiting for the promotion score of M2"));
+    EXPECT_EQ(cluster.pauses, 1) << "a busy cluster is no reason to wait";
+    EXPECT_THAT(cluster.calls, IsEmpty());
+}
+
+TEST(APlanOfAMove, NamesItsOutcomeInJson)
+{
+    AFakeCluster cluster;
+    SomeFakeServers servers;
+    const auto to = [&](const std::string& host) {
+        return preview(cluster, servers, "plan move_role --json writer " + host).output;
+    };
+
+    EXPECT_THAT(
+        to("M2"),
+        ::testing::StartsWith(R"({"role": "writer", "from": "M1", "to": "M2", "outcome": "moves", )"
+                              R"("steps": [{"host": "M1", "step": ")"));
+    EXPECT_THAT(to("M1"), ::testing::HasSubstr(R"("outcome": "stays")"));
+    EXPECT_THAT(to("slave1"), ::testing::HasSubstr(R"("outcome": "refused")"));
+    servers.situation.behind(61);
+    EXPECT_THAT(to("M2"), ::testing::HasSubstr(R"("outcome": "refused")"));
+    servers.error = Error{Errc::no_permission, "could not read the password file"};
+    EXPECT_THAT(to("M2"), ::testing::HasSubstr(R"("outcome": "unknown")"));
+}
+
 TEST(APlanOfAMove, GivesTheRefusalsOfTheMoveItself)
 {
     AFakeCluster cluster;

@@ -5,6 +5,7 @@
 #include "lib/base/cat.h"
 #include "lib/base/text.h"
 #include "lib/model/cluster/cluster_fencing.h"
+#include "lib/model/cluster/setting_advice.h"
 #include "lib/model/host/host_state.h"
 #include "lib/tools/model/control/prospects.h"
 #include "lib/tools/model/control/situation.h"
@@ -71,7 +72,7 @@ std::string way_to_commit(const Situation& at, const Host& host, CommitWait::Cau
            "durability=available";
 }
 
-void explain_writer(Situation& at, const Host& host)
+void explain_writers_troubles(Situation& at, const Host& host)
 {
     if (host.maintenance && !at.view.status.maintenance_mode) {
         at.add(
@@ -102,6 +103,11 @@ void explain_writer(Situation& at, const Host& host)
                 ? way_to_commit(at, host, CommitWait::Cause::no_replica)
                 : "");
     }
+}
+
+void explain_writer(Situation& at, const Host& host)
+{
+    explain_writers_troubles(at, host);
     const auto lost = host.reachable ? "" : ", but is lost and its server may still be open";
     for (const auto& role : at.roles.roles) {
         if (!role.follows_promoted) {
@@ -293,6 +299,14 @@ void look_at_preferences(Situation& at)
     }
 }
 
+/// explain_cluster() has then said all about this host.
+bool awaits_fencing(const Situation& at, const Host& host)
+{
+    const auto& nodes = at.view.status.nodes;
+    const auto node = std::ranges::find(nodes, host.name, &ClusterNode::name);
+    return at.view.status.stonith_enabled && node != nodes.end() && node->unclean;
+}
+
 void look_at_hosts(Situation& at)
 {
     const auto writers = promoted(at);
@@ -300,7 +314,8 @@ void look_at_hosts(Situation& at)
         !writers.empty() && cluster_acts(at) && at.roles.without_replica.alone.empty();
     const auto* next = is_told ? successor(at) : nullptr;
     for (const auto& host : at.roles.hosts) {
-        if (host.promoted || !at.is_wanted(host.name) || (at.host.empty() && &host == next)) {
+        if (host.promoted || !at.is_wanted(host.name) ||
+            (at.host.empty() && (&host == next || awaits_fencing(at, host)))) {
             continue;
         }
         auto prospect = judge_prospect(at.view, at.roles, host, at.local_time);
@@ -365,6 +380,25 @@ explain(const ClusterView& view, const MmmView& roles, std::string_view host, Lo
     explain_promise(at);
     explain_readers(at);
     return std::move(at.findings);
+}
+
+std::vector<Finding>
+problems_first(const std::vector<Finding>& findings, const ClusterConfiguration& configuration)
+{
+    std::vector<Finding> ordered;
+    for (const auto& finding : findings) {
+        if (std::ranges::count(ordered, finding) == 0) {
+            ordered.push_back(finding);
+        }
+    }
+    const auto advice = setting_advice(configuration);
+    std::ranges::stable_sort(ordered, {}, [&](const Finding& finding) {
+        if (!finding.is_problem) {
+            return 2;
+        }
+        return std::ranges::count(advice, finding.cause, &SettingAdvice::reason) > 0 ? 1 : 0;
+    });
+    return ordered;
 }
 
 std::string next_writer(const ClusterView& view, const MmmView& roles)

@@ -38,6 +38,11 @@ std::vector<Finding> explain(
     std::string_view host, ///< empty: all
     LocalTime local_time);
 
+/// The findings without repetitions: first what is wrong, then the advice on settings that the
+/// configuration lacks, then plain information. Each group keeps its order.
+std::vector<Finding>
+problems_first(const std::vector<Finding>& findings, const ClusterConfiguration& configuration);
+
 /// The host that the cluster would promote if the writer were lost now, or that it is about to
 /// promote. Empty when there is none, or when the cluster does not act.
 std::string next_writer(const ClusterView& view, const MmmView& roles);

@@ -319,7 +319,8 @@ private:
     {
         if (!host_.running) {
             return impossible(
-                cat("its server does not run", reason()),
+                cat("its server does not run",
+                    host_.reason == "the server does not run" ? "" : reason()),
                 cat("look why with crm_mon -1 and in the log of ", host_.name));
         }
         if (host_.state == HostState::admin_offline) {

@@ -46,21 +46,45 @@ std::string why_there_is_none(const Situation& at, const ClusterRole& role)
                : "they move just now";
 }
 
+/// Leaves out the reason and the next step if the host's own line has them.
+void explain_host_not_online(Situation& at, const Host& host, std::string_view without)
+{
+    auto reason = host.reason;
+    auto next = next_step(at, host);
+    bool is_told = false;
+    for (const auto& said : at.findings) {
+        if (said.subject != host.name || !said.is_problem) {
+            continue;
+        }
+        is_told = true;
+        if (said.cause.find(reason) != std::string::npos) {
+            reason.clear();
+        }
+        if (next == said.next || next == cat("see the line of ", host.name)) {
+            next.clear();
+        }
+    }
+    const bool needs_nothing = is_told && next.empty();
+    at.inform(
+        needs_nothing,
+        readers,
+        cat(without,
+            "its state is ",
+            to_text(host.state),
+            reason.empty() ? "" : cat(" (", reason, ")")),
+        std::move(next));
+}
+
 void explain_reader(Situation& at, const ClusterRole& role, const Host& host)
 {
     const auto without = cat(host.name, " has no address of the role ", role.name, ": ");
     if (!host.reachable) {
-        at.add(readers, cat(without, "it is not in the cluster"));
+        // An earlier finding has reported the missing host as a problem.
+        at.inform(true, readers, cat(without, "it is not in the cluster"));
         return;
     }
     if (host.state != HostState::online) {
-        at.add(
-            readers,
-            cat(without,
-                "its state is ",
-                to_text(host.state),
-                host.reason.empty() ? "" : cat(" (", host.reason, ")")),
-            next_step(at, host));
+        explain_host_not_online(at, host, without);
         return;
     }
     for (const auto& ban : at.view.status.bans) {

@@ -371,9 +371,13 @@ TEST(AnExplanation, GivesEveryHostWithoutReaderItsReason)
 
     EXPECT_THAT(
         lines,
+        Contains("slave1: its state is REPLICATION_DELAY (more than 60 s behind its source). Next: "
+                 "wait until it has caught up: mmm_control checks slave1"));
+    EXPECT_THAT(
+        lines,
         Contains("readers: slave1 has no address of the role reader: its state is "
-                 "REPLICATION_DELAY (more than 60 s behind its source). Next: wait until it has "
-                 "caught up: mmm_control checks slave1"));
+                 "REPLICATION_DELAY"))
+        << "the reason and the next step are said once";
     EXPECT_THAT(lines, Contains(StartsWith("readers: reader(192.168.0.73) is on no host")));
 }
 

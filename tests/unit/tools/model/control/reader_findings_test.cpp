@@ -73,8 +73,9 @@ TEST(Readers, OfAHostThatWasSetOfflineComeBackWhenItIsSetOnline)
 
     EXPECT_THAT(
         findings(cluster),
-        ElementsAre("readers: slave1 has no address of the role reader: its state is ADMIN_OFFLINE "
-                    "(set offline by an operator). Next: mmm_control set_online slave1"));
+        ElementsAre(
+            "readers: slave1 has no address of the role reader: its state is ADMIN_OFFLINE"))
+        << "the host's own line has the reason and the next step";
 }
 
 } // namespace
