@@ -17,6 +17,8 @@ struct Finding {
     std::string subject; ///< "cluster", "writer", "readers", or a host
     std::string cause;
     std::string next; ///< what the operator can do; empty when nothing has to be done
+    /// True when something is wrong or needs the operator, false for plain information.
+    bool is_problem = true;
 
     bool operator==(const Finding&) const = default;
 };
@@ -35,6 +37,11 @@ std::vector<Finding> explain(
     const MmmView& roles,
     std::string_view host, ///< empty: all
     LocalTime local_time);
+
+/// The findings without repetitions: first what is wrong, then the advice on settings that the
+/// configuration lacks, then plain information. Each group keeps its order.
+std::vector<Finding>
+problems_first(const std::vector<Finding>& findings, const ClusterConfiguration& configuration);
 
 /// The host that the cluster would promote if the writer were lost now, or that it is about to
 /// promote. Empty when there is none, or when the cluster does not act.

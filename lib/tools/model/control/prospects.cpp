@@ -105,11 +105,13 @@ private:
             return std::nullopt;
         }
         auto way = way_to_replicate(host_);
-        return way.empty()
-                   ? impossible(
-                         "never becomes the writer: a slave, not named in the parameter masters")
-                   : impossible(
-                         cat("its state is ", to_text(host_.state), reason()), std::move(way));
+        if (!way.empty()) {
+            return impossible(cat("its state is ", to_text(host_.state), reason()), std::move(way));
+        }
+        auto slave =
+            impossible("never becomes the writer: a slave, not named in the parameter masters");
+        slave.is_plain_slave = true;
+        return slave;
     }
 
     [[nodiscard]] std::optional<Prospect> look_at_operator() const
@@ -317,7 +319,8 @@ private:
     {
         if (!host_.running) {
             return impossible(
-                cat("its server does not run", reason()),
+                cat("its server does not run",
+                    host_.reason == "the server does not run" ? "" : reason()),
                 cat("look why with crm_mon -1 and in the log of ", host_.name));
         }
         if (host_.state == HostState::admin_offline) {
