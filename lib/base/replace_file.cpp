@@ -39,7 +39,7 @@ Result<> sync_directory_of(const std::string& path)
     const Fd fd(::open(directory.c_str(), O_RDONLY | O_DIRECTORY | O_CLOEXEC));
     return fd.valid() && ::fsync(fd.get()) == 0
                ? Result<>()
-               : Result<>(system_error(cat("make \"", path, "\" durable")));
+               : Result<>(system_error(cat("sync \"", path, "\" to disk")));
 }
 
 /// The last resort on a full file system: the file's own blocks take the new text, if it fits. A

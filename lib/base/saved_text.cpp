@@ -37,8 +37,8 @@ constexpr std::array look_alikes{
     LookAlike{"\xE2\x80\x9C", "a typographic quote"},
     LookAlike{"\xE2\x80\x9D", "a typographic quote"},
     LookAlike{"\xE2\x80\x9E", "a typographic quote"},
-    LookAlike{"\xE2\x80\x93", "a dash that is no minus"},
-    LookAlike{"\xE2\x80\x94", "a dash that is no minus"},
+    LookAlike{"\xE2\x80\x93", "a typographic dash"},
+    LookAlike{"\xE2\x80\x94", "a typographic dash"},
     LookAlike{"\xEF\xBC\x8C", "a full-width comma"},
     LookAlike{"\xE3\x80\x81", "a full-width comma"},
 };

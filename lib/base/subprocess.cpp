@@ -53,13 +53,13 @@ Result<Fd> make_input(std::string_view text)
     while (file.valid() && !text.empty()) {
         const ssize_t written = ::write(file.get(), text.data(), text.size());
         if (written < 0) {
-            return system_error("keep what a program shall read");
+            return system_error("prepare the standard input of a program");
         }
         text.remove_prefix(static_cast<std::size_t>(written));
     }
     if (!file.valid() || ::fchmod(file.get(), for_owner) != 0 ||
         ::lseek(file.get(), 0, SEEK_SET) != 0) {
-        return system_error("keep what a program shall read");
+        return system_error("prepare the standard input of a program");
     }
     return file;
 }
@@ -271,7 +271,7 @@ Result<ProgramOutput> run_to_end(
     }
     result.exit_status = wait_for_exit(*pid);
     if (!in_time) {
-        return Error{Errc::timeout, cat("\"", argv.front(), "\" did not end in time")};
+        return Error{Errc::timeout, cat("\"", argv.front(), "\" did not finish in time")};
     }
     return result;
 }

@@ -191,7 +191,7 @@ Result<std::string> change_cib(std::string_view bytes, const model::ClusterDiffe
             Errc::conflict,
             cat("could not make the new configuration: the cluster uses the id \"",
                 twice,
-                "\" for something else; rename that")};
+                "\" for something else; rename the existing object")};
     }
     return text_of(document.get());
 }

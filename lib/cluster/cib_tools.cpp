@@ -91,11 +91,12 @@ Error failure(std::string_view purpose, std::string_view tool, const ProgramOutp
 {
     const auto lines = split(output.standard_error, "\n");
     const auto code = error_code(output.exit_status);
-    const std::string why = code == Errc::unreachable
-                                ? "Pacemaker does not answer on this node; run it on a node of the "
-                                  "running cluster"
-                                : (lines.empty() ? cat("exit code ", output.exit_status)
-                                                 : std::string(trim(lines.front())));
+    const std::string why =
+        code == Errc::unreachable
+            ? "Pacemaker does not answer on this node; run this command on a node of the "
+              "running cluster"
+            : (lines.empty() ? cat("exit code ", output.exit_status)
+                             : std::string(trim(lines.front())));
     return Error{code, cat("could not ", purpose, ": ", tool, ": ", why)};
 }
 

@@ -17,7 +17,7 @@ Words arguments_of(int argc, char** argv)
 
 Error wrong_usage(std::string_view why)
 {
-    return Error{Errc::bad_parameter, cat(why, "; --help tells the options")};
+    return Error{Errc::bad_parameter, cat(why, "; --help lists the options")};
 }
 
 Result<std::chrono::seconds>

@@ -65,7 +65,7 @@ Result<> HistoryFile::append(const model::HistoryEntry& entry, Deadline deadline
     ::chmod(directory.c_str(), directory_of_root);
     const auto lock = FileLock::take(cat(path_, ".lock"), deadline);
     if (!lock) {
-        return Error(lock.error()).during("could not write the history of writer moves");
+        return Error(lock.error()).during("could not write the history of writer changes");
     }
     const auto text = read_text(path_);
     RETURN_IF_ERROR(text);

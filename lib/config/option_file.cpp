@@ -87,7 +87,7 @@ Result<std::string> read_whole(const Fd& file)
         }
         text.append(buffer.data(), static_cast<std::size_t>(got));
         if (text.size() > option_file_limit) {
-            return Error{Errc::malformed_input, "it is larger than any option file"};
+            return Error{Errc::malformed_input, "it is too large for an option file"};
         }
     }
 }
@@ -115,7 +115,8 @@ Result<OptionGroups> parse_option_file(std::string_view saved)
                 Errc::malformed_input,
                 cat("line ",
                     number,
-                    ": files are not included here; write the accounts into this one")};
+                    ": !include and !includedir are not supported; write the accounts into this "
+                    "file")};
         }
         const auto line = whole.front() == '[' ? whole : without_comment(whole);
         if (line.front() == '[') {
@@ -128,7 +129,8 @@ Result<OptionGroups> parse_option_file(std::string_view saved)
         }
         if (current == nullptr) {
             return Error{
-                Errc::malformed_input, cat("line ", number, ": no [group] stands above it")};
+                Errc::malformed_input,
+                cat("line ", number, ": the option is not under a [group] header")};
         }
         const auto equals = line.find('=');
         const auto name = std::string(trim(line.substr(0, equals), option_blanks));
@@ -160,9 +162,9 @@ Result<OptionGroups> read_secret_option_file(const std::string& path, SecretFor 
     const mode_t forbidden = for_group ? S_IWGRP | S_IXGRP | S_IRWXO : S_IRWXG | S_IRWXO;
     if ((status.st_mode & forbidden) != 0) {
         return unusable(
-            for_group
-                ? "it holds passwords and anybody may read it, or its group write; chmod 640 it"
-                : "it holds passwords and others than its owner may read it; chmod 600 it");
+            for_group ? "it holds passwords and its permissions are too open; chmod 640 it"
+                      : "it holds passwords and users other than its owner have access to it; "
+                        "chmod 600 it");
     }
     if (status.st_uid != 0 && status.st_uid != ::geteuid()) {
         return unusable("it holds passwords and belongs to somebody else; chown it to root");

@@ -17,7 +17,8 @@ namespace {
 [[noreturn]] void give_up()
 {
     const char* why = ::dlerror();
-    log::error(cat("cannot use ", MMM_CLIENT_LIBRARY, ": ", why == nullptr ? "it fails" : why));
+    log::error(
+        cat("cannot use ", MMM_CLIENT_LIBRARY, ": ", why == nullptr ? "unknown error" : why));
     std::exit(EXIT_FAILURE);
 }
 

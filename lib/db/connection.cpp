@@ -272,7 +272,8 @@ Result<Connection> Connection::open(
                 endpoint.to_text(),
                 " as ",
                 account.user,
-                ": TLS is required, and the server has none; give it a certificate")};
+                ": TLS is required, but the server does not offer it; give the server a "
+                "certificate")};
     }
     return connection;
 }

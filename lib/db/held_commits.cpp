@@ -82,7 +82,7 @@ Result<> hold_commits(Connection& connection, std::chrono::milliseconds time)
 {
     const auto delay = group_delay_of(connection);
     if (!delay) {
-        return Error{Errc::unsupported, "this version of the server cannot hold commits"};
+        return Error{Errc::unsupported, "this version of the server cannot delay commits"};
     }
     // The session remembers the site's values at the first call.
     auto done = connection.execute(
@@ -98,7 +98,7 @@ Result<> hold_commits(Connection& connection, std::chrono::milliseconds time)
             delay->count,
             "=",
             delay->never_full));
-    return done ? std::move(done) : std::move(done).error().during("holding commits");
+    return done ? std::move(done) : std::move(done).error().during("delaying commits");
 }
 
 Result<> refuse_new_writers(Connection& connection)
@@ -117,7 +117,7 @@ Result<> release_commits(Connection& connection)
         done ? connection.execute(cat(
                    "SET GLOBAL ", delay->time, "=@mmm_time, GLOBAL ", delay->count, "=@mmm_count"))
              : std::move(done);
-    return done ? std::move(done) : std::move(done).error().during("releasing commits");
+    return done ? std::move(done) : std::move(done).error().during("ending the delay of commits");
 }
 
 } // namespace mmm::db

@@ -106,7 +106,8 @@ Result<model::ApplierHoldUp> read_applier_hold_up(Connection& connection)
 {
     auto sessions = list_processes(connection);
     if (!sessions) {
-        return std::move(sessions).error().during("looking what the applier waits for");
+        return std::move(sessions).error().during(
+            "checking what the replication SQL thread waits for");
     }
     // With a full disk this query may fail. The locks of tables are known all the same.
     const auto transactions = connection.query(std::string(transactions_query)).value_or(Rows());
@@ -132,7 +133,7 @@ Result<model::StalledWrites> read_stalled_writes(Connection& connection)
 {
     auto sessions = list_processes(connection);
     if (!sessions) {
-        return std::move(sessions).error().during("looking whether writes wait");
+        return std::move(sessions).error().during("checking whether writes are blocked");
     }
     return stalled_writes_in(*sessions);
 }

@@ -53,7 +53,7 @@ Result<> acknowledge_up_to(
     auto connection = Connection::open(endpoint, account, deadline);
     RETURN_IF_ERROR(connection);
     if (connection->is_encrypted()) {
-        return Error{Errc::unsupported, "the writer lets nobody in without TLS"};
+        return Error{Errc::unsupported, "the writer accepts no login without TLS"};
     }
     auto introduced = connection->execute(
         "SET @rpl_semi_sync_slave=1, @rpl_semi_sync_replica=1, @master_binlog_checksum='NONE',"

@@ -174,7 +174,7 @@ Result<model::ServerFacts>
 parse_facts(const std::string& version, const Rows& variables, const Rows& status)
 {
     if (variables.empty()) {
-        return Error{Errc::malformed_input, "the server did not tell its settings"};
+        return Error{Errc::malformed_input, "the server did not report its settings"};
     }
     model::ServerFacts facts;
     facts.version = version;

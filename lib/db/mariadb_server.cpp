@@ -123,7 +123,7 @@ Result<model::ServerFacts> MariadbServer::read_facts()
         "slave_exec_mode,"
         " @@global.replicate_events_marked_for_skip AS replicate_events_marked_for_skip");
     if (!rows) {
-        return std::move(rows).error().during("reading the server's role and position");
+        return std::move(rows).error().during("reading the server's role and GTID set");
     }
     auto status = connection().query("SHOW ALL SLAVES STATUS");
     if (!status) {
@@ -210,7 +210,8 @@ Result<model::ServerSettings> MariadbServer::read_settings()
 Result<> MariadbServer::open_for_writes()
 {
     auto done = open_as_writer(connection());
-    return done ? std::move(done) : Result<>(std::move(done).error().during("opening for writes"));
+    return done ? std::move(done)
+                : Result<>(std::move(done).error().during("making the server writable"));
 }
 
 Result<> MariadbServer::close_for_writes(std::chrono::seconds lock_wait)
@@ -220,8 +221,7 @@ Result<> MariadbServer::close_for_writes(std::chrono::seconds lock_wait)
     RETURN_IF_ERROR(bounded);
     auto done = connection().execute("SET GLOBAL read_only=ON");
     if (!done && connection().last_error_number() == lock_wait_timeout) {
-        return Error{
-            Errc::timeout, "statements or table locks of clients stand in the way of read_only"};
+        return Error{Errc::timeout, "clients' statements or table locks block setting read_only"};
     }
     // Closed is closed, whatever becomes of the domain: it is looked after again when the host
     // follows the writer.
@@ -243,7 +243,7 @@ Result<> MariadbServer::require_acknowledgement(
           cat("rpl_semi_sync_master_wait_no_slave=", lossless ? "ON" : "OFF"),
           std::string("rpl_semi_sync_master_enabled=ON")}) {
         if (auto set = connection().execute(cat("SET GLOBAL ", setting)); !set) {
-            return std::move(set).error().during("making commits wait for a replica");
+            return std::move(set).error().during("enabling semi-synchronous replication");
         }
     }
     return {};
@@ -284,13 +284,15 @@ Result<> MariadbServer::start_replication(Receipt receipt)
         RETURN_IF_ERROR(stopping);
         return Error{
             Errc::conflict,
-            "replication is still being stopped, as its applier is in the "
-            "middle of a statement; the next monitor tries again"};
+            "replication is still being stopped, because its SQL thread is in the middle of a "
+            "statement; the next monitor operation tries again"};
     }
     // Before the receiver starts: it tells its source then whether it acknowledges.
     if (auto acknowledging = set_receipts(connection(), receipt == Receipt::acknowledged);
         !acknowledging) {
-        return std::move(acknowledging).error().during("acknowledging what is received");
+        return std::move(acknowledging)
+            .error()
+            .during("setting semi-sync acknowledgements on the replica");
     }
     return connection().execute("START SLAVE");
 }
@@ -313,7 +315,7 @@ Result<> MariadbServer::forget_source()
 Result<> MariadbServer::set_source(const Source& source)
 {
     if (auto set = set_position(connection(), source); !set) {
-        return std::move(set).error().during("setting the position to go on from");
+        return std::move(set).error().during("setting the GTID set at which replication resumes");
     }
     const auto& version = connection().server_version();
     const auto change =
@@ -391,7 +393,9 @@ Result<bool> MariadbServer::wait_until_place_applied(const model::LogPlace& plac
 {
     return Error{
         Errc::unsupported,
-        cat("could not wait for ", place.to_text(), ": on MariaDB replication goes by GTID")};
+        cat("could not wait for ",
+            place.to_text(),
+            ": on MariaDB the agent uses GTIDs, not binlog positions")};
 }
 
 } // namespace

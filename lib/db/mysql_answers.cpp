@@ -248,7 +248,7 @@ Result<model::ServerFacts> parse_mysql_facts(
 {
     const auto& variables = answers.variables;
     if (variables.empty()) {
-        return Error{Errc::malformed_input, "the server did not tell its settings"};
+        return Error{Errc::malformed_input, "the server did not report its settings"};
     }
     model::ServerFacts facts;
     facts.version = version;

@@ -76,8 +76,8 @@ Result<> require_acknowledgement(
     if (source.empty() || names.replica.empty()) {
         return Error{
             Errc::unsupported,
-            cat("could not make commits wait for a replica: semi-synchronous replication is not "
-                "loaded; on each host, ",
+            cat("could not enable semi-synchronous replication: its plugins are not loaded; on "
+                "each host, ",
                 dialect.load_semi_sync)};
     }
     const bool lossless = durability == model::Durability::lossless;
@@ -94,7 +94,7 @@ Result<> require_acknowledgement(
             continue; // each version has some of these names
         }
         if (auto set = set_global(connection, name, value); !set) {
-            return std::move(set).error().during("making commits wait for a replica");
+            return std::move(set).error().during("enabling semi-synchronous replication");
         }
     }
     return lossless && dialect.stalls_at_end_of_semi_sync ? make_active(connection, source)
@@ -127,7 +127,8 @@ Result<> acknowledge_received(Connection& connection, bool acknowledges)
     }
     auto done = set_global(connection, names.replica + "_enabled", acknowledges ? "ON" : "OFF");
     return done ? std::move(done)
-                : Result<>(std::move(done).error().during("acknowledging what is received"));
+                : Result<>(std::move(done).error().during(
+                      "setting semi-sync acknowledgements on the replica"));
 }
 
 } // namespace mmm::db

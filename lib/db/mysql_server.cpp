@@ -278,12 +278,13 @@ Result<> MysqlServer::open_for_writes()
         const bool is_offline = mode && mode->text(0, "offline_mode") == "1";
         auto let_in = is_offline ? connection().execute("SET GLOBAL offline_mode=OFF") : Result<>();
         if (!let_in) {
-            return std::move(let_in).error().during("letting clients in");
+            return std::move(let_in).error().during("turning offline_mode off");
         }
     }
     // Clears super_read_only as well (manual, "read_only").
     auto done = connection().execute("SET GLOBAL read_only=OFF");
-    return done ? std::move(done) : Result<>(std::move(done).error().during("opening for writes"));
+    return done ? std::move(done)
+                : Result<>(std::move(done).error().during("making the server writable"));
 }
 
 Result<> MysqlServer::close_for_writes(std::chrono::seconds lock_wait)
@@ -295,8 +296,7 @@ Result<> MysqlServer::close_for_writes(std::chrono::seconds lock_wait)
     auto done = connection().execute(
         cat("SET GLOBAL ", dialect_.has_super_read_only ? "super_read_only" : "read_only", "=ON"));
     if (!done && connection().last_error_number() == lock_wait_timeout) {
-        return Error{
-            Errc::timeout, "statements or table locks of clients stand in the way of read_only"};
+        return Error{Errc::timeout, "clients' statements or table locks block setting read_only"};
     }
     return done;
 }
@@ -340,7 +340,7 @@ Result<> MysqlServer::set_scheduled_event(const model::ScheduledEvent& event, bo
     }
     // super_read_only stops even us; read_only goes on keeping clients out.
     if (auto eased = connection().execute("SET GLOBAL super_read_only=OFF"); !eased) {
-        return std::move(eased).error().during("changing an event of a closed server");
+        return std::move(eased).error().during("changing a scheduled event on a read-only server");
     }
     auto done = db::set_scheduled_event(connection(), event, enabled);
     auto closed_again = connection().execute("SET GLOBAL super_read_only=ON");

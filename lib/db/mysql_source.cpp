@@ -24,7 +24,7 @@ Result<bool> offers_tls(Connection& connection)
 {
     auto status = connection.query("SHOW GLOBAL STATUS LIKE 'Ssl\\_server\\_not\\_after'");
     if (!status) {
-        return std::move(status).error().during("looking for TLS");
+        return std::move(status).error().during("checking whether the server offers TLS");
     }
     return !variable_value(*status, "Ssl_server_not_after").empty();
 }
@@ -61,12 +61,16 @@ Result<> fill_gaps(Connection& connection, const MysqlDialect& dialect)
     auto started = connection.execute(cat(
         "START ", dialect.replica, " SQL_THREAD UNTIL SQL_AFTER_MTS_GAPS", dialect.own_channel));
     if (!started) {
-        return std::move(started).error().during("filling the gaps of the applier");
+        return std::move(started).error().during(
+            "applying transactions that parallel replication workers left out");
     }
     auto stopped = wait_until_applier_stops(connection, dialect, Deadline::after(gaps_limit));
     RETURN_IF_ERROR(stopped);
     return *stopped ? Result<>()
-                    : Result<>(Error{Errc::timeout, "the applier did not fill its gaps in time"});
+                    : Result<>(Error{
+                          Errc::timeout,
+                          "the replication SQL thread timed out applying transactions that "
+                          "parallel workers left out"});
 }
 
 } // namespace
@@ -113,9 +117,9 @@ Result<> point_at_source(Connection& connection, const MysqlDialect& dialect, co
     if (!*by_gtid && !source.place) {
         return Error{
             Errc::refused,
-            cat("without GTID a place in the binary log of ",
+            cat("without GTID, replication needs a binlog position of ",
                 source.address,
-                " is needed to go on from; point replication at it by hand, or set gtid_mode=ON "
+                " to start from; point replication at that host by hand, or set gtid_mode=ON "
                 "on all hosts")};
     }
     const auto tls = source.tls.empty() ? both_offer_tls(connection, source) : Result(true);

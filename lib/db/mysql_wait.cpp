@@ -46,7 +46,7 @@ Result<bool> is_executed(Connection& connection, const std::string& gtids)
     auto rows = connection.query(
         cat("SELECT GTID_SUBSET(", connection.quoted(gtids), ", @@global.gtid_executed) AS done"));
     if (!rows) {
-        return std::move(rows).error().during(cat("looking whether ", gtids, " is applied"));
+        return std::move(rows).error().during(cat("checking whether ", gtids, " is applied"));
     }
     return rows->text(0, "done") == "1";
 }
@@ -56,7 +56,7 @@ Result<std::string> call(Connection& connection, const std::string& function)
 {
     auto rows = connection.query(cat("SELECT ", function, " AS waited"));
     if (!rows) {
-        return std::move(rows).error().during("waiting for the applier");
+        return std::move(rows).error().during("waiting for the replication SQL thread");
     }
     return rows->text(0, "waited");
 }

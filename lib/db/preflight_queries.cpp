@@ -21,7 +21,7 @@ Result<> read_memory_tables(Connection& connection, model::ServerSettings& setti
                          " FROM information_schema.TABLES WHERE ENGINE = 'MEMORY' AND TABLE_SCHEMA"
                          " NOT IN ('information_schema', 'performance_schema', 'sys')");
     if (!tables) {
-        return Error(tables.error()).during("looking for tables in memory");
+        return Error(tables.error()).during("looking for MEMORY tables");
     }
     for (std::size_t row = 0; row < tables->size(); ++row) {
         settings.memory_tables.push_back(tables->text(row, "name"));

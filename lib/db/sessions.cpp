@@ -184,7 +184,7 @@ Result<model::ApplierWork> read_applier_work(Connection& connection)
 {
     const auto sessions = list_processes(connection);
     if (!sessions) {
-        return Error(sessions.error()).during("looking what the applier does");
+        return Error(sessions.error()).during("checking what the replication SQL thread is doing");
     }
     model::ApplierWork work;
     work.doing = longest_work_of_applier(*sessions);
@@ -278,7 +278,8 @@ Result<std::vector<model::Blocker>> read_blockers(Connection& connection)
         " LEFT JOIN information_schema.INNODB_TRX t ON t.trx_mysql_thread_id = p.ID"
         " WHERE p.ID <> CONNECTION_ID()");
     if (!sessions) {
-        return std::move(sessions).error().during("looking for what holds up a move");
+        return std::move(sessions).error().during(
+            "looking for sessions that would block a switchover");
     }
     std::vector<model::Blocker> blockers;
     for (std::size_t row = 0; row < sessions->size(); ++row) {

@@ -29,10 +29,12 @@ Result<model::SiteTerm> read_site_term(Connection& connection)
         "SELECT number, is_handover FROM mmm.site_terms ORDER BY number DESC LIMIT 1");
     if (const auto number = connection.last_error_number();
         number == table_access_denied || number == no_such_schema || number == no_such_table) {
-        return Error{Errc::access_denied, "the table mmm.site_terms is missing, or not granted"};
+        return Error{
+            Errc::access_denied,
+            "the table mmm.site_terms is missing, or the account has no privilege to read it"};
     }
     if (!rows) {
-        return Error(rows.error()).during("reading the site term");
+        return Error(rows.error()).during("reading the table mmm.site_terms");
     }
     return model::SiteTerm{
         parse_number<std::uint64_t>(rows->text(0, "number")).value_or(0),
@@ -75,7 +77,7 @@ Result<> stop_foreign_events(Connection& connection)
 {
     const auto rows = connection.query("SELECT @@GLOBAL.event_scheduler AS state");
     if (!rows) {
-        return Error(rows.error()).during("looking at the event scheduler");
+        return Error(rows.error()).during("checking the event scheduler");
     }
     const bool is_disabled = !rows->empty() && rows->text(0, "state") == "DISABLED";
     return is_disabled ? Result<>() : run_scheduled_events(connection, false);

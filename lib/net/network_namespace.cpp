@@ -41,7 +41,8 @@ Result<Fd> lock_network_namespace(Deadline deadline)
         }
         if (deadline.passed()) {
             return Error{
-                Errc::timeout, "another instance did not finish changing addresses in time"};
+                Errc::timeout,
+                "another address resource on this host did not finish changing addresses in time"};
         }
         std::this_thread::sleep_for(std::chrono::milliseconds{1}); // held for less than that
     }

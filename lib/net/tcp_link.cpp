@@ -107,7 +107,7 @@ Result<Fd> accept_from(
             to_text(peer),
             " to port ",
             listener.port,
-            "; does a firewall keep it out?")};
+            "; check whether a firewall blocks that port")};
 }
 
 Result<Fd>

@@ -43,7 +43,7 @@ Result<> check_user(const ServerSeries& series, std::string_view name)
     if (!consists_of(name, "_-.$")) {
         return Error{
             Errc::bad_parameter,
-            cat("\"", name, "\" is not an account's name: use letters, digits and _-.$")};
+            cat("\"", name, "\" is not a valid account name: use letters, digits and _-.$")};
     }
     if (name.size() > longest_user_name(series)) {
         return Error{
@@ -52,7 +52,7 @@ Result<> check_user(const ServerSeries& series, std::string_view name)
                 name,
                 "\" is too long for an account of ",
                 series.to_text(),
-                ", which has ",
+                ", which allows ",
                 longest_user_name(series),
                 " characters at most")};
     }
@@ -72,21 +72,23 @@ Result<> check(const ServerSeries& series, const AccountNames& names)
             Errc::bad_parameter,
             cat("\"",
                 names.monitor,
-                "\" cannot be two accounts: who looks needs less than others")};
+                "\" cannot be both the monitoring account and the agent's or the replication "
+                "account: monitoring needs fewer privileges; use different names")};
     }
     if (names.agent == names.replication) {
         return Error{
             Errc::bad_parameter,
             cat("\"",
                 names.agent,
-                "\" cannot be both accounts: replicas need less than the agent")};
+                "\" cannot be both the agent's and the replication account: replication needs "
+                "fewer privileges; use different names")};
     }
     if (!consists_of(names.network, "%_.:/-")) {
         return Error{
             Errc::bad_parameter,
             cat("\"",
                 names.network,
-                "\" is not a network as accounts have it; give one like 192.168.0.%")};
+                "\" is not a valid host pattern for an account; give one like 192.168.0.%")};
     }
     return {};
 }

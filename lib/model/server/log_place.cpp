@@ -29,7 +29,7 @@ Result<LogPlace> LogPlace::parse(std::string_view text)
                               : parse_number<std::uint64_t>(text.substr(colon + 1));
     if (!position || colon == 0) {
         return Error{
-            Errc::malformed_input, cat("\"", text, "\" is no place in a log (FILE:POSITION)")};
+            Errc::malformed_input, cat("\"", text, "\" is not a binlog position (FILE:POSITION)")};
     }
     return LogPlace{std::string(text.substr(0, colon)), *position};
 }

@@ -123,11 +123,11 @@ void compare_variables(Findings& findings, const PreflightHost& self, const Pref
     }
     if (!names.empty()) {
         findings.warn(
-            cat("after a failover the application would meet other settings: ",
+            cat("after a failover the application would get different settings: ",
                 peer.name,
-                " has another ",
+                " has a different ",
                 join(names, ", "),
-                "; give both masters the same"));
+                "; set the same values on both masters"));
     }
 }
 
@@ -140,7 +140,7 @@ void check_password_length(
         findings.add(
             cat("the replication account's password is longer than ",
                 longest_password,
-                " characters, which MySQL's replicas do not take (error 3056); choose a shorter "
+                " characters, which MySQL replicas do not accept (error 3056); choose a shorter "
                 "one"));
     }
 }
@@ -156,8 +156,8 @@ void check_memory_tables(Findings& findings, const PreflightHost& self)
     const auto count = names.size();
     names.resize(std::min(count, shown));
     findings.warn(
-        cat("tables with ENGINE=MEMORY are empty after a restart of this server, and differ from "
-            "the writer's then: ",
+        cat("tables with ENGINE=MEMORY are empty after a restart of this server, and then differ "
+            "from the writer's: ",
             join(names, ", "),
             count > shown ? cat(" and ", count - shown, " more") : "",
             "; ALTER TABLE ... ENGINE=InnoDB"));
@@ -182,7 +182,7 @@ void check_persisted(Findings& findings, const PreflightHost& self)
                     variable,
                     "=",
                     stored->second,
-                    ", which is for the cluster to set; RESET PERSIST ",
+                    ", but the cluster must control this variable; run RESET PERSIST ",
                     variable));
         }
     }
@@ -195,7 +195,8 @@ void check_units(Findings& findings, const PreflightSetup& setup)
         findings.warn(
             cat("systemd starts the server as well (",
                 units,
-                "), at a boot or when somebody connects, against the cluster's will; systemctl "
+                "), at boot or when a client connects, but only the cluster may start it; run "
+                "systemctl "
                 "disable --now ",
                 units));
     }
@@ -206,21 +207,21 @@ void check_ways(
 {
     if (!self.unreachable.empty()) {
         findings.add(
-            cat("the server runs, and cannot be reached at this host's own address ",
+            cat("the server is running, but cannot be reached at this host's own address ",
                 self.address,
-                ", by which replicas and clients come: ",
+                ", which replicas and clients use: ",
                 self.unreachable,
-                "; look at bind_address and skip_networking in my.cnf"));
+                "; check bind_address and skip_networking in my.cnf"));
     }
     for (const auto& peer : peers) {
         if (!peer.unreachable.empty()) {
             findings.warn(
                 cat("the server of ",
                     peer.name,
-                    " cannot be reached from here: ",
+                    " cannot be reached from this host: ",
                     peer.unreachable,
-                    "; unless that host is still to be made ready, look at its bind_address and at "
-                    "firewalls between the hosts"));
+                    "; if that host is already set up, check its bind_address and the firewalls "
+                    "between the hosts"));
         }
     }
 }
@@ -263,9 +264,10 @@ void check_auto_increment(
             findings.add(
                 cat("auto_increment_offset is ",
                     offset,
-                    " here and on ",
+                    " on this host and on ",
                     peer.name,
-                    ": generated keys could collide after a failover; give each master its own"));
+                    ": generated keys could collide after a failover; give each master its own "
+                    "offset"));
         }
     }
 }
@@ -332,17 +334,18 @@ void check_server_ids(
                     self.facts->identity.server_id,
                     " is used by ",
                     peer.name,
-                    " as well: they would drop each other's transactions; give each host its own"));
+                    " as well: they would drop each other's transactions; give each host its own "
+                    "server_id"));
         }
         if (self.facts && peer.facts && !self.facts->identity.uuid.empty() &&
             self.facts->identity.uuid == peer.facts->identity.uuid) {
-            findings.add(
-                cat("server_uuid ",
-                    self.facts->identity.uuid,
-                    " is that of ",
-                    peer.name,
-                    " as well, of which this host is a copy: stop this server, remove auto.cnf "
-                    "from its data directory, and start it"));
+            findings.add(cat(
+                "server_uuid ",
+                self.facts->identity.uuid,
+                " is used by ",
+                peer.name,
+                " as well, because this host is a copy of it: stop this server, remove auto.cnf "
+                "from its data directory, and start it"));
         }
     }
 }
@@ -358,11 +361,11 @@ void check_source(
         return peer.address == link.source_host || peer.name == link.source_host;
     };
     if (std::ranges::none_of(peers, is_source)) {
-        findings.add(cat(
-            "replicates from ",
-            link.source_host,
-            ", which is no host's own address (a virtual address moves and takes the replica to "
-            "another binary log); use the address of a host"));
+        findings.add(
+            cat("replicates from ",
+                link.source_host,
+                ", which is not the fixed address of a cluster host (a virtual address can move to "
+                "a server with a different binary log); use a host's own address"));
     }
     if (!link.uses_gtid && self.facts->uses_gtid) {
         findings.add(cat(
@@ -428,7 +431,7 @@ std::string log_fault(const ServerSettings& settings)
 std::string engines_fault(const std::vector<std::string>& tables)
 {
     return cat(
-        "tables without transactions may lose acknowledged writes in a crash: ",
+        "non-transactional tables may lose committed writes in a crash: ",
         join(tables, ", "),
         "; ALTER TABLE ... ENGINE=InnoDB");
 }

@@ -75,15 +75,14 @@ void add(AlikeByTables& all, Names tables, const PreflightHost& host)
 /// `from` is a master that has the data; empty when only a slave has it, which nobody follows.
 std::string way_to_fill(const Names& hosts, const std::string& from)
 {
-    return from.empty()
-               ? "load what is needed of it into a master; mmm_clone HOST then makes the slave the "
-                 "same"
-               : cat("no transaction brings it: pcs node standby ",
-                     join(hosts, " "),
-                     " (before \"mmm_config apply\"), and when ",
-                     from,
-                     " is the writer, mmm_clone ",
-                     hosts.size() == 1 ? hosts.front() : "HOST");
+    return from.empty() ? "only a slave has this data: load what you need into a master, then "
+                          "rebuild the slave with mmm_clone HOST"
+                        : cat("replication will not copy this data: run pcs node standby ",
+                              join(hosts, " "),
+                              " (before \"mmm_config apply\"), and when ",
+                              from,
+                              " is the writer, run mmm_clone ",
+                              hosts.size() == 1 ? hosts.front() : "HOST");
 }
 
 /// Two servers that both wrote something of their own, each before it knew the other.
@@ -110,10 +109,10 @@ std::string different_past(const PreflightHost& self, const PreflightHost& peer)
         own,
         "), and the other way round (",
         others,
-        "): who is not the first writer would be set apart; if the data is the same, as when only "
-        "accounts were made, ",
+        "): the host that is not promoted first would be quarantined; if the data is the same (for "
+        "example, only accounts were created), run ",
         reset,
-        " on each host forgets them");
+        " on each host to clear its GTID history");
 }
 
 /// Each has something that the other lacks.
@@ -127,7 +126,7 @@ std::string two_truths(const PreflightHost& peer, const Names& mine, const Names
         "), and the other way round (",
         few(theirs),
         "): load what is needed into one master, and keep the other hosts in standby (pcs node "
-        "standby HOST) until \"mmm_clone HOST\" has filled them");
+        "standby HOST) until \"mmm_clone HOST\" has rebuilt them");
 }
 
 } // namespace

@@ -40,10 +40,12 @@ constexpr std::array<Need, 26> agent_needs{{
     {mariadb, "PROCESS", "sessions and open transactions of clients"},
     {mariadb, "RELOAD", "forgetting a source (RESET SLAVE ALL), FLUSH LOCAL"},
     {mariadb, "EVENT", "scheduled events run on the writer only"},
-    {mariadb, "REPLICATION SLAVE ADMIN", "starting, stopping and pointing replication"},
+    {mariadb, "REPLICATION SLAVE ADMIN", "starting and stopping replication, changing its source"},
     {mariadb, "REPLICATION MASTER ADMIN", "making commits wait for a replica (semi-sync)"},
-    {mariadb, "READ_ONLY ADMIN", "opening and closing the server (read_only)"},
-    {mariadb, "CONNECTION ADMIN", "ending clients' sessions, getting in when the server is full"},
+    {mariadb, "READ_ONLY ADMIN", "making the server writable or read-only (read_only)"},
+    {mariadb,
+     "CONNECTION ADMIN",
+     "ending clients' sessions, logging in when max_connections is reached"},
     {mariadb, "BINLOG ADMIN", "changes to events stay out of the binary log (sql_log_bin)"},
     {mariadb, "SET USER", "an event keeps its definer", {11, 0}},
     {mariadb, "SUPER", "switching the event scheduler; no lesser privilege does"},
@@ -59,15 +61,18 @@ constexpr std::array<Need, 26> agent_needs{{
      "8.0",
      always,
      {8, 0}},
-    {mysql, "REPLICATION_SLAVE_ADMIN", "starting, stopping and pointing replication", {8, 0}},
+    {mysql,
+     "REPLICATION_SLAVE_ADMIN",
+     "starting and stopping replication, changing its source",
+     {8, 0}},
     {mysql,
      "SYSTEM_VARIABLES_ADMIN",
-     "opening and closing the server (super_read_only), semi-sync, the event scheduler, "
+     "making the server writable or read-only (super_read_only), semi-sync, the event scheduler, "
      "sql_log_bin",
      {8, 0}},
     {mysql,
      "CONNECTION_ADMIN",
-     "ending clients' sessions, getting in when the server is full",
+     "ending clients' sessions, logging in when max_connections is reached",
      {8, 0}},
     {mysql, "SYSTEM_USER", "ending administrators' sessions, changing their events", {8, 0}},
     {mysql, "SET_USER_ID", "an event keeps its definer", {8, 0}, {8, 2}},
@@ -99,9 +104,9 @@ constexpr std::array<std::string_view, 4> comparison_needs{
 /// that would end the waiting must still get in.
 constexpr std::array<Need, 4> replication_needs{{
     {mariadb, "REPLICATION SLAVE", "fetching the source's binary log"},
-    {mariadb, "CONNECTION ADMIN", "getting in when the server is full"},
+    {mariadb, "CONNECTION ADMIN", "logging in when max_connections is reached"},
     {mysql, "REPLICATION SLAVE", "fetching the source's binary log"},
-    {mysql, "CONNECTION_ADMIN", "getting in when the server is full", {8, 0}},
+    {mysql, "CONNECTION_ADMIN", "logging in when max_connections is reached", {8, 0}},
 }};
 
 constexpr std::array<Need, 2> monitor_needs{{

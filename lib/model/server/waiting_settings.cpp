@@ -141,10 +141,11 @@ WaitingSettings parse_waiting_settings(std::string_view text)
 std::string describe(const WaitingSettings& waiting)
 {
     if (waiting.is_unreadable) {
-        return "its server's program cannot read the option files";
+        return "the server program cannot read its option files (my.cnf)";
     }
     if (waiting.is_unknown) {
-        return "its option files are newer than its server, so a setting may wait for a restart";
+        return "the option files (my.cnf) changed after the server started, so a setting may need "
+               "a restart";
     }
     return cat(
         waiting.names.size() == 1 ? "a setting waits" : "settings wait",
