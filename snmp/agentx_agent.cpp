@@ -163,7 +163,8 @@ Result<> serve_mib(const AgentxSettings& settings, Values values)
 {
     set_up_library(settings);
     if (init_agent(program) != 0) {
-        return Error{Errc::internal, "could not begin as a subagent: net-snmp says no"};
+        return Error{
+            Errc::internal, "could not start as an AgentX subagent: net-snmp's init_agent failed"};
     }
     // After init_agent(), which sets its own.
     netsnmp_ds_set_int(

@@ -51,7 +51,7 @@ std::string set_hook_option(Hook& hook, const std::string& name, const std::stri
                    ? ""
                    : cat("events must be some of ", join(model::hook_event_names, ", "));
     }
-    return cat("\"", name, "\" is not an option of a program");
+    return cat("\"", name, "\" is not a valid option in a group with program=");
 }
 
 std::string last_words(const ProgramOutput& output)
@@ -98,7 +98,11 @@ Result<> run_hook(const Hook& hook, const model::Notification& notification, Dea
     if (done->exit_status != 0) {
         return Error{
             Errc::tool_failed,
-            cat("\"", hook.program, "\" ended with ", done->exit_status, last_words(*done))};
+            cat("\"",
+                hook.program,
+                "\" exited with status ",
+                done->exit_status,
+                last_words(*done))};
     }
     return {};
 }

@@ -61,7 +61,7 @@ public:
         const auto version = option(group_, "version");
         const auto type = option(group_, "type");
         if (option(group_, "address").empty()) {
-            return wrong("it has no address");
+            return wrong("the option address is missing");
         }
         if (version != "2c" && version != "3") {
             return wrong("version must be 2c or 3");

@@ -18,8 +18,8 @@ Result<> set_listen(MetricsCommand& command, std::string_view value)
 {
     const auto endpoint = http::parse_endpoint(value);
     if (!endpoint || !endpoint->address || !net::is_loopback(*endpoint->address)) {
-        return command::wrong_usage(
-            cat("--listen=\"", value, "\" is no address of the loopback interface with a port"));
+        return command::wrong_usage(cat(
+            "--listen=\"", value, "\" must be a loopback address with a port (127.0.0.1:PORT)"));
     }
     command.kind = Kind::listen;
     command.endpoint = *endpoint;

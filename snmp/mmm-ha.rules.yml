@@ -12,7 +12,7 @@ groups:
           severity: warning
         annotations:
           summary: "Pacemaker does not answer on {{ $labels.instance }}"
-          description: "Look at the node: systemctl status pacemaker corosync. The rest of the cluster may be well."
+          description: "On that node, run: systemctl status pacemaker corosync. The rest of the cluster may be healthy."
 
       # Whose series has ended is missed for a day. When nothing has been heard of any database for that long, or ever, no
       # series is left to say which it was.
@@ -25,7 +25,7 @@ groups:
           severity: critical
         annotations:
           summary: "No node reports {{ with $labels.resource }}the database {{ . }}{{ else }}any database{{ end }} any more"
-          description: "mmm_metrics writes nothing, or node_exporter does not read it: systemctl list-timers mmm-metrics.timer"
+          description: "mmm_metrics writes nothing, or node_exporter does not read its file. Run: systemctl list-timers mmm-metrics.timer"
 
       - alert: MmmNoQuorum
         expr: max by (resource) (mmm_cluster_quorate) == 0
@@ -34,7 +34,7 @@ groups:
           severity: critical
         annotations:
           summary: "No part of the cluster of {{ $labels.resource }} has quorum"
-          description: "Nothing is promoted or moved, and the writer closes itself. Bring nodes back."
+          description: "Nothing is promoted or moved, and the writer makes itself read-only. Bring the missing nodes back."
 
       - alert: MmmNoWriter
         expr: max by (resource) (mmm_cluster_has_writer) == 0 unless on (resource) mmm_cluster_standby
@@ -43,15 +43,15 @@ groups:
           severity: critical
         annotations:
           summary: "The database {{ $labels.resource }} has no writer"
-          description: "mmm_control why says who could be it, and what is in the way."
+          description: "mmm_control why shows which host could become the writer, and what prevents that."
 
       - alert: MmmCommitsWait
         expr: max by (resource) (mmm_cluster_commit_wait_seconds) > 0
         labels:
           severity: critical
         annotations:
-          summary: "Commits on the writer of {{ $labels.resource }} wait"
-          description: "No write of the application returns. mmm_control why names the cause and the next step."
+          summary: "Commits on the writer of {{ $labels.resource }} are blocked"
+          description: "The application's writes hang. mmm_control why names the cause and the next step."
 
       - alert: MmmDataDiffers
         expr: max by (resource, host) (mmm_host_data_compared_timestamp_seconds{result="differs"})
@@ -87,8 +87,8 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: "Nobody could take over if the writer of {{ $labels.resource }} were lost"
-          description: "mmm_control why says what is in the way on each host."
+          summary: "No host could take over if the writer of {{ $labels.resource }} were lost"
+          description: "mmm_control why shows what prevents the promotion of each host."
 
       # Unknown is not yes, but one node that knows is enough. The monitoring account is optional, and without the account
       # (no mmm_server_answers) the forecast is never yes: then only "writes would stop" counts.
@@ -110,8 +110,8 @@ groups:
         labels:
           severity: critical
         annotations:
-          summary: "The cluster of {{ $labels.resource }} could not fence each of its hosts"
-          description: "From a host that is lost nothing is taken over before it is fenced. mmm_control why names the device."
+          summary: "The cluster of {{ $labels.resource }} cannot fence all of its hosts"
+          description: "There is no failover from a lost host until that host is fenced. mmm_control why names the device."
 
       - alert: MmmSeveralWriters
         expr: count by (resource) (max by (resource, host) (mmm_server_read_only) == 0) > 1
@@ -119,8 +119,8 @@ groups:
         labels:
           severity: critical
         annotations:
-          summary: "{{ $value }} servers of {{ $labels.resource }} are open for writes"
-          description: "Somebody opened one by hand. Find out which is the writer (mmm_control show), and close the other."
+          summary: "{{ $value }} servers of {{ $labels.resource }} are writable"
+          description: "Somebody probably turned read_only off by hand. Find the writer with mmm_control show, and make the other servers read-only."
 
       - alert: MmmRoleAddressDown
         expr: max by (resource, role, address) (mmm_role_address_hosts) == 0
@@ -128,7 +128,7 @@ groups:
         labels:
           severity: critical
         annotations:
-          summary: "Nobody has the address {{ $labels.address }} of the role {{ $labels.role }}"
+          summary: "No host has the address {{ $labels.address }} of the role {{ $labels.role }}"
           description: "mmm_control why names the cause."
 
       - alert: MmmHostNotOnline
@@ -138,7 +138,7 @@ groups:
           severity: warning
         annotations:
           summary: "The host {{ $labels.host }} of {{ $labels.resource }} is not ONLINE"
-          description: "mmm_control show has its state, mmm_control why the cause."
+          description: "mmm_control show gives the host's state, and mmm_control why names the cause."
 
       - alert: MmmHostQuarantined
         expr: max by (resource, host) (mmm_host_quarantined) == 1
@@ -146,15 +146,15 @@ groups:
           severity: critical
         annotations:
           summary: "The host {{ $labels.host }} holds transactions that the writer of {{ $labels.resource }} lacks"
-          description: "Carry over by hand what is needed, then rebuild the host from a copy of the writer."
+          description: "The host is quarantined. On that host, mmm_control quarantine HOST lists the transactions. Apply those that you need on the writer, then rebuild the host with mmm_clone."
 
       - alert: MmmPromiseInDoubt
         expr: max by (resource, host) (mmm_host_doubts{kind="gap"}) > 0
         labels:
           severity: critical
         annotations:
-          summary: "A failover of {{ $labels.resource }} would be refused, or may lose writes, by a finding of {{ $labels.host }}"
-          description: "mmm_control why tells the finding and what to do."
+          summary: "A failover of {{ $labels.resource }} would be refused, or may lose writes, according to a warning from {{ $labels.host }}"
+          description: "mmm_control why shows the warning and what to do."
 
       - alert: MmmLoginFails
         expr: max by (resource, host) (mmm_host_failed_logins) > 0
@@ -180,7 +180,7 @@ groups:
           severity: warning
         annotations:
           summary: "{{ $labels.host }} is {{ $value }} s behind"
-          description: "SHOW REPLICA STATUS there; a host with more than max_backlog is no reader."
+          description: "Run SHOW REPLICA STATUS on that host. A host that lags by more than max_backlog loses its reader role."
 
       # The writer replicates from the other master, and from nobody while that one is off.
       - alert: MmmReplicationStopped
@@ -196,7 +196,7 @@ groups:
           severity: warning
         annotations:
           summary: "{{ $labels.host }} does not replicate"
-          description: "mmm_control checks {{ $labels.host }} has the error."
+          description: "mmm_control checks {{ $labels.host }} shows the error."
 
       - alert: MmmServerDoesNotAnswer
         expr: max by (resource, host) (mmm_server_answers) == 0
@@ -204,8 +204,8 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: "The server on {{ $labels.host }} does not let mmm_monitor in"
-          description: "It is down, full, or the account differs from /etc/mmm-ha/monitor.cnf."
+          summary: "The server on {{ $labels.host }} does not accept the login of mmm_monitor"
+          description: "The server is down, has too many connections, or its account differs from /etc/mmm-ha/monitor.cnf."
 
       - alert: MmmPassive
         expr: max by (resource) (mmm_cluster_mode{mode="passive"}) == 1
@@ -214,7 +214,7 @@ groups:
           severity: warning
         annotations:
           summary: "The cluster of {{ $labels.resource }} has been in PASSIVE mode for half an hour"
-          description: "Nothing fails over meanwhile. mmm_control set_active ends it."
+          description: "There is no failover in this mode. To end it, run: mmm_control set_active"
 
       - alert: MmmFailover
         expr: >-
@@ -223,7 +223,7 @@ groups:
           severity: info
         annotations:
           summary: "The writer of {{ $labels.resource }} was lost and another one took over"
-          description: "mmm_control history tells what it cost."
+          description: "mmm_control history shows the time without writes and any possible data loss."
 
       # Each node knows only what it has done itself, so one that is down is remembered for a day.
       - alert: MmmBackupTooOld
@@ -232,8 +232,8 @@ groups:
         labels:
           severity: critical
         annotations:
-          summary: "The database {{ $labels.resource }} has no backup of the last 26 hours"
-          description: "Type mmm_backup --if-spared on each host: one of them says why."
+          summary: "The database {{ $labels.resource }} has had no backup in the last 26 hours"
+          description: "Run mmm_backup --if-spared on each host. One of them takes the backup, or shows why it fails."
 
       - alert: MmmBackupNotVerified
         expr: time() - max by (resource) (max_over_time(mmm_last_backup_verification_timestamp_seconds[1d])) > 8 * 86400
@@ -242,7 +242,7 @@ groups:
           severity: warning
         annotations:
           summary: "No backup of {{ $labels.resource }} has been verified for 8 days"
-          description: "Type mmm_backup --verify on a host."
+          description: "Run mmm_backup --verify on a host."
 
       - alert: MmmLogsNotArchived
         expr: time() - max by (resource) (max_over_time(mmm_restorable_until_timestamp_seconds[1d])) > 300
@@ -250,5 +250,5 @@ groups:
         labels:
           severity: critical
         annotations:
-          summary: "The last 5 minutes of {{ $labels.resource }} could not be restored"
-          description: "mmm_backup --archive-logs on the writer says why; mmm_backup --list, to when it could."
+          summary: "The binary logs of {{ $labels.resource }} have not been archived for 5 minutes"
+          description: "mmm_backup --archive-logs on the writer shows why. mmm_backup --list shows the latest point in time that can be restored."

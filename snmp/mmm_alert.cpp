@@ -123,8 +123,8 @@ mmm::Result<AlertCommand> parse_alert_command(const mmm::command::Words& argumen
     program.chosen = [&] {
         return parsed.prints_engine_id || !environment("CRM_alert_kind").empty()
                    ? mmm::Result<>()
-                   : mmm::command::wrong_usage(
-                         "Pacemaker calls this program (/usr/share/mmm-ha/mmm_alert.xml)");
+                   : mmm::command::wrong_usage("this program is run by Pacemaker, not by hand (see "
+                                               "/usr/share/mmm-ha/mmm_alert.xml)");
     };
     return parse_into(parsed, program, arguments);
 }

@@ -196,7 +196,7 @@ std::optional<db::Account> SnapshotReader::read_account()
             Errc::bad_on_this_host,
             cat("could not use \"",
                 sources_.monitor_file,
-                "\": one group is wanted, the account's name, with password=...")};
+                "\": the file must have exactly one group, [ACCOUNT_NAME], with password=...")};
     }
     tell_once("account", groups ? "" : groups.error().message);
     if (!groups) {
@@ -213,7 +213,7 @@ void SnapshotReader::tell_once(const std::string& about, const std::string& what
         return;
     }
     if (what.empty()) {
-        log::notice(cat(about, ": is there again"));
+        log::notice(cat(about, ": the problem reported earlier is gone"));
     } else {
         log::warning(cat(about, ": ", what));
     }

@@ -45,7 +45,8 @@ public:
                     host_,
                     "': ",
                     refused.reason,
-                    ". To give up what that names: mmm_control promote --accept-loss ",
+                    ". To promote it anyway and accept the loss: mmm_control promote "
+                    "--accept-loss ",
                     host_),
                 refused.reason);
         }
@@ -100,7 +101,8 @@ private:
                         host_)};
             }
             if (!told) {
-                cluster_.say("# No refusal is known at present; waiting for the next one.");
+                cluster_.say(
+                    "# No refused promotion is known at present; waiting for the next refusal.");
             }
             cluster_.pause(limits_.poll);
         }
@@ -109,15 +111,16 @@ private:
     Reply override_refusal(const RefusedPromotion& refused)
     {
         const auto who = cluster_.requester();
-        cluster_.say(cat("# '", host_, "' refused: ", refused.reason));
-        cluster_.say("# What that names is given up now; the history of moves will tell.");
+        cluster_.say(cat("# The promotion of '", host_, "' was refused: ", refused.reason));
+        cluster_.say("# Overriding the refusal. Any transactions that it names are lost; "
+                     "mmm_control history will record this.");
         cluster_.log(
             cat(who.user,
                 " accepts on ",
                 who.node,
-                " what the promotion of ",
+                " that the promotion of ",
                 host_,
-                " may lose: ",
+                " may lose data: ",
                 refused.reason));
         const auto known = look_.cluster.status.failures;
         if (auto begun = begin(who); !begun) {
@@ -136,7 +139,7 @@ private:
         return Reply{
             cat("OK: Host '",
                 host_,
-                "' has been promoted. What was given up is shown by: mmm_control history")};
+                "' has been promoted. To see what may have been lost: mmm_control history")};
     }
 
     [[nodiscard]] std::string attribute(std::string_view what) const

@@ -82,7 +82,7 @@ Result<> write_archive(
 {
     auto work = cat(path, ".part-XXXXXX");
     if (::mkdtemp(work.data()) == nullptr) {
-        return system_error(cat("write beside \"", path, "\""));
+        return system_error(cat("create a temporary directory beside \"", path, "\""));
     }
     auto done = cluster.interrupted() == 0 ? pack_report(material, work, name) : Result<>();
     if (cluster.interrupted() != 0) {
@@ -99,8 +99,8 @@ Result<> write_archive(
 Reply write_bug_report(const CommandLine& line, ControlCluster& cluster, const Limits& limits)
 {
     if (::geteuid() != 0) {
-        return Reply{"ERROR: Can't write a report: only root can read the passwords that it must "
-                     "leave out."};
+        return Reply{"ERROR: Can't write a report: run this as root. Only root can read the "
+                     "passwords that must be removed from the report."};
     }
     ::umask(S_IRWXG | S_IRWXO);
     const auto name = report_name(cluster);
@@ -133,7 +133,8 @@ Reply write_bug_report(const CommandLine& line, ControlCluster& cluster, const L
         cat(notes,
             "OK: Written ",
             path,
-            ". It has no password, but names, addresses, and the data that logs quote.")};
+            ". It contains no passwords. It does contain names, addresses, and any data quoted in "
+            "the logs.")};
 }
 
 } // namespace mmm::control

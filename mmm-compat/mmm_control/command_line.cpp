@@ -107,7 +107,7 @@ std::string details_text(const CommandDetails& details)
         text,
         "\nIn a script put --strict before the command: an error then gives an exit status other "
         "than 0.\n"
-        "man 8 mmm_control tells more.\n");
+        "For more, see man 8 mmm_control.\n");
 }
 
 /// Counts the letters that are missing, extra or wrong, and the pairs that are swapped.

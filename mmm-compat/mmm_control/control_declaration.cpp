@@ -192,8 +192,7 @@ void ControlDeclaration::add_status_and_why()
     add_json(status);
     add_watch(status);
 
-    usages_.push_back(
-        {"why [<host>]", "tell why the cluster does what it does, and the next step"});
+    usages_.push_back({"why [<host>]", "explain what is wrong, and the next step"});
     describe(
         "why",
         "Lists what is wrong, each problem with its cause and the next step. Then it names the "
@@ -214,14 +213,14 @@ void ControlDeclaration::add_plan()
         {"plan move_role writer M2", "plan lose M1", "--strict plan lose --json"});
     auto& plan = program_.add_command("plan", "");
     usages_.push_back(
-        {"plan move_role <role> <host>", "tell what a move would do, and what is against it"});
+        {"plan move_role <role> <host>", "dry run: show a move's steps and obstacles"});
     auto& move = add(plan, "move_role", Verb::plan_move_role);
     add_json(move);
     add_argument(move, "role", roles()).required();
     add_argument(move, "host", hosts()).required();
 
-    usages_.push_back({"plan lose [<host> [<host>]]", "tell what would happen if hosts died now"});
-    usages_.push_back({"plan lose --json [<host>...]", "tell that for programs"});
+    usages_.push_back({"plan lose [<host> [<host>]]", "show what would happen if hosts died now"});
+    usages_.push_back({"plan lose --json [<host>...]", "the same, as JSON"});
     auto& lose = add(plan, "lose", Verb::plan_lose, [this] {
         return arguments_[0].empty() || arguments_[0] != arguments_[1];
     });
@@ -232,9 +231,10 @@ void ControlDeclaration::add_plan()
 
 void ControlDeclaration::add_drill_and_history()
 {
-    usages_.push_back({"drill [--kill|--fence] [--yes]", "fail over and back, and measure it"});
     usages_.push_back(
-        {"drill --account <file> [--json]", "the same with this account, or for programs"});
+        {"drill [--kill|--fence] [--yes]", "test a switchover or failover, and measure it"});
+    usages_.push_back(
+        {"drill --account <file> [--json]", "the same with this account, or as JSON"});
     describe(
         "drill",
         "Moves the writer to the other master and back, while a test client writes. Reports the "
@@ -268,7 +268,7 @@ void ControlDeclaration::add_drill_and_history()
     add_option(drill, {"--yes", "do not ask for confirmation"}, &parsed_.yes);
     add_json(drill);
 
-    usages_.push_back({"history [--last <n>] [--json]", "list the moves of the writer"});
+    usages_.push_back({"history [--last <n>] [--json]", "list switchovers and failovers"});
     describe(
         "history",
         "Lists the switchovers and failovers that this node has recorded, with the time without "
@@ -284,9 +284,9 @@ void ControlDeclaration::add_drill_and_history()
 
 void ControlDeclaration::add_promote_and_restart()
 {
-    usages_.push_back({"promote <host>", "tell why <host> does not become the writer"});
+    usages_.push_back({"promote <host>", "show why <host> is not promoted"});
     usages_.push_back(
-        {"promote --accept-loss <host>", "make <host> the writer, and give up what it lacks"});
+        {"promote --accept-loss <host>", "make <host> the writer, accepting data loss"});
     describe(
         "promote",
         "For a cluster without a writer: prints why the promotion of <host> is refused. Without "
@@ -330,13 +330,12 @@ void ControlDeclaration::add_promote_and_restart()
 void ControlDeclaration::add_quarantine()
 {
     usages_.push_back(
-        {"quarantine [--sql] <host>", "list what only <host> has, or print SQL for it"});
+        {"quarantine [--sql] <host>", "list errant transactions, or print SQL for them"});
     usages_.push_back(
         {"quarantine --login <file> <host>", "read the writer's rows with the account in <file>"});
     usages_.push_back(
-        {"quarantine --with-kept <host>", "include what was rolled back, or given up before"});
-    usages_.push_back(
-        {"quarantine --end <host>", "let the data of <host> count, while there is no writer"});
+        {"quarantine --with-kept <host>", "include rolled-back or discarded transactions"});
+    usages_.push_back({"quarantine --end <host>", "end the quarantine, while there is no writer"});
     describe(
         "quarantine",
         "Lists the transactions that a quarantined host has and the writer lacks, and whether each "
@@ -362,7 +361,7 @@ void ControlDeclaration::add_quarantine()
     const auto& kept = add_option(
         quarantine,
         {"--with-kept",
-         "also check the saved copies of transactions that were rolled back or given up earlier; "
+         "also check the saved copies of transactions that were rolled back or discarded earlier; "
          "otherwise these are only listed"},
         &parsed_.with_kept);
     add_option(
@@ -430,10 +429,10 @@ void ControlDeclaration::add_compare()
 void ControlDeclaration::add_new_forms_of_mmm_commands()
 {
     usages_.push_back(
-        {"move_role --now <role> <host>", "move the writer without asking the servers"});
+        {"move_role --now <role> <host>", "move the writer without checking the servers"});
     usages_.push_back({"show --watch [<seconds>]", "show status whenever it has changed"});
-    usages_.push_back({"show --json", "show status for programs"});
-    usages_.push_back({"checks --json [<host> [<check>]]", "show checks status for programs"});
+    usages_.push_back({"show --json", "show status as JSON"});
+    usages_.push_back({"checks --json [<host> [<check>]]", "show checks status as JSON"});
 }
 
 command::Command& ControlDeclaration::add(
@@ -444,7 +443,8 @@ command::Command& ControlDeclaration::add(
         typed_ = &added;
         parsed_.verb = verb;
         std::ranges::remove_copy(arguments_, std::back_inserter(parsed_.arguments), std::string());
-        return !check || check() ? Result<>() : command::wrong_usage("the options do not fit");
+        return !check || check() ? Result<>()
+                                 : command::wrong_usage("invalid options or arguments");
     };
     return added;
 }

@@ -58,13 +58,14 @@ public:
         }
         if (const auto begun = begin(); !begun) {
             return Reply{
-                cat("ERROR: No drill, and nothing was changed: ", begun.error().message),
+                cat("ERROR: The drill was not started, and nothing was changed: ",
+                    begun.error().message),
                 exit_status(cluster_)};
         }
         result_.begun_at = cluster_.wall_clock_ms() / 1000;
         result_.way = probe_->way();
         if (!writes_go_on()) {
-            fail("the probe's writes do not succeed. Next: grant its account INSERT");
+            fail("the test client's writes fail. Next: grant its account INSERT");
         }
         take_steps();
         clear_away();
@@ -98,12 +99,14 @@ private:
     {
         const auto probe = cat(probe_->table(), " through ", probe_->way());
         if (!rehearsal_.confirm(drill_question(result_.plan, forecast_, probe))) {
-            return Error{Errc::refused, "nobody has said yes. Next: answer y, or add --yes"};
+            return Error{
+                Errc::refused, "the drill was not confirmed. Next: answer y, or add --yes"};
         }
         const auto seen = look();
         const auto plan = seen ? decide() : seen.error();
         if (plan && *plan != result_.plan) {
-            return Error{Errc::conflict, "the cluster has changed meanwhile. Next: type it again"};
+            return Error{
+                Errc::conflict, "the cluster has changed meanwhile. Next: run the command again"};
         }
         RETURN_IF_ERROR(plan);
         return {};
@@ -159,7 +162,7 @@ private:
         if (are_back) {
             done.without_writes = model::longest_pause(std::span(writes).subspan(first));
         } else {
-            fail("the probe's writes have not come back. Next: mmm_control why");
+            fail("the test client still cannot write. Next: mmm_control why");
         }
         if (auto rows = probe_->read_rows()) {
             const auto before = missing_.size();
@@ -168,7 +171,7 @@ private:
             }
             done.lost = missing_.size() - before;
         } else {
-            fail(cat("could not count the probe's rows: ", rows.error().message));
+            fail(cat("could not count the test client's rows: ", rows.error().message));
         }
         result_.steps.push_back(std::move(done));
     }
@@ -195,7 +198,9 @@ private:
         const auto done = kills ? rehearsal_.kill_server(now_, deadline)
                                 : rehearsal_.fence(plan.writer, deadline);
         if (!done) {
-            fail(cat(kills ? "could not kill: " : "could not fence: ", done.error().message));
+            fail(
+                cat(kills ? "could not kill the server: " : "could not fence the host: ",
+                    done.error().message));
             return;
         }
         // A signal does not end this wait: nothing can be counted or removed without a writer.
@@ -205,7 +210,8 @@ private:
         if (!wait_until(limits_.move, has_moved)) {
             fail("no other host has taken over. Next: mmm_control why");
         } else if (writer() != plan.successor) {
-            fail(cat(writer(), " has taken over, and the forecast was ", plan.successor));
+            fail(
+                cat(writer(), " has taken over, but the expected new writer was ", plan.successor));
         }
     }
 
@@ -242,7 +248,7 @@ private:
         wait_until(limits_.quiet, [&] { return (removed = probe_->remove()).has_value(); });
         if (!removed) {
             fail(
-                cat("could not remove the probe's table: ",
+                cat("could not drop the test table: ",
                     removed.error().message,
                     ". Next: DROP TABLE ",
                     probe_->table()));

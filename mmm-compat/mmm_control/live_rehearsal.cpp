@@ -119,7 +119,7 @@ Result<std::string> output_of(const std::vector<std::string>& argv, Deadline dea
         return Error{
             Errc::tool_failed,
             cat(argv.front(),
-                " ended with ",
+                " exited with status ",
                 output->exit_status,
                 lines.empty() ? "" : cat(": ", lines.front()))};
     }
@@ -142,7 +142,7 @@ model::LossSituation LiveRehearsal::observe(
     now.times.acknowledgement_timeout = settings.acknowledgement_timeout;
     if (const auto accounts = mysql::read_accounts(settings); !accounts) {
         now.not_asked = accounts.error().message;
-        now.way_to_ask = "type it as root, on a host with a database";
+        now.way_to_ask = "run the command as root, on a host with a database";
     } else {
         ask_servers(settings, now, deadline);
     }
@@ -204,7 +204,8 @@ Result<> LiveRehearsal::kill_server(const model::LossSituation& now, Deadline de
     }
     send_signal(process, SIGKILL);
     if (!process.valid() || !ends_by(process, deadline)) {
-        return Error{Errc::timeout, cat("the server (pid ", peer.pid, ") has not ended")};
+        return Error{
+            Errc::timeout, cat("the server (pid ", peer.pid, ") is still running after SIGKILL")};
     }
     return {};
 }

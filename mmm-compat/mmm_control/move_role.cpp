@@ -106,9 +106,9 @@ private:
         if (!removed) {
             reply.error =
                 cat(removed.error().message,
-                    "; the constraint ends by itself after ",
+                    "; the move's location constraint expires after ",
                     lifetime.count(),
-                    " seconds, or with: crm_resource --clear --resource ",
+                    " seconds. To remove it now: crm_resource --clear --resource ",
                     plan_.resource);
         }
         return reply;
@@ -178,7 +178,7 @@ private:
             }
             if (silence.passed()) {
                 silence = Deadline::after(between_progress_lines);
-                cluster_.tell_progress(cat("waiting while writes go on: ", *behind));
+                cluster_.tell_progress(cat("waiting (clients can still write): ", *behind));
             }
             if (!situation->catch_up) { // else the look itself has waited
                 cluster_.pause(limits_.poll);
@@ -358,11 +358,11 @@ private:
                 has_moved_ = true;
                 return Reply{model::moved_reply(plan_)};
             }
-            progress.reason = cat("it did not stay there: ", now.reason);
+            progress.reason = cat("the role did not stay on the new host: ", now.reason);
         }
         if (progress.state == State::reached && !seen) {
-            progress.reason =
-                "the role got there, but the cluster did not answer whether it has stayed";
+            progress.reason = "the role reached the new host, but the cluster did not answer when "
+                              "asked whether the role is still there";
         }
         if (plan_.kind == MovePlan::Kind::writer) {
             static_cast<void>(cluster_.delete_attribute(

@@ -120,7 +120,7 @@ Reply plan_move_role(const CommandLine& line, const CommandContext& context, con
         return Reply{
             command.json
                 ? outlook_json(command, {.from = plan.from})
-                : cat(heading, "the cluster moves the addresses; no server is concerned\n")};
+                : cat(heading, "the cluster moves the addresses; no database server is changed\n")};
     }
     const auto situation = context.servers.observe_move(
         look.cluster, look.roles, plan, Deadline::after(limits.servers));
@@ -143,7 +143,7 @@ Reply plan_move_role(const CommandLine& line, const CommandContext& context, con
     return Reply{
         cat(heading,
             versions.empty() ? "" : cat("versions:\n  ", join(versions, "\n  "), "\n"),
-            "the cluster has nothing against it\nnot known: ",
+            "Pacemaker's state does not prevent the move\nnot known: ",
             unasked,
             "\n")};
 }

@@ -54,7 +54,7 @@ Result<> read_own_tables(const mysql::Settings& settings, model::StrandedReview&
     if (!connection) {
         return std::move(connection)
             .error()
-            .during("could not ask the server as root (a password of root's belongs into "
+            .during("could not connect to the server as root (if root has a password, put it into "
                     "/root/.my.cnf)");
     }
     for (const auto& transaction : review.transactions) {
@@ -79,7 +79,8 @@ void compare_with_writer(
     auto connection = row_connection(writer, login.empty() ? usual_account() : account_in(login));
     if (!connection) {
         review.gaps.push_back(
-            cat("name an account that may SELECT on the writer with --login FILE: ",
+            cat("could not read the writer's rows (use --login FILE with an account that has "
+                "SELECT on the writer): ",
                 connection.error().message));
     }
     const model::WritersRows rows{
@@ -135,15 +136,17 @@ review_host(const copies::ThisHost& host, const Command& command, const Limits& 
     RETURN_IF_ERROR(read);
     if (const auto received = own.unapplied().beyond(of_writer); !received.empty()) {
         review.gaps.push_back(
-            cat("its relay log has ",
+            cat("the relay log of ",
+                host.name,
+                " has the unapplied transactions ",
                 received,
-                ", which are not listed; mysqlbinlog --verbose shows them, and mmm_clone would "
-                "remove them"));
+                ", which are not listed. mysqlbinlog --verbose shows them; mmm_clone would delete "
+                "them"));
     }
     if (const auto& crash = host.roles.find_host(host.name)->crash) {
         review.gaps.push_back(
             cat(model::describe_crash(*crash),
-                "; such rows are in no log. \"mmm_control compare ",
+                "; such differences are not in the binary log. \"mmm_control compare ",
                 host.name,
                 "\" finds them"));
     }
@@ -158,7 +161,11 @@ Reply list_quarantine(const copies::ThisHost& host, const Command& command, cons
     const auto review = review_host(host, command, limits);
     if (!review) {
         return Reply{
-            cat("ERROR: Can't tell what '", host.name, "' has: ", review.error().message, ".")};
+            cat("ERROR: Can't list the transactions of '",
+                host.name,
+                "': ",
+                review.error().message,
+                ".")};
     }
     if (command.json) {
         return Reply{model::stranded_json(*review)};
@@ -201,7 +208,7 @@ Reply end_quarantine(
         const auto look = look_at_cluster(cluster, line.cluster, limits);
         const auto* now = look ? look->roles.find_host(host.name) : nullptr;
         if (now == nullptr) {
-            return "the cluster does not tell of the host";
+            return "the host's state is unknown";
         }
         return now->running && now->why() == model::HostReason::quarantine ? now->reason : "";
     });
@@ -219,7 +226,7 @@ Reply end_quarantine(
             ? Json::object({{"host", host.name}, {"quarantined", false}}).compact()
             : cat("OK: The quarantine of '",
                   host.name,
-                  "' has ended. mmm_control why tells whether it becomes the writer.")};
+                  "' has ended. mmm_control why shows whether the host becomes the writer.")};
 }
 
 } // namespace
@@ -237,10 +244,11 @@ Reply quarantine(const CommandLine& line, ControlCluster& cluster, const Limits&
     const auto host = copies::read_this_host(look->roles.database, Deadline::after(limits.read));
     if (!host || host->name != name) {
         return Reply{
-            cat("ERROR: Type this as root on '",
+            cat("ERROR: Run this as root on '",
                 name,
                 "': ",
-                host ? "only that host has its log and its notes" : host.error().message,
+                host ? "the command reads that host's binary log and the agent's state files"
+                     : host.error().message,
                 ".")};
     }
     const auto& database = host->roles.database;

@@ -58,13 +58,16 @@ ProofWords words_of(ProofForecast proof)
 {
     switch (proof) {
     case ProofForecast::not_needed:
-        return {"not_needed", "none is needed"};
+        return {"not_needed", "not needed"};
     case ProofForecast::holds:
-        return {"holds", "would hold"};
+        return {"holds", "would verify that the new writer has all committed transactions"};
     case ProofForecast::has_gaps:
-        return {"has_gaps", "would have a gap, which durability=available accepts"};
+        return {
+            "has_gaps",
+            "could not verify that the new writer has all committed transactions "
+            "(durability=available promotes it anyway)"};
     case ProofForecast::refused:
-        return {"refused", "the agent would refuse"};
+        return {"refused", "the agent would refuse the promotion"};
     case ProofForecast::unknown:
         break;
     }
@@ -80,7 +83,7 @@ std::string risk_in_words(const LossForecast& forecast)
         return join(*forecast.at_risk, "; ");
     }
     return forecast.proof == ProofForecast::has_gaps
-               ? "nothing, as long as commits wait for a replica as they do now"
+               ? "nothing, as long as semi-sync replication stays active as it is now"
                : "nothing";
 }
 
@@ -93,7 +96,7 @@ std::string time_in_words(const LossForecast& forecast)
     const auto& away = *forecast.away;
     const auto more = join(away.unmeasured, ", and ");
     if (away.parts.empty()) {
-        return more.empty() ? "no time" : more;
+        return more.empty() ? "no interruption" : more;
     }
     return cat(
         "about ",
@@ -113,10 +116,10 @@ std::string forecast_in_words(const LossForecast& forecast)
     };
     const auto& votes = forecast.votes;
     add("votes", votes ? cat(votes->left, " left, ", votes->needed, " needed") : "not known");
-    add("scheduler", schedule_in_words(forecast));
+    add("Pacemaker", schedule_in_words(forecast));
     if (forecast.proof != ProofForecast::not_needed) {
         const auto reasons = join(forecast.proof_reasons, "; ");
-        add("proof",
+        add("data check",
             cat(words_of(forecast.proof).for_people, reasons.empty() ? "" : ": ", reasons));
     }
     add("could be lost", risk_in_words(forecast));
@@ -173,7 +176,7 @@ std::string step_in_words(const model::DrillStep& step, const model::DrillPlan& 
         what,
         ": ",
         step.without_writes ? cat(step.without_writes->count(), " ms without writes")
-                            : "writes did not come back",
+                            : "writes did not resume",
         ", ",
         writes_in_words(step.lost));
 }
@@ -222,7 +225,8 @@ drill_question(const model::DrillPlan& plan, const LossForecast& forecast, const
         forecast_in_words(forecast),
         "The drill ",
         blow,
-        ", and moves it back. Clients lose their connections twice. A probe writes into ",
+        ", and moves the writer back. Clients lose their connections twice. A test client writes "
+        "into ",
         probe,
         ".");
 }
@@ -247,7 +251,7 @@ std::string drill_reply(const model::DrillResult& result)
     for (const auto& problem : result.problems) {
         text += cat("  ", problem, "\n");
     }
-    return text + (result.writer.empty() ? "  no writer is seen\n"
+    return text + (result.writer.empty() ? "  no writer was found\n"
                                          : cat("  the writer is ", result.writer, "\n"));
 }
 

@@ -82,10 +82,11 @@ std::string facts_text(const model::HostFacts& host)
             facts.version,
             ", server_id ",
             facts.identity.server_id,
-            facts.read_only ? ", closed" : ", open",
+            facts.read_only ? ", read-only" : ", writable",
             "\n  executed: ",
             facts.executed.to_text(),
-            facts.binlog_place.known() ? cat("\n  log: ", facts.binlog_place.to_text()) : "",
+            facts.binlog_place.known() ? cat("\n  binlog position: ", facts.binlog_place.to_text())
+                                       : "",
             "\n  semi-sync: ",
             semi.source_active ? "commits wait" : "commits do not wait",
             ", ",
@@ -100,11 +101,11 @@ std::string facts_text(const model::HostFacts& host)
                 link->running() ? ", replicates" : ", does not replicate",
                 "\n  received: ",
                 link->received.to_text(),
-                "\n  receiver's error: ",
+                "\n  I/O thread error: ",
                 link->receiver_errno,
                 " ",
                 link->receiver_error,
-                "\n  applier's error: ",
+                "\n  SQL thread error: ",
                 link->applier_errno,
                 " ",
                 link->applier_error,
@@ -280,7 +281,8 @@ private:
              mysql::observe_hosts(settings_, hosts_, Deadline::after(limits_.servers))) {
             servers += facts_text(host);
         }
-        const Error blind{Errc::unreachable, "the cluster does not tell its hosts and parameters"};
+        const Error blind{
+            Errc::unreachable, "the hosts and parameters could not be read from the cluster"};
         add("servers.txt", hosts_.empty() ? Result<std::string>(blind) : servers);
         add("preflight.txt",
             hosts_.empty()

@@ -88,7 +88,7 @@ private:
         RETURN_IF_ERROR(look);
         for (const auto& name : left_) {
             if (look->roles.find_host(name) == nullptr) {
-                return not_restarted(cat("'", name, "' is no host of the cluster any more"));
+                return not_restarted(cat("'", name, "' is no longer a host of the cluster"));
             }
         }
         look_ = std::move(*look);
@@ -102,7 +102,7 @@ private:
         if (!model::is_transfer_ending(look_.cluster.status)) {
             return;
         }
-        cluster_.tell_progress("waiting: the last transfer of data still tidies up");
+        cluster_.tell_progress("waiting: the last mmm_clone is still cleaning up");
         auto limits = limits_;
         limits.move = limits_.restart;
         static_cast<void>(watch(cluster_, limits, [&]() -> std::string {
@@ -138,7 +138,7 @@ private:
         }
         host_ = model::next_to_restart(scene(), left_);
         if (const auto asked = observe(); !asked) {
-            return Error(asked.error()).during("the servers cannot be asked");
+            return Error(asked.error()).during("could not query the servers");
         }
         if (phase() != RestartPhase::done) {
             return {};
@@ -150,7 +150,7 @@ private:
             }
             if (is_of_all() && host().state != model::HostState::online) {
                 return not_restarted(
-                    cat("it is ", to_text(host().state), ". Next: mmm_control why ", name));
+                    cat("the host is ", to_text(host().state), ". Next: mmm_control why ", name));
             }
         }
         return {};
@@ -173,7 +173,7 @@ private:
         if (phase() != RestartPhase::starting) {
             RETURN_IF_ERROR(stop());
             if (command_.pause) {
-                tell(cat("is stopped. Press Enter when it shall start again"));
+                tell(cat("is stopped. Press Enter to start the server again"));
                 is_paused_ = !context_.wait_for_operator();
             }
             if (is_paused_) {
@@ -197,7 +197,8 @@ private:
         // Nobody would be there to end the standby.
         RETURN_IF_ERROR(write("standby", ""));
         RETURN_IF_ERROR(mark(std::nullopt));
-        return not_restarted("interrupted; the cluster lets its server run again");
+        return not_restarted(
+            "interrupted; the node was taken out of standby, so its server will run again");
     }
 
     Result<> begin_standby()
@@ -268,7 +269,10 @@ private:
         done = done ? wait([&] { return missing_comeback(known); }) : done;
         if (!done) {
             return not_restarted(
-                cat("it is not back: ", done.error().message, ". Next: mmm_control why ", host_));
+                cat("the host is not back in service: ",
+                    done.error().message,
+                    ". Next: mmm_control why ",
+                    host_));
         }
         tell("is ONLINE and has caught up");
         done = mark(RestartPhase::done);
@@ -377,9 +381,10 @@ private:
 
     Reply failure(std::string_view why)
     {
-        const auto progress = restarted_.empty() && skipped_.empty()
-                                  ? ""
-                                  : cat(" The same command goes on with: ", join(left_, ", "), ".");
+        const auto progress =
+            restarted_.empty() && skipped_.empty()
+                ? ""
+                : cat(" Run the same command again to continue with: ", join(left_, ", "), ".");
         return Reply{
             cat("ERROR: Can't restart '", host_, "': ", why, ".", progress), exit_status(cluster_)};
     }

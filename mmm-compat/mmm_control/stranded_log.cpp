@@ -33,8 +33,9 @@ model::LoggedChanges changes_in(
     room -= size;
     std::string bytes(size, '\0');
     const auto got = ::pread(file.get(), bytes.data(), size, static_cast<off_t>(found.begin));
-    return std::cmp_equal(got, size) ? model::read_changes(bytes, have_checksums)
-                                     : model::LoggedChanges{.unread = "its log cannot be read"};
+    return std::cmp_equal(got, size)
+               ? model::read_changes(bytes, have_checksums)
+               : model::LoggedChanges{.unread = "the binary log cannot be read"};
 }
 
 class StrandedFinder {
@@ -86,9 +87,10 @@ private:
                 gaps_.push_back(
                     cat("the binary log no longer has ",
                         earlier,
-                        "; of these, only those are listed that a copy in ",
+                        ". These transactions are listed only if ",
                         mysql::archive_root,
-                        " has. \"mmm_control compare HOST\" finds the rows that differ"));
+                        " has a copy of them. \"mmm_control compare HOST\" finds the rows that "
+                        "differ"));
             }
             if (earlier.empty() || index == 0) {
                 return index;

@@ -147,7 +147,8 @@ private:
                 Errc::conflict,
                 cat("there is a table ",
                     table(),
-                    " that no drill has made. Next: name another database")};
+                    " that was not created by a drill. Next: set another database= in the account "
+                    "file")};
         }
         const auto count = [&] {
             return connection.query(cat("SELECT COUNT(*) AS n FROM ", table_));
@@ -156,7 +157,8 @@ private:
         std::this_thread::sleep_for(short_patience);
         const auto after = before ? count() : before;
         if (after && after->text(0, "n") != before->text(0, "n")) {
-            return Error{Errc::conflict, "another drill is under way. Next: wait for its end"};
+            return Error{
+                Errc::conflict, "another drill is running. Next: wait until it has finished"};
         }
         RETURN_IF_ERROR(after);
         return {};
@@ -267,7 +269,9 @@ read_probe_login(const std::string& file, const std::string& address, unsigned p
     };
     ProbeLogin login{{}, {option("user"), option("password")}, option("database")};
     if (login.account.user.empty() || login.database.empty()) {
-        return Error{Errc::bad_on_this_host, cat("the probe has no user or no database", wanted)};
+        return Error{
+            Errc::bad_on_this_host,
+            cat("the test client's account file has no user or no database", wanted)};
     }
     auto& endpoint = login.endpoint;
     endpoint.address = option("host").empty() ? address : option("host");
@@ -276,7 +280,8 @@ read_probe_login(const std::string& file, const std::string& address, unsigned p
     if (endpoint.address.empty() || endpoint.port == 0) {
         return Error{
             Errc::bad_on_this_host,
-            cat("the clients' way is not known. Next: write its host= and port= into \"",
+            cat("the address that clients connect to is not known. Next: write host= and port= "
+                "into \"",
                 file,
                 "\"")};
     }
@@ -303,7 +308,8 @@ Result<> check_probe_login(const ProbeLogin& login, const model::HostFacts& writ
                 mighty,
                 " the account ",
                 login.account.user,
-                " could write to a closed server. Next: take one like your application's")};
+                " could write to a read-only server. Next: use an account like your "
+                "application's")};
     }
     if (server->text(0, "id") != cat(writer.facts->identity.server_id) ||
         server->text(0, "is_open") != "1") {

@@ -23,7 +23,7 @@ tests:
           - exp_labels: {severity: warning, resource: mysql, instance: m1}
             exp_annotations:
               summary: "Pacemaker does not answer on m1"
-              description: "Look at the node: systemctl status pacemaker corosync. The rest of the cluster may be well."
+              description: "On that node, run: systemctl status pacemaker corosync. The rest of the cluster may be healthy."
       - eval_time: 2m
         alertname: MmmNoWriter
   - name: metrics that have ended are missed, and so are those that never came
@@ -40,14 +40,14 @@ tests:
           - exp_labels: {severity: critical, resource: mysql}
             exp_annotations:
               summary: "No node reports the database mysql any more"
-              description: "mmm_metrics writes nothing, or node_exporter does not read it: systemctl list-timers mmm-metrics.timer"
+              description: "mmm_metrics writes nothing, or node_exporter does not read its file. Run: systemctl list-timers mmm-metrics.timer"
       - eval_time: 25h
         alertname: MmmMetricsStale
         exp_alerts:
           - exp_labels: {severity: critical}
             exp_annotations:
               summary: "No node reports any database any more"
-              description: "mmm_metrics writes nothing, or node_exporter does not read it: systemctl list-timers mmm-metrics.timer"
+              description: "mmm_metrics writes nothing, or node_exporter does not read its file. Run: systemctl list-timers mmm-metrics.timer"
   - name: no writer counts after half a minute, a failover's gap does not
     interval: 15s
     input_series:
@@ -64,7 +64,7 @@ tests:
           - exp_labels: {severity: critical, resource: mysql}
             exp_annotations:
               summary: "The database mysql has no writer"
-              description: "mmm_control why says who could be it, and what is in the way."
+              description: "mmm_control why shows which host could become the writer, and what prevents that."
   - name: a forecast that is not good is told after five minutes, unless one node knows better
     interval: 1m
     input_series:
@@ -163,7 +163,7 @@ tests:
           - exp_labels: {severity: critical, resource: mysql}
             exp_annotations:
               summary: "No part of the cluster of mysql has quorum"
-              description: "Nothing is promoted or moved, and the writer closes itself. Bring nodes back."
+              description: "Nothing is promoted or moved, and the writer makes itself read-only. Bring the missing nodes back."
   - name: two open servers are one too many, two nodes that see the same one are not
     interval: 15s
     input_series:
@@ -181,8 +181,8 @@ tests:
         exp_alerts:
           - exp_labels: {severity: critical, resource: mysql}
             exp_annotations:
-              summary: "2 servers of mysql are open for writes"
-              description: "Somebody opened one by hand. Find out which is the writer (mmm_control show), and close the other."
+              summary: "2 servers of mysql are writable"
+              description: "Somebody probably turned read_only off by hand. Find the writer with mmm_control show, and make the other servers read-only."
   - name: hosts and addresses
     interval: 15s
     input_series:
@@ -219,21 +219,21 @@ tests:
           - exp_labels: {severity: warning, resource: mysql, host: M2}
             exp_annotations:
               summary: "The host M2 of mysql is not ONLINE"
-              description: "mmm_control show has its state, mmm_control why the cause."
+              description: "mmm_control show gives the host's state, and mmm_control why names the cause."
       - eval_time: 3m
         alertname: MmmHostQuarantined
         exp_alerts:
           - exp_labels: {severity: critical, resource: mysql, host: M2}
             exp_annotations:
               summary: "The host M2 holds transactions that the writer of mysql lacks"
-              description: "Carry over by hand what is needed, then rebuild the host from a copy of the writer."
+              description: "The host is quarantined. On that host, mmm_control quarantine HOST lists the transactions. Apply those that you need on the writer, then rebuild the host with mmm_clone."
       - eval_time: 3m
         alertname: MmmPromiseInDoubt
         exp_alerts:
           - exp_labels: {severity: critical, resource: mysql, host: M1}
             exp_annotations:
-              summary: "A failover of mysql would be refused, or may lose writes, by a finding of M1"
-              description: "mmm_control why tells the finding and what to do."
+              summary: "A failover of mysql would be refused, or may lose writes, according to a warning from M1"
+              description: "mmm_control why shows the warning and what to do."
       - eval_time: 3m
         alertname: MmmLoginFails
         exp_alerts:
@@ -253,7 +253,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: critical, resource: mysql, role: reader, address: 192.168.0.72}
             exp_annotations:
-              summary: "Nobody has the address 192.168.0.72 of the role reader"
+              summary: "No host has the address 192.168.0.72 of the role reader"
               description: "mmm_control why names the cause."
       - eval_time: 3m
         alertname: MmmReplicationLag
@@ -261,21 +261,21 @@ tests:
           - exp_labels: {severity: warning, resource: mysql, host: slave1}
             exp_annotations:
               summary: "slave1 is 61 s behind"
-              description: "SHOW REPLICA STATUS there; a host with more than max_backlog is no reader."
+              description: "Run SHOW REPLICA STATUS on that host. A host that lags by more than max_backlog loses its reader role."
       - eval_time: 3m
         alertname: MmmReplicationStopped
         exp_alerts:
           - exp_labels: {severity: warning, resource: mysql, host: slave1}
             exp_annotations:
               summary: "slave1 does not replicate"
-              description: "mmm_control checks slave1 has the error."
+              description: "mmm_control checks slave1 shows the error."
       - eval_time: 3m
         alertname: MmmServerDoesNotAnswer
         exp_alerts:
           - exp_labels: {severity: warning, resource: mysql, host: M2}
             exp_annotations:
-              summary: "The server on M2 does not let mmm_monitor in"
-              description: "It is down, full, or the account differs from /etc/mmm-ha/monitor.cnf."
+              summary: "The server on M2 does not accept the login of mmm_monitor"
+              description: "The server is down, has too many connections, or its account differs from /etc/mmm-ha/monitor.cnf."
   - name: a writer whose other master is off is not accused
     interval: 15s
     input_series:
@@ -300,7 +300,7 @@ tests:
           - exp_labels: {severity: warning, resource: mysql, host: M1}
             exp_annotations:
               summary: "M1 does not replicate"
-              description: "mmm_control checks M1 has the error."
+              description: "mmm_control checks M1 shows the error."
   - name: nobody would take over, and nobody could be fenced
     interval: 15s
     input_series:
@@ -320,8 +320,8 @@ tests:
         exp_alerts:
           - exp_labels: {severity: critical, resource: mysql}
             exp_annotations:
-              summary: "The cluster of mysql could not fence each of its hosts"
-              description: "From a host that is lost nothing is taken over before it is fenced. mmm_control why names the device."
+              summary: "The cluster of mysql cannot fence all of its hosts"
+              description: "There is no failover from a lost host until that host is fenced. mmm_control why names the device."
       - eval_time: 4m
         alertname: MmmNobodyToTakeOver
       - eval_time: 8m
@@ -329,8 +329,8 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, resource: mysql}
             exp_annotations:
-              summary: "Nobody could take over if the writer of mysql were lost"
-              description: "mmm_control why says what is in the way on each host."
+              summary: "No host could take over if the writer of mysql were lost"
+              description: "mmm_control why shows what prevents the promotion of each host."
   - name: a forgotten passive mode, metrics that stand still, and a failover
     interval: 1m
     input_series:
@@ -349,7 +349,7 @@ tests:
           - exp_labels: {severity: warning, resource: mysql}
             exp_annotations:
               summary: "The cluster of mysql has been in PASSIVE mode for half an hour"
-              description: "Nothing fails over meanwhile. mmm_control set_active ends it."
+              description: "There is no failover in this mode. To end it, run: mmm_control set_active"
       - eval_time: 34m
         alertname: MmmMetricsStale
       - eval_time: 36m
@@ -358,14 +358,14 @@ tests:
           - exp_labels: {severity: critical, resource: mysql}
             exp_annotations:
               summary: "No node reports the database mysql any more"
-              description: "mmm_metrics writes nothing, or node_exporter does not read it: systemctl list-timers mmm-metrics.timer"
+              description: "mmm_metrics writes nothing, or node_exporter does not read its file. Run: systemctl list-timers mmm-metrics.timer"
       - eval_time: 15m
         alertname: MmmFailover
         exp_alerts:
           - exp_labels: {severity: info, resource: mysql}
             exp_annotations:
               summary: "The writer of mysql was lost and another one took over"
-              description: "mmm_control history tells what it cost."
+              description: "mmm_control history shows the time without writes and any possible data loss."
       - eval_time: 25m
         alertname: MmmFailover
   - name: backups and the archive grow old, by the node that has the latest
@@ -387,8 +387,8 @@ tests:
         exp_alerts:
           - exp_labels: {severity: critical, resource: mysql}
             exp_annotations:
-              summary: "The database mysql has no backup of the last 26 hours"
-              description: "Type mmm_backup --if-spared on each host: one of them says why."
+              summary: "The database mysql has had no backup in the last 26 hours"
+              description: "Run mmm_backup --if-spared on each host. One of them takes the backup, or shows why it fails."
       - eval_time: 69m
         alertname: MmmBackupNotVerified
       - eval_time: 72m
@@ -397,7 +397,7 @@ tests:
           - exp_labels: {severity: warning, resource: mysql}
             exp_annotations:
               summary: "No backup of mysql has been verified for 8 days"
-              description: "Type mmm_backup --verify on a host."
+              description: "Run mmm_backup --verify on a host."
       - eval_time: 14m
         alertname: MmmLogsNotArchived
       - eval_time: 17m
@@ -405,8 +405,8 @@ tests:
         exp_alerts:
           - exp_labels: {severity: critical, resource: mysql}
             exp_annotations:
-              summary: "The last 5 minutes of mysql could not be restored"
-              description: "mmm_backup --archive-logs on the writer says why; mmm_backup --list, to when it could."
+              summary: "The binary logs of mysql have not been archived for 5 minutes"
+              description: "mmm_backup --archive-logs on the writer shows why. mmm_backup --list shows the latest point in time that can be restored."
   - name: commits wait, and then the writer goes on without a replica
     interval: 15s
     input_series:
@@ -422,8 +422,8 @@ tests:
         exp_alerts:
           - exp_labels: {severity: critical, resource: mysql}
             exp_annotations:
-              summary: "Commits on the writer of mysql wait"
-              description: "No write of the application returns. mmm_control why names the cause and the next step."
+              summary: "Commits on the writer of mysql are blocked"
+              description: "The application's writes hang. mmm_control why names the cause and the next step."
       - eval_time: 90s
         alertname: MmmOneCopyOnly
       - eval_time: 2m

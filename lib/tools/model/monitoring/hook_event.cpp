@@ -46,13 +46,13 @@ std::string summary_of(const Notification& told)
     case Notification::Kind::move_refused:
         return cat(told.host, " has not become the writer");
     case Notification::Kind::commits_waiting:
-        return cat("commits on ", told.host, " wait");
+        return cat("commits on ", told.host, " are blocked");
     case Notification::Kind::commits_resumed:
-        return cat("commits on ", told.host, " do not wait any more");
+        return cat("commits on ", told.host, " are no longer blocked");
     case Notification::Kind::writer_alone:
-        return cat(told.host, " commits without a replica");
+        return cat(told.host, " commits without a semi-sync replica");
     case Notification::Kind::writer_not_alone:
-        return cat(told.host, " does not commit alone any more");
+        return cat(told.host, " no longer commits without a semi-sync replica");
     case Notification::Kind::failover_at_risk:
         return cat(told.host, " reports a risk for the next failover");
     }

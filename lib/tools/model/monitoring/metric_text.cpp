@@ -120,13 +120,14 @@ const std::array cluster_metrics{
         "mmm_snapshot_timestamp_seconds",
         "gauge",
         "",
-        "When the cluster was looked at.",
+        "When the cluster's state was read.",
         [](const Snapshot& seen, Samples& out) { out.add({}, seen.taken_at); }},
     Metric{
         "mmm_cluster_reachable",
         "gauge",
         "",
-        "1 when Pacemaker answers on this node; if not, only moves and their costs are told.",
+        "1 when Pacemaker answers on this node; if not, the cluster's state is missing, but the "
+        "history of writer changes is still reported.",
         [](const Snapshot& seen, Samples& out) { out.add({}, seen.reachable ? 1 : 0); }},
     Metric{
         "mmm_cluster_quorate",
@@ -164,8 +165,8 @@ const std::array cluster_metrics{
         "mmm_cluster_commit_wait_seconds",
         "gauge",
         "",
-        "For how long no commit of the writer's clients has got through; 0 while they do not wait; "
-        "absent when that is unknown.",
+        "How long commits on the writer have been blocked; 0 when they are not blocked; absent "
+        "when unknown.",
         [](const Snapshot& seen, Samples& out) {
             if (seen.commit_wait_seconds) {
                 out.add({}, *seen.commit_wait_seconds);
@@ -185,7 +186,8 @@ const std::array cluster_metrics{
         "mmm_cluster_standby",
         "gauge",
         "source",
-        "1 while the cluster follows this source outside, and so needs no writer.",
+        "1 while the cluster is a standby that replicates from this external source, and so needs "
+        "no writer.",
         [](const Snapshot& seen, Samples& out) {
             if (!seen.standby_of.empty()) {
                 out.add({{"source", seen.standby_of}}, 1);
@@ -206,7 +208,8 @@ const std::array cluster_metrics{
         "mmm_cluster_writer_loss_forecast",
         "gauge",
         "outcome",
-        "1 for the outcome of that forecast, 0 for the others: survives, loses, unknown, stops.",
+        "1 for the expected outcome if the writer's host were lost now, 0 for the others: "
+        "survives, loses, unknown, stops.",
         [](const Snapshot& seen, Samples& out) {
             for (const auto outcome : all_outcomes) {
                 if (seen.reachable) {
@@ -220,7 +223,8 @@ const std::array cluster_metrics{
         "mmm_cluster_fencing_works",
         "gauge",
         "",
-        "1 when fencing is on, each host has a device that runs, and the last try succeeded.",
+        "1 when fencing is on, each host has a running fencing device, and the last attempt "
+        "succeeded.",
         [](const Snapshot& seen, Samples& out) {
             if (seen.reachable) {
                 out.add({}, seen.fencing_works ? 1 : 0);
@@ -233,7 +237,7 @@ const std::array host_metrics{
         "mmm_host_info",
         "gauge",
         "host, address, mode",
-        "1; what is known of a host and does not change.",
+        "Always 1; the labels are the host's address and mode.",
         [](const Snapshot& seen, Samples& out) {
             for (const auto& [host, quarantined, answers, server] : seen.hosts) {
                 out.add(
@@ -258,7 +262,7 @@ const std::array host_metrics{
         "mmm_host_state_since_timestamp_seconds",
         "gauge",
         "host",
-        "When the state of the host last changed, as it published that.",
+        "When the state of the host last changed, as reported by the host.",
         [](const Snapshot& seen, Samples& out) {
             for (const auto& each : seen.hosts) {
                 if (each.host.state_since) {
@@ -270,7 +274,7 @@ const std::array host_metrics{
         "mmm_host_quarantined",
         "gauge",
         "host",
-        "1 when the host waits for a decision about transactions that only it has.",
+        "1 when the host is quarantined: it does not replicate until an operator acts.",
         [](const Snapshot& seen, Samples& out) {
             for (const auto& each : seen.hosts) {
                 out.add({{"host", each.host.name}}, each.quarantined ? 1 : 0);
@@ -280,8 +284,8 @@ const std::array host_metrics{
         "mmm_host_doubts",
         "gauge",
         "host, kind",
-        "Findings of the host against the promise; one of kind gap is a gap in the next "
-        "promotion's proof.",
+        "Number of the host's warnings about possible data loss; kind gap means that the next "
+        "promotion could not verify that the new writer has all committed transactions.",
         [](const Snapshot& seen, Samples& out) {
             for (const auto& each : seen.hosts) {
                 const auto& doubts = each.host.doubts;
@@ -313,7 +317,7 @@ const std::array host_metrics{
         "mmm_host_expiry_timestamp_seconds",
         "gauge",
         "host, kind, name",
-        "When a password or certificate expires that the cluster needs; 0 for a password that was "
+        "When a password or certificate that the cluster needs expires; 0 for a password that was "
         "expired by hand.",
         [](const Snapshot& seen, Samples& out) {
             for (const auto& each : seen.hosts) {
@@ -358,7 +362,8 @@ const std::array host_metrics{
         "mmm_host_is_bystander",
         "gauge",
         "host",
-        "1 when the host acknowledges no commits and is no source for others.",
+        "1 when the host is a bystander: it sends no semi-sync acknowledgements, and no host "
+        "replicates from it.",
         [](const Snapshot& seen, Samples& out) {
             for (const auto& each : seen.hosts) {
                 out.add({{"host", each.host.name}}, each.host.bystander.empty() ? 0 : 1);
@@ -413,7 +418,7 @@ const std::array role_metrics{
         "mmm_role_address_hosts",
         "gauge",
         "role, address",
-        "How many hosts have the address: 0 is an outage of it, 2 a fault.",
+        "How many hosts have the address: 0 means that it is down, 2 that it is duplicated.",
         [](const Snapshot& seen, Samples& out) {
             for (const auto& role : seen.roles) {
                 if (role.follows_promoted && !seen.standby_of.empty() && role.holder().empty()) {
@@ -447,7 +452,8 @@ const std::array server_metrics{
         "mmm_server_answers",
         "gauge",
         "host",
-        "1 when the server let mmm_monitor in; no sample where there is no such account.",
+        "1 when the server accepted the login of mmm_monitor; no sample where there is no such "
+        "account.",
         [](const Snapshot& seen, Samples& out) {
             for (const auto& each : seen.hosts) {
                 if (each.answers) {
@@ -483,7 +489,7 @@ const std::array server_metrics{
         "mmm_replication_receiver_running",
         "gauge",
         "host, source",
-        "1 when the replica fetches from its source.",
+        "1 when the replication I/O thread is running.",
         [](const Snapshot& seen, Samples& out) {
             for (const auto& each : seen.links) {
                 out.add(of_link(each), each.link.receiver == Receiver::running ? 1 : 0);
@@ -493,7 +499,7 @@ const std::array server_metrics{
         "mmm_replication_applier_running",
         "gauge",
         "host, source",
-        "1 when the replica applies what it fetched.",
+        "1 when the replication SQL thread is running.",
         [](const Snapshot& seen, Samples& out) {
             for (const auto& each : seen.links) {
                 out.add(of_link(each), each.link.applier_running ? 1 : 0);
@@ -503,7 +509,7 @@ const std::array server_metrics{
         "mmm_replication_lag_seconds",
         "gauge",
         "host, source",
-        "How far the replica is behind, as it says; no sample while it does not know.",
+        "Replication lag as reported by the replica; no sample while the lag is unknown.",
         [](const Snapshot& seen, Samples& out) {
             for (const auto& each : seen.links) {
                 if (each.link.lag_seconds) {
@@ -518,13 +524,13 @@ const std::array move_metrics{
         "mmm_writer_moves_total",
         "counter",
         "",
-        "Moves of the writer since the cluster was made, the first writer included.",
+        "Writer changes since the cluster was created, the first writer included.",
         [](const Snapshot& seen, Samples& out) { out.add({}, seen.totals.moves); }},
     Metric{
         "mmm_last_move_timestamp_seconds",
         "gauge",
         "kind",
-        "When the last writer opened; the label is first, planned or failover.",
+        "When the last writer became writable; the label is first, planned or failover.",
         [](const Snapshot& seen, Samples& out) {
             if (!seen.moves.empty()) {
                 const auto& last = seen.moves.back();
@@ -535,8 +541,8 @@ const std::array move_metrics{
         "mmm_last_move_interruption_seconds",
         "gauge",
         "kind",
-        "From when the old writer was closed, or its loss was noticed, to when the new one was "
-        "open.",
+        "Time from when the old writer became read-only, or its loss was noticed, until the new "
+        "writer was writable.",
         [](const Snapshot& seen, Samples& out) {
             if (!seen.moves.empty() && seen.moves.back().interruption_ms) {
                 const auto& last = seen.moves.back();
@@ -583,8 +589,8 @@ const std::array backup_metrics{
         "mmm_restorable_until_timestamp_seconds",
         "gauge",
         "",
-        "The last time to which the database could be restored when this node last archived logs; "
-        "0 for none.",
+        "The latest point in time to which the database can be restored, as of this node's last "
+        "archiving of binary logs; 0 for none.",
         sample_backup_time<&BackupTimes::restorable_until>},
 };
 

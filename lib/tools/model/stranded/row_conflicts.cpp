@@ -29,7 +29,7 @@ std::string against_statement(const TableDefinition& table, const RowChange& cha
         return cat("the table ", table.peculiarity);
     }
     if (table.row_key() == nullptr) {
-        return "the table has no key";
+        return "the table has no primary key or usable unique key";
     }
     for (const auto* image : {&change.before, &change.after}) {
         for (std::size_t i = 0; i < image->size(); ++i) {
@@ -39,8 +39,8 @@ std::string against_statement(const TableDefinition& table, const RowChange& cha
             });
             if ((is_in_key || !column.is_generated) && !sql_value(column, (*image)[i])) {
                 return (*image)[i].kind == Cell::Kind::absent
-                           ? cat("the log lacks column ", column.name, " (binlog_row_image)")
-                           : cat("column ", column.name, " has the type ", column.type);
+                           ? cat("the binary log lacks column ", column.name, " (binlog_row_image)")
+                           : cat("column ", column.name, " has the unsupported type ", column.type);
             }
         }
     }
@@ -49,7 +49,7 @@ std::string against_statement(const TableDefinition& table, const RowChange& cha
         !change.before.empty() && std::ranges::any_of(table.referenced, [&](std::size_t column) {
             return change.after.empty() || change.after.at(column) != change.before.at(column);
         });
-    return may_cascade ? "foreign keys point at the row" : "";
+    return may_cascade ? "foreign keys may reference the row" : "";
 }
 
 class ConflictFinder {
@@ -162,7 +162,10 @@ private:
     {
         const auto* table = definition_for(tables_, change);
         if (table == nullptr) {
-            return about(change, RowFit::unknown, "the table is not as it was then");
+            return about(
+                change,
+                RowFit::unknown,
+                "the table was not found, or its columns have changed since");
         }
         if (const auto why = against_statement(*table, change); !why.empty()) {
             return about(change, RowFit::unknown, why);
@@ -208,7 +211,8 @@ private:
         const auto& table = tables_.at(change.table);
         for (const auto& row : rows_of(change)) {
             if (const auto earlier = left_out_.find(row); earlier != left_out_.end()) {
-                return cat("it builds on ", earlier->second);
+                return cat(
+                    "it depends on the transaction ", earlier->second, ", which is left out");
             }
         }
         std::string itself = "FALSE";

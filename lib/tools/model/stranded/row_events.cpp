@@ -13,7 +13,7 @@ namespace mmm::model {
 
 namespace {
 
-constexpr std::string_view damaged_changes = "its log is damaged";
+constexpr std::string_view damaged_changes = "its binary log events are damaged";
 
 bool has_bit(std::string_view bitmap, std::size_t index)
 {
@@ -50,7 +50,7 @@ public:
             add_rows(static_cast<Rows>(type - write_rows), true, body);
         } else if (std::ranges::find(without_changes, type) == without_changes.end()) {
             changes.unread =
-                cat("events of type ", type, " are not read (compressed, partial, XA)");
+                cat("events of type ", type, " are not supported (compressed, partial, XA)");
         }
         if (body.has_failed()) {
             changes.unread = damaged_changes;
@@ -148,7 +148,11 @@ private:
                 image[i] = std::move(*cell);
             } else {
                 changes.unread =
-                    cat("column ", i + 1, " of ", table.name.name, " has a value that is not read");
+                    cat("column ",
+                        i + 1,
+                        " of ",
+                        table.name.name,
+                        " has a value that cannot be decoded");
             }
         }
         return image;

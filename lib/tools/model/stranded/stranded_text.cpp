@@ -109,11 +109,13 @@ std::string stranded_listing(const StrandedReview& review, TimeText time_text)
     return cat(
         text,
         summary_of(review),
-        "\nNext: carry over what counts",
-        count_of(review, RowFit::free) == 0 ? "" : " (--sql prints the free ones)",
+        "\nNext: apply on the writer the transactions that you need",
+        count_of(review, RowFit::free) == 0
+            ? ""
+            : " (--sql prints SQL for those marked free, which have no conflict)",
         review.gaps.empty() ? cat(", then mmm_clone ", review.host)
                             : ". This list is incomplete: do not rebuild the host before you have "
-                              "followed the warnings");
+                              "dealt with the warnings above");
 }
 
 std::string stranded_json(const StrandedReview& review)
@@ -151,11 +153,11 @@ std::string stranded_json(const StrandedReview& review)
 
 std::string stranded_sql(const StrandedReview& review, TimeText time_text)
 {
-    auto text = cat(
-        "-- ",
-        summary_of(review),
-        "\n-- For the writer, in a client that ends at the first error. \"Subquery returns more "
-        "than 1 row\"\n-- means that a row has changed since this was printed.\n");
+    auto text =
+        cat("-- ",
+            summary_of(review),
+            "\n-- Run this on the writer, in a client that stops at the first error. \"Subquery "
+            "returns more than 1 row\"\n-- means that a row has changed since this was printed.\n");
     for (const auto& gap : review.gaps) {
         text += cat("-- Warning: ", on_one_line(gap), "\n");
     }
