@@ -97,14 +97,14 @@ std::optional<std::string> refuse_for_others_order(const MmmView& roles, const H
     }
     return host.standby ? cat("ERROR: Host '",
                               host.name,
-                              "' is 'ADMIN_OFFLINE' because its node is in standby. End that with "
-                              "'pcs node unstandby ",
+                              "' is 'ADMIN_OFFLINE' because its node is in standby. End the "
+                              "standby with 'pcs node unstandby ",
                               host.name,
                               "'.")
                         : cat("ERROR: Host '",
                               host.name,
-                              "' is 'ADMIN_OFFLINE' because the database is banned from it. End "
-                              "that with 'pcs resource clear ",
+                              "' is 'ADMIN_OFFLINE' because a constraint bans the database from "
+                              "this host. Remove the ban with 'pcs resource clear ",
                               roles.database_clone,
                               " ",
                               host.name,
@@ -243,11 +243,12 @@ std::string not_followed_reply(const AdminPlan& plan, std::string_view reason)
     return cat(
         "ERROR: State of '",
         plan.host,
-        "' was ordered to be ",
+        "' was requested to be ",
         wanted_state(plan.order.kind),
         ", but ",
         reason,
-        ". The order stays; look again with 'mmm_control show' and 'mmm_control why'.");
+        ". The request stays in effect; check again with 'mmm_control show' and 'mmm_control "
+        "why'.");
 }
 
 std::string not_ordered_reply(const AdminPlan& plan, std::string_view reason)

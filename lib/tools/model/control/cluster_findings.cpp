@@ -33,16 +33,18 @@ void look_at_quorum(Situation& at)
     const bool goes_on = at.property("no-quorum-policy") == "ignore";
     at.add(
         cluster,
-        cat("this part has no quorum (",
+        cat("this part of the cluster has no quorum (",
             all - missing.size(),
             " of ",
             all,
-            " nodes are here",
+            " nodes are online",
             missing.empty() ? "" : cat("; missing: ", join(missing, ", ")),
             ")",
-            goes_on ? ", but goes on, since no-quorum-policy=ignore: both parts may have a writer"
-                    : ", so nothing is started or promoted here"),
-        "bring the missing nodes back, or the network between them (corosync-quorumtool)");
+            goes_on ? ", but keeps running because of no-quorum-policy=ignore: both parts may have "
+                      "a writer"
+                    : ", so it starts and promotes nothing"),
+        "bring the missing nodes back, or repair the network between the nodes "
+        "(corosync-quorumtool)");
 }
 
 void look_at_lost_nodes(Situation& at)
@@ -57,12 +59,11 @@ void look_at_lost_nodes(Situation& at)
             cluster,
             cat(node.name,
                 " is lost and not fenced yet",
-                last != events.end() && !last->success ? " (the last try failed)" : "",
-                ": until it is certain that it is off, nothing it had is given to another "
-                "host"),
-            cat("look at the fencing device (pcs stonith history show ",
+                last != events.end() && !last->success ? " (the last attempt failed)" : "",
+                ": its roles do not fail over until the node is known to be off"),
+            cat("check the fencing device (pcs stonith history show ",
                 node.name,
-                "), or switch it off by hand and then: pcs stonith confirm ",
+                "), or power the node off by hand and then: pcs stonith confirm ",
                 node.name));
     }
 }
@@ -73,8 +74,8 @@ void look_at_fencing(Situation& at)
     if (!fencing.enabled) {
         at.add(
             cluster,
-            "fencing is off (stonith-enabled=false): a lost host may go on writing while "
-            "another one is opened",
+            "fencing is off (stonith-enabled=false): a lost host may keep accepting writes while "
+            "another host is made writable",
             "configure a fencing device, then pcs property set stonith-enabled=true");
         return;
     }
@@ -82,14 +83,14 @@ void look_at_fencing(Situation& at)
         at.add(
             cluster,
             cat("the fencing device ", device, " does not run"),
-            cat("look why with crm_mon -1, then pcs resource cleanup ", device));
+            cat("find the cause with crm_mon -1, then pcs resource cleanup ", device));
     }
     for (const auto& host : fencing.uncovered) {
         at.add(
             cluster,
-            cat("no fencing device is for ",
+            cat("no fencing device covers ",
                 host,
-                ": if it is lost, nothing is taken over from it"),
+                ": if that host is lost, its roles do not fail over"),
             cat("pcs stonith create power-", host, " ... pcmk_host_list=", host));
     }
     const auto& properties = at.view.configuration.properties;
@@ -99,11 +100,11 @@ void look_at_fencing(Situation& at)
             cat("sbd runs, but the cluster does not wait for its watchdog (",
                 watchdog_wait_name(properties),
                 " is not set), and Pacemaker starts nothing"),
-            "mmm_config apply, with \"watchdog\" in the description");
+            "mmm_config apply, with \"watchdog\" in cluster.conf");
     } else if (!fencing.configured) {
         at.add(
             cluster,
-            "no fencing device is configured: a host that is lost is never replaced, and "
+            "no fencing device is configured: the roles of a lost host never fail over, and "
             "Pacemaker starts nothing",
             "pcs stonith create ...");
     }
@@ -114,7 +115,8 @@ void look_at_unmanaged(Situation& at)
     if (at.roles.cause == set_passive_cause) {
         at.add(
             cluster,
-            "PASSIVE: the database and its roles are unmanaged, the cluster does not touch them",
+            "PASSIVE: the database and its roles are unmanaged, so the cluster does not start, "
+            "stop or move them",
             "mmm_control set_active");
         return;
     }
@@ -130,7 +132,9 @@ void look_at_unmanaged(Situation& at)
             named.push_back(name);
             at.add(
                 cluster,
-                cat(name, " is unmanaged (is-managed=false): the cluster does not touch it"),
+                cat(name,
+                    " is unmanaged (is-managed=false): the cluster does not start, stop or move "
+                    "it"),
                 cat("pcs resource manage ", name));
         }
     }
@@ -160,9 +164,9 @@ void look_at_maintenance(Situation& at)
                     instance.id,
                     " is blocked on ",
                     join(instance.nodes, ", "),
-                    ": an action failed that the cluster may not repeat",
+                    ": an action failed, and the cluster is not allowed to retry it",
                     at.why_failed(instance.id, {})),
-                cat("mend the cause, then pcs resource cleanup ", instance.id));
+                cat("fix the cause, then pcs resource cleanup ", instance.id));
         }
     }
 }
@@ -176,7 +180,7 @@ void look_at_database(Situation& at)
     if (lower == "stopped" || lower == "slave" || lower == "unpromoted") {
         at.add(
             cluster,
-            cat("the database shall not be ",
+            cat("the database is configured not to be ",
                 lower == "stopped" ? "started" : "promoted",
                 " (target-role=",
                 target,

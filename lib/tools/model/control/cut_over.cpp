@@ -35,18 +35,20 @@ Result<SourceClosing> closing_of_silent(const CutOverSituation& at)
         return no_cut_over(
             cat("the source ",
                 source.name,
-                " lives and does not let this cluster look (",
+                " is running, but denies this cluster access (",
                 source.error,
-                "); type the statements of \"mmm_site grants\" there, or stop its server"));
+                "); on the source, run the statements that \"mmm_site grants\" prints, or stop the "
+                "source's server"));
     }
     if (!at.accepts_loss) {
-        return no_cut_over(cat(
-            "the source ",
-            source.name,
-            " does not answer (",
-            source.error,
-            "), so that it is unknown what it has and whether it is open; make sure that no client "
-            "writes there, then give up what only it has: mmm_site promote --accept-loss"));
+        return no_cut_over(
+            cat("the source ",
+                source.name,
+                " does not answer (",
+                source.error,
+                "), so it may still be writable and may have transactions that this cluster lacks; "
+                "make sure that no client writes to the source, then discard those transactions: "
+                "mmm_site promote --accept-loss"));
     }
     return SourceClosing::unknown;
 }
@@ -61,7 +63,7 @@ Result<SourceClosing> closing_of(const CutOverSituation& at)
         return no_cut_over(
             cat("the source ",
                 source.name,
-                " answers, so that nothing need be lost; leave out --accept-loss"));
+                " answers, so no transaction has to be lost; leave out --accept-loss"));
     }
     if (const auto& above = at.upstream;
         above && !at.is_of_cluster && !(above->facts && above->facts->read_only)) {
@@ -71,15 +73,16 @@ Result<SourceClosing> closing_of(const CutOverSituation& at)
                 " replicates from ",
                 above->name,
                 ", which ",
-                above->facts ? "is open for writes" : cat("cannot be asked (", above->error, ")"),
-                "; close that server, let the source catch up, and stop the source's replication"));
+                above->facts ? "is writable" : cat("cannot be queried (", above->error, ")"),
+                "; make that server read-only, let the source catch up, and stop the source's "
+                "replication"));
     }
     if (!source.facts->read_only) {
         if (!at.may_close_source) {
             return no_cut_over(
                 cat("the source ",
                     source.name,
-                    " is open for writes; to close it: mmm_site promote --close-source"));
+                    " is writable; to make it read-only: mmm_site promote --close-source"));
         }
         return at.is_of_cluster ? SourceClosing::by_its_cluster : SourceClosing::by_statement;
     }
@@ -87,8 +90,8 @@ Result<SourceClosing> closing_of(const CutOverSituation& at)
         return no_cut_over(
             cat("the source ",
                 source.name,
-                " is closed, and its cluster may open it again at any "
-                "moment; when it has a writer: mmm_site promote --close-source"));
+                " is read-only, but its cluster may make it writable again at any moment; wait "
+                "until that cluster has a writer, then: mmm_site promote --close-source"));
     }
     // An earlier try may have set read_only, and failed to stop the events and the sessions.
     return at.may_close_source && !at.is_of_cluster ? SourceClosing::by_statement
@@ -99,18 +102,21 @@ std::string closing_step(SourceClosing closing, const std::string& source)
 {
     switch (closing) {
     case SourceClosing::by_its_cluster:
-        return cat("ask the cluster at ", source, " to close, and to stay closed");
+        return cat("ask the cluster at ", source, " to become read-only and to stay read-only");
     case SourceClosing::by_statement:
         return cat(
-            "close ",
+            "make ",
             source,
-            " for writes, stop its scheduled events, and end its clients' sessions");
+            " read-only, stop its scheduled events, and end its clients' sessions");
     case SourceClosing::unknown:
-        return cat("give up what only ", source, " has; nothing here keeps it closed");
+        return cat(
+            "discard the transactions that only ",
+            source,
+            " has; this cluster cannot keep that source read-only");
     case SourceClosing::is_closed:
         break;
     }
-    return cat(source, " is closed already");
+    return cat(source, " is already read-only");
 }
 
 std::string way_back_step(const CutOverSituation& at, const ServerFacts& master)
@@ -119,8 +125,9 @@ std::string way_back_step(const CutOverSituation& at, const ServerFacts& master)
     if (const auto why = why_no_way_back(*source.facts, master); !why.empty()) {
         return cat("no way back: ", why);
     }
-    return at.is_of_cluster ? cat("the cluster at ", source.name, " then follows this one")
-                            : cat("make ", source.name, " follow this cluster");
+    return at.is_of_cluster
+               ? cat("the cluster at ", source.name, " then replicates from this cluster")
+               : cat("make ", source.name, " replicate from this cluster");
 }
 
 } // namespace
@@ -131,7 +138,7 @@ std::string why_no_way_back(const ServerFacts& source, const ServerFacts& host)
     const auto ours = series_of_version(host.version);
     return can_follow(old, ours) == CanFollow::yes ? std::string()
                                                    : cat(old ? display_name(*old) : source.version,
-                                                         " cannot follow ",
+                                                         " cannot replicate from ",
                                                          ours ? display_name(*ours) : host.version);
 }
 
@@ -172,22 +179,25 @@ Result<CutOverPlan> plan_cut_over(const CutOverSituation& situation)
     }
     if (master == nullptr) {
         return no_cut_over(
-            cat("no master follows the source ", source.name, "; see mmm_control why"));
+            cat("no master replicates from the source ", source.name, "; see mmm_control why"));
     }
     if (ready < 2 && situation.durability == Durability::lossless) {
-        return no_cut_over("no second host follows the source, and with durability=lossless "
-                           "commits would wait for one; see mmm_control why");
+        return no_cut_over(
+            "no second host that can acknowledge commits replicates from the source, so with "
+            "durability=lossless commits would block; see mmm_control why");
     }
     if (source.facts && !source.facts->read_only) {
         plan.steps.push_back(
-            cat("let ", join(plan.masters, " and "), " catch up, while writes go on"));
+            cat("let ",
+                join(plan.masters, " and "),
+                " catch up while the source still accepts writes"));
     }
     plan.steps.push_back(closing_step(*closing, source.name));
     plan.steps.push_back(
         cat("promote ",
             join(plan.masters, " or "),
-            source.facts ? ", which proves that it has all that the source has"
-                         : " with all that any host has"));
+            source.facts ? ", after verifying that it has all of the source's transactions"
+                         : " with all transactions that any host of this cluster has"));
     if (source.facts) {
         plan.steps.push_back(way_back_step(situation, *master));
     }

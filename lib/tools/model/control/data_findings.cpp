@@ -40,8 +40,8 @@ Finding explain_comparison(const Host& host, const LastComparison& last, std::in
                 last.reference,
                 ", ",
                 when,
-                ", found no difference, but left out some data"),
-            cat("mmm_control compare ", host.name, " names that data"),
+                ", found no difference, but skipped some data"),
+            cat("mmm_control compare ", host.name, " lists the skipped data"),
             false};
     case DataResult::differs:
         break;
@@ -57,7 +57,7 @@ Finding explain_comparison(const Host& host, const LastComparison& last, std::in
         host.promoted ? "mmm_control compare"
                       : cat("mmm_control compare ",
                             host.name,
-                            " lists the rows; mend them and compare again, or mmm_clone ",
+                            " lists the rows; fix them and compare again, or mmm_clone ",
                             host.name)};
 }
 

@@ -45,7 +45,7 @@ void explain_writers_resources(Situation& at, const ClusterRole& role, const Hos
                 each.address,
                 each.hosts.empty() ? " runs on no host" : cat(" runs on ", join(each.hosts, ", ")),
                 at.why_failed(each.address, {})),
-            cat("wait while it starts; if it has failed, mend the cause, then pcs resource "
+            cat("wait while it starts; if it has failed, fix the cause, then pcs resource "
                 "cleanup ",
                 each.address));
     }
@@ -60,16 +60,16 @@ std::string way_to_commit(const Situation& at, const Host& host, CommitWait::Cau
             " (SHOW PROCESSLIST, KILL)");
     }
     if (cause == CommitWait::Cause::unknown) {
-        return cat("look at the disks of ", host.name, ", and at SHOW PROCESSLIST there");
+        return cat("check the disks and SHOW PROCESSLIST on ", host.name);
     }
     if (at.roles.without_replica.continues()) {
         return cat(
-            "bring a replica back, see the lines of the hosts; the log of ",
+            "bring a replica back (see each host's line in mmm_control why); the log of ",
             host.name,
-            " says why it does not go on alone yet");
+            " says why the writer does not yet continue without a replica");
     }
-    return "bring a replica back, see the lines of the hosts; or let commits go on alone: "
-           "durability=available";
+    return "bring a replica back (see each host's line in mmm_control why), or allow commits "
+           "without a replica: durability=available";
 }
 
 void explain_writers_troubles(Situation& at, const Host& host)
@@ -77,13 +77,16 @@ void explain_writers_troubles(Situation& at, const Host& host)
     if (host.maintenance && !at.view.status.maintenance_mode) {
         at.add(
             writer,
-            cat(host.name, " is in maintenance: the cluster changes nothing there"),
+            cat(host.name, " is in maintenance: the cluster changes nothing on that host"),
             cat("pcs node unmaintenance ", host.name));
     }
     if (host.kept_out) {
         at.add(
             writer,
-            cat(host.name, " ", host.reason, "; nobody can close it in good order"),
+            cat(host.name,
+                " ",
+                host.reason,
+                "; the agent cannot make the server read-only for a switchover"),
             way_in(host));
     }
     if (host.commit_wait) {
@@ -108,7 +111,7 @@ void explain_writers_troubles(Situation& at, const Host& host)
 void explain_writer(Situation& at, const Host& host)
 {
     explain_writers_troubles(at, host);
-    const auto lost = host.reachable ? "" : ", but is lost and its server may still be open";
+    const auto lost = host.reachable ? "" : ", but is lost and its server may still be writable";
     for (const auto& role : at.roles.roles) {
         if (!role.follows_promoted) {
             continue;
@@ -132,7 +135,7 @@ void explain_writer(Situation& at, const Host& host)
                     missing->hosts.empty() ? " is on no host"
                                            : cat(" is on ", missing->hosts.front()),
                     at.why_failed(role.name, {})),
-                cat("mend the cause, then pcs resource cleanup ", role.name));
+                cat("fix the cause, then pcs resource cleanup ", role.name));
         }
         explain_writers_resources(at, role, host);
         return;
@@ -140,7 +143,7 @@ void explain_writer(Situation& at, const Host& host)
     at.inform(
         host.reachable,
         writer,
-        cat(host.name, " is promoted", lost, "; no role follows the promoted database"));
+        cat(host.name, " is promoted", lost, "; no writer role is tied to the promoted database"));
 }
 
 /// The host that the cluster would promote, if any.
@@ -178,8 +181,8 @@ void explain_successor(Situation& at, const Host& current)
             writer,
             cat("no other host would be promoted if ",
                 current.name,
-                " were lost, since the cluster does not act"),
-            "see the lines of the cluster");
+                " were lost, because the cluster has no quorum or is PASSIVE"),
+            "see the \"cluster:\" lines in mmm_control why");
         return;
     }
     if (at.roles.without_replica.alone == current.name) {
@@ -190,7 +193,7 @@ void explain_successor(Situation& at, const Host& current)
         at.add(
             writer,
             cat("no other host could take over if ", current.name, " were lost"),
-            "see the lines of the hosts");
+            "see each host's line in mmm_control why");
         return;
     }
     at.inform(
@@ -226,23 +229,28 @@ void explain_missing_writer(Situation& at)
     }
     const auto* next = successor(at);
     if (next == nullptr) {
-        at.add(writer, "no host is promoted, and none can be", "see the lines of the hosts");
+        at.add(
+            writer,
+            "no host is promoted, and no host can be promoted",
+            "see each host's line in mmm_control why");
     } else if (cluster_acts(at)) {
         at.add(
             writer,
             cat("no host is promoted yet; ",
                 next->name,
-                " can be (score ",
+                " can be promoted (score ",
                 *next->promotion_score,
                 ": ",
                 meaning_of_score(*next->promotion_score),
                 ")"),
-            "wait a moment; if it lasts, look at the lines of the cluster");
+            "wait a moment; if nothing changes, see the \"cluster:\" lines in mmm_control why");
     } else {
         at.add(
             writer,
-            cat("no host is promoted; ", next->name, " could be, but the cluster does not act"),
-            "see the lines of the cluster");
+            cat("no host is promoted; ",
+                next->name,
+                " could be, but the cluster has no quorum or is PASSIVE"),
+            "see the \"cluster:\" lines in mmm_control why");
     }
 }
 
@@ -256,8 +264,11 @@ void look_at_writer(Situation& at)
     if (hosts.size() > 1) {
         at.add(
             writer,
-            cat(hosts[0]->name, " and ", hosts[1]->name, " are promoted, and only one may be"),
-            "pcs status; this is never right");
+            cat(hosts[0]->name,
+                " and ",
+                hosts[1]->name,
+                " are both promoted, but only one host may be the writer"),
+            "check pcs status at once");
     }
     for (const auto* host : hosts) {
         explain_writer(at, *host);
@@ -292,10 +303,12 @@ void look_at_preferences(Situation& at)
                 " prefers ",
                 location.node.empty() ? "some hosts" : location.node,
                 location.limited ? " for a limited time" : "",
-                left_over ? ", left over from a move or of one under way" : ""),
-            left_over
-                ? cat("pcs resource clear ", location.resource)
-                : cat("pcs constraint delete ", location.id, " if it shall not be preferred"));
+                left_over ? "; it comes from a move that is still running or was not cleaned up"
+                          : ""),
+            left_over ? cat("pcs resource clear ", location.resource)
+                      : cat("pcs constraint delete ",
+                            location.id,
+                            " if you do not want this preference"));
     }
 }
 
@@ -320,11 +333,13 @@ void look_at_hosts(Situation& at)
         }
         auto prospect = judge_prospect(at.view, at.roles, host, at.local_time);
         if (prospect.possible && !writers.empty()) {
-            prospect.cause += cat(
-                ", but ", writers.front()->name, " is the writer and keeps the role while well");
+            prospect.cause +=
+                cat(", but ",
+                    writers.front()->name,
+                    " is the writer and keeps the role while it is healthy");
             prospect.next = cluster_acts(at)
-                                ? cat("mmm_control move_role writer ", host.name, " moves it")
-                                : "see the lines of the cluster";
+                                ? cat("mmm_control move_role writer ", host.name, " switches over")
+                                : "see the \"cluster:\" lines in mmm_control why";
         }
         const bool is_fine =
             (prospect.possible || prospect.is_plain_slave) && host.state == HostState::online;
@@ -411,7 +426,7 @@ std::string next_writer(const ClusterView& view, const MmmView& roles)
 
 std::vector<std::string> urgent_findings(const ClusterView& view, const MmmView& roles)
 {
-    constexpr std::string_view ask = "; \"mmm_control why\" tells more";
+    constexpr std::string_view ask = "; \"mmm_control why\" shows the cause";
     const auto fencing = view_fencing(view);
     if (fencing.enabled && !fencing.configured) {
         return {"no fencing device is configured, and nothing starts without one: pcs stonith "

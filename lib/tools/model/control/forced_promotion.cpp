@@ -37,16 +37,16 @@ std::optional<std::string> refuse_for_writer(const MmmView& roles, const Host& h
             host.name,
             cat("'",
                 writer->name,
-                "' was the writer and is not fenced yet, so it may still be open; make sure that "
-                "it "
-                "is off, then: pcs stonith confirm ",
+                "' was the writer and is not fenced yet, so it may still be writable; make sure "
+                "that the host is off, then: pcs stonith confirm ",
                 writer->name));
     }
     return cannot(
         host.name,
         cat("'",
             writer->name,
-            "' is the writer; nothing has to be given up. Use: mmm_control move_role writer ",
+            "' is the writer, so no transaction has to be discarded. Use: mmm_control move_role "
+            "writer ",
             host.name));
 }
 
@@ -59,7 +59,10 @@ std::optional<std::string> refuse_host(const Host& host)
         return cannot(host.name, "it is not in the cluster");
     }
     if (host.state == HostState::admin_offline || host.maintenance) {
-        return cannot(host.name, cat("an operator took it out; see mmm_control why ", host.name));
+        return cannot(
+            host.name,
+            cat("an operator set it offline or put it in maintenance; see mmm_control why ",
+                host.name));
     }
     return std::nullopt;
 }

@@ -84,9 +84,9 @@ std::vector<std::string> describe_followers(const Followers& followers)
     if (!followers.left_behind.empty()) {
         lines.push_back(
             cat(writer,
-                " leaves ",
+                " is not a supported replication source for ",
                 list_with_versions(followers.left_behind),
-                " behind: replication to an older version may stop at any transaction. Next: "
+                ": replication to an older version may stop at any transaction. Next: "
                 "upgrade ",
                 list_of_names(followers.left_behind)));
     }
@@ -94,7 +94,7 @@ std::vector<std::string> describe_followers(const Followers& followers)
         lines.push_back(
             cat("it is not known whether ",
                 list_with_versions(followers.unknown),
-                " can follow ",
+                " can replicate from ",
                 writer));
     }
     return lines;

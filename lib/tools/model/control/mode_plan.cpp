@@ -124,9 +124,9 @@ ModeDecision plan_passive(const ClusterView& view, const MmmView& roles)
     return plan.is_empty() ? ModeDecision(already(MonitorMode::passive)) : ModeDecision(plan);
 }
 
-constexpr std::string_view in_maintenance =
-    "the cluster is in maintenance mode, which is not ours to end. End it with 'pcs property set "
-    "maintenance-mode=false'";
+constexpr std::string_view in_maintenance = "the cluster is in maintenance mode, which mmm_control "
+                                            "does not end. End it with 'pcs property set "
+                                            "maintenance-mode=false'";
 
 ModeDecision plan_active(const ClusterView& view, const MmmView& roles)
 {
@@ -159,7 +159,8 @@ ModeDecision plan_manual(const ClusterView& view, const MmmView& roles)
     }
     if (host.empty() && roles.pinned.empty()) {
         return cannot_switch(
-            MonitorMode::manual, "no host is the writer now, so there is none that could stay it");
+            MonitorMode::manual,
+            "this mode keeps the current writer, but no host is the writer now");
     }
     return plan.is_empty() ? ModeDecision(already(MonitorMode::manual)) : ModeDecision(plan);
 }
@@ -224,7 +225,8 @@ std::string find_missing(const ModePlan& plan, const ClusterView& view, const Mm
         return cat("resource ", change.resource, " is ", managed ? "still unmanaged" : "managed");
     }
     if (!managed) {
-        return roles.mode == MonitorMode::passive ? std::string{} : "the cluster still acts";
+        return roles.mode == MonitorMode::passive ? std::string{}
+                                                  : "the cluster still manages the resources";
     }
     if (roles.mode == MonitorMode::passive) {
         return cat("the cluster is passive: ", roles.cause);
@@ -248,7 +250,8 @@ std::string switched_reply(MonitorMode wanted)
 
 std::string not_switched_reply(MonitorMode wanted, std::string_view reason)
 {
-    return cannot_switch(wanted, cat(reason, ". Try again, it does what is left"));
+    return cannot_switch(
+        wanted, cat(reason, ". Run the command again to finish the remaining steps"));
 }
 
 std::string switched_without_move_reply(MonitorMode wanted, std::string_view told)
@@ -257,7 +260,11 @@ std::string switched_without_move_reply(MonitorMode wanted, std::string_view tol
     if (told.starts_with(error)) {
         told.remove_prefix(error.size());
     }
-    return cat("ERROR: Switched into ", word(wanted), " mode, but not all that set_ip set: ", told);
+    return cat(
+        "ERROR: Switched into ",
+        word(wanted),
+        " mode, but a role assigned with set_ip was not moved: ",
+        told);
 }
 
 IpDecision plan_ip(

@@ -86,7 +86,7 @@ std::optional<std::string> refuse_writer(
     const ClusterStatus& status, const MmmView& roles, const ClusterRole& role, const Host& host)
 {
     const auto because = host.reason.empty()
-                             ? cat(", and it names no cause. Next: mmm_control why ", host.name)
+                             ? cat(" and it reports no cause. Next: mmm_control why ", host.name)
                              : cat(" (", host.reason, ")");
     if (host.promoted) {
         return cannot_move(
@@ -236,7 +236,8 @@ std::string missing_address(const MovePlan& plan, const ClusterRole& role)
             return cat(
                 address.is_resource ? "resource " : "address ",
                 address.address,
-                address.hosts.empty() ? " is nowhere" : cat(" is on ", join(address.hosts, ", ")));
+                address.hosts.empty() ? " is on no host"
+                                      : cat(" is on ", join(address.hosts, ", ")));
         }
     }
     return {};
@@ -268,7 +269,7 @@ std::string what_is_missing(const MovePlan& plan, const MmmView& roles, const Cl
         return role.is_on(plan.host) ? cat("it still holds addresses") : std::string{};
     }
     if (plan.kind == RoleKind::writer && !roles.find_host(plan.host)->promoted) {
-        return cat(roles.database, " is not promoted there");
+        return cat(roles.database, " is not promoted on that host");
     }
     auto missing = missing_address(plan, role);
     if (missing.empty() && plan.kind == RoleKind::writer) {
@@ -281,11 +282,11 @@ std::string where_it_is(const MovePlan& plan, const MmmView* roles)
 {
     const auto* role = roles == nullptr ? nullptr : roles->find_role(plan.role);
     if (role == nullptr) {
-        return "Check where it is with 'mmm_control show'.";
+        return "Check where the role is with 'mmm_control show'.";
     }
     const auto holder = role->holder();
     if (holder.empty()) {
-        return "No host holds it now.";
+        return "No host holds the role now.";
     }
     return cat("It is ", holder == plan.from ? "still " : "", "on '", holder, "'.");
 }

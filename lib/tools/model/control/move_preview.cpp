@@ -91,16 +91,16 @@ std::string clients(const MoveSituation& situation)
         return {};
     }
     if (situation.blockers->empty()) {
-        return cat("no client of ", situation.writer, " is in the way\n");
+        return cat("no client of ", situation.writer, " blocks the switchover\n");
     }
     std::vector<std::string> lines;
     for (const auto& blocker : *situation.blockers) {
         lines.push_back(describe(blocker));
     }
     return bullets(
-        cat("clients' work on ",
+        cat("client sessions on ",
             situation.writer,
-            ", ended if it takes longer (statements and locks ",
+            ", killed if they do not finish in time (statements and locks ",
             situation.grace.count(),
             " s, transactions ",
             commit_holds.back().count(),
@@ -115,12 +115,12 @@ std::vector<std::string> objections_to_servers(const MoveSituation& situation)
     const auto& candidate = situation.candidate;
     if (!candidate.facts && !candidate.denied) {
         objections.push_back(
-            cat("the server of ", candidate.name, " is not reached: ", candidate.error));
+            cat("the server of ", candidate.name, " is unreachable: ", candidate.error));
     }
     const auto note = [&objections](const HostFacts& host) {
         if (host.denied) {
             objections.push_back(
-                cat("the server of ", host.name, " does not let the agent in: ", host.error));
+                cat("the server of ", host.name, " refuses the agent's login: ", host.error));
         }
     };
     note(candidate);
@@ -138,7 +138,7 @@ std::vector<std::string> objections_to_clients(const MoveSituation& situation)
             cat(writer->facts->semi_sync.waiting,
                 " commits on ",
                 situation.writer,
-                " wait for a replica, and none is connected that acknowledges them")};
+                " wait for an acknowledgement, but no semi-sync replica is connected")};
     }
     auto blockers = situation.blockers.value_or(std::vector<Blocker>{});
     std::erase_if(blockers, [&](const Blocker& blocker) { return blocker.age <= situation.grace; });
@@ -201,9 +201,10 @@ std::optional<std::string> objection_to_versions(const MoveSituation& situation)
         return std::nullopt;
     }
     return cat(
-        "no host is known to be able to follow ",
+        "no host is known to be able to replicate from ",
         list_with_versions({followers.writer}),
-        ", so with durability=lossless no other host might ever apply its writes; first upgrade ",
+        ", so with durability=lossless its writes might never be applied on another host; first "
+        "upgrade ",
         list_with_versions(replicas));
 }
 
@@ -252,7 +253,8 @@ std::vector<std::string> find_objections(const MoveSituation& situation)
     if (candidate.facts && (writer == nullptr || writer->facts)) {
         const auto decision = preview_promotion(situation);
         if (const auto* refusal = std::get_if<Refusal>(&decision)) {
-            objections.push_back(cat(candidate.name, " would refuse: ", refusal->reason));
+            objections.push_back(
+                cat(candidate.name, " would refuse its promotion: ", refusal->reason));
         } else if (const auto& term = situation.rules.record; term && !term->broken_log.empty()) {
             // durability=available would open all the same, which only a failover may.
             objections.push_back(cat(candidate.name, " may lack data: ", term->broken_log));
@@ -266,7 +268,7 @@ std::vector<std::string> find_gaps(const MoveSituation& situation)
     std::vector<std::string> gaps;
     for (const auto& host : situation.others) {
         if (!host.facts && !host.denied) {
-            gaps.push_back(cat("the server of ", host.name, " could not be asked: ", host.error));
+            gaps.push_back(cat("the server of ", host.name, " could not be queried: ", host.error));
         }
     }
     const auto* writer = find_writer(situation);
@@ -274,7 +276,7 @@ std::vector<std::string> find_gaps(const MoveSituation& situation)
         gaps.push_back(
             cat("the clients of ",
                 situation.writer,
-                " could not be looked at: ",
+                " could not be checked: ",
                 situation.blockers_error));
     }
     if (!situation.catch_up_error.empty()) {
@@ -292,8 +294,12 @@ std::string render_preview(const MovePlan& plan, const MoveSituation& situation)
     const auto objections = find_objections(situation);
     auto text = cat(demotion(plan, situation), promotion(plan, situation));
     if (!text.empty()) {
-        text += cat(
-            "then the role ", plan.role, " follows, and the other hosts follow ", plan.host, "\n");
+        text +=
+            cat("then the role ",
+                plan.role,
+                " moves, and the other hosts replicate from ",
+                plan.host,
+                "\n");
     }
     if (const auto lag = lag_of(situation.candidate)) {
         text += cat(plan.host, " is ", *lag, " s behind\n");
@@ -310,15 +316,15 @@ std::string render_preview(const MovePlan& plan, const MoveSituation& situation)
     const auto versions = describe_followers(find_followers(situation));
     text += bullets("versions:", versions);
     if (!objections.empty()) {
-        return text + bullets("against it, and move_role would refuse:", objections);
+        return text + bullets("move_role would refuse, because:", objections);
     }
     if (waits) {
         return text +
-               bullets("move_role would wait while writes go on, and may give up:", {*waits});
+               bullets("move_role would wait while writes continue, and may give up:", {*waits});
     }
     return text + (versions.empty() && situation.failed_logins.empty()
-                       ? "nothing speaks against it\n"
-                       : "nothing else speaks against it, and move_role would do it\n");
+                       ? "nothing prevents the switchover\n"
+                       : "nothing else prevents the switchover, and move_role would perform it\n");
 }
 
 std::string objection_reply(
@@ -333,7 +339,7 @@ std::string objection_reply(
         join(objections, "; "),
         ". Nothing was changed. ",
         waiting_helps ? "Please, wait some time or use move_role --now."
-                      : "To move it all the same, use move_role --now.");
+                      : "To move the role anyway, use move_role --now.");
 }
 
 } // namespace mmm::model

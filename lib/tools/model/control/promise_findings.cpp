@@ -18,11 +18,12 @@ void explain_bystander(Situation& at, const Host& host)
     at.inform(
         true,
         host.name,
-        cat("is a bystander, which acknowledges no commits and is no source for others: ",
+        cat("is a bystander (it replicates, but sends no semi-sync acknowledgements and is never a "
+            "source for other hosts): ",
             host.bystander),
         served == at.roles.roles.end()
             ? ""
-            : cat("if it shall serve no reads either: pcs constraint location ",
+            : cat("to keep reads off this host too: pcs constraint location ",
                   served->resource,
                   " avoids ",
                   host.name));
@@ -35,10 +36,10 @@ void explain_skipping(Situation& at, const Host& host)
     const bool is_mariadb = host.series && host.series->family == ServerFamily::mariadb;
     at.add(
         host.name,
-        "its applier has stopped at a transaction",
+        "its replication SQL thread has stopped with an error at a transaction",
         cat("mmm_clone ",
             host.name,
-            ", or mend the rows; to skip the transaction instead, type there: ",
+            ", or fix the rows; to skip the transaction instead, run on that host: ",
             is_mariadb ? "STOP SLAVE; SET GLOBAL slave_parallel_mode=none, GLOBAL "
                          "sql_slave_skip_counter=1; START SLAVE; "
                          "and afterwards: STOP SLAVE; SET GLOBAL slave_parallel_mode=optimistic; "
@@ -56,18 +57,19 @@ void explain_without_replica(Situation& at)
         at.add(
             "writer",
             cat(describe_only_copy(seen.alone), " (since ", at.local_time(seen.alone_since), ")"),
-            host != nullptr && host->promoted ? "bring a replica back, see the lines of the hosts; "
-                                                "this ends when it has caught up"
-                                              : cat("bring ", seen.alone, " back"));
+            host != nullptr && host->promoted
+                ? "bring a replica back (see each host's line in mmm_control why); this warning "
+                  "ends when the replica has caught up"
+                : cat("bring ", seen.alone, " back"));
     }
     if (!seen.unconfirmed.empty()) {
         at.add(
             "cluster",
-            cat("without_replica=continue is not in force, so commits would wait for a replica: it "
-                "is not confirmed by ",
+            cat("without_replica=continue is not in force, so commits would wait for a replica: "
+                "the setting is not confirmed by ",
                 join(seen.unconfirmed, ", ")),
-            "start the server there, with GTIDs and this version of mmm-ha; name a node without a "
-            "database in the parameter voters");
+            "start the server on each of those hosts, with GTIDs and this version of mmm-ha; if a "
+            "node has no database, list it in the parameter voters");
     }
 }
 

@@ -88,7 +88,8 @@ private:
         }
         const auto* seen = node();
         if (seen != nullptr && seen->unclean) {
-            return impossible("is lost, and not fenced yet", "see the line of the cluster");
+            return impossible(
+                "is lost, and not fenced yet", "see the \"cluster:\" lines in mmm_control why");
         }
         if (seen != nullptr && seen->pending) {
             return impossible("is joining the cluster", "wait a moment");
@@ -126,7 +127,7 @@ private:
         }
         if (host_.maintenance) {
             return impossible(
-                "is in maintenance, where the cluster changes nothing",
+                "is in maintenance, so the cluster changes nothing on this host",
                 cat("pcs node unmaintenance ", host_.name));
         }
         for (const auto& ban : view_.status.bans) {
@@ -144,8 +145,9 @@ private:
     {
         return host_.running || starts_databases(view_, roles_)
                    ? std::nullopt
-                   : std::optional(
-                         impossible("its server does not run", "see the lines of the cluster"));
+                   : std::optional(impossible(
+                         "its server does not run",
+                         "see the \"cluster:\" lines in mmm_control why"));
     }
 
     [[nodiscard]] Prospect banned(const Ban& ban) const
@@ -164,13 +166,17 @@ private:
         const auto what =
             cat("the constraint ",
                 ban.constraint,
-                ban.promoted_only ? " forbids its promotion" : " keeps the database off it");
+                ban.promoted_only ? " forbids its promotion"
+                                  : " keeps the database from running on this host");
         return ban.constraint.starts_with(operator_ban)
                    ? impossible(
                          cat(what, ", left over from a ban or a move"),
                          cat("pcs resource clear ", ban.resource, " ", host_.name))
                    : impossible(
-                         what, cat("pcs constraint delete ", ban.constraint, " if it shall not"));
+                         what,
+                         cat("pcs constraint delete ",
+                             ban.constraint,
+                             " if you do not want this constraint"));
     }
 
     /// The newest failure of the database here; a promotion's first, since that says most.
@@ -211,7 +217,7 @@ private:
             const auto seconds = parse_interval(timeout).value_or(0);
             if (definition.id == roles_.database && seconds > 0 && failed->last) {
                 return cat(
-                    "Pacemaker keeps the database off until ",
+                    "Pacemaker does not start the database on this host until ",
                     local_time_(*failed->last + seconds),
                     " (migration-threshold=",
                     failed->threshold,
@@ -221,7 +227,8 @@ private:
             }
         }
         return cat(
-            "Pacemaker keeps the database off until that is cleaned up (migration-threshold=",
+            "Pacemaker does not start the database on this host until the failure is cleaned up "
+            "(migration-threshold=",
             failed->threshold,
             ")");
     }
@@ -245,7 +252,7 @@ private:
         }
         return impossible(
             std::move(cause),
-            cat("mend the cause, then ",
+            cat("fix the cause, then ",
                 cleanup(),
                 failure == nullptr ? "" : override_of(*failure)));
     }
@@ -256,7 +263,8 @@ private:
         const bool has_writer = std::ranges::any_of(roles_.hosts, &Host::promoted);
         return has_writer || failure.task != "promote"
                    ? std::string{}
-                   : cat("; or give up what it would lose: mmm_control promote --accept-loss ",
+                   : cat("; or accept the loss of any transactions that the host lacks: "
+                         "mmm_control promote --accept-loss ",
                          host_.name);
     }
 
@@ -266,8 +274,9 @@ private:
                    ? std::nullopt
                    : std::optional(impossible(
                          cat("its promotion is refused: ", host_.refusal),
-                         cat("mend the cause, and it is promoted by itself; or give up what it "
-                             "would lose: mmm_control promote --accept-loss ",
+                         cat("fix the cause, and the host is promoted automatically; or accept the "
+                             "loss of any transactions that the host lacks: mmm_control promote "
+                             "--accept-loss ",
                              host_.name)));
     }
 
@@ -281,14 +290,13 @@ private:
     /// What takes longer than an action of the cluster may.
     [[nodiscard]] std::optional<Prospect> look_at_work() const
     {
-        return host_.progress && host_.running
-                   ? std::optional(impossible(
-                         cat("cannot be promoted before it is through; since ",
-                             local_time_(host_.progress->since),
-                             " it ",
-                             describe(*host_.progress)),
-                         "wait"))
-                   : std::nullopt;
+        return host_.progress && host_.running ? std::optional(impossible(
+                                                     cat("cannot be promoted yet; since ",
+                                                         local_time_(host_.progress->since),
+                                                         " it ",
+                                                         describe(*host_.progress)),
+                                                     "wait"))
+                                               : std::nullopt;
     }
 
     /// The error of such a replica names a character set or an event, and not the cause.
@@ -307,12 +315,12 @@ private:
         return impossible(
             cat("does not replicate, and its ",
                 display_name(*host_.series),
-                " cannot follow the ",
+                " cannot replicate from the ",
                 display_name(*writer->series),
                 " of the writer ",
                 writer->name,
                 reason()),
-            cat("upgrade ", host_.name, "; it then goes on where it has stopped"));
+            cat("upgrade ", host_.name, "; replication then resumes where it stopped"));
     }
 
     [[nodiscard]] std::optional<Prospect> look_at_server() const
@@ -321,7 +329,7 @@ private:
             return impossible(
                 cat("its server does not run",
                     host_.reason == "the server does not run" ? "" : reason()),
-                cat("look why with crm_mon -1 and in the log of ", host_.name));
+                cat("find the cause with crm_mon -1 and in the log of ", host_.name));
         }
         if (host_.state == HostState::admin_offline) {
             return impossible(
@@ -339,11 +347,12 @@ private:
         switch (host_.why()) {
         case HostReason::none:
             return impossible(
-                "its server was just started, it has not reported yet", "wait a moment");
+                "its server has just started, and the agent has not reported its state yet",
+                "wait a moment");
         case HostReason::other_master:
             return impossible(
                 host_.reason,
-                "bring the other master up, or do without it: mmm_control set_active");
+                "start the other master, or continue without it: mmm_control set_active");
         case HostReason::kept_out:
         case HostReason::recovery:
             return impossible(host_.reason, cat("mmm_control set_online ", host_.name));
@@ -351,7 +360,7 @@ private:
             return impossible(
                 host_.reason, cat("find out why, then mmm_control set_online ", host_.name));
         case HostReason::frozen:
-            return impossible(host_.reason, "look at the network and at the parameter ping_ips");
+            return impossible(host_.reason, "check the network and the parameter ping_ips");
         case HostReason::quarantine:
         case HostReason::stuck_commits:
         case HostReason::failed_applier:
@@ -360,9 +369,9 @@ private:
         }
         return impossible(
             cat("is quarantined: ", host_.reason),
-            cat("see there what it has with mmm_control quarantine ",
+            cat("on that host, list any extra transactions with mmm_control quarantine ",
                 host_.name,
-                ", carry over what is needed, then mmm_clone ",
+                ", apply those you need on the writer, then mmm_clone ",
                 host_.name));
     }
 
@@ -376,7 +385,8 @@ private:
         if (!host_.promotion_score) {
             return impossible(
                 cat("has no promotion score", reason()),
-                cat("wait for its next monitor, or look into the log of ", host_.name));
+                cat("wait for Pacemaker's next monitor operation, or check the log of ",
+                    host_.name));
         }
         if (*host_.promotion_score <= 0) {
             return impossible(
@@ -403,8 +413,7 @@ std::string way_to_replicate(const Host& host)
 {
     switch (host.state) {
     case HostState::replication_fail:
-        return cat(
-            "look at its replication: mmm_control checks ", host.name, ", SHOW SLAVE STATUS");
+        return cat("check its replication: mmm_control checks ", host.name, ", SHOW SLAVE STATUS");
     case HostState::replication_delay:
         return cat("wait until it has caught up: mmm_control checks ", host.name);
     case HostState::online:
@@ -437,7 +446,8 @@ Prospect judge_prospect(
 std::string way_in(const Host& host)
 {
     return cat(
-        "mend the agent's account there, or its password in the file credentials of ", host.name);
+        "fix the agent's database account, or its password in the credentials file, on ",
+        host.name);
 }
 
 std::string_view meaning_of_score(int score)
@@ -450,10 +460,10 @@ std::string_view meaning_of_score(int score)
         return "it replicates and is not behind";
     }
     if (score > score::refusing) {
-        return "it replicates from nobody";
+        return "it has no replication source";
     }
     if (score > score::closed_writer) {
-        return "another host cannot log in there";
+        return "another host cannot log in to its server";
     }
     if (score > score::detached) {
         return "somebody set it read-only while it was the writer";
@@ -465,15 +475,16 @@ std::string_view meaning_of_score(int score)
         return "it is more than max_backlog behind";
     }
     if (score > score::flapping) {
-        return "it waits for its recovery";
+        return "it is in AWAITING_RECOVERY";
     }
     if (score == score::differing) {
         return "its data differs from the writer's";
     }
     if (score > score::cut_off_writer) {
-        return "it left ONLINE too often of late";
+        return "it is flapping: it recently left ONLINE too often";
     }
-    return score > 0 ? "it reaches none of ping_ips" : "set aside, or its applier failed";
+    return score > 0 ? "it reaches none of ping_ips"
+                     : "for example, it is quarantined or its replication SQL thread failed";
 }
 
 const FailedAction*

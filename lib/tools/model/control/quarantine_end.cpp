@@ -16,9 +16,9 @@ obstacle_to_ending_quarantine(const ClusterStatus& status, const MmmView& roles,
     }
     if (const auto source = roles.standby_of(); !source.empty()) {
         return cat(
-            "it cannot follow the source ",
+            "the host cannot replicate from the source ",
             source,
-            " with the data that it has. Next: mmm_control quarantine ",
+            " with its current data. Next: mmm_control quarantine ",
             host.name,
             ", then mmm_site fill --discard");
     }
@@ -29,9 +29,9 @@ obstacle_to_ending_quarantine(const ClusterStatus& status, const MmmView& roles,
     }
     if (writer != roles.hosts.end()) {
         return cat(
-            "it cannot follow the writer '",
+            "the host cannot replicate from the writer '",
             writer->name,
-            "' with the data that it has. Next: mmm_control quarantine ",
+            "' with its current data. Next: mmm_control quarantine ",
             host.name,
             ", then mmm_clone ",
             host.name);

@@ -25,7 +25,7 @@ std::string next_step(const Situation& at, const Host& host)
         return cat("mmm_control set_online ", host.name);
     }
     return host.promoted ? judge_prospect(at.view, at.roles, host, at.local_time).next
-                         : cat("see the line of ", host.name);
+                         : cat("mmm_control why ", host.name);
 }
 
 bool has_too_few_addresses(const Situation& at, const ClusterRole& role)
@@ -42,8 +42,8 @@ std::string why_there_is_none(const Situation& at, const ClusterRole& role)
         return "there are fewer addresses than hosts";
     }
     return at.roles.mode == MonitorMode::passive || !at.view.status.quorate
-               ? "the cluster moves nothing now"
-               : "they move just now";
+               ? "the cluster moves no address while it is PASSIVE or has no quorum"
+               : "the addresses are being moved";
 }
 
 /// Leaves out the reason and the next step if the host's own line has them.
@@ -60,7 +60,7 @@ void explain_host_not_online(Situation& at, const Host& host, std::string_view w
         if (said.cause.find(reason) != std::string::npos) {
             reason.clear();
         }
-        if (next == said.next || next == cat("see the line of ", host.name)) {
+        if (next == said.next || next == cat("mmm_control why ", host.name)) {
             next.clear();
         }
     }
@@ -92,7 +92,10 @@ void explain_reader(Situation& at, const ClusterRole& role, const Host& host)
             !comes_of_a_report(ban, at.view.configuration)) {
             at.add(
                 readers,
-                cat(without, "the constraint ", ban.constraint, " keeps them off"),
+                cat(without,
+                    "the constraint ",
+                    ban.constraint,
+                    " keeps the addresses off this host"),
                 cat("pcs resource clear ", ban.resource, " ", host.name));
             return;
         }
@@ -102,7 +105,7 @@ void explain_reader(Situation& at, const ClusterRole& role, const Host& host)
         at.add(
             readers,
             cat(without, failed.substr(2)),
-            cat("mend the cause, then pcs resource cleanup ", role.name));
+            cat("fix the cause, then pcs resource cleanup ", role.name));
     } else {
         at.inform(
             has_too_few_addresses(at, role), readers, cat(without, why_there_is_none(at, role)));
@@ -122,7 +125,7 @@ void explain_last_resort(Situation& at, const ClusterRole& role, const Host& hos
             std::ranges::find(at.roles.hosts, HostState::online, &Host::state) ==
                     at.roles.hosts.end()
                 ? ", because no host is ONLINE"
-                : ": they move just now"),
+                : "; the addresses are being moved"),
         next_step(at, host));
 }
 
@@ -150,7 +153,7 @@ void explain_readers(Situation& at)
                         address.address,
                         ") is on no host",
                         at.why_failed(role.name, {})),
-                    "see the lines of the hosts and of the cluster");
+                    "see each host's line and the \"cluster:\" lines in mmm_control why");
             }
         }
         for (const auto& host : at.roles.hosts) {

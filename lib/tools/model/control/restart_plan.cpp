@@ -63,7 +63,7 @@ std::optional<std::string> cluster_against_restart(const RestartScene& scene)
                "set_active";
     }
     if (const auto busy = hosts_in_transfer(scene.view.status); !busy.empty()) {
-        return cat("data is transferred on ", join(busy, " and "), ". Next: wait for mmm_clone");
+        return cat("data is being copied on ", join(busy, " and "), ". Next: wait for mmm_clone");
     }
     if (scene.roles.standby_of().empty() &&
         std::ranges::none_of(
@@ -85,13 +85,17 @@ std::optional<std::string> host_against_restart(const RestartScene& scene, const
         return cat("it is ", to_text(host.state), ". Next: mmm_control why ", host.name);
     }
     if (const auto waiting = waiting_on(scene.view, scene.roles, host); waiting.is_unreadable) {
-        return cat(describe(waiting), ", so it would not start again. Next: mend them");
+        return cat(
+            describe(waiting), ", so the server would not start again. Next: fix the option files");
     }
     // A standby stops all that runs on the node.
     for (const auto& other : scene.view.status.instances) {
         if (other.id != scene.roles.database && other.role == InstanceRole::promoted &&
             contains(other.nodes, host.name)) {
-            return cat("resource ", other.id, " is promoted there. Next: move that away");
+            return cat(
+                "resource ",
+                other.id,
+                " is promoted on that host. Next: move that resource to another host");
         }
     }
     return std::nullopt;
@@ -158,7 +162,9 @@ Result<std::string> successor_for_restart(const RestartScene& scene, const Host&
 {
     const auto role = std::ranges::find_if(scene.roles.roles, &ClusterRole::follows_promoted);
     if (role == scene.roles.roles.end()) {
-        return Error{Errc::refused, "no role follows the writer. Next: mmm_control why"};
+        return Error{
+            Errc::refused,
+            "no writer role is tied to the promoted database. Next: mmm_control why"};
     }
     if (scene.roles.mode == MonitorMode::active && role->preferred_host == writer.name) {
         return Error{
@@ -213,8 +219,9 @@ std::optional<std::string> obstacle_to_restart(const RestartScene& scene, const 
         database_parameter(scene, "durability") == "lossless" &&
         !scene.roles.without_replica.continues()) {
         return cat(
-            "with durability=lossless writes would wait meanwhile, since no other replica "
-            "acknowledges them. Next: bring one back, or for this time: pcs resource update ",
+            "with durability=lossless commits would block during the restart, because no other "
+            "semi-sync replica would acknowledge them. Next: bring a replica back, or temporarily: "
+            "pcs resource update ",
             scene.roles.database,
             " durability=available");
     }
@@ -273,7 +280,7 @@ std::string missing_catch_up(const MoveSituation& seen)
     }
     if (!seen.catch_up) {
         return cat(
-            "it could not be compared with a writer",
+            "its lag behind the writer could not be measured",
             seen.catch_up_error.empty() ? "" : ": ",
             seen.catch_up_error);
     }
@@ -289,13 +296,14 @@ std::vector<Finding> explain_restarts(const ClusterView& view, const MmmView& ro
             findings.push_back(
                 {host.name,
                  "its restart has begun and is not finished",
-                 cat("unless that command still runs, type it again, or ", again)});
+                 cat("if the restart command is no longer running, repeat it, or run ", again)});
         }
         if (const auto waiting = waiting_on(view, roles, host); !waiting.empty()) {
             findings.push_back(
                 {host.name,
                  describe(waiting),
-                 waiting.is_unreadable ? "mend them: the server would not start again" : again});
+                 waiting.is_unreadable ? "fix the option files, or the server will not start again"
+                                       : again});
         }
     }
     return findings;

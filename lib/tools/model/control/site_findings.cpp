@@ -12,7 +12,7 @@ namespace mmm::model {
 
 std::string lag_behind_source(const Host& host)
 {
-    return host.source_lag ? cat(*host.source_lag, " s behind") : "not following";
+    return host.source_lag ? cat(*host.source_lag, " s behind") : "not replicating";
 }
 
 bool explain_site(Situation& at)
@@ -34,8 +34,8 @@ bool explain_site(Situation& at)
             "writer",
             cat("no host is promoted, since the cluster does not have the ticket ",
                 name,
-                " (a restart of all nodes loses it), and it follows no other site"),
-            "wait until the other site is reached; if that site has not been promoted: mmm_site "
+                " (a restart of all nodes loses it), and does not replicate from another site"),
+            "wait until the other site is reachable; if that site has not been promoted: mmm_site "
             "reopen");
     } else {
         const bool has_data = std::ranges::any_of(at.roles.hosts, [](const Host& host) {
@@ -45,7 +45,9 @@ bool explain_site(Situation& at)
             has_data,
             "writer",
             cat("none, as it should be: the cluster is a standby of ", source),
-            has_data ? "" : "no host can give its data to the others: mmm_site fill");
+            has_data ? ""
+                     : "no host has usable data to copy to the others; load the source's data: "
+                       "mmm_site fill");
     }
     for (const auto& host : at.roles.hosts) {
         if (!at.is_wanted(host.name)) {
@@ -61,7 +63,7 @@ bool explain_site(Situation& at)
                 host.name,
                 cat("does not replicate from ",
                     source,
-                    ": its replication is stopped, or the source is not reached"),
+                    ": its replication is stopped, or the source is unreachable"),
                 cat("SHOW SLAVE STATUS on ", host.name, " names the cause"));
         } else if (!source.empty()) {
             at.inform(true, host.name, cat("is ", lag_behind_source(host)));

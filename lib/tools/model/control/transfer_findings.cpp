@@ -51,29 +51,30 @@ Finding explain_transfer(const ClusterStatus& status, const ClusterNode& node)
     if (!has_transfer_resource(status, host) && gives_data(status, host)) {
         return {
             host,
-            "its server stands still while its data is copied for another host",
-            "wait; it comes back by itself"};
+            "its server is stopped while its data is copied for another host",
+            "wait; the server restarts automatically"};
     }
     if (!has_transfer_resource(status, host)) {
         return {
             host,
             state && state->phase == TransferPhase::failed
                 ? describe(*state)
-                : "its server is kept away by a transfer that has ended",
+                : "its server is kept stopped by a constraint left over from a data copy that has "
+                  "ended",
             cat(again,
-                "; or, if its data is as it shall be, pcs constraint delete ",
+                "; or, if the host's data is correct, pcs constraint delete ",
                 transfer_ban(host))};
     }
     if (!node.online) {
         return {
             host,
-            "was lost while it got the data of another host",
-            "bring it back: it takes back what is not complete, or goes on"};
+            "was lost while it was being rebuilt from another host's data",
+            "bring the host back: it then rolls back the incomplete copy, or continues"};
     }
     return {
         host,
-        state ? describe(*state) : "is about to get the data of another host",
-        cat(again, " shows how it goes on, and Ctrl-C there ends it")};
+        state ? describe(*state) : "is about to be rebuilt from another host's data",
+        cat(again, " shows the progress; Ctrl-C in that command cancels the copy")};
 }
 
 } // namespace

@@ -12,9 +12,10 @@ void explain_mixed_versions(Situation& at)
     if (are_mixed(hosts)) {
         at.add(
             "cluster",
-            cat("the servers have different versions: ",
+            cat("the servers have different major versions: ",
                 list_with_versions(hosts),
-                "; at a failover the oldest of equally fit masters is preferred"),
+                "; among equally healthy masters, a failover prefers the one with the oldest "
+                "version"),
             "finish the upgrade: the slaves first, the writer last");
     }
 }
@@ -26,9 +27,11 @@ void explain_left_behind(Situation& at, const Host& host)
         at.add(
             "writer",
             cat(list_with_versions({followers.writer}),
-                host.promoted ? " leaves " : " would leave ",
+                host.promoted
+                    ? " is not a supported replication source for "
+                    : ", the failover candidate, is not a supported replication source for ",
                 list_with_versions(followers.left_behind),
-                " behind: replication to an older version may stop at any transaction"));
+                ": replication to an older version may stop at any transaction"));
     }
 }
 

@@ -36,7 +36,7 @@ std::vector<Finding> risks_of_lost_writer(const LossCase& at, const HostFacts* w
                 {name,
                  cat("the last commits of ",
                      name,
-                     ", which wait for no replica",
+                     ", which do not wait for a semi-sync acknowledgement",
                      count_of_unreplicated(at, *writer->facts)),
                  waits.available ? "let a replica catch up: mmm_control checks"
                                  : "load the plugins of semi-synchronous replication"});
@@ -54,13 +54,14 @@ std::vector<Finding> risks_of_lost_writer(const LossCase& at, const HostFacts* w
                      ", if only ",
                      host.name,
                      " has acknowledged them"),
-                 cat("see that ", name, " and ", host.name, " cannot fail together")});
+                 cat("make sure that ", name, " and ", host.name, " cannot fail together")});
         }
     }
     if (const auto* next = at.answer_of(at.forecast.writer)) {
         const std::vector<HostFacts> nobody;
         for (const auto& gap : gaps_of_set_up({*next, nobody, at.rules})) {
-            risks.push_back({next->name, gap.what, "mmm_control why"});
+            risks.push_back(
+                {next->name, cat("committed transactions (", gap.what, ")"), "mmm_control why"});
         }
     }
     return risks;
@@ -86,13 +87,13 @@ Releaser judge_link(const LossCase& at, const HostFacts& replica)
     }
     return at.keeps_up(replica)
                ? Releaser{Release::at_once}
-               : Releaser{Release::unknown, "is not seen to receive what the writer commits"};
+               : Releaser{Release::unknown, "is not confirmed to receive the writer's commits"};
 }
 
 Releaser judge_releaser(const LossCase& at, const Host& host)
 {
     if (!at.survives(host)) {
-        return {Release::never, at.is_lost(host.name) ? "is lost" : "runs no server"};
+        return {Release::never, at.is_lost(host.name) ? "is lost" : "has no running server"};
     }
     if (host.state == HostState::admin_offline) {
         return {Release::never, "is set offline"};
@@ -102,13 +103,13 @@ Releaser judge_releaser(const LossCase& at, const Host& host)
     }
     const auto* answer = at.answer_of(host.name);
     if (!host.bystander.empty() || (answer != nullptr && !answer->bystander.empty())) {
-        return {Release::never, "is a bystander"};
+        return {Release::never, "is a bystander (sends no semi-sync acknowledgements)"};
     }
     if (answer == nullptr) {
-        return {Release::unknown, "was not heard"};
+        return {Release::unknown, "could not be queried"};
     }
     if (!answer->facts->semi_sync.available || answer->facts->semi_sync.has_other_receivers) {
-        return {Release::never, "cannot acknowledge"};
+        return {Release::never, "cannot send semi-sync acknowledgements"};
     }
     if (at.is_takeover() && find_failed_login(host.doubts, at.forecast.writer) != nullptr) {
         return {Release::never, cat("cannot log in to ", at.forecast.writer)};
@@ -131,11 +132,11 @@ void foresee_hold_up(LossCase& at, const HostFacts& replica, bool is_only_releas
     if (hold_up.lock != ApplierHoldUp::Lock::none) {
         at.warn(
             name,
-            cat("a client's lock holds up its applier; the agent would end its clients' sessions "
-                "if ",
-                must_stop ? "commits waited for it, or if " : "",
-                "only it had the last commit"),
-            "expect to repeat a backup that runs there");
+            cat("a client's lock blocks its replication SQL thread; the agent would kill the "
+                "client sessions on this host if ",
+                must_stop ? "commits waited for this host, or if " : "",
+                "only this host had the last commit"),
+            "if a backup is running on this host, expect to repeat it after a failover");
         return;
     }
     const bool is_behind = replica.facts->link->lag_seconds.value_or(0) >= long_work.count() &&
@@ -145,12 +146,14 @@ void foresee_hold_up(LossCase& at, const HostFacts& replica, bool is_only_releas
     }
     if (must_stop) {
         away.unmeasured.push_back(
-            cat("the time until the applier of ",
+            cat("the time until the replication SQL thread of ",
                 name,
                 " has rolled back or finished its transaction"));
     }
     away.unmeasured.push_back(
-        cat("the time in which ", name, " applies its backlog, if only it gets the last commit"));
+        cat("the time in which ",
+            name,
+            " applies its backlog, if no other host receives the last commit"));
 }
 
 void warn_of_failed_logins(LossCase& at)
@@ -182,17 +185,18 @@ TimeAway foresee_going_alone(LossCase& at, const std::vector<std::string>& reaso
     constexpr std::chrono::milliseconds time_to_record{1000};
     at.warn(
         at.forecast.writer,
-        cat("would go on alone, with the only copy (without_replica=continue): ",
+        cat("would keep accepting writes without a replica, and hold their only copy "
+            "(without_replica=continue): ",
             join(reasons, ", ")));
     if (at.is_takeover() || at.now.roles.without_replica.alone == at.forecast.writer) {
         return {};
     }
-    TimeAway away{time_to_record, {"1 s until the writer has recorded that it is alone"}, {}};
+    TimeAway away{time_to_record, {"1 s until the writer has recorded that it has no replica"}, {}};
     if (const auto notice = at.now.times.notice) {
         away.about += *notice;
-        away.parts.insert(away.parts.begin(), cat(notice->count(), " ms until Corosync goes on"));
+        away.parts.insert(away.parts.begin(), cat(notice->count(), " ms until Corosync notices"));
     } else {
-        away.unmeasured.emplace_back("the time until Corosync goes on");
+        away.unmeasured.emplace_back("the time until Corosync notices");
     }
     if (at.now.cluster.status.nodes.size() == 2) {
         away.unmeasured.emplace_back("the time of fencing");
@@ -207,7 +211,11 @@ void foresee_missing_writes(LossCase& at)
     auto& forecast = at.forecast;
     if (forecast.writer_before.empty()) {
         if (forecast.proof == ProofForecast::has_gaps) {
-            at.object(Outcome::loses, forecast.writer, "would open with a gap", "mmm_control why");
+            at.object(
+                Outcome::loses,
+                forecast.writer,
+                "would become writable without verifying that it has all committed transactions",
+                "mmm_control why");
         }
         if (forecast.proof == ProofForecast::has_gaps || forecast.proof == ProofForecast::holds) {
             forecast.at_risk = forecast.proof_reasons;
@@ -234,7 +242,9 @@ void foresee_missing_writes(LossCase& at)
     }
     if (forecast.at_risk->empty() && forecast.proof == ProofForecast::refused) {
         forecast.at_risk->push_back(
-            cat("what the proof names, if ", forecast.writer_before, " never comes back"));
+            cat("the transactions that could not be verified, if ",
+                forecast.writer_before,
+                " never comes back"));
     }
 }
 
@@ -266,7 +276,10 @@ TimeAway foresee_acknowledgement(LossCase& at)
         const bool waits =
             open == nullptr || at.is_takeover() || open->facts->semi_sync.source_active;
         if (best == Release::never) {
-            at.warn(writer, cat("would go on without a replica: ", join(reasons, ", ")));
+            at.warn(
+                writer,
+                cat("would keep accepting writes without a semi-sync replica: ",
+                    join(reasons, ", ")));
         }
         const auto timeout = at.now.times.acknowledgement_timeout;
         return waits
@@ -274,7 +287,8 @@ TimeAway foresee_acknowledgement(LossCase& at)
                    : TimeAway{};
     }
     if (best == Release::when_restarted) {
-        return {{}, {}, {"the time until a replica's monitor has started its receiver"}};
+        return {
+            {}, {}, {"the time until the agent has started a replica's replication I/O thread"}};
     }
     if (best == Release::unknown && !at.now.not_asked.empty()) {
         at.miss(writer);
@@ -287,7 +301,7 @@ TimeAway foresee_acknowledgement(LossCase& at)
             best == Release::never ? "would" : "might",
             " wait for a replica: ",
             join(reasons, ", ")),
-        "give the cluster another replica that acknowledges (mmm_control why), or set "
+        "add or repair a semi-sync replica (mmm_control why), or set "
         "durability=available");
     return {};
 }

@@ -31,7 +31,9 @@ obstacle_to_drill(const DrillPlan& plan, const LossSituation& now, const std::st
     case DrillKind::kill:
         if (node != plan.writer) {
             return cat(
-                "only its own host can kill the writer's server. Next: type it on ", plan.writer);
+                "the writer's server can only be killed from the writer's host. Next: run the "
+                "drill on ",
+                plan.writer);
         }
         break;
     case DrillKind::fence:
@@ -40,7 +42,8 @@ obstacle_to_drill(const DrillPlan& plan, const LossSituation& now, const std::st
         }
         if (node == plan.writer) {
             return cat(
-                "it would fence the host that it runs on. Next: type it on ", plan.successor);
+                "the drill would fence the host that it runs on. Next: run the drill on ",
+                plan.successor);
         }
         break;
     }

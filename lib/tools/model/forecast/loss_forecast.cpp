@@ -104,7 +104,8 @@ void foresee_quorum(LossCase& at)
     auto cause = cat(
         "would have no quorum: ", count->left, " of the ", count->needed, " votes that it needs");
     if (!at.forecast.writer.empty() && (policy == "ignore" || policy == "freeze")) {
-        at.warn("cluster", cat(cause, ", and goes on by no-quorum-policy=", policy));
+        at.warn(
+            "cluster", cat(cause, ", but would keep running because of no-quorum-policy=", policy));
         return;
     }
     // A writer that Pacemaker leaves alone may still be closed by its lease.
@@ -112,7 +113,7 @@ void foresee_quorum(LossCase& at)
         at.forecast.writer.empty() ? Outcome::stops : Outcome::unknown,
         "cluster",
         std::move(cause),
-        "bring back the nodes or the quorum device that are away, or add a vote");
+        "bring back the missing nodes or quorum device, or add a vote");
 }
 
 /// With only those of the devices that `counts`.
@@ -148,7 +149,7 @@ void foresee_fencing_of(LossCase& at, const std::string& node)
     if (!can_fence_with(at, node, is_enabled)) {
         tell(
             Outcome::stops,
-            "no enabled device can fence it, and the cluster would wait for that",
+            "no enabled device can fence it, and the cluster would keep waiting for the fencing",
             "pcs stonith config");
     } else if (!can_fence_with(at, node, will_run)) {
         tell(
@@ -158,8 +159,8 @@ void foresee_fencing_of(LossCase& at, const std::string& node)
     } else if (contains(view_fencing(at.now.cluster).failed, node)) {
         tell(
             Outcome::unknown,
-            "could not be fenced when that was last tried",
-            cat("mend the device, then pcs stonith history cleanup ", node));
+            "the last attempt to fence it failed",
+            cat("fix the fencing device, then pcs stonith history cleanup ", node));
     }
 }
 
@@ -168,7 +169,8 @@ void foresee_fencing(LossCase& at)
     if (!at.now.cluster.status.stonith_enabled) {
         at.warn(
             "cluster",
-            "fencing is off (stonith-enabled=false): a host that only seems dead may go on writing",
+            "fencing is off (stonith-enabled=false): a host that only seems dead may keep "
+            "accepting writes",
             "configure fencing");
     }
     for (const auto& node : at.schedule.fenced) {
@@ -200,7 +202,7 @@ void explain_no_writer(LossCase& at)
         at.object(
             Outcome::stops,
             host.name,
-            prospect.possible ? "the scheduler would not promote it" : std::move(prospect.cause),
+            prospect.possible ? "Pacemaker would not promote it" : std::move(prospect.cause),
             prospect.possible ? "mmm_control why; pcs constraint" : std::move(prospect.next));
     }
     if (!has_master) {
@@ -208,7 +210,7 @@ void explain_no_writer(LossCase& at)
             Outcome::stops,
             "cluster",
             "no master would be left",
-            "name a further host in the parameter masters");
+            "add another host to the parameter masters");
     }
 }
 
@@ -268,7 +270,7 @@ void LossCase::miss(const std::string& host)
         object(
             Outcome::unknown,
             "cluster",
-            cat("the servers were not asked: ", now.not_asked),
+            cat("the servers were not queried: ", now.not_asked),
             now.way_to_ask);
         return;
     }

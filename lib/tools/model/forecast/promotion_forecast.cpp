@@ -86,9 +86,9 @@ bool is_left_to_chance(LossCase& at, const HostFacts& candidate)
     at.object(
         Outcome::unknown,
         stalled->name,
-        cat("its applier stands still, so ",
+        cat("its replication SQL thread is stopped, so ",
             candidate.name,
-            " would refuse if the last commit reached only ",
+            " would refuse its promotion if the last commit reached only ",
             stalled->name),
         cat("mmm_control why ", stalled->name));
     return true;
@@ -99,10 +99,12 @@ std::string
 doubt_of_refusal(const LossCase& at, const HostFacts& self, const std::vector<HostFacts>& peers)
 {
     if (at.rules.record && at.rules.record->writer == self.name) {
-        return "its own notes, which are not read here, may close the gap";
+        return "the agent's state files in /var/lib/mmm-ha, which this forecast does not read, may "
+               "show that the host has all committed transactions";
     }
     if (!self.facts->uses_gtid && host_ahead(self, peers) != nullptr) {
-        return "without GTID only the promotion finds out whether it can fetch the rest";
+        return "without GTIDs, only a real promotion shows whether the host can fetch the missing "
+               "transactions";
     }
     for (const auto& host : at.now.roles.hosts) {
         if (host.name == self.name || !at.survives(host) || host.promotion_score.value_or(0) <= 0) {
@@ -115,7 +117,7 @@ doubt_of_refusal(const LossCase& at, const HostFacts& self, const std::vector<Ho
         }
         const auto other = std::exchange(*next, self);
         if (std::holds_alternative<Plan>(plan_promotion(other, others, at.rules))) {
-            return cat("the cluster would then try ", host.name, ", which may open");
+            return cat("the cluster would then try ", host.name, ", which may become the writer");
         }
     }
     return {};
@@ -159,7 +161,8 @@ void foresee_promotion(LossCase& at)
         doubt.empty() ? Outcome::stops : Outcome::unknown,
         self.name,
         cat("would refuse its promotion", doubt.empty() ? "" : cat("; but ", doubt)),
-        "mend what the proof names while all hosts are there; mmm_control why");
+        "fix the cause of the refusal while all hosts are up; mmm_control plan lose and "
+        "mmm_control why show it");
 }
 
 } // namespace mmm::model

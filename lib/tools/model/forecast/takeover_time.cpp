@@ -62,7 +62,7 @@ void add_backlog_time(const LossCase& at, TimeAway& away)
     const auto seen = at.now.times.catch_up.find(host);
     const auto wait =
         seen == at.now.times.catch_up.end() ? std::nullopt : predicted_wait(seen->second);
-    const auto what = cat("for ", host, " to apply what it lacks");
+    const auto what = cat("for ", host, " to apply its backlog");
     if (wait) {
         add_time(away, *wait, what);
         return;
@@ -94,7 +94,7 @@ TimeAway foresee_takeover_time(const LossCase& at)
     if (at.now.cluster.status.stonith_enabled) {
         add_fencing_time(at, away);
     } else if (at.is_lost(at.forecast.writer_before)) {
-        add_time(away, time_to_outlast(times.lease), "until the lost writer's lease is over");
+        add_time(away, time_to_outlast(times.lease), "until the lost writer's lease has expired");
     }
     add_backlog_time(at, away);
     add_time(away, usual_takeover, "for the promotion");
