@@ -158,9 +158,9 @@ Result<std::vector<std::string>> cut_off_since(const CrashedLog& log)
         }
         cut = Error{
             Errc::unsupported,
-            cat("crash recovery rolled back transactions, and nobody can tell which: ",
+            cat("crash recovery rolled back transactions, that could not be identified: ",
                 why,
-                "; its last ",
+                "; the binary log's last ",
                 *before - (is_copied_part ? *size : gap->end),
                 " bytes are kept in ",
                 log.copy)};
@@ -175,7 +175,9 @@ Result<> cut_off(const CrashedLog& log, std::uintmax_t size)
     if (gap && size < gap->end) { // an earlier start made the copy, by another answer of the writer
         return Error{
             Errc::conflict,
-            cat("the copy ", log.copy, " lacks transactions that would be rolled back; remove it")};
+            cat("the copy ",
+                log.copy,
+                " lacks transactions that would be rolled back; remove the copy")};
     }
     return change_end(log.original, size, {});
 }
@@ -206,7 +208,8 @@ Result<> go_on_behind(const CrashedLog& log)
     const fs::path file = log.original;
     const auto files = files_of(fs::path(file).replace_extension().string());
     if (std::ranges::find(files, file) == files.end()) {
-        return Error{Errc::refused, cat("\"", file.string(), "\" is no longer in the log's index")};
+        return Error{
+            Errc::refused, cat("\"", file.string(), "\" is no longer in the binary log's index")};
     }
     for (auto one = files.rbegin(); one != files.rend() && *one != file; ++one) {
         bool is_empty = false;
@@ -216,7 +219,7 @@ Result<> go_on_behind(const CrashedLog& log)
         });
 
         if (!is_empty) {
-            return Error{Errc::refused, cat("\"", one->string(), "\" may have transactions")};
+            return Error{Errc::refused, cat("\"", one->string(), "\" may contain transactions")};
         }
     }
     return remove_files_behind(file);

@@ -83,7 +83,7 @@ Result<model::HealthReport> read_health_report(const std::string& resource)
     FieldReader reader(*values);
     list_report_fields(reader, report);
     if (!reader.damaged().empty()) {
-        return Error{Errc::malformed_input, "the report of mmm_mond cannot be understood"};
+        return Error{Errc::malformed_input, "could not parse the health report of mmm_mond"};
     }
     return report;
 }

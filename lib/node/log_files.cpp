@@ -38,7 +38,7 @@ Error file_error(std::string_view what, const fs::path& path, const std::error_c
             path.string(),
             "\": ",
             code.message(),
-            full ? "; make room in /var/lib/mmm-ha, then clean up the resource's failure" : "")};
+            full ? "; free disk space in /var/lib/mmm-ha, then: pcs resource cleanup" : "")};
 }
 
 /// A file, and its name in its directory.
@@ -248,8 +248,8 @@ copy_log(const fs::path& from, const fs::path& to, const std::optional<model::Lo
             Errc::no_permission,
             cat("could not keep a copy of \"",
                 from.string(),
-                "\": not enough room; make room in /var/lib/mmm-ha, then clean up the resource's "
-                "failure")};
+                "\": not enough disk space; free some in /var/lib/mmm-ha, then: pcs resource "
+                "cleanup")};
     }
     // The original may be cut off right behind this, and a power cut may follow.
     return copy_guarded(from, to, gap, true)

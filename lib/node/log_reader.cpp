@@ -63,8 +63,7 @@ private:
         for (bool again = false;; again = true) {
             if (deadline_.passed()) {
                 return Error{
-                    Errc::timeout,
-                    cat("reading the log from ", from.to_text(), " on takes too long")};
+                    Errc::timeout, cat("reading the log from ", from.to_text(), " takes too long")};
             }
             auto rows = server_.read_log_events(kind_, from, page);
             RETURN_IF_ERROR(rows);
@@ -82,9 +81,7 @@ private:
                 if (too_much_ == TooMuch::refuse) {
                     return Error{
                         Errc::refused,
-                        cat("there is too much of the log up to ",
-                            from.to_text(),
-                            " to compare it")};
+                        cat("the log up to ", from.to_text(), " is too long to compare")};
                 }
                 events_.erase(events_.begin(), events_.end() - most_events / 2);
             }
@@ -261,7 +258,8 @@ private:
     void note(const LogHost& host, Error doubt)
     {
         if (!doubted_ && doubt.code != Errc::conflict) {
-            doubt_ = Error{Errc::refused, cat("by the log of ", host.name, ": ", doubt.message)};
+            doubt_ = Error{
+                Errc::refused, cat("according to the log of ", host.name, ": ", doubt.message)};
             doubted_ = true;
         }
     }
@@ -270,7 +268,7 @@ private:
     Deadline deadline_;
     bool behind_;
     bool doubted_ = false;
-    Error doubt_{Errc::refused, "no host that answers has the log of that time any more"};
+    Error doubt_{Errc::refused, "no reachable host still has the binary log of that time"};
 };
 
 } // namespace

@@ -133,7 +133,8 @@ model::HostFacts observe_fully(
         seen.denied = is_refusal_of_a_living_server(read.error().code);
         seen.unread = !seen.denied;
     } else if (seen.facts->link && seen.facts->link->relay_log_lost) {
-        seen.error = "the server could not open it when it started, its error log says why";
+        seen.error =
+            "the server could not open its relay log at startup; see the server's error log";
         seen.unread = true;
     }
     return seen;

@@ -15,7 +15,7 @@ constexpr std::array parameters{
         .name = "masters",
         .shortdesc = "Hosts that may be the writer",
         .longdesc = "Names of the cluster nodes that may be promoted (MMM: mode master), separated "
-                    "by blanks. The first one is preferred while nothing else tells them apart. "
+                    "by blanks. The first one is preferred when they are otherwise equal. "
                     "All other nodes are slaves: they replicate from the writer and are never "
                     "promoted.",
         .required = true,
@@ -24,25 +24,28 @@ constexpr std::array parameters{
     ocf::Parameter{
         .name = "bystanders",
         .shortdesc = "Slaves that only replicate",
-        .longdesc = "Names of slaves that acknowledge no commits, and from which no host fetches "
-                    "transactions or data, separated by blanks. A slave whose replication is "
-                    "delayed or filtered is a bystander by itself. Masters cannot be bystanders.",
+        .longdesc =
+            "Names of slaves that send no semi-sync acknowledgements, and from which no host "
+            "fetches "
+            "transactions or data, separated by blanks. A slave whose replication is "
+            "delayed or filtered is a bystander automatically. Masters cannot be bystanders.",
         .reloadable = true,
     },
     ocf::Parameter{
         .name = "voters",
         .shortdesc = "Nodes that only vote",
         .longdesc = "Names of the cluster's nodes that have no database, separated by blanks. A "
-                    "promotion does not ask what they have acknowledged, and the agent starts no "
-                    "server there. Keep the resource off them by a location constraint.",
+                    "promotion does not check them for transactions, and the agent starts no "
+                    "server on them. Keep the resource off them by a location constraint.",
         .reloadable = true,
     },
     ocf::Parameter{
         .name = "source",
-        .shortdesc = "Server outside the cluster to follow as a standby",
+        .shortdesc = "External server from which a standby cluster replicates",
         .longdesc = "HOST or HOST:PORT: the writer's address of another site, or a single server. "
-                    "All hosts follow it while the cluster does not have the ticket mmm-RESOURCE, "
-                    "which a constraint must demand for the promoted role. See mmm_site(8).",
+                    "All hosts replicate from this server while the cluster does not have the "
+                    "ticket mmm-RESOURCE. A constraint must require that ticket for the promoted "
+                    "role. See mmm_site(8).",
         .reloadable = true,
     },
     ocf::Parameter{
@@ -105,8 +108,8 @@ constexpr std::array parameters{
         .default_value = "",
         .shortdesc = "Addresses of hosts whose names do not resolve to them",
         .longdesc = "host:address pairs separated by semicolons, for hosts whose names do not "
-                    "resolve to the address their server is to be reached at, for instance with a "
-                    "network of its own for replication. Without an entry the node's name is "
+                    "resolve to their server's address, for instance with a separate network for "
+                    "replication. Without an entry the node's name is "
                     "resolved. Use hosts' own addresses, never virtual ones.",
         .reloadable = true,
     },
@@ -140,15 +143,15 @@ constexpr std::array parameters{
         .name = "log",
         .default_value = "",
         .shortdesc = "Error log",
-        .longdesc = "File for the server's error log; empty: as the option file says. What the "
-                    "server writes without one, or before it has opened it, is kept in "
+        .longdesc = "File for the server's error log; empty: as the option file says. The server's "
+                    "output without an error log, or before that log is open, is kept in "
                     "/var/log/mmm-ha/mysql-RESOURCE.log.",
     },
     ocf::Parameter{
         .name = "pid",
         .default_value = "/run/mysqld/mysqld.pid",
         .shortdesc = "Pid file",
-        .longdesc = "File in which the server notes its process id.",
+        .longdesc = "File in which the server writes its process id.",
         .unique_group = "pid",
     },
     ocf::Parameter{
@@ -168,15 +171,16 @@ constexpr std::array parameters{
     ocf::Parameter{
         .name = "durability",
         .default_value = "available",
-        .shortdesc = "What counts more: no loss, or writing on (lossless, available)",
+        .shortdesc = "Whether to prefer no data loss or availability (lossless, available)",
         .longdesc =
             "lossless: a commit is acknowledged only when a replica has it (semi-synchronous "
-            "replication, AFTER_SYNC, without a time-out), and a host is promoted only with proof "
-            "that it has every acknowledged transaction; writes wait while no replica is there, so "
-            "have three hosts or more, or set without_replica=continue. available: a commit waits "
+            "replication, AFTER_SYNC, without a time-out), and a host is promoted only after "
+            "verifying that it has all committed transactions. Writes wait while no replica is "
+            "connected, so use three hosts or more, or set without_replica=continue. available: a "
+            "commit waits "
             "acknowledgement_timeout for a "
-            "replica, then goes on alone; the most advanced host is promoted, and what may be "
-            "missing is reported.",
+            "replica, then completes without one. The most advanced host is promoted, and "
+            "transactions that may be missing are reported.",
         .reloadable = true,
     },
     ocf::Parameter{
@@ -185,10 +189,10 @@ constexpr std::array parameters{
         .shortdesc = "With durability=lossless and no replica: wait, or continue",
         .longdesc =
             "wait: commits wait until a replica acknowledges them. continue: the writer records in "
-            "the cluster that it is alone, and then commits without a replica. Until a replica has "
+            "the cluster that it has no replica, and then commits without one. Until a replica has "
             "caught up, no other host is promoted without the writer's data, unless an operator "
             "accepts the loss. continue needs GTIDs, and takes effect when the agent of every host "
-            "has confirmed it. With durability=available the parameter means nothing.",
+            "has confirmed it. With durability=available the parameter has no effect.",
         .reloadable = true,
     },
     ocf::Parameter{
@@ -197,7 +201,8 @@ constexpr std::array parameters{
         .default_value = "1000",
         .shortdesc = "Milliseconds a commit waits for a replica",
         .longdesc = "With durability=available a commit that no replica acknowledged within this "
-                    "time goes on alone, as do all that follow until a replica has caught up.",
+                    "time completes without a semi-sync acknowledgement. So do all later commits, "
+                    "until a replica has caught up.",
         .reloadable = true,
         .lowest = 1,
         .highest = 3600000,
@@ -226,15 +231,15 @@ constexpr std::array parameters{
         .type = integer,
         .default_value = "10",
         .shortdesc = "Seconds a replication check must fail before it counts",
-        .longdesc = "Replication that is broken or behind changes the host's state after it has "
-                    "been so for this many seconds without a break; right after a start at once.",
+        .longdesc = "Replication that is broken or behind changes the host's state after this many "
+                    "seconds without a break. Right after a start, the state changes at once.",
         .reloadable = true,
     },
     ocf::Parameter{
         .name = "auto_set_online",
         .type = integer,
         .default_value = "1",
-        .shortdesc = "Seconds in AWAITING_RECOVERY after which a host is ONLINE by itself",
+        .shortdesc = "Seconds in AWAITING_RECOVERY after which a host becomes ONLINE automatically",
         .longdesc = "A host that returns is AWAITING_RECOVERY and becomes ONLINE after this many "
                     "seconds with all checks passed, or at once when it was down for less than a "
                     "minute without a reboot. 0: it waits for mmm_control set_online (the "
@@ -246,11 +251,12 @@ constexpr std::array parameters{
         .type = integer,
         .default_value = "3",
         .shortdesc = "How often a host may leave ONLINE within flap_duration",
-        .longdesc = "A host that leaves ONLINE more often than this within flap_duration is "
-                    "flapping: it stays AWAITING_RECOVERY, and is promoted only when no steadier "
-                    "host is there, until mmm_control set_online, or with auto_set_online until "
-                    "its checks have not changed for flap_duration. A stop of a healthy server "
-                    "does not count. 0: off.",
+        .longdesc =
+            "A host that leaves ONLINE more often than this within flap_duration is "
+            "flapping. It stays AWAITING_RECOVERY, and is promoted only when no more stable host "
+            "is available. This lasts until mmm_control set_online or, with auto_set_online, until "
+            "its checks have not changed for flap_duration. A stop of a healthy server "
+            "does not count. 0: off.",
         .reloadable = true,
     },
     ocf::Parameter{
@@ -258,14 +264,14 @@ constexpr std::array parameters{
         .type = integer,
         .default_value = "3600",
         .shortdesc = "Seconds within which drops out of ONLINE are counted",
-        .longdesc = "See flap_count. The count outlasts restarts and reboots.",
+        .longdesc = "See flap_count. The count survives restarts and reboots.",
         .reloadable = true,
         .lowest = 1,
     },
     ocf::Parameter{
         .name = "mode",
         .default_value = "active",
-        .shortdesc = "What a cluster does that starts cold (active, wait)",
+        .shortdesc = "Whether a cold start waits for all masters (active, wait)",
         .longdesc = "active: the first master that is up may be promoted. wait: after a boot, and "
                     "while no writer is known, a master is promoted only when every other master "
                     "is up too, when wait_for_other_master has passed, or when an operator says "
@@ -276,25 +282,25 @@ constexpr std::array parameters{
         .name = "wait_for_other_master",
         .type = integer,
         .default_value = "120",
-        .shortdesc = "Seconds for which mode=wait waits",
+        .shortdesc = "Seconds that mode=wait waits for the other masters",
         .longdesc = "0: for ever.",
         .reloadable = true,
     },
     ocf::Parameter{
         .name = "ping_ips",
         .default_value = "",
-        .shortdesc = "Addresses that tell a host whether it has a network",
+        .shortdesc = "Addresses that a host pings to check its network",
         .longdesc = "Addresses outside the cluster, separated by blanks or commas, for instance "
                     "the gateway's. A host that reaches none of them for trap_period while others "
-                    "do becomes HARD_OFFLINE and gives its roles away; when nobody reaches them, "
-                    "all states stay as they are. Empty: not asked.",
+                    "do becomes HARD_OFFLINE and loses its roles. When no host reaches them, all "
+                    "states stay as they are. Empty: no such check.",
         .reloadable = true,
     },
     ocf::Parameter{
         .name = "ping_interval",
         .type = integer,
         .default_value = "1",
-        .shortdesc = "Seconds between two questions to ping_ips",
+        .shortdesc = "Seconds between two pings of ping_ips",
         .longdesc = "See ping_ips.",
         .reloadable = true,
         .lowest = 1,
@@ -304,10 +310,10 @@ constexpr std::array parameters{
         .name = "check_period",
         .type = integer,
         .default_value = "1",
-        .shortdesc = "Period in seconds in which mmm_mond looks at the server",
-        .longdesc = "The monitoring daemon of each host asks its server for a sign of life four "
-                    "times in each period. The monitor operations of the cluster look besides, "
-                    "and alone when there is no daemon.",
+        .shortdesc = "Period in seconds in which mmm_mond checks the server",
+        .longdesc = "The monitoring daemon of each host pings its server four times in each "
+                    "period. Pacemaker's monitor operations check the server too. They are the "
+                    "only check when the daemon does not run.",
         .reloadable = true,
         .lowest = 1,
         .highest = 3600,
@@ -319,7 +325,7 @@ constexpr std::array parameters{
         .shortdesc = "Seconds the server may take to answer a check",
         .longdesc = "A server that does not answer mmm_mond within this many seconds counts as "
                     "hung (MMM: timeout of the check mysql). A login may take three times as "
-                    "long: on a busy host it does while the server serves.",
+                    "long, because logins can be slow on a busy host whose server is healthy.",
         .reloadable = true,
         .lowest = 1,
         .highest = 3600,
@@ -330,10 +336,10 @@ constexpr std::array parameters{
         .default_value = "10",
         .shortdesc = "Seconds one write to the server's disk may take",
         .longdesc = "mmm_mond writes one block to the disk of datadir, and to that of the binary "
-                    "log if it is another, every two seconds, and lets the server fail when one "
-                    "such write takes longer than this, or when the disk refuses them: its "
-                    "commits would wait as well, while it answers everything else. More where a "
-                    "disk takes seconds in good order, or a backup freezes the file system for "
+                    "log if it is another, every two seconds. It reports the server as failed when "
+                    "one such write takes longer than this, or when the disk refuses the writes. "
+                    "Such a server still answers, but its commits hang. Raise the value if a "
+                    "healthy disk can take that long, or a backup freezes the file system for "
                     "longer. 0: off.",
         .reloadable = true,
         .highest = 3600,
@@ -342,13 +348,14 @@ constexpr std::array parameters{
         .name = "lease",
         .type = integer,
         .default_value = "10",
-        .shortdesc = "Seconds the writer stays open without a quorate cluster",
-        .longdesc = "When corosync has not answered, has had no quorum, or Pacemaker has shown no "
-                    "sign of life on the writer's host for this long, mmm_mond has closed the "
-                    "server for writes, or ended it. Without fencing, another host that is to "
-                    "take over waits five seconds longer than this. Not in maintenance, nor for "
-                    "lack of quorum with no-quorum-policy=ignore or freeze. The same on all "
-                    "hosts; more than twice corosync's token time-out. 0: off.",
+        .shortdesc = "Seconds the writer stays writable without a quorate cluster",
+        .longdesc =
+            "When corosync has not answered, has had no quorum, or Pacemaker has shown no "
+            "sign of life on the writer's host for this long, mmm_mond has made the server "
+            "read-only, or killed it. Without fencing, another host that is to "
+            "take over waits five seconds longer than this. The lease does not apply in "
+            "maintenance, nor to a lack of quorum with no-quorum-policy=ignore or freeze. Use the "
+            "same value on all hosts, and more than twice corosync's token time-out. 0: off.",
         .reloadable = true,
         .highest = 60,
     },
@@ -357,8 +364,8 @@ constexpr std::array parameters{
         .type = integer,
         .default_value = "3",
         .shortdesc = "Seconds to wait for clients' statements at a demotion",
-        .longdesc = "When a writer is demoted, statements and table locks that hold up read_only "
-                    "are waited for this many seconds; then their connections are ended. New "
+        .longdesc = "When a writer is demoted, the agent waits this many seconds for statements "
+                    "and table locks that block read_only. Then it kills their connections. New "
                     "writes wait meanwhile.",
         .reloadable = true,
         .lowest = 1,

@@ -46,10 +46,7 @@ void end_some(unsigned port, const Choose& choose, const Tell& tell)
 void end_connections_left_behind(unsigned port)
 {
     end_some(port, net::left_behind, [](const net::TcpConnection& connection) {
-        log::warning(
-            cat("ended the connection from ",
-                to_text(connection.remote),
-                ", which that host has left behind"));
+        log::warning(cat("closed a stale connection from ", to_text(connection.remote)));
     });
 }
 

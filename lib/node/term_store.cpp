@@ -97,7 +97,7 @@ TermStore::read_record(const std::string& host, Deadline deadline) const
             " of ",
             host,
             " was changed by hand; when you are sure that a host with the latest data is up, "
-            "remove it (pcs node attribute ",
+            "remove the attribute (pcs node attribute ",
             host,
             " ",
             name,
@@ -133,7 +133,7 @@ Result<> TermStore::amend(
     const auto before = read_record(host, deadline);
     if (!before || !*before) {
         RETURN_IF_ERROR(before);
-        return Error{Errc::conflict, cat("no term of ", host, " is on record")};
+        return Error{Errc::conflict, cat("the cluster has no record of ", host, " as the writer")};
     }
     auto term = **before;
     change(term);

@@ -60,19 +60,20 @@ parse_health_command(const std::vector<std::string>& arguments, const std::strin
     program.add("CHECK", &check, "primary, replica, read-only, health or liveness")
         .suggests_words({"primary", "replica", "read-only", "health", "liveness"});
     const auto& lag =
-        program.add("--lag", &most_lag, "the most seconds that a replica may be behind");
+        program.add("--lag", &most_lag, "the greatest replication lag that passes, in seconds");
     const auto& listen =
         program.add("--listen", &endpoint, "serve all checks over HTTP at this [ADDRESS:]PORT");
     program.add("--resource", &parsed.resource, "the database's resource; mysql when not given");
     program.chosen = [&]() -> Result<> {
         if (parsed.resource.empty() || parsed.resource.find('/') != std::string::npos) {
             return wrong_usage(
-                cat("--resource=\"", parsed.resource, "\" is no name of a resource"));
+                cat("--resource=\"", parsed.resource, "\" is not a valid resource name"));
         }
         if (listen.is_given()) {
             return check.empty() && !lag.is_given()
                        ? set_listen(parsed, endpoint)
-                       : wrong_usage("--listen serves all checks, and takes none");
+                       : wrong_usage(
+                             "--listen serves all checks; do not give CHECK or --lag with it");
         }
         if (check.empty()) {
             return wrong_usage("name one check: primary, replica, read-only, health or liveness");

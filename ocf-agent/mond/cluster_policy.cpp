@@ -117,7 +117,7 @@ void ClusterPolicy::seen(const Message& message)
         const bool unmanaged = said.find(said_unmanaged) != std::string::npos;
         if (std::exchange(unmanaged_, unmanaged) != unmanaged) {
             log::info(
-                cat("the cluster ", unmanaged ? "does not look" : "looks", " after the server"));
+                cat("the cluster ", unmanaged ? "does not manage" : "manages", " the server"));
             if (!unmanaged) {
                 changes_.managed_again();
             }

@@ -32,7 +32,9 @@ ConfigurationWatch::ConfigurationWatch()
     if (!notices_.valid() ||
         ::inotify_add_watch(notices_.get(), directory, IN_MOVED_TO | IN_CLOSE_WRITE) < 0) {
         const auto error = system_error(cat("watch \"", directory, "\""));
-        log::info(cat(error.message, "; the monitor looks for orders"));
+        log::info(
+            cat(error.message,
+                "; set_online and set_offline take effect only at the next monitor operation"));
         notices_.reset();
     }
 }

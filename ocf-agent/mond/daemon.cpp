@@ -136,7 +136,7 @@ int Daemon::run()
 
 void Daemon::server_found(pid_t server)
 {
-    log::info(cat("watches the server (pid ", server, ")"));
+    log::info(cat("watching the server (pid ", server, ")"));
     mysql::forget_hung_server(call_.environment.resource);
     life_.found(server);
     health_.notice_server();
@@ -205,7 +205,8 @@ void Daemon::report(Failure failure)
 {
     failure.is_supervised = is_supervised_;
     if (policy_.in_force()) {
-        log::notice(cat(failure.reason, ": not told, the cluster is in maintenance"));
+        log::notice(cat(
+            failure.reason, ": not reported to Pacemaker, because the cluster is in maintenance"));
         report_.hold(failure);
         return;
     }
@@ -267,13 +268,14 @@ void Daemon::watch_executor(pid_t pid)
 void Daemon::executor_ended()
 {
     if (!lease_.is_needed()) {
-        log::info("the cluster's executor has ended, so this ends as well");
+        log::info("pacemaker-execd has ended, so mmm_mond exits too");
         loop_.stop();
     } else if (const auto pid = ManagerWatch::find_executor()) {
         watch_executor(*pid);
     } else {
         if (!std::exchange(has_told_of_staying_, true)) {
-            log::warning("the cluster's executor is gone; mmm_mond stays for the writer's lease");
+            log::warning("pacemaker-execd is gone; mmm_mond keeps running, to make the writer "
+                         "read-only if Pacemaker does not return (parameter lease)");
         }
         executor_gone_.set(executor_look_interval, [this] { executor_ended(); });
     }
@@ -283,7 +285,7 @@ void Daemon::executor_ended()
 void Daemon::check_lock()
 {
     if (!lock_.still_in_place()) {
-        log::warning("the lock file was removed or replaced: ending");
+        log::warning("the lock file was removed or replaced: mmm_mond exits");
         loop_.stop();
         return;
     }

@@ -26,7 +26,7 @@ std::optional<std::string> DiskJudge::look(const DiskSigns& signs)
         return cat("refuses every write (", errno_text(signs.error), ")");
     }
     if (waited_ >= limit_) {
-        return cat("has taken nothing for ", waited_.count(), " s");
+        return cat("has completed no write for ", waited_.count(), " s");
     }
     return std::nullopt;
 }

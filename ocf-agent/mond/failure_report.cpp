@@ -66,7 +66,7 @@ FailureReport::FailureReport(
 
 void FailureReport::begin(const Failure& failure)
 {
-    log::error(cat(failure.reason, ": telling the cluster"));
+    log::error(cat(failure.reason, ": reporting the failure to the cluster"));
     failure_ = failure;
     remind();
 }
@@ -134,7 +134,9 @@ void FailureReport::ended(const Message& message)
     } else if (message.text == said_told) {
         repeat_later();
     } else {
-        log::warning(message.text.empty() ? "the report was ended by a signal" : message.text);
+        log::warning(
+            message.text.empty() ? "the process that reports the failure was killed by a signal"
+                                 : message.text);
         if (attempts_left_ > 0) {
             again_.set(pause_between, [this] { attempt(); });
         } else {

@@ -77,7 +77,8 @@ void HealthReporter::watch_mark()
             ? loop_.watch(notices_.get(), [this] { mark_changed(); })
             : Result<>(system_error(cat("watch \"", folder.string(), "\"")));
     if (!watched) {
-        log::info(cat(watched.error().message, "; load balancers hear of a promotion later"));
+        log::info(
+            cat(watched.error().message, "; load balancers will see a promotion with a delay"));
         notices_.reset();
     }
 }
@@ -147,7 +148,7 @@ void HealthReporter::report()
     const auto written = mysql::write_health_report(resource, model::report_health(signs));
     const auto trouble = written ? std::string() : written.error().message;
     if (std::exchange(trouble_, trouble) != trouble && !written) {
-        log::warning(cat("load balancers get no report of this host: ", trouble));
+        log::warning(cat("load balancers get no health report of this host: ", trouble));
     }
     if (model::needs_a_look(signs) && !looking_.running() && next_look_.passed()) {
         look();

@@ -185,8 +185,8 @@ void LeaseKeeper::close(const std::string& why)
 {
     log::error(
         cat(why,
-            ": closing the writer, because another host may be about to open; the cluster promotes "
-            "again when it is back"));
+            ": making the writer read-only, because another host may be about to become writable; "
+            "the cluster promotes a writer when it works again"));
     const auto time = rules_of(settings_, policy_).closing_time();
     auto call = within(call_, time - kill_reserve);
     call.environment.timeout = time;
@@ -200,7 +200,7 @@ void LeaseKeeper::close(const std::string& why)
         kill(begun.error().message);
         return;
     }
-    patience_.set(time - kill_reserve, [this] { kill("it was not closed in time"); });
+    patience_.set(time - kill_reserve, [this] { kill("it did not become read-only in time"); });
 }
 
 void LeaseKeeper::closed(const Message& message)
@@ -210,13 +210,15 @@ void LeaseKeeper::closed(const Message& message)
         end_lease();
         return;
     }
-    kill(message.text.empty() ? "whoever was to close it was ended by a signal" : message.text);
+    kill(
+        message.text.empty() ? "the process that sets read_only was killed by a signal"
+                             : message.text);
 }
 
 void LeaseKeeper::kill(const std::string& why)
 {
     closing_.end();
-    log::error(cat("could not close the server for writes, ending it instead: ", why));
+    log::error(cat("could not make the server read-only, killing it instead: ", why));
     server_.kill();
     end_lease();
 }

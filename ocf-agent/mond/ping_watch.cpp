@@ -40,7 +40,7 @@ void PingWatch::add_target(const std::string& text)
 {
     const auto address = net::parse_ip_address(text);
     if (!address) {
-        log::warning(cat("parameter ping_ips: \"", text, "\" is no address"));
+        log::warning(cat("parameter ping_ips: \"", text, "\" is not an IP address"));
         return;
     }
     auto socket = net::EchoSocket::open(address->family);

@@ -182,7 +182,7 @@ void ServerPing::logged_in(Message message)
     const std::string_view text = message.text;
     if (text.starts_with(said_connected) && message.file.valid()) {
         if (!trouble_.empty()) {
-            log::info("the server can be asked again");
+            log::info("mmm_mond can check the server again");
             trouble_.clear();
         }
         connection_ = std::move(message.file);
@@ -291,9 +291,9 @@ void ServerPing::was_silent(std::chrono::seconds limit)
             mysql::Hang::stalled,
             cat("the server could write nothing into its binary log for ",
                 limit.count(),
-                " s, and there is no room in ",
+                " s, and there is no disk space in ",
                 log_directory_,
-                "; make room"));
+                "; free some"));
     } else {
         handlers_.silent(
             mysql::Hang::mute, cat("the server did not answer within ", limit.count(), " s"));
@@ -304,7 +304,7 @@ void ServerPing::note_trouble(const std::string& text)
 {
     if (trouble_ != text) {
         trouble_ = text;
-        log::warning(cat("the server cannot be asked: ", text));
+        log::warning(cat("mmm_mond cannot check the server: ", text));
     }
 }
 

@@ -70,7 +70,7 @@ Result<> close_server(const ocf::Call& call, const Settings& settings, db::Serve
 /// A server that cannot be closed must not go on: the cluster is about to open another one.
 Outcome end_instead(const ocf::Call& call, const Settings& settings, pid_t pid, const Error& why)
 {
-    log::error(cat("could not close the server for writes, ending it instead: ", why.message));
+    log::error(cat("could not make the server read-only, killing it instead: ", why.message));
     auto ended = kill_server(settings, pid, call.deadline);
     return ended ? Outcome::success()
                  : Outcome::failure(std::move(ended).error().during("could not demote"));
@@ -96,8 +96,8 @@ void record_shutdown(const ocf::Call& call, const Settings& settings, bool has_s
         tells =
             found && (!last.empty() || (model::is_of_mysql(bytes) && !own.record->opened.empty()));
     });
-    log::warning("the writer's server was shut down outside the cluster; let the cluster stop it "
-                 "(pcs node standby)");
+    log::warning("the writer's server was shut down outside the cluster; next time let the cluster "
+                 "stop it (pcs node standby)");
     log::failure(TermStore(settings).amend(
         call.environment.node,
         [&](model::WriterRecord& term) {
@@ -111,12 +111,12 @@ Outcome close_or_end(const ocf::Call& call, const Settings& settings)
 {
     const auto pid = find_server(settings);
     if (!pid) {
-        log::info("the server is down already, nothing to close");
+        log::info("the server is down already, no need to make it read-only");
         record_shutdown(call, settings, false);
         return Outcome::success();
     }
     if (is_known_to_hang(call.environment.resource, settings, *pid)) {
-        return end_instead(call, settings, *pid, Error{Errc::timeout, "it hangs"});
+        return end_instead(call, settings, *pid, Error{Errc::timeout, "the server hangs"});
     }
     // A server that answers nothing while it is closed would be waited for until the time-out.
     const auto answer_by = call.deadline.within(settings.closing_timeout());

@@ -60,13 +60,15 @@ const ocf::Agent& agent()
         .longdesc =
             "Manages MySQL or MariaDB servers that replicate from each other as MySQL-MMM did: one "
             "of "
-            "two (or more) masters is the writer, the other masters and all slaves follow it, by "
+            "two (or more) masters is the writer, the other masters and all slaves replicate from "
+            "it, by "
             "GTID "
             "or, on MySQL 5.6, by file and position. Use it as a promotable clone with "
             "notify=true, "
             "with ocf:mmm:vip for the writer's and the "
-            "readers' addresses. The server is always started read-only; only promotion opens it, "
-            "after it has everything that any reachable host holds. Each host writes its state "
+            "readers' addresses. The server is always started read-only; only promotion makes it "
+            "writable, after it has applied all transactions that any reachable host has. Each "
+            "host writes its state "
             "(ONLINE, REPLICATION_DELAY, REPLICATION_FAIL, AWAITING_RECOVERY, ADMIN_OFFLINE, "
             "HARD_OFFLINE) into the "
             "node attribute mmm-state-RESOURCE.",

@@ -115,10 +115,11 @@ void start_mond(const ocf::Call& call, bool tell_missing)
     }
     if (::access(program.c_str(), X_OK) != 0) {
         if (tell_missing) {
-            log::warning(cat(
-                "there is no \"",
-                program,
-                "\": a failure is only noticed by the next monitor; install the package again"));
+            log::warning(
+                cat("there is no \"",
+                    program,
+                    "\": a failure is only noticed by the next monitor operation; install the "
+                    "package again"));
         }
         return;
     }
@@ -155,7 +156,7 @@ Result<> end_mond(const std::string& resource, Deadline deadline)
     if (ends_by(process, deadline.within(end_budget))) {
         return {};
     }
-    return Error{Errc::timeout, cat("mmm_mond (pid ", *pid, ") has not gone after SIGKILL")};
+    return Error{Errc::timeout, cat("mmm_mond (pid ", *pid, ") still runs after SIGKILL")};
 }
 
 } // namespace mmm::mysql

@@ -41,9 +41,10 @@ constexpr milliseconds time_to_move{6000};
 Result<> close_again(
     const ocf::Call& call, const Settings& settings, db::Server& server, model::ServerFacts& facts)
 {
-    log::error(cat(
-        call.environment.node,
-        " was open for writes without being promoted: closing it; find out who set read_only=OFF"));
+    log::error(
+        cat(call.environment.node,
+            " was writable without being promoted: making it read-only; find out who set "
+            "read_only=OFF"));
     RETURN_IF_ERROR(server.close_for_writes(settings.kill_grace));
     facts.read_only = true;
     return {};
@@ -89,7 +90,7 @@ Outcome judge_closed_writer(const ocf::Call& call, const Settings& settings)
     const auto& resource = call.environment.resource;
     if (const auto ended = lease_end(resource); !ended.empty()) {
         return Outcome::failure(
-            ExitCode::failed_promoted, cat("mmm_mond closed the writer: ", ended));
+            ExitCode::failed_promoted, cat("mmm_mond made the writer read-only: ", ended));
     }
     if (read_agent_state(resource).role.has_handed_over) {
         return Outcome::of(ExitCode::promoted);
@@ -103,7 +104,7 @@ Outcome judge_closed_writer(const ocf::Call& call, const Settings& settings)
     const bool may_move = settings.masters.size() > 1 && now - since < time_to_move.count();
     return Outcome{
         may_move ? ExitCode::degraded_promoted : ExitCode::failed_promoted,
-        "the writer was set read-only by somebody else"};
+        "the writer was set read-only outside the cluster"};
 }
 
 void tend_host(

@@ -70,7 +70,7 @@ Outcome end_unopened(
                    ? put_off_closed(call, settings, server, refusal.reason)
                    : promotion_failed(Error{Errc::refused, refusal.reason});
     }
-    log::warning(cat("waiting with the promotion: ", refusal.reason));
+    log::warning(cat("the promotion is waiting: ", refusal.reason));
     return put_off_closed(call, settings, server, *choice.work);
 }
 
@@ -109,7 +109,7 @@ Result<model::WriterRecord> record_term(
 /// The whole promotion. Clients can write only from phase 4 on.
 Outcome become_writer(const ocf::Call& call, const Settings& settings, db::Server& server)
 {
-    log_phase(1, "ask the other hosts, and prove that no acknowledged write is missing");
+    log_phase(1, "check the other hosts, and verify that no committed transaction is missing");
     const auto halted = halt_salvage(call, server);
     const auto promotion = halted ? decide_patiently(call, settings, server) : halted.error();
     if (!promotion) {
@@ -122,7 +122,7 @@ Outcome become_writer(const ocf::Call& call, const Settings& settings, db::Serve
     const auto& facts = *promotion->inputs.self.facts;
     if (facts.offline_mode) {
         log::warning(
-            "offline_mode is ON here and keeps clients out: turning it off for the writer");
+            "offline_mode is ON on this host and keeps clients out: turning it off for the writer");
     }
     const auto give_up = [&](const Error& error) {
         return put_off_or_fail(call, settings, server, plan, error);
@@ -151,7 +151,7 @@ Outcome become_writer(const ocf::Call& call, const Settings& settings, db::Serve
         return give_up(opened.error());
     }
 
-    log_phase(5, "let the replicas follow");
+    log_phase(5, "let the replicas replicate from this host");
     announce(call, settings, *term);
 
     // Last, because there may be thousands of events.
@@ -175,7 +175,7 @@ Outcome promote_closed_server(const ocf::Call& call, const Settings& settings, d
     if (outcome.code != ocf::ExitCode::success) {
         log::failure(change_role(resource, &model::Role::is_closed));
         auto closed = close_if_open(
-            call, settings, server, " is closed again, because its promotion has failed");
+            call, settings, server, " is read-only again, because its promotion has failed");
         if (!closed) {
             log::error(closed.error().message); // the demotion that follows ends the server
         }
@@ -190,8 +190,8 @@ ocf::Outcome promote(const ocf::Call& call)
     if (call.environment.promotable && !call.environment.lists.present) {
         return promotion_failed(Error{
             Errc::refused,
-            "the cluster did not say which other hosts run (notify=true is missing), so that "
-            "nobody can be asked what they hold"});
+            "the cluster did not say which other hosts run (notify=true is missing), so their "
+            "transactions cannot be checked"});
     }
     note_action(call.environment.resource); // the writer's lease begins before the first monitor
     const auto settings = settings_of(call.parameters);
@@ -202,7 +202,9 @@ ocf::Outcome promote(const ocf::Call& call)
     if (!has_room(settings.datadir)) {
         return promotion_failed(Error{
             Errc::refused,
-            cat("no room is left in ", settings.datadir, "; make room, or promote another host")});
+            cat("no disk space is left in ",
+                settings.datadir,
+                "; free some, or promote another host")});
     }
     const auto pid = find_server(settings);
     if (!pid) {

@@ -78,9 +78,8 @@ make_sure_it_is_closed(const Settings& settings, db::Server& server, std::option
         return {};
     }
     auto closed = server.close_for_writes(settings.kill_grace);
-    return closed
-               ? std::move(closed)
-               : std::move(closed).error().during("could not close the running server for writes");
+    return closed ? std::move(closed)
+                  : std::move(closed).error().during("could not make the running server read-only");
 }
 
 /// With the server that lets the agent in: tells what its recovery did, and that this host is back.
@@ -167,7 +166,7 @@ Outcome start_server(const ocf::Call& call, const Settings& settings)
     }
     auto& server = arrival->server;
     if (!server && server.error().code == Errc::timeout && arrival->idle < idle_start_limit) {
-        log::notice(cat(server.error().message, "; going on in the background"));
+        log::notice(cat(server.error().message, "; the start continues in the background"));
         auto begun = go_on_starting(
             call,
             settings,

@@ -76,7 +76,7 @@ Result<> end_in_time(const ocf::Call& call, const Settings& settings, pid_t pid)
         log::warning(
             cat("the server (pid ",
                 pid,
-                ") tells nothing of itself, ending it at once; is its disk full?"));
+                ") does not answer status queries, killing it at once; is its disk full?"));
         return kill_server(settings, pid, call.deadline);
     }
     const auto closed = word == LastWord::open && call.environment.promotable
@@ -84,7 +84,7 @@ Result<> end_in_time(const ocf::Call& call, const Settings& settings, pid_t pid)
                             : Result<>();
     if (!closed) {
         log::error(cat(
-            "could not close the server for writes, ending it instead: ", closed.error().message));
+            "could not make the server read-only, killing it instead: ", closed.error().message));
         return kill_server(settings, pid, call.deadline);
     }
     return end_server(settings, pid, time_to_kill(call), call.deadline);
@@ -101,14 +101,14 @@ Result<> end_all(const ocf::Call& call, const Settings& settings, std::optional<
         if (pid && call.deadline.passed()) {
             return Error{
                 Errc::timeout,
-                "somebody outside the cluster starts the server again and again: systemctl disable "
+                "something outside the cluster keeps restarting the server; run: systemctl disable "
                 "--now mariadb"};
         }
         if (pid) {
             log::warning(
-                cat("somebody outside the cluster starts the server again (pid ",
+                cat("something outside the cluster has restarted the server (pid ",
                     *pid,
-                    "); leave it to the cluster: systemctl disable --now mariadb"));
+                    "); let only the cluster start it: systemctl disable --now mariadb"));
         }
     }
     return {};

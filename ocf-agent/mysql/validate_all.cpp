@@ -49,7 +49,8 @@ ocf::Outcome validate_all(const ocf::Call& call)
     }
     auto report = look_at_setup(call, settings);
     if (!report) {
-        return Outcome::failure(std::move(report).error().during("could not run the preflight"));
+        return Outcome::failure(
+            std::move(report).error().during("could not check the host's setup"));
     }
     for (const auto& warnings : {report->warnings, cluster_warnings(call)}) {
         std::ranges::for_each(warnings, log::warning);

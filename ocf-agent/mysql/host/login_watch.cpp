@@ -64,7 +64,8 @@ public:
         // then.
         const auto states = read_of_all("state");
         if (!states) {
-            log::info(cat("could not try the logins of a failover: ", states.error().message));
+            log::info(
+                cat("could not test the logins that a failover needs: ", states.error().message));
             return;
         }
         for (const auto& [host, state] : *states) {

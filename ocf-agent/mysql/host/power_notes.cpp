@@ -68,24 +68,24 @@ void warn_of_restart(
     if (before.has_lost_power(start.boot) && before.term.is_last && !start.syncs_commits) {
         log::warning(
             cat(node,
-                " has lost its power as the writer, and its server does not sync each commit: what "
-                "it wrote last may be lost, or be missing in its binary log only; when another "
-                "host is the writer, mmm_clone ",
+                " has lost its power as the writer, and its server does not sync each commit: its "
+                "last transactions may be lost, or be missing from its binary log only; when "
+                "another host is the writer, rebuild it: mmm_clone ",
                 node));
     }
     if (doubt == model::ReceivedDoubt::unopened) {
-        log::warning(
-            cat("the server of ",
-                node,
-                " could not read master.info or relay-log.info, so that it is unknown what it had "
-                "received; it forgets its source and fetches that again from the writer"));
+        log::warning(cat(
+            "the server of ",
+            node,
+            " could not read master.info or relay-log.info, so it is unknown which transactions it "
+            "had received; its replication is reset and fetches them again from the writer"));
     } else if (
         doubt == model::ReceivedDoubt::lost_power && model::needs_proof(start.durability) &&
         start.uses_gtid && !before.term.is_last) {
         log::warning(
             cat(node,
-                " has lost its power, and perhaps received transactions that were not on its disk "
-                "yet; it fetches them again from the writer"));
+                " has lost its power, and may have lost received transactions that were not on its "
+                "disk yet; it fetches them again from the writer"));
     }
 }
 
@@ -194,15 +194,14 @@ void look_for_dropped_relay_log(
     log::warning(
         term ? cat("somebody has started replication on ",
                    node,
-                   " while its source does not answer: the server has dropped its relay log, and "
-                   "perhaps "
-                   "acknowledged transactions")
-             : cat("could not read who was the last writer (",
+                   " while its source does not answer: the server has dropped its relay log, which "
+                   "may have held transactions that it had acknowledged (semi-sync)")
+             : cat("could not read which host was the last writer (",
                    term.error().message,
                    "), and the relay log of ",
                    node,
-                   " is empty: the host does not count for the proof until it has caught up with a "
-                   "writer"));
+                   " is empty: until this host has caught up with a writer, a failover cannot use "
+                   "it to verify that no committed transaction is missing"));
     log::failure(
         note_and_tell(call, settings, [](model::HostNotes& now) { now.unproven.emplace(); }));
 }

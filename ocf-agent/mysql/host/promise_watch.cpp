@@ -51,16 +51,16 @@ void look_at_variables(
                        : std::vector<model::Doubt>{{cat("not checked: ", read.error().message)}};
     if (const auto& link = self.facts->link; self.is_master && link && !link->filter.empty()) {
         doubts.push_back(
-            {cat("its replication leaves changes out (",
+            {cat("its replication filters out changes (",
                  link->filter,
-                 "), so it cannot take over without a loss; remove that setting, then mmm_clone ",
+                 "), so it cannot take over without data loss; remove that setting, then "
+                 "mmm_clone ",
                  self.name),
              true});
     }
     if (self.facts->semi_sync.has_other_receivers && self.facts->read_only) {
-        doubts.push_back(
-            {"a named channel receives, and a server cannot acknowledge commits beside "
-             "it; let the writer have that channel"});
+        doubts.push_back({"a named replication channel is running, so this host sends no semi-sync "
+                          "acknowledgements; move that channel to the writer"});
     }
     // A server whose commits wait does not tell the filters of its log.
     const bool has_filters = read && read->variables.contains("binlog_do_db");
@@ -68,7 +68,8 @@ void look_at_variables(
     const auto log_fault = has_filters ? model::log_fault(*read) : last.log_fault;
     // They change only with a restart, which ends this memory as well.
     if (read && !has_filters && !last.has_seen_log_filters) {
-        doubts.push_back({"not checked: the filters of the binary log, because commits wait"});
+        doubts.push_back({"not checked: the filters of the binary log, because commits are waiting "
+                          "for a replica"});
     }
     if (!log_fault.empty() && self.is_master) {
         doubts.push_back({cat(log_fault, "; remove the filter from my.cnf")});
@@ -172,7 +173,7 @@ Result<std::optional<std::string>> find_lease_fault(const Settings& settings, De
     const auto words = split(said->standard_output); // "NAME (u32) = 3000"
     const auto token = words.empty() ? std::nullopt : parse_number<std::int64_t>(words.back());
     if (said->exit_status != 0 || !token) {
-        return Error{Errc::unreachable, "Corosync does not tell its token time-out"};
+        return Error{Errc::unreachable, "Corosync does not report its token time-out"};
     }
     auto fault = model::lease_against_token(settings.lease, std::chrono::milliseconds(*token));
     return fault.empty() ? std::nullopt : std::optional(std::move(fault));

@@ -149,8 +149,9 @@ CachedReach ask_reach(
     // Others had no time to look yet; and a writer is not given up for what its neighbours lack.
     if (asked.why.empty() && !first && facts.read_only) {
         const auto without = neighbours_without_it(call);
-        asked.why =
-            without.empty() ? std::string() : cat("it is not reached from ", join(without, ", "));
+        asked.why = without.empty()
+                        ? std::string()
+                        : cat("its server cannot be reached from ", join(without, ", "));
     }
     return asked;
 }

@@ -213,7 +213,7 @@ void publish_last_report(const ocf::Call& call, const Settings& settings)
     for (int tries = 1;
          !publish_in_time(call, settings) && tries < most_tries && !call.deadline.passed();
          ++tries) {
-        log::info("the cluster has not taken the host's last report in time: trying again");
+        log::info("the cluster did not accept the host's last status report in time: trying again");
     }
 }
 

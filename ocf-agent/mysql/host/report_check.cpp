@@ -77,7 +77,7 @@ bool is_due(ReportCheck& check, const std::string& daemons, std::int64_t now)
 /// new.
 void have_all_written(const ocf::Call& call, const cluster::PacemakerTools& tools)
 {
-    log::warning("the cluster has forgotten what this host reported: reporting it again");
+    log::warning("the cluster has lost this host's node attributes: writing them again");
     if (auto done = tools.refresh_attributes(call.deadline.within(tool_budget)); !done) {
         log::warning(done.error().message);
     }

@@ -94,7 +94,9 @@ Result<Closing> Closing::parse(std::string_view text)
     const auto blank = text.find(' ');
     const auto at = parse_number<std::int64_t>(text.substr(0, blank));
     if (!at || blank == std::string_view::npos) {
-        return Error{Errc::malformed_input, cat("\"", text, "\" tells no closing of a writer")};
+        return Error{
+            Errc::malformed_input,
+            cat("\"", text, "\" is not a valid record of when a writer became read-only")};
     }
     const auto words = text.substr(blank + 1);
     auto had = words == no_transactions ? Result<model::Transactions>()

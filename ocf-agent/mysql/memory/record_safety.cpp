@@ -186,7 +186,8 @@ Result<> check_alone_is_known(const ocf::Call& call, const Settings& settings)
         TermStore(settings).read_record(call.environment.node, call.deadline.within(tool_budget));
     if (!term || !*term || !(*term)->is_alone()) {
         RETURN_IF_ERROR(term);
-        return Error{Errc::conflict, "the record of the writer's term was changed meanwhile"};
+        return Error{
+            Errc::conflict, "the cluster's record of the current writer was changed meanwhile"};
     }
     return check_quorum(call);
 }

@@ -271,7 +271,10 @@ void keep_history(const std::string& resource, const std::string& writer)
         pause_for(clients_first);
         if (deadline.passed()) {
             // A slow writer tells later, and complete_history() may have been first.
-            log::info(cat("no word of the move to ", writer, " yet; the monitor asks again"));
+            log::info(
+                cat("the writer change to ",
+                    writer,
+                    " is not recorded yet; the next monitor operation checks again"));
             return;
         }
     } while (!add_told_move(resource, writer, deadline));

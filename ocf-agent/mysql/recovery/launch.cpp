@@ -50,7 +50,7 @@ Result<std::unique_ptr<db::Server>> wait_until_ready(
                 Errc::timeout,
                 cat("the server is still starting (crash recovery?); ",
                     read_server_words(settings, logs).file,
-                    " shows how far it is")};
+                    " shows its progress")};
         }
         static_cast<void>(work.idle());
         pause_for(poll_interval);
@@ -67,16 +67,18 @@ Result<Launched> launch(const ocf::Call& call, const Settings& settings)
     if (const auto killed = find_killed_server(settings)) {
         return Error{
             Errc::refused,
-            cat("what is left of the server that was killed (pid ",
+            cat("the killed server (pid ",
                 *killed,
-                ") waits for its disk in the kernel; look at the disk of ",
+                ") is stuck in disk I/O in the kernel; check the disk of ",
                 settings.datadir)};
     }
     // It would wait for room, and the cluster for it, whatever happens elsewhere meanwhile.
     if (!has_room(settings.datadir)) {
         return Error{
             Errc::refused,
-            cat("no room is left in ", settings.datadir, "; make room, then it is started again")};
+            cat("no disk space is left in ",
+                settings.datadir,
+                "; free some, then the cluster starts the server again")};
     }
     note_unchecked_crash(call, settings);
     const auto recovery = prepare_recovery(call, settings);
@@ -125,9 +127,10 @@ Arrival await_without_roll_back(const ocf::Call& call, const Settings& settings,
     }
     if (arrival.server) {
         log::warning(
-            cat("crash recovery could not take back what no other host had acknowledged (",
+            cat("crash recovery could not roll back the transactions that no other host had "
+                "acknowledged (",
                 why,
-                "): it is kept, and compared with the writer's data"));
+                "): they are kept, and compared with the writer's data"));
     }
     return arrival;
 }
@@ -154,7 +157,7 @@ Arrival start_with_whole_log(const ocf::Call& call, const Settings& settings, Ar
     completed = completed ? put_back(*crashed, facts->executed) : std::move(completed);
     if (!completed) {
         log::warning(
-            cat("the binary log still lacks what the server had committed: ",
+            cat("the binary log still lacks transactions that the server had committed: ",
                 completed.error().message));
     }
     auto logs = ends_of_logs(settings);

@@ -116,7 +116,7 @@ void write_under_new_names(const Settings& settings)
 {
     if (auto removed = remove_server_uuid(settings.datadir); !removed) {
         log::warning(
-            cat("GTIDs of lost transactions may be reused; give hosts that were away new data "
+            cat("GTIDs of lost transactions may be reused; rebuild the hosts that were down "
                 "(mmm_clone HOST): ",
                 removed.error().message));
     }

@@ -147,9 +147,10 @@ Error ended_start(const ServerWords& words)
 {
     return Error{
         Errc::internal,
-        words.reason ? cat("it ended with \"", *words.reason, "\"; see ", words.file)
-                     : cat("it ended and logged no error (killed, or no room for its log?); see ",
-                           words.file)};
+        words.reason
+            ? cat("it ended with \"", *words.reason, "\"; see ", words.file)
+            : cat("it ended and logged no error (killed, or no disk space for its log?); see ",
+                  words.file)};
 }
 
 Result<> go_on_starting(

@@ -175,7 +175,7 @@ acknowledge_for_replicas(const ocf::Call& call, const Settings& settings, db::Se
                host.facts->held().covers(written->executed.of_writers());
     });
     if (!is_received) {
-        return Error{Errc::refused, "no replica is known to have all that was written"};
+        return Error{Errc::refused, "no replica is known to have all of the writer's transactions"};
     }
     const MoreRoom room(server); // the waiting clients may have taken all of it
     return db::acknowledge_up_to(

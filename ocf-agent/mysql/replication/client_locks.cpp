@@ -54,7 +54,7 @@ Result<> end_suspects(db::Server& server, bool is_first_try, const std::string& 
                 join(std::vector(users.begin(), users.end()), ", "),
                 "), since ",
                 why,
-                "; repeat a backup that was running there"));
+                "; if one of them was a backup, repeat the backup"));
     }
     return server.end_sessions(suspects);
 }
@@ -104,13 +104,14 @@ public:
             return end_suspects(
                 **server,
                 !std::exchange(has_ended_clients_, true),
-                cat(cause, ", and a client's lock keeps its replication from turning"));
+                cat(cause,
+                    ", and a client's lock keeps that host from switching its replication source"));
         }
         if (!std::exchange(has_interrupted_, true)) {
             log::warning(
                 cat(cause,
-                    ", whose applier does not stop: rolling back what it is applying, which is "
-                    "fetched again"));
+                    ", whose replication SQL thread does not stop: rolling back the transaction "
+                    "being applied, which will be fetched again"));
         }
         std::vector<model::ClientSession> threads(still->interruptible.size());
         for (std::size_t i = 0; i < threads.size(); ++i) {
@@ -135,7 +136,7 @@ void end_locks_of_clients(const ocf::Call& call, db::Server& server)
         return;
     }
     log::warning(
-        cat("a lock of a client holds up what ",
+        cat("a client's lock blocks transactions that ",
             call.environment.node,
             " has to apply before it is promoted: ending its clients' sessions"));
     if (const auto ended = server.end_client_sessions(); !ended) {
@@ -155,7 +156,7 @@ void end_locks_at_source(const ocf::Call& call, const Settings& settings, const 
             false,
             cat("a client's lock on ",
                 source,
-                " holds up transactions that ",
+                " blocks transactions that ",
                 call.environment.node,
                 " needs before it is promoted")));
     }

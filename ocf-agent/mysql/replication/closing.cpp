@@ -23,9 +23,9 @@ Result<model::Transactions> close_writer(
     RETURN_IF_ERROR(run_plan(plan, call, settings, server));
     auto facts = server.read_facts();
     if (!facts || !facts->read_only) {
-        return Error{Errc::internal, "read_only was set, but the server does not say so"};
+        return Error{Errc::internal, "read_only was set, but the server does not report it as ON"};
     }
-    log::notice(cat(call.environment.node, " is closed for writes at ", facts->executed.to_text()));
+    log::notice(cat(call.environment.node, " is read-only at ", facts->executed.to_text()));
     return std::move(facts->executed);
 }
 

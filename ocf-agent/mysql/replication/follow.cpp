@@ -202,10 +202,9 @@ Result<> check_source(
     const auto role = read_agent_state(call.environment.resource).role;
     if (role.followed == source.name && model::has_lost_its_place(self, role.followed_server)) {
         log::error(
-            cat("another server answers at ",
+            cat("a different server now answers at ",
                 source.name,
-                ", where places in the log of the one "
-                "before mean nothing: the data of ",
+                ", and the previous server's binlog positions are not valid on it: the data of ",
                 self.name,
                 " may be wrong"));
         stand_still(call, server);

@@ -88,7 +88,8 @@ release_commits_alone(const ocf::Call& call, db::Server& server, const model::Se
     log::warning(
         cat("no replica acknowledges commits: ",
             call.environment.node,
-            " commits alone, and has the only copy until a replica has caught up "
+            " commits without semi-sync, and has the only copy of new transactions until a replica "
+            "has caught up "
             "(without_replica=continue)"));
     return facts.semi_sync.source_enabled ? server.commit_alone() : Result<>();
 }

@@ -65,7 +65,10 @@ void Handover::let_catch_up(const std::string& host)
         auto seen = candidate ? watch.look(server_, **candidate, until) : candidate.error();
         if (!seen) {
             log::warning(
-                cat("could not let ", host, " catch up before closing: ", seen.error().message));
+                cat("could not let ",
+                    host,
+                    " catch up before making the writer read-only: ",
+                    seen.error().message));
             return;
         }
         const auto next = model::judge_catch_up(*seen, slowdown == slowdowns.end());
@@ -84,7 +87,10 @@ void Handover::let_catch_up(const std::string& host)
         }
         if (next == model::Demotion::slow_down) {
             log::notice(
-                cat(host, " gains too little: each commit waits ", slowdown->count(), " ms"));
+                cat(host,
+                    " catches up too slowly: delaying each commit on the writer by ",
+                    slowdown->count(),
+                    " ms"));
             slowdown = hold_commits(*slowdown) ? std::next(slowdown) : slowdowns.end();
         }
     }
@@ -131,7 +137,10 @@ void Handover::let_transactions_finish()
         const auto until = Deadline::after(is_last ? hold - earlier / 2 : hold * 3 / 4 - earlier);
         while (!until.passed()) {
             if (have_transactions_finished()) {
-                log::info(cat("all short transactions commit, held for ", hold.count(), " ms"));
+                log::info(cat(
+                    "all short transactions have reached their commit; commits were delayed by ",
+                    hold.count(),
+                    " ms"));
                 return;
             }
             pause_for(between_looks);
@@ -215,7 +224,7 @@ Result<> Handover::end_sessions()
 
 void Handover::end_later(std::vector<model::ClientSession> sessions) const
 {
-    log::info(cat(sessions.size(), " client connections are ended after the move"));
+    log::info(cat(sessions.size(), " client connections will be ended after the switchover"));
     log::failure(run_in_background(
         "mmm-sessions", {}, [settings = settings_, sessions = std::move(sessions)] {
             // Connected first: a server that is restarted meanwhile numbers its sessions anew.

@@ -77,7 +77,7 @@ Error still_open(const std::string& writer)
     return Error{
         Errc::refused,
         cat(writer,
-            " is still open for writes and the cluster has lost it; close it by hand (SET GLOBAL "
+            " has left the cluster and is still writable; make it read-only (SET GLOBAL "
             "read_only=1), and configure fencing")};
 }
 
@@ -88,7 +88,7 @@ wait_for(const ocf::Call& call, const Settings& settings, const std::string& wri
     log::warning(
         cat("nobody has fenced ",
             writer,
-            ", which may still be open for writes: waiting until it has closed itself, at most ",
+            ", which may still be writable: waiting until it has made itself read-only, at most ",
             wait.count() / 1000,
             " s; configure fencing"));
     const auto until = call.deadline.within(wait);

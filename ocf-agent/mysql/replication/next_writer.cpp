@@ -122,8 +122,10 @@ void follow(const ocf::Call& call, const Settings& settings)
     if (!follows) {
         log::warning(follows.error().message); // the monitor tries again
     } else if (*follows) {
-        log::notice(cat(
-            call.environment.node, " follows ", read_agent_state(settings.resource).role.followed));
+        log::notice(
+            cat(call.environment.node,
+                " replicates from ",
+                read_agent_state(settings.resource).role.followed));
         judge_at_once(call, settings); // a host that waited for this gets its readers now
     }
 }
@@ -197,7 +199,9 @@ void follow_new_writer(const ocf::Call& call)
             settle_behind(call, settings, writer, promotion);
         } else {
             log::notice(
-                cat(writer, " has not opened: its promotion has failed, nobody follows it"));
+                cat(writer,
+                    " did not become writable: its promotion has failed, so this host does not "
+                    "switch its replication to it"));
         }
     });
     if (!begun) {

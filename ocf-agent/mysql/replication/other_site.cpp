@@ -77,7 +77,7 @@ Result<std::vector<model::Doubt>> look_at_source(const ocf::Call& call, const Se
         return Doubts{
             {cat("the source ",
                  settings.source,
-                 " is open for writes beside this cluster; close one of the two"),
+                 " and this cluster are both writable; make one of them read-only"),
              true}};
     case model::SiteChore::give_up_ticket:
         log::notice(cat(
@@ -130,7 +130,7 @@ void watch_in_background(const ocf::Call& call, const Settings& settings, bool i
                 error->message,
                 "); see mmm_site grants")});
         } else if (error != nullptr) {
-            log::info(cat("could not look at the other site: ", error->message));
+            log::info(cat("could not check the other site: ", error->message));
         }
         update_agent_state(settings.resource, [&](AgentState& state) {
             want_doubts(settings.resource, state.site_doubts, doubts, state);
@@ -157,7 +157,7 @@ Result<> close_for_other_site(
     if (!hands_over || facts.read_only) {
         return {};
     }
-    log::notice("the other site asks for the writer's role: closing for writes");
+    log::notice("the other site asks for the writer's role: making the writer read-only");
     const auto lock = lock_replication(settings.resource, call.deadline);
     const auto closed = noted ? close_writer(call, settings, server, {}) : noted.error();
     facts.read_only = closed.has_value();
@@ -207,7 +207,8 @@ Result<std::uint64_t> site_number_to_open(
             Errc::refused,
             cat("the site at ",
                 settings.source,
-                " has asked for the writer's role; if that site is not open and shall not be: "
+                " has asked for the writer's role; if that site is read-only and is to stay so, "
+                "run: "
                 "mmm_site reopen")};
     }
     return number;

@@ -112,7 +112,7 @@ private:
             RETURN_IF_ERROR(events);
             if (events->empty()) { // it is in the file, and about to be shown
                 return Error{
-                    Errc::timeout, "the binary log does not show yet what was written last"};
+                    Errc::timeout, "the binary log does not show the latest transactions yet"};
             }
             // Of the last transaction of a full page some events may be missing.
             const auto begun = [&](std::size_t at) {
@@ -143,7 +143,7 @@ private:
             ++first;
         }
         if (first == files.rend()) {
-            return Error{Errc::refused, "the binary log that has them is purged"};
+            return Error{Errc::refused, "the binary log with these transactions has been purged"};
         }
         for (auto file = first.base() - 1; file != files.end(); ++file) {
             RETURN_IF_ERROR(read_file(file->filename()));
@@ -287,7 +287,7 @@ bool pass_over_harmless_writes(
         if (!writes->empty()) {
             log::notice(
                 cat(self.name,
-                    " wrote into its own log while it was closed, and changed nothing: ",
+                    " wrote to its binary log while it was read-only, but changed no data: ",
                     model::to_text(*writes)));
         }
         harmless = harmless.merged_with(own.ahead_of(known));
@@ -327,15 +327,16 @@ Result<std::vector<model::OwnWrite>> settle_own_writes(
     if (!known.covers(own)) {
         auto writes = read_writes_of(self.facts->identity, call, settings, server, self, known);
         if (!writes) {
-            return std::move(writes).error().during("looking at what this host wrote by itself");
+            return std::move(writes).error().during(
+                "checking the transactions that originated on this host");
         }
         if (std::ranges::any_of(*writes, &model::OwnWrite::changes_data)) {
             return writes;
         }
-        log::notice(cat(
-            self.name,
-            " wrote into its own log while it was closed, and changed nothing that it replicates: ",
-            model::to_text(*writes)));
+        log::notice(
+            cat(self.name,
+                " wrote to its binary log while it was read-only, but changed no replicated data: ",
+                model::to_text(*writes)));
         now.own_after = writer.facts->executed.written_by(self.facts->identity);
         now.own = own;
     }

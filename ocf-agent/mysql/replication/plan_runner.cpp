@@ -187,7 +187,8 @@ public:
         if (has_opened_) {
             // A stop of the applier would wait for its commit, and that commit for replicas, which
             // follow only after this promotion.
-            log::warning("replication was started during the promotion: stopping its receiver");
+            log::warning("replication was started during the promotion: stopping the replication "
+                         "I/O thread");
             return stop_receiver_at_once(server_);
         }
         return stop_replication_at_once(server_) ? server_.forget_source() : std::move(forgotten);
@@ -264,8 +265,8 @@ public:
     {
         if (auto left_out = server_.leave_out_numbers(); !left_out) {
             log::warning(
-                cat("GTIDs of lost transactions may be reused; give hosts that were away "
-                    "new data (mmm_clone HOST): ",
+                cat("GTIDs of lost transactions may be reused; rebuild the hosts that were down "
+                    "(mmm_clone HOST): ",
                     left_out.error().message));
         }
         return {};
@@ -302,8 +303,9 @@ private:
                 cat(what,
                     " of ",
                     from,
-                    " was not applied in time, or the applier stopped; let the host catch up "
-                    "(SHOW SLAVE STATUS tells what holds it up), then try again")};
+                    " was not applied in time, or the replication SQL thread stopped; let the host "
+                    "catch up "
+                    "(SHOW SLAVE STATUS shows what blocks it), then try again")};
         }
         return {};
     }
@@ -378,10 +380,10 @@ private:
             return Error{
                 Errc::refused,
                 cat(second->semi_sync.waiting,
-                    " commits wait for a replica that does not come, and ending them would keep "
-                    "what no other host has")};
+                    " commits wait for a semi-sync replica in vain, and killing their sessions "
+                    "would commit transactions that no other host has")};
         }
-        log::warning(cat(why.message, ": ending them"));
+        log::warning(cat(why.message, ": ending the client sessions"));
         RETURN_IF_ERROR(server_.end_client_sessions());
         return {};
     }

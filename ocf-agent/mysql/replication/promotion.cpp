@@ -87,13 +87,13 @@ std::optional<model::Refusal> wait_for_last_writer(
     }
     return model::Refusal{
         cat(inputs.self.name,
-            " would lose acknowledged writes, so the server of ",
+            " would lose committed transactions, so the server of ",
             term.writer,
             " has ",
             chance.count(),
             " s to come back first (",
             plan.possible_loss.front(),
-            "); not to wait: mmm_control promote --accept-loss ",
+            "); to promote now and accept the loss: mmm_control promote --accept-loss ",
             inputs.self.name)};
 }
 
@@ -207,7 +207,7 @@ decide_patiently(const ocf::Call& call, const Settings& settings, db::Server& se
         }
         if (!told) {
             log::warning(cat(
-                "waiting with the promotion: ", std::get<model::Refusal>(choice.decision).reason));
+                "the promotion is waiting: ", std::get<model::Refusal>(choice.decision).reason));
         }
         pause_for(promotion_retry);
     }
@@ -237,7 +237,7 @@ Result<model::WriterRecord> begin_term(
     record.site = *site;
     if (auto recorded = TermStore(settings).record(record, call.deadline.within(2 * tool_budget));
         !recorded) {
-        return std::move(recorded).error().during("recording the move");
+        return std::move(recorded).error().during("recording the writer change");
     }
     const auto& steps = std::get<model::Plan>(promotion.choice.decision).steps;
     const bool has_left_gap = std::ranges::any_of(steps, [](const model::Step& step) {

@@ -80,7 +80,7 @@ ask(const ocf::Call& call, const Settings& settings, const std::vector<std::stri
             model::HostFacts host;
             host.name = peer;
             host.is_master = settings.is_master(peer);
-            host.error = "corosync has lost it";
+            host.error = "it has left the Corosync membership";
             seen.push_back(std::move(host));
         } else {
             asked.push_back(peer);

@@ -100,7 +100,8 @@ ocf::Outcome put_off_promotion(const ocf::Call& call, const Settings& settings, 
         state.role.is_closed();
     });
     if (progress != nullptr) {
-        log::notice(cat("the promotion of ", node, " is put off, it ", model::describe(*progress)));
+        log::notice(
+            cat("the promotion of ", node, " is postponed, it ", model::describe(*progress)));
     } else {
         log::error(cat("could not promote: ", std::get<std::string>(why)));
     }
@@ -114,11 +115,11 @@ ocf::Outcome put_off_promotion(const ocf::Call& call, const Settings& settings, 
     }
     if (!judged) {
         return ocf::Outcome::failure(
-            std::move(judged).error().during("could not put the promotion off"));
+            std::move(judged).error().during("could not postpone the promotion"));
     }
     return ocf::Outcome::failure(
         ocf::ExitCode::generic,
-        cat("could not put the promotion off: the cluster does not learn that ",
+        cat("could not postpone the promotion: could not report to the cluster that ",
             node,
             " ",
             model::describe(*progress)));

@@ -105,7 +105,7 @@ bool find_writer(const ocf::Call& call, const Settings& settings)
         if (!facts || facts->read_only) {
             return !facts; // a term is on record a moment before its writer opens
         }
-        log::warning(cat("nobody told this host that ", writer, " is the writer"));
+        log::warning(cat("this host missed the notification that ", writer, " is the writer"));
         log::failure(change_role(resource, [&](model::Role& role) { role.hears_of(writer); }));
     }
     return !complete_history(resource, **term);
@@ -137,8 +137,11 @@ Result<> note_standing(const std::string& resource, const model::HostFacts& self
         return {};
     }
     log::notice(
-        why.empty() ? cat(self.name, " is no bystander any more")
-                    : cat(self.name, " is a bystander, and acknowledges no commits: ", why));
+        why.empty()
+            ? cat(self.name, " is no longer a bystander (a slave that only replicates)")
+            : cat(self.name,
+                  " is a bystander (it only replicates, and sends no semi-sync acknowledgements): ",
+                  why));
     return change_agent_state(resource, [&](AgentState& state) {
         state.role.bystander = why;
         want_if_any(model::attribute_name("bystander", resource), encode_field(why), state);
@@ -207,7 +210,8 @@ Result<> tend_receiver(
     if (chore == Chore::make_room) {
         const auto is_in = let_receiver_in(call, settings, server, writer);
         if (is_in && !*is_in) {
-            log::warning("other clients were faster; replication tries again");
+            log::warning(
+                "other clients took the writer's free connections first; replication tries again");
         }
         RETURN_IF_ERROR(is_in);
         return {};
@@ -219,7 +223,7 @@ Result<> tend_receiver(
             log::notice(
                 cat("replication logs in to ",
                     writer,
-                    " with the account that the file credentials has now"));
+                    " with the account and password that are now in the credentials file"));
         }
         RETURN_IF_ERROR(renewed);
         return {};

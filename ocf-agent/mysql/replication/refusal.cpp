@@ -69,7 +69,8 @@ void reconsider_refusal(const ocf::Call& call, const Settings& settings, db::Ser
         const auto choice = trial ? decide_on_trial(*trial, settings, server) : trial.error();
         if (!choice) {
             log::warning(
-                cat("could not look whether the refusal still holds: ", choice.error().message));
+                cat("could not check whether the promotion is still refused: ",
+                    choice.error().message));
             return;
         }
         const auto* refusal = std::get_if<model::Refusal>(&choice->decision);

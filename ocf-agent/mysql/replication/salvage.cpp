@@ -202,7 +202,7 @@ void apply_what_was_received(
     if (auto applied = apply_kept_relay_log(call, settings, server, next_writer); !applied) {
         log::warning(std::move(applied)
                          .error()
-                         .during("could not apply what was received before the restart")
+                         .during("could not apply the transactions received before the restart")
                          .message);
     }
 }

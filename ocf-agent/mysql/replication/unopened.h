@@ -15,7 +15,7 @@
 namespace mmm::mysql {
 
 constexpr std::string_view opened_by_hand =
-    " was open for writes without being promoted: closing it; find out who set read_only=OFF";
+    " was writable without being promoted: making it read-only; find out who set read_only=OFF";
 
 ocf::Outcome promotion_failed(const Error& error);
 

@@ -49,9 +49,10 @@ Result<> restore_term(const ocf::Call& call, const Settings& settings)
         return {};
     }
     log::warning(
-        cat("the cluster's configuration is of the time before move ",
+        cat("the cluster's configuration is older than writer change number ",
             again->move,
-            ": recording that move again; check that no change of yours is lost"));
+            ": recording that change again; check that none of your own configuration changes is "
+            "lost"));
     update_agent_state(settings.resource, [](AgentState& state) {
         state.writer_watch.surveyed.clear();
         state.told_events.reset();
@@ -68,7 +69,8 @@ void keep_term(const ocf::Call& call, const Settings& settings)
     }
     const auto restored = restore_term(call, settings);
     if (const auto kept = restored ? forget_outdated_departure(call) : restored; !kept) {
-        log::info(cat("could not look for the record of this term: ", kept.error().message));
+        log::info(cat(
+            "could not check the cluster's record of the current writer: ", kept.error().message));
         return;
     }
     update_agent_state(settings.resource, [&](AgentState& now) {
@@ -155,8 +157,8 @@ void keep_acknowledgement(
         const auto done = acknowledge_for_replicas(call, settings, server);
         log::warning(
             done ? cat(facts.semi_sync.waiting,
-                       " commits of clients waited for what a replica has received already: "
-                       "acknowledged them")
+                       " commits of clients waited for a semi-sync acknowledgement, although a "
+                       "replica had received them: the agent has acknowledged them")
                  : cat(facts.semi_sync.waiting,
                        " commits of clients wait for a replica, and go on waiting: ",
                        done.error().message));
@@ -165,13 +167,14 @@ void keep_acknowledgement(
         log::warning(
             cat(facts.semi_sync.waiting,
                 " commits of clients wait, because no replica is connected that could acknowledge "
-                "them; bring one back, or set durability=available"));
+                "them; bring a replica back, or set durability=available"));
     }
     if (model::acknowledgement_is_as_wanted(
             facts.semi_sync, settings.durability, settings.acknowledgement_timeout)) {
         return;
     }
-    log::warning("semi-synchronous replication is not set as the parameters want: setting it");
+    log::warning(
+        "semi-synchronous replication does not match the resource's parameters: correcting it");
     auto done =
         server.require_acknowledgement(settings.durability, settings.acknowledgement_timeout);
     if (!done) {

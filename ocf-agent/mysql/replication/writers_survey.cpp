@@ -84,9 +84,9 @@ doubts_of_writer(const model::WriterFindings& findings, const model::WriterRecor
     if (!term.strangers.empty()) {
         doubts.push_back(
             {cat(term.strangers,
-                 ", so a failover cannot prove that nothing is lost; switch semi-sync off on "
+                 ", so a failover cannot verify that nothing is lost; switch semi-sync off on "
                  "that replica (rpl_semi_sync_slave_enabled, rpl_semi_sync_replica_enabled), and "
-                 "restart its receiver"),
+                 "restart its replication I/O thread"),
              true});
     }
     for (const auto& why : findings.cut_off) {
@@ -123,7 +123,8 @@ Result<std::optional<std::vector<model::Doubt>>> judge_and_record(
         },
         call.deadline.within(tool_budget)));
     if (watch.is_alone && !term.is_alone()) {
-        log::notice("a replica has all that was committed alone: there are two copies again");
+        log::notice("a replica has received all transactions that were committed without "
+                    "semi-sync: there are two copies again");
     }
     watch.is_alone = term.is_alone();
     auto doubts = doubts_of_writer(confirmed, term);
@@ -141,7 +142,7 @@ doubts_after_failure(const WriterWatch& watch, const Error& error)
     const bool is_new = watch.has_failed && std::ranges::count(doubts, unchecked) == 0;
     log::write(
         is_new ? log::Level::warning : log::Level::info,
-        cat("could not look at the replicas: ", error.message));
+        cat("could not check the replicas: ", error.message));
     doubts.push_back(unchecked);
     return is_new ? std::optional(std::move(doubts)) : std::nullopt;
 }

@@ -67,8 +67,8 @@ Result<> check_datadir(const Settings& settings)
         return ocf::bad_on_this_host(
             "datadir",
             settings.datadir,
-            "its data was being replaced when that was interrupted",
-            "type mmm_restore on this host, which finishes the exchange");
+            "the replacement of its data was interrupted",
+            "type mmm_restore on this host, which finishes the replacement");
     }
 
     struct stat status {};
@@ -170,7 +170,7 @@ Result<> check_names(const ocf::Call& call, const Settings& settings)
             "masters",
             join(settings.masters, " "),
             cat("unknown host \"", master, "\": ", address.error().message),
-            "mend this host's name service (/etc/hosts), or give the address in host_map");
+            "fix this host's name service (/etc/hosts), or give the address in host_map");
         if (call.environment.action == "validate-all") {
             return fault;
         }
@@ -219,7 +219,7 @@ Result<> check_durability(const std::string& text)
 {
     if (!model::parse_durability(text)) {
         return ocf::bad_parameter(
-            "durability", text, "no such profile", "set it to lossless or available");
+            "durability", text, "unknown value", "set it to lossless or available");
     }
     return {};
 }
@@ -228,7 +228,7 @@ Result<> check_without_replica(const std::string& text)
 {
     if (!model::parse_without_replica(text)) {
         return ocf::bad_parameter(
-            "without_replica", text, "no such choice", "set it to wait or continue");
+            "without_replica", text, "unknown value", "set it to wait or continue");
     }
     return {};
 }
@@ -265,7 +265,7 @@ Result<> check_bystanders(const ocf::Call& call, const Settings& settings)
         auto fault = ocf::bad_parameter(
             "bystanders",
             join(settings.bystanders, " "),
-            cat("\"", host, "\" is no slave of the cluster"),
+            cat("\"", host, "\" is not a slave of the cluster"),
             "name slaves only");
         if (call.environment.action == "validate-all") {
             return fault;

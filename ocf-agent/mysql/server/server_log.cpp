@@ -51,9 +51,9 @@ Result<> make_output_folder()
     if (folder.st_uid != ::geteuid() || (folder.st_mode & (S_IWGRP | S_IWOTH)) != 0) {
         return Error{
             Errc::no_permission,
-            cat("others than root may write in ",
+            cat("users other than root may write in ",
                 output_folder,
-                "; give it to root, with mode 755")};
+                "; set its owner to root and its mode to 755")};
     }
     return {};
 }

@@ -363,7 +363,8 @@ void end_supervisor(pid_t server)
     log::warning(
         cat("mysqld_safe (pid ",
             parent,
-            ") would start the server again: ending it; leave the server to the cluster"));
+            ") would start the server again: killing mysqld_safe; let only the cluster start the "
+            "server"));
     send_signal(process, SIGKILL); // it passes no other signal on, nor heeds it
     static_cast<void>(ends_by(process, Deadline::after(kill_time)));
 }
@@ -394,13 +395,12 @@ Result<> kill_server(const Settings& settings, pid_t pid, Deadline deadline)
             log::warning(
                 cat("the server (pid ",
                     pid,
-                    ") is dead, but for what waits in the kernel; look at its disk"));
+                    ") was killed, but is stuck in disk I/O in the kernel; check its disk"));
             end_all_connections(settings.port);
             return {};
         }
         if (deadline.passed()) {
-            return Error{
-                Errc::timeout, cat("the server (pid ", pid, ") has not gone after SIGKILL")};
+            return Error{Errc::timeout, cat("the server (pid ", pid, ") still runs after SIGKILL")};
         }
     }
     return {};
