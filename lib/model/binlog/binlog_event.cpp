@@ -195,7 +195,7 @@ Error damaged_event_at(std::uint64_t offset)
 
 Error log_without_gtid()
 {
-    return Error{Errc::unsupported, "it has no GTIDs (gtid_mode=ON gives them)"};
+    return Error{Errc::unsupported, "it has no GTIDs (they need gtid_mode=ON)"};
 }
 
 std::string GtidEvent::to_text() const

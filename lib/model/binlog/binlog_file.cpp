@@ -56,7 +56,7 @@ template<typename Take>
 Result<> for_each_event(const LogBytes& binlog, const Take& take)
 {
     if (!binlog.starts_with(log_magic) || is_encrypted(binlog)) {
-        return Error{Errc::unsupported, "the file is encrypted, or is no binary log"};
+        return Error{Errc::unsupported, "the file is encrypted, or is not a binary log"};
     }
     auto at = log_magic.size();
     while (const auto event = event_at(binlog, at)) {

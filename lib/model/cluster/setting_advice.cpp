@@ -30,8 +30,8 @@ void advise_on_load(const ClusterConfiguration& configuration, Advice& advice)
     constexpr std::string_view property = "load-threshold";
     if (value_of(configuration.properties, property).empty()) {
         advice.push_back(
-            {"while a host is busy the whole cluster does one thing at a time, a failover too "
-             "(load-threshold is not set: 80 % of the processors)",
+            {"while a host is under load, Pacemaker runs only one action at a time in the whole "
+             "cluster, which slows a failover (load-threshold is not set; its default is 80 %)",
              property_command(property, documented_load_threshold)});
     }
 }
@@ -41,8 +41,8 @@ void advise_on_transitions(const ClusterConfiguration& configuration, Advice& ad
     constexpr std::string_view property = "transition-delay";
     if (value_of(configuration.properties, property).empty()) {
         advice.push_back(
-            {"when a host is lost, the cluster often stands still for one or two seconds more than "
-             "it has to (no transition-delay)",
+            {"when a host is lost, the cluster often takes one or two seconds longer than "
+             "necessary to react (no transition-delay)",
              property_command(property, documented_transition_delay)});
     }
 }
@@ -52,10 +52,10 @@ void advise_on_failed_starts(const ClusterConfiguration& configuration, Advice& 
     for (const auto& resource : configuration.resources) {
         if (is_address(resource) && !is_set(value_of(resource.meta, "failure-timeout"))) {
             advice.push_back(
-                {cat("a host on which ",
+                {cat("if ",
                      resource.id,
-                     " failed to start once, as while a switch restarts, never gets it again by "
-                     "itself (no failure-timeout)"),
+                     " fails to start on a host once (say, while a network switch restarts), that "
+                     "host never gets the address again automatically (no failure-timeout)"),
                  cat("pcs resource meta ",
                      resource.id,
                      " failure-timeout=",
@@ -85,7 +85,7 @@ void advise_on_late_addresses(const ClusterConfiguration& configuration, Advice&
         const auto update =
             cat("pcs resource update ", address->id, " ", writer_of, "=", database->id, " && ");
         advice.push_back(
-            {cat("after each promotion clients wait until all hosts have been told of it (the "
+            {cat("after each promotion clients wait until Pacemaker has notified all hosts (the "
                  "constraint ",
                  order.id,
                  ")"),

@@ -39,23 +39,23 @@ bool fences_by_watchdog(const NameValues& properties)
 std::vector<std::string> watchdog_faults(const WatchdogTimes& times)
 {
     if (!times.watchdog) {
-        return {"the time-out of sbd is unknown; look at SBD_WATCHDOG_TIMEOUT with \"pcs stonith "
+        return {"the time-out of sbd is unknown; check SBD_WATCHDOG_TIMEOUT with \"pcs stonith "
                 "sbd config\""};
     }
     std::vector<std::string> faults;
     const auto watchdog = whole_seconds(*times.watchdog);
     if (times.wait <= *times.watchdog) {
         faults.push_back(
-            cat("the cluster would take a lost host for reset after ",
+            cat("the cluster would treat a lost host as fenced after ",
                 whole_seconds(times.wait),
-                " s, and sbd resets it only after ",
+                " s, but sbd resets it only after ",
                 watchdog,
                 " s; write \"watchdog_timeout ",
                 watchdog,
-                "\" beside \"watchdog\" in the description"));
+                "\" beside \"watchdog\" in cluster.conf"));
     }
     if (!times.device_sync) {
-        faults.emplace_back("it is unknown how long Corosync waits for a quorum device; look at "
+        faults.emplace_back("it is unknown how long Corosync waits for a quorum device; check with "
                             "\"corosync-cmapctl quorum.device\"");
     } else if (*times.device_sync >= *times.watchdog) {
         faults.push_back(

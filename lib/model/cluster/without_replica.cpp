@@ -44,7 +44,7 @@ WithoutReplicaView view_without_replica(const ClusterView& view, const ResourceD
 std::string describe_only_copy(const std::string& writer)
 {
     return cat(
-        "there is one copy only: ",
+        "the latest commits have only one copy: ",
         writer,
         " has committed without a replica, and no other host takes over without its data");
 }

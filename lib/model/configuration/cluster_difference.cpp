@@ -127,7 +127,7 @@ private:
             difference_.obstacles.push_back(
                 cat("resource \"",
                     plan.id,
-                    "\" is configured with more than this program understands; change it by hand"));
+                    "\" has settings that mmm_config does not understand; change it by hand"));
         }
         difference_.resources.push_back(std::move(merged));
     }
@@ -256,7 +256,7 @@ private:
                         resource.id,
                         " (",
                         resource.agent,
-                        ") is not in the files"));
+                        ") is not in the configuration file"));
             }
         }
     }

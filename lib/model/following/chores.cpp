@@ -62,7 +62,8 @@ Reconciliation reconcile_receiver(const ReplicaSituation& at)
     } else if (receives_silently(self)) {
         return {
             Chore::restart_receiver,
-            "the replica does not acknowledge what it receives: starting its receiver again"};
+            "the replica sends no semi-sync acknowledgements: restarting its replication I/O "
+            "thread"};
     }
     if (self.semi_sync.has_other_receivers && self.semi_sync.replica_enabled) {
         return {Chore::restart_receiver};
@@ -72,8 +73,8 @@ Reconciliation reconcile_receiver(const ReplicaSituation& at)
             Chore::make_room,
             cat("all connections of the server of ",
                 role.writer,
-                " are in use: making room for replication; raise max_connections there if it "
-                "happens often")};
+                " are in use: freeing one for replication; if this happens often, raise "
+                "max_connections on that server")};
     }
     return {is_refused(self) && at.may_renew_login ? Chore::renew_login : Chore::nothing};
 }
@@ -108,7 +109,7 @@ Reconciliation plan_reconcile(const ReplicaSituation& situation)
                 self.facts->link->source_host,
                 ", which is not the writer ",
                 role.writer,
-                ": somebody has changed that")};
+                ": the source was changed outside the cluster")};
     case Following::stopped_by_hand:
         break;
     }
@@ -124,7 +125,7 @@ Reconciliation plan_reconcile(const ReplicaSituation& situation)
                      Chore::follow,
                      cat("replication was stopped by hand, and clients' commits on ",
                          role.writer,
-                         " wait for it: starting it again")};
+                         " wait for this replica: starting replication again")};
 }
 
 std::string why_bystander(const HostFacts& host, const std::string& log_fault)

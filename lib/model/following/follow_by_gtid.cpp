@@ -23,7 +23,7 @@ std::optional<std::string> reason_not_to_follow(const HostFacts& self, const Hos
     if (!self.facts->read_only) {
         return cat(
             self.name,
-            " is open for writes itself and follows nobody; demote it before it follows ",
+            " is writable, so it is not made a replica; demote it before it replicates from ",
             writer.name);
     }
     if (auto same = same_identity({&self, &writer})) {
@@ -36,17 +36,17 @@ std::optional<std::string> reason_not_to_follow(const HostFacts& self, const Hos
             self.name,
             " replicates from ",
             link->source_host,
-            " by file and position, so that it is unknown what it received and has not applied; "
-            "apply its relay log (START SLAVE SQL_THREAD), then RESET SLAVE ALL");
+            " by binlog position, so its relay log may hold unknown transactions; apply the relay "
+            "log (START SLAVE SQL_THREAD), then RESET SLAVE ALL");
     }
     if (link && link->relay_log_lost && !self.replicates_from(writer)) {
         return cat(
             "the server of ",
             self.name,
-            " cannot open what it received from ",
+            " cannot open its relay log from ",
             link->source_host,
-            ", so that it is unknown what that is; save what you need of its relay log files, then "
-            "RESET SLAVE ALL");
+            ", which may hold unapplied transactions; save what you need of the relay log files, "
+            "then RESET SLAVE ALL");
     }
     return std::nullopt;
 }
@@ -176,7 +176,9 @@ std::optional<Plan> plan_salvage(const HostFacts& self)
          WaitUntilApplied{pending, "the relay log"},
          StopReplication{},
          ForgetSource{}},
-        {cat("nobody is the writer, and only what is applied can be fetched from ", self.name)},
+        {cat(
+            "there is no writer, and other hosts can fetch only applied transactions from ",
+            self.name)},
         {}};
 }
 
@@ -236,7 +238,7 @@ std::optional<std::string> why_nobody_follows(const HostFacts& writer)
         return cat("could not reach the server of the writer ", writer.name, ": ", writer.error);
     }
     if (!writer.can_be_followed()) {
-        return cat(writer.name, " is not open for writes, so that nobody can follow it");
+        return cat(writer.name, " is not writable, so no host is made its replica");
     }
     return std::nullopt;
 }
@@ -250,15 +252,21 @@ Decision plan_follow(const HostFacts& self, const HostFacts& writer, Unacknowled
     const auto executed = self.facts->executed.without(self.facts->fed_in);
     const auto held = self.facts->held().without(self.facts->fed_in);
     if (!is_known_to(writer, executed)) {
-        return set_apart(self, writer, executed, "has", "they are kept here and not replicated");
+        return set_apart(
+            self, writer, executed, "has", "they are kept on this host and not replicated");
     }
     const bool linked = self.replicates_from(writer) && self.facts->link->uses_gtid;
     if (linked && self.facts->link->running()) {
-        return Plan{{}, {cat(self.name, " follows ", writer.name, " already")}, {}};
+        return Plan{{}, {cat(self.name, " already replicates from ", writer.name)}, {}};
     }
     if (const auto lost = linked ? lost_by_source(*self.facts->link) : ""; !lost.empty()) {
         return set_apart(
-            self, writer, lost, 1, "has", "they are kept here, and the writer refuses this host");
+            self,
+            writer,
+            lost,
+            1,
+            "has",
+            "they are kept on this host, and the writer refuses it as a replica");
     }
     if (linked && self.facts->link->receiver != Receiver::stopped &&
         !self.facts->link->applier_running && !stops_at_copy_of_feed(*self.facts)) {
@@ -283,7 +291,7 @@ Decision plan_follow(const HostFacts& self, const HostFacts& writer, Unacknowled
         plan.reasons.push_back(
             cat("the server of ",
                 self.name,
-                " cannot open its relay log; what it held is fetched again from ",
+                " cannot open its relay log; those transactions are fetched again from ",
                 writer.name));
     }
     plan.steps.emplace_back(ReplicateFrom{writer.name, writer.address});
@@ -314,7 +322,7 @@ Plan plan_turn(const HostFacts& self, const HostFacts& next)
     return {
         move ? std::vector{*move}
              : std::vector<Step>{StopReplication{}, ReplicateFrom{next.name, next.address}},
-        {cat(next.name, " has all that ", self.name, " has")},
+        {cat(next.name, " has all transactions of ", self.name)},
         {}};
 }
 
@@ -341,8 +349,9 @@ Plan plan_ring(const HostFacts& self, const std::vector<HostFacts>& peers)
         plan.reasons.push_back(cat(
             "the other master ",
             peer.name,
-            peer.facts->link->running() ? " follows without a difference"
-                                        : " can follow when this one has what it wrote by itself"));
+            peer.facts->link->running()
+                ? " replicates from the writer and has not diverged"
+                : " can replicate once the writer has fetched that master's local transactions"));
         return plan;
     }
     return {};

@@ -27,11 +27,12 @@ std::string mismatch_with_source(const HostFacts& self, const HostFacts& source)
             self.name,
             " (",
             ours.version,
-            ") cannot follow the source ",
+            ") cannot replicate from the source ",
             source.name,
             " (",
             theirs.version,
-            "); use a server of the source's family, and of its series or the next");
+            "); use the same product as the source (MySQL or MariaDB), in the same or the next "
+            "major version");
     }
     if (ours.uses_gtid != theirs.uses_gtid) {
         return cat(
@@ -41,7 +42,8 @@ std::string mismatch_with_source(const HostFacts& self, const HostFacts& source)
             theirs.uses_gtid ? "with" : "without",
             " GTID, and ",
             self.name,
-            " does not; write \"gtid_mode ",
+            theirs.uses_gtid ? " without" : " with",
+            "; write \"gtid_mode ",
             theirs.uses_gtid ? "on" : "off",
             "\" into cluster.conf, and run mmm_config host");
     }
@@ -52,7 +54,7 @@ std::string mismatch_with_source(const HostFacts& self, const HostFacts& source)
             ours.identity.server_id,
             ", as the source ",
             source.name,
-            " has; give each server of both sites its own");
+            " has; give each server of both sites a unique server_id");
     }
     return {};
 }

@@ -46,8 +46,8 @@ std::optional<std::string> fault_of_link(const HostFacts& self, const HostFacts*
             self.name,
             " was pointed at ",
             name,
-            " and never connected, so that its places prove nothing; start replication there, or "
-            "mmm_clone ",
+            " and never connected, so its binlog position cannot be trusted; start its "
+            "replication, or mmm_clone ",
             self.name);
     }
     if (source != nullptr && !same_server(link.source, source->facts->identity)) {
@@ -56,7 +56,7 @@ std::optional<std::string> fault_of_link(const HostFacts& self, const HostFacts*
             name,
             " is not the one that ",
             self.name,
-            " replicated from, so that its places mean nothing there; mmm_clone ",
+            " replicated from, so the stored binlog position is not valid; mmm_clone ",
             self.name,
             ", or point it at ",
             name,
@@ -66,11 +66,11 @@ std::optional<std::string> fault_of_link(const HostFacts& self, const HostFacts*
         (source != nullptr && source->facts->binlog_place < link.executed_place)) {
         return cat(
             name,
-            " does not have its log as ",
+            " no longer has the binary log that ",
             self.name,
-            " executed it, up to ",
+            " applied up to ",
             link.executed_place.to_text(),
-            " (it was purged, reset or lost in a crash); mmm_clone ",
+            " (the log was purged, reset or lost in a crash); mmm_clone ",
             self.name);
     }
     return std::nullopt;

@@ -56,8 +56,8 @@ public:
         if (!link) {
             return Refusal{
                 cat(self_.name,
-                    " does not replicate, so that without GTID it is unknown where it would go on; "
-                    "mmm_clone ",
+                    " does not replicate, and without GTID the binlog position to start from is "
+                    "unknown; mmm_clone ",
                     self_.name)};
         }
         if (!replicates_from_former()) {
@@ -67,11 +67,11 @@ public:
                     link->source_host,
                     ", which is neither the writer ",
                     writer_.name,
-                    " nor the one before",
+                    " nor the previous writer",
                     rules_.record ? cat(" (", rules_.record->former, ")") : "",
                     "; point it at ",
                     writer_.name,
-                    " by hand where you know the place, or mmm_clone ",
+                    " by hand if you know the binlog position, or mmm_clone ",
                     self_.name)};
         }
         return leave_former(*link);
@@ -85,12 +85,12 @@ private:
                 "could not reach the server of the writer ", writer_.name, ": ", writer_.error);
         }
         if (!writer_.can_be_followed()) {
-            return cat(writer_.name, " is not open for writes, so that nobody can follow it");
+            return cat(writer_.name, " is not writable, so no host is made its replica");
         }
         if (!self_.facts->read_only) {
             return cat(
                 self_.name,
-                " is open for writes itself and follows nobody; demote it before it follows ",
+                " is writable, so it is not made a replica; demote it before it replicates from ",
                 writer_.name);
         }
         if (writer_.facts->uses_gtid) {
@@ -98,7 +98,7 @@ private:
                 writer_.name,
                 " runs with GTID and ",
                 self_.name,
-                " without; set gtid_mode alike on all hosts");
+                " without; set the same gtid_mode on all hosts");
         }
         return {};
     }
@@ -128,11 +128,11 @@ private:
             return std::nullopt;
         }
         const auto behind =
-            cat(" behind ",
+            cat(" after ",
                 rules_.record->former_place.to_text(),
-                ", which is how far the writer ",
+                ", the last binlog position that the writer ",
                 writer_.name,
-                " had its log");
+                " got from it");
         if (!rules_.own_writes || !*rules_.own_writes) {
             return Refusal{
                 cat("it is unknown what ",
@@ -142,7 +142,7 @@ private:
                     ": ",
                     rules_.own_writes ? rules_.own_writes->error().message
                                       : "its binary log was not read",
-                    "; if it has nothing of its own, point it at ",
+                    "; if it wrote nothing after that position, point it at ",
                     writer_.name,
                     " by hand")};
         }
@@ -156,7 +156,7 @@ private:
                 behind,
                 ": ",
                 extra,
-                "; they are kept here and not replicated; save what you need of them, then "
+                "; they are kept on this host and not replicated; save what you need of them, then "
                 "mmm_clone ",
                 self_.name),
             true};
@@ -170,7 +170,7 @@ private:
             return Refusal{std::move(*fault)};
         }
         if (link.running()) {
-            return Plan{{}, {cat(self_.name, " follows ", writer_.name, " already")}, {}};
+            return Plan{{}, {cat(self_.name, " already replicates from ", writer_.name)}, {}};
         }
         if (link.receiver == Receiver::stopped) {
             return Plan{{StartReplication{}}, {}, {}};
@@ -189,14 +189,14 @@ private:
         if (is_broken(link) || !stands_at_known_place(link)) {
             return Refusal{
                 cat(self_.name,
-                    " has not applied what it received of ",
+                    " has not applied its relay log from ",
                     record.former,
                     ", up to ",
                     link.received_place.to_text(),
                     link.applier_errno == 0
                         ? ""
                         : cat(": error ", link.applier_errno, ", ", link.applier_error),
-                    "; repair its replication, it is looked at again then")};
+                    "; repair its replication, and the agent checks again")};
         }
         return go_on(link.executed_place);
     }
@@ -222,18 +222,18 @@ private:
         }
         return Refusal{
             cat(self_.name,
-                " has the log of ",
+                " has the binary log of ",
                 record.former,
                 " up to ",
                 stands.to_text(),
                 stands < record.former_place ? ", less" : ", more",
                 " than ",
                 writer_.name,
-                " had when it opened (",
+                " had when it became writable (",
                 record.former_place.to_text(),
-                "), and where it would go on is not certain: ",
+                "), and the binlog position to continue from is not certain: ",
                 rules_.located ? rules_.located->error().message : "no log was read",
-                "; it is left alone; mmm_clone ",
+                "; its replication is left unchanged; mmm_clone ",
                 self_.name)};
     }
 
@@ -335,8 +335,8 @@ Plan plan_ring_by_place(
         }
         plan.steps.emplace_back(
             ReplicateFrom{peer.name, peer.address, false, peer.facts->binlog_place});
-        plan.reasons.push_back(
-            cat("the other master ", peer.name, " follows without a difference"));
+        plan.reasons.push_back(cat(
+            "the other master ", peer.name, " replicates from the writer and has not diverged"));
         return plan;
     }
     return {};

@@ -74,10 +74,10 @@ std::string details(const MoveEntry& move)
 {
     std::string text;
     if (!move.closed_at.empty()) {
-        text += cat(indent, "closed at ", move.closed_at, "\n");
+        text += cat(indent, "old writer became read-only at ", move.closed_at, "\n");
     }
     if (!move.opened_at.empty()) {
-        text += cat(indent, "opened at ", move.opened_at, "\n");
+        text += cat(indent, "new writer became writable at ", move.opened_at, "\n");
     }
     for (const auto& line : move.possible_loss) {
         text += cat(indent, "possible loss: ", line, "\n");

@@ -83,7 +83,7 @@ std::string_view describe(CommitWait::Cause cause)
 {
     switch (cause) {
     case CommitWait::Cause::no_replica:
-        return "since no replica is connected that acknowledges them";
+        return "since no semi-sync replica is connected to acknowledge them";
     case CommitWait::Cause::silent_replica:
         return "since no replica acknowledges them, though the server counts one as connected";
     case CommitWait::Cause::lock:

@@ -101,8 +101,8 @@ std::vector<Doubt> doubts_of_expiries(const std::vector<Expiry>& expiries, std::
                          ? cat("the password of ",
                                expiry.name,
                                when,
-                               "; change the password (of the agent or of replication: in "
-                               "cluster.conf, then \"mmm_config host\" on each host)")
+                               "; change the password (for the agent's or the replication account: "
+                               "edit cluster.conf, then run \"mmm_config host\" on each host)")
                          : cat(expiry.name == "server" ? "the server's TLS certificate"
                                                        : cat("the TLS certificate ", expiry.name),
                                when,

@@ -25,8 +25,8 @@ std::string step_after(const FailedLogin& login, std::string_view credentials)
             login.host,
             " with ",
             credentials,
-            " and the TLS files here; the login is tried again when one of these changes, or "
-            "after: touch ",
+            " and this host's TLS files; the login is tried again when one of these files changes, "
+            "or after: touch ",
             credentials);
     }
     return cat("repair the account on ", login.host);

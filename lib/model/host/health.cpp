@@ -84,9 +84,9 @@ std::string why_not_primary(Writing writing)
     case Writing::not_promoted:
         return "this host is not the writer";
     case Writing::closed:
-        return "the server was promoted, and is not open for writes any more";
+        return "the server was promoted, but is read-only now";
     case Writing::without_lease:
-        return "the writer has no lease";
+        return "the writer's lease has expired: it has lost contact with the cluster, or quorum";
     case Writing::open:
         break;
     }
@@ -135,7 +135,7 @@ Result<std::int64_t> parse_lag(std::string_view text)
     const auto seconds =
         parse_number<std::int64_t>(text.ends_with('s') ? text.substr(0, text.size() - 1) : text);
     if (!seconds || *seconds < 0) {
-        return Error{Errc::bad_parameter, "lag is a whole number of seconds, as in lag=10"};
+        return Error{Errc::bad_parameter, "lag must be a whole number of seconds, as in lag=10"};
     }
     return *seconds;
 }
@@ -180,7 +180,8 @@ Result<HealthQuestion> parse_health_question(std::string_view path, const QueryA
     for (const auto& [name, value] : arguments) {
         if (name != "lag" || !has_lag || question.most_lag_seconds) {
             return Error{
-                Errc::bad_parameter, "the only argument is one lag, of /replica and /read-only"};
+                Errc::bad_parameter,
+                "the only argument allowed is lag, given once, on /replica or /read-only"};
         }
         const auto lag = parse_lag(value);
         RETURN_IF_ERROR(lag);

@@ -29,7 +29,7 @@ Look look_at_ping(const HostObservation& seen)
 Look look_at_server(const HostObservation& seen)
 {
     if (!seen.kept_out.empty()) {
-        return {false, cat("ERROR: The agent is kept out: ", seen.kept_out)};
+        return {false, cat("ERROR: The agent has no access to the server: ", seen.kept_out)};
     }
     if (!seen.facts) {
         return {false, "ERROR: Server is stopped"};
@@ -180,16 +180,17 @@ std::string replication_trouble(const ServerFacts& facts)
             HostReason::failed_applier, cat(link.applier_errno, ": ", link.applier_error));
     }
     if (link.receiver_errno != 0) {
-        return cat("receiver error ", link.receiver_errno, ": ", link.receiver_error);
+        return cat("replication I/O thread error ", link.receiver_errno, ": ", link.receiver_error);
     }
     if (!link.applier_running) {
-        return "the applier is stopped";
+        return "the replication SQL thread is stopped";
     }
     switch (link.receiver) {
     case Receiver::stopped:
-        return "the receiver is stopped";
+        return "the replication I/O thread is stopped";
     case Receiver::waiting_for_room:
-        return "the disk is full: the receiver waits for room to write its relay log";
+        return "the disk is full: the replication I/O thread waits for disk space to write the "
+               "relay log";
     case Receiver::connecting:
     case Receiver::running:
         break;

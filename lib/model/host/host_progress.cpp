@@ -53,7 +53,8 @@ Result<HostProgress> HostProgress::parse(std::string_view text)
     const auto since = parse_number<std::int64_t>(field(fields, "since"));
     auto goal = Transactions::parse(field(fields, "goal"));
     if ((word != applying_word && word != starting_word) || !since || !goal) {
-        return Error{Errc::malformed_input, cat("\"", text, "\" tells nothing of a host's work")};
+        return Error{
+            Errc::malformed_input, cat("\"", text, "\" is not a valid progress report of a host")};
     }
     HostProgress progress;
     progress.work = word == applying_word ? Work::applying : Work::starting;
@@ -104,18 +105,18 @@ progress_of(const HostProgress& before, const ServerFacts& facts, std::int64_t n
 std::string describe(const HostProgress& progress)
 {
     if (progress.work == HostProgress::Work::starting) {
-        return "starts its server (crash recovery, or a large buffer pool); the server's "
-               "log_error, or else its log in /var/log/mmm-ha, shows how far it is";
+        return "is starting its server (crash recovery, or a large buffer pool); for progress see "
+               "the server's log_error, or else its log in /var/log/mmm-ha";
     }
     if (progress.goal_place.known()) {
         return cat(
-            "applies what it received, up to ",
+            "is applying its relay log, up to ",
             progress.goal_place.to_text(),
-            " of its source's log",
+            " of its source's binary log",
             progress.left == 0 ? "" : cat(": ", progress.left, " bytes are left"));
     }
     return cat(
-        "applies what it received: ",
+        "is applying its relay log: ",
         progress.left,
         progress.left == 1 ? " transaction" : " transactions",
         " up to ",

@@ -21,12 +21,12 @@ std::string trouble(const HostMemory& memory, const HostObservation& seen, const
         return replication_trouble(*seen.facts);
     }
     if (memory.checks.failed("rep_threads")) {
-        return "did not replicate when the writer was lost";
+        return "was not replicating when the writer was lost";
     }
     if (memory.checks.failed("rep_backlog")) {
         return cat("more than ", rules.max_backlog, " s behind its source");
     }
-    return "it is not known yet how far it is behind";
+    return "its replication lag is not known yet";
 }
 
 std::string
@@ -46,7 +46,7 @@ why_it_waits(const HostMemory& memory, const HostObservation& seen, const StateR
                 memory.flaps.drops,
                 " times within ",
                 rules.flap_duration,
-                " s; when it is well: ",
+                " s; when it is stable: ",
                 set_online));
     }
     if (!memory.checks.all_ok()) {
@@ -125,7 +125,7 @@ reason_of(const HostMemory& memory, const HostObservation& seen, const StateRule
     }
     switch (memory.state) {
     case HostState::admin_offline:
-        return cat("set offline by an operator; mmm_control set_online ", seen.host, " ends it");
+        return cat("set offline by an operator; to undo: mmm_control set_online ", seen.host);
     case HostState::hard_offline:
         if (is_unreached(memory, seen)) {
             return cat("no client reaches its server: ", seen.unreached);
@@ -142,11 +142,11 @@ reason_of(const HostMemory& memory, const HostObservation& seen, const StateRule
             return reason_text(HostReason::stuck_commits, describe(seen.commit_wait->cause));
         }
         if (seen.has_handed_over) {
-            return "is closed, so that the other site can take over; if that site shall not: "
+            return "is read-only, so that the other site can take over; to make it writable again: "
                    "mmm_site reopen";
         }
         if (seen.progress) {
-            return cat("is not promoted before it is through: it ", describe(*seen.progress));
+            return cat("cannot be promoted yet: it ", describe(*seen.progress));
         }
         if (seen.awaits_last_writer && !seen.is_writer()) {
             return cat(
@@ -158,9 +158,10 @@ reason_of(const HostMemory& memory, const HostObservation& seen, const StateRule
             return cat(
                 "is not promoted while ",
                 seen.awaited_master,
-                " starts, whose older version more hosts can follow");
+                " is starting: that master has an older version, from which more hosts can "
+                "replicate");
         }
-        return seen.has_room ? "" : "there is no room left on its disk, so it is not promoted";
+        return seen.has_room ? "" : "it has no disk space left, so it is not promoted";
     case HostState::unknown:
         break;
     }

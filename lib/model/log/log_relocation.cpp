@@ -100,32 +100,35 @@ public:
 private:
     static Error not_found(const LogPlace& place, const std::string& writer, const GroupedLog& log)
     {
-        return refused(cat(
-            "no transaction of ",
-            writer,
-            " is seen to end at ",
-            place.to_text(),
-            log.gap().empty() ? "; the log that is left does not reach there" : "; in the way: ",
-            log.gap()));
+        return refused(
+            cat("no transaction of ",
+                writer,
+                " is seen to end at ",
+                place.to_text(),
+                log.gap().empty() ? "; the remaining log does not cover that position"
+                                  : "; reading stopped because of: ",
+                log.gap()));
     }
 
     static Error killed(const std::string& host)
     {
-        return refused(cat(
-            "the server of ", host, " was killed meanwhile, so that its log may lack something"));
+        return refused(
+            cat("the server of ",
+                host,
+                " crashed or was killed meanwhile, so its binary log may be incomplete"));
     }
 
     [[nodiscard]] Error too_few(std::size_t logged, std::size_t wanted) const
     {
         return refused(
-            cat("the log of ",
+            cat("the binary log of ",
                 relocation_.new_writer,
                 " shows ",
                 logged,
                 " of ",
                 wanted,
                 " transactions",
-                new_.gap().empty() ? "" : "; in the way: ",
+                new_.gap().empty() ? "" : "; reading stopped because of: ",
                 new_.gap()));
     }
 
@@ -214,7 +217,7 @@ private:
         const auto news = foreign_backwards(in_new, relocation_.new_server_id);
         for (std::size_t i = 0; i < std::min(olds.size(), news.size()); ++i) {
             if (auto found = difference(*olds[i], *news[i]); !found.empty()) {
-                return cat("the logs differ already before the place: ", found);
+                return cat("the logs differ even before that binlog position: ", found);
             }
         }
         return {};
@@ -250,7 +253,7 @@ Result<std::string> own_writes(const LogExcerpt& binary_log)
 {
     const GroupedLog log(binary_log, AtGap::stop);
     if (!log.gap().empty()) {
-        return refused(cat("the binary log cannot be followed: ", log.gap()));
+        return refused(cat("the binary log cannot be read to its end: ", log.gap()));
     }
     const auto own = [&](const EventGroup& group) {
         return written_by(group, binary_log.server_id);

@@ -56,8 +56,7 @@ std::vector<PlacedEvent> place_own(const LogExcerpt& excerpt)
             const bool next_file = number_of(event.place.file) == number_of(at.file) + 1 &&
                                    event.place.position == beginning_of_file;
             if (!next_file) {
-                next.gap =
-                    cat("the log goes on at ", event.place.to_text(), " after ", at.to_text());
+                next.gap = cat("the log jumps to ", event.place.to_text(), " after ", at.to_text());
             }
             next.after_crash = placed.empty() || placed.back().event.type != "Stop";
         }
@@ -139,7 +138,7 @@ private:
         if (!size) {
             next.gap = cat("a file of the relay log ends at ", event.place.to_text());
         } else if (at_.position != 0 && at_ != next.begin) {
-            next.gap = cat("what the receiver left out at ", at_.to_text());
+            next.gap = cat("events that the replication I/O thread skipped at ", at_.to_text());
         }
         if (is_rotate(event)) {
             next.end = rotated_to(event);
@@ -157,7 +156,8 @@ private:
         const bool next_file =
             place.position == beginning_of_file && number_of(place.file) == number_of(at_.file) + 1;
         if (at_.position != 0 && at_ != place && !next_file) {
-            next.gap = cat("the receiver went on at ", place.to_text(), " after ", at_.to_text());
+            next.gap = cat(
+                "the replication I/O thread jumped to ", place.to_text(), " after ", at_.to_text());
         }
         at_ = place;
         placed_.push_back(std::move(next));

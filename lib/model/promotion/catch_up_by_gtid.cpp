@@ -90,24 +90,26 @@ private:
         if (!peer.facts) {
             plan_.reasons.push_back(cat(peer.name, " did not answer: ", peer.error));
         } else if (const auto why = why_no_source(peer, view_); !why.empty()) {
-            plan_.reasons.push_back(cat(peer.name, " is no source: ", why));
+            plan_.reasons.push_back(cat(peer.name, " is not used as a source: ", why));
         } else if (has_only_forgotten_writes(peer)) {
             plan_.reasons.push_back(
                 cat(peer.name,
-                    " is left out: the binary log of ",
+                    " is ignored: the binary log of ",
                     self_.name,
-                    " does not continue its data"));
+                    " is incomplete, so transactions fetched from ",
+                    peer.name,
+                    " would be applied twice"));
         } else if (
             peer.quarantined && !has_last_writes(peer) && !has_missing_opening(peer) &&
             !shows_later_writer(peer, view_)) {
-            plan_.reasons.push_back(cat(peer.name, " is quarantined and left out"));
+            plan_.reasons.push_back(cat(peer.name, " is quarantined and is ignored"));
         } else if (
             differs_by_own_writes_only(peer, self_) &&
             (!was_writer_last(peer) || was_closed_meanwhile(peer))) {
             plan_.reasons.push_back(
                 cat(peer.name,
-                    peer.is_master ? " was not the writer" : " is no master",
-                    " and left out: it wrote ",
+                    peer.is_master ? " was not the writer" : " is not a master",
+                    " and is ignored: it wrote ",
                     peer.facts->executed.beyond(self_.facts->held()),
                     " itself"));
         } else if (const auto* last = continued_writer();
@@ -116,9 +118,9 @@ private:
                 cat(peer.name,
                     " has ",
                     only_at(peer, *last),
-                    ", without which ",
+                    ", which ",
                     last->name,
-                    " has become the writer before"));
+                    " lacked during its time as the writer"));
         } else {
             peers_.push_back(&peer);
         }
@@ -273,8 +275,8 @@ private:
             self_.name,
             " replicates from ",
             link->source_host,
-            " by file and position, so that it is unknown what it received and has not applied; "
-            "apply its relay log (START SLAVE SQL_THREAD), then RESET SLAVE ALL and promote");
+            " by binlog position, so its relay log may hold unknown transactions; apply the relay "
+            "log (START SLAVE SQL_THREAD), then RESET SLAVE ALL and promote");
     }
 
     /// No other source can be set before the server has forgotten this one (error 1201), not for
@@ -286,7 +288,9 @@ private:
             plan_.steps.emplace_back(StopReplication{});
             plan_.steps.emplace_back(ForgetSource{});
             plan_.reasons.push_back(
-                cat("the server of ", self_.name, " cannot open its relay log, and forgets it"));
+                cat("the server of ",
+                    self_.name,
+                    " cannot open its relay log, so the relay log is discarded"));
         }
     }
 
@@ -308,9 +312,9 @@ private:
             plan_.steps.emplace_back(ApplyDelayedRelayLog{});
             plan_.steps.emplace_back(WaitUntilApplied{pending, "the relay log"});
             plan_.reasons.push_back(
-                cat("received transactions are applied first, and not ",
+                cat("received transactions are applied first, without the replication delay of ",
                     link.delay_seconds,
-                    " seconds after they were written"));
+                    " seconds"));
             return;
         }
         if (!link.stands_still()) {
@@ -322,20 +326,20 @@ private:
         const auto has_it = [&](const HostFacts* peer) { return can_give(*peer).covers(pending); };
         if (std::ranges::any_of(peers_, has_it)) {
             have_ = self_.facts->executed;
-            plan_.reasons.emplace_back(
-                "replication stands still; what it received and did not apply is fetched again");
+            plan_.reasons.emplace_back("replication is stopped; the unapplied transactions of the "
+                                       "relay log are fetched again");
         } else if (link.first_unapplied) {
             plan_.steps.emplace_back(ApplyKeptRelayLog{*link.first_unapplied});
             plan_.steps.emplace_back(WaitUntilApplied{pending, "the relay log"});
             plan_.reasons.emplace_back(
-                "nobody else has what the relay log holds, so it is applied");
+                "the relay log is applied, because no other host has its transactions");
         } else {
             verdict_.refuse(
                 cat("only the relay log of ",
                     self_.name,
                     " holds the transactions up to ",
                     pending.to_text(),
-                    ", and the server would drop it if replication started; apply it by hand: "
+                    ", and starting replication would delete that relay log; apply it by hand: "
                     "CHANGE MASTER TO MASTER_USE_GTID=no, RELAY_LOG_FILE=..., RELAY_LOG_POS=... "
                     "(Relay_Log_File and Relay_Log_Pos of SHOW SLAVE STATUS); START SLAVE "
                     "SQL_THREAD; then CHANGE MASTER TO MASTER_USE_GTID=slave_pos and promote"));
@@ -474,8 +478,9 @@ private:
             goal.to_text(),
             " that ",
             self_.name,
-            " lacks, and its applier stands still; let it apply them before anything else is "
-            "started there, then promote");
+            " lacks, but its replication SQL thread is stopped; let ",
+            holder.name,
+            " apply its relay log before you start anything else on it, then promote");
     }
 
     void prove()

@@ -28,7 +28,7 @@ public:
             if (!peer.facts) {
                 plan_.reasons.push_back(cat(peer.name, " did not answer: ", peer.error));
             } else if (peer.quarantined) {
-                plan_.reasons.push_back(cat(peer.name, " is quarantined and left out"));
+                plan_.reasons.push_back(cat(peer.name, " is quarantined and is ignored"));
             } else {
                 peers_.push_back(&peer);
             }
@@ -66,21 +66,20 @@ public:
 private:
     void gap(const std::string& what, bool may_pass = true)
     {
-        verdict_.add({what, "bring that host back or in order", may_pass});
+        verdict_.add({what, "bring that host back or fix it", may_pass});
     }
 
     [[nodiscard]] std::optional<std::string> other_mode() const
     {
         const auto other = std::ranges::find_if(
             peers_, [](const HostFacts* peer) { return peer->facts->uses_gtid; });
-        return other == peers_.end()
-                   ? std::nullopt
-                   : std::optional(
-                         cat((*other)->name,
-                             " runs with GTID and ",
-                             self_.name,
-                             " without, so that what they have cannot be compared; set gtid_mode "
-                             "alike on all hosts"));
+        return other == peers_.end() ? std::nullopt
+                                     : std::optional(
+                                           cat((*other)->name,
+                                               " runs with GTID and ",
+                                               self_.name,
+                                               " without, so their transactions cannot be "
+                                               "compared; set the same gtid_mode on all hosts"));
     }
 
     [[nodiscard]] std::optional<std::string> broken_applier_here() const
@@ -90,7 +89,7 @@ private:
             return std::nullopt;
         }
         return cat(
-            "the applier of ",
+            "the replication SQL thread of ",
             self_.name,
             " stopped with error ",
             link->applier_errno,
@@ -100,7 +99,7 @@ private:
             link->executed_place.to_text(),
             " of ",
             old_writer(),
-            ", before the end of what it received (",
+            ", before the end of its relay log (",
             link->received_place.to_text(),
             "); repair replication on ",
             self_.name,
@@ -156,7 +155,8 @@ private:
                     link->source_host,
                     ", which does not answer and is not the last writer ",
                     old_writer(),
-                    ", so that it is unknown what it lacks; promote a host that replicated from ",
+                    ", so missing transactions cannot be identified; promote a host that "
+                    "replicated from ",
                     old_writer()));
         } else {
             apply_what_was_received();
@@ -172,9 +172,11 @@ private:
         if (rules_.record || other != peers_.end()) {
             verdict_.refuse(
                 cat(self_.name,
-                    " does not replicate, so that without GTID it is unknown what it lacks of ",
+                    " does not replicate, so without GTID it cannot be compared with ",
                     rules_.record ? rules_.record->writer : (*other)->facts->link->source_host,
-                    "; set replication up on it, or promote another host"));
+                    "; set up replication on ",
+                    self_.name,
+                    ", or promote another host"));
         }
     }
 
@@ -221,7 +223,7 @@ private:
         if (link && link->executed_place != link->received_place) {
             verdict_.refuse(
                 cat(host.name,
-                    " still applies what it received of ",
+                    " is still applying its relay log from ",
                     old_writer(),
                     ", up to ",
                     link->received_place.to_text()),
@@ -245,7 +247,7 @@ private:
                     gap(cat(peer->name,
                             " replicates from ",
                             link->source_host,
-                            ", so that it is unknown what it has of ",
+                            ", so it cannot be compared with ",
                             old_writer()),
                         false);
                 }
@@ -253,7 +255,7 @@ private:
                 gap(cat(peer->name,
                         " replicated from another server at the address of ",
                         old_writer(),
-                        ", so that what it has cannot be compared"),
+                        ", so its binlog position cannot be compared"),
                     false);
             } else if (reach_ < link->received_place) {
                 ahead = ahead != nullptr && !(reached_place(*ahead) < link->received_place) ? ahead
@@ -280,7 +282,7 @@ private:
         const auto& theirs = *peer.facts->link;
         const auto more =
             cat(peer.name,
-                " received the log of ",
+                " received the binary log of ",
                 old_writer(),
                 " up to ",
                 theirs.received_place.to_text(),
@@ -293,11 +295,15 @@ private:
             return;
         }
         if (theirs.executed_place != theirs.received_place && theirs.applier_running) {
-            verdict_.refuse(cat(more, "; ", peer.name, " still applies that"), true);
+            verdict_.refuse(cat(more, "; ", peer.name, " is still applying its relay log"), true);
             return;
         }
         if (theirs.executed_place != theirs.received_place) {
-            gap(cat(more, ", and the applier of ", peer.name, " stands still before the end"));
+            gap(
+                cat(more,
+                    ", and the replication SQL thread of ",
+                    peer.name,
+                    " stopped before the end of its relay log"));
             return;
         }
         const bool can = rules_.catch_up && *rules_.catch_up && source_ == nullptr &&
@@ -305,8 +311,8 @@ private:
         if (!can) {
             const auto doubt = rules_.catch_up && !*rules_.catch_up
                                    ? rules_.catch_up->error().message
-                                   : cat(self_.name, " does not stand at a known place");
-            gap(cat(more, ", and cannot go on there: ", doubt));
+                                   : cat(self_.name, " is not stopped at a known binlog position");
+            gap(cat(more, ", and cannot fetch the rest from ", peer.name, ": ", doubt));
             return;
         }
         plan_.steps.clear();
@@ -342,10 +348,9 @@ private:
             return;
         }
         for (const auto& host : silent) {
-            gap(
-                cat(host,
-                    " does not answer and may hold acknowledged transactions that nobody else "
-                    "has"));
+            gap(cat(
+                host,
+                " does not answer and may hold acknowledged transactions that no other host has"));
         }
     }
 
@@ -354,15 +359,17 @@ private:
         const auto& writer = rules_.record->writer;
         if (rules_.record->durability == Durability::lossless && !rules_.record->is_alone()) {
             plan_.reasons.push_back(
-                cat("what the last writer ", writer, " acknowledged is on another host as well"));
+                cat("every commit that the last writer ",
+                    writer,
+                    " acknowledged is also on another host"));
             return;
         }
         gap(
             cat("the last writer ",
                 writer,
-                " does not answer and may have acknowledged transactions after ",
-                reach_.known() ? cat(reach_.to_text(), " of its log") : "what is here",
-                " that no replica got"));
+                " does not answer and may have committed transactions",
+                reach_.known() ? cat(" after binlog position ", reach_.to_text()) : "",
+                " that no replica received"));
     }
 
     const PromotionView& view_;

@@ -56,8 +56,8 @@ Decision plan_promotion(
     if (!self.is_master) {
         return Refusal{
             cat(self.name,
-                " is not one of the masters and never becomes the writer; add it to the "
-                "parameter masters if it shall")};
+                " is not one of the masters and never becomes the writer; to change that, add it "
+                "to the parameter masters")};
     }
     if (auto open = open_host(self, peers)) {
         return Refusal{.reason = std::move(*open), .may_pass = true};

@@ -78,13 +78,14 @@ gap_of_unproven_replica(const PromotionView& view, const Transactions& reach)
         return std::nullopt;
     }
     const auto later =
-        cat(masters.front(), " does not answer and may have been the writer since, and ");
+        cat(masters.front(), " does not answer and may have been a later writer, and ");
     for (const auto& [host, had] : unproven) {
         if (!had || !lacking(*had, reach).empty()) {
             return cat(
                 later,
                 host,
-                " may lack what it had acknowledged: it has lost its power, or its relay log");
+                " may lack transactions that it acknowledged (semi-sync): it lost power or its "
+                "relay log");
         }
     }
     return std::nullopt;
@@ -107,7 +108,7 @@ std::optional<std::string> gap_of_later_writes(const PromotionView& view, const 
         self.name,
         " (",
         later.to_text(),
-        ") and may have acknowledged transactions that no replica got");
+        ") and may have committed transactions that no replica received");
 }
 
 } // namespace
@@ -172,7 +173,7 @@ std::optional<std::string> gap_of_later_writer(const PromotionView& view, const 
             rules.late->promoted_since,
             " does not answer, was promoted after ",
             rules.record->writer,
-            " and may have acknowledged transactions that no replica got");
+            " and may have committed transactions that no replica received");
     }
     return gap_of_later_writes(view, reach);
 }

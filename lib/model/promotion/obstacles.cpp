@@ -45,7 +45,7 @@ std::optional<std::string> divergence(const HostFacts& one, const HostFacts& oth
         one.name,
         " has ",
         ours,
-        "; decide which data counts, rebuild the other host, then promote");
+        "; decide which host's data to keep, rebuild the other host, then promote");
 }
 
 } // namespace
@@ -66,9 +66,9 @@ std::optional<std::string> open_host(const HostFacts& self, const std::vector<Ho
     }
     return cat(
         open->name,
-        " is still open for writes; demote or fence it before ",
+        " is still writable; demote or fence it before ",
         self.name,
-        " may open");
+        " is made writable");
 }
 
 std::optional<std::string> any_divergence(const std::vector<const HostFacts*>& hosts)
@@ -95,7 +95,8 @@ passed_by(const HostFacts& self, const std::vector<const HostFacts*>& peers)
                 missing,
                 ", which ",
                 peer->name,
-                " has, and has later ones, so that replication brings them no more; mmm_clone ",
+                " has; replication is already past these transactions and will not fetch them; "
+                "mmm_clone ",
                 self.name,
                 ", or promote another host");
         }
@@ -110,13 +111,13 @@ std::optional<std::string> broken_applier(const HostFacts& self)
         return std::nullopt;
     }
     return cat(
-        "the applier of ",
+        "the replication SQL thread of ",
         self.name,
         " stopped with error ",
         link->applier_errno,
         " (",
         link->applier_error,
-        ") before it executed all it received, up to ",
+        ") before it had applied the relay log up to ",
         link->received.to_text(),
         "; repair replication on ",
         self.name,
@@ -132,9 +133,9 @@ std::optional<std::string> denying_host(const std::vector<HostFacts>& peers)
     return cat(
         "the server of ",
         denied->name,
-        " turns the agent away, so that it is unknown what it holds (",
+        " refuses the agent's login, so its transactions cannot be checked (",
         denied->error,
-        "); let the agent's account in from every host, then promote");
+        "); allow the agent's account to log in from every host, then promote");
 }
 
 std::optional<std::string> applying_host(const std::vector<HostFacts>& peers)
@@ -152,8 +153,8 @@ std::optional<std::string> applying_host(const std::vector<HostFacts>& peers)
     }
     return cat(
         found->name,
-        " applies relay log by file and position, so that it is unknown what it holds until its "
-        "replication has stopped again; wait for that, then promote");
+        " is applying its relay log by binlog position, so its GTID set is not final yet; wait "
+        "until its replication has stopped, then promote");
 }
 
 std::optional<std::string> unread_host(const std::vector<HostFacts>& peers)
@@ -165,10 +166,11 @@ std::optional<std::string> unread_host(const std::vector<HostFacts>& peers)
     return cat(
         "the relay log of ",
         unread->name,
-        " was not read to its end, so that it is unknown what it holds (",
+        " was not read to its end, so it may hold unknown transactions (",
         unread->error,
-        "); if it is just long, raise the time-out of promote, of which a third is for reading, or "
-        "let it be applied there (START SLAVE SQL_THREAD); RESET SLAVE ALL there gives it up");
+        "); if the relay log is just long, raise the time-out of promote (a third of it is for "
+        "reading); or on that host apply the relay log (START SLAVE SQL_THREAD) or discard it "
+        "(RESET SLAVE ALL)");
 }
 
 std::optional<std::string> quarantined_self(const HostFacts& self)

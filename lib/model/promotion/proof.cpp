@@ -30,7 +30,7 @@ public:
                 {cat(view_.self.name,
                      " has seen no writer since it joined the cluster, and ",
                      other,
-                     " may have committed alone before that"),
+                     " may have committed without a replica before then"),
                  cat("bring ", other, " back")});
         } else if (auto later = gap_of_later_writer(view_, reach_)) {
             proof_.gaps.push_back({std::move(*later)});
@@ -64,9 +64,9 @@ private:
             add_known_gap({cat(
                 "neither ",
                 view_.self.name,
-                " nor any host that answers has what the last writer ",
+                " nor any host that answers has the transactions that the last writer ",
                 term_.writer,
-                " had when it opened (",
+                " had when it became writable (",
                 missing.to_text(),
                 ")")});
         }
@@ -74,7 +74,7 @@ private:
             add_known_gap({cat(
                 "the server of the last writer ",
                 term_.writer,
-                " was shut down outside the cluster, and has told clients of commits that no "
+                " was shut down outside the cluster, and has confirmed commits to clients that no "
                 "replica has (up to ",
                 alone.to_text(),
                 ")")});
@@ -91,15 +91,18 @@ private:
                  cat("bring ", writer.host, " back")});
         } else if (writer.basis == Basis::own_log) {
             proof_.reasons.push_back(
-                cat(view_.self.name, " was the last writer and has all that it wrote"));
+                cat(view_.self.name, " was the last writer and still has all its transactions"));
         } else if (const auto missing = lacking(*writer.acknowledged_at_most, reach_);
                    missing.empty()) {
             proof_.reasons.push_back(
-                cat("everything that ", writer.host, " had when it was closed is here"));
+                cat(view_.self.name,
+                    " will have applied all transactions of ",
+                    writer.host,
+                    " before it accepts writes"));
         } else {
             proof_.gaps.push_back({cat(
                 writer.host,
-                " was closed with transactions that nobody who answers has (",
+                " became read-only with transactions that no reachable host has (",
                 missing.to_text(),
                 ")")});
         }
@@ -110,8 +113,8 @@ private:
         if (view_.rules.writer_lost_end && term_.durability == Durability::available) {
             proof_.gaps.push_back({cat(
                 term_.writer,
-                " was the last writer and has lost its power, and perhaps acknowledged "
-                "transactions that were not on its disk yet")});
+                " was the last writer and lost power, so it may have lost committed transactions "
+                "that were not on disk yet")});
         }
         for (const auto& host : view_.rules.hosts) {
             const auto* answer = view_.answer_of(host);
@@ -131,12 +134,14 @@ private:
             proof_.gaps.push_back({cat(
                 "the last writer ",
                 term_.writer,
-                " does not answer and may have acknowledged transactions after ",
-                reach_.empty() ? "what is here" : reach_.to_text(),
-                " that no replica got")});
+                " does not answer and may have committed transactions",
+                reach_.empty() ? "" : cat(" after ", reach_.to_text()),
+                " that no replica received")});
         } else if (term_.strangers.empty()) {
-            proof_.reasons.push_back(cat(
-                "what the last writer ", term_.writer, " acknowledged is on another host as well"));
+            proof_.reasons.push_back(
+                cat("every commit that the last writer ",
+                    term_.writer,
+                    " acknowledged is also on another host"));
         }
     }
 
@@ -147,8 +152,9 @@ private:
         if (is_covered && witness.basis == Basis::departed && view_.is_lossless()) {
             proof_.reasons.push_back(
                 cat(witness.host,
-                    view_.answer_of(witness.host) == nullptr ? " left before, with nothing that "
-                                                             : " has acknowledged nothing that ",
+                    view_.answer_of(witness.host) == nullptr
+                        ? " left the cluster earlier, with no transaction that "
+                        : " has acknowledged no transaction that ",
                     view_.self.name,
                     " lacks"));
         } else if (auto gap = is_covered ? std::nullopt : gap_of(witness)) {
@@ -163,10 +169,11 @@ private:
         if (witness.basis == Basis::unproven) {
             return Gap{
                 cat(host,
-                    " may lack what it had acknowledged to the last writer ",
+                    " may lack transactions that it acknowledged (semi-sync) to the last writer ",
                     term_.writer,
-                    ", which does not answer: it has lost its power or its relay log, or was "
-                    "fetching that again"),
+                    ", which does not answer: ",
+                    host,
+                    " lost power or its relay log, or was fetching the relay log again"),
                 bring_writer};
         }
         const auto* answer = view_.answer_of(host);
@@ -179,7 +186,7 @@ private:
                                          host,
                                          " has the transactions up to ",
                                          lacking(*witness.acknowledged_at_most, reach_).to_text(),
-                                         ", and they are not fetched from there: ",
+                                         ", and it cannot be used as a source: ",
                                          why),
                                      bring_writer,
                                      false});
@@ -189,8 +196,8 @@ private:
                                                      !does_writer_answer(view_));
         return matters ? std::optional(Gap{
                              cat(host,
-                                 " does not answer and may hold acknowledged transactions that "
-                                 "nobody else has")})
+                                 " does not answer and may hold acknowledged transactions that no "
+                                 "other host has")})
                        : std::nullopt;
     }
 
@@ -214,7 +221,7 @@ std::vector<Gap> gaps_of_set_up(const PromotionView& view)
     if (!term || term->writer == view.self.name) {
         return gaps;
     }
-    const auto keep_writer = cat("let ", term->writer, " be the writer and mend the cause");
+    const auto keep_writer = cat("let ", term->writer, " be the writer and fix the cause");
     if (const auto& link = view.self.facts->link; link && !link->filter.empty()) {
         gaps.push_back(
             {cat(view.self.name, " may lack acknowledged rows: ", why_no_source(*view.self.facts)),
@@ -240,7 +247,7 @@ std::vector<Gap> gaps_of_set_up(const PromotionView& view)
                  term->writer,
                  " does not answer, and ",
                  term->strangers,
-                 ", which no host of the cluster may have"),
+                 ", so those commits may be missing on every host of the cluster"),
              cat("bring ", term->writer, " back")});
     }
     return gaps;

@@ -27,7 +27,7 @@ void Verdict::add(const Gap& gap)
         cat(gap.what,
             "; ",
             gap.remedy,
-            ", or give up what only it has: ",
+            ", or promote anyway and accept the loss: ",
             view_.is_cut_over() ? "mmm_site promote --accept-loss"
                                 : cat("mmm_control promote --accept-loss ", view_.self.name)),
         gap.may_pass);

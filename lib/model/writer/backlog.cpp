@@ -65,9 +65,9 @@ Demotion judge_catch_up(const CatchUp& seen, bool is_slowest)
 
 std::string describe(const std::string& host, const CatchUp& seen)
 {
-    const auto* unit = seen.counts_bytes ? " bytes of the log" : " transactions";
+    const auto* unit = seen.counts_bytes ? " bytes of binary log" : " transactions";
     if (is_near_enough_to_move(seen)) {
-        return cat(host, " needs ", as_duration(*seen.round), " for what it has to apply");
+        return cat(host, " needs ", as_duration(*seen.round), " to catch up");
     }
     auto text = seen.backlog ? cat(host, " lacks ", *seen.backlog, unit) : cat(host, " is behind");
     if (const auto wait = predicted_wait(seen)) {
@@ -80,11 +80,11 @@ std::string describe(const std::string& host, const CatchUp& seen)
         text += cat(" and has not caught up within ", as_duration(seen.waited));
     }
     if (!seen.work.doing.empty()) {
-        text += cat("; its applier is at: ", seen.work.doing);
+        text += cat("; its replication SQL thread is busy with: ", seen.work.doing);
     }
     if (!seen.work.tables_without_key.empty()) {
         text +=
-            cat("; each changed row is searched for in tables without a primary key: ",
+            cat("; tables without a primary key slow replication down: ",
                 join(seen.work.tables_without_key, ", "));
     }
     return text;

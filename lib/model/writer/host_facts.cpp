@@ -12,11 +12,15 @@ std::optional<std::string> broken_link(const ReplicationLink& link)
 {
     if (!link.applier_running && link.applier_errno != 0) {
         return cat(
-            "the applier stopped with error ", link.applier_errno, " (", link.applier_error, ")");
+            "the replication SQL thread stopped with error ",
+            link.applier_errno,
+            " (",
+            link.applier_error,
+            ")");
     }
     if (link.receiver == Receiver::stopped && link.receiver_errno != 0) {
         return cat(
-            "the receiver stopped with error ",
+            "the replication I/O thread stopped with error ",
             link.receiver_errno,
             " (",
             link.receiver_error,
@@ -47,11 +51,10 @@ std::optional<std::string> same_identity(const std::vector<const HostFacts*>& ho
                 hosts[k]->name,
                 same_uuid ? " have the same server_uuid " : " have the same server_id ",
                 same_uuid ? one.uuid : std::to_string(one.server_id),
-                ", as after a copy of one to the other, so that nobody can tell whose transactions "
-                "are whose; ",
+                " (is one a copy of the other?), so their transactions cannot be told apart; ",
                 same_uuid ? "remove auto.cnf in the copy's data directory"
-                          : "give each host its own in my.cnf",
-                " and start it again");
+                          : "set a unique server_id in my.cnf on one of them",
+                " and restart that server");
         }
     }
     return std::nullopt;
@@ -61,7 +64,7 @@ std::string why_no_source(const ServerFacts& facts)
 {
     const auto& link = facts.link;
     if (link && !link->filter.empty()) {
-        return cat("its replication leaves changes out (", link->filter, ")");
+        return cat("its replication is filtered (", link->filter, ")");
     }
     return link && link->delay_seconds > 0
                ? cat("its replication is delayed by ", link->delay_seconds, " s")

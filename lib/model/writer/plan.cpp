@@ -10,16 +10,16 @@ namespace mmm::model {
 namespace {
 
 struct StepText {
-    std::string operator()(const StartApplier&) const { return "start the applier"; }
+    std::string operator()(const StartApplier&) const { return "start the replication SQL thread"; }
 
     std::string operator()(const ApplyKeptRelayLog& step) const
     {
-        return cat("apply the kept relay log from ", step.from.to_text());
+        return cat("apply the existing relay log from ", step.from.to_text());
     }
 
     std::string operator()(const ApplyDelayedRelayLog&) const
     {
-        return "apply the relay log without its delay";
+        return "apply the relay log without the replication delay";
     }
 
     std::string operator()(const WaitUntilApplied& step) const
@@ -32,7 +32,7 @@ struct StepText {
         return cat("wait until ", step.place.to_text(), " of ", step.from, " is applied");
     }
 
-    std::string operator()(const DrainRelayLog&) const { return "drain the relay log"; }
+    std::string operator()(const DrainRelayLog&) const { return "apply the rest of the relay log"; }
 
     std::string operator()(const StopReplication&) const { return "stop replication"; }
 
@@ -50,18 +50,18 @@ struct StepText {
 
     std::string operator()(const MoveReceiver& step) const
     {
-        return cat("move the receiver to ", step.host, " (", step.address, ")");
+        return cat("point the replication I/O thread at ", step.host, " (", step.address, ")");
     }
 
     std::string operator()(const StartReplication&) const { return "start replication"; }
 
-    std::string operator()(const ForgetSource&) const { return "forget the source"; }
+    std::string operator()(const ForgetSource&) const { return "remove the replication settings"; }
 
     std::string operator()(const RequireAcknowledgement& step) const
     {
         return cat(
-            "let commits wait for a replica",
-            step.durability == Durability::lossless ? "" : " for a moment");
+            "enable semi-synchronous replication",
+            step.durability == Durability::lossless ? "" : " (with a timeout)");
     }
 
     std::string operator()(const TakeOverEvents& step) const
@@ -75,10 +75,10 @@ struct StepText {
 
     std::string operator()(const LeaveOutNumbers&) const
     {
-        return "leave out the numbers of lost transactions";
+        return "skip the GTID sequence numbers of lost transactions";
     }
 
-    std::string operator()(const OpenForWrites&) const { return "open for writes"; }
+    std::string operator()(const OpenForWrites&) const { return "make the server writable"; }
 
     std::string operator()(const LetCatchUp& step) const
     {
@@ -97,13 +97,13 @@ struct StepText {
 
     std::string operator()(const StopEvents&) const { return "stop the scheduled events"; }
 
-    std::string operator()(const CloseForWrites&) const { return "close for writes"; }
+    std::string operator()(const CloseForWrites&) const { return "make the server read-only"; }
 
     std::string operator()(const EndClientSessions&) const { return "end the clients' sessions"; }
 
     std::string operator()(const StopAcknowledgement&) const
     {
-        return "let commits wait for nobody";
+        return "stop waiting for semi-sync acknowledgements";
     }
 };
 

@@ -53,8 +53,8 @@ why_cut_off(const HostFacts& member, const ServerFacts& writer, const ServerFact
     const bool has_more = theirs.executed.beyond_has_writes_of(after.identity, after.executed) &&
                           theirs.executed.count_beyond(after.executed) > after.semi_sync.waiting;
     return has_more ? cat(member.name,
-                          " has transactions of the writer that the writer's binary log has "
-                          "forgotten (RESET MASTER?)")
+                          " has transactions of the writer that are no longer in the writer's "
+                          "binary log (RESET MASTER?)")
                     : std::string();
 }
 

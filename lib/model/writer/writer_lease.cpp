@@ -102,7 +102,8 @@ std::string lease_against_token(milliseconds lease, milliseconds token)
         lease.count() / 1000,
         " s) is not longer than twice Corosync's token (",
         token.count(),
-        " ms), so the loss of another host may close the writer: pcs resource update mysql lease=",
+        " ms), so the loss of another host may make the writer read-only: pcs resource update "
+        "mysql lease=",
         (2 * token + margin).count() / 1000);
 }
 

@@ -13,7 +13,7 @@ Plan leave_open(const HostFacts& self, Durability durability)
     if (semi_sync.available && !semi_sync.source_enabled) {
         plan.steps.emplace_back(RequireAcknowledgement{durability});
     }
-    plan.reasons.push_back(cat(self.name, " is open for writes already"));
+    plan.reasons.push_back(cat(self.name, " is already writable"));
     return plan;
 }
 
