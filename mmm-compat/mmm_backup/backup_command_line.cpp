@@ -14,26 +14,26 @@ parse_backup_command(const std::vector<std::string>& arguments, const std::strin
     bool archives = false;
     std::string copy_method;
     command::Program program{
-        {"mmm_backup", "Copies the data of this host's server while it goes on."}, version};
+        {"mmm_backup", "Backs up this host's database server while the server runs."}, version};
     program.add("--dest-dir", &parsed.directory, "the directory of the backups").takes_directory();
     program.add("--settings", &parsed.settings, "a file instead of /etc/mmm-ha/backup.cnf")
         .takes_file();
-    const auto& compress =
-        program
-            .add("--compress", &parsed.compression, "compress, with gzip or zstd if you want it so")
-            .value_optional()
-            .one_of({"gzip", "zstd", ""});
+    const auto& compress = program
+                               .add(
+                                   "--compress",
+                                   &parsed.compression,
+                                   "compress the backup; optionally choose gzip or zstd")
+                               .value_optional()
+                               .one_of({"gzip", "zstd", ""});
     const auto& incremental = program.add(
         "--incremental", &parsed.incremental, "only what has changed since the last backup");
     program.add("--keep", &parsed.keep, "afterwards remove all but the last N backups")
         .within(1, 1000000);
-    program.add("--writer", &parsed.writer, "also when this host is the writer");
+    program.add("--writer", &parsed.writer, "back up even if this host is the writer");
     program.add(
-        "--if-spared",
-        &parsed.if_spared,
-        "only where this host is the one that can best be spared");
+        "--if-spared", &parsed.if_spared, "back up only if this host is the best suited one");
     const auto& list =
-        program.add("--list", &lists, "tell the backups, and to when they can be restored");
+        program.add("--list", &lists, "list the backups and the restorable time ranges");
     const auto& verify = program
                              .add(
                                  "--verify",
@@ -45,16 +45,19 @@ parse_backup_command(const std::vector<std::string>& arguments, const std::strin
         .add(
             "--work-dir",
             &parsed.work_directory,
-            "where it is restored for that; else in --dest-dir")
+            "where --verify restores the backup; default: in --dest-dir")
         .takes_directory();
     program.add("--database", &parsed.database, "the database's resource, if there are several");
     const auto& dry_run = program.add("--dry-run", &parsed.dry_run, "only say what would be done");
-    const auto& archive =
-        program.add("--archive-logs", &archives, "on the writer: add its new transactions")
-            .excludes(list, verify, incremental, dry_run);
+    const auto& archive = program
+                              .add(
+                                  "--archive-logs",
+                                  &archives,
+                                  "on the writer: archive its new binary log transactions")
+                              .excludes(list, verify, incremental, dry_run);
     program.add("--json", &parsed.json, "the answer as a JSON object");
-    program.add("--host", &parsed.host, "MMM's: the host whose data it is; has to be this one");
-    program.add("--config", &parsed.tools_file, "MMM's: its file instead of mmm_tools.conf")
+    program.add("--host", &parsed.host, "MMM's: the host to back up; must be this host");
+    program.add("--config", &parsed.tools_file, "MMM's: a file to read instead of mmm_tools.conf")
         .takes_file();
     const auto& method = program.add("--copy-method", &copy_method, "MMM's: has no effect");
     program.chosen = [&] {
@@ -66,8 +69,8 @@ parse_backup_command(const std::vector<std::string>& arguments, const std::strin
             parsed.task = option->is_given() ? task : parsed.task;
         }
         if (method.is_given()) {
-            parsed.notes.emplace_back(
-                "--copy-method: the server's own tool copies, without LVM and ssh");
+            parsed.notes.emplace_back("--copy-method is ignored: the server's own backup tool "
+                                      "copies the data, without LVM or ssh");
         }
         return Result<>();
     };

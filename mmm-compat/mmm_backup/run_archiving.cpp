@@ -32,8 +32,8 @@ Result<std::string> claim_archive(const BackupContext& context, const std::strin
         Errc::refused,
         cat("the archived logs in ",
             context.store.where(),
-            " are of another cluster; name another place. If this cluster is that one, set up "
-            "anew: ",
+            " belong to another cluster; choose another destination. If this is the same cluster, "
+            "only reinstalled, type: ",
             copies::adoption_command(context.host, mark))};
 }
 
@@ -97,16 +97,16 @@ Outcome outcome_of(const BackupContext& context, const copies::ArchiveRun& run)
     }
     if (!run.withdrawn.empty()) {
         outcome.messages.push_back(
-            cat("note: the writer lacks archived transactions, which no restore has from now on: "
-                "up to ",
+            cat("note: the writer lacks some archived transactions, so restores leave them out "
+                "from now on: up to ",
                 run.withdrawn));
     }
     if (!run.hole.empty()) {
         outcome.text.clear();
         outcome.messages.push_back(
             cat(run.hole,
-                ". The archive goes on behind this hole, which no restore gets past: take a backup "
-                "now"));
+                ". Archiving continues, but no restore can get past the missing transactions: take "
+                "a backup now"));
         outcome.exit_status = exit_failed;
     }
     return outcome;

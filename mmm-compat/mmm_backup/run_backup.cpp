@@ -70,9 +70,9 @@ std::string why_not_here(const BackupContext& context)
     }
     return cat(
         choice.reason,
-        choice.host.empty() ? "; --writer copies it all the same"
-                            : cat("; type it on ", choice.host),
-        writes && !choice.host.empty() ? ", or say --writer" : "");
+        choice.host.empty() ? "; --writer backs it up anyway"
+                            : cat("; run mmm_backup on ", choice.host),
+        writes && !choice.host.empty() ? ", or add --writer" : "");
 }
 
 Outcome tell_plan(const BackupContext& context, const copies::BackupPlan& plan)
@@ -127,7 +127,7 @@ Result<> remove_old(const BackupContext& context, const std::string& mark)
     if (!archive->damage.empty() || !list->damaged.empty()) {
         return Error{
             Errc::refused,
-            cat("no logs expire while ",
+            cat("old archived logs are not removed while ",
                 list->damaged.empty() ? archive->damage : list->damaged.begin()->second)};
     }
     std::erase_if(backups, [&](const Backup& backup) { return contains(old, backup.name); });
@@ -227,8 +227,8 @@ Outcome verify(const BackupContext& context)
                        ? Json::object({{"name", name}, {"tables", proof->tables}}).line()
                        : cat("OK: ",
                              name,
-                             " is good: a server runs on it",
-                             restoration->logs_text().empty() ? "" : " and the logs since",
+                             " is good: a test server starts on it",
+                             restoration->logs_text().empty() ? "" : " with the later logs applied",
                              ", and reads all rows of its ",
                              proof->tables,
                              " tables\n");
@@ -319,7 +319,7 @@ Outcome run_backup(const BackupCommand& command, const copies::Stopped& stopped)
             .messages = {cat(
                 "the data of ",
                 command.host,
-                " is copied on that host: type it there (ssh ",
+                " can be backed up only on that host: run the command there (ssh ",
                 command.host,
                 " mmm_backup ...), with a directory that both hosts have")},
             .exit_status = exit_not_here};

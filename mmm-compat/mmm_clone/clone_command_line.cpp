@@ -49,13 +49,15 @@ Result<CloneCommand> parse_clone_command(
     auto& wish = parsed.wish;
     std::string rate;
     command::Program program{
-        {"mmm_clone", "Gives a host of the cluster the data of another one."}, version};
+        {"mmm_clone", "Rebuilds a host of the cluster with the data of another host."}, version};
     program.add("HOST", &wish.to, "the host that gets the data").required().suggests(hosts);
-    program.add("--from", &wish.from, "the host that gives its data").suggests(hosts);
+    program.add("--from", &wish.from, "the host to copy the data from").suggests(hosts);
     program.add(
-        "--discard", &wish.discard, "remove the old data first, when there is no room for both");
-    program.add("--limit-rate", &rate, "at most so much a second: 50M");
-    program.add("--port", &wish.port, "TCP port on HOST; else 9989, or a free one")
+        "--discard",
+        &wish.discard,
+        "remove the old data first, if the disk cannot hold old and new");
+    program.add("--limit-rate", &rate, "maximum bytes per second, like 50M");
+    program.add("--port", &wish.port, "TCP port on HOST; default: 9989, or a free one")
         .within(1, 65535);
     program.add("--database", &parsed.database, "the database's resource, if there are several");
     program.add("--dry-run", &parsed.dry_run, "only say what would be done");
@@ -63,7 +65,9 @@ Result<CloneCommand> parse_clone_command(
     program.chosen = [&]() -> Result<> {
         const auto limit = rate.empty() ? 0 : parse_rate(rate);
         if (!limit) {
-            return Error{Errc::bad_parameter, cat("\"", rate, "\" is no rate; like 50M, or 800K")};
+            return Error{
+                Errc::bad_parameter,
+                cat("\"", rate, "\" is not a valid rate; examples: 50M, 800K")};
         }
         wish.limit_rate = *limit;
         return {};

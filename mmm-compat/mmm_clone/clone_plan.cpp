@@ -99,7 +99,8 @@ std::string when_writes_wait(
                    return acknowledges(host) == (host.name == name);
                });
     };
-    constexpr std::string_view why = ": no other replica acknowledges them (durability=lossless)";
+    constexpr std::string_view why =
+        ": no other semi-sync replica acknowledges them (durability=lossless)";
     if (look.holds_server && is_needed(from.name)) {
         return cat("while ", from.name, " is copied", why);
     }
@@ -119,13 +120,14 @@ std::string obstacle(const Host& host, const Looks& looks, const model::Transfer
         return "its server does not run";
     }
     if (!host.bystander.empty()) {
-        return cat("is a bystander: ", host.bystander);
+        return cat(
+            "is a bystander (it replicates, but is no source for other hosts): ", host.bystander);
     }
     if (host.is_known_to_differ() && !host.promoted) {
         return model::describe_difference(*host.comparison);
     }
     if (look == looks.end()) {
-        return "tells nothing of its data (is mmm-ha up to date there?)";
+        return "did not report on its data (is mmm-ha up to date on that host?)";
     }
     if (look->second.way.empty()) {
         return look->second.way_reason;
@@ -146,7 +148,7 @@ struct Candidate {
 std::string role_text(const Host& host)
 {
     if (host.promoted) {
-        return "the writer, since there is no other host that could";
+        return "the writer, and no other host can be copied";
     }
     return host.mode == HostMode::slave ? "a slave" : "the master that is not the writer";
 }
@@ -162,7 +164,7 @@ ClonePlan make_plan(
         .holds_server = look.holds_server,
         .data = look.data};
     plan.reasons.push_back(
-        wish.from.empty() ? cat(from.name, " is ", role_text(from)) : "as you said");
+        wish.from.empty() ? cat(from.name, " is ", role_text(from)) : "chosen with --from");
     if (!look.way_reason.empty()) {
         plan.reasons.push_back(look.way_reason);
     }
@@ -182,21 +184,24 @@ ClonePlan make_plan(
 std::string room_text(const ClonePlan& plan, const CloneWish& wish)
 {
     if (!plan.free) {
-        return cat(plan.to, " is in standby: whether it has room will be seen when it is not");
+        return cat(
+            plan.to, " is in standby: its disk space will be checked when it leaves standby");
     }
     const auto old = model::size_text(plan.old_data);
     const auto free = cat(model::size_text(*plan.free), " are free on ", plan.to);
     if (wish.discard) {
-        return cat(free, "; its old data (", old, ") goes before the new comes");
+        return cat(free, "; its old data (", old, ") is removed before the copy starts");
     }
     if (plan.has_room) {
-        return cat(free, "; its old data (", old, ") stays until it replicates with the new");
+        return cat(
+            free, "; its old data (", old, ") is kept until the host replicates with the new data");
     }
     return cat(
         free,
-        plan.has_room_alone
-            ? cat(": not enough beside its old data (", old, "); with --discard that goes first")
-            : cat(": not enough, also without its old data (", old, ")"));
+        plan.has_room_alone ? cat(": not enough beside its old data (",
+                                  old,
+                                  "); --discard removes the old data first")
+                            : cat(": not enough, even without its old data (", old, ")"));
 }
 
 Error unknown_host(const model::MmmView& roles, const std::string& name)
@@ -220,15 +225,15 @@ check_target(const model::ClusterView& cluster, const model::MmmView& roles, con
         return unknown_host(roles, wish.from);
     }
     if (wish.from == wish.to) {
-        return Error{Errc::bad_parameter, "a host cannot get its own data"};
+        return Error{Errc::bad_parameter, "a host cannot be cloned from itself"};
     }
     if (!cluster.status.quorate || roles.mode == model::MonitorMode::passive) {
         return refusal(
-            "the cluster does not act now, and it is what runs the transfer: mmm_control why");
+            "cannot clone: the cluster has no quorum or is in PASSIVE mode; see mmm_control why");
     }
     if (model::find_restore(cluster.configuration, model::RestoreStep::prepare, roles.database) !=
         nullptr) {
-        return refusal("the cluster is being restored; mmm_restore --cluster finishes that");
+        return refusal("the cluster is being restored; mmm_restore --cluster finishes the restore");
     }
     if (!host->reachable) {
         return refusal(
@@ -240,11 +245,11 @@ check_target(const model::ClusterView& cluster, const model::MmmView& roles, con
     if (host->promoted) {
         return refusal(
             cat(wish.to,
-                " is the writer, whose data is the one that counts; move the role first: "
+                " is the writer, so its data must not be replaced; move the role first: "
                 "mmm_control move_role writer HOST"));
     }
     if (std::ranges::none_of(roles.hosts, &Host::promoted) && roles.standby_of().empty()) {
-        return refusal("there is no writer whom the host could follow: mmm_control why");
+        return refusal("there is no writer for the host to replicate from; see mmm_control why");
     }
     return {};
 }
@@ -272,7 +277,7 @@ Result<ClonePlan> plan_clone(const model::MmmView& roles, const Looks& looks, co
         }
     }
     if (!best) {
-        return refusal(cat("no host can give its data. ", join(others, "; ")));
+        return refusal(cat("no host can be the source of the copy. ", join(others, "; ")));
     }
     const auto& look = looks.find(best->host->name)->second;
     auto plan = make_plan(*best->host, look, looks, wish);
@@ -291,13 +296,13 @@ std::string to_text(const ClonePlan& plan, const CloneWish& wish)
         " (",
         join(plan.reasons, "; "),
         ")\n",
-        plan.holds_server ? cat("The server of ", plan.from, " stands still meanwhile\n") : "",
+        plan.holds_server ? cat("The server of ", plan.from, " is stopped during the copy\n") : "",
         plan.writes_wait.empty() ? "" : cat("Writes will wait ", plan.writes_wait, "\n"),
         model::size_text(plan.data),
         " to copy, about ",
         model::duration_text(plan.seconds),
         plan.from_writer && plan.writes_wait.empty()
-            ? "; the writer goes on, but its disk and network have more to do"
+            ? "; the writer keeps running, with more load on its disk and network"
             : "",
         "\n",
         room_text(plan, wish),

@@ -34,7 +34,9 @@ Result<Options> read_options(const std::vector<std::string>& arguments)
         if (std::ranges::find(with_value, name) == with_value.end()) {
             return Error{
                 Errc::bad_parameter,
-                cat("\"", arguments[i], "\" does not go with MMM's options; see mmm_clone --help")};
+                cat("\"",
+                    arguments[i],
+                    "\" cannot be combined with MMM's options; see mmm_clone --help")};
         }
         const bool follows = equals == std::string::npos;
         if (follows && i + 1 == arguments.size()) {
@@ -68,7 +70,7 @@ translate_mmm_arguments(const std::vector<std::string>& arguments, const std::st
     };
     const auto mode = value("--clone-mode");
     if (value("--host").empty()) {
-        return Error{Errc::bad_parameter, "--host is missing: the host that gives its data"};
+        return Error{Errc::bad_parameter, "--host is missing: the host to copy the data from"};
     }
     if (!mode.empty() && std::ranges::find(clone_modes, mode) == clone_modes.end()) {
         return Error{
@@ -81,18 +83,21 @@ translate_mmm_arguments(const std::vector<std::string>& arguments, const std::st
     }
     if (!mode.empty()) {
         translated.notes.push_back(
-            cat("--clone-mode ", mode, ": the cluster knows who is a master, and whom to follow"));
+            cat("--clone-mode ",
+                mode,
+                " is ignored: the cluster knows which hosts are masters, and sets up replication "
+                "itself"));
     }
     if (options->contains("--copy-method")) {
-        translated.notes.emplace_back(
-            "--copy-method: the server's own tool copies, without LVM, ssh and stopped servers");
+        translated.notes.emplace_back("--copy-method is ignored: mmm_clone chooses the method "
+                                      "itself, and needs neither LVM nor ssh");
     }
     if (options->contains("--dest-dir")) {
         translated.notes.emplace_back(
-            "--dest-dir: the data goes where the server of this host has it");
+            "--dest-dir is ignored: the data goes into this host's data directory");
     }
     if (options->contains("--config")) {
-        translated.notes.emplace_back("--config: the cluster's configuration counts");
+        translated.notes.emplace_back("--config is ignored: the cluster's configuration is used");
     }
     return std::optional(std::move(translated));
 }

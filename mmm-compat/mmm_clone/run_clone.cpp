@@ -59,7 +59,7 @@ public:
             const auto goes_on = find_transfer_under_way();
             RETURN_IF_ERROR(goes_on);
             if (*goes_on) {
-                explain(cat("A transfer to ", wish_.to, " is under way; this shows how it goes."));
+                explain(cat("A transfer to ", wish_.to, " is under way; its progress follows."));
                 return watch({});
             }
         }
@@ -102,7 +102,8 @@ private:
                 return Error{Errc::conflict, "interrupted; nothing was changed"};
             }
             if (round == 0) {
-                explain(cat("The last transfer to ", wish_.to, " still removes the old data ..."));
+                explain(
+                    cat("The last transfer to ", wish_.to, " is still removing the old data ..."));
             }
             cluster_.pause(pause.next());
             auto goes_on = look_whether_it_goes_on();
@@ -247,8 +248,8 @@ private:
                 return Error{
                     Errc::refused,
                     cat(wish_.to,
-                        " has no room for the old data and the new",
-                        plan.has_room_alone ? "; say --discard to remove the old data first" : "")};
+                        " does not have enough disk space for the old data and the new",
+                        plan.has_room_alone ? "; add --discard to remove the old data first" : "")};
             }
             wish_.discard = true;
         }
@@ -321,11 +322,13 @@ private:
             }
             if (cluster_.interrupted() && !ending) {
                 ending = true;
-                cluster_.say("Interrupted: the hosts take back what they have done ...");
+                cluster_.say("Interrupted: the hosts are rolling back the transfer ...");
                 static_cast<void>(cluster_.drop({names_.to, names_.from}));
             }
             if (ending && --rounds_to_end == 0) {
-                return Error{Errc::timeout, cat(wish_.to, " still takes it back: mmm_control why")};
+                return Error{
+                    Errc::timeout,
+                    cat(wish_.to, " is still rolling back the transfer; see mmm_control why")};
             }
             if (!ending && round % attribute_looks == 0) {
                 RETURN_IF_ERROR(look_whether_it_goes_on());
@@ -341,7 +344,7 @@ private:
         cluster_.say(
             command_.json
                 ? Json::object({{"event", "done"}}).compact()
-                : cat("OK: ", wish_.to, " has the data of ", last.from, ", and replicates."));
+                : cat("OK: ", wish_.to, " was rebuilt from ", last.from, ", and replicates."));
         return {};
     }
 
@@ -368,8 +371,8 @@ private:
             return Error{
                 Errc::unreachable,
                 cat(wish_.to,
-                    " is lost. When it is back it takes back what was not complete by itself, or "
-                    "goes on with the new data; mmm_control why tells")};
+                    " has left the cluster. When it returns, it rolls back an incomplete copy, or "
+                    "continues with a complete one; see mmm_control why")};
         }
         return {};
     }

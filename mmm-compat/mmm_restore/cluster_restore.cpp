@@ -65,7 +65,7 @@ public:
         if (context_.command.dry_run) {
             return planned(
                 *restoration,
-                cat("takes the place of the data of ", join(hosts_.present, ", "), absent_text()));
+                cat("replaces the data of ", join(hosts_.present, ", "), absent_text()));
         }
         const auto ready =
             copies::run_steps({[&] { return prepare(); }, [&] { return stop_database(); }});
@@ -103,9 +103,8 @@ private:
             Errc::refused,
             cat("the writer ",
                 context_.writer()->name,
-                " lives, and has later data than any archive; say to when the cluster shall go "
-                "back "
-                "(--to-time, --to-gtid or --version)")};
+                " is running, and has later data than any archive; name the point to restore the "
+                "cluster to (--to-time, --to-gtid or --version)")};
     }
 
     [[nodiscard]] std::string absent_text() const
@@ -113,7 +112,7 @@ private:
         return hosts_.absent.empty() ? ""
                                      : cat("; the servers of ",
                                            join(hosts_.absent, ", "),
-                                           " stay away until mmm_clone gives them the data");
+                                           " stay stopped until you rebuild them with mmm_clone");
     }
 
     [[nodiscard]] model::NameValues parameters_of(const std::string& work) const
@@ -185,8 +184,9 @@ private:
         if (seen == nullptr || !seen->reachable || seen->standby) {
             return Error{Errc::unreachable, cat(host, " has left the cluster")};
         }
-        return find(now, step) != nullptr ? Result<>()
-                                          : Error{Errc::conflict, "somebody has ended the restore"};
+        return find(now, step) != nullptr
+                   ? Result<>()
+                   : Error{Errc::conflict, "somebody has cancelled the restore"};
     }
 
     /// Until each host has said that it is done. Gives their last words.
@@ -204,7 +204,9 @@ private:
                     if (first_word.passed()) {
                         return Error{
                             Errc::timeout,
-                            cat(host, " takes no part (is mmm-ha up to date there?)")};
+                            cat(host,
+                                " did not start its part of the restore (is mmm-ha up to date on "
+                                "that host?)")};
                     }
                 } else if (state->phase == TransferPhase::failed) {
                     return Error{Errc::tool_failed, cat(host, ": ", state->message)};
@@ -226,7 +228,9 @@ private:
     Result<> prepare()
     {
         context_.tell(
-            cat("making the data on ", join(hosts_.present, ", "), "; the database goes on"));
+            cat("preparing the restored data on ",
+                join(hosts_.present, ", "),
+                "; the database is not stopped for this step"));
         const bool is_left = find(context_.host, RestoreStep::prepare) != nullptr;
         auto begun = is_left ? drop({name_of(RestoreStep::prepare)}) : Result<>();
         RETURN_IF_ERROR(begun);
@@ -240,7 +244,7 @@ private:
                 (word.first != words->begin()->first && !(note->position == note_.position))) {
                 return Error{
                     Errc::conflict,
-                    cat("the hosts have come to different data: ",
+                    cat("the hosts restored to different GTID sets: ",
                         words->begin()->first,
                         " to ",
                         note_.position.to_text(),
@@ -296,8 +300,8 @@ private:
     {
         if (context_.command.dry_run) {
             return {
-                .text =
-                    "Plan: the restore that was interrupted is finished. Nothing is changed.\n"};
+                .text = "Plan: the restore that was interrupted would be finished. Nothing is "
+                        "changed.\n"};
         }
         context_.tell("finishing the restore that was interrupted");
         name_ = model::value_of(parameters, "transfer");
@@ -324,7 +328,7 @@ private:
 
     Outcome exchange(const Result<>& ordered)
     {
-        context_.tell("exchanging the data");
+        context_.tell("replacing the old data with the restored data");
         const auto words = ordered ? wait_for_hosts(RestoreStep::exchange) : ordered.error();
         const auto& host = context_.host;
         const auto let_back = [&](const std::string& name) {
@@ -345,7 +349,7 @@ private:
             return failed(
                 {done.error().code,
                  cat(done.error().message,
-                     "; the database stays stopped, and mmm_restore --cluster goes on from here")});
+                     "; the database stays stopped; type mmm_restore --cluster to resume")});
         }
         context_.tell("starting the database");
         if (auto started = start_database(); !started) {
@@ -388,7 +392,7 @@ private:
             Errc::timeout,
             cat("the cluster has the data up to ",
                 note_.position.to_text(),
-                ", but is not whole yet: mmm_control why")};
+                ", but not all hosts are back in service yet; see mmm_control why")};
     }
 
     const RestoreContext& context_;

@@ -26,12 +26,12 @@ using copies::ThisHost;
 
 Result<> check_transfer(const ThisHost& host)
 {
-    return !host.gets_transfer ? Result<>()
-                               : Result<>(Error{
-                                     Errc::conflict,
-                                     cat("mmm_clone or mmm_restore --cluster is giving ",
-                                         host.name,
-                                         " other data already")});
+    return !host.gets_transfer
+               ? Result<>()
+               : Result<>(Error{
+                     Errc::conflict,
+                     cat("mmm_clone or mmm_restore --cluster is already replacing the data of ",
+                         host.name)});
 }
 
 /// Why this host's data must not be replaced now.
@@ -47,9 +47,8 @@ Result<> check_host(const RestoreContext& context)
             Errc::refused,
             cat("the writer ",
                 writer->name,
-                " lives, and no host goes back in time alone; look at the old data with "
-                "--dest-dir, "
-                "or bring all hosts back with --cluster")};
+                " is running, so a single host cannot be restored to an earlier point; restore "
+                "into a separate directory with --dest-dir, or restore all hosts with --cluster")};
     }
     if (writer->name == context.host.name) {
         return Error{
@@ -138,7 +137,7 @@ Result<RestoredData> replace_data(
     RETURN_IF_ERROR(copies::remove_new_data(places));
     RETURN_IF_ERROR(restoration.gather_logs(places.incoming));
     if (context.command.discard) {
-        context.tell(cat("reading ", restoration.backup().name, " before the old data goes"));
+        context.tell(cat("reading ", restoration.backup().name, " before the old data is removed"));
         RETURN_IF_ERROR(restoration.read_backup());
         RETURN_IF_ERROR(replacement.discard_old_data([&] { return copies::empty_data(places); }));
     }
@@ -175,13 +174,13 @@ std::string wait_until_joined(const RestoreContext& context, const DataPlaces& p
 {
     if (!context.host.enabled) {
         return cat(
-            "starts with it when the database is up again (pcs resource enable ",
+            "starts with that data when the database is enabled again (pcs resource enable ",
             context.host.roles.database_clone,
             "); its old data is in ",
             places.outgoing,
             " until you remove it (mmm_restore --remove-old)");
     }
-    context.tell(cat("waiting until ", context.host.name, " takes part again"));
+    context.tell(cat("waiting until ", context.host.name, " is back in service"));
     const auto deadline = Deadline::after(join_limit);
     while (!deadline.passed() && !context.stopped()) {
         const auto now = context.look_again();
@@ -191,7 +190,7 @@ std::string wait_until_joined(const RestoreContext& context, const DataPlaces& p
         }
     }
     return cat(
-        "does not take part yet (mmm_control why says why); its old data is still in ",
+        "is not back in service yet (see mmm_control why); its old data is still in ",
         places.outgoing);
 }
 
@@ -200,7 +199,8 @@ Outcome failed_on_host(const RestoreContext& context, const DataPlaces& places, 
     static_cast<void>(copies::remove_new_data(places));
     if (copies::exchange_state(places) == copies::Exchange::interrupted) {
         return failed(
-            {error.code, cat(error.message, "; mmm_restore goes on with the exchange of data")});
+            {error.code,
+             cat(error.message, "; type mmm_restore again to finish replacing the data")});
     }
     const bool has_data = copies::is_there(cat(places.datadir, "/mysql"));
     return failed(Error{
@@ -222,10 +222,10 @@ Outcome finish_exchange(const RestoreContext& context)
     }
     if (context.command.dry_run) {
         return {
-            .text = "Plan: the exchange of data that was interrupted is finished. Nothing is "
+            .text = "Plan: the interrupted replacement of the data would be finished. Nothing is "
                     "changed.\n"};
     }
-    context.tell("finishing the exchange of data that was interrupted");
+    context.tell("finishing the interrupted replacement of the data");
     bool is_banned = false;
     auto finished = run_steps(
         {[&] { return check_transfer(host); },
@@ -274,7 +274,7 @@ Outcome restore_host(const RestoreContext& context)
         return failed(allowed.error());
     }
     if (context.command.dry_run) {
-        return planned(*restoration, cat("takes the place of ", places->datadir));
+        return planned(*restoration, cat("replaces ", places->datadir));
     }
     bool is_banned = false;
     const auto data = replace_data(context, *restoration, *places, is_banned);

@@ -28,11 +28,14 @@ Result<> take_mode(const std::string& mode, RestoreCommand& command)
     }
     if (mode == "data-only" && command.destination.empty()) {
         return Error{
-            Errc::bad_parameter, "--mode data-only needs --dest-dir: where the data shall go"};
+            Errc::bad_parameter,
+            "--mode data-only needs --dest-dir: the directory to restore into"};
     }
     if (mode != "data-only") {
         command.notes.push_back(
-            cat("--mode ", mode, ": the cluster says whom this host follows afterwards"));
+            cat("--mode ",
+                mode,
+                " is ignored: the cluster sets up this host's replication after the restore"));
     }
     return {};
 }
@@ -59,36 +62,41 @@ void add_options(command::Program& program, RestoreCommand& parsed, RestoreWords
     const auto& logs =
         program.add("--logs", &order.logs, "a directory of binary logs, instead of the archive")
             .takes_directory();
-    const auto& time =
-        program.add("--to-time", &words.time, "nothing from then on, like \"2026-12-18 05:30:00\"");
+    const auto& time = program.add(
+        "--to-time", &words.time, "stop before this time, like \"2026-12-18 05:30:00\"");
     const auto& gtid =
-        program.add("--to-gtid", &words.gtid, "nothing behind this position").excludes(time);
-    const auto& destination = program
-                                  .add(
-                                      "--dest-dir",
-                                      &parsed.destination,
-                                      "only the data, into a new directory; no server is touched")
-                                  .takes_directory();
+        program.add("--to-gtid", &words.gtid, "stop after this GTID set").excludes(time);
+    const auto& destination =
+        program
+            .add(
+                "--dest-dir",
+                &parsed.destination,
+                "restore only the data, into a new directory; no server is touched")
+            .takes_directory();
     const auto& discard = program.add(
-        "--discard", &parsed.discard, "remove the old data first, when there is no room for both");
+        "--discard",
+        &parsed.discard,
+        "remove the old data first, if the disk cannot hold old and new");
     const auto& cluster =
-        program.add("--cluster", &parsed.cluster, "all hosts").excludes(destination, discard);
+        program.add("--cluster", &parsed.cluster, "restore all hosts of the cluster")
+            .excludes(destination, discard);
     program.add(
         "--allow-empty-tables",
         &order.allows_empty_tables,
-        "take a backup of version 0.1 whose MyISAM tables are empty");
+        "accept a backup of mmm-ha 0.1 whose MyISAM tables are empty");
     const auto& dry_run = program.add("--dry-run", &parsed.dry_run, "only say what would be done");
     const auto& serve =
-        program.add("--serve", &parsed.served, "run a server on a directory of --dest-dir")
+        program
+            .add("--serve", &parsed.served, "run a server on a directory restored with --dest-dir")
             .takes_directory()
             .excludes(backup, logs, time, gtid, destination, discard, cluster, dry_run);
     program.add("--remove-old", &parsed.removes_old, "remove the data that a restore has replaced")
         .excludes(backup, logs, time, gtid, destination, discard, cluster, serve);
     program.add("--database", &parsed.database, "the database's resource, if there are several");
     program.add("--json", &parsed.json, "the answer as a JSON object");
-    program.add("--config", &parsed.tools_file, "MMM's: its file instead of mmm_tools.conf")
+    program.add("--config", &parsed.tools_file, "MMM's: a file to read instead of mmm_tools.conf")
         .takes_file();
-    program.add("--mode", &words.mode, "MMM's: data-only, or one of its others");
+    program.add("--mode", &words.mode, "MMM's: data-only, or another of MMM's restore modes");
 }
 
 /// An option without a value is a script's mistake, and must not mean "everything".
@@ -144,7 +152,7 @@ parse_restore_command(const std::vector<std::string>& arguments, const std::stri
     RestoreCommand parsed;
     RestoreWords words;
     command::Program program{
-        {"mmm_restore", "Brings data back from a backup of mmm_backup."},
+        {"mmm_restore", "Restores data from a backup made by mmm_backup."},
         version,
         "--version-of-program"};
     add_options(program, parsed, words);

@@ -63,7 +63,11 @@ Outcome restore_directory(const RestoreContext& context)
         return failed(data.error());
     }
     return restored(
-        context, context.host.name, restoration->backup().name, *data, cat("it is in ", directory));
+        context,
+        context.host.name,
+        restoration->backup().name,
+        *data,
+        cat("the data is in ", directory));
 }
 
 Outcome serve(const RestoreContext& context)
@@ -74,7 +78,8 @@ Outcome serve(const RestoreContext& context)
     if (!copies::is_there(cat(directory, "/mysql")) ||
         std::filesystem::equivalent(directory, server.datadir, unknown)) {
         return failed(
-            {Errc::refused, cat("\"", directory, "\" has no data of mmm_restore --dest-dir")});
+            {Errc::refused,
+             cat("\"", directory, "\" has no data restored by mmm_restore --dest-dir")});
     }
     if (cat(directory, "/", copies::scratch_folder, "/socket").size() >=
         sizeof(sockaddr_un::sun_path)) {
@@ -108,10 +113,11 @@ Outcome remove_old(const RestoreContext& context)
     }
     if (context.host.gets_transfer ||
         copies::exchange_state(*places) == copies::Exchange::interrupted) {
-        return failed({Errc::conflict, "the data of this host is being exchanged"});
+        return failed({Errc::conflict, "the data of this host is being replaced"});
     }
     if (context.command.dry_run) {
-        return {.text = cat("Plan: ", places->outgoing, " is removed. Nothing is changed.\n")};
+        return {
+            .text = cat("Plan: ", places->outgoing, " would be removed. Nothing is changed.\n")};
     }
     const auto removed = copies::remove_old_data(*places);
     return removed ? Outcome{.text = cat("OK: ", context.host.name, " has no old data any more\n")}

@@ -124,7 +124,9 @@ Result<> send(int file, std::string_view bytes)
     while (!bytes.empty() && !copies::was_told_to_end()) {
         const auto written = ::write(file, bytes.data(), bytes.size());
         if (written < 0 && errno != EINTR) {
-            return Error{Errc::tool_failed, cat("could not hand the dump on: ", errno_text(errno))};
+            return Error{
+                Errc::tool_failed,
+                cat("could not pass the dump to the client program: ", errno_text(errno))};
         }
         bytes.remove_prefix(written < 0 ? 0 : static_cast<std::size_t>(written));
     }
@@ -220,7 +222,7 @@ Result<replace::DataReplacement> empty_this_host(const ThisSite& site, const Dum
     RETURN_IF_ERROR(schemas);
     // Only discard_old_data() below calls these two.
     const auto check = [&] {
-        return facts->read_only ? Result<>() : refusal("the server is open for writes");
+        return facts->read_only ? Result<>() : refusal("this host's server is writable");
     };
     const auto stop_replication = [&]() -> Result<> {
         RETURN_IF_ERROR(mysql::set_quarantine(
@@ -351,7 +353,8 @@ Result<> load_dump(const ThisSite& site, const DumpOrder& order)
         RETURN_IF_ERROR(position);
         const auto now = observe(site, settings.source).facts;
         if (!source || !now || source->identity != now->identity) {
-            return refusal("another server, or none, answers as the source since the dump began");
+            return refusal(
+                "the source does not answer, or is not the same server as when the dump began");
         }
         RETURN_IF_ERROR(copy_accounts(site, order));
         auto locked = mysql::lock_replication(settings.resource, Deadline::after(lock_limit));

@@ -56,8 +56,8 @@ Result<> check_server_ids(const model::CutOverSituation& seen, db::Connection& s
                 cat(host.name,
                     " has the server_id ",
                     id,
-                    ", as a replica or the other master of the source has; give each server of "
-                    "both sites its own"));
+                    ", which a replica or the other master of the source also has; give each "
+                    "server of both sites its own server_id"));
         }
     }
     return {};
@@ -115,7 +115,7 @@ Result<DumpOrder> order_dump(
             cat(site.host.name,
                 " has data (",
                 join(*present, ", "),
-                "); to give it up: mmm_site fill --discard"));
+                "); to discard that data: mmm_site fill --discard"));
     }
     auto schemas = db::read_schemas(source);
     RETURN_IF_ERROR(schemas);
@@ -138,7 +138,7 @@ Result<DumpOrder> order_dump(
     if (auto dumped = dump_definitions(site, series, order); !dumped) {
         return refusal(
             cat(dumped.error().message,
-                "; nothing was changed. Mend or drop that object on the source, then type the "
+                "; nothing was changed. Fix or drop that object on the source, then type the "
                 "command again"));
     }
     return order;
@@ -165,7 +165,7 @@ Result<> compare_with_source(const ThisSite& site)
                host.comparison->result == model::DataResult::equal;
     });
     say(
-        cat("OK: all hosts follow ",
+        cat("OK: all hosts replicate from ",
             name,
             is_equal ? "" : ", but not all of their data was compared; see above"));
     return {};
@@ -231,7 +231,7 @@ Result<> fill_this_host(
             : Result<>();
     const auto loaded = marked ? load_dump(site, *order) : marked;
     if (!loaded) {
-        return refusal(cat(loaded.error().message, "; mend that, then: mmm_site fill --discard"));
+        return refusal(cat(loaded.error().message, "; fix that, then: mmm_site fill --discard"));
     }
     return wait_until_online(site);
 }
@@ -243,7 +243,7 @@ Result<> fill(const ThisSite& site, const SiteWish& wish)
     const auto& name = site.settings.source;
     const auto last = last_term(site);
     if (last && (!site.promoted().empty() || !*last || !model::is_outside((*last)->writer))) {
-        return refusal("this cluster is no standby, or not yet: mmm_control why");
+        return refusal("this cluster is not a standby, or not yet; see mmm_control why");
     }
     RETURN_IF_ERROR(last);
     const auto seen = observe_cut_over(site);
@@ -251,11 +251,12 @@ Result<> fill(const ThisSite& site, const SiteWish& wish)
     const auto self = std::ranges::find(seen->hosts, site.host.name, &model::HostFacts::name);
     if (!seen->source.facts) {
         return refusal(
-            cat("could not look at the source ",
+            cat("could not check the source ",
                 name,
                 ": ",
                 seen->source.error,
-                seen->source.denied ? "; type the statements of \"mmm_site grants\" there" : ""));
+                seen->source.denied ? "; type the statements of \"mmm_site grants\" on the source"
+                                    : ""));
     }
     if (self == seen->hosts.end() || !self->facts) {
         return refusal(cat("the server of ", site.host.name, " does not run: mmm_control why"));
@@ -289,13 +290,14 @@ Result<> fill(const ThisSite& site, const SiteWish& wish)
                                           .output = STDOUT_FILENO},
                                          copies::was_told_to_end);
         if (!cloned) {
-            return refusal(cat(cloned.error().message, "; mend that, then: mmm_site fill"));
+            return refusal(cat(cloned.error().message, "; fix that, then: mmm_site fill"));
         }
     }
     if (!left.empty()) {
         return refusal(
             cat(join(left, ", "),
-                ": away, or with data that does not follow the source; for each: mmm_clone HOST"));
+                ": not filled (unreachable, or has data and does not replicate from the source); "
+                "for each host type: mmm_clone HOST"));
     }
     return wish.dry_run ? Result<>() : compare_with_source(site);
 }

@@ -131,19 +131,20 @@ std::string obstacle_to_copying(
     constexpr model::ServerSeries later_end_of_time{ServerFamily::mariadb, 11, 5};
     std::string_view why;
     if (table.versioning == model::Versioning::by_transaction) {
-        why = "has a history by transaction ids, which mean nothing on another server";
+        why = "is system-versioned by transaction ids, which mean nothing on another server";
     } else if (table.versioning == model::Versioning::by_time && own < loads_history) {
-        why = "has a history, which only MariaDB 10.11 and later can load";
+        why = "has a system-versioned history, which only MariaDB 10.11 and later can load";
     } else if (
         table.versioning == model::Versioning::by_time && source < later_end_of_time &&
         own >= later_end_of_time) {
-        why = "has a history, and from 11.5 on MariaDB would take its current rows for old ones";
+        why = "has a system-versioned history, and from 11.5 on MariaDB would take its current "
+              "rows for old ones";
     }
     return why.empty() ? std::string()
                        : cat(model::SchemaObject{table.name}.to_text(),
                              " ",
                              why,
-                             "; to give the history up, type on the source: ALTER TABLE ",
+                             "; to discard the history, type on the source: ALTER TABLE ",
                              model::sql_name(table.name),
                              " DROP SYSTEM VERSIONING");
 }

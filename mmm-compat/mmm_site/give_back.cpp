@@ -62,7 +62,8 @@ Error without_writer(const ThisSite& site, const model::HostFacts& source)
     RETURN_IF_ERROR(last);
     constexpr std::string_view nothing = "this cluster has no writer, and so nothing to hand back";
     if (*last && !model::is_outside((*last)->writer)) {
-        return refusal(cat(nothing, "; it has written last: first mmm_site reopen"));
+        return refusal(
+            cat(nothing, "; it was the last site to take writes: first type mmm_site reopen"));
     }
     if (!source.facts || !source.facts->read_only ||
         site.host.view.status.tickets.at(site.ticket)) {
@@ -70,14 +71,14 @@ Error without_writer(const ThisSite& site, const model::HostFacts& source)
     }
     // A replica of another server is closed for good reason: opened, it would be a second writer.
     if (const auto& link = source.facts->link; link && !is_own_address(site, link->source_host)) {
-        return refusal(cat(nothing, "; its source follows ", link->source_host));
+        return refusal(cat(nothing, "; its source replicates from ", link->source_host));
     }
-    return refusal(
-        cat(nothing,
-            "; it is a standby, and its source is closed; unless another server writes, type on ",
-            source.name,
-            ": ",
-            opening_by_hand));
+    return refusal(cat(
+        nothing,
+        "; it is a standby, and its source is read-only; unless another server writes, type on ",
+        source.name,
+        ": ",
+        opening_by_hand));
 }
 
 /// The source has all writes, and the cluster is closed. Each step may be repeated.
@@ -98,9 +99,9 @@ Result<> finish_hand_back(const ThisSite& site, const std::string& writer, bool 
     say(
         cat("OK: ",
             source,
-            " is open; ",
-            uses_gtid ? "this cluster follows it"
-                      : "for this cluster to follow it: mmm_site fill --discard"));
+            " is writable; ",
+            uses_gtid ? "this cluster replicates from it"
+                      : "to make this cluster replicate from it: mmm_site fill --discard"));
     return {};
 }
 
@@ -131,12 +132,12 @@ Result<std::uint64_t> read_highest_site_term(const ThisSite& site)
         if (!term && !(connection &&
                        std::ranges::count(no_such_table, connection->last_error_number()) > 0)) {
             return refusal(
-                cat("could not read the site term of ",
+                cat("could not read the site term (which counts site switches) of ",
                     host.name,
                     ": ",
                     term.error().message,
                     connection && term.error().code == Errc::access_denied
-                        ? "; type there: mmm_config host"
+                        ? "; type on that host: mmm_config host"
                         : "; type the command again when it answers, or is in standby"));
         }
         highest = std::max(highest.value_or(0), term.value_or({}).number);
@@ -155,12 +156,12 @@ check_way_back(const ThisSite& site, const model::CutOverSituation& seen, const 
         return refusal(
             cat("the source ",
                 source.name,
-                " is another cluster, or does not answer; in a cluster type there: mmm_site "
-                "promote --close-source"));
+                " is another cluster, or does not answer; if it is a cluster, type on one of its "
+                "hosts: mmm_site promote --close-source"));
     }
     const auto& link = source.facts->link;
     if (!source.facts->read_only || !link || !link->running()) {
-        return refusal(cat("the source ", source.name, " is open, or does not replicate"));
+        return refusal(cat("the source ", source.name, " is writable, or does not replicate"));
     }
     const auto followed =
         std::ranges::find(seen.hosts, link->source_host, &model::HostFacts::address);
@@ -168,9 +169,9 @@ check_way_back(const ThisSite& site, const model::CutOverSituation& seen, const 
         return refusal(
             cat("the source ",
                 source.name,
-                " follows ",
+                " replicates from ",
                 link->source_host,
-                " by file and position; first move the writer there"));
+                " by file and position; first move the writer role to that host"));
     }
     return {};
 }
@@ -186,12 +187,19 @@ Result<> hand_back(const ThisSite& site, const SiteWish& wish)
     if (const auto former =
             model::host_handing_back(site.host.view.configuration, site.settings.resource);
         !former.empty() && can_finish_hand_back(site, *seen)) {
-        say(cat("# finish the hand-back that was interrupted: open ", source));
+        say(cat("# finish the hand-back that was interrupted: make ", source, " writable"));
         return wish.dry_run ? Result<>()
                             : finish_hand_back(site, former, seen->source.facts->uses_gtid);
     }
     RETURN_IF_ERROR(check_way_back(site, *seen, writer));
-    say(cat("# let ", source, " catch up; close ", writer, "; open ", source, " when it has all"));
+    say(
+        cat("# let ",
+            source,
+            " catch up; make ",
+            writer,
+            " read-only; make ",
+            source,
+            " writable when it has all transactions"));
     if (wish.dry_run) {
         return {};
     }
@@ -206,7 +214,7 @@ Result<> hand_back(const ThisSite& site, const SiteWish& wish)
     if (!done) {
         return refusal(
             cat(done.error().message,
-                "; if this cluster is closed: type the command again, or mmm_site reopen"));
+                "; if this cluster is read-only: type the command again, or mmm_site reopen"));
     }
     return finish_hand_back(site, writer, seen->source.facts->uses_gtid);
 }
@@ -225,18 +233,19 @@ Result<> reopen(const ThisSite& site, const SiteWish& wish)
     }
     const auto source = observe(site, name);
     if (source.denied || (source.facts && !source.facts->read_only)) {
-        return refusal(cat(
-            "the source ",
-            name,
-            source.denied ? " lives, and does not let this cluster look" : " is open for writes"));
+        return refusal(
+            cat("the source ",
+                name,
+                source.denied ? " is running, but denies this cluster access, so it may be writable"
+                              : " is writable"));
     }
     const auto highest = read_highest_site_term(site);
     RETURN_IF_ERROR(highest);
-    say(source.facts ? cat("# ", name, " is closed")
+    say(source.facts ? cat("# ", name, " is read-only")
                      : cat("# ",
                            name,
-                           " does not answer, as when its site is a standby; that it is not open "
-                           "is your word"));
+                           " does not answer (normal if its site is a standby); you must make sure "
+                           "yourself that it takes no writes"));
     if (wish.dry_run) {
         return {};
     }

@@ -30,7 +30,8 @@ Result<> print_grants(const ThisSite& site, const SiteWish& wish)
     if (!series) {
         return Error{
             Errc::bad_parameter,
-            cat("name the source's kind with --server: ", model::supported_series())};
+            cat("name the source's product and version with --server: ",
+                model::supported_series())};
     }
     std::vector<std::string> addresses;
     for (const auto& host : site.host.roles.hosts) {
@@ -62,7 +63,8 @@ Result<SiteCommand> parse_site_command(const command::Words& arguments)
     SiteCommand parsed;
     auto& wish = parsed.wish;
     command::Program program{
-        {"mmm_site", "A cluster that follows a source outside, and the cut-over between the two."},
+        {"mmm_site",
+         "Fills a standby cluster from an external source, and switches between the two."},
         MMM_VERSION};
     const auto add = [&](const char* name,
                          const char* help,
@@ -78,19 +80,26 @@ Result<SiteCommand> parse_site_command(const command::Words& arguments)
         .add(
             "--server",
             &wish.source_kind,
-            "the source's kind, like mysql-5.6; otherwise this cluster's");
+            "the source's version, like mysql-5.6; default: this cluster's");
     auto& filling = add("fill", "give all hosts the source's data", fill);
-    filling.add("--discard", &wish.discard, "the data that hosts have which do not follow may go");
+    filling.add(
+        "--discard",
+        &wish.discard,
+        "discard the data of hosts that do not replicate from the source");
     filling.add("--lock-tables", &wish.lock_tables, "writes on the source wait during the dump");
     auto& promoting = add("promote", "take over from the source", promote);
-    const auto& close =
-        promoting.add("--close-source", &wish.close_source, "close the source if it is open");
+    const auto& close = promoting.add(
+        "--close-source", &wish.close_source, "make the source read-only if it is writable");
     promoting
-        .add("--accept-loss", &wish.accept_loss, "the source is lost: give up what only it has")
+        .add(
+            "--accept-loss",
+            &wish.accept_loss,
+            "the source is lost: discard transactions that only it has")
         .excludes(close);
-    auto& handing_back =
-        add("hand-back", "let a source that is no cluster of mmm-ha write again", hand_back);
-    auto& reopening = add("reopen", "open the cluster again that has written last", reopen);
+    auto& handing_back = add(
+        "hand-back", "make the source writable again, if it is not an mmm-ha cluster", hand_back);
+    auto& reopening = add(
+        "reopen", "make this cluster writable again, if it was the last to take writes", reopen);
     for (auto* each : {&filling, &promoting, &handing_back, &reopening}) {
         each->add("--dry-run", &wish.dry_run, "only say what would be done");
     }

@@ -59,11 +59,11 @@ Result<model::CutOverSituation> observe_cut_over(const ThisSite& site)
         term ? db::has_local_agent(*connection, settings.agent_user) : term.error();
     if (!is_of_cluster) {
         return refusal(
-            cat("could not look at the source ",
+            cat("could not check the source ",
                 settings.source,
                 ": ",
                 is_of_cluster.error().message,
-                "; type the statements of \"mmm_site grants\" there"));
+                "; type the statements of \"mmm_site grants\" on the source"));
     }
     seen.is_of_cluster = *is_of_cluster;
     seen.has_handover = term->is_handover;
@@ -110,7 +110,8 @@ Result<> catch_up(const ThisSite& site, const std::string& origin, const std::st
         }
         if (deadline.passed()) {
             return Error{
-                Errc::timeout, cat(replica, " does not get near ", origin, " while writes go on")};
+                Errc::timeout,
+                cat(replica, " cannot catch up with ", origin, " while writes go on")};
         }
         say(cat("# ", replica, " is catching up"));
     }
@@ -138,16 +139,20 @@ Result<> ask_to_close(const ThisSite& site, const std::string& writer)
     }
     // The agent's account can write to a closed server of MariaDB, and must not.
     const auto now = observe(site, writer).facts;
-    connection = now && !now->read_only ? log_in() : refusal("it is closed, or does not answer");
+    connection = now && !now->read_only
+                     ? log_in()
+                     : refusal("the source's writer is read-only, or does not answer");
     const auto taken_back =
         connection ? db::remove_site_term(*connection, handover.number) : connection.error();
-    return refusal(cat(
-        closed ? cat("the cluster of ",
-                     writer,
-                     " has not closed it; that cluster needs this one as its source")
-               : closed.error().message,
-        taken_back ? "; writes go on there"
-                   : "; it may be closed now: type the command again, or there: mmm_site reopen"));
+    return refusal(
+        cat(closed ? cat("the cluster of ",
+                         writer,
+                         " has not made that host read-only; that cluster must have this cluster "
+                         "configured as its source")
+                   : closed.error().message,
+            taken_back ? "; the source still takes writes"
+                       : "; the source may be read-only now: type the command again, or on the "
+                         "source: mmm_site reopen"));
 }
 
 Result<> forget_hand_back(const ThisSite& site)
@@ -185,7 +190,8 @@ Result<std::string> open_cluster(const ThisSite& site)
     }
     return refusal(
         cat(ended ? "no host is promoted yet" : ended.error().message,
-            "; the cluster has the ticket, and opens when it can: mmm_control why"));
+            "; the cluster has the Pacemaker ticket that allows a writer, and becomes writable "
+            "when it can; see mmm_control why"));
 }
 
 } // namespace mmm::site

@@ -43,7 +43,7 @@ Result<> close_by_statement(const ThisSite& site)
         closed = connection ? db::close_foreign_server(*connection) : connection.error();
     }
     if (!closed) {
-        return std::move(closed).error().during(cat("could not close ", source));
+        return std::move(closed).error().during(cat("could not make ", source, " read-only"));
     }
     const auto stopped = db::stop_foreign_events(*connection);
     const auto ended = stopped ? (*server)->end_client_sessions() : stopped.error();
@@ -52,8 +52,8 @@ Result<> close_by_statement(const ThisSite& site)
                        cat(ended.error().message,
                            "; ",
                            source,
-                           " is closed, but may still get writes; type the command again (to give "
-                           "up: SET GLOBAL read_only=OFF there)"));
+                           " is read-only, but may still get writes; type the command again (to "
+                           "cancel: SET GLOBAL read_only=OFF on the source)"));
 }
 
 /// For the history, and for the promotion of whichever master the cluster chooses. An empty text
@@ -112,8 +112,8 @@ Result<> point_source_at(const ThisSite& site, const model::WriterRecord& term, 
                : former.error();
     if (!turned || !*turned) {
         RETURN_IF_ERROR(turned);
-        return refusal("a host of this cluster still follows it, or does not answer; type "
-                       "the command again");
+        return refusal("a host of this cluster still replicates from the old source, or does not "
+                       "answer; type the command again");
     }
     auto server = mysql::connect_host(settings, settings.source, soon());
     RETURN_IF_ERROR(server);
@@ -148,15 +148,17 @@ Result<std::string> turn_source(const ThisSite& site)
         return cat(
             "whether ",
             name,
-            " follows is unknown: a cluster of this version does so by itself (mmm_control show "
-            "there); for any other source type the command again when it answers");
+            " replicates from this cluster is unknown: an mmm-ha cluster of this version does so "
+            "by itself (check with mmm_control show on that cluster); for any other source type "
+            "the command again when it answers");
     }
     if (follows_this_site(site, *source)) {
-        return cat(name, " follows this cluster");
+        return cat(name, " replicates from this cluster");
     }
     if (!*last || (*last)->former != name) {
         return cat(
-            name, " does not follow this cluster, whose writer has moved since the cut-over");
+            name,
+            " does not replicate from this cluster, whose writer has moved since the cut-over");
     }
     const auto& term = **last;
     if (!source->read_only ||
@@ -164,14 +166,14 @@ Result<std::string> turn_source(const ThisSite& site)
                            : term.former_place != source->binlog_place)) {
         return refusal(
             cat(name,
-                " is open again, or has logged more since it was closed; look at the end of its "
-                "binary log"));
+                " is writable again, or has logged more since it was made read-only; check the end "
+                "of its binary log"));
     }
     const auto writer = observe(site, term.writer).facts;
     if (const auto why =
             writer ? model::why_no_way_back(*source, *writer) : "the writer does not answer";
         !why.empty()) {
-        return cat(name, " stays closed, and there is no way back: ", why);
+        return cat(name, " stays read-only, and cannot replicate from this cluster: ", why);
     }
     const auto pointed = point_source_at(site, term, source->uses_gtid);
     const auto follows = pointed ? wait_until(
@@ -184,10 +186,10 @@ Result<std::string> turn_source(const ThisSite& site)
     if (!follows || !*follows) {
         return refusal(
             cat(name,
-                " does not follow this cluster: ",
+                " does not replicate from this cluster: ",
                 follows ? "see SHOW SLAVE STATUS there" : follows.error().message));
     }
-    return cat(name, " follows this cluster");
+    return cat(name, " replicates from this cluster");
 }
 
 Result<> finish(const ThisSite& site, const std::string& writer)
@@ -236,13 +238,13 @@ Result<> close_source(const ThisSite& site, const model::CutOverPlan& plan)
 Result<> promote(const ThisSite& site, const SiteWish& wish)
 {
     if (const auto writer = open_master(site); !writer.empty()) {
-        say(cat("# ", writer, " is open already"));
+        say(cat("# ", writer, " is writable already"));
         return wish.dry_run ? Result<>() : finish(site, writer);
     }
     const auto last = last_term(site);
     if (last && !(*last && model::is_outside((*last)->writer))) {
-        return refusal("this cluster is no standby: it has written last; if the other site has not "
-                       "been promoted since: mmm_site reopen");
+        return refusal("this cluster is not a standby: it was the last site to take writes; if the "
+                       "other site has not been promoted since: mmm_site reopen");
     }
     RETURN_IF_ERROR(last);
     auto seen = observe_cut_over(site);
@@ -262,10 +264,11 @@ Result<> promote(const ThisSite& site, const SiteWish& wish)
     const auto writer = open_in_place_of_source(site, *plan);
     if (plan->closing == Closing::unknown) {
         if (writer) {
-            say(cat(
-                "OK: ",
-                *writer,
-                " is the writer; mmm_control history tells from where on writes may be missing"));
+            say(
+                cat("OK: ",
+                    *writer,
+                    " is the writer; mmm_control history shows from which point writes may be "
+                    "missing"));
         }
         RETURN_IF_ERROR(writer);
         return {};
@@ -273,9 +276,10 @@ Result<> promote(const ThisSite& site, const SiteWish& wish)
     if (!writer) {
         return refusal(
             cat(writer.error().message,
-                "; the source stays closed (to give up: ",
+                "; the source stays read-only (to cancel: ",
                 seen->is_of_cluster ? "mmm_site reopen" : "SET GLOBAL read_only=OFF",
-                " there, unless this cluster has the ticket)"));
+                " on the source, unless this cluster already has the Pacemaker ticket that allows "
+                "a writer)"));
     }
     return finish(site, *writer);
 }

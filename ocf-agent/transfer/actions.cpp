@@ -49,7 +49,8 @@ Outcome stop(const ocf::Call& call)
 {
     const auto order = order_of(call);
     if (!end_worker(order.resource, call.deadline)) {
-        log::warning("the transfer still takes back what it has done; it goes on with that");
+        log::warning(
+            "the transfer is still being rolled back; the rollback continues in the background");
         return Outcome::success();
     }
     forget_worker(order.resource);

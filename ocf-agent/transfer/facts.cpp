@@ -43,7 +43,8 @@ Result<CopyFacts> CopyFacts::parse(std::string_view text)
     list_copy_fields(reader, facts);
     if (!reader.damaged().empty()) {
         return Error{
-            Errc::malformed_input, "the other host copies in a way that this one does not know"};
+            Errc::malformed_input,
+            "the other host uses a copy method that this host does not know"};
     }
     return facts;
 }

@@ -60,7 +60,9 @@ Result<> prepare_frame(const Head& head, Frame& frame)
 {
     const auto size = size_in(head);
     if (!is_known(head.front()) || size > largest_frame) {
-        return Error{Errc::malformed_input, "the other host sent what is no part of a transfer"};
+        return Error{
+            Errc::malformed_input,
+            "the other host sent data that is not part of the transfer protocol"};
     }
     frame.kind = static_cast<FrameKind>(head.front());
     frame.content.resize(size);

@@ -93,7 +93,7 @@ Result<net::IpAddress> address_of(const Order& order, const std::string& host)
     return address ? Result<net::IpAddress>(*address)
                    : Result<net::IpAddress>(Error{
                          Errc::bad_on_this_host,
-                         cat("the address of ", host, ", \"", *text, "\", is none")});
+                         cat("the address of ", host, ", \"", *text, "\", is not an IP address")});
 }
 
 model::TransferLook look_at_host(const Order& order)

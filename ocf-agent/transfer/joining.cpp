@@ -27,7 +27,7 @@ std::string said_by(const Order& order, const ServerThere& server)
         return cat("its server does not run: mmm_control why ", order.self);
     }
     if (server.starting) {
-        return "its server starts";
+        return "its server is starting";
     }
     return cat(
         order.self,

@@ -16,14 +16,14 @@ constexpr std::array transfer_parameters{
         .name = "work",
         .default_value = "copy",
         .shortdesc = "What is to be done",
-        .longdesc = "\"look\": the host tells how its data could be copied, how much it is, and "
-                    "what room it has. \"copy\": the host does its part of the transfer. "
-                    "\"restore\": the host makes data of a backup beside its own. \"exchange\": it "
-                    "puts that data in the place of its own."},
+        .longdesc = "\"look\": the host reports how its data could be copied, the data's size, and "
+                    "its free disk space. \"copy\": the host does its part of the transfer. "
+                    "\"restore\": the host restores a backup beside its own data. \"exchange\": "
+                    "the host replaces its own data with the restored data."},
     Parameter{
         .name = "transfer",
         .shortdesc = "Name of the transfer",
-        .longdesc = "A word that no other transfer has: a host begins each one once only.",
+        .longdesc = "A unique name: a host starts each transfer only once.",
         .required = true},
     Parameter{
         .name = "to",
@@ -32,8 +32,9 @@ constexpr std::array transfer_parameters{
         .required = true},
     Parameter{
         .name = "from",
-        .shortdesc = "Host that gives its data",
-        .longdesc = "Name of the cluster node whose data is copied. Its server goes on."},
+        .shortdesc = "Host that the data is copied from",
+        .longdesc = "Name of the cluster node whose data is copied. Its server keeps running if "
+                    "the copy method allows that."},
     Parameter{
         .name = "database",
         .shortdesc = "Resource of the database",
@@ -43,34 +44,35 @@ constexpr std::array transfer_parameters{
     Parameter{
         .name = "database_clone",
         .shortdesc = "Clone of the database",
-        .longdesc = "What is kept off the host that gets the data while that is replaced."},
+        .longdesc = "The Pacemaker clone that is banned from the receiving host while its data is "
+                    "replaced."},
     Parameter{
         .name = "discard",
         .type = boolean,
         .default_value = "false",
         .shortdesc = "Remove the old data first",
-        .longdesc = "For a host without room for both. If the transfer fails then, the host has no "
-                    "data until the next one succeeds."},
+        .longdesc = "For a host without disk space for the old and the new data. If the transfer "
+                    "fails then, the host has no data until the next one succeeds."},
     Parameter{
         .name = "from_standby",
         .type = boolean,
         .default_value = "false",
         .shortdesc = "The host was in standby",
-        .longdesc = "It is put into standby again if the transfer fails."},
+        .longdesc = "The host is put into standby again if the transfer fails."},
     Parameter{
         .name = "limit_rate",
         .type = integer,
         .default_value = "0",
         .shortdesc = "Highest rate in KiB a second",
-        .longdesc = "0: as fast as it goes.",
+        .longdesc = "0: no limit.",
         .lowest = 0},
     Parameter{
         .name = "port",
         .type = integer,
         .default_value = "0",
         .shortdesc = "TCP port",
-        .longdesc = "Where the host that gets the data listens for the other one, for as long as "
-                    "it takes to connect. 0: 9989, or a free port while that is in use.",
+        .longdesc = "The port on which the receiving host listens until the sending host has "
+                    "connected. 0: 9989, or a free port if 9989 is in use.",
         .lowest = 0,
         .highest = 65535},
     Parameter{
@@ -82,19 +84,19 @@ constexpr std::array transfer_parameters{
     Parameter{
         .name = "backups",
         .shortdesc = "Directory of the backups",
-        .longdesc = "Of a restore, as mmm_restore --src-dir."},
+        .longdesc = "For a restore: same as mmm_restore --src-dir."},
     Parameter{
         .name = "backup_settings",
         .shortdesc = "File of the settings for backups",
-        .longdesc = "Of a restore, as mmm_restore --settings."},
+        .longdesc = "For a restore: same as mmm_restore --settings."},
     Parameter{
         .name = "backup",
         .shortdesc = "Name of the backup",
-        .longdesc = "Of a restore, as mmm_restore --version."},
+        .longdesc = "For a restore: same as mmm_restore --version."},
     Parameter{
         .name = "logs",
         .shortdesc = "Directory of binary logs",
-        .longdesc = "Of a restore, as mmm_restore --logs."},
+        .longdesc = "For a restore: same as mmm_restore --logs."},
     Parameter{
         .name = "to_time",
         .shortdesc = "Where a restore ends",
@@ -107,20 +109,20 @@ constexpr std::array transfer_parameters{
         .name = "allow_empty_tables",
         .type = boolean,
         .default_value = "false",
-        .shortdesc = "Take a backup with empty tables",
+        .shortdesc = "Accept a backup with empty tables",
         .longdesc = "As mmm_restore --allow-empty-tables."},
     Parameter{
         .name = "position",
         .shortdesc = "Where the restored data ends",
-        .longdesc = "For the mmm_restore that finishes an exchange."},
+        .longdesc = "Lets mmm_restore resume an interrupted replacement of the data."},
     Parameter{
         .name = "hosts",
         .shortdesc = "Hosts that have restored data",
-        .longdesc = "For the mmm_restore that finishes an exchange."},
+        .longdesc = "Lets mmm_restore resume an interrupted replacement of the data."},
     Parameter{
         .name = "attempt",
-        .shortdesc = "Name of the attempt at an exchange",
-        .longdesc = "With another word the hosts begin again."},
+        .shortdesc = "Name of the attempt to replace the data",
+        .longdesc = "When the value changes, the hosts try again."},
 };
 
 constexpr std::array transfer_actions{
@@ -141,8 +143,8 @@ const ocf::Agent& agent()
             "mmm_clone creates resources of this type, one on each of two hosts, and they are "
             "removed when the data has been transferred: nobody else needs to configure one. The "
             "host that gets the data is responsible for the transfer and for what is left of it. "
-            "The data goes over one TLS connection, for which each host makes a key and tells the "
-            "other one its certificate's fingerprint through the cluster. mmm_restore --cluster "
+            "The data goes over one TLS connection, for which each host makes a key and sends the "
+            "other host its certificate's fingerprint through the cluster. mmm_restore --cluster "
             "creates such resources on all hosts.",
         .parameters = transfer_parameters,
         .actions = transfer_actions};

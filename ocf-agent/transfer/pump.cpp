@@ -140,7 +140,7 @@ Result<> write_to_work(const Fd& to, std::span<const std::byte> bytes)
     while (!bytes.empty()) {
         const auto written = ::write(to.get(), bytes.data(), bytes.size());
         if (written < 0 && errno != EINTR) {
-            return system_error("hand on what was received");
+            return system_error("pass on the received data");
         }
         bytes = bytes.subspan(static_cast<std::size_t>(std::max<ssize_t>(written, 0)));
     }
@@ -207,7 +207,8 @@ bool wait_until_ready(tls::Stream& stream, const std::function<bool()>& is_ready
 {
     const auto deadline = Deadline::after(ready_limit);
     while (!is_ready()) {
-        if (deadline.passed() || !send_text(stream, FrameKind::alive, "its server is away")) {
+        if (deadline.passed() ||
+            !send_text(stream, FrameKind::alive, "the source's server is not available")) {
             return false;
         }
         std::this_thread::sleep_for(milliseconds(second_ms));

@@ -228,15 +228,14 @@ private:
         }
         return Error{
             Errc::refused,
-            cat("not enough room on ",
+            cat("not enough disk space on ",
                 order_.to,
                 ": the new data needs ",
                 model::size_text(needed),
                 ", and ",
                 model::size_text(free),
                 " are free",
-                order_.discard ? ""
-                               : "; with --discard the old data goes before the new one comes")};
+                order_.discard ? "" : "; --discard removes the old data first")};
     }
 
     /// Makes of what came a data directory that the host's server can start on.
@@ -253,7 +252,8 @@ private:
             mysql::transactions_of_writer(order_.database, Deadline::after(server_answer_limit)),
             stopped_);
         RETURN_IF_ERROR(position);
-        log::notice(cat("the data of ", order_.from, " is here up to ", position->to_text()));
+        log::notice(cat(
+            "the data of ", order_.from, " was copied to this host, up to ", position->to_text()));
         return way_ == model::CopyWay::mysql_clone
                    ? copies::check_clone_is_whole(replacement_.places().incoming)
                    : Result<>();
@@ -285,8 +285,11 @@ void end_transfer(
     }
     cluster.tell(last);
     if (auto removed = cluster.remove_resources(Deadline::after(cluster_budget)); !removed) {
-        log::error(cat(
-            removed.error().message, "; run mmm_clone ", order.to, " again, or remove it by hand"));
+        log::error(
+            cat(removed.error().message,
+                "; run mmm_clone ",
+                order.to,
+                " again, or remove the transfer's Pacemaker resources by hand"));
     }
 }
 
@@ -299,7 +302,7 @@ void conclude(
 {
     model::TransferState last{.phase = TransferPhase::done, .since = wall_clock()};
     if (done) {
-        log::notice(cat("this host has the data of ", order.from, ", and replicates"));
+        log::notice(cat("this host was rebuilt from ", order.from, ", and replicates"));
         cluster.tell(last); // nobody has to wait until the old data is gone
         replacement.remove_old_data();
     } else {

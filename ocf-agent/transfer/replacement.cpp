@@ -81,7 +81,7 @@ std::string Replacement::take_back(Step step)
         log::failure(cluster_.put_into_standby(Deadline::after(cluster_budget)));
     }
     log::failure(cluster_.ban().let_server_start(Deadline::after(cluster_budget)));
-    return cat(order_.to, " is as it was");
+    return cat(order_.to, " was left unchanged");
 }
 
 void Replacement::remove_old_data() const
@@ -141,8 +141,8 @@ Result<> Replacement::join()
         [this](model::HostState state) { return is_so(state); },
         [this](std::string what) { progress_.tell(TransferPhase::joining, std::move(what)); });
     return joined ? joined
-                  : Result<>(std::move(joined).error().during(
-                        cat("the new data is in its place, the old one in ", places_.outgoing)));
+                  : Result<>(std::move(joined).error().during(cat(
+                        "the new data is installed, and the old data is in ", places_.outgoing)));
 }
 
 /// The cluster may still have the state from before the server was stopped.

@@ -81,7 +81,8 @@ Result<> exchange_restored_data(
     if (notes.transfer != order.transfer || notes.step == Step::copying) {
         return Error{
             Errc::conflict,
-            "it has no restored data; put it into standby, and clone it afterwards"};
+            "the host has no restored data; put it into standby, and rebuild it with mmm_clone "
+            "after the restore"};
     }
     if (notes.step == Step::ended) {
         return {};
@@ -91,7 +92,7 @@ Result<> exchange_restored_data(
         const auto there =
             TransferCluster(order).ban().read_server(Deadline::after(cluster_budget));
         RETURN_IF_ERROR(there);
-        return there->active ? Error{Errc::conflict, "its server runs"} : Result<>();
+        return there->active ? Error{Errc::conflict, "its server is still running"} : Result<>();
     };
     replace::DataReplacement replacement(
         {.database = database,

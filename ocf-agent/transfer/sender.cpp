@@ -49,7 +49,7 @@ connect_to_receiver(const Order& order, const TransferCluster& cluster, const St
     RETURN_IF_ERROR(other);
     const auto address = net::parse_ip_address(other->address);
     if (!address) {
-        return Error{Errc::malformed_input, cat(order.to, " tells no address")};
+        return Error{Errc::malformed_input, cat(order.to, " reported no valid address")};
     }
     auto socket =
         net::connect_to(*address, static_cast<std::uint16_t>(other->port), *own, deadline);
@@ -101,7 +101,7 @@ catch_up_for_master(const Order& order, const copies::LocalServer& server, const
         if (deadline.passed() || stopped()) {
             return Error{
                 Errc::timeout,
-                cat("it lags behind the writer, and may lack what ",
+                cat("the source of the copy lags behind the writer, and may lack what ",
                     order.to,
                     " has written itself; type the command again later, or name the writer with "
                     "--from")};
@@ -143,7 +143,8 @@ check_own_writes(const Order& order, const copies::LocalServer& server, const St
             return {};
         }
         if (deadline.passed() || stopped()) {
-            log::warning("the agent has not looked at what this server wrote by itself");
+            log::warning("the agent has not yet checked this server's local writes for errant "
+                         "transactions; copying anyway");
             return {};
         }
         pause_for(own_writes_look);

@@ -74,7 +74,8 @@ Result<model::TransferState> TransferCluster::wait_for_other(
     }
     return Error{
         Errc::timeout,
-        cat(host, " did not take part in time; its log says why (is mmm-ha up to date there?)")};
+        cat(host,
+            " did not join the transfer in time; its log says why (is mmm-ha up to date there?)")};
 }
 
 replace::ServerBan TransferCluster::ban() const

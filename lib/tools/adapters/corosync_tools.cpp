@@ -59,7 +59,7 @@ Result<model::Votes> parse_votes(std::string_view text, std::string_view cib)
         }
     }
     if (votes.members.empty() || votes.needed == 0) {
-        return Error{Errc::malformed_input, "corosync-quorumtool names no votes"};
+        return Error{Errc::malformed_input, "corosync-quorumtool reported no votes"};
     }
     return votes;
 }

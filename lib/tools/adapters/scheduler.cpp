@@ -54,7 +54,7 @@ Result<model::Schedule> parse_schedule(std::string_view xml)
     const auto revised = document->root().child("revised_cluster_status");
     const auto resources = revised ? revised->child("resources") : std::nullopt;
     if (!resources) {
-        return Error{Errc::malformed_input, "crm_simulate has told no result"};
+        return Error{Errc::malformed_input, "crm_simulate returned no result"};
     }
     model::Schedule schedule{.fenced = {}, .instances = read_instances(*resources)};
     if (const auto transition = document->root().child("transition")) {

@@ -119,8 +119,8 @@ Result<std::optional<ArchiveIndex>> read_archive_head(const Store& store)
     return Error{
         Errc::malformed_input,
         cat(head.error().message,
-            ", and so is its copy; --version NAME restores a backup without logs, and the archive "
-            "begins anew when you move ",
+            ", and its spare copy is unusable too; --version NAME restores a backup without logs. "
+            "To start a new archive, move ",
             store.where(archive_folder),
             " away")};
 }

@@ -219,7 +219,7 @@ private:
                     line_.steps.back().piece->after.to_text(),
                     ", and the binary log of ",
                     wish_.host,
-                    " does not go on from there: it begins after ",
+                    " does not continue from that GTID set: it begins after ",
                     before_.to_text(),
                     damage_.empty() ? "" : cat(" (", damage_, ")"));
         }
@@ -277,7 +277,8 @@ private:
             if (log_.asked_at < head.lacks_since + wish_.patience.count()) {
                 RETURN_IF_ERROR(write_archive_head(store_, head));
                 return Error{
-                    Errc::conflict, cat(run_.hole, "; another host may add what is between")};
+                    Errc::conflict,
+                    cat(run_.hole, "; another host may still archive the missing transactions")};
             }
         }
         const bool turns = run_.has_begun || !before_.covers(head.pieces.back().after);

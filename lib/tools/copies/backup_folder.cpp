@@ -123,8 +123,9 @@ Result<> add_backup(const Store& store, const std::string& name, BackupList& lis
     } else if (has_form_of_backup(name)) {
         const auto files = store.list(name).value_or({});
         if (*about || (contains(files, "data") && !contains(files, unfinished))) {
-            list.damaged[name] =
-                cat(store.where(path), *about ? " is damaged, or of a later version" : " is gone");
+            list.damaged[name] = cat(
+                store.where(path),
+                *about ? " is damaged, or was written by a later version of mmm-ha" : " is gone");
         }
     }
     return {};

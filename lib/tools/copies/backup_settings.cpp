@@ -53,10 +53,10 @@ Result<Command> words_of(std::string_view name, std::string_view text)
         }
     }
     if (quote != '\0') {
-        return wrong_setting(name, "has a quote without an end");
+        return wrong_setting(name, "has an unclosed quote");
     }
     if (words.empty() || !words.front().starts_with('/')) {
-        return wrong_setting(name, "has to begin with the whole path of a program");
+        return wrong_setting(name, "has to begin with the absolute path of a program");
     }
     if (contains(words, "|") || contains(words, ">") || contains(words, "<")) {
         return wrong_setting(name, "is not run by a shell; put a pipeline into a script");
@@ -71,14 +71,16 @@ Result<> take_setting(BackupSettings& settings, const std::string& name, const s
     }
     if (name == "directory") {
         settings.directory = value;
-        return value.starts_with('/') ? Result<>() : wrong_setting(name, "has to be a whole path");
+        return value.starts_with('/') ? Result<>()
+                                      : wrong_setting(name, "has to be an absolute path");
     }
     const auto known = std::ranges::find_if(
         command_settings, [&](const auto& each) { return each.first == name; });
     if (known == command_settings.end()) {
         return wrong_setting(
             name,
-            "is no setting; there are directory, put, get, list, remove, encrypt and decrypt");
+            "is not a setting; the settings are directory, put, get, list, remove, encrypt and "
+            "decrypt");
     }
     auto words = words_of(name, value);
     RETURN_IF_ERROR(words);
@@ -94,7 +96,7 @@ Result<> take_setting(BackupSettings& settings, const std::string& name, const s
 Result<BackupSettings> backup_settings_in(const config::OptionGroups& groups)
 {
     if (groups.size() != 1 || !groups.contains("backup")) {
-        return Error{Errc::malformed_input, "it has to have one group, [backup]"};
+        return Error{Errc::malformed_input, "the file must have exactly one group, [backup]"};
     }
     BackupSettings settings;
     for (const auto& [name, value] : groups.begin()->second) {
@@ -104,7 +106,7 @@ Result<BackupSettings> backup_settings_in(const config::OptionGroups& groups)
         std::array{settings.put, settings.get, settings.list, settings.remove}, Command());
     if (missing != 4 && (missing != 0 || !settings.directory.empty())) {
         return Error{
-            Errc::malformed_input, "say either \"directory\", or all of put, get, list and remove"};
+            Errc::malformed_input, "set either \"directory\", or all of put, get, list and remove"};
     }
     return settings;
 }

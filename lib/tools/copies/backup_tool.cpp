@@ -72,7 +72,7 @@ Result<std::string> installed_version(const std::string& binary)
     // "mariadbd  Ver 10.11.6-MariaDB for debian-linux-gnu ..."
     const auto version = version_in(said->standard_output);
     return version ? Result<std::string>(*version)
-                   : Error{Errc::tool_failed, cat("\"", binary, " --version\" names no version")};
+                   : Error{Errc::tool_failed, cat("\"", binary, " --version\" printed no version")};
 }
 
 bool has_tool(model::CopyWay way)

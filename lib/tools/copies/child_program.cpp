@@ -148,7 +148,7 @@ std::string failure_text(const ChildCommand& command, const ChildProgram::End& e
 
 Error was_stopped()
 {
-    return Error{Errc::refused, "it was stopped"};
+    return Error{Errc::refused, "the operation was stopped"};
 }
 
 ChildProgram::ChildProgram(pid_t pid, Fd process, Fd errors)
@@ -301,7 +301,7 @@ Result<ChildProgram::End> ChildProgram::end(Deadline deadline)
     }
     ::kill(-pid_, SIGKILL);
     auto ended = reap();
-    return Error{Errc::timeout, cat("it did not end in time: ", last_lines(ended.said))};
+    return Error{Errc::timeout, cat("the program did not end in time: ", last_lines(ended.said))};
 }
 
 Result<> run_to_end(const ChildCommand& command, const Stopped& stopped)

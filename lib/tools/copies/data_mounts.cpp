@@ -29,7 +29,7 @@ Result<std::vector<std::string>> mounts_below(const std::string& datadir)
                         path,
                         "/",
                         inner,
-                        "; data can be exchanged only around one that is right in ",
+                        "; the data can be replaced only if each such mount point is directly in ",
                         datadir)};
             }
         }

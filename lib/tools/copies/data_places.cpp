@@ -231,7 +231,7 @@ Result<DataPlaces> places_of(const LocalServer& server)
         exchange_state(places) != Exchange::interrupted) {
         return Error{
             Errc::bad_on_this_host,
-            cat("the data directory \"", server.datadir, "\" is no directory")};
+            cat("the data directory \"", server.datadir, "\" is not a directory")};
     }
     const auto files = read_server_files(server);
     RETURN_IF_ERROR(files);
@@ -242,7 +242,7 @@ Result<DataPlaces> places_of(const LocalServer& server)
                 server.datadir,
                 " (",
                 join(files->data_elsewhere, ", "),
-                "): such data cannot be exchanged by renaming")};
+                "): mmm-ha can replace only data that is inside the data directory")};
     }
     places.logs = logs_elsewhere(*files);
     places.folders = folders_inside(*files);
@@ -276,9 +276,9 @@ Result<> check_no_old_data(const DataPlaces& places)
     }
     return Error{
         Errc::conflict,
-        cat("an earlier exchange of data has left \"",
+        cat("an earlier restore or clone left old data in \"",
             places.outgoing,
-            "\"; if that is not needed any more, remove it: mmm_restore --remove-old")};
+            "\"; if that data is not needed any more, remove it: mmm_restore --remove-old")};
 }
 
 Result<> remove_old_data(const DataPlaces& places)

@@ -101,7 +101,7 @@ Result<ScratchWish> wish_to_keep_gtids(const LocalServer& server, const std::str
         return Error{
             Errc::refused,
             "a copy by xtrabackup keeps the GTIDs of MySQL 5.6 only on a host whose binary log is "
-            "in its data directory; set log_bin and log_bin_index so"};
+            "in its data directory; point log_bin and log_bin_index into the data directory"};
     }
     RETURN_IF_ERROR(make_directories_in(directory, std::filesystem::path(log).parent_path()));
     return ScratchWish{

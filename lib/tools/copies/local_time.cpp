@@ -70,16 +70,18 @@ Result<std::int64_t> parse_local_time(const std::string& text)
     const auto seconds = ::timegm(&in_utc);
     if (end == nullptr || *end != '\0' || formatted(in_utc) != formatted(parts)) {
         return Error{
-            Errc::bad_parameter, cat("\"", text, R"(" is no time; like "2026-12-18 05:30:00")")};
+            Errc::bad_parameter,
+            cat("\"", text, R"(" is not a valid time; example: "2026-12-18 05:30:00")")};
     }
     const auto moments =
         has_zone ? std::set<std::int64_t>{seconds - zone.tm_gmtoff} : moments_of(parts);
     if (moments.size() != 1) {
         return Error{
             Errc::bad_parameter,
-            cat("this host's clock shows \"",
+            cat("the local time \"",
                 text,
-                moments.empty() ? "\" never" : "\" twice",
+                moments.empty() ? "\" does not exist in this host's time zone"
+                                : "\" occurs twice in this host's time zone",
                 "; add the offset from UTC, like +01:00")};
     }
     return *moments.begin();

@@ -223,9 +223,9 @@ Result<LogSpool> spool_logs(
             return Error{
                 Errc::malformed_input,
                 cat(path,
-                    " is cut short behind ",
+                    " is cut short after ",
                     course.position().to_text(),
-                    "; --to-gtid restores up to there")};
+                    "; --to-gtid restores up to that GTID set")};
         }
         return read;
     });

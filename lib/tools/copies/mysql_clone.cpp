@@ -229,8 +229,8 @@ Result<> check_clone_donor(const LocalServer& server, Deadline deadline)
         Errc::access_denied,
         cat("the account ",
             server.account.user,
-            " may not give the data away; \"mmm_config host\" grants what it lacks (BACKUP_ADMIN), "
-            "and \"mmm_config grants\" prints that")};
+            " lacks the privilege BACKUP_ADMIN, which CLONE needs; \"mmm_config host\" grants it, "
+            "and \"mmm_config grants\" prints the statements")};
 }
 
 Result<> fetch_clone(
@@ -245,7 +245,8 @@ Result<> fetch_clone(
         {[&] { return workshop.make(server.user); },
          [&] { return install_server(server, workshop.path(), stopped); }});
     if (!installed) {
-        return std::move(installed).error().during("could not make a server that fetches the data");
+        return std::move(installed).error().during(
+            "could not set up the temporary server that runs CLONE");
     }
     auto scratch = ScratchServer::start(
         server,

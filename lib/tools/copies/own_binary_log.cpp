@@ -74,7 +74,7 @@ Result<OwnBinaryLog> read_own_binary_log(const LocalServer& server)
         }
     }
     if (log.files.empty() || !last->empty()) {
-        return Error{Errc::query_failed, "the server does not list the file of its binary log"};
+        return Error{Errc::query_failed, "the server does not list its current binary log file"};
     }
     return log;
 }

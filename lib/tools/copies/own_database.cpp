@@ -79,7 +79,7 @@ Result<ThisHost> read_this_host(const std::string& database, Deadline deadline)
     if (self == nullptr || resource == nullptr) {
         return Error{
             Errc::bad_on_this_host,
-            cat("this is no host of the database \"", roles->database, "\"")};
+            cat("this machine is not a host of the database \"", roles->database, "\"")};
     }
     const auto settings = mysql::configured_settings(*resource);
     auto accounts = mysql::read_accounts(settings);

@@ -51,7 +51,8 @@ Result<> clone_with_others(
                               {"SET SESSION lock_wait_timeout=60, SESSION wait_timeout=31536000",
                                "FLUSH TABLES WITH READ LOCK"});
     if (!locked) {
-        return std::move(locked).error().during("holding the server's commits");
+        return std::move(locked).error().during(
+            "blocking commits for the copy (FLUSH TABLES WITH READ LOCK)");
     }
     const auto inventory = read_inventory(server.datadir);
     RETURN_IF_ERROR(inventory);
@@ -68,7 +69,7 @@ Result<> clone_with_others(
              return held ? held
                          : Error{
                                Errc::tool_failed,
-                               "somebody has ended the session that held the server's commits"};
+                               "the session that blocked commits during the copy was ended"};
          }});
 }
 
@@ -127,7 +128,7 @@ Result<> check_clone_is_whole(const std::string& directory)
     }
     return Error{
         Errc::tool_failed,
-        cat("MySQL's CLONE has left tables empty that are not InnoDB's: ",
+        cat("MySQL's CLONE left these non-InnoDB tables empty: ",
             model::tables_text(inventory->not_innodb()))};
 }
 

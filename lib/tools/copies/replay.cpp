@@ -242,7 +242,7 @@ private:
                                                      : failure(
                                                            cat("the data ends at ",
                                                                has.to_text(),
-                                                               ", and should at ",
+                                                               ", but should end at ",
                                                                spool_.end.to_text()));
     }
 

@@ -112,7 +112,7 @@ Result<> Restoration::check_host() const
         return Error{Errc::refused, obstacle};
     }
     if (!logs_.empty() && !is_mariadb(taken.version) && taken.version.starts_with("5.6.")) {
-        return Error{Errc::unsupported, "logs are replayed from MySQL 5.7 on"};
+        return Error{Errc::unsupported, "replaying binary logs needs MySQL 5.7 or later"};
     }
     const auto tool = has_tool(taken.way) ? find_backup_tool(server_, taken.way) : BackupTool();
     RETURN_IF_ERROR(tool);
@@ -129,7 +129,7 @@ Result<> Restoration::check_places(const DataPlaces& places, bool discards) cons
             Errc::refused,
             cat("the backups are in ",
                 places.datadir,
-                ", and would go with the old data; move them away")};
+                ", and would be removed with the old data; move them away")};
     }
     auto needed = backup().data_bytes;
     for (const auto& planned : plan_.pieces) {
@@ -141,11 +141,11 @@ Result<> Restoration::check_places(const DataPlaces& places, bool discards) cons
     }
     return Error{
         Errc::refused,
-        cat("the data has ",
+        cat("the restored data needs ",
             model::size_text(needed),
             ", and ",
             model::size_text(free),
-            " are free beside the old data; with mmm_restore --discard the old data goes first")};
+            " are free beside the old data; mmm_restore --discard removes the old data first")};
 }
 
 std::string Restoration::logs_text() const
@@ -218,11 +218,11 @@ Result<> Restoration::compare_tables(const std::string& directory) const
         const bool may_lack =
             backup().way == model::CopyWay::mysql_clone && !order_.allows_empty_tables;
         auto whole = may_lack ? check_clone_is_whole(directory) : Result<>();
-        return whole
-                   ? whole
-                   : Error{
-                         whole.error().code,
-                         cat(whole.error().message, "; --allow-empty-tables restores all others")};
+        return whole ? whole
+                     : Error{
+                           whole.error().code,
+                           cat(whole.error().message,
+                               "; --allow-empty-tables restores all other tables")};
     }
     std::string text;
     const auto read = read_stored(store_, backup().inventory, [&](int input) {
@@ -249,7 +249,7 @@ Result<> Restoration::leave_out(const model::Transactions& had, const std::strin
                 backup().name,
                 " ends at ",
                 had.to_text(),
-                ", and it says ",
+                ", but the backup's metadata says ",
                 told.to_text(),
                 "; name an older backup with --version")};
     }

@@ -309,7 +309,7 @@ Result<> ScratchServer::end(Deadline deadline)
     if (ended->exit_status != 0) {
         return Error{
             Errc::tool_failed,
-            cat("the server that checked the copy did not end well: ", errors())};
+            cat("the server that checked the copy did not shut down cleanly: ", errors())};
     }
     opened_.reset();
     return remove_tree(folder_);

@@ -49,7 +49,7 @@ Result<Fd> secret_file(const std::string& text)
     if (!file.valid() || ::fchmod(file.get(), S_IRUSR | S_IWUSR) != 0 ||
         ::write(file.get(), text.data(), text.size()) != static_cast<ssize_t>(text.size()) ||
         ::lseek(file.get(), 0, SEEK_SET) != 0) {
-        return system_error("hand the account to the tool");
+        return system_error("pass the user name and password to the tool");
     }
     return file;
 }

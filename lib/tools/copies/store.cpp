@@ -40,8 +40,9 @@ FileWork gather_into(std::string& text, const Stopped& stopped)
         constexpr std::size_t largest = 64U << 20U;
         return read_to_end(file, stopped, [&](std::string_view bytes) {
             text += bytes;
-            return text.size() <= largest ? Result<>()
-                                          : Error{Errc::malformed_input, "it is much too large"};
+            return text.size() <= largest
+                       ? Result<>()
+                       : Error{Errc::malformed_input, "the file is much too large"};
         });
     };
 }

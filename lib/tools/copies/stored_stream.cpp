@@ -66,7 +66,7 @@ Result<> check_size(const Store& store, const StoredFile& file, std::uint64_t by
     return damaged_file(
         store,
         file,
-        cat(bytes < file.bytes ? "is cut short, or another file"
+        cat(bytes < file.bytes ? "is cut short, or was replaced"
                                : "is not the file that was stored",
             ": it has ",
             bytes,

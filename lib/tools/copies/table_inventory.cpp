@@ -24,7 +24,10 @@ Result<> check_link(const std::string& path)
     }
     return Error{
         Errc::refused,
-        cat("the link \"", path, "\" leads to what does not belong to its owner; remove the link")};
+        cat("the link \"",
+            path,
+            "\" points to a file or directory that does not belong to the link's owner; remove the "
+            "link")};
 }
 
 /// `file` is "app/orders.ibd". InnoDB has a file "orders.isl" with the path of a table that is

@@ -40,9 +40,9 @@ Result<> check_room(const Store& store, const BackupPlan& plan, const BackupWish
             size_text(plan.source.bytes),
             ", and ",
             store.where(),
-            " has room for ",
+            " has disk space for only ",
             size_text(room.available),
-            "; give it more, or compress (--compress)")};
+            "; free some disk space, or compress (--compress)")};
 }
 
 /// The stream, and what the tool says of it.

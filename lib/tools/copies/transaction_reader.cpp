@@ -59,7 +59,7 @@ Result<> TransactionReader::read_beginning()
     if (beginning_ != model::log_magic) {
         return beginning_ == encrypted_magic
                    ? Error{Errc::unsupported, "it is encrypted by its server"}
-                   : Error{Errc::malformed_input, "it is no binary log"};
+                   : Error{Errc::malformed_input, "it is not a binary log"};
     }
     std::string event;
     for (const bool is_first : {true, false}) {

@@ -99,7 +99,7 @@ Result<> DataReplacement::keep_own_transactions() const
         return Error{
             Errc::refused,
             "this host is quarantined and may have transactions that nobody else has, but its "
-            "option file names no binary log that could be kept"};
+            "option file names no binary log from which to save them"};
     }
     const auto log = std::filesystem::path(order_.server.datadir) / files->binary_log;
     const auto kept = mysql::keep_binlog_tail(log.string());

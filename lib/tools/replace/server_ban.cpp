@@ -48,7 +48,7 @@ Result<> ServerBan::stop_server(Deadline deadline) const
         Errc::timeout,
         cat("the cluster did not stop the server of ",
             host,
-            " in time; mmm_control why tells what the cluster is busy with")};
+            " in time; mmm_control why shows what the cluster is busy with")};
 }
 
 Result<> ServerBan::let_server_start(Deadline deadline) const

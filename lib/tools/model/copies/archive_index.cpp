@@ -178,7 +178,8 @@ Result<RestoreNote> RestoreNote::parse(std::string_view text)
     line.read("position", note.position);
     line.read("piece", note.piece);
     if (!line.is_whole()) {
-        return Error{Errc::malformed_input, cat("\"", text, "\" tells of no restore")};
+        return Error{
+            Errc::malformed_input, cat("\"", text, "\" is not a valid record of a restore")};
     }
     return note;
 }

@@ -41,7 +41,7 @@ std::string why_not_spared(const Host& self, const std::string& better)
         return self.running ? cat(self.name, " is ", to_text(self.state))
                             : cat("the server of ", self.name, " does not run");
     }
-    return cat(better, " can be spared more easily");
+    return cat(better, " is better suited for a backup");
 }
 
 } // namespace
@@ -135,7 +135,7 @@ SpareChoice choose_spare_host(const MmmView& roles, std::string_view self)
     const auto* here = roles.find_host(self);
     SpareChoice choice{best == nullptr ? "" : best->name, {}};
     if (here == nullptr) {
-        choice.reason = cat(self, " is no host of the database");
+        choice.reason = cat(self, " is not a host of the database");
     } else if (best != here) {
         choice.reason = why_not_spared(*here, choice.host);
     }

@@ -14,13 +14,18 @@ namespace {
 std::string obstacle_to_restore(const ClusterView& view, const MmmView& roles)
 {
     if (!view.status.quorate || roles.mode == MonitorMode::passive) {
-        return "the cluster does not act now, and it is what runs the restore: mmm_control why";
+        return "cannot restore: the cluster has no quorum or is in PASSIVE mode; see mmm_control "
+               "why";
     }
     for (const auto& resource : view.configuration.resources) {
         if (resource.agent == "transfer" && value_of(resource.parameters, "work") == "copy" &&
             value_of(resource.parameters, "database") == roles.database) {
             const auto host = value_of(resource.parameters, "to");
-            return cat(host, " is getting the data of another host; mmm_clone ", host, " shows it");
+            return cat(
+                host,
+                " is being rebuilt from another host; mmm_clone ",
+                host,
+                " shows the progress");
         }
     }
     for (const auto& node : view.status.nodes) {
@@ -80,8 +85,8 @@ Result<> check_backup_mark(
     }
     return Error{
         Errc::refused,
-        cat("it is of another cluster; --dest-dir restores it beside this one. If this cluster is "
-            "that one, set up anew: ",
+        cat("the backup belongs to another cluster; --dest-dir restores it into a separate "
+            "directory. If this is the same cluster, only reinstalled, type: ",
             adoption)};
 }
 

@@ -54,7 +54,7 @@ Result<CopyPosition> parse_binlog_info(std::string_view text)
     const auto fields = split(text, "\t\n");
     const auto position = fields.size() < 2 ? std::nullopt : parse_number<std::uint64_t>(fields[1]);
     if (!position) {
-        return Error{Errc::malformed_input, "the copy does not say where the binary log ended"};
+        return Error{Errc::malformed_input, "the copy does not record its binlog position"};
     }
     CopyPosition result;
     result.own_log = {fields[0], *position};
@@ -100,7 +100,8 @@ Result<LogPlace> parse_slave_info(std::string_view text)
     const auto position = parse_number<std::uint64_t>(option_of(text, "MASTER_LOG_POS"));
     if (!position) {
         return Error{
-            Errc::malformed_input, "the copy does not say how far it has its source's log"};
+            Errc::malformed_input,
+            "the copy does not record how far it has replicated from its source"};
     }
     return LogPlace{std::string(file), *position};
 }

@@ -79,11 +79,12 @@ Result<CopyChoice> choose_for_mariadb(const CopySource& source)
                 source.host,
                 ", which is MariaDB ",
                 series_text(source.version),
-                "; install the one of the server's series")};
+                "; install the mariadb-backup of the server's major version")};
     }
     return CopyChoice{
         CopyWay::mariadb_backup,
-        {cat("mariadb-backup copies the data while the server of ", source.host, " goes on")}};
+        {cat(
+            "mariadb-backup copies the data while the server of ", source.host, " keeps running")}};
 }
 
 CopyChoice choose_for_mysql(const CopySource& source)
@@ -92,22 +93,26 @@ CopyChoice choose_for_mysql(const CopySource& source)
         return {
             .way = CopyWay::packed_clone,
             .reasons = {cat(
-                "MySQL's CLONE leaves out tables that are not InnoDB's (",
+                "MySQL's CLONE leaves out tables that are not InnoDB (",
                 tables_text(source.not_innodb),
-                "): so ",
+                "), so ",
                 source.host,
-                " first makes a whole copy on its own disk, and commits nothing meanwhile")},
+                " first makes a full copy on its own disk, and blocks commits meanwhile")},
             .holds_commits = true};
     }
     if (release_of(source.version) >= first_with_clone) {
         return {
             CopyWay::mysql_clone,
-            {cat("MySQL's CLONE fetches the data while the server of ", source.host, " goes on")}};
+            {cat(
+                "MySQL's CLONE fetches the data while the server of ",
+                source.host,
+                " keeps running")}};
     }
     if (source.xtrabackup && xtrabackup_fits(*source.xtrabackup, source.version)) {
         return {
             CopyWay::xtrabackup,
-            {cat("xtrabackup copies the data while the server of ", source.host, " goes on")}};
+            {cat(
+                "xtrabackup copies the data while the server of ", source.host, " keeps running")}};
     }
     return {
         CopyWay::files,
@@ -116,7 +121,9 @@ CopyChoice choose_for_mysql(const CopySource& source)
             series_text(source.version),
             " has no CLONE, and ",
             source.host,
-            source.xtrabackup ? cat(" has XtraBackup ", *source.xtrabackup, ", which is not for it")
+            source.xtrabackup ? cat(" has XtraBackup ",
+                                    *source.xtrabackup,
+                                    ", which does not support that version")
                               : " has no XtraBackup",
             ": its server is stopped while its files are copied")},
         true};
@@ -148,9 +155,9 @@ Result<CopyChoice> choose_copy_way(const CopySource& source)
             cat(source.host,
                 " has tables outside of its data directory (",
                 tables_text(source.elsewhere),
-                "), which MySQL's copy would not bring along; first put the rows of each into a "
-                "new "
-                "table there: CREATE TABLE ... LIKE, INSERT ... SELECT, RENAME TABLE")};
+                "), which MySQL's copy would not bring along; first move the rows of each into a "
+                "new table inside the data directory: CREATE TABLE ... LIKE, INSERT ... SELECT, "
+                "RENAME TABLE")};
     }
     return choice;
 }
@@ -165,7 +172,8 @@ bool can_fetch_clone(std::string_view donor, std::string_view recipient)
 std::string copy_obstacle(const CopySource& source, CopyWay way, std::string_view version)
 {
     if (is_mariadb(source.version) != is_mariadb(version)) {
-        return cat("the data of ", source.version, " is nothing for a server of version ", version);
+        return cat(
+            "the data of ", source.version, " cannot be used by a server of version ", version);
     }
     // A newer server upgrades the data when it starts on it, but CLONE wants its own series.
     const bool same = series(source.version) == series(version);
@@ -182,11 +190,11 @@ std::string copy_obstacle(const CopySource& source, CopyWay way, std::string_vie
         source.host,
         " has a server of version ",
         source.version,
-        ", this host one of ",
+        ", and this host has version ",
         version,
         way != CopyWay::mysql_clone ? "; data cannot go to an older server"
         : same ? "; before 8.0.37 CLONE works between servers of one release only"
-               : "; CLONE works within one series only");
+               : "; CLONE works within one major version only");
 }
 
 } // namespace mmm::model

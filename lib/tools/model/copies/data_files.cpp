@@ -108,9 +108,9 @@ Result<> compare_tables(const TableFiles& source, const TableFiles& copy)
     }
     return Error{
         Errc::tool_failed,
-        cat("the copy lacks what its source has: ",
+        cat("the copy lacks tables that its source has: ",
             tables_text(lacking),
-            "; see whether an option file tells the copying tool to leave tables out")};
+            "; check whether an option file makes the backup tool exclude tables")};
 }
 
 } // namespace mmm::model

@@ -54,7 +54,7 @@ Result<bool> ReplayCourse::takes(const LoggedTransaction& transaction)
                 Errc::refused,
                 cat("the backup has ",
                     transaction.gtid.to_text(),
-                    ", which is from after that time; name an older one with --version")};
+                    ", which is later than --to-time; name an older backup with --version")};
         }
         return false;
     }
@@ -110,7 +110,7 @@ Result<> ReplayCourse::check_end() const
             Errc::refused,
             cat("the logs do not have ",
                 end_.transactions->to_text(),
-                "; they lead to ",
+                "; they end at ",
                 position_.to_text())};
     }
     if (end_.time && !has_arrived_ && logs_ == Logs::loose) {
@@ -118,7 +118,7 @@ Result<> ReplayCourse::check_end() const
             Errc::refused,
             cat("the logs end at ",
                 passed_.to_text(),
-                ", before that time, and later ones may be missing; without --to-time the restore "
+                ", before --to-time, and later ones may be missing; without --to-time the restore "
                 "goes to their end")};
     }
     return {};

@@ -151,7 +151,7 @@ private:
     {
         if (!is_of_archive(backup, archive_)) {
             return cat(
-                "the backup ", backup.name, " and the archived logs are of different clusters");
+                "the backup ", backup.name, " and the archived logs belong to different clusters");
         }
         const auto& begin = line.steps.front().piece->before;
         const auto& position = backup.position.transactions;
@@ -160,12 +160,12 @@ private:
                          backup.name,
                          " (",
                          position.to_text(),
-                         ") has transactions that the cluster has not gone on with")
+                         ") has transactions that the cluster later discarded or lost")
                    : cat("the archived logs have a hole: the backup ",
                          backup.name,
                          " ends at ",
                          position.to_text(),
-                         ", and the logs that lead there begin after ",
+                         ", and the logs needed for this restore begin after ",
                          begin.to_text());
     }
 
@@ -205,10 +205,10 @@ plan_restore_with_logs(const std::vector<Backup>& backups, const RestoreWish& wi
         Errc::refused,
         backups_before({last}, wish.end).empty()
             ? cat(last.name,
-                  " has changes from after that point already; only an older backup can go on to "
-                  "there")
+                  " already has changes from after the requested point; only an older backup can "
+                  "be restored to that point")
             : cat(last.name,
-                  " is of a host that was quarantined; say --version ",
+                  " was taken from a quarantined host; use --version ",
                   last.name,
                   " if you want its data")};
 }

@@ -51,7 +51,8 @@ Result<TransferLook> TransferLook::parse(std::string_view text)
 {
     const auto fields = fields_in(text);
     if (field(fields, "transfer").empty()) {
-        return Error{Errc::malformed_input, cat("\"", text, "\" is not what a host says")};
+        return Error{
+            Errc::malformed_input, cat("\"", text, "\" is not a valid report from a host")};
     }
     return TransferLook{
         .transfer = field(fields, "transfer"),

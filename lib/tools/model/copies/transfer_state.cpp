@@ -71,7 +71,7 @@ Result<TransferState> TransferState::parse(std::string_view text)
     FieldReader reader(text);
     list_transfer_fields(reader, state);
     if (!reader.damaged().empty()) {
-        return Error{Errc::malformed_input, cat("\"", text, "\" tells nothing of a transfer")};
+        return Error{Errc::malformed_input, cat("\"", text, "\" is not a valid transfer state")};
     }
     return state;
 }
@@ -118,13 +118,13 @@ std::string describe(const TransferState& state)
             copying_text(state),
             state.message.empty() ? "" : cat(" (", state.message, ")"));
     case TransferPhase::preparing:
-        return cat("has the data of ", state.from, ", and makes it consistent");
+        return cat("has copied the data of ", state.from, ", and is making the copy consistent");
     case TransferPhase::replacing:
-        return cat("puts the data of ", state.from, " in the place of its own");
+        return cat("is replacing its own data with the data of ", state.from);
     case TransferPhase::joining:
-        return cat("starts with the data of ", state.from);
+        return cat("is starting its server with the data of ", state.from);
     case TransferPhase::done:
-        return cat("has got the data of ", state.from);
+        return cat("was rebuilt from ", state.from);
     case TransferPhase::failed:
         return cat("did not get the data of ", state.from, ": ", state.message);
     }
