@@ -20,12 +20,13 @@ const Evidence* first(const std::vector<Evidence>& all, Finding finding)
 std::string doubt_about_silence(const Look& look)
 {
     if (look.witnesses.empty()) {
-        return look.was_silent_before
-                   ? "it was silent before, so its silence proves nothing; set the option witness"
-                   : "";
+        return look.was_silent_before ? "the host did not answer before fencing either, so its "
+                                        "silence proves nothing; set the option witness"
+                                      : "";
     }
     return first(look.witnesses, Finding::answers) == nullptr
-               ? "no witness answers either, so this host's own network may be what is down"
+               ? "no address in the option witness answers either, so this host's own network may "
+                 "be what is down"
                : "";
 }
 
@@ -40,10 +41,10 @@ Verdict judge(const Look& look)
         return {Power::unknown, cat(unclear->way, ": ", unclear->detail)};
     }
     if (look.host.empty()) {
-        return {Power::unknown, "nothing was looked at"};
+        return {Power::unknown, "nothing was checked"};
     }
     const auto doubt = look.by_status ? std::string() : doubt_about_silence(look);
-    return doubt.empty() ? Verdict{Power::off, "no answer in any way"}
+    return doubt.empty() ? Verdict{Power::off, "no check got an answer"}
                          : Verdict{Power::unknown, doubt};
 }
 

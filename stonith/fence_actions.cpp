@@ -53,7 +53,7 @@ Result<> run_checked(const std::vector<std::string>& argv, Deadline deadline)
         return Error{
             Errc::tool_failed,
             cat(argv.front(),
-                " ended with ",
+                " exited with status ",
                 output->exit_status,
                 last_line(output->standard_error + output->standard_output))};
     }
@@ -77,7 +77,7 @@ Result<> wait_until_gone(const Settings& settings, bool was_silent_before, Deadl
                 Errc::timeout,
                 cat("timed out: ",
                     settings.kill_program,
-                    " said that it is done, but ",
+                    " reported success, but the host is not confirmed to be off: ",
                     verdict.reason)};
         }
         std::this_thread::sleep_for(between_looks);
@@ -122,7 +122,9 @@ Exit reboot(const Settings& settings, Deadline deadline)
     if (settings.on_program.empty()) {
         tell(cat(settings.host, " is off and stays so: the option on_program is not set"));
     } else if (switch_on(settings, deadline) != Exit::done) {
-        tell(cat(settings.host, " is off, and fenced by that"));
+        tell(
+            cat(settings.host,
+                " could not be switched on again; it was switched off, so fencing succeeded"));
     }
     return Exit::done;
 }

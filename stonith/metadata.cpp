@@ -14,13 +14,14 @@ namespace mmm::fence {
 namespace {
 
 constexpr std::string_view summary =
-    "Ends a host by MySQL-MMM's kill_host program, and verifies it";
+    "Fences a host with MySQL-MMM's kill_host program, and verifies the result";
 
 constexpr std::string_view description =
     "fence_mmm runs the program that MySQL-MMM called to kill a host, with MMM's arguments, and "
-    "believes it only when the host is gone: when it no longer answers in any of the configured "
-    "ways, or when a status program says that it is off. A time-out is a failure. Where there is a "
-    "device that cuts the power (IPMI, a PDU, a hypervisor), use its own fence agent instead.";
+    "reports success only when the host is gone: when it no longer answers in any of the "
+    "configured ways, or when a status program says that it is off. A time-out is a failure. Where "
+    "there is a device that cuts the power (IPMI, a PDU, a hypervisor), use its own fence agent "
+    "instead.";
 
 /// Actions in the order of the API document; "on" is never run by the cluster by itself.
 constexpr std::array<std::string_view, 9> actions{

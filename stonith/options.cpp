@@ -41,30 +41,30 @@ constexpr std::array<Option, 15> table{{
      .type = "string",
      .required = true,
      .description =
-         "Program that ends a host, as MySQL-MMM's kill_host_bin: called with the host's name "
-         "and 1 or 0 (it answered a ping, or did not); must end with 0 when it has done so"},
+         "Program that fences a host, as MySQL-MMM's kill_host_bin: called with the host's name "
+         "and 1 or 0 (it answered a ping, or did not); must exit with status 0 on success"},
     {.name = "on_program",
      .letter = 'O',
      .type = "string",
-     .description = "Program that lets a host go again, called with its name; without it the "
-                    "action on is refused"},
+     .description = "Program that switches a host on again (unfences it), called with its name; "
+                    "without it the action on is refused"},
     {.name = "status_program",
      .letter = 's',
      .type = "string",
-     .description = "Program that tells whether a host is on, called with its name: 0 on, 2 "
-                    "off, anything else unknown"},
+     .description = "Program that reports whether a host is on, called with its name: 0 on, 2 off, "
+                    "anything else unknown"},
     {.name = "probe_program",
      .letter = 'P',
      .type = "string",
-     .description = "Program that looks whether a host still answers, called with its name and "
+     .description = "Program that checks whether a host still answers, called with its name and "
                     "address: 0 it does, 1 it does not, anything else unknown"},
     {.name = "verify",
      .letter = 'v',
      .type = "string",
      .otherwise = "ping,port",
-     .description = "What must show that the host is gone before that is believed: some of "
-                    "ping (ICMP echo), port (TCP connection to server_port), probe "
-                    "(probe_program), status (status_program)"},
+     .description =
+         "Checks that must all confirm that the host is gone: one or more of ping (ICMP echo), "
+         "port (TCP connection to server_port), probe (probe_program), status (status_program)"},
     {.name = "address_map",
      .letter = 'a',
      .type = "string",
@@ -85,12 +85,12 @@ constexpr std::array<Option, 15> table{{
      .letter = 'T',
      .type = "second",
      .otherwise = "1",
-     .description = "Seconds without an answer after which a host counts as silent in one look"},
+     .description = "Seconds without an answer after which a host counts as silent in one check"},
     {.name = "confirmations",
      .letter = 'c',
      .type = "integer",
      .otherwise = "2",
-     .description = "How many looks in a row must find the host gone"},
+     .description = "How many checks in a row must find the host gone"},
     {.name = "timeout",
      .letter = 't',
      .type = "second",
@@ -187,7 +187,7 @@ Result<> read_ways(const Values& values, Settings& settings)
     for (const auto& word : split(text, ", \t")) {
         const auto way = parse_way(word);
         if (!way) {
-            return bad("verify", text, "name some of ping, port, probe and status");
+            return bad("verify", text, "name one or more of ping, port, probe and status");
         }
         settings.verify.push_back(*way);
     }
@@ -322,7 +322,7 @@ Result<Settings> settings_of(const Values& values)
     }
     settings.witnesses = split(value_of(values, "witness"), ", ;\t");
     if (settings.kill_program.empty()) {
-        return bad("kill_program", "", "give the absolute path of the program that ends a host");
+        return bad("kill_program", "", "give the absolute path of the program that fences a host");
     }
     return settings;
 }

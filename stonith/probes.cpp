@@ -116,7 +116,7 @@ ask(std::string way, const std::vector<std::string>& argv, int silent_status, De
     if (output->exit_status == silent_status) {
         return {std::move(way), Finding::silent, {}};
     }
-    return unknown(std::move(way), cat(argv.front(), " ended with ", output->exit_status));
+    return unknown(std::move(way), cat(argv.front(), " exited with status ", output->exit_status));
 }
 
 constexpr int probe_is_silent = 1;

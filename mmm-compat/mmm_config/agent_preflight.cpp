@@ -56,7 +56,7 @@ database_call(const model::ClusterDescription& description, const std::string& n
     const auto database =
         std::ranges::find(description.resources, "ocf:mmm:mysql", &model::ResourceSpec::agent);
     if (database == description.resources.end()) {
-        return Error{Errc::internal, "the description has no database"};
+        return Error{Errc::internal, "the configuration has no database resource"};
     }
     return call_of(*database, mysql::agent(), name);
 }
@@ -135,10 +135,10 @@ Result<Preflight::Comparison> AgentPreflight::compare_data(
             comparison.silent.push_back(
                 cat("the server of ",
                     host.name,
-                    " does not answer, so nobody knows whether it has the same data (",
+                    " does not answer, so its data could not be compared with the other hosts' (",
                     host.unreachable,
-                    "): look whether it runs, at its bind_address, and at firewalls; or pcs node "
-                    "standby ",
+                    "): check that the server runs, its bind_address, and firewalls; or leave the "
+                    "host out: pcs node standby ",
                     host.name));
         }
     }

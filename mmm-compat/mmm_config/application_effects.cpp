@@ -21,7 +21,7 @@ struct SettingEffect {
 constexpr auto setting_effects = std::to_array<SettingEffect>({
     {"read_only", "the application cannot write until the cluster has promoted this host"},
     {"bind_address",
-     "the server answers at all addresses of the host, unless a firewall is in the way"},
+     "the server accepts connections on all addresses of the host, unless a firewall blocks them"},
     {"log_bin",
      "the binary log needs disk space, and CREATE FUNCTION and CREATE TRIGGER need SUPER unless "
      "log_bin_trust_function_creators is set"},

@@ -21,7 +21,7 @@ namespace {
 
 constexpr std::string_view nothing_to_do = "the cluster is as the files say; nothing to do\n";
 constexpr std::string_view applied =
-    "applied; \"crm_mon\" and \"mmm_control show\" tell what the cluster does\n";
+    "applied; \"crm_mon\" and \"mmm_control show\" report what the cluster does\n";
 
 /// The CIB as it was read, and what the files want otherwise.
 struct Comparison {
@@ -74,7 +74,8 @@ std::vector<std::string> obstacles(
             found.push_back(
                 cat("could not apply the files: host \"",
                     host.name,
-                    "\" is no node of the cluster; hosts and nodes have the same names"));
+                    "\" is not a node of the cluster; each host must have the name of its "
+                    "Pacemaker node"));
         }
     }
     return found;
@@ -185,8 +186,8 @@ Outcome change(const Wanted& wanted, const Comparison& comparison, ConfigCluster
     if (!after->difference.empty()) {
         return refused(
             text_of(after->difference),
-            {"somebody else changed the configuration at the same time; this is still different, "
-             "apply again"});
+            {"somebody else changed the configuration at the same time; the listed differences "
+             "remain: run \"mmm_config apply\" again"});
     }
     return {.text = std::string(applied)};
 }
@@ -206,7 +207,7 @@ Result<> run_steps(const std::vector<HostChange::Step>& steps, ThisHost& host)
                     step.what,
                     ": ",
                     done.error().message,
-                    "; \"mmm_config apply\" goes on from here")};
+                    "; run \"mmm_config apply\" again to resume from this step")};
         }
     }
     return {};
@@ -305,15 +306,15 @@ Outcome apply(
     if (!has_fencing(comparison->current) && !model::watchdog_of(wanted.config) &&
         !command.fencing_later) {
         reasons.emplace_back(
-            "could not apply the files: the cluster has no fencing device, and takes nothing over "
-            "without one; make one for each host, or say --fencing-later");
+            "could not apply the files: the cluster has no fencing device, and cannot fail over "
+            "without one; create one for each host, or add --fencing-later");
         for (auto& example : missing_devices(wanted.config, comparison->current)) {
             reasons.push_back(cat("for instance: ", example));
         }
     }
     if (ends_standby(wanted, *status)) {
-        reasons.emplace_back("could not apply the files: they name no source, and the cluster is a "
-                             "standby; first mmm_site promote");
+        reasons.emplace_back("could not apply the files: they name no source, but the cluster is a "
+                             "standby; keep the line \"source\", or first run: mmm_site promote");
     }
     if (has_no_database(*comparison)) {
         const auto data = differing_data(wanted, *status, preflight);

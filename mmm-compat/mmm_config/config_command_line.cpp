@@ -40,13 +40,14 @@ public:
         add_new();
         add_hosts();
         add("check",
-            "tell all that is wrong with MMM's files",
+            "report all errors in MMM's configuration files",
             [this] { return Command(Check{paths_}); })
-            .add("paths", &paths_, "files, or directories with all of them")
+            .add("paths", &paths_, "configuration files, or directories that contain them")
             .takes_file();
         add_printer("pcs", "print the commands of pcs that make the cluster", Format::pcs);
-        add_printer("crmsh", "print the lines of \"crm configure\" that make it", Format::crmsh);
-        add_printer("cib", "print its configuration as XML", Format::cib);
+        add_printer(
+            "crmsh", "print the lines of \"crm configure\" that make the cluster", Format::crmsh);
+        add_printer("cib", "print the cluster's configuration as XML", Format::cib);
         add_haproxy();
         add_appliers();
         add_credentials();
@@ -83,7 +84,8 @@ private:
             &to.add(
                    "--config-dir",
                    &files_.directory,
-                   "where MMM's files are; otherwise where MMM looked")
+                   "the directory of the configuration files; by default the standard directories "
+                   "are searched")
                  .takes_directory(),
             &to.add(
                 "--cluster", &files_.cluster, "read mmm_mon_NAME.conf instead of mmm_mon.conf")};
@@ -92,14 +94,14 @@ private:
     void add_yes_and_dry_run(command::Command& to, const char* help_of_yes = "do not ask")
     {
         to.add("--yes", &yes_, help_of_yes);
-        to.add("--dry-run", &dry_run_, "only tell what would be done");
+        to.add("--dry-run", &dry_run_, "only show what would be done");
     }
 
     void add_new()
     {
         auto& added =
             add("new",
-                "describe a cluster in one file: a new one, or without options that of MMM's files",
+                "write cluster.conf for a new cluster, or without options from MMM's files",
                 [this] { return chosen_new(); });
         auto& cluster = created_.cluster;
         const auto& masters =
@@ -109,7 +111,10 @@ private:
             .comma_separated()
             .needs(masters);
         added
-            .add("--writer", &cluster.writer, "the address for writes; none behind a load balancer")
+            .add(
+                "--writer",
+                &cluster.writer,
+                "the address for writes; omit it behind a load balancer")
             .checked_by(check_one_word)
             .needs(masters);
         added.add("--readers", &cluster.readers, "the addresses for reads")
@@ -122,28 +127,33 @@ private:
             .add(
                 "--durability",
                 &durability_,
-                "lossless or available; otherwise lossless with three hosts, or with two and a "
-                "third vote")
+                "lossless or available; the default is lossless with three or more hosts, or with "
+                "two and a third vote")
             .suggests_words({"lossless", "available"});
         const auto& source =
             added
                 .add(
                     "--source",
                     &cluster.source,
-                    "HOST[:PORT] of a server that the cluster follows as a standby")
+                    "HOST[:PORT] of a server that the cluster replicates from as a standby")
                 .checked_by(check_one_word)
                 .needs(masters);
         added
             .add(
                 "--without-gtid",
                 &cluster.is_without_gtid,
-                "that server is MySQL with gtid_mode=OFF")
+                "the --source server is MySQL with gtid_mode=OFF")
             .needs(source);
         add_votes_and_watchdog(added);
         added.add("--name", &cluster.name, "the name of the cluster; mmm when not given")
             .checked_by(check_one_word);
-        added.add("--output", &created_.output, "the file; /etc/mmm-ha/cluster.conf").takes_file();
-        add_yes_and_dry_run(added, "do not ask before another one is replaced");
+        added
+            .add(
+                "--output",
+                &created_.output,
+                "the file to write; /etc/mmm-ha/cluster.conf when not given")
+            .takes_file();
+        add_yes_and_dry_run(added, "do not ask before an existing file is replaced");
     }
 
     void add_votes_and_watchdog(command::Command& added)
@@ -153,7 +163,7 @@ private:
             "--quorum-device",
             &quorum_device_,
             "a third vote by corosync-qnetd, like arbiter=192.168.0.60");
-        added.add("--voter", &voter_, "or by a node without a database, in the same way")
+        added.add("--voter", &voter_, "a third vote by a node without a database, as NAME=ADDRESS")
             .excludes(device);
         const auto& watchdog = added
                                    .add(
@@ -166,7 +176,7 @@ private:
             .add(
                 "--watchdog-timeout",
                 &cluster.watchdog_timeout,
-                "seconds until it resets a host; 5, with a quorum device 15")
+                "seconds until the watchdog resets a host; by default 5, with a quorum device 15")
             .needs(watchdog);
     }
 
@@ -174,7 +184,7 @@ private:
     {
         auto& host =
             add("host",
-                "make this host ready: settings, accounts, passwords, then the preflight",
+                "make this host ready: settings, accounts, passwords, then check the setup",
                 [this] {
                     return Command(PrepareHost{files_, yes_, dry_run_});
                 });
@@ -201,27 +211,34 @@ private:
                 return chosen_haproxy();
             });
         add_files(added);
-        added.add("--bind", &bind_, "the address where it listens; otherwise all");
-        added.add("--writer-port", &ports_.writer, "for writes; 3306").within(1, 65535);
-        added.add("--reader-port", &ports_.reader, "for reads; 3307").within(1, 65535);
-        added.add("--health-port", &ports_.health, "of mmm_health on the hosts; 8008")
+        added.add("--bind", &bind_, "the address where HAProxy listens; all when not given");
+        added.add("--writer-port", &ports_.writer, "the port for writes; 3306 when not given")
+            .within(1, 65535);
+        added.add("--reader-port", &ports_.reader, "the port for reads; 3307 when not given")
+            .within(1, 65535);
+        added
+            .add(
+                "--health-port",
+                &ports_.health,
+                "the port of mmm_health on the hosts; 8008 when not given")
             .within(1, 65535);
     }
 
     void add_appliers()
     {
-        add_files(add("diff", "tell what would change in the running cluster", [this] {
+        add_files(add("diff", "show what would change in the running cluster", [this] {
             return Command(ShowDifference{files_});
         }));
-        auto& apply = add("apply", "tell it, and make the changes, all at once", [this] {
-            return Command(Apply{files_, yes_, fencing_later_, dry_run_});
-        });
+        auto& apply = add(
+            "apply", "show the changes to the running cluster, and make them all at once", [this] {
+                return Command(Apply{files_, yes_, fencing_later_, dry_run_});
+            });
         add_files(apply);
         add_yes_and_dry_run(apply);
         apply.add(
             "--fencing-later",
             &fencing_later_,
-            "also without a fencing device; nothing starts before there is one");
+            "apply even without a fencing device; nothing starts until there is one");
     }
 
     void add_credentials()
@@ -247,16 +264,22 @@ private:
                       "mariadb-10.11 mariadb-11.4 mariadb-11.8 mariadb-12.0"));
         added.add("--agent-user", &names_.agent, "mmm_agent when not given");
         added.add("--replication-user", &names_.replication, "mmm_replication when not given");
-        added.add("--monitor-user", &names_.monitor, "also one that only looks, like mmm_monitor");
+        added.add(
+            "--monitor-user",
+            &names_.monitor,
+            "also create a read-only monitoring account, like mmm_monitor");
         added.add(
             "--from",
             &names_.network,
-            "from where they log in, like 192.168.0.%; % when not given");
+            "the hosts that the accounts log in from, like 192.168.0.%; % when not given");
         added.add(
             "--existing",
             &names_.exist,
-            "the accounts for the network are there, as MMM's are, and get what they lack");
-        added.add("--table", &table_only_, "instead: the privileges of every series, in Markdown");
+            "the accounts for the network exist already, as after MMM; grant them what they lack");
+        added.add(
+            "--table",
+            &table_only_,
+            "print the privileges for every major version instead, in Markdown");
     }
 
     [[nodiscard]] const command::Command& declared(std::string_view name) const
@@ -306,14 +329,14 @@ private:
             command.ports.address = net::parse_ip_address(trim(bind_, " []"));
             if (!command.ports.address) {
                 return wrong(
-                    cat("--bind \"", bind_, "\" is no IP address; give it without a port"));
+                    cat("--bind \"", bind_, "\" is not an IP address; give it without a port"));
             }
         }
         if (ports_.writer == ports_.reader) {
             return wrong(
                 cat("writes and reads both have the port ",
                     ports_.writer,
-                    "; give --writer-port and --reader-port two ports"));
+                    "; give --writer-port and --reader-port different ports"));
         }
         return Command(std::move(command));
     }
@@ -323,12 +346,13 @@ private:
         if (declared("grants").has("--table")) {
             const auto given =
                 std::ranges::count_if(declared("grants").options, &command::Option::is_given);
-            return given == 1 ? Result<Command>(PrintPrivilegeTable{})
-                              : Result<Command>(wrong("--table stands alone"));
+            return given == 1
+                       ? Result<Command>(PrintPrivilegeTable{})
+                       : Result<Command>(wrong("--table cannot be combined with other options"));
         }
         if (server_.empty()) {
-            return wrong(
-                cat("which server? give --server and its series: ", model::supported_series()));
+            return wrong(cat(
+                "which server? give --server and its major version: ", model::supported_series()));
         }
         const auto series = model::parse_series(server_);
         if (!series) {
@@ -340,7 +364,7 @@ private:
 
     command::Program program_{
         {"mmm_config",
-         "What an installation of mmm-ha needs, and what becomes of MySQL-MMM's files."}};
+         "Sets up the hosts and the cluster for mmm-ha, and converts MySQL-MMM's files."}};
     Choice chosen_;
     CreateDescription created_;
     std::vector<std::string> masters_;

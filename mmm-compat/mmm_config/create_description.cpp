@@ -54,7 +54,7 @@ std::vector<std::string> faults_of(std::string_view text, const std::string& pat
 std::string
 next_step(const model::MmmConfig& config, const std::string& path, const std::string& own_name)
 {
-    std::string text = "next: the same file for each host, and on each \"mmm_config host\"\n";
+    std::string text = "next: copy this file to each host, then run \"mmm_config host\" on each\n";
     for (const auto& host : config.hosts) {
         if (host.name() != own_name) {
             text += cat("  scp -p ", path, " ", host.text("ip"), ":", path, "\n");
@@ -72,21 +72,20 @@ std::string consequences(const model::MmmConfig& config)
     std::string text;
     const auto* writer = config.role(config.top.text("active_master_role"));
     if (writer != nullptr && !writer->given("ips")) {
-        text +=
-            "no address for writes: clients need a load balancer (\"mmm_config haproxy\"), or a "
-            "resource that goes with the writer\n";
+        text += "no address for writes: clients need a load balancer (\"mmm_config haproxy\"), or "
+                "a resource that is colocated with the writer\n";
     }
     if (config.top.given("source")) {
         text +=
             cat("standby of ",
                 config.top.text("source"),
-                ": all servers stay closed until \"mmm_site promote\"\n");
+                ": all servers stay read-only until \"mmm_site promote\"\n");
     }
     if (const auto watchdog = model::watchdog_of(config)) {
         text +=
-            cat("watchdog: a host that loses its cluster is reset after ",
+            cat("watchdog: a host that is cut off from the cluster is reset after ",
                 watchdog->timeout.count(),
-                " s, and the others go on after ",
+                " s, and the other hosts take over after ",
                 watchdog->wait().count(),
                 " s\n");
     }
@@ -100,17 +99,18 @@ std::string decisions(const model::MmmConfig& config)
         model::parse_durability(config.top.text("durability")) == model::Durability::lossless;
     const auto seconds = config.monitor.text("auto_set_online");
     return cat(
-        lossless ? "durability lossless: a commit counts when a second host has it\n"
-                 : "durability available: writes go on when no replica is there, and a failover "
-                   "may lose the last ones\n",
+        lossless
+            ? "durability lossless: a commit succeeds only when a second host has received it\n"
+            : "durability available: writes continue without a replica, and a failover may lose "
+              "the last commits\n",
         lossless && config.top.text("without_replica") == "continue"
-            ? "without_replica continue: while the other host is away the writer goes on alone, "
-              "and there is no failover\n"
+            ? "without_replica continue: while the other host is down, writes continue without a "
+              "replica, and there is no failover\n"
             : "",
         "auto_set_online ",
         seconds,
         seconds == "0" ? ": a host that comes back waits for \"mmm_control set_online HOST\"\n"
-                       : ": so many seconds after a failure a host serves again by itself\n",
+                       : ": a host that comes back goes ONLINE by itself after this many seconds\n",
         consequences(config));
 }
 
@@ -197,7 +197,7 @@ Outcome create_description(
     const auto config = model::mmm_config_of(parsed(text, command.output).assignments);
     const auto next = next_step(config, command.output, host.name());
     if (now == text) {
-        return {.text = cat(command.output, " says so already\n", next)};
+        return {.text = cat(command.output, " is already up to date\n", next)};
     }
     if (command.dry_run) {
         return {.text = cat("would write: ", command.output, "\n", decisions(config))};
@@ -205,7 +205,7 @@ Outcome create_description(
     if (now && !command.yes &&
         !confirm(
             cat(command.output,
-                " is there, and describes another cluster, or was edited; it is kept as ",
+                " exists with different contents and will be replaced; the old file is kept as ",
                 command.output,
                 ".old\n"))) {
         return {.messages = {"nothing was changed"}, .exit_status = exit_failed};

@@ -14,8 +14,8 @@
 namespace mmm::config_tool {
 
 constexpr std::string_view restart_for_sbd =
-    "sbd starts with the cluster, which stops the databases meanwhile: pcs cluster stop --all && "
-    "pcs cluster start --all --wait";
+    "restart the cluster to start sbd (the databases are down meanwhile): pcs cluster stop --all "
+    "&& pcs cluster start --all --wait";
 
 model::NameValues properties_of(const model::ClusterDescription& description);
 

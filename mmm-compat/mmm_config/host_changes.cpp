@@ -49,14 +49,16 @@ public:
             }
         }
         if (has_removed && config_.hosts.size() == 2 && !model::third_vote_of(config_)) {
-            change_.lines.emplace_back("  two hosts stay, which cannot tell a dead peer from a cut "
-                                       "network; add a third vote (docs/fencing.md)");
+            change_.lines.emplace_back(
+                "  only two hosts remain, and they cannot distinguish a dead peer from a network "
+                "failure; add a third vote (docs/fencing.md)");
         }
         if ((!change_.empty() || changes_lists_of_hosts()) && !cluster_.not_reloading.empty()) {
-            refuse(cat(
-                "an older version has started the servers of ",
-                join(cluster_.not_reloading, ", "),
-                ", and the cluster would restart them at once; first: mmm_control restart --all"));
+            refuse(
+                cat("an older version of mmm-ha started the servers of ",
+                    join(cluster_.not_reloading, ", "),
+                    ", so this change would restart them all at once; first: mmm_control restart "
+                    "--all"));
         }
         return std::move(change_);
     }
@@ -168,7 +170,7 @@ private:
                 refuse(
                     cat("no fencing device names ",
                         name,
-                        "; make one, or say --fencing-later; for instance: ",
+                        "; create one, or add --fencing-later; for instance: ",
                         example));
             }
         }
@@ -180,12 +182,12 @@ private:
         if (joined == nullptr || is_kept_off(name) || joined->standby ||
             !runs_database(name, false)) {
             change_.after.push_back(
-                {cat("give ", name, " its data"),
+                {cat("copy the data to ", name),
                  {{"mmm_clone", "--database", database_.id, name}},
                  true});
         }
         change_.after.push_back(
-            {cat("note that ", name, " has joined"),
+            {cat("record that ", name, " has joined"),
              {{"crm_attribute", "--node", name, "--name", joining_attribute, "--delete"}}});
     }
 
@@ -222,10 +224,10 @@ private:
             cat("put ", name, " into standby"),
             {"crm_attribute", "--node", name, "--name", "standby", "--update", "on"});
         before(
-            cat("note that ", name, " has no data"),
+            cat("record that ", name, " has no data"),
             {"crm_attribute", "--node", name, "--name", joining_attribute, "--update", "1"});
         before(
-            cat("let the database onto ", name),
+            cat("allow the database to run on ", name),
             {"cibadmin", "--delete", "--scope", "constraints", "--xml-pipe"},
             ban);
     }
@@ -260,14 +262,18 @@ private:
     {
         const auto& name = host.name;
         change_.lines.push_back(
-            cat("- host ", name, ": its server is stopped, and it leaves; its data stays"));
+            cat("- host ",
+                name,
+                ": its server is stopped, and it leaves the cluster; its data is kept"));
         if (runs_database(name, true)) {
             refuse(cat(name, " is the writer; first: mmm_control move_role writer HOST"));
         } else if (host.unclean) {
             refuse(
                 cat(name, " is lost and not fenced yet; if it is off: pcs stonith confirm ", name));
         } else if (is_called(cluster_.self, name)) {
-            refuse(cat(name, " is this host; type this on one that stays"));
+            refuse(
+                cat(name,
+                    " is this host; run \"mmm_config apply\" on a host that stays in the cluster"));
         } else if (runs_database(name, false) && leaves_no_replica()) {
             refuse(
                 cat("without ",
@@ -288,7 +294,9 @@ private:
             }
         }
         if (!is_in_corosync(name)) {
-            before(cat("forget ", name), {"crm_node", "--force", "--remove", name});
+            before(
+                cat("remove ", name, " from Pacemaker's list of nodes"),
+                {"crm_node", "--force", "--remove", name});
             return;
         }
         authenticate(known);
@@ -310,9 +318,8 @@ private:
 
     void tell_of_masters()
     {
-        change_.next =
-            "the masters have changed, and with them the keys that each generates; next: "
-            "\"mmm_config host\" on each master, then mmm_control restart --all\n";
+        change_.next = "the masters have changed, so their auto_increment settings must change; "
+                       "next: \"mmm_config host\" on each master, then mmm_control restart --all\n";
     }
 
     const model::MmmConfig& config_;

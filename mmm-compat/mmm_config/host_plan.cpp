@@ -32,8 +32,8 @@ Result<HostAccounts> accounts_of(const model::MmmConfig& config)
     if (found.accounts.size() != 2) {
         return Error{
             Errc::bad_parameter,
-            "agent_user and replication_user are the same account; replicas need less than the "
-            "agent, so give it a name of its own"};
+            "agent_user and replication_user are the same account; replicas need fewer privileges "
+            "than the agent, so use two different accounts"};
     }
     return HostAccounts{found.accounts[0], found.accounts[1]};
 }
@@ -147,7 +147,7 @@ std::string password_of_replica(const model::ServerSeries& series, const std::st
 struct Description {
     std::string operator()(const MakeAccounts& step) const
     {
-        return cat("make the accounts ", join(step.users, " and "), ", past the binary log");
+        return cat("make the accounts ", join(step.users, " and "), ", without binary logging");
     }
 
     std::string operator()(const EndExpiry& step) const
@@ -157,7 +157,10 @@ struct Description {
 
     std::string operator()(const GrantPrivileges& step) const
     {
-        return cat("grant ", join(step.users, " and "), " what they lack, past the binary log");
+        return cat(
+            "grant ",
+            join(step.users, " and "),
+            " the privileges they lack, without binary logging");
     }
 
     std::string operator()(const LoadClone&) const
@@ -175,24 +178,24 @@ struct Description {
         return cat(
             "write the server's settings into ",
             step.path,
-            step.restarted_by_cluster
-                ? "; they count when the cluster has restarted the server (mmm_control restart)"
-                : "");
+            step.restarted_by_cluster ? "; they take effect when the cluster has restarted the "
+                                        "server (mmm_control restart)"
+                                      : "");
     }
 
     std::string operator()(const WritePasswords& step) const
     {
-        return cat("write their passwords into ", step.path, ", for root only");
+        return cat("write the accounts' passwords into ", step.path, ", for root only");
     }
 
     std::string operator()(const RestartServer& step) const
     {
-        return cat("restart ", step.unit, ", so that the settings count");
+        return cat("restart ", step.unit, ", so that the settings take effect");
     }
 
     std::string operator()(const TellReplica&) const
     {
-        return "let its replication log in with the new password";
+        return "make replication log in with the new password";
     }
 
     std::string operator()(const DisableUnits& step) const
@@ -205,19 +208,19 @@ struct Description {
         return cat(
             "mask ",
             step.unit,
-            " if the preflight passes, so that systemctl starts no server outside the cluster");
+            " if the setup check passes, so that systemctl starts no server outside the cluster");
     }
 
     std::string operator()(const MachineStep& step) const { return step.what; }
 
     std::string operator()(const LeaveSampleCluster&) const
     {
-        return "remove the distribution's example of a cluster";
+        return "remove the distribution's example cluster";
     }
 
     std::string operator()(const SetClusterPassword&) const
     {
-        return "set the password of the user hacluster, by which pcs gets to this host";
+        return "set the password of the user hacluster, with which pcs logs in to this host";
     }
 };
 

@@ -56,11 +56,11 @@ Result<> check_own_address(ThisHost& host, const std::string& name, const std::s
     }
     return Error{
         Errc::bad_on_this_host,
-        cat("the description gives ",
+        cat("the configuration file gives ",
             name,
             " the address ",
             address,
-            ", which this host has not (it has ",
+            ", which this host does not have (it has ",
             join(own, ", "),
             "); correct its \"ip\" in the file of every host")};
 }
@@ -72,12 +72,12 @@ Result<> check_cluster_programs(const model::MmmConfig& config, ThisHost& host)
     if (has_device && !host.exists("/usr/sbin/corosync-qdevice")) {
         return Error{
             Errc::missing_software,
-            "the description has a quorum device; install corosync-qdevice on this host"};
+            "cluster.conf has a quorum device; install corosync-qdevice on this host"};
     }
     const auto watchdog = model::watchdog_of(config);
     if (watchdog && !host.exists("/usr/sbin/sbd")) {
         return Error{
-            Errc::missing_software, "the description has a watchdog; install sbd on this host"};
+            Errc::missing_software, "cluster.conf has a watchdog; install sbd on this host"};
     }
     if (watchdog && !host.exists(watchdog->device)) {
         return Error{

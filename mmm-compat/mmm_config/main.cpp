@@ -69,7 +69,7 @@ bool ask(const std::string& changes)
 {
     std::fputs(changes.c_str(), stdout);
     if (::isatty(STDIN_FILENO) == 0) {
-        std::fputs("say --yes to apply this\n", stderr);
+        std::fputs("add --yes to apply this\n", stderr);
         return false;
     }
     std::fputs("apply this? [y/n] ", stdout);

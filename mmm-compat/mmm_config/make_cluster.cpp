@@ -59,8 +59,8 @@ std::string next_step(const std::vector<std::string>& missing)
         return "next: mmm_config apply\n";
     }
     return cat(
-        "next: a fencing device for each host, since nothing is taken over from a host that may "
-        "still write; with IPMI for instance\n  ",
+        "next: a fencing device for each host, since there is no failover until the old writer is "
+        "known to be off; with IPMI for instance\n  ",
         join(missing, "\n  "),
         "\nthen: mmm_config apply\n");
 }
@@ -186,8 +186,8 @@ std::string advice_after(const ClusterCommand& command)
     }
     return contains(command.argv, "setup")
                ? "type \"mmm_config cluster\" again; if pcs then finds files of this attempt on a "
-                 "host, \"pcs cluster destroy\" there removes them"
-               : "type \"mmm_config cluster\" again when that is mended: it goes on from here";
+                 "host, run \"pcs cluster destroy\" on that host to remove them"
+               : "fix the cause, then type \"mmm_config cluster\" again to resume from this step";
 }
 
 } // namespace
@@ -236,22 +236,21 @@ Outcome make_cluster(
                 .messages = {cat(
                     "this host is in a cluster already, with ",
                     join(there, ", "),
-                    "; if it is not needed, \"pcs cluster destroy --all\" ends it")},
+                    "; if that cluster is not needed, \"pcs cluster destroy --all\" removes it")},
                 .exit_status = exit_failed};
         }
     }
     const auto commands =
         cluster_commands(wanted.config, look_at_setup(wanted.config, host, status.value_or({})));
     if (commands.empty()) {
-        return {.text = cat("the cluster is there; ", what_next(wanted.config, cluster))};
+        return {.text = cat("the cluster exists already; ", what_next(wanted.config, cluster))};
     }
     if (!wanted.config.top.given("cluster_password")) {
         return {
             .messages =
-                {"the files have no cluster_password, by which pcs gets to the hosts: \"mmm_config "
-                 "new\" makes one description of MMM's files that has it; or make the cluster by "
-                 "hand "
-                 "(\"pcs host auth\", \"pcs cluster setup\")"},
+                {"the files have no cluster_password, with which pcs logs in to the hosts: "
+                 "\"mmm_config new\" converts MMM's files into a cluster.conf that has one; or "
+                 "make the cluster by hand (\"pcs host auth\", \"pcs cluster setup\")"},
             .exit_status = exit_failed};
     }
     std::string text;

@@ -84,7 +84,11 @@ LoadedFiles load_all(
         if (counts) {
             programs.push_back({file.name, one.config});
         } else {
-            add_new(loaded.warnings, {cat(file.name, " is left out: MMM's agent refuses it")});
+            add_new(
+                loaded.warnings,
+                {cat(
+                    file.name,
+                    " is ignored: it has errors for which MMM's agent would refuse it")});
         }
         known = known || (judge == Judge::one && one.errors.empty());
     }
@@ -177,7 +181,7 @@ Error no_files_of(const std::string& cluster, const std::vector<std::string>& di
             file_name("mmm_agent", cluster),
             " in ",
             join(directories, ", "),
-            known.empty() ? "" : cat("; there are files of ", join(known, ", ")))};
+            known.empty() ? "" : cat("; there are files for the clusters ", join(known, ", ")))};
 }
 
 } // namespace

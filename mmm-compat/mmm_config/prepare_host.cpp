@@ -110,9 +110,9 @@ private:
             return bad_host(
                 cat("this host calls itself \"",
                     own,
-                    "\", and the description has the hosts ",
+                    "\", but the configuration file has the hosts ",
                     join(names, ", "),
-                    "; they need the names by which their systems know them"));
+                    "; list each host under its own host name (uname -n)"));
         }
         return {};
     }
@@ -138,7 +138,7 @@ private:
                 return {};
             }
         }
-        return bad_host("there is no unit of a database server on this host; install "
+        return bad_host("there is no systemd unit of a database server on this host; install "
                         "mariadb-server, or MySQL's server");
     }
 
@@ -171,10 +171,10 @@ private:
         }
         if (situation_.has_cluster) {
             return bad_host(
-                cat("the server does not run, and it is the cluster that starts it: pcs node "
-                    "unstandby ",
+                cat("the database server is not running. If the cluster manages it already: pcs "
+                    "node unstandby ",
                     situation_.name,
-                    "; before \"mmm_config apply\": systemctl unmask ",
+                    ". If \"mmm_config apply\" has not been run yet: systemctl unmask ",
                     installation_.unit,
                     "; systemctl start ",
                     installation_.unit));
@@ -188,7 +188,7 @@ private:
         const auto answer = ask("SELECT CONCAT(@@GLOBAL.server_id, ' ', VERSION())");
         if (!answer) {
             return Error(answer.error())
-                .during("could not ask the server as root (a password of root's belongs into "
+                .during("could not query the server as root (if root has a password, put it into "
                         "/root/.my.cnf)");
         }
         // Distributions say more behind the version: "11.8.9-MariaDB-0+deb13u1 from Debian".
@@ -321,7 +321,9 @@ private:
             folders, [&](const std::string& path) { return host_.exists(path); });
         if (folder == folders.end()) {
             return bad_host(
-                cat("none of ", join(folders, ", "), " is there for the server's settings"));
+                cat("there is no directory for the server's settings: none of ",
+                    join(folders, ", "),
+                    " exists"));
         }
         // Behind what the distributions put there, whose values would count otherwise.
         situation_.settings_path = cat(*folder, "/zz-mmm.cnf");
@@ -434,10 +436,10 @@ struct Doer {
         return {
             error.code,
             cat(error.message,
-                undone ? "; the old passwords still count"
+                undone ? "; the old passwords are still valid"
                        : cat("; the old passwords could not be set again (",
                              undone.error().message,
-                             "), so the agent may be locked out: mend the cause, and type "
+                             "), so the agent may be locked out: fix the cause, and type "
                              "\"mmm_config host\" again"))};
     }
 

@@ -33,7 +33,8 @@ Result<> check_machine(const model::MmmConfig& config, const model::ThirdVote& v
     if (present_cluster(host) == PresentCluster::real) {
         return Error{
             Errc::bad_on_this_host,
-            "this machine is a node of a cluster; a quorum device needs a machine that is none"};
+            "this machine is a node of a cluster; a quorum device must be a machine that is not a "
+            "cluster node"};
     }
     return {};
 }

@@ -120,7 +120,7 @@ struct Runner {
             return not_usable(found);
         }
         return {
-            .text = cat("right: ", join(files, ", "), "\n"),
+            .text = cat("valid: ", join(files, ", "), "\n"),
             .messages = messages_of({}, found.warnings)};
     }
 

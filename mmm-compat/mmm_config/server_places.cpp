@@ -120,7 +120,7 @@ Result<> check_places(
                     directive,
                     " ",
                     found,
-                    "\" into <host default> of the description on every host")};
+                    "\" into <host default> of the configuration file on every host")};
         }
     }
     return {};

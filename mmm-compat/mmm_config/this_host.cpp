@@ -69,7 +69,8 @@ Result<std::string> RealHost::run(const std::vector<std::string>& argv, std::str
     const auto done = run_program(words, Deadline::after(patience), input);
     RETURN_IF_ERROR(done);
     if (done->exit_status == not_found) {
-        return Error{Errc::missing_software, cat("\"", argv.front(), "\" is not installed here")};
+        return Error{
+            Errc::missing_software, cat("\"", argv.front(), "\" is not installed on this host")};
     }
     if (done->exit_status != 0) {
         const auto& said =

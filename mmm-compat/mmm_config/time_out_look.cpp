@@ -77,8 +77,8 @@ std::vector<std::string> watchdog_obstacles(
     // Pacemaker shuts down on a node that shall wait for a watchdog and has no sbd.
     if (!model::has_sbd(properties_of(current))) {
         return {
-            cat("the description has a watchdog, and sbd does not run; \"mmm_config cluster\" "
-                "enables it, and ",
+            cat("cluster.conf has a watchdog, but sbd does not run; enable sbd with \"mmm_config "
+                "cluster\", then ",
                 restart_for_sbd)};
     }
     return model::watchdog_faults({wish->wait(), read_sbd_timeout(host), read_device_sync(host)});
@@ -95,10 +95,9 @@ std::vector<std::string> lease_warnings(const model::ClusterDescription& current
     }
     const auto token = last_time_in(
         host.run({"corosync-cmapctl", "-g", "runtime.config.totem.token"}).value_or(""));
-    const auto warning =
-        token
-            ? model::lease_against_token(lease, *token)
-            : "Corosync did not tell its token; the writer's lease must be longer than twice that";
+    const auto warning = token ? model::lease_against_token(lease, *token)
+                               : "could not read Corosync's token timeout; the parameter lease "
+                                 "must be longer than twice that timeout";
     return warning.empty() ? std::vector<std::string>() : std::vector{cat("warning: ", warning)};
 }
 

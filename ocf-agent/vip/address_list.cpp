@@ -107,7 +107,7 @@ apply_mask(std::vector<WantedAddress>& addresses, std::string_view mask_name, st
             mask_name,
             mask,
             "one prefix for IPv4 and IPv6 addresses together",
-            "write the prefix behind each address of ip, such as 192.0.2.10/24");
+            "write the prefix after each address of ip, such as 192.0.2.10/24");
     }
     const auto prefix = net::parse_prefix_length(mask, family);
     if (!prefix) {
@@ -156,7 +156,7 @@ shifted(const std::vector<WantedAddress>& list, unsigned instance)
     auto wanted = list.front();
     const unsigned last_octet = wanted.address.bytes[3] + instance;
     if (last_octet > 254) {
-        return refused_shift(cat("instance ", instance, " would leave the last octet's range"));
+        return refused_shift(cat("instance ", instance, " would raise the last octet above 254"));
     }
     wanted.address.bytes[3] = static_cast<std::uint8_t>(last_octet);
     return std::vector{wanted};
@@ -178,7 +178,7 @@ parse_address_list(std::string_view list, std::string_view mask_name, std::strin
             return other.address == wanted->address;
         };
         if (std::ranges::any_of(result.addresses, same)) {
-            result.errors.push_back(bad_word(list, word, "there twice"));
+            result.errors.push_back(bad_word(list, word, "listed twice"));
             continue;
         }
         result.addresses.push_back(*wanted);

@@ -31,7 +31,7 @@ Verdict judge_link(const net::InterfaceAddress& copy, const NetworkView& view)
         return faulty(
             cat("address ",
                 net::to_text(copy.address),
-                " is disabled: the kernel found another station that has it (\"ip -6 neigh\")"));
+                " is disabled: the kernel found it in use on another machine (\"ip -6 neigh\")"));
     }
     return Verdict{Verdict::State::served, {}};
 }

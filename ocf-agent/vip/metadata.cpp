@@ -28,10 +28,9 @@ constexpr std::array parameters{
     Parameter{
         .name = "writer_of",
         .shortdesc = "The database whose writer has the address",
-        .longdesc =
-            "Set this for the writer's address: the name of the ocf:mmm:mysql resource, without "
-            "\"-clone\". The address then comes up as soon as the server of this host is open for "
-            "writes, and needs no constraint that starts it after the promotion.",
+        .longdesc = "Set this for the writer's address: the name of the ocf:mmm:mysql resource, "
+                    "without \"-clone\". The address then comes up as soon as the server of this "
+                    "host is writable, and needs no constraint that starts it after the promotion.",
         .reloadable = true},
     Parameter{
         .name = "nic",
@@ -79,10 +78,10 @@ constexpr std::array parameters{
         .default_value = "5",
         .shortdesc = "Number of announcements",
         .longdesc =
-            "How often the network is told that an address is here now: by gratuitous ARP, each "
-            "time a request and a reply, or by an unsolicited neighbour advertisement. The first "
-            "one is sent before start returns, the others follow in the background. 0 goes on for "
-            "as long as the address is here.",
+            "How many times an address is announced to the network after it has come to this host: "
+            "by gratuitous ARP, each time a request and a reply, or by an unsolicited neighbour "
+            "advertisement. The first one is sent before start returns, the others follow in the "
+            "background. With 0 they continue for as long as this host has the address.",
         .reloadable = true},
     Parameter{
         .name = "arp_count_refresh",
@@ -109,8 +108,8 @@ constexpr std::array parameters{
         .default_value = "false",
         .shortdesc = "No duplicate address detection",
         .longdesc =
-            "Take the addresses without asking first whether another station uses them. Start "
-            "asks by ARP probes or neighbour solicitations by default and fails if one is "
+            "Take the addresses without checking first whether another machine uses them. Start "
+            "checks by ARP probes or neighbour solicitations by default and fails if one is "
             "answered. Set this where a router answers for every address (proxy ARP).",
         .reloadable = true},
     Parameter{
@@ -119,9 +118,9 @@ constexpr std::array parameters{
         .default_value = "30",
         .shortdesc = "Duration of duplicate address detection (ms)",
         .longdesc =
-            "Milliseconds in which an answer to duplicate address detection is awaited. Stations "
-            "on a local network answer within one; silence is the normal case and delays every "
-            "start by this time. Three questions are sent within it.",
+            "Milliseconds in which an answer to duplicate address detection is awaited. Machines "
+            "on a local network answer within one millisecond; silence is the normal case and "
+            "delays every start by this time. Three probes are sent within this time.",
         .reloadable = true,
         .lowest = 1,
         .highest = 10000},
@@ -131,8 +130,8 @@ constexpr std::array parameters{
         .default_value = "1000",
         .shortdesc = "Time for running queries at a stop (ms)",
         .longdesc = "A stop ends the TCP connections of the address on both sides. Before that it "
-                    "waits at most so many milliseconds for the answers that clients wait for. "
-                    "With writer_of it never waits.",
+                    "waits at most this many milliseconds for running queries to finish. With "
+                    "writer_of it never waits.",
         .reloadable = true,
         .lowest = 0,
         .highest = 600000},
@@ -148,11 +147,11 @@ constexpr std::array parameters{
         .name = "preferred_lft",
         .default_value = "",
         .shortdesc = "Preferred lifetime",
-        .longdesc =
-            "Seconds for which the host may choose the address as the source of its own "
-            "connections, or \"forever\". With 0 it does so only where it has no other. When "
-            "empty: 0 for IPv6, since replication and other connections of the host would break "
-            "when the address moves; for IPv4 the host chooses its first address in any case."},
+        .longdesc = "Seconds for which the host may choose the address as the source of its own "
+                    "connections, or \"forever\". With 0 the host does so only if it has no other "
+                    "address. When empty: 0 for IPv6, since replication and other connections of "
+                    "the host would break when the address moves; for IPv4 the host chooses its "
+                    "first address in any case."},
     Parameter{
         .name = "flush_routes",
         .type = ParameterType::boolean,
@@ -234,11 +233,11 @@ const ocf::Agent& agent()
         .name = "vip",
         .shortdesc = "Manages virtual IPv4 and IPv6 addresses",
         .longdesc =
-            "Holds one or more virtual IP addresses on the node where the resource runs. Before "
-            "an address is taken the network is asked whether somebody else has it; afterwards the "
-            "network is told that it is here now. The monitor sees an address that is missing, on "
-            "the wrong interface or with the wrong prefix, and a link that is down. As a clone "
-            "with globally-unique=true it spreads a list of addresses over the nodes.",
+            "Holds one or more virtual IP addresses on the node where the resource runs. Before an "
+            "address is taken the agent checks that no other machine uses it; afterwards the agent "
+            "announces it to the network. The monitor sees an address that is missing, on the "
+            "wrong interface or with the wrong prefix, and a link that is down. As a clone with "
+            "globally-unique=true it spreads a list of addresses over the nodes.",
         .parameters = parameters,
         .actions = actions};
     return description;

@@ -181,7 +181,7 @@ choose_place(const WantedAddress& wanted, const Settings& settings, const Networ
                 link_name(best.link_index, view),
                 " (/",
                 best.prefix_length,
-                ") are nobody's"),
+                ") are reserved"),
             "correct the address, or give cidr_netmask");
     }
     return Place{best.link_index, wanted.prefix_length.value_or(best.prefix_length)};

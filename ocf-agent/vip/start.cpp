@@ -59,9 +59,8 @@ Error duplicate_error(const net::Duplicate& duplicate)
             net::to_text(duplicate.holder),
             " answers for it on interface \"",
             duplicate.link.name,
-            "\"; take it from that station (\"ip neigh\" on other hosts shows who has that MAC), "
-            "or "
-            "set nodad=true if the answer is known to be wrong (proxy ARP)")};
+            "\"; remove the address from that machine (\"ip neigh\" on other hosts shows who has "
+            "that MAC), or set nodad=true if the answer is known to be wrong (proxy ARP)")};
 }
 
 Result<> refuse_duplicates(
@@ -75,7 +74,8 @@ Result<> refuse_duplicates(
         if (net::can_be_resolved(one.address.address, one.link)) {
             wanted.push_back({one.address.address, one.link});
         } else {
-            log::debug(cat("nobody can be asked for ", net::to_text(one.address)));
+            log::debug(
+                cat("duplicate address detection is not possible for ", net::to_text(one.address)));
         }
     }
     const auto links = netlink.links();
@@ -103,7 +103,8 @@ Result<> remove_misplaced(
     for (const auto& copy : plan.to_remove) {
         const auto* link = view.find_link(copy.link_index);
         const auto name = link == nullptr ? std::string() : link->name;
-        log::warning(cat("removing ", net::to_text(copy), " from ", name, ", where it is wrong"));
+        log::warning(
+            cat("removing ", net::to_text(copy), " from ", name, ": wrong interface or prefix"));
         RETURN_IF_ERROR(net::remove_keeping_others(netlink, copy, name));
     }
     return {};
@@ -116,7 +117,8 @@ add_all(net::Netlink& netlink, const StartPlan& plan, Deadline deadline, const P
     const auto lock = net::lock_network_namespace(deadline);
     RETURN_IF_ERROR(lock);
     if (waiting != nullptr && !waiting->still_in_place()) {
-        return Error{Errc::refused, "the address was stopped before the server opened"};
+        return Error{
+            Errc::refused, "the address was stopped before the database server became writable"};
     }
     for (const auto& one : plan.to_add) {
         if (auto added = netlink.add(one.address); !added) {
@@ -213,7 +215,8 @@ void tell_clients(const std::vector<net::InterfaceAddress>& added)
         log::warning(told.error().message);
         return;
     }
-    log::info(cat("resets the connections that ", clients.size(), " clients had to another host"));
+    log::info(
+        cat("resetting the connections that ", clients.size(), " clients had to another host"));
 }
 
 /// Adds and announces. Returns the addresses as they are now: their announcement has to be
@@ -318,8 +321,10 @@ bool has_to_wait(const Settings& settings)
     }
     const bool is_known = ocf::is_server_known(database);
     if (!is_known) {
-        log::warning(cat(
-            "writer_of=\"", database, "\": no ocf:mmm:mysql resource of that name has run here"));
+        log::warning(
+            cat("writer_of=\"",
+                database,
+                "\": no ocf:mmm:mysql resource of that name has run on this host"));
     }
     return is_known;
 }
@@ -340,7 +345,9 @@ take(const ocf::Call& call, net::Netlink& netlink, const StartPlan& plan, const 
             return free;
         }
         if (!free) {
-            log::warning(cat(free.error().message, "; asking again when the server opens"));
+            log::warning(
+                cat(free.error().message,
+                    "; checking again when the database server becomes writable"));
         }
     }
     return waits ? wait_in_background(

@@ -52,8 +52,8 @@ void check_link_local(ReadSettings& result)
             result.errors.push_back(ocf::bad_parameter(
                 "ip",
                 net::to_text(wanted.address),
-                "a link-local address, which every interface has a network for",
-                "say with nic which interface is meant"));
+                "a link-local address, which could belong to any interface",
+                "name the interface in the parameter nic"));
         }
     }
 }

@@ -76,7 +76,10 @@ wait_in_background(const std::string& resource, const std::string& database, con
     while (begun && ::access(path.c_str(), F_OK) != 0) {
         if (begin_by.passed()) {
             end_waiting(resource); // should it have begun in this moment
-            return Error{Errc::internal, "the process that waits for the server did not begin"};
+            return Error{
+                Errc::internal,
+                "could not start the background process that adds the address when the database "
+                "server becomes writable"};
         }
         std::this_thread::sleep_for(milliseconds{1});
     }

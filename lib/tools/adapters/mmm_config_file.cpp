@@ -177,10 +177,10 @@ MmmFileContents read_mmm_config(std::string_view name, const std::vector<std::st
     Reader(directories).read(name, "", contents);
     if (contents.mmm1.line != 0) {
         // Each line of such a file is wrong, for one reason.
-        contents.errors = {cat(
-            "these are files of MMM 1, which had sections without \"<\" and \">\"; write them as "
-            "MMM 2 has them",
-            contents.mmm1.to_text())};
+        contents.errors = {
+            cat("these are files of MMM 1, which had sections without \"<\" and \">\"; convert "
+                "them to MMM 2's syntax, like <host db1> ... </host>",
+                contents.mmm1.to_text())};
         contents.warnings.clear();
     }
     return contents;

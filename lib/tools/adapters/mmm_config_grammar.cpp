@@ -48,7 +48,7 @@ std::string_view what_is_odd(std::string_view value)
     for (auto hash = value.find('#'); hash != std::string_view::npos;
          hash = value.find('#', hash + 1)) {
         if (hash > 0 && mmm_blanks.find(value[hash - 1]) != std::string_view::npos) {
-            return "a comment behind it";
+            return "a comment after it";
         }
     }
     if (const auto look_alike = find_look_alike(value); !look_alike.empty()) {
@@ -129,7 +129,7 @@ public:
                     opened_,
                     " of '",
                     file_,
-                    "' is not closed; all that follows was taken for a part of it"));
+                    "' is not closed; the rest of the file was read as part of that section"));
         }
     }
 
@@ -180,7 +180,7 @@ private:
         if (!look_alike.empty()) {
             wrong_line(look_alike);
         } else if (end != std::string_view::npos && trim(line.substr(end + 1)).starts_with('#')) {
-            wrong_line("a comment behind the tag");
+            wrong_line("a comment after the tag");
         } else if (opens && kind->named && end == line.size() - 1) {
             wrong_line("a name of other characters than letters, digits, \"_\" and \"-\"");
         } else {
@@ -222,7 +222,7 @@ private:
                     line_,
                     " of '",
                     file_,
-                    "' is ignored, as MMM did: the end of a section that none had begun"));
+                    "' is ignored, as MMM did: that line closes a section that was never opened"));
         }
     }
 
@@ -283,12 +283,12 @@ private:
                 return row.name == name;
             });
         if (!is_stray || !told_stray_) {
-            into_.errors.push_back(
-                cat("Unknown variable ",
-                    shown(name),
-                    " ",
-                    place(),
-                    is_stray ? " It belongs into a section, and none is open there" : ""));
+            into_.errors.push_back(cat(
+                "Unknown variable ",
+                shown(name),
+                " ",
+                place(),
+                is_stray ? " It belongs in a section, but this line is outside any section" : ""));
         }
         told_stray_ = told_stray_ || is_stray;
     }
@@ -305,7 +305,7 @@ private:
 
     static std::string odd_value(std::string_view name, std::string_view odd)
     {
-        return cat("The value of ", name, " has ", odd, ", which MMM takes for a part of it, ");
+        return cat("The value of ", name, " has ", odd, ", which MMM reads as part of the value, ");
     }
 
     void read_value(const model::MmmDirective& row, std::string_view value)

@@ -25,11 +25,11 @@ MmmAccounts mmm_accounts(const MmmConfig& config)
                 found.errors.push_back(
                     cat("host \"",
                         host.name(),
-                        "\" has another ",
+                        "\" has a different ",
                         user,
                         " or ",
                         password,
-                        " than the hosts before it; here they are the same on all"));
+                        " than the hosts before it; mmm-ha needs the same on all hosts"));
             } else {
                 account = MmmAccount{host.text(user), host.text(password)};
             }

@@ -103,8 +103,8 @@ public:
     MmmClusterPlan plan() &&
     {
         if (writer_ == nullptr) {
-            plan_.errors.emplace_back(
-                "no role takes the writes: active_master_role is missing, or names none");
+            plan_.errors.emplace_back("no role takes the writes: active_master_role is missing, or "
+                                      "names no existing role");
             return std::move(plan_);
         }
         plan_.description.properties = {
@@ -124,7 +124,8 @@ public:
             fault(
                 cat("role \"",
                     writer_->name(),
-                    "\" has no address; the writer can do without one under the name \"",
+                    "\" has no address; add ips, or rename the role: a writer role without an "
+                    "address must be named \"",
                     usual_writer_role,
                     "\""));
         }
@@ -224,7 +225,7 @@ private:
                     said_of(*first, row.directive),
                     " and ",
                     said_of(*other, row.directive),
-                    "; here it is the same on all"));
+                    "; mmm-ha needs the same value on all hosts"));
         } else if (value != row.agent_default) {
             into.emplace_back(row.parameter, value);
         }

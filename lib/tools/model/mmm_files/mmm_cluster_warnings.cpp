@@ -55,8 +55,8 @@ void tell_checks(const MmmConfig& config, Lines& lines)
     const auto& backlog = config.check("rep_backlog");
     if (threads.text("trap_period") != backlog.text("trap_period")) {
         lines.push_back(
-            cat("check->rep_backlog->trap_period is not used: one trap_period counts for "
-                "replication, that of rep_threads (",
+            cat("check->rep_backlog->trap_period is not used: both replication checks use the "
+                "trap_period of rep_threads (",
                 shown(threads.text("trap_period")),
                 ")"));
     }
@@ -69,7 +69,7 @@ void tell_checks(const MmmConfig& config, Lines& lines)
                         name,
                         "->",
                         directive,
-                        " is not used: that of the check mysql counts"));
+                        " is not used: all checks use the value of the check mysql"));
             }
         }
     }
@@ -82,14 +82,14 @@ void tell_mode(const MmmConfig& config, Lines& lines)
         lines.push_back(
             cat("monitor->mode ",
                 mode,
-                " is not used: say \"mmm_control set_",
+                " is not used: run \"mmm_control set_",
                 mode,
-                "\" once; it outlasts restarts"));
+                "\" once; the mode persists across restarts"));
     }
     if (!config.monitor.given("auto_set_online")) {
-        lines.emplace_back(
-            "monitor->auto_set_online is not given: as in MMM hosts that come back wait for "
-            "\"mmm_control set_online\"; a number of seconds lets them come back by themselves");
+        lines.emplace_back("monitor->auto_set_online is not given: as in MMM hosts that come back "
+                           "wait for \"mmm_control set_online\"; set a number of seconds to bring "
+                           "them ONLINE automatically");
     }
 }
 

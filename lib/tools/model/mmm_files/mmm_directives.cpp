@@ -34,7 +34,7 @@ constexpr std::string_view own_tools =
 constexpr std::string_view read_by_tools = "mmm_backup and mmm_restore read it from mmm_tools.conf";
 constexpr std::string_view no_daemons =
     "Pacemaker starts the agents; there is no daemon of MMM's with such a file";
-constexpr std::string_view no_port = "there is no port of our own: the cluster talks over Corosync";
+constexpr std::string_view no_port = "the hosts communicate over Corosync, not over MMM's ports";
 
 constexpr std::array table{
     MmmDirective{
@@ -49,7 +49,8 @@ constexpr std::array table{
         .name = "debug",
         .type = boolean,
         .default_value = "0",
-        .here = "agents log to the journal; PCMK_debug=yes in /etc/default/pacemaker says more"},
+        .here =
+            "agents log to the journal; PCMK_debug=yes in /etc/default/pacemaker logs more detail"},
     MmmDirective{
         .section = Section::top,
         .name = "active_master_role",
@@ -82,7 +83,8 @@ constexpr std::array table{
         .type = choice,
         .default_value = "soft",
         .choices = "soft hard",
-        .here = "a demoted writer is closed and ends its connections; no packet filter is touched"},
+        .here = "a demoted writer is made read-only and ends its connections; no packet filter is "
+                "touched"},
     MmmDirective{
         .section = Section::top,
         .name = "iptables_block_cmd",
@@ -137,7 +139,7 @@ constexpr std::array table{
     MmmDirective{
         .section = Section::top,
         .name = "cluster_password",
-        .here = "the password of the user hacluster, by which pcs gets to the hosts",
+        .here = "the password of the user hacluster, with which pcs logs in to the hosts",
         .taken_over = true,
         .is_ours = true},
     MmmDirective{
@@ -149,7 +151,8 @@ constexpr std::array table{
     MmmDirective{
         .section = Section::top,
         .name = "source",
-        .here = "HOST[:PORT] outside that the cluster follows while it has no ticket",
+        .here = "HOST[:PORT] of the external server that the cluster replicates from while it is a "
+                "standby",
         .taken_over = true,
         .is_ours = true},
     MmmDirective{
@@ -256,9 +259,8 @@ constexpr std::array table{
         .section = Section::monitor,
         .name = "kill_host_bin",
         .default_value = "kill_host",
-        .here =
-            "a fencing device for each host, without which nothing is taken over; fence_mmm runs "
-            "such a program"},
+        .here = "each host needs a fencing device, or there is no failover; the fence agent "
+                "fence_mmm can run this program"},
     MmmDirective{
         .section = Section::monitor,
         .name = "careful_startup",
@@ -272,7 +274,7 @@ constexpr std::array table{
         .default_value = "active",
         .choices = "active manual wait passive",
         .here = "parameter mode of ocf:mmm:mysql (active, wait); manual and passive are set by "
-                "mmm_control and outlast restarts",
+                "mmm_control and persist across restarts",
         .taken_over = true},
     MmmDirective{
         .section = Section::monitor,
@@ -311,9 +313,8 @@ constexpr std::array table{
         .section = Section::host,
         .name = "cluster_interface",
         .required_by = mmm_agent,
-        .here =
-            "ocf:mmm:vip takes the interface whose network holds the address; where none does, its "
-            "parameter nic"},
+        .here = "ocf:mmm:vip takes the interface whose network contains the address, or else the "
+                "one in its parameter nic"},
     MmmDirective{
         .section = Section::host,
         .name = "agent_port",
@@ -343,12 +344,13 @@ constexpr std::array table{
         .section = Section::host,
         .name = "monitor_user",
         .required_by = mmm_monitor,
-        .here = "each host looks at its own server with the agent's account; drop this one"},
+        .here = "each host checks its own server with the agent's account; you can drop the "
+                "monitor's account"},
     MmmDirective{
         .section = Section::host,
         .name = "monitor_password",
         .required_by = mmm_monitor,
-        .here = "each host looks at its own server with the agent's account"},
+        .here = "each host checks its own server with the agent's account"},
     MmmDirective{
         .section = Section::host,
         .name = "replication_user",
@@ -475,7 +477,7 @@ constexpr std::array table{
         .type = names,
         .required_by = mmm_monitor,
         .refers_to = Section::host,
-        .here = "location constraints that keep the role off all others",
+        .here = "location constraints that keep the role off all other hosts",
         .taken_over = true},
     MmmDirective{
         .section = Section::role,

@@ -75,7 +75,11 @@ public:
         const auto text = config_.top.text("source");
         const auto source = parse_outside_source(text);
         if (config_.top.given("source") && !source) {
-            wrong_value(config_.top, "source", text, cat("is no server; ", source.error().message));
+            wrong_value(
+                config_.top,
+                "source",
+                text,
+                cat("is not a valid server address; ", source.error().message));
         } else if (source) {
             use(source->host, config_.top, "source");
         }
@@ -96,7 +100,7 @@ public:
                 config_.top,
                 "cluster_name",
                 name,
-                "is no name; use letters, digits, '_' and '-', and do not begin with '-'");
+                "is not a valid name; use letters, digits, '_' and '-', and do not begin with '-'");
         } else if (name.starts_with("debian")) {
             wrong_value(
                 config_.top,
@@ -118,7 +122,7 @@ public:
             if (peer == &host) {
                 wrong(host, "peer", "the host is its own peer");
             } else if (host.text("mode") == "master" && peer->text("mode") == "slave") {
-                wrong(host, "peer", cat("host \"", peer->name(), "\" is no master"));
+                wrong(host, "peer", cat("host \"", peer->name(), "\" is not a master"));
             } else if (
                 host.text("mode") == "master" && config_.host(peer->text("peer")) != nullptr &&
                 peer->text("peer") != host.name()) {
@@ -129,7 +133,7 @@ public:
                         peer->name(),
                         "\" is \"",
                         shown(peer->text("peer")),
-                        "\"; two masters name each other"));
+                        "\"; two masters must name each other as peer"));
             }
         }
     }
@@ -203,18 +207,18 @@ private:
             constexpr auto highest = std::numeric_limits<std::int32_t>::max();
             const auto number = parse_number<std::int64_t>(value);
             if (!number || *number < 0 || *number > highest) {
-                wrong_value(values, row.name, value, cat("is no number from 0 to ", highest));
+                wrong_value(values, row.name, value, cat("is not a number from 0 to ", highest));
             }
         } else if (row.type == MmmType::port) {
             const auto number = parse_number<int>(value);
             if (!number || *number < 1 || *number > 65535) {
-                wrong_value(values, row.name, value, "is no port (1 to 65535)");
+                wrong_value(values, row.name, value, "is not a port (1 to 65535)");
             }
         } else if (row.type == MmmType::address || row.type == MmmType::addresses) {
             const std::vector<std::string> one{value};
             for (const auto& item : row.is_list() ? values.list(row.name) : one) {
                 if (!net::parse_ip_address(item)) {
-                    wrong_value(values, row.name, item, "is no IP address");
+                    wrong_value(values, row.name, item, "is not an IP address");
                 }
             }
         }

@@ -65,7 +65,7 @@ private:
                                            entry,
                                            "': ",
                                            file_,
-                                           " has another one than the files before",
+                                           " has a different password than the files read earlier",
                                            other.place.to_text())
                                      : cat("Config entry '",
                                            entry,
@@ -75,7 +75,7 @@ private:
                                            file_,
                                            ", '",
                                            shown(into.text(directive)),
-                                           "' for the files before",
+                                           "' for the files read earlier",
                                            other.place.to_text()));
     }
 

@@ -72,7 +72,7 @@ std::string fault_of_vote(const MmmConfig& config, VoteKind kind)
         return cat(
             "'",
             shown(config.top.text(directive_of(kind))),
-            "' is no name with an IP address; write it like arbiter=192.168.0.60");
+            "' is not a name with an IP address; write it like arbiter=192.168.0.60");
     }
     if (kind == VoteKind::voter && has_quorum_device(config)) {
         return "there is a quorum_device as well; choose one of the two";
@@ -82,7 +82,9 @@ std::string fault_of_vote(const MmmConfig& config, VoteKind kind)
     }
     if (config.hosts.size() % 2 != 0) {
         return cat(
-            "an odd number of hosts (", config.hosts.size(), ") has no tie to break; leave it out");
+            "an odd number of hosts (",
+            config.hosts.size(),
+            ") needs no third vote; remove this entry");
     }
     return {};
 }
@@ -92,7 +94,8 @@ std::string fault_of_watchdog(const MmmConfig& config)
     const auto device = config.top.text("watchdog");
     if (!device.starts_with('/') ||
         device.find_first_not_of(cat(name_characters, "/")) != std::string::npos) {
-        return cat("'", shown(device), "' is no path of a device; usually it is /dev/watchdog");
+        return cat(
+            "'", shown(device), "' is not the path of a device; usually it is /dev/watchdog");
     }
     if (config.hosts.size() < 3 && !has_quorum_device(config) && !config.top.given("voter")) {
         return "sbd without a disk needs three votes; add a slave, a quorum_device or a voter";
@@ -104,11 +107,11 @@ std::string fault_of_watchdog_timeout(const MmmConfig& config)
 {
     const auto wish = watchdog_of(config);
     if (!wish) {
-        return "there is no watchdog";
+        return "it has no effect without the entry 'watchdog'";
     }
     if (wish->timeout < usual_watchdog_timeout || wish->timeout > longest_watchdog_timeout) {
         return cat(
-            "it is from ",
+            "it must be from ",
             usual_watchdog_timeout.count(),
             " to ",
             longest_watchdog_timeout.count(),
