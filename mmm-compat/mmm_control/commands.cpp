@@ -146,7 +146,9 @@ look_at_cluster(ControlCluster& cluster, const std::string& name, const Limits& 
         look.roles.warnings.push_back(std::move(warning));
     }
     for (const auto& transfer : model::explain_transfers(look.cluster.status)) {
-        look.roles.warnings.push_back(cat(transfer.subject, " ", transfer.cause));
+        if (transfer.is_problem) {
+            look.roles.warnings.push_back(cat(transfer.subject, " ", transfer.cause));
+        }
     }
     const auto lags = look.roles.standby_of().empty()
                           ? model::NameValues()

@@ -242,6 +242,10 @@ Reply quarantine(const CommandLine& line, ControlCluster& cluster, const Limits&
         return Reply{cat("ERROR: Unknown host name '", name, "'!")};
     }
     const auto host = copies::read_this_host(look->roles.database, Deadline::after(limits.read));
+    if (const auto* named = look->roles.find_host(name);
+        host && host->name != name && named->state == model::HostState::online) {
+        return Reply{cat("ERROR: Host '", name, "' is not quarantined.")};
+    }
     if (!host || host->name != name) {
         return Reply{
             cat("ERROR: Run this as root on '",

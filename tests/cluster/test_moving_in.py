@@ -26,7 +26,7 @@ class OntoNewHosts(TwoSites):
     def start_old_servers(self):
         for node in self.nodes:
             self.shell(node, f"systemctl start {self.unit}")
-            self.first.sql(node, ACCOUNTS)
+            self.first.sql(node, f"SET @unused = 0 /*!50708 , GLOBAL super_read_only = 0 */; {ACCOUNTS}")
         self.first.sql("M1", "SET GLOBAL read_only = 0")
 
     def steps(self, change=str):

@@ -71,10 +71,12 @@ Finding explain_transfer(const ClusterStatus& status, const ClusterNode& node)
             "was lost while it was being rebuilt from another host's data",
             "bring the host back: it then rolls back the incomplete copy, or continues"};
     }
+    const bool is_done = state && state->ended() && state->phase != TransferPhase::failed;
     return {
         host,
         state ? describe(*state) : "is about to be rebuilt from another host's data",
-        cat(again, " shows the progress; Ctrl-C in that command cancels the copy")};
+        cat(again, " shows the progress; Ctrl-C in that command cancels the copy"),
+        !is_done};
 }
 
 } // namespace
