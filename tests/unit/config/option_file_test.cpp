@@ -131,12 +131,13 @@ INSTANTIATE_TEST_SUITE_P(
     Examples,
     AWrongLine,
     testing::Values(
-        WrongLine{"password=S3cret\n", "line 1: no [group] stands above it"},
-        WrongLine{"# why\n\nS3cret", "line 3: no [group] stands above it"},
+        WrongLine{"password=S3cret\n", "line 1: the option is not under a [group] header"},
+        WrongLine{"# why\n\nS3cret", "line 3: the option is not under a [group] header"},
         WrongLine{"[a]\nx=1\n[S3cret\n", "line 3: \"]\" is missing"},
         WrongLine{
             "[a]\n!include /etc/S3cret\n",
-            "line 2: files are not included here; write the accounts into this one"},
+            "line 2: !include and !includedir are not supported; write the accounts into this "
+            "file"},
         WrongLine{"[a]\n = S3cret\n", "line 2: no name before \"=\""}));
 
 /// A file in a directory that goes with the test.
@@ -187,7 +188,7 @@ TEST_F(ASecretFile, ThatOthersMayReadOrWriteIsRefused)
 {
     for (const mode_t mode : {0640U, 0604U, 0620U, 0602U, 0610U, 0644U}) {
         write("[a]\npassword=S3cret\n", mode);
-        expect_unusable("others than its owner may read it; chmod 600 it");
+        expect_unusable("users other than its owner have access to it; chmod 600 it");
     }
 }
 
@@ -209,14 +210,14 @@ TEST_F(ASecretFile, ThatIsMalformedIsToldWithoutItsText)
 {
     write("password=S3cret\n", 0600);
 
-    expect_unusable("line 1: no [group] stands above it");
+    expect_unusable("line 1: the option is not under a [group] header");
 }
 
 TEST_F(ASecretFile, ThatIsHugeIsRefused)
 {
     write(std::string(65 << 10U, '#'), 0600);
 
-    expect_unusable("larger than any option file");
+    expect_unusable("too large for an option file");
 }
 
 TEST_F(ASecretFile, OfSomebodyElseIsRefused)

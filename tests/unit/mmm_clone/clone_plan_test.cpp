@@ -60,7 +60,8 @@ TEST(APlanForAHost, SaysWhenTheWriterGivesItsData)
         plan_clone(roles_of(ACluster().database_stopped("M2")), looks_of_all(), {.to = "slave1"});
     ASSERT_TRUE(plan);
     EXPECT_TRUE(plan->from_writer);
-    EXPECT_THAT(to_text(*plan, {.to = "slave1"}), HasSubstr("the writer, since there is no other"));
+    EXPECT_THAT(
+        to_text(*plan, {.to = "slave1"}), HasSubstr("the writer, and no other host can be copied"));
 }
 
 TEST(APlanForAHost, TakesWhomTheOperatorNamesOrSaysWhyNot)
@@ -86,7 +87,7 @@ TEST(APlanForAHost, TakesNoDataOfAnotherSeriesAndNoneOfAHostThatIsSilent)
     const auto refused = plan_clone(roles_of({}), looks, {.to = "slave1"});
     ASSERT_FALSE(refused);
     EXPECT_THAT(refused.error().message, HasSubstr("M2: has mariadb-11.8, not mariadb-10.11"));
-    EXPECT_THAT(refused.error().message, HasSubstr("M1: tells nothing"));
+    EXPECT_THAT(refused.error().message, HasSubstr("M1: did not report on its data"));
 }
 
 TEST(APlanForAHost, RatherTakesTheWritersDataThanHoldAServer)
@@ -162,7 +163,7 @@ TEST(APlanForAHost, IsRefusedForTheWriterAndWhoeverIsAway)
     EXPECT_THAT(refusal_of({.to = "M1"}, {}), HasSubstr("mmm_control move_role writer"));
     EXPECT_THAT(
         refusal_of({.to = "M3"}, {}), HasSubstr("unknown host \"M3\"; the hosts are M1, M2"));
-    EXPECT_THAT(refusal_of({.to = "M2", .from = "M2"}, {}), HasSubstr("its own data"));
+    EXPECT_THAT(refusal_of({.to = "M2", .from = "M2"}, {}), HasSubstr("cloned from itself"));
     ACluster away;
     away.node("slave1").online = false;
     EXPECT_THAT(refusal_of({.to = "slave1"}, away), HasSubstr("pcs cluster start slave1"));

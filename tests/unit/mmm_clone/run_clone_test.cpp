@@ -149,7 +149,7 @@ TEST(ATransfer, IsRunByAResourceOnEachOfTheTwoHosts)
     EXPECT_THAT(cluster.resources["mmm-clone-slave1-from"].nodes, ElementsAre("M2"));
     EXPECT_EQ(to.parameters.find("masters")->second, "M1 M2") << "the database's own parameters";
     EXPECT_EQ(to.parameters.find("database_clone")->second, "mysql-clone");
-    EXPECT_THAT(cluster.said.back(), HasSubstr("OK: slave1 has the data of M2"));
+    EXPECT_THAT(cluster.said.back(), HasSubstr("OK: slave1 was rebuilt from M2"));
 }
 
 TEST(ATransfer, IsOnlyPlannedWhenThatIsAll)
@@ -207,7 +207,7 @@ TEST(ATransfer, DoesNotWaitForTheLastOneOfAHostThatIsLost)
     cluster.world.node("slave1").online = false;
     const auto done = run_clone(for_slave1(), cluster);
     ASSERT_FALSE(done);
-    EXPECT_THAT(done.error().message, HasSubstr("slave1 is lost"));
+    EXPECT_THAT(done.error().message, HasSubstr("slave1 has left the cluster"));
 }
 
 TEST(ATransfer, ToAHostInStandbyEndsThatAndKeepsItsServerAwayInstead)

@@ -139,7 +139,7 @@ TEST_P(AMistake, IsToldInOneLine)
 
 constexpr const char* unknown_server = "server \"mysql-5.5\" is not known; give mysql-5.6, "
                                        "mysql-5.7, mysql-8.0 and later, or mariadb-10.5 and later";
-constexpr const char* no_server = "which server? give --server and its series: mysql-5.6, "
+constexpr const char* no_server = "which server? give --server and its major version: mysql-5.6, "
                                   "mysql-5.7, mysql-8.0 and later, or mariadb-10.5 and later";
 
 INSTANTIATE_TEST_SUITE_P(
@@ -158,7 +158,10 @@ INSTANTIATE_TEST_SUITE_P(
             "option",
             {"grants", "--server", "mysql-9.7", "--host", "x"},
             "The following arguments were not expected: x --host; see mmm_config help"},
-        Mistake{"table", {"grants", "--table", "--server", "mysql-9.7"}, "--table stands alone"},
+        Mistake{
+            "table",
+            {"grants", "--table", "--server", "mysql-9.7"},
+            "--table cannot be combined with other options"},
         Mistake{"no_output", {"credentials"}, "--output is required; see mmm_config help"},
         Mistake{
             "two_commands",

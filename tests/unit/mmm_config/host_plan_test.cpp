@@ -56,13 +56,13 @@ TEST(ANewHost, GetsAllInOrder)
     EXPECT_THAT(
         described(steps),
         ElementsAre(
-            "make the accounts mmm_agent and mmm_replication, past the binary log",
-            "write their passwords into /etc/mmm-ha/credentials.cnf, for root only",
+            "make the accounts mmm_agent and mmm_replication, without binary logging",
+            "write the accounts' passwords into /etc/mmm-ha/credentials.cnf, for root only",
             "write the server's settings into /etc/mysql/mariadb.conf.d/zz-mmm.cnf",
-            "restart mariadb, so that the settings count",
+            "restart mariadb, so that the settings take effect",
             "leave the server's start to the cluster: disable mariadb.service mariadb.socket",
-            "remove the distribution's example of a cluster",
-            "set the password of the user hacluster, by which pcs gets to this host"));
+            "remove the distribution's example cluster",
+            "set the password of the user hacluster, with which pcs logs in to this host"));
     const auto& statements = std::get<MakeAccounts>(steps.front()).change.statements;
     EXPECT_THAT(
         statements,

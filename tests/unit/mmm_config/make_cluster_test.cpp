@@ -146,7 +146,7 @@ TEST_F(TheHosts, AreLeftAloneWhenTheyAreOne)
 {
     are_nodes({"slave1", "M2", "M1"});
 
-    EXPECT_THAT(make().text, HasSubstr("the cluster is there; next: "));
+    EXPECT_THAT(make().text, HasSubstr("the cluster exists already; next: "));
     EXPECT_THAT(host.ran, IsEmpty());
 }
 

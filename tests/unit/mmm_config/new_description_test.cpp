@@ -109,7 +109,7 @@ TEST_F(Creating, AgainChangesNothing)
     create(three_hosts());
     const auto first = host.files["/d/cluster.conf"];
 
-    EXPECT_THAT(create(three_hosts()).text, HasSubstr("says so already"));
+    EXPECT_THAT(create(three_hosts()).text, HasSubstr("is already up to date"));
     EXPECT_EQ(host.files["/d/cluster.conf"], first);
 }
 
@@ -210,7 +210,7 @@ TEST_F(Creating, TellsAllThatIsWrong)
     const auto outcome = create(wrong);
 
     EXPECT_EQ(outcome.exit_status, exit_failed);
-    EXPECT_THAT(outcome.messages, Contains(HasSubstr("'reader1' is no IP address")));
+    EXPECT_THAT(outcome.messages, Contains(HasSubstr("'reader1' is not an IP address")));
     EXPECT_THAT(outcome.messages, Contains(HasSubstr("'192.168.0.65' is also in 'host->M1->ip'")));
     EXPECT_THAT(host.files, IsEmpty());
 }

@@ -125,7 +125,7 @@ TEST_F(Preparing, TakesAChangeOfPasswordsBackThatFailsHalfWay)
 
     EXPECT_THAT(
         prepare().messages,
-        ElementsAre(HasSubstr("it was used before; the old passwords still count")));
+        ElementsAre(HasSubstr("it was used before; the old passwords are still valid")));
     EXPECT_THAT(
         host.ran.back().second,
         HasSubstr("ALTER USER 'mmm_agent'@'localhost' IDENTIFIED BY 'old-a'"));
@@ -141,8 +141,9 @@ TEST_F(Preparing, KnowsAHostOnlyByItsName)
     EXPECT_EQ(outcome.exit_status, exit_failed);
     EXPECT_THAT(
         outcome.messages,
-        ElementsAre(StartsWith("this host calls itself \"db7\", and the description has the hosts "
-                               "M1, M2, slave1")));
+        ElementsAre(
+            StartsWith("this host calls itself \"db7\", but the configuration file has the hosts "
+                       "M1, M2, slave1")));
 }
 
 TEST_F(Preparing, KnowsAHostThatHasNotItsAddress)
@@ -153,9 +154,9 @@ TEST_F(Preparing, KnowsAHostThatHasNotItsAddress)
 
     EXPECT_THAT(
         outcome.messages,
-        ElementsAre(
-            "the description gives M2 the address 192.168.0.66, which this host has not (it "
-            "has 192.168.0.99); correct its \"ip\" in the file of every host"));
+        ElementsAre("the configuration file gives M2 the address 192.168.0.66, which this host "
+                    "does not have (it "
+                    "has 192.168.0.99); correct its \"ip\" in the file of every host"));
     EXPECT_EQ(host.commands().size(), 1U);
 }
 
@@ -166,7 +167,8 @@ TEST_F(Preparing, NamesTheStepThatFailed)
 
     EXPECT_THAT(
         prepare().messages,
-        ElementsAre("could not restart mariadb, so that the settings count: it did not start"));
+        ElementsAre(
+            "could not restart mariadb, so that the settings take effect: it did not start"));
 }
 
 TEST_F(Preparing, MasksTheUnitOnlyWhenThePreflightHasPassed)

@@ -198,7 +198,7 @@ TEST_F(TheProgram, TellsAllThatIsWrongAtOnceAndOnce)
         outcome.messages,
         ElementsAre(
             cat("Unknown variable color in '", file("mmm_common.conf"), "' on line 41!"),
-            cat("Config entry 'host->M2->ip': 'M2' is no IP address (in '",
+            cat("Config entry 'host->M2->ip': 'M2' is not an IP address (in '",
                 file("mmm_common.conf"),
                 "' on line 43)")));
 }
@@ -243,7 +243,9 @@ TEST_F(TheProgram, TakesTheMonitorsFileWhereTheAgentsOneIsWrong)
                 file("mmm_agent.conf"),
                 "' and what it includes)")));
     EXPECT_THAT(
-        outcome.messages, Contains("warning: mmm_agent.conf is left out: MMM's agent refuses it"));
+        outcome.messages,
+        Contains("warning: mmm_agent.conf is ignored: it has errors for which MMM's agent would "
+                 "refuse it"));
     EXPECT_EQ(run(cat("check ", directory())).exit_status, exit_failed);
 }
 
@@ -272,7 +274,7 @@ TEST_F(TheProgram, NeverTakesOneClusterForAnother)
         ElementsAre(
             cat("No readable config file mmm_mon_C3.conf or mmm_agent_C3.conf in ",
                 directory(),
-                "; there are files of c1")));
+                "; there are files for the clusters c1")));
 }
 
 TEST_F(TheProgram, ChecksEachClusterWhole)
@@ -364,8 +366,8 @@ TEST_F(TheProgram, AppliesNothingWithoutFencingUnlessTold)
     EXPECT_THAT(
         refused.messages,
         ElementsAre(
-            "could not apply the files: the cluster has no fencing device, and takes nothing over "
-            "without one; make one for each host, or say --fencing-later",
+            "could not apply the files: the cluster has no fencing device, and cannot fail over "
+            "without one; create one for each host, or add --fencing-later",
             HasSubstr("pcs stonith create power-M1 "),
             HasSubstr("pcs stonith create power-M2 "),
             HasSubstr("pcs stonith create power-slave1 ")));
@@ -383,8 +385,8 @@ TEST_F(TheProgram, AppliesNothingWithoutQuorumOrNodes)
         run_on("apply --yes").messages,
         ElementsAre(
             "could not apply the files: this part of the cluster has no quorum",
-            "could not apply the files: host \"slave1\" is no node of the cluster; hosts and nodes "
-            "have the same names"));
+            "could not apply the files: host \"slave1\" is not a node of the cluster; each host "
+            "must have the name of its Pacemaker node"));
     EXPECT_EQ(cluster.changes, 0);
 }
 
@@ -428,8 +430,8 @@ TEST_F(TheProgram, TellsWhenSomebodyElseWasFaster)
 
     EXPECT_THAT(
         run_on("apply --yes").messages,
-        ElementsAre("somebody else changed the configuration at the same time; this is still "
-                    "different, apply again"));
+        ElementsAre("somebody else changed the configuration at the same time; the listed "
+                    "differences remain: run \"mmm_config apply\" again"));
 }
 
 TEST_F(TheProgram, NeedsAClusterToCompareWith)

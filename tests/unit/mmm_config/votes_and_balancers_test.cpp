@@ -146,13 +146,13 @@ TEST(AQuorumDevice, GetsCertificatesWhereItsPackageMadeNone)
 TEST(VotesAndWatchdogs, ThatCannotWorkAreRefused)
 {
     for (const auto& [options, fault] : std::vector<std::pair<std::string, std::string>>{
-             {"--voter v=example.org", "is no name with an IP address"},
-             {"--voter=--force=10.0.0.9", "is no name with an IP address"},
+             {"--voter v=example.org", "is not a name with an IP address"},
+             {"--voter=--force=10.0.0.9", "is not a name with an IP address"},
              {"--voter m1=10.0.0.9", "is in use"},
              {"--writer 10.0.0.9 --quorum-device q=10.0.0.9", "is in use"},
-             {"--slaves s=10.0.0.3 --voter v=10.0.0.9", "no tie to break"},
+             {"--slaves s=10.0.0.3 --voter v=10.0.0.9", "needs no third vote"},
              {"--watchdog /dev/watchdog", "needs three votes"},
-             {"--voter v=10.0.0.9 --watchdog yes", "no path of a device"},
+             {"--voter v=10.0.0.9 --watchdog yes", "not the path of a device"},
              {"--voter v=10.0.0.9 --watchdog /dev/w --watchdog-timeout 1", "from 5 to 600"},
              {"--quorum-device q=10.0.0.9 --watchdog /dev/w --watchdog-timeout 10",
               "longer than the 10 s"}}) {
@@ -164,7 +164,9 @@ TEST(TheLease, IsComparedWithTheToken)
 {
     auto current = described("").description;
     FakeHost host;
-    EXPECT_THAT(lease_warnings(current, host), ElementsAre(HasSubstr("did not tell its token")));
+    EXPECT_THAT(
+        lease_warnings(current, host),
+        ElementsAre(HasSubstr("could not read Corosync's token timeout")));
 
     host.answers = {{"totem.token", std::string("runtime.config.totem.token (u32) = 30000\n")}};
     EXPECT_THAT(lease_warnings(current, host), ElementsAre(HasSubstr("update mysql lease=65")));
@@ -212,7 +214,7 @@ TEST_F(AWatchdog, IsComparedWithWhatSbdAndCorosyncHave)
     EXPECT_THAT(obstacles(), IsEmpty());
     host.files["/etc/sysconfig/sbd"] += "SBD_WATCHDOG_TIMEOUT=\"20\"\n";
     EXPECT_THAT(
-        obstacles(), ElementsAre(HasSubstr("after 10 s, and sbd resets it only after 20 s")));
+        obstacles(), ElementsAre(HasSubstr("after 10 s, but sbd resets it only after 20 s")));
 
     host.files["/etc/sysconfig/sbd"] = "SBD_WATCHDOG_TIMEOUT=5\n";
     host.answers = {{"cmapctl", std::string("quorum.device.model (str) = net\n")}};

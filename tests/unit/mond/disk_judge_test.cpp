@@ -25,8 +25,8 @@ TEST(ADisk, HasStalledWhenOneWriteTakesLongerThanTheLimit)
     DiskJudge judge(seconds(2));
     EXPECT_FALSE(judge.look({7, 0}));
     EXPECT_FALSE(judge.look({7, 0}));
-    EXPECT_EQ(judge.look({7, 0}), "has taken nothing for 2 s");
-    EXPECT_EQ(judge.look({7, 0}), "has taken nothing for 3 s");
+    EXPECT_EQ(judge.look({7, 0}), "has completed no write for 2 s");
+    EXPECT_EQ(judge.look({7, 0}), "has completed no write for 3 s");
 }
 
 TEST(ADisk, IsSoundAgainWithTheNextWrite)
@@ -35,7 +35,7 @@ TEST(ADisk, IsSoundAgainWithTheNextWrite)
     judge.look({7, 0});
     ASSERT_TRUE(judge.look({7, 0}));
     EXPECT_FALSE(judge.look({8, 0}));
-    EXPECT_EQ(judge.look({8, 0}), "has taken nothing for 1 s");
+    EXPECT_EQ(judge.look({8, 0}), "has completed no write for 1 s");
 }
 
 TEST(ADisk, IsSlowAndSoundWhenEachWriteTakesAlmostTooLong)

@@ -33,7 +33,7 @@ TEST(TheAgentsCommandLine, RefusesWhatItDoesNotKnow)
     EXPECT_FALSE(parse_agentx_command({"--ping-interval=0"}));
     EXPECT_EQ(
         parse_agentx_command({"--max-age=3601"}).error().message,
-        "--max-age=\"3601\" is not a number of seconds from 0 to 3600; --help tells the options");
+        "--max-age=\"3601\" is not a number of seconds from 0 to 3600; --help lists the options");
 }
 
 } // namespace

@@ -37,7 +37,7 @@ Evidence found(const char* way, Finding finding, const char* detail = "")
     return {way, finding, detail};
 }
 
-constexpr auto no_answer = "no answer in any way";
+constexpr auto no_answer = "no check got an answer";
 
 INSTANTIATE_TEST_SUITE_P(
     Cases,
@@ -63,7 +63,7 @@ INSTANTIATE_TEST_SUITE_P(
             {.host = {found("ping", silent), found("port 3306", unknown, "no route")}},
             Power::unknown,
             "port 3306: no route"},
-        Case{"nothing was looked at", {}, Power::unknown, "nothing was looked at"},
+        Case{"nothing was looked at", {}, Power::unknown, "nothing was checked"},
         Case{
             "a witness answers",
             {.host = {found("ping", silent)},
@@ -74,17 +74,20 @@ INSTANTIATE_TEST_SUITE_P(
             "no witness answers",
             {.host = {found("ping", silent)}, .witnesses = {found("w1", silent)}},
             Power::unknown,
-            "no witness answers either, so this host's own network may be what is down"},
+            "no address in the option witness answers either, so this host's own network may be "
+            "what is down"},
         Case{
             "a witness could not be asked",
             {.host = {found("ping", silent)}, .witnesses = {found("w1", unknown, "x")}},
             Power::unknown,
-            "no witness answers either, so this host's own network may be what is down"},
+            "no address in the option witness answers either, so this host's own network may be "
+            "what is down"},
         Case{
             "it was silent before",
             {.host = {found("ping", silent)}, .was_silent_before = true},
             Power::unknown,
-            "it was silent before, so its silence proves nothing; set the option witness"},
+            "the host did not answer before fencing either, so its silence proves nothing; set the "
+            "option witness"},
         Case{
             "it was silent before and a witness answers",
             {.host = {found("ping", silent)},

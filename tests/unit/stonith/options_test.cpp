@@ -108,7 +108,8 @@ TEST(TheSettings, AreRefusedWithTheRemedy)
     EXPECT_THAT(refusal({}), HasSubstr("kill_program"));
     EXPECT_THAT(refusal({{"kill_program", "kill_host"}}), HasSubstr("absolute path"));
     EXPECT_THAT(
-        refusal(enough({{"verify", "smoke"}})), HasSubstr("some of ping, port, probe and status"));
+        refusal(enough({{"verify", "smoke"}})),
+        HasSubstr("one or more of ping, port, probe and status"));
     EXPECT_THAT(refusal(enough({{"verify", " "}})), HasSubstr("at least one way"));
     EXPECT_THAT(refusal(enough({{"verify", "probe"}})), HasSubstr("probe_program"));
     EXPECT_THAT(refusal(enough({{"verify", "status"}})), HasSubstr("status_program"));

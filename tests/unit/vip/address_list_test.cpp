@@ -77,7 +77,7 @@ INSTANTIATE_TEST_SUITE_P(
         BadList{"ff02::1", "", "a multicast address"},
         BadList{"255.255.255.255", "", "the broadcast address"},
         BadList{"::ffff:192.0.2.1", "", "an IPv4 address in IPv6 form"},
-        BadList{"192.0.2.71,192.0.2.71/24", "", "there twice"},
+        BadList{"192.0.2.71,192.0.2.71/24", "", "listed twice"},
         BadList{"192.0.2.0/24", "", "the address of the network itself"},
         BadList{"192.0.2.255", "24", "the broadcast address of its network"},
         BadList{"192.0.2.71", "33", "parameter cidr_netmask=\"33\": not a prefix for an IPv4"},

@@ -95,7 +95,7 @@ TEST(TheVerdict, IsFaultyWhenTheKernelFoundADuplicate)
     const auto verdict = judge(settings_for({wanted("2001:db8::70")}), host);
 
     EXPECT_EQ(verdict.state, State::faulty);
-    EXPECT_THAT(verdict.reason, HasSubstr("another station"));
+    EXPECT_THAT(verdict.reason, HasSubstr("in use on another machine"));
 }
 
 } // namespace

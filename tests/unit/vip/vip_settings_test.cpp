@@ -143,7 +143,7 @@ INSTANTIATE_TEST_SUITE_P(
     testing::Values(
         BadParameter{{{"ip", ""}}, "parameter ip=\"\": required"},
         BadParameter{{{"ip", ","}}, "parameter ip=\",\": no address in it"},
-        BadParameter{{{"ip", "fe80::1"}}, "say with nic which interface"},
+        BadParameter{{{"ip", "fe80::1"}}, "name the interface in the parameter nic"},
         BadParameter{{{"nic", "eth 0"}}, "parameter nic=\"eth 0\": not an interface name"},
         BadParameter{{{"nic", "../eth0"}}, "parameter nic="},
         BadParameter{{{"nic", ":1"}}, "parameter nic=\":1\""},
