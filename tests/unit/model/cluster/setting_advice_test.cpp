@@ -58,10 +58,10 @@ TEST(AnOlderConfiguration, GetsACommandForEachSettingThatItLacks)
     EXPECT_THAT(
         setting_advice(configuration),
         ElementsAre(
-            advice("one thing at a time", "pcs property set load-threshold=0%"),
-            advice("one or two seconds more", "pcs property set --force transition-delay=20ms"),
-            advice("writer failed to start", "pcs resource meta writer failure-timeout=20s"),
-            advice("reader failed to start", "pcs resource meta reader failure-timeout=60s")));
+            advice("only one action at a time", "pcs property set load-threshold=0%"),
+            advice("one or two seconds longer", "pcs property set --force transition-delay=20ms"),
+            advice("writer fails to start", "pcs resource meta writer failure-timeout=20s"),
+            advice("reader fails to start", "pcs resource meta reader failure-timeout=60s")));
 }
 
 TEST(AnAddressThatStartsAfterThePromotion, ShallComeUpWithTheServer)

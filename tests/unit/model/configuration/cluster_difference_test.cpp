@@ -167,7 +167,7 @@ TEST_F(ADifference, LeavesWhatOthersDid)
         ElementsAre(
             "stays: constraint cli-ban-writer-on-M1: writer -INFINITY on M1",
             "stays: constraint mmm-manual-mysql: Promoted mysql-clone -INFINITY where #uname ne M1",
-            "stays: resource old (ocf:mmm:vip) is not in the files"));
+            "stays: resource old (ocf:mmm:vip) is not in the configuration file"));
 }
 
 TEST_F(ADifference, IsNotMadeUpByForce)
@@ -184,8 +184,8 @@ TEST_F(ADifference, IsNotMadeUpByForce)
         ElementsAre(
             "the cluster has a resource \"writer\" of another kind (ocf:heartbeat:IPaddr2); rename "
             "or delete it",
-            "resource \"reader\" is configured with more than this program understands; change it "
-            "by hand"));
+            "resource \"reader\" has settings that mmm_config does not understand; change it by "
+            "hand"));
     EXPECT_EQ(found.lines[0], "~ property stonith-enabled: false -> true");
 }
 

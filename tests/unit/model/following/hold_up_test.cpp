@@ -49,7 +49,9 @@ TEST(AReplicaOfMysql, MovesOnlyItsReceiverFromVersion57On)
     replica.facts->family = ServerFamily::mysql;
 
     replica.facts->version = "5.7.44";
-    EXPECT_EQ(to_text(plan_follow(replica, writer)), "move the receiver to m2 (addr-m2)\n");
+    EXPECT_EQ(
+        to_text(plan_follow(replica, writer)),
+        "point the replication I/O thread at m2 (addr-m2)\n");
     replica.facts->version = "5.6.51";
     EXPECT_THAT(to_text(plan_follow(replica, writer)), testing::StartsWith("stop replication\n"));
 }

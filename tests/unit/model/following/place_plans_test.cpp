@@ -41,22 +41,22 @@ INSTANTIATE_TEST_SUITE_P(
             m2(),
             AfterOpening(),
             "wait until binlog.000003:900 of m1 is applied\n"
-            "drain the relay log\n"
+            "apply the rest of the relay log\n"
             "stop replication\n"},
         Scenario{
             "StandsWhenItIsThere",
             Host("s1").executed("m1", "3:950"),
             m2(),
             AfterOpening(),
-            "drain the relay log\n"
+            "apply the rest of the relay log\n"
             "stop replication\n"},
         Scenario{
             "AppliesWhatADeadWriterLeft",
             Host("s1").executed("m1", "3:700").received("3:800").stands(),
             m2(),
             AfterOpening(),
-            "start the applier\n"
-            "drain the relay log\n"
+            "start the replication SQL thread\n"
+            "apply the rest of the relay log\n"
             "stop replication\n"},
         Scenario{
             "GoesOnAtTheOpening",
@@ -78,17 +78,18 @@ INSTANTIATE_TEST_SUITE_P(
             Host("s1").executed("m1", "3:700").stands(),
             m2(),
             AfterOpening().not_located("the logs differ: X"),
-            "refuse: s1 has the log of m1 up to binlog.000003:700, less than m2 had when it "
-            "opened (binlog.000003:900), and where it would go on is not certain: the logs "
-            "differ: X; it is left alone; mmm_clone s1\n"},
+            "refuse: s1 has the binary log of m1 up to binlog.000003:700, less than m2 had when it "
+            "became writable (binlog.000003:900), and the binlog position to continue from is not "
+            "certain: the logs differ: X; its replication is left unchanged; mmm_clone s1\n"},
         Scenario{
             "IsLeftAloneWhenItIsAhead",
             Host("s1").executed("m1", "4:120").stands(),
             m2(),
             AfterOpening().not_located("a transaction that m2 lacks was executed: X"),
-            "refuse: s1 has the log of m1 up to binlog.000004:120, more than m2 had when it "
-            "opened (binlog.000003:900), and where it would go on is not certain: a transaction "
-            "that m2 lacks was executed: X; it is left alone; mmm_clone s1\n"},
+            "refuse: s1 has the binary log of m1 up to binlog.000004:120, more than m2 had when it "
+            "became writable (binlog.000003:900), and the binlog position to continue from is not "
+            "certain: a transaction that m2 lacks was executed: X; its replication is left "
+            "unchanged; mmm_clone s1\n"},
         Scenario{
             "IsLeftAloneWhenItsApplierBroke",
             Host("s1")
@@ -98,8 +99,8 @@ INSTANTIATE_TEST_SUITE_P(
                 .applier_stopped(1062, "duplicate"),
             m2(),
             AfterOpening().located("5:432"),
-            "refuse: s1 has not applied what it received of m1, up to binlog.000003:900: error "
-            "1062, duplicate; repair its replication, it is looked at again then\n"},
+            "refuse: s1 has not applied its relay log from m1, up to binlog.000003:900: error "
+            "1062, duplicate; repair its replication, and the agent checks again\n"},
         Scenario{
             "IsLeftAloneWhenItNeverConnected",
             Host("s1")
@@ -110,22 +111,23 @@ INSTANTIATE_TEST_SUITE_P(
                 .receiver_stopped(),
             m2(),
             AfterOpening(),
-            "refuse: s1 was pointed at addr-m1 and never connected, so that its places prove "
-            "nothing; start replication there, or mmm_clone s1\n"},
+            "refuse: s1 was pointed at addr-m1 and never connected, so its binlog position cannot "
+            "be trusted; start its replication, or mmm_clone s1\n"},
         Scenario{
             "IsLeftAloneWhenTheOpeningIsUnknown",
             Host("s1").executed("m1", "3:900"),
             m2(),
             AfterOpening().unknown(),
-            "refuse: s1 replicates from addr-m1, which is neither the writer m2 nor the one "
-            "before; point it at m2 by hand where you know the place, or mmm_clone s1\n"},
+            "refuse: s1 replicates from addr-m1, which is neither the writer m2 nor the previous "
+            "writer; point it at m2 by hand if you know the binlog position, or mmm_clone s1\n"},
         Scenario{
             "IsLeftAloneWhenItsSourceIsAThirdHost",
             Host("s1").executed("m3", "9:100"),
             m2(),
             AfterOpening(),
-            "refuse: s1 replicates from addr-m3, which is neither the writer m2 nor the one "
-            "before (m1); point it at m2 by hand where you know the place, or mmm_clone s1\n"}),
+            "refuse: s1 replicates from addr-m3, which is neither the writer m2 nor the previous "
+            "writer (m1); point it at m2 by hand if you know the binlog position, or mmm_clone "
+            "s1\n"}),
     name_of);
 
 INSTANTIATE_TEST_SUITE_P(
@@ -137,7 +139,7 @@ INSTANTIATE_TEST_SUITE_P(
             Host("s1").executed("m2", "6:400"),
             m2(),
             AfterOpening(),
-            "# s1 follows m2 already\n"},
+            "# s1 already replicates from m2\n"},
         Scenario{
             "StartsItsLink",
             Host("s1").executed("m2", "6:400").stands(),
@@ -149,7 +151,7 @@ INSTANTIATE_TEST_SUITE_P(
             Host("s1").executed("m2", "6:400").applier_stopped(),
             m2(),
             AfterOpening(),
-            "start the applier\n"},
+            "start the replication SQL thread\n"},
         Scenario{
             "TriesToReachIt",
             Host("s1").executed("m2", "6:400").connecting(),
@@ -167,15 +169,15 @@ INSTANTIATE_TEST_SUITE_P(
             Host("s1").executed("m2", "6:400").knows_another_source().connecting(),
             m2(),
             AfterOpening(),
-            "refuse: the server of m2 is not the one that s1 replicated from, so that its places "
-            "mean nothing there; mmm_clone s1, or point it at m2 by hand\n"},
+            "refuse: the server of m2 is not the one that s1 replicated from, so the stored binlog "
+            "position is not valid; mmm_clone s1, or point it at m2 by hand\n"},
         Scenario{
             "IsLeftAloneWhenThatLostItsLog",
             Host("s1").executed("m2", "7:400").stands(),
             m2(),
             AfterOpening(),
-            "refuse: m2 does not have its log as s1 executed it, up to binlog.000007:400 (it was "
-            "purged, reset or lost in a crash); mmm_clone s1\n"}),
+            "refuse: m2 no longer has the binary log that s1 applied up to binlog.000007:400 (the "
+            "log was purged, reset or lost in a crash); mmm_clone s1\n"}),
     name_of);
 
 INSTANTIATE_TEST_SUITE_P(
@@ -187,7 +189,7 @@ INSTANTIATE_TEST_SUITE_P(
             Host("m1").log_at("3:950").executed("m2", "6:400"),
             m2(),
             AfterOpening(),
-            "# m1 follows m2 already\n"},
+            "# m1 already replicates from m2\n"},
         Scenario{
             "StartsItsLinkOfTheRingWhenItWroteNothingMore",
             Host("m1").log_at("4:120").executed("m2", "5:300").stands(),
@@ -212,27 +214,27 @@ INSTANTIATE_TEST_SUITE_P(
             Host("m1").log_at("4:120"),
             m2(),
             AfterOpening().own_writes("").not_located("the logs differ: X"),
-            "refuse: m1 has the log of m1 up to binlog.000004:120, more than m2 had when it "
-            "opened (binlog.000003:900), and where it would go on is not certain: the logs "
-            "differ: X; it is left alone; mmm_clone m1\n"},
+            "refuse: m1 has the binary log of m1 up to binlog.000004:120, more than m2 had when it "
+            "became writable (binlog.000003:900), and the binlog position to continue from is not "
+            "certain: the logs differ: X; its replication is left unchanged; mmm_clone m1\n"},
         Scenario{
             "IsQuarantinedWhenItWroteMore",
             Host("m1").log_at("3:990").executed("m2", "5:300").stands(),
             m2(),
             AfterOpening().own_writes(
                 "2 transactions from binlog.000003:900 of its binary log on, the first: X"),
-            "quarantine: m1 wrote transactions behind binlog.000003:900, which is how far the "
-            "writer m2 had its log: 2 transactions from binlog.000003:900 of its binary log on, "
-            "the first: X; they are kept here and not replicated; save what you need of them, then "
-            "mmm_clone m1\n"},
+            "quarantine: m1 wrote transactions after binlog.000003:900, the last binlog position "
+            "that the writer m2 got from it: 2 transactions from binlog.000003:900 of its binary "
+            "log on, the first: X; they are kept on this host and not replicated; save what you "
+            "need of them, then mmm_clone m1\n"},
         Scenario{
             "IsLeftAloneWhenItsLogWasNotRead",
             Host("m1").log_at("3:990").executed("m2", "5:300").stands(),
             m2(),
             AfterOpening(),
-            "refuse: it is unknown what m1 wrote behind binlog.000003:900, which is how far the "
-            "writer m2 had its log: its binary log was not read; if it has nothing of its own, "
-            "point it at m2 by hand\n"}),
+            "refuse: it is unknown what m1 wrote after binlog.000003:900, the last binlog position "
+            "that the writer m2 got from it: its binary log was not read; if it wrote nothing "
+            "after that position, point it at m2 by hand\n"}),
     name_of);
 
 INSTANTIATE_TEST_SUITE_P(
@@ -244,21 +246,21 @@ INSTANTIATE_TEST_SUITE_P(
             Host("s1"),
             m2(),
             AfterOpening(),
-            "refuse: s1 does not replicate, so that without GTID it is unknown where it would go "
-            "on; mmm_clone s1\n"},
+            "refuse: s1 does not replicate, and without GTID the binlog position to start from is "
+            "unknown; mmm_clone s1\n"},
         Scenario{
             "IsLeftAloneWhileTheWriterIsClosed",
             Host("s1").executed("m1", "3:900").stands(),
             Host("m2").log_at("6:500"),
             AfterOpening(),
-            "refuse: m2 is not open for writes, so that nobody can follow it\n"},
+            "refuse: m2 is not writable, so no host is made its replica\n"},
         Scenario{
             "IsLeftAloneWhenItIsOpenItself",
             Host("s1").executed("m1", "3:900").stands().open(),
             m2(),
             AfterOpening(),
-            "refuse: s1 is open for writes itself and follows nobody; demote it before it "
-            "follows m2\n"},
+            "refuse: s1 is writable, so it is not made a replica; demote it before it replicates "
+            "from m2\n"},
         Scenario{
             "IsLeftAloneWhenTheWriterDoesNotAnswer",
             Host("s1").executed("m1", "3:900").stands(),
@@ -292,8 +294,9 @@ TEST_F(APositionRing, GoesOnWhereItStood)
 
 TEST_F(APositionRing, IsClosedWhereTheOtherMastersLogEnds)
 {
-    const auto* expected = "replicate from m1 (addr-m1) from binlog.000004:300 on\n"
-                           "# the other master m1 follows without a difference\n";
+    const auto* expected =
+        "replicate from m1 (addr-m1) from binlog.000004:300 on\n"
+        "# the other master m1 replicates from the writer and has not diverged\n";
     EXPECT_EQ(plan(Host("m2").open(), follower_), expected);
     EXPECT_EQ(
         plan(Host("m2").open().executed("m1", "9:900").knows_another_source().stands(), follower_),
@@ -338,10 +341,14 @@ TEST(AHostThatMustStand, FinishesWhatItReceived)
     const auto text = [](const HostFacts& host) {
         return to_text(Decision(plan_to_stand(host).value_or(Plan{})));
     };
-    EXPECT_EQ(text(Host("m2").executed("m1", "3:700")), "drain the relay log\nstop replication\n");
+    EXPECT_EQ(
+        text(Host("m2").executed("m1", "3:700")),
+        "apply the rest of the relay log\nstop replication\n");
     EXPECT_EQ(
         text(Host("m2").executed("m1", "3:700").received("3:800").stands()),
-        "start the applier\ndrain the relay log\nstop replication\n");
+        "start the replication SQL thread\n"
+        "apply the rest of the relay log\n"
+        "stop replication\n");
 }
 
 TEST(TheRecordOfAnOpening, NamesThePlaceOfTheOldWriter)

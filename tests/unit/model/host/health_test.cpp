@@ -86,7 +86,9 @@ TEST(AWritersHealth, EndsWithItsLeaseThoughNobodyReports)
     EXPECT_FALSE(ask(signs, "primary", {}, 400).yes);
     signs.lease_left_ms = 0;
     EXPECT_THAT(passed(signs), ElementsAre("health", "liveness"));
-    EXPECT_EQ(ask(signs, "primary").reason, "the writer has no lease");
+    EXPECT_EQ(
+        ask(signs, "primary").reason,
+        "the writer's lease has expired: it has lost contact with the cluster, or quorum");
     signs.lease_left_ms.reset();
     EXPECT_TRUE(ask(signs, "primary").yes);
 }

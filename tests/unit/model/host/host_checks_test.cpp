@@ -303,15 +303,15 @@ INSTANTIATE_TEST_SUITE_P(
                 link.receiver_errno = 1236;
                 link.receiver_error = "binary log is gone";
             },
-            "receiver error 1236: binary log is gone"},
+            "replication I/O thread error 1236: binary log is gone"},
         Trouble{
             "applier_stopped",
             [](ReplicationLink& link) { link.applier_running = false; },
-            "the applier is stopped"},
+            "the replication SQL thread is stopped"},
         Trouble{
             "receiver_stopped",
             [](ReplicationLink& link) { link.receiver = Receiver::stopped; },
-            "the receiver is stopped"},
+            "the replication I/O thread is stopped"},
         Trouble{
             "connecting",
             [](ReplicationLink& link) { link.receiver = Receiver::connecting; },
@@ -319,7 +319,8 @@ INSTANTIATE_TEST_SUITE_P(
         Trouble{
             "disk_full",
             [](ReplicationLink& link) { link.receiver = Receiver::waiting_for_room; },
-            "the disk is full: the receiver waits for room to write its relay log"}),
+            "the disk is full: the replication I/O thread waits for disk space to write the relay "
+            "log"}),
     [](const auto& example) { return example.param.name; });
 
 } // namespace

@@ -27,7 +27,7 @@ TEST(AHostsProgress, IsWhatItReceivedAndHasNotApplied)
     EXPECT_EQ(work->goal.to_text(), "0-1-100");
     EXPECT_EQ(work->left, 10U);
     EXPECT_EQ(work->since, now);
-    EXPECT_EQ(describe(*work), "applies what it received: 10 transactions up to 0-1-100 are left");
+    EXPECT_EQ(describe(*work), "is applying its relay log: 10 transactions up to 0-1-100 are left");
 }
 
 TEST(AHostsProgress, EndsWhereItWasToGetAlthoughMoreComesIn)
@@ -62,8 +62,8 @@ TEST(AHostsProgress, WithoutGtidIsAPlaceInTheSourcesLog)
     ASSERT_TRUE(work);
     EXPECT_EQ(
         describe(*work),
-        "applies what it received, up to binlog.000003:700 of its source's log: 300 bytes are "
-        "left");
+        "is applying its relay log, up to binlog.000003:700 of its source's binary log: 300 bytes "
+        "are left");
     facts.link->executed_place.position = 700;
     EXPECT_FALSE(progress_of(*work, facts, now));
 }

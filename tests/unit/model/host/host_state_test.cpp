@@ -223,7 +223,7 @@ TEST(AnOrderToBeOffline, TakesTheWriterToo)
 
     EXPECT_EQ(judgement.state(), HostState::admin_offline);
     EXPECT_EQ(judgement.score, score::never);
-    EXPECT_EQ(judgement.reason, "set offline by an operator; mmm_control set_online M1 ends it");
+    EXPECT_EQ(judgement.reason, "set offline by an operator; to undo: mmm_control set_online M1");
 }
 
 // Flapping
@@ -248,7 +248,8 @@ TEST(AFlappingHost, IsToldAtTheFourthDrop)
     EXPECT_EQ(judgement.score, score::flapping - 1) << "the last choice, and still one";
     EXPECT_EQ(
         judgement.reason,
-        "flapping: left ONLINE 4 times within 3600 s; when it is well: mmm_control set_online M1");
+        "flapping: left ONLINE 4 times within 3600 s; when it is stable: mmm_control set_online "
+        "M1");
 }
 
 TEST(AFlappingHost, IsNoneWhenTheDropsLieFarApart)

@@ -215,7 +215,7 @@ TEST(AWriterWhoseCommitsWait, SaysSoInTheWordsOfOlderVersions)
     host.seen().commit_wait = CommitWait{1000, CommitWait::Cause::no_replica};
     EXPECT_EQ(
         host.look_at(0).reason,
-        "clients' commits wait, since no replica is connected that acknowledges them");
+        "clients' commits wait, since no semi-sync replica is connected to acknowledge them");
 
     host.seen().commit_wait.reset();
     EXPECT_EQ(host.look_at(1).reason, "");

@@ -104,7 +104,8 @@ TEST_F(WhileAnOlderMasterStarts, TheNewerOneHasNoScoreAndSaysWhy)
     EXPECT_EQ(judgement.score, std::nullopt);
     EXPECT_EQ(
         judgement.reason,
-        "is not promoted while M2 starts, whose older version more hosts can follow");
+        "is not promoted while M2 is starting: that master has an older version, from which more "
+        "hosts can replicate");
 }
 
 class WhileTheLastWriterStarts : public WhileAnOlderMasterStarts {

@@ -76,8 +76,8 @@ TEST_F(ACapturedLog, DoesNotReachFurtherBack)
 {
     EXPECT_EQ(
         from(1780).error().message,
-        "no transaction of m1 is seen to end at binlog.000002:1780; the log that is left does not "
-        "reach there");
+        "no transaction of m1 is seen to end at binlog.000002:1780; the remaining log does not "
+        "cover that position");
 }
 
 TEST_F(ACapturedLog, TellsWhereTheLogsDiffer)

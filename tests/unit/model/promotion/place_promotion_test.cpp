@@ -36,7 +36,7 @@ INSTANTIATE_TEST_SUITE_P(
              Host("s1").executed("m1", "3:900")},
             Rules(),
             "wait until binlog.000003:900 of m1 is applied\n"
-            "open for writes\n"
+            "make the server writable\n"
             "take over the scheduled events\n"},
         Scenario{
             "StartsALinkThatStands",
@@ -45,16 +45,16 @@ INSTANTIATE_TEST_SUITE_P(
             Rules(),
             "start replication\n"
             "wait until binlog.000003:900 of m1 is applied\n"
-            "open for writes\n"
+            "make the server writable\n"
             "take over the scheduled events\n"},
         Scenario{
             "StartsAnApplierThatStands",
             Host("m2").executed("m1", "3:700").applier_stopped(),
             {Host("m1").log_at("3:900")},
             Rules(),
-            "start the applier\n"
+            "start the replication SQL thread\n"
             "wait until binlog.000003:900 of m1 is applied\n"
-            "open for writes\n"
+            "make the server writable\n"
             "take over the scheduled events\n"},
         Scenario{
             "LetsCommitsWaitWhereSemiSyncIsThere",
@@ -62,15 +62,15 @@ INSTANTIATE_TEST_SUITE_P(
             {Host("m1").log_at("3:900")},
             Rules().lossless(),
             "wait until binlog.000003:900 of m1 is applied\n"
-            "let commits wait for a replica\n"
-            "open for writes\n"
+            "enable semi-synchronous replication\n"
+            "make the server writable\n"
             "take over the scheduled events\n"},
         Scenario{
             "BackToTheLastWriterNeedsNothing",
             Host("m2").log_at("5:800").executed("m1", "3:900").stands(),
             {Host("m1").executed("m2", "5:800"), Host("s1").executed("m2", "5:700")},
             Rules().last_writer("m2"),
-            "open for writes\n"
+            "make the server writable\n"
             "take over the scheduled events\n"
             "# m2 was the last writer itself\n"},
         Scenario{
@@ -78,13 +78,13 @@ INSTANTIATE_TEST_SUITE_P(
             Host("m2").executed("m1", "3:900").open(),
             {Host("m1").log_at("3:900")},
             Rules(),
-            "# m2 is open for writes already\n"},
+            "# m2 is already writable\n"},
         Scenario{
             "ForTheFirstTimeNeedsNothing",
             Host("m2"),
             {Host("m1"), Host("s1")},
             Rules().first_ever(),
-            "open for writes\n"
+            "make the server writable\n"
             "take over the scheduled events\n"},
         Scenario{
             "ForTheFirstTimeWaitsForItsSource",
@@ -93,7 +93,7 @@ INSTANTIATE_TEST_SUITE_P(
              Host("s1").executed("m1", "3:900")},
             Rules().first_ever(),
             "wait until binlog.000003:900 of m1 is applied\n"
-            "open for writes\n"
+            "make the server writable\n"
             "take over the scheduled events\n"},
         Scenario{
             "LeavesASlaveThatItWasCaughtUpFrom",
@@ -102,11 +102,11 @@ INSTANTIATE_TEST_SUITE_P(
             Rules(),
             "wait until binlog.000007:400 of s1 is applied\n"
             "stop replication\n"
-            "open for writes\n"
-            "forget the source\n"
+            "make the server writable\n"
+            "remove the replication settings\n"
             "take over the scheduled events\n"
-            "! the last writer m1 does not answer and may have acknowledged transactions after "
-            "binlog.000003:900 of its log that no replica got\n"}),
+            "! the last writer m1 does not answer and may have committed transactions after binlog "
+            "position binlog.000003:900 that no replica received\n"}),
     name_of);
 
 INSTANTIATE_TEST_SUITE_P(
@@ -118,40 +118,40 @@ INSTANTIATE_TEST_SUITE_P(
             Host("m2").executed("m1", "3:700").received("3:900").connecting(),
             {Host("m1").silent(), Host("s1").executed("m1", "3:900").connecting()},
             Rules(),
-            "drain the relay log\n"
+            "apply the rest of the relay log\n"
             "stop replication\n"
-            "open for writes\n"
+            "make the server writable\n"
             "take over the scheduled events\n"
             "# m1 did not answer: connection refused\n"
-            "! the last writer m1 does not answer and may have acknowledged transactions after "
-            "binlog.000003:900 of its log that no replica got\n"},
+            "! the last writer m1 does not answer and may have committed transactions after binlog "
+            "position binlog.000003:900 that no replica received\n"},
         Scenario{
             "StartsTheApplierFirst",
             Host("m2").executed("m1", "3:700").received("3:900").stands(),
             {Host("s1").executed("m1", "3:600").received("3:900").connecting()},
             Rules(),
-            "start the applier\n"
-            "drain the relay log\n"
+            "start the replication SQL thread\n"
+            "apply the rest of the relay log\n"
             "stop replication\n"
-            "open for writes\n"
+            "make the server writable\n"
             "take over the scheduled events\n"
-            "! the last writer m1 does not answer and may have acknowledged transactions after "
-            "binlog.000003:900 of its log that no replica got\n"},
+            "! the last writer m1 does not answer and may have committed transactions after binlog "
+            "position binlog.000003:900 that no replica received\n"},
         Scenario{
             "BackToALosslessLastWriterThatMayLackWhatItWroteIsRefused",
             Host("m2").log_at("5:800").with_semi_sync(),
             {Host("m1").silent(), Host("s1").executed("m2", "5:700")},
             Rules().last_writer("m2").lossless(),
-            "refuse: m1 does not answer and may hold acknowledged transactions that nobody else "
-            "has; bring that host back or in order, or give up what only it has: mmm_control "
-            "promote --accept-loss m2\n"},
+            "refuse: m1 does not answer and may hold acknowledged transactions that no other host "
+            "has; bring that host back or fix it, or promote anyway and accept the loss: "
+            "mmm_control promote --accept-loss m2\n"},
         Scenario{
             "BackToALosslessLastWriterThatHasAllMissesOneHostAtMost",
             Host("m2").log_at("5:800").with_semi_sync(),
             {Host("m1").silent(), Host("s1").executed("m2", "5:700")},
             Rules().last_writer("m2").lossless().has_all_it_wrote(),
-            "let commits wait for a replica\n"
-            "open for writes\n"
+            "enable semi-synchronous replication\n"
+            "make the server writable\n"
             "take over the scheduled events\n"
             "# m1 did not answer: connection refused\n"
             "# m2 was the last writer itself\n"},
@@ -160,13 +160,13 @@ INSTANTIATE_TEST_SUITE_P(
             Host("m2").executed("m1", "3:900").connecting().with_semi_sync(),
             {Host("m1").silent(), Host("s1").executed("m1", "3:900").connecting()},
             Rules().lossless(),
-            "drain the relay log\n"
+            "apply the rest of the relay log\n"
             "stop replication\n"
-            "let commits wait for a replica\n"
-            "open for writes\n"
+            "enable semi-synchronous replication\n"
+            "make the server writable\n"
             "take over the scheduled events\n"
             "# m1 did not answer: connection refused\n"
-            "# what the last writer m1 acknowledged is on another host as well\n"},
+            "# every commit that the last writer m1 acknowledged is also on another host\n"},
         Scenario{
             "OfALosslessClusterWithoutSemiSyncIsRefused",
             Host("m2").executed("m1", "3:900").connecting(),
@@ -179,9 +179,9 @@ INSTANTIATE_TEST_SUITE_P(
             Host("m2").executed("m1", "3:900").connecting().with_semi_sync(),
             {Host("m1").silent(), Host("s1").silent()},
             Rules().lossless(),
-            "refuse: s1 does not answer and may hold acknowledged transactions that nobody else "
-            "has; bring that host back or in order, or give up what only it has: mmm_control "
-            "promote --accept-loss m2\n"},
+            "refuse: s1 does not answer and may hold acknowledged transactions that no other host "
+            "has; bring that host back or fix it, or promote anyway and accept the loss: "
+            "mmm_control promote --accept-loss m2\n"},
         Scenario{
             "CatchesUpFromASlaveThatIsAhead",
             Host("m2").executed("m1", "3:700").stands(),
@@ -190,13 +190,13 @@ INSTANTIATE_TEST_SUITE_P(
             "replicate from s1 (addr-s1) from binlog.000007:222 on\n"
             "wait until binlog.000007:400 of s1 is applied\n"
             "stop replication\n"
-            "open for writes\n"
-            "forget the source\n"
+            "make the server writable\n"
+            "remove the replication settings\n"
             "take over the scheduled events\n"
-            "# s1 received the log of m1 up to binlog.000003:900, m2 only up to "
+            "# s1 received the binary log of m1 up to binlog.000003:900, m2 only up to "
             "binlog.000003:700\n"
-            "! the last writer m1 does not answer and may have acknowledged transactions after "
-            "binlog.000003:900 of its log that no replica got\n"},
+            "! the last writer m1 does not answer and may have committed transactions after binlog "
+            "position binlog.000003:900 that no replica received\n"},
         Scenario{
             "CatchesUpFromAMasterAndStaysThere",
             Host("m2").executed("m1", "3:700").stands(),
@@ -205,57 +205,58 @@ INSTANTIATE_TEST_SUITE_P(
             Rules().catch_up_at("7:222"),
             "replicate from m3 (addr-m3) from binlog.000007:222 on\n"
             "wait until binlog.000007:400 of m3 is applied\n"
-            "open for writes\n"
+            "make the server writable\n"
             "take over the scheduled events\n"
-            "# m3 received the log of m1 up to binlog.000003:900, m2 only up to "
+            "# m3 received the binary log of m1 up to binlog.000003:900, m2 only up to "
             "binlog.000003:700\n"
-            "! the last writer m1 does not answer and may have acknowledged transactions after "
-            "binlog.000003:900 of its log that no replica got\n"},
+            "! the last writer m1 does not answer and may have committed transactions after binlog "
+            "position binlog.000003:900 that no replica received\n"},
         Scenario{
             "WaitsForASlaveThatIsAheadToApply",
             Host("m2").executed("m1", "3:700").stands(),
             {Host("s1").log_at("7:400").executed("m1", "3:800").received("3:900").connecting()},
             Rules().catch_up_at("7:222"),
-            "refuse: s1 received the log of m1 up to binlog.000003:900, m2 only up to "
-            "binlog.000003:700; s1 still applies that\n"},
+            "refuse: s1 received the binary log of m1 up to binlog.000003:900, m2 only up to "
+            "binlog.000003:700; s1 is still applying its relay log\n"},
         Scenario{
             "TellsWhatASlaveHasThatCannotBeFetched",
             Host("m2").executed("m1", "3:700").stands(),
             {Host("s1").log_at("7:400").executed("m1", "3:900").connecting()},
             Rules().no_catch_up("the logs differ: X"),
-            "start the applier\n"
-            "drain the relay log\n"
+            "start the replication SQL thread\n"
+            "apply the rest of the relay log\n"
             "stop replication\n"
-            "open for writes\n"
+            "make the server writable\n"
             "take over the scheduled events\n"
-            "! s1 received the log of m1 up to binlog.000003:900, m2 only up to "
-            "binlog.000003:700, and cannot go on there: the logs differ: X\n"
-            "! the last writer m1 does not answer and may have acknowledged transactions after "
-            "binlog.000003:700 of its log that no replica got\n"},
+            "! s1 received the binary log of m1 up to binlog.000003:900, m2 only up to "
+            "binlog.000003:700, and cannot fetch the rest from s1: the logs differ: X\n"
+            "! the last writer m1 does not answer and may have committed transactions after binlog "
+            "position binlog.000003:700 that no replica received\n"},
         Scenario{
             "OfALosslessClusterRefusesWhenThatCannotBeFetched",
             Host("m2").executed("m1", "3:700").stands().with_semi_sync(),
             {Host("s1").log_at("7:400").executed("m1", "3:900").connecting()},
             Rules().lossless().no_catch_up("the logs differ: X"),
-            "refuse: s1 received the log of m1 up to binlog.000003:900, m2 only up to "
-            "binlog.000003:700, and cannot go on there: the logs differ: X; bring that host back "
-            "or in order, or give up what only it has: mmm_control promote --accept-loss m2\n"},
+            "refuse: s1 received the binary log of m1 up to binlog.000003:900, m2 only up to "
+            "binlog.000003:700, and cannot fetch the rest from s1: the logs differ: X; bring that "
+            "host back or fix it, or promote anyway and accept the loss: mmm_control promote "
+            "--accept-loss m2\n"},
         Scenario{
             "OpensAllTheSameWhenTheOperatorAccepts",
             Host("m2").executed("m1", "3:700").stands().with_semi_sync(),
             {Host("s1").log_at("7:400").executed("m1", "3:900").connecting()},
             Rules().lossless().no_catch_up("the logs differ: X").accepted(),
-            "start the applier\n"
-            "drain the relay log\n"
+            "start the replication SQL thread\n"
+            "apply the rest of the relay log\n"
             "stop replication\n"
-            "let commits wait for a replica\n"
-            "open for writes\n"
+            "enable semi-synchronous replication\n"
+            "make the server writable\n"
             "take over the scheduled events\n"
-            "# what the last writer m1 acknowledged is on another host as well\n"
-            "! accepted by root on m2: s1 received the log of m1 up to binlog.000003:900, m2 "
-            "only up to binlog.000003:700, and cannot go on there: the logs differ: X; bring "
-            "that host back or in order, or give up what only it has: mmm_control promote "
-            "--accept-loss m2\n"},
+            "# every commit that the last writer m1 acknowledged is also on another host\n"
+            "! accepted by root on m2: s1 received the binary log of m1 up to binlog.000003:900, "
+            "m2 only up to binlog.000003:700, and cannot fetch the rest from s1: the logs differ: "
+            "X; bring that host back or fix it, or promote anyway and accept the loss: mmm_control "
+            "promote --accept-loss m2\n"},
         Scenario{
             "TellsOfASlaveWhoseApplierBroke",
             Host("m2").executed("m1", "3:700").stands(),
@@ -266,40 +267,41 @@ INSTANTIATE_TEST_SUITE_P(
                  .connecting()
                  .applier_stopped(1062, "duplicate")},
             Rules(),
-            "start the applier\n"
-            "drain the relay log\n"
+            "start the replication SQL thread\n"
+            "apply the rest of the relay log\n"
             "stop replication\n"
-            "open for writes\n"
+            "make the server writable\n"
             "take over the scheduled events\n"
-            "! s1 received the log of m1 up to binlog.000003:900, m2 only up to "
-            "binlog.000003:700, and the applier of s1 stands still before the end\n"
-            "! the last writer m1 does not answer and may have acknowledged transactions after "
-            "binlog.000003:700 of its log that no replica got\n"},
+            "! s1 received the binary log of m1 up to binlog.000003:900, m2 only up to "
+            "binlog.000003:700, and the replication SQL thread of s1 stopped before the end of its "
+            "relay log\n"
+            "! the last writer m1 does not answer and may have committed transactions after binlog "
+            "position binlog.000003:700 that no replica received\n"},
         Scenario{
             "TellsOfASlaveThatReplicatesFromSomewhereElse",
             Host("m2").executed("m1", "3:900").connecting(),
             {Host("s1").executed("m3", "9:100")},
             Rules(),
-            "drain the relay log\n"
+            "apply the rest of the relay log\n"
             "stop replication\n"
-            "open for writes\n"
+            "make the server writable\n"
             "take over the scheduled events\n"
-            "! s1 replicates from addr-m3, so that it is unknown what it has of m1\n"
-            "! the last writer m1 does not answer and may have acknowledged transactions after "
-            "binlog.000003:900 of its log that no replica got\n"},
+            "! s1 replicates from addr-m3, so it cannot be compared with m1\n"
+            "! the last writer m1 does not answer and may have committed transactions after binlog "
+            "position binlog.000003:900 that no replica received\n"},
         Scenario{
             "TellsOfASlaveOfAServerThatWasReplaced",
             Host("m2").executed("m1", "3:900").connecting(),
             {Host("s1").executed("m1", "4:100").knows_another_source().connecting()},
             Rules(),
-            "drain the relay log\n"
+            "apply the rest of the relay log\n"
             "stop replication\n"
-            "open for writes\n"
+            "make the server writable\n"
             "take over the scheduled events\n"
-            "! s1 replicated from another server at the address of m1, so that what it has "
+            "! s1 replicated from another server at the address of m1, so its binlog position "
             "cannot be compared\n"
-            "! the last writer m1 does not answer and may have acknowledged transactions after "
-            "binlog.000003:900 of its log that no replica got\n"}),
+            "! the last writer m1 does not answer and may have committed transactions after binlog "
+            "position binlog.000003:900 that no replica received\n"}),
     name_of);
 
 INSTANTIATE_TEST_SUITE_P(
@@ -311,79 +313,79 @@ INSTANTIATE_TEST_SUITE_P(
             Host("m2").executed("m1", "3:700").received("3:900").applier_stopped(1032, "no row"),
             {Host("m1").log_at("3:900")},
             Rules(),
-            "refuse: the applier of m2 stopped with error 1032 (no row) at binlog.000003:700 of "
-            "m1, before the end of what it received (binlog.000003:900); repair replication on "
-            "m2 or promote another host\n"},
+            "refuse: the replication SQL thread of m2 stopped with error 1032 (no row) at "
+            "binlog.000003:700 of m1, before the end of its relay log (binlog.000003:900); repair "
+            "replication on m2 or promote another host\n"},
         Scenario{
             "WithoutALink",
             Host("m2"),
             {Host("s1").executed("m1", "3:900").connecting()},
             Rules(),
-            "refuse: m2 does not replicate, so that without GTID it is unknown what it lacks of "
-            "m1; set replication up on it, or promote another host\n"},
+            "refuse: m2 does not replicate, so without GTID it cannot be compared with m1; set up "
+            "replication on m2, or promote another host\n"},
         Scenario{
             "ForTheFirstTimeWhenOthersReplicateFromSomewhereElse",
             Host("m2"),
             {Host("s1").executed("m1", "3:900").connecting()},
             Rules().first_ever(),
-            "refuse: m2 does not replicate, so that without GTID it is unknown what it lacks of "
-            "addr-m1; set replication up on it, or promote another host\n"},
+            "refuse: m2 does not replicate, so without GTID it cannot be compared with addr-m1; "
+            "set up replication on m2, or promote another host\n"},
         Scenario{
             "WhenItNeverConnected",
             Host("m2").executed("m1", "3:4").never_connected(),
             {Host("m1").silent()},
             Rules(),
-            "refuse: m2 was pointed at addr-m1 and never connected, so that its places prove "
-            "nothing; start replication there, or mmm_clone m2\n"},
+            "refuse: m2 was pointed at addr-m1 and never connected, so its binlog position cannot "
+            "be trusted; start its replication, or mmm_clone m2\n"},
         Scenario{
             "WhenTheOldWriterWasRebuilt",
             Host("m2").executed("m1", "3:700").knows_another_source(),
             {Host("m1").log_at("3:900")},
             Rules(),
-            "refuse: the server of m1 is not the one that m2 replicated from, so that its places "
-            "mean nothing there; mmm_clone m2, or point it at m1 by hand\n"},
+            "refuse: the server of m1 is not the one that m2 replicated from, so the stored binlog "
+            "position is not valid; mmm_clone m2, or point it at m1 by hand\n"},
         Scenario{
             "WhenTheOldWriterHasLostItsLog",
             Host("m2").executed("m1", "3:700"),
             {Host("m1").log_at("1:120")},
             Rules(),
-            "refuse: m1 does not have its log as m2 executed it, up to binlog.000003:700 (it was "
-            "purged, reset or lost in a crash); mmm_clone m2\n"},
+            "refuse: m1 no longer has the binary log that m2 applied up to binlog.000003:700 (the "
+            "log was purged, reset or lost in a crash); mmm_clone m2\n"},
         Scenario{
             "WhenTheOldWriterCannotGive",
             Host("m2").executed("m1", "3:700").receiver_stopped(1236),
             {Host("m1").log_at("3:900")},
             Rules(),
-            "refuse: m1 does not have its log as m2 executed it, up to binlog.000003:700 (it was "
-            "purged, reset or lost in a crash); mmm_clone m2\n"},
+            "refuse: m1 no longer has the binary log that m2 applied up to binlog.000003:700 (the "
+            "log was purged, reset or lost in a crash); mmm_clone m2\n"},
         Scenario{
             "WhenTheOldWriterCannotGiveInTheWordsOfMysql8",
             Host("m2").executed("m1", "3:700").receiver_stopped(13114),
             {Host("m1").log_at("3:900")},
             Rules(),
-            "refuse: m1 does not have its log as m2 executed it, up to binlog.000003:700 (it was "
-            "purged, reset or lost in a crash); mmm_clone m2\n"},
+            "refuse: m1 no longer has the binary log that m2 applied up to binlog.000003:700 (the "
+            "log was purged, reset or lost in a crash); mmm_clone m2\n"},
         Scenario{
             "WhenItsSilentSourceIsNotTheLastWriter",
             Host("m2").executed("m3", "3:700").connecting(),
             {Host("m1").silent(), Host("s1").executed("m1", "3:900").connecting()},
             Rules(),
-            "refuse: m2 replicates from addr-m3, which does not answer and is not the last "
-            "writer m1, so that it is unknown what it lacks; promote a host that replicated from "
+            "refuse: m2 replicates from addr-m3, which does not answer and is not the last writer "
+            "m1, so missing transactions cannot be identified; promote a host that replicated from "
             "m1\n"},
         Scenario{
             "WhenASourceThatIsNotTheLastWriterStillApplies",
             Host("m2").executed("s1", "7:100"),
             {Host("s1").log_at("7:400").executed("m1", "3:800").received("3:900").connecting()},
             Rules(),
-            "refuse: s1 still applies what it received of m1, up to binlog.000003:900\n"},
+            "refuse: s1 is still applying its relay log from m1, up to binlog.000003:900\n"},
         Scenario{
             "WhenOthersRunWithGtid",
             Host("m2").executed("m1", "3:900"),
             {Host("m1").log_at("3:900").with_gtid()},
             Rules(),
-            "refuse: m1 runs with GTID and m2 without, so that what they have cannot be "
-            "compared; set gtid_mode alike on all hosts\n"},
+            "refuse: m1 runs with GTID and m2 without, so their transactions cannot be compared; "
+            "set the same gtid_mode on all hosts\n"},
         Scenario{
             "WhenItIsQuarantinedItself",
             Host("m2").executed("m1", "3:900").quarantined(),

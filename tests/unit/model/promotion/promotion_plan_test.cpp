@@ -31,14 +31,14 @@ INSTANTIATE_TEST_SUITE_P(
             "OfAHealthyRingOpensAtOnce",
             Host("m2").has("0-1-100").follows("m1"),
             {Host("m1").has("0-1-100").follows("m2"), Host("s1").has("0-1-100").follows("m1")},
-            "open for writes\n"
+            "make the server writable\n"
             "take over the scheduled events\n"},
         Scenario{
             "WaitsForWhatIsReceivedAndNotApplied",
             Host("m2").has("0-1-90").follows("m1").received("0-1-100"),
             {Host("m1").has("0-1-100")},
             "wait until 0-1-100 of the relay log is applied\n"
-            "open for writes\n"
+            "make the server writable\n"
             "take over the scheduled events\n"
             "# received transactions are applied first\n"},
         Scenario{
@@ -47,7 +47,7 @@ INSTANTIATE_TEST_SUITE_P(
             {Host("m1").has("0-1-100")},
             "wait until 0-1-95 of the relay log is applied\n"
             "wait until 0-1-100 of m1 is applied\n"
-            "open for writes\n"
+            "make the server writable\n"
             "take over the scheduled events\n"
             "# received transactions are applied first\n"
             "# m1 is 5 transactions ahead (0-1-100)\n"},
@@ -55,10 +55,10 @@ INSTANTIATE_TEST_SUITE_P(
             "StartsAnApplierThatStandsStill",
             Host("m2").has("0-1-90").follows("m1").received("0-1-95").applier_stopped(),
             {Host("m1").has("0-1-100")},
-            "start the applier\n"
+            "start the replication SQL thread\n"
             "wait until 0-1-95 of the relay log is applied\n"
             "wait until 0-1-100 of m1 is applied\n"
-            "open for writes\n"
+            "make the server writable\n"
             "take over the scheduled events\n"
             "# received transactions are applied first\n"
             "# m1 is 5 transactions ahead (0-1-100)\n"},
@@ -66,15 +66,15 @@ INSTANTIATE_TEST_SUITE_P(
             "DoesNotWaitForADelayThatSomebodySet",
             Host("m2").has("0-1-90").follows("m1").received("0-1-95").delayed(3600),
             {Host("m1").has("0-1-100")},
-            "apply the relay log without its delay\n"
+            "apply the relay log without the replication delay\n"
             "wait until 0-1-95 of the relay log is applied\n"
             "stop replication\n"
             "replicate from m1 (addr-m1) without a delay\n"
             "wait until 0-1-100 of m1 is applied\n"
-            "open for writes\n"
+            "make the server writable\n"
             "take over the scheduled events\n"
-            "# received transactions are applied first, and not 3600 seconds after they were "
-            "written\n"
+            "# received transactions are applied first, without the replication delay of 3600 "
+            "seconds\n"
             "# m1 is 5 transactions ahead (0-1-100)\n"},
         Scenario{
             "FetchesWithoutADelayWhatAStoppedLinkWouldDrop",
@@ -88,18 +88,18 @@ INSTANTIATE_TEST_SUITE_P(
             "stop replication\n"
             "replicate from m1 (addr-m1) without a delay\n"
             "wait until 0-1-100 of m1 is applied\n"
-            "open for writes\n"
+            "make the server writable\n"
             "take over the scheduled events\n"
             "# m1 is 10 transactions ahead (0-1-100)\n"},
         Scenario{
             "ConnectsAgainWhenTheLinkIsDown",
             Host("m2").has("0-1-90").follows("m1").connecting(),
             {Host("m1").has("0-1-100")},
-            "drain the relay log\n"
+            "apply the rest of the relay log\n"
             "stop replication\n"
             "replicate from m1 (addr-m1)\n"
             "wait until 0-1-100 of m1 is applied\n"
-            "open for writes\n"
+            "make the server writable\n"
             "take over the scheduled events\n"
             "# m1 is 10 transactions ahead (0-1-100)\n"},
         Scenario{
@@ -114,9 +114,10 @@ INSTANTIATE_TEST_SUITE_P(
             "stop replication\n"
             "replicate from m1 (addr-m1)\n"
             "wait until 0-1-100 of m1 is applied\n"
-            "open for writes\n"
+            "make the server writable\n"
             "take over the scheduled events\n"
-            "# replication stands still; what it received and did not apply is fetched again\n"
+            "# replication is stopped; the unapplied transactions of the relay log are fetched "
+            "again\n"
             "# m1 is 10 transactions ahead (0-1-100)\n"},
         Scenario{
             "SetsUpReplicationWhereThereWasNone",
@@ -124,7 +125,7 @@ INSTANTIATE_TEST_SUITE_P(
             {Host("m1").has("0-1-100")},
             "replicate from m1 (addr-m1)\n"
             "wait until 0-1-100 of m1 is applied\n"
-            "open for writes\n"
+            "make the server writable\n"
             "take over the scheduled events\n"
             "# m1 is 100 transactions ahead (0-1-100)\n"},
         Scenario{
@@ -132,7 +133,7 @@ INSTANTIATE_TEST_SUITE_P(
             Host("m2").has("0-1-90").follows("m1"),
             {Host("s1").has("0-1-100").follows("m1"), Host("m1").has("0-1-100")},
             "wait until 0-1-100 of m1 is applied\n"
-            "open for writes\n"
+            "make the server writable\n"
             "take over the scheduled events\n"
             "# m1 is 10 transactions ahead (0-1-100)\n"},
         Scenario{
@@ -140,7 +141,7 @@ INSTANTIATE_TEST_SUITE_P(
             Host("m2").has("0-1-90").follows("m1"),
             {Host("m1").has("0-1-100"), Host("s1").has("0-1-95,4294967284-11-7").follows("m1")},
             "wait until 0-1-100 of m1 is applied\n"
-            "open for writes\n"
+            "make the server writable\n"
             "take over the scheduled events\n"
             "# m1 is 10 transactions ahead (0-1-100)\n"},
         Scenario{
@@ -149,25 +150,25 @@ INSTANTIATE_TEST_SUITE_P(
             Host("m2").has("1-1-90,2-2-50").follows("m1"),
             {Host("m1").has("2-2-50,1-1-100")},
             "wait until 1-1-100 of m1 is applied\n"
-            "open for writes\n"
+            "make the server writable\n"
             "take over the scheduled events\n"
             "# m1 is 10 transactions ahead (1-1-100)\n"},
         Scenario{
             "TurnsALinkByPositionIntoOneByGtid",
             Host("m2").has("0-1-90").follows("m1").by_position(),
             {Host("m1").has("0-1-100")},
-            "drain the relay log\n"
+            "apply the rest of the relay log\n"
             "stop replication\n"
             "replicate from m1 (addr-m1)\n"
             "wait until 0-1-100 of m1 is applied\n"
-            "open for writes\n"
+            "make the server writable\n"
             "take over the scheduled events\n"
             "# m1 is 10 transactions ahead (0-1-100)\n"},
         Scenario{
             "OfANewClusterOpensAtOnce",
             Host("m2"),
             {Host("m1"), Host("s1")},
-            "open for writes\n"
+            "make the server writable\n"
             "take over the scheduled events\n"}),
     name_of);
 
@@ -179,10 +180,10 @@ INSTANTIATE_TEST_SUITE_P(
             "LeavesTheDeadSourceAndForgetsItLast",
             Host("m2").has("0-1-100").follows("m1").connecting(),
             {dead_m1(), Host("s1").has("0-1-100").follows("m1").connecting()},
-            "drain the relay log\n"
+            "apply the rest of the relay log\n"
             "stop replication\n"
-            "open for writes\n"
-            "forget the source\n"
+            "make the server writable\n"
+            "remove the replication settings\n"
             "take over the scheduled events\n"
             "# m1 did not answer: connection refused\n"},
         Scenario{
@@ -190,10 +191,10 @@ INSTANTIATE_TEST_SUITE_P(
             Host("m2").has("0-1-90").follows("m1").received("0-1-100").connecting(),
             {dead_m1()},
             "wait until 0-1-100 of the relay log is applied\n"
-            "drain the relay log\n"
+            "apply the rest of the relay log\n"
             "stop replication\n"
-            "open for writes\n"
-            "forget the source\n"
+            "make the server writable\n"
+            "remove the replication settings\n"
             "take over the scheduled events\n"
             "# m1 did not answer: connection refused\n"
             "# received transactions are applied first\n"},
@@ -206,12 +207,12 @@ INSTANTIATE_TEST_SUITE_P(
                 .connecting()
                 .applier_stopped(),
             {dead_m1()},
-            "start the applier\n"
+            "start the replication SQL thread\n"
             "wait until 0-1-100 of the relay log is applied\n"
-            "drain the relay log\n"
+            "apply the rest of the relay log\n"
             "stop replication\n"
-            "open for writes\n"
-            "forget the source\n"
+            "make the server writable\n"
+            "remove the replication settings\n"
             "take over the scheduled events\n"
             "# m1 did not answer: connection refused\n"
             "# received transactions are applied first\n"},
@@ -219,25 +220,25 @@ INSTANTIATE_TEST_SUITE_P(
             "DrainsWhatIsStillComingIn",
             Host("m2").has("0-1-100").follows("m1"),
             {dead_m1()},
-            "drain the relay log\n"
+            "apply the rest of the relay log\n"
             "stop replication\n"
-            "open for writes\n"
-            "forget the source\n"
+            "make the server writable\n"
+            "remove the replication settings\n"
             "take over the scheduled events\n"
             "# m1 did not answer: connection refused\n"},
         Scenario{
             "AppliesWhatIsDelayedAtOnce",
             Host("m2").has("0-1-90").follows("m1").connecting().received("0-1-100").delayed(60),
             {dead_m1()},
-            "apply the relay log without its delay\n"
+            "apply the relay log without the replication delay\n"
             "wait until 0-1-100 of the relay log is applied\n"
             "stop replication\n"
-            "open for writes\n"
-            "forget the source\n"
+            "make the server writable\n"
+            "remove the replication settings\n"
             "take over the scheduled events\n"
             "# m1 did not answer: connection refused\n"
-            "# received transactions are applied first, and not 60 seconds after they were "
-            "written\n"},
+            "# received transactions are applied first, without the replication delay of 60 "
+            "seconds\n"},
         Scenario{
             "AppliesRelayLogThatNobodyElseHasWithoutStartingTheLink",
             Host("m2")
@@ -248,14 +249,14 @@ INSTANTIATE_TEST_SUITE_P(
                 .applier_stopped()
                 .first_unapplied_at("relay.000007", 815),
             {dead_m1(), Host("s1").has("0-1-95").follows("m1")},
-            "apply the kept relay log from relay.000007:815\n"
+            "apply the existing relay log from relay.000007:815\n"
             "wait until 0-1-100 of the relay log is applied\n"
             "stop replication\n"
-            "open for writes\n"
-            "forget the source\n"
+            "make the server writable\n"
+            "remove the replication settings\n"
             "take over the scheduled events\n"
             "# m1 did not answer: connection refused\n"
-            "# nobody else has what the relay log holds, so it is applied\n"},
+            "# the relay log is applied, because no other host has its transactions\n"},
         Scenario{
             "AppliesRelayLogOfALinkByPositionThatWasLookedAt",
             Host("m2")
@@ -267,14 +268,14 @@ INSTANTIATE_TEST_SUITE_P(
                 .applier_stopped()
                 .first_unapplied_at("relay.000007", 815),
             {dead_m1()},
-            "apply the kept relay log from relay.000007:815\n"
+            "apply the existing relay log from relay.000007:815\n"
             "wait until 0-1-100 of the relay log is applied\n"
             "stop replication\n"
-            "open for writes\n"
-            "forget the source\n"
+            "make the server writable\n"
+            "remove the replication settings\n"
             "take over the scheduled events\n"
             "# m1 did not answer: connection refused\n"
-            "# nobody else has what the relay log holds, so it is applied\n"},
+            "# the relay log is applied, because no other host has its transactions\n"},
         Scenario{
             "FetchesWhatOthersHaveInsteadOfApplyingItsRelayLog",
             Host("m2")
@@ -289,11 +290,12 @@ INSTANTIATE_TEST_SUITE_P(
             "replicate from s1 (addr-s1)\n"
             "wait until 0-1-100 of s1 is applied\n"
             "stop replication\n"
-            "open for writes\n"
-            "forget the source\n"
+            "make the server writable\n"
+            "remove the replication settings\n"
             "take over the scheduled events\n"
             "# m1 did not answer: connection refused\n"
-            "# replication stands still; what it received and did not apply is fetched again\n"
+            "# replication is stopped; the unapplied transactions of the relay log are fetched "
+            "again\n"
             "# s1 is 10 transactions ahead (0-1-100)\n"},
         Scenario{
             "KeepsItsHandsOffRelayLogThatNobodyElseHas",
@@ -304,8 +306,8 @@ INSTANTIATE_TEST_SUITE_P(
                 .receiver_stopped()
                 .applier_stopped(),
             {dead_m1(), Host("s1").has("0-1-95").follows("m1")},
-            "refuse: only the relay log of m2 holds the transactions up to 0-1-100, and the server "
-            "would drop it if replication started; apply it by hand: CHANGE MASTER TO "
+            "refuse: only the relay log of m2 holds the transactions up to 0-1-100, and starting "
+            "replication would delete that relay log; apply it by hand: CHANGE MASTER TO "
             "MASTER_USE_GTID=no, RELAY_LOG_FILE=..., RELAY_LOG_POS=... (Relay_Log_File and "
             "Relay_Log_Pos of SHOW SLAVE STATUS); START SLAVE SQL_THREAD; then CHANGE MASTER TO "
             "MASTER_USE_GTID=slave_pos and promote\n"},
@@ -313,13 +315,13 @@ INSTANTIATE_TEST_SUITE_P(
             "FetchesFromASlaveThatIsAhead",
             Host("m2").has("0-1-95").follows("m1").connecting(),
             {dead_m1(), Host("s1").has("0-1-100").follows("m1").connecting()},
-            "drain the relay log\n"
+            "apply the rest of the relay log\n"
             "stop replication\n"
             "replicate from s1 (addr-s1)\n"
             "wait until 0-1-100 of s1 is applied\n"
             "stop replication\n"
-            "open for writes\n"
-            "forget the source\n"
+            "make the server writable\n"
+            "remove the replication settings\n"
             "take over the scheduled events\n"
             "# m1 did not answer: connection refused\n"
             "# s1 is 5 transactions ahead (0-1-100)\n"},
@@ -327,14 +329,14 @@ INSTANTIATE_TEST_SUITE_P(
             "FetchesWhatASlaveIsStillApplying",
             Host("m2").has("0-1-95").follows("m1").connecting(),
             {dead_m1(), Host("s1").has("0-1-90").follows("m1").received("0-1-100").connecting()},
-            "drain the relay log\n"
+            "apply the rest of the relay log\n"
             "stop replication\n"
             "wait until s1 has applied 0-1-100\n"
             "replicate from s1 (addr-s1)\n"
             "wait until 0-1-100 of s1 is applied\n"
             "stop replication\n"
-            "open for writes\n"
-            "forget the source\n"
+            "make the server writable\n"
+            "remove the replication settings\n"
             "take over the scheduled events\n"
             "# m1 did not answer: connection refused\n"
             "# s1 is 5 transactions ahead (0-1-100)\n"},
@@ -343,13 +345,13 @@ INSTANTIATE_TEST_SUITE_P(
             Host("m2").has("0-1-90").follows("m1").received("0-1-95").connecting(),
             {dead_m1(), Host("s1").has("0-1-98").follows("m1"), Host("s2").has("0-1-100")},
             "wait until 0-1-95 of the relay log is applied\n"
-            "drain the relay log\n"
+            "apply the rest of the relay log\n"
             "stop replication\n"
             "replicate from s2 (addr-s2)\n"
             "wait until 0-1-100 of s2 is applied\n"
             "stop replication\n"
-            "open for writes\n"
-            "forget the source\n"
+            "make the server writable\n"
+            "remove the replication settings\n"
             "take over the scheduled events\n"
             "# m1 did not answer: connection refused\n"
             "# received transactions are applied first\n"
@@ -364,70 +366,71 @@ INSTANTIATE_TEST_SUITE_P(
                  .received("0-1-100")
                  .connecting()
                  .applier_stopped(1062, "Duplicate entry")},
-            "refuse: s1 received transactions up to 0-1-100 that m2 lacks, and its applier stands "
-            "still; let it apply them before anything else is started there, then promote\n"},
+            "refuse: s1 received transactions up to 0-1-100 that m2 lacks, but its replication SQL "
+            "thread is stopped; let s1 apply its relay log before you start anything else on it, "
+            "then promote\n"},
         Scenario{
             "FetchesTheTailOfAnOldWriterThatIsBack",
             Host("m2").has("0-1-95").follows("m1").connecting(),
             {Host("m1").has("0-1-100")},
-            "drain the relay log\n"
+            "apply the rest of the relay log\n"
             "stop replication\n"
             "replicate from m1 (addr-m1)\n"
             "wait until 0-1-100 of m1 is applied\n"
-            "open for writes\n"
+            "make the server writable\n"
             "take over the scheduled events\n"
             "# m1 is 5 transactions ahead (0-1-100)\n"},
         Scenario{
             "LeavesASlaveThatWroteItselfOutOfIt",
             Host("m2").has("0-1-100").follows("m1").connecting(),
             {dead_m1(), Host("s1").has("0-1-90,0-11-91").follows("m1")},
-            "drain the relay log\n"
+            "apply the rest of the relay log\n"
             "stop replication\n"
-            "open for writes\n"
-            "forget the source\n"
+            "make the server writable\n"
+            "remove the replication settings\n"
             "take over the scheduled events\n"
             "# m1 did not answer: connection refused\n"
-            "# s1 is no master and left out: it wrote 0-11-91 itself\n"},
+            "# s1 is not a master and is ignored: it wrote 0-11-91 itself\n"},
         Scenario{
             "DoesNotTakeOverWhatASlaveWroteItself",
             Host("m2").has("0-1-100").follows("m1").connecting(),
             {dead_m1(), Host("s1").has("0-1-100,0-11-101").follows("m1")},
-            "drain the relay log\n"
+            "apply the rest of the relay log\n"
             "stop replication\n"
-            "open for writes\n"
-            "forget the source\n"
+            "make the server writable\n"
+            "remove the replication settings\n"
             "take over the scheduled events\n"
             "# m1 did not answer: connection refused\n"
-            "# s1 is no master and left out: it wrote 0-11-101 itself\n"},
+            "# s1 is not a master and is ignored: it wrote 0-11-101 itself\n"},
         Scenario{
             "LeavesAQuarantinedHostOutOfIt",
             Host("m2").has("0-1-100,0-2-110"),
             {Host("m1").has("0-1-105").quarantined()},
-            "open for writes\n"
+            "make the server writable\n"
             "take over the scheduled events\n"
-            "# m1 is quarantined and left out\n"},
+            "# m1 is quarantined and is ignored\n"},
         Scenario{
             "LeavesAQuarantinedSource",
             Host("m2").has("0-1-100").follows("m1"),
             {Host("m1").has("0-1-105").quarantined()},
-            "drain the relay log\n"
+            "apply the rest of the relay log\n"
             "stop replication\n"
-            "open for writes\n"
-            "forget the source\n"
+            "make the server writable\n"
+            "remove the replication settings\n"
             "take over the scheduled events\n"
-            "# m1 is quarantined and left out\n"},
+            "# m1 is quarantined and is ignored\n"},
         Scenario{
             "TrustsAHostThatWasMadeFromACopy",
             // s1 logged nothing of what m2 wrote long ago, yet has it.
             Host("m2").has("0-2-50,0-1-98").follows("m1").connecting(),
             {dead_m1(), Host("s1").copied_at("0-1-90").has("0-1-100").follows("m1")},
-            "drain the relay log\n"
+            "apply the rest of the relay log\n"
             "stop replication\n"
             "replicate from s1 (addr-s1)\n"
             "wait until 0-1-100 of s1 is applied\n"
             "stop replication\n"
-            "open for writes\n"
-            "forget the source\n"
+            "make the server writable\n"
+            "remove the replication settings\n"
             "take over the scheduled events\n"
             "# m1 did not answer: connection refused\n"
             "# s1 is 2 transactions ahead (0-1-100)\n"},
@@ -435,7 +438,7 @@ INSTANTIATE_TEST_SUITE_P(
             "OfTheLastHostAliveOpens",
             Host("m2").has("0-1-100"),
             {},
-            "open for writes\n"
+            "make the server writable\n"
             "take over the scheduled events\n"}),
     name_of);
 
@@ -447,30 +450,30 @@ INSTANTIATE_TEST_SUITE_P(
             "WithTheServerOpenHasNothingToDo",
             Host("m2").has("0-1-100").follows("m1").open(),
             {Host("m1").has("0-1-100")},
-            "# m2 is open for writes already\n"},
+            "# m2 is already writable\n"},
         Scenario{
             "LetsCommitsWaitWhereSomebodyHasOpenedTheServer",
             Host("m2").has("0-1-100").follows("m1").with_semi_sync().open(),
             {Host("m1").has("0-1-100")},
-            "let commits wait for a replica for a moment\n"
-            "# m2 is open for writes already\n"},
+            "enable semi-synchronous replication (with a timeout)\n"
+            "# m2 is already writable\n"},
         Scenario{
             "GoesOnWhereReplicationWasStopped",
             Host("m2").has("0-1-100").follows("m1").receiver_stopped().applier_stopped(),
             {dead_m1()},
             "stop replication\n"
-            "open for writes\n"
-            "forget the source\n"
+            "make the server writable\n"
+            "remove the replication settings\n"
             "take over the scheduled events\n"
             "# m1 did not answer: connection refused\n"},
         Scenario{
             "LeavesTheSlaveItWasFetchingFrom",
             Host("m2").has("0-1-100").follows("s1"),
             {dead_m1(), Host("s1").has("0-1-100")},
-            "drain the relay log\n"
+            "apply the rest of the relay log\n"
             "stop replication\n"
-            "open for writes\n"
-            "forget the source\n"
+            "make the server writable\n"
+            "remove the replication settings\n"
             "take over the scheduled events\n"
             "# m1 did not answer: connection refused\n"},
         Scenario{
@@ -478,14 +481,14 @@ INSTANTIATE_TEST_SUITE_P(
             Host("m2").has("0-1-90").follows("m1").open(),
             {Host("m1").has("0-1-100")},
             "wait until 0-1-100 of m1 is applied\n"
-            "open for writes\n"
+            "make the server writable\n"
             "take over the scheduled events\n"
             "# m1 is 10 transactions ahead (0-1-100)\n"},
         Scenario{
             "OfAnOpenServerBesideAnotherOneIsRefused",
             Host("m2").has("0-1-100").open(),
             {Host("m1").has("0-1-100").open()},
-            "refuse: m1 is still open for writes; demote or fence it before m2 may open\n"}),
+            "refuse: m1 is still writable; demote or fence it before m2 is made writable\n"}),
     name_of);
 
 /// Server 1 logs in the domain 4294967294 while it is closed, server 11 in 4294967284.
@@ -500,9 +503,9 @@ TEST(APromotionBesideAMasterThatWroteWhileItWasClosed, FetchesThatUnlessAnotherH
     rules.record->writer = "m2";
     EXPECT_EQ(
         to_text(plan_promotion(self, peers, rules)),
-        "open for writes\n"
+        "make the server writable\n"
         "take over the scheduled events\n"
-        "# m1 was not the writer and left out: it wrote 4294967294-1-1..2 itself\n");
+        "# m1 was not the writer and is ignored: it wrote 4294967294-1-1..2 itself\n");
 }
 
 TEST(APromotion, GoesOnBehindWhatOnlyItsSourceWrote)
@@ -551,10 +554,10 @@ TEST(APromotionOfTheLastWriter, GoesOnWithoutWhatItHadOpenedWithout)
     rules.has_all_it_wrote = true;
     EXPECT_EQ(
         to_text(plan_promotion(m2, {s1}, rules)),
-        "open for writes\n"
+        "make the server writable\n"
         "take over the scheduled events\n"
-        "# m2 was the last writer and has all that it wrote\n"
-        "! s1 has 0-1-101..105, without which m2 has become the writer before\n");
+        "# m2 was the last writer and still has all its transactions\n"
+        "! s1 has 0-1-101..105, which m2 lacked during its time as the writer\n");
     const HostFacts followed_it = Host("s1").has("0-1-100,0-2-101,0-1-105");
     EXPECT_TRUE(std::holds_alternative<Refusal>(plan_promotion(m2, {followed_it}, rules)));
 }
@@ -591,7 +594,7 @@ TEST(APromotionBesideTheLastWriter, GoesOnWithoutWhatThatOneHadOpenedWithout)
     EXPECT_EQ(
         std::get<Plan>(decision).possible_loss,
         std::vector<std::string>{
-            "s1 has 0-1-101..105, without which m2 has become the writer before"});
+            "s1 has 0-1-101..105, which m2 lacked during its time as the writer"});
     rules.durability = Durability::lossless;
     EXPECT_TRUE(std::holds_alternative<Refusal>(plan_promotion(m1, {m2, s1}, rules)));
 }

@@ -11,10 +11,10 @@
 namespace mmm::model {
 namespace {
 
-constexpr const char* give_up = "; bring that host back, or give up what only it has: mmm_control "
-                                "promote --accept-loss m2\n";
-constexpr const char* opens = "let commits wait for a replica\n"
-                              "open for writes\n"
+constexpr const char* give_up = "; bring that host back, or promote anyway and accept the loss: "
+                                "mmm_control promote --accept-loss m2\n";
+constexpr const char* opens = "enable semi-synchronous replication\n"
+                              "make the server writable\n"
                               "take over the scheduled events\n";
 
 WriterRecord record_of_m1(Durability durability)
@@ -123,22 +123,22 @@ INSTANTIATE_TEST_SUITE_P(
             lossless(),
             std::string(opens) +
                 "# m1 did not answer: connection refused\n"
-                "# what the last writer m1 acknowledged is on another host as well\n"},
+                "# every commit that the last writer m1 acknowledged is also on another host\n"},
         Scenario{
             "AReplicaThatIsSilentMayHaveAcknowledged",
             m2(),
             {silent("m1"), silent("s1")},
             lossless(),
-            std::string("refuse: s1 does not answer and may hold acknowledged transactions that "
-                        "nobody else has") +
+            std::string("refuse: s1 does not answer and may hold acknowledged transactions that no "
+                        "other host has") +
                 give_up},
         Scenario{
             "AReplicaThatTheClusterDoesNotRunMayHaveAcknowledgedTheSame",
             m2(),
             {silent("m1")},
             lossless(),
-            std::string("refuse: s1 does not answer and may hold acknowledged transactions that "
-                        "nobody else has") +
+            std::string("refuse: s1 does not answer and may hold acknowledged transactions that no "
+                        "other host has") +
                 give_up},
         Scenario{
             "TheLastWriterItselfHasAllThatItWrote",
@@ -146,21 +146,21 @@ INSTANTIATE_TEST_SUITE_P(
             {silent("m1"), s1("0-1-100")},
             of_the_last_writer(),
             std::string(opens) + "# m1 did not answer: connection refused\n"
-                                 "# m2 was the last writer and has all that it wrote\n"},
+                                 "# m2 was the last writer and still has all its transactions\n"},
         Scenario{
             "TheLastWriterItselfNeedsNoRelayLogThatNobodyCanRead",
             m2(),
             {Host("m1").unread("the server shows nothing of it"), s1("0-1-100")},
             of_the_last_writer(),
             std::string(opens) + "# m1 did not answer: the server shows nothing of it\n"
-                                 "# m2 was the last writer and has all that it wrote\n"},
+                                 "# m2 was the last writer and still has all its transactions\n"},
         Scenario{
             "TheLastWriterItselfNeedNotWaitUntilAllOthersHaveApplied",
             m2(),
             {Host("m1").has("0-1-90").follows("m2").by_position().receiver_stopped(),
              Host("s1").has("0-1-90").follows("m2").by_position().receiver_stopped()},
             of_the_last_writer(),
-            std::string(opens) + "# m2 was the last writer and has all that it wrote\n"},
+            std::string(opens) + "# m2 was the last writer and still has all its transactions\n"},
         Scenario{
             "TheLastWriterItselfForgetsARelayLogOfItsOwnThatItCannotOpen",
             Host("m2")
@@ -173,13 +173,13 @@ INSTANTIATE_TEST_SUITE_P(
             {Host("m1").has("0-1-100,0-2-101").follows("m2"), s1("0-1-100")},
             of_the_last_writer(),
             "stop replication\n"
-            "forget the source\n"
+            "remove the replication settings\n"
             "replicate from m1 (addr-m1)\n"
             "wait until 0-2-101 of m1 is applied\n" +
                 std::string(opens) +
-                "# the server of m2 cannot open its relay log, and forgets it\n"
+                "# the server of m2 cannot open its relay log, so the relay log is discarded\n"
                 "# m1 is 1 transactions ahead (0-2-101)\n"
-                "# m2 was the last writer and has all that it wrote\n"},
+                "# m2 was the last writer and still has all its transactions\n"},
         Scenario{
             "TheRelayLogOfTheLastWriterDoesNotMatterWhenAllAnswer",
             m2(),
@@ -192,34 +192,34 @@ INSTANTIATE_TEST_SUITE_P(
             {Host("m1").has("0-1-100").follows("m2"), s1("0-1-100")},
             with(lossless(), [](PromotionRules& rules) { rules.record->writer = "m2"; }),
             "stop replication\n"
-            "forget the source\n" +
+            "remove the replication settings\n" +
                 std::string(opens) +
-                "# the server of m2 cannot open its relay log, and forgets it\n"},
+                "# the server of m2 cannot open its relay log, so the relay log is discarded\n"},
         Scenario{
             "TheRelayLogOfTheLastWriterMattersWhileALaterWriterMayBeSilent",
             with_lost_relay_log("m2", "m1"),
             {silent("m1"), s1("0-1-100")},
             with(lossless(), [](PromotionRules& rules) { rules.record->writer = "m2"; }),
-            "refuse: the relay log of m2 was not read to its end, so that it is unknown what it "
-            "holds (could not open it); if it is just long, raise the time-out of promote, of "
-            "which a third is for reading, or let it be applied there (START SLAVE SQL_THREAD); "
-            "RESET SLAVE ALL there gives it up\n"},
+            "refuse: the relay log of m2 was not read to its end, so it may hold unknown "
+            "transactions (could not open it); if the relay log is just long, raise the time-out "
+            "of promote (a third of it is for reading); or on that host apply the relay log (START "
+            "SLAVE SQL_THREAD) or discard it (RESET SLAVE ALL)\n"},
         Scenario{
             "ARelayLogThatNobodyCanReadMayHaveTheRestOfAnotherWriter",
             m2(),
             {silent("m1"), Host("s1").unread("the server shows nothing of it")},
             lossless(),
-            "refuse: the relay log of s1 was not read to its end, so that it is unknown what it "
-            "holds (the server shows nothing of it); if it is just long, raise the time-out of "
-            "promote, of which a third is for reading, or let it be applied there (START SLAVE "
-            "SQL_THREAD); RESET SLAVE ALL there gives it up\n"},
+            "refuse: the relay log of s1 was not read to its end, so it may hold unknown "
+            "transactions (the server shows nothing of it); if the relay log is just long, raise "
+            "the time-out of promote (a third of it is for reading); or on that host apply the "
+            "relay log (START SLAVE SQL_THREAD) or discard it (RESET SLAVE ALL)\n"},
         Scenario{
             "TheLastWriterItselfProvesNothingWhileTwoHostsAreSilent",
             m2(),
             {silent("m1"), silent("s1")},
             of_the_last_writer(),
-            std::string("refuse: m1 does not answer and may hold acknowledged transactions that "
-                        "nobody else has") +
+            std::string("refuse: m1 does not answer and may hold acknowledged transactions that no "
+                        "other host has") +
                 give_up},
         Scenario{
             "TheLastWriterItselfNeedsNobodyWhoLeftWithLess",
@@ -232,14 +232,14 @@ INSTANTIATE_TEST_SUITE_P(
                 }),
             std::string(opens) + "# m1 did not answer: connection refused\n"
                                  "# s1 did not answer: connection refused\n"
-                                 "# m2 was the last writer and has all that it wrote\n"},
+                                 "# m2 was the last writer and still has all its transactions\n"},
         Scenario{
             "TheLastWriterWhoseDataMayLackSomethingProvesNothing",
             m2(),
             {silent("m1"), s1("0-1-100")},
             with(lossless(), [](PromotionRules& rules) { rules.record->writer = "m2"; }),
-            std::string("refuse: m1 does not answer and may hold acknowledged transactions that "
-                        "nobody else has") +
+            std::string("refuse: m1 does not answer and may hold acknowledged transactions that no "
+                        "other host has") +
                 give_up},
         Scenario{
             "AReplicaThatLeftWithLessDoesNotMatter",
@@ -252,8 +252,8 @@ INSTANTIATE_TEST_SUITE_P(
                 }),
             std::string(opens) +
                 "# m1 did not answer: connection refused\n"
-                "# what the last writer m1 acknowledged is on another host as well\n"
-                "# s1 left before, with nothing that m2 lacks\n"},
+                "# every commit that the last writer m1 acknowledged is also on another host\n"
+                "# s1 left the cluster earlier, with no transaction that m2 lacks\n"},
         Scenario{
             "AReplicaThatLeftWithMoreDoesMatter",
             m2(),
@@ -263,8 +263,8 @@ INSTANTIATE_TEST_SUITE_P(
                 [](PromotionRules& rules) {
                     rules.departed["s1"] = *Transactions::parse("0-1-120");
                 }),
-            std::string("refuse: s1 does not answer and may hold acknowledged transactions that "
-                        "nobody else has") +
+            std::string("refuse: s1 does not answer and may hold acknowledged transactions that no "
+                        "other host has") +
                 give_up},
         Scenario{
             "TheWritersOwnWordSettlesIt",
@@ -273,8 +273,9 @@ INSTANTIATE_TEST_SUITE_P(
             with(
                 lossless(),
                 [](PromotionRules& rules) { rules.closed = *Transactions::parse("0-1-100"); }),
-            std::string(opens) + "# s1 did not answer: connection refused\n"
-                                 "# everything that m1 had when it was closed is here\n"},
+            std::string(opens) +
+                "# s1 did not answer: connection refused\n"
+                "# m2 will have applied all transactions of m1 before it accepts writes\n"},
         Scenario{
             "TheWritersOwnWordCountsWhenItIsGoneSince",
             m2(),
@@ -282,7 +283,7 @@ INSTANTIATE_TEST_SUITE_P(
             with(
                 lossless(),
                 [](PromotionRules& rules) { rules.closed = *Transactions::parse("0-1-110"); }),
-            std::string("refuse: m1 was closed with transactions that nobody who answers has "
+            std::string("refuse: m1 became read-only with transactions that no reachable host has "
                         "(0-1-110)") +
                 give_up},
         Scenario{
@@ -292,34 +293,35 @@ INSTANTIATE_TEST_SUITE_P(
             with(
                 lossless(),
                 [](PromotionRules& rules) { rules.record = record_of_m1(Durability::available); }),
-            std::string("refuse: the last writer m1 does not answer and may have acknowledged "
-                        "transactions after 0-1-100 that no replica got") +
+            std::string("refuse: the last writer m1 does not answer and may have committed "
+                        "transactions after 0-1-100 that no replica received") +
                 give_up},
         Scenario{
             "AHostThatWasAwayDoesNotTakeItsOldDataForTheLatest",
             Host("m2").has("0-1-40").with_semi_sync(),
             {silent("m1"), s1("0-1-40")},
             lossless(),
-            std::string("refuse: neither m2 nor any host that answers has what the last writer m1 "
-                        "had when it opened (0-1-50)") +
+            std::string("refuse: neither m2 nor any host that answers has the transactions that "
+                        "the last writer m1 had when it became writable (0-1-50)") +
                 give_up},
         Scenario{
             "WhatAReplicaHasIsFetchedAndCounts",
             Host("m2").has("0-1-40").follows("m1").connecting().with_semi_sync(),
             {silent("m1"), s1("0-1-100")},
             lossless(),
-            std::string("drain the relay log\n"
-                        "stop replication\n"
-                        "replicate from s1 (addr-s1)\n"
-                        "wait until 0-1-100 of s1 is applied\n"
-                        "stop replication\n"
-                        "let commits wait for a replica\n"
-                        "open for writes\n"
-                        "forget the source\n"
-                        "take over the scheduled events\n"
-                        "# m1 did not answer: connection refused\n"
-                        "# s1 is 60 transactions ahead (0-1-100)\n"
-                        "# what the last writer m1 acknowledged is on another host as well\n")},
+            std::string(
+                "apply the rest of the relay log\n"
+                "stop replication\n"
+                "replicate from s1 (addr-s1)\n"
+                "wait until 0-1-100 of s1 is applied\n"
+                "stop replication\n"
+                "enable semi-synchronous replication\n"
+                "make the server writable\n"
+                "remove the replication settings\n"
+                "take over the scheduled events\n"
+                "# m1 did not answer: connection refused\n"
+                "# s1 is 60 transactions ahead (0-1-100)\n"
+                "# every commit that the last writer m1 acknowledged is also on another host\n")},
         Scenario{
             "TheVeryFirstWriterNeedsNoProof",
             m2(),
@@ -349,9 +351,9 @@ INSTANTIATE_TEST_SUITE_P(
             std::string(opens) +
                 "# m1 did not answer: connection refused\n"
                 "# s1 did not answer: connection refused\n"
-                "# what the last writer m1 acknowledged is on another host as well\n"
+                "# every commit that the last writer m1 acknowledged is also on another host\n"
                 "! accepted by root on M2 at 1795272818: s1 does not answer and may hold "
-                "acknowledged transactions that nobody else has" +
+                "acknowledged transactions that no other host has" +
                 give_up},
         Scenario{
             "TheOperatorsWordNeverMakesTwoWriters",
@@ -360,7 +362,7 @@ INSTANTIATE_TEST_SUITE_P(
             with(
                 lossless(),
                 [](PromotionRules& rules) { rules.loss_accepted = "by root on M2 at 1795272818"; }),
-            "refuse: m1 is still open for writes; demote or fence it before m2 may open\n"}),
+            "refuse: m1 is still writable; demote or fence it before m2 is made writable\n"}),
     name_of);
 
 /// The last writer m1 is whole again; m2 was written to by hand while m1 was the writer.
@@ -381,29 +383,30 @@ INSTANTIATE_TEST_SUITE_P(
             {silent("m1"), Host("s1").has("0-1-100").quarantined()},
             lossless(),
             "refuse: m2 and s1 have diverged: only s1 has 0-1-91..100, only m2 has 0-2-91..95; "
-            "decide which data counts, rebuild the other host, then promote\n"},
+            "decide which host's data to keep, rebuild the other host, then promote\n"},
         Scenario{
             "AHostThatHasWritesOfAnUnrecordedWriterCountsAllTheSame",
             Host("m2").has("0-2-91").with_semi_sync(),
             {silent("m1"), Host("s1").has("0-2-90,0-1-100").quarantined()},
             of_the_last_writer(),
-            "refuse: m2 and s1 have diverged: only s1 has 0-1-91..100, only m2 has 0-2-91; "
-            "decide which data counts, rebuild the other host, then promote\n"},
+            "refuse: m2 and s1 have diverged: only s1 has 0-1-91..100, only m2 has 0-2-91; decide "
+            "which host's data to keep, rebuild the other host, then promote\n"},
         Scenario{
             "WhatItReceivedOfTheLastWriterIsFetched",
             m2(),
             {silent("m1"), Host("s1").has("0-1-110").quarantined()},
             lossless(),
-            std::string("replicate from s1 (addr-s1)\n"
-                        "wait until 0-1-110 of s1 is applied\n"
-                        "stop replication\n"
-                        "let commits wait for a replica\n"
-                        "open for writes\n"
-                        "forget the source\n"
-                        "take over the scheduled events\n"
-                        "# m1 did not answer: connection refused\n"
-                        "# s1 is 10 transactions ahead (0-1-110)\n"
-                        "# what the last writer m1 acknowledged is on another host as well\n")},
+            std::string(
+                "replicate from s1 (addr-s1)\n"
+                "wait until 0-1-110 of s1 is applied\n"
+                "stop replication\n"
+                "enable semi-synchronous replication\n"
+                "make the server writable\n"
+                "remove the replication settings\n"
+                "take over the scheduled events\n"
+                "# m1 did not answer: connection refused\n"
+                "# s1 is 10 transactions ahead (0-1-110)\n"
+                "# every commit that the last writer m1 acknowledged is also on another host\n")},
         Scenario{
             "AHostThatHasJustWhatTheLastWriterOpenedWithCountsAllTheSame",
             Host("m2").has("0-2-16").with_semi_sync(),
@@ -413,16 +416,17 @@ INSTANTIATE_TEST_SUITE_P(
                 [](PromotionRules& rules) {
                     rules.record->opened = *Transactions::parse("0-2-17");
                 }),
-            std::string("replicate from s1 (addr-s1)\n"
-                        "wait until 0-2-17 of s1 is applied\n"
-                        "stop replication\n"
-                        "let commits wait for a replica\n"
-                        "open for writes\n"
-                        "forget the source\n"
-                        "take over the scheduled events\n"
-                        "# m1 did not answer: connection refused\n"
-                        "# s1 is 1 transactions ahead (0-2-17)\n"
-                        "# what the last writer m1 acknowledged is on another host as well\n")},
+            std::string(
+                "replicate from s1 (addr-s1)\n"
+                "wait until 0-2-17 of s1 is applied\n"
+                "stop replication\n"
+                "enable semi-synchronous replication\n"
+                "make the server writable\n"
+                "remove the replication settings\n"
+                "take over the scheduled events\n"
+                "# m1 did not answer: connection refused\n"
+                "# s1 is 1 transactions ahead (0-2-17)\n"
+                "# every commit that the last writer m1 acknowledged is also on another host\n")},
         Scenario{
             "ItsOwnClosingDoesNotTellWhatTwoSilentHostsDidAfterwards",
             m2(),
@@ -430,8 +434,8 @@ INSTANTIATE_TEST_SUITE_P(
             with(
                 of_the_last_writer(),
                 [](PromotionRules& rules) { rules.closed = *Transactions::parse("0-1-100"); }),
-            std::string("refuse: m1 does not answer and may hold acknowledged transactions that "
-                        "nobody else has") +
+            std::string("refuse: m1 does not answer and may hold acknowledged transactions that no "
+                        "other host has") +
                 give_up},
         Scenario{
             "AFormerWriterWithWritesOfItsOwnIsLeftOut",
@@ -443,22 +447,22 @@ INSTANTIATE_TEST_SUITE_P(
                     rules.record->writer = "m3";
                     rules.record->identity.server_id = 3;
                 }),
-            std::string(opens) + "# m1 is quarantined and left out\n"},
+            std::string(opens) + "# m1 is quarantined and is ignored\n"},
         Scenario{
             "TheLastWriterDoesNotWaitForWhatSomebodyWroteElsewhere",
             Host("m1").has("0-1-100").with_semi_sync(),
             {Host("m2").has("0-1-90,0-2-95"), s1("0-1-100")},
             m1_is_whole(),
             std::string(opens) +
-                "# m2 was not the writer and left out: it wrote 0-2-91..95 itself\n"
-                "# m1 was the last writer and has all that it wrote\n"},
+                "# m2 was not the writer and is ignored: it wrote 0-2-91..95 itself\n"
+                "# m1 was the last writer and still has all its transactions\n"},
         Scenario{
             "WhatAMasterWroteCountsWhileAReplicaIsSilent",
             Host("m1").has("0-1-100").with_semi_sync(),
             {Host("m2").has("0-1-90,0-2-95"), silent("s1")},
             m1_is_whole(),
             "refuse: m1 and m2 have diverged: only m2 has 0-2-91..95, only m1 has 0-1-91..100; "
-            "decide which data counts, rebuild the other host, then promote\n"},
+            "decide which host's data to keep, rebuild the other host, then promote\n"},
         Scenario{
             "WhatAMasterWroteCountsWhileAReplicaAppliesNobodyKnowsWhat",
             Host("m1").has("0-1-100").with_semi_sync(),
@@ -467,27 +471,27 @@ INSTANTIATE_TEST_SUITE_P(
             m1_is_whole(),
             "replicate from m2 (addr-m2)\n"
             "wait until 0-2-101 of m2 is applied\n"
-            "let commits wait for a replica\n"
-            "open for writes\n"
+            "enable semi-synchronous replication\n"
+            "make the server writable\n"
             "take over the scheduled events\n"
             "# m2 is 1 transactions ahead (0-2-101)\n"
-            "# m1 was the last writer and has all that it wrote\n"},
+            "# m1 was the last writer and still has all its transactions\n"},
         Scenario{
             "WhatAFormerWriterWroteWasDecidedAboutWhenTheLastOneOpened",
             Host("m1").has("0-1-100").with_semi_sync(),
             {Host("m2").has("0-1-90,0-2-95"), silent("s1")},
             with(m1_is_whole(), [](PromotionRules& rules) { rules.late->own_moves["m2"] = 6; }),
             std::string(opens) +
-                "# m2 was not the writer and left out: it wrote 0-2-91..95 itself\n"
+                "# m2 was not the writer and is ignored: it wrote 0-2-91..95 itself\n"
                 "# s1 did not answer: connection refused\n"
-                "# m1 was the last writer and has all that it wrote\n"},
+                "# m1 was the last writer and still has all its transactions\n"},
         Scenario{
             "ForAnotherHostEveryMasterCounts",
             m2(),
             {Host("m1").has("0-1-100"), Host("m3").has("0-1-90,0-3-95")},
             lossless(),
             "refuse: m2 and m3 have diverged: only m3 has 0-3-91..95, only m2 has 0-1-91..100; "
-            "decide which data counts, rebuild the other host, then promote\n"}),
+            "decide which host's data to keep, rebuild the other host, then promote\n"}),
     name_of);
 
 INSTANTIATE_TEST_SUITE_P(
@@ -505,12 +509,12 @@ INSTANTIATE_TEST_SUITE_P(
                     rules.has_all_it_wrote = true;
                     rules.late->promoted_since = "m1";
                 }),
-            "let commits wait for a replica for a moment\n"
-            "open for writes\n"
+            "enable semi-synchronous replication (with a timeout)\n"
+            "make the server writable\n"
             "take over the scheduled events\n"
             "# m1 did not answer: connection refused\n"
-            "! m1 does not answer, was promoted after m2 and may have acknowledged transactions "
-            "that no replica got\n"},
+            "! m1 does not answer, was promoted after m2 and may have committed transactions that "
+            "no replica received\n"},
         Scenario{
             "TellsOfALaterWriterOfWhichOnlyASlaveKnows",
             m2(),
@@ -524,33 +528,33 @@ INSTANTIATE_TEST_SUITE_P(
             "replicate from s1 (addr-s1)\n"
             "wait until 0-1-110 of s1 is applied\n"
             "stop replication\n"
-            "let commits wait for a replica for a moment\n"
-            "open for writes\n"
-            "forget the source\n"
+            "enable semi-synchronous replication (with a timeout)\n"
+            "make the server writable\n"
+            "remove the replication settings\n"
             "take over the scheduled events\n"
             "# m1 did not answer: connection refused\n"
             "# s1 is 10 transactions ahead (0-1-110)\n"
-            "! a master that does not answer has written after m2 (0-1-110) and may have "
-            "acknowledged transactions that no replica got\n"},
+            "! a master that does not answer has written after m2 (0-1-110) and may have committed "
+            "transactions that no replica received\n"},
         Scenario{
             "TellsOfALossAlsoWhenTheServerIsOpenAlready",
             Host("m2").has("0-1-100").open(),
             {silent("m1"), s1("0-1-100")},
             available(),
-            "# m2 is open for writes already\n"
-            "! the last writer m1 does not answer and may have acknowledged transactions after "
-            "0-1-100 that no replica got\n"},
+            "# m2 is already writable\n"
+            "! the last writer m1 does not answer and may have committed transactions after "
+            "0-1-100 that no replica received\n"},
         Scenario{
             "TellsWhatTheDeadWriterMayHaveHadAlone",
             m2(),
             {silent("m1"), s1("0-1-100")},
             available(),
-            "let commits wait for a replica for a moment\n"
-            "open for writes\n"
+            "enable semi-synchronous replication (with a timeout)\n"
+            "make the server writable\n"
             "take over the scheduled events\n"
             "# m1 did not answer: connection refused\n"
-            "! the last writer m1 does not answer and may have acknowledged transactions after "
-            "0-1-100 that no replica got\n"},
+            "! the last writer m1 does not answer and may have committed transactions after "
+            "0-1-100 that no replica received\n"},
         Scenario{
             "FetchesWhatTheLastWriterHasThoughItIsNoMasterAnyMore",
             Host("m2").has("0-1-100,0-11-105").with_semi_sync(),
@@ -564,9 +568,9 @@ INSTANTIATE_TEST_SUITE_P(
             "replicate from s1 (addr-s1)\n"
             "wait until 0-11-110 of s1 is applied\n"
             "stop replication\n"
-            "let commits wait for a replica for a moment\n"
-            "open for writes\n"
-            "forget the source\n"
+            "enable semi-synchronous replication (with a timeout)\n"
+            "make the server writable\n"
+            "remove the replication settings\n"
             "take over the scheduled events\n"
             "# s1 is 5 transactions ahead (0-11-110)\n"},
         Scenario{
@@ -574,8 +578,8 @@ INSTANTIATE_TEST_SUITE_P(
             m2(),
             {Host("m1").has("0-1-100"), silent("s1")},
             available(),
-            "let commits wait for a replica for a moment\n"
-            "open for writes\n"
+            "enable semi-synchronous replication (with a timeout)\n"
+            "make the server writable\n"
             "take over the scheduled events\n"
             "# s1 did not answer: connection refused\n"},
         Scenario{
@@ -589,48 +593,46 @@ INSTANTIATE_TEST_SUITE_P(
                     rules.has_lost_own = true;
                     rules.writer_lost_end = true;
                 }),
-            "leave out the numbers of lost transactions\n"
-            "let commits wait for a replica for a moment\n"
-            "open for writes\n"
+            "skip the GTID sequence numbers of lost transactions\n"
+            "enable semi-synchronous replication (with a timeout)\n"
+            "make the server writable\n"
             "take over the scheduled events\n"
             "# s1 did not answer: connection refused\n"
-            "! m2 was the last writer and has lost its power, and perhaps acknowledged "
-            "transactions "
-            "that were not on its disk yet\n"},
+            "! m2 was the last writer and lost power, so it may have lost committed transactions "
+            "that were not on disk yet\n"},
         Scenario{
             "TellsWhatTheLastWriterMayHaveLostThoughItAnswers",
             m2(),
             {Host("m1").has("0-1-90"), s1("0-1-100")},
             with(available(), [](PromotionRules& rules) { rules.writer_lost_end = true; }),
-            "let commits wait for a replica for a moment\n"
-            "open for writes\n"
+            "enable semi-synchronous replication (with a timeout)\n"
+            "make the server writable\n"
             "take over the scheduled events\n"
-            "! m1 was the last writer and has lost its power, and perhaps acknowledged "
-            "transactions "
-            "that were not on its disk yet\n"},
+            "! m1 was the last writer and lost power, so it may have lost committed transactions "
+            "that were not on disk yet\n"},
         Scenario{
             "LeavesALivingSourceToLeaveOutTheNumbersOfWhatItHasLost",
             Host("m2").has("0-1-100").follows("m1"),
             {Host("m1").has("0-1-100"), s1("0-1-100")},
             with(available(), [](PromotionRules& rules) { rules.has_lost_own = true; }),
-            "drain the relay log\n"
+            "apply the rest of the relay log\n"
             "stop replication\n"
-            "leave out the numbers of lost transactions\n"
-            "open for writes\n"
-            "forget the source\n"
+            "skip the GTID sequence numbers of lost transactions\n"
+            "make the server writable\n"
+            "remove the replication settings\n"
             "take over the scheduled events\n"},
         Scenario{
             "TellsOfOldData",
             Host("m2").has("0-1-40"),
             {silent("m1")},
             available(),
-            "open for writes\n"
+            "make the server writable\n"
             "take over the scheduled events\n"
             "# m1 did not answer: connection refused\n"
-            "! neither m2 nor any host that answers has what the last writer m1 had when it opened "
-            "(0-1-50)\n"
-            "! the last writer m1 does not answer and may have acknowledged transactions after "
-            "0-1-40 that no replica got\n"},
+            "! neither m2 nor any host that answers has the transactions that the last writer m1 "
+            "had when it became writable (0-1-50)\n"
+            "! the last writer m1 does not answer and may have committed transactions after 0-1-40 "
+            "that no replica received\n"},
         Scenario{
             "TakesTheEventsOver",
             m2(),
@@ -640,8 +642,8 @@ INSTANTIATE_TEST_SUITE_P(
                 [](PromotionRules& rules) {
                     rules.events = std::vector<std::string>{"app.purge", "app.report"};
                 }),
-            "let commits wait for a replica for a moment\n"
-            "open for writes\n"
+            "enable semi-synchronous replication (with a timeout)\n"
+            "make the server writable\n"
             "take over the scheduled events app.purge, app.report\n"}),
     name_of);
 
@@ -656,13 +658,13 @@ INSTANTIATE_TEST_SUITE_P(
             Host("m2").has_set(std::string(by_m1) + "90").follows("m1").connecting(),
             {silent("m1"), Host("s1").has_set(std::string(by_m1) + "100")},
             {},
-            "drain the relay log\n"
+            "apply the rest of the relay log\n"
             "stop replication\n"
             "replicate from s1 (addr-s1)\n"
             "wait until 00000000-0000-0000-0000-000000000001:91-100 of s1 is applied\n"
             "stop replication\n"
-            "open for writes\n"
-            "forget the source\n"
+            "make the server writable\n"
+            "remove the replication settings\n"
             "take over the scheduled events\n"
             "# m1 did not answer: connection refused\n"
             "# s1 is 10 transactions ahead (00000000-0000-0000-0000-000000000001:91-100)\n"},
@@ -677,23 +679,22 @@ INSTANTIATE_TEST_SUITE_P(
                 .first_unapplied_at("relay.000002", 700),
             {silent("m1")},
             {},
-            "apply the kept relay log from relay.000002:700\n"
+            "apply the existing relay log from relay.000002:700\n"
             "wait until 00000000-0000-0000-0000-000000000001:91-95 of the relay log is applied\n"
             "stop replication\n"
-            "open for writes\n"
-            "forget the source\n"
+            "make the server writable\n"
+            "remove the replication settings\n"
             "take over the scheduled events\n"
             "# m1 did not answer: connection refused\n"
-            "# nobody else has what the relay log holds, so it is applied\n"},
+            "# the relay log is applied, because no other host has its transactions\n"},
         Scenario{
             "SetsThatNeitherContainsHaveDiverged",
             Host("m2").has_set(std::string(by_m1) + "90,00000000-0000-0000-0000-000000000002:1"),
             {Host("m1").has_set(std::string(by_m1) + "91")},
             {},
-            "refuse: m2 and m1 have diverged: only m1 has "
-            "00000000-0000-0000-0000-000000000001:91, only m2 has "
-            "00000000-0000-0000-0000-000000000002:1; decide which data counts, rebuild the other "
-            "host, then promote\n"}),
+            "refuse: m2 and m1 have diverged: only m1 has 00000000-0000-0000-0000-000000000001:91, "
+            "only m2 has 00000000-0000-0000-0000-000000000002:1; decide which host's data to keep, "
+            "rebuild the other host, then promote\n"}),
     name_of);
 
 TEST(ADemotion, LetsTheCandidateCatchUpFirst)
@@ -704,7 +705,7 @@ TEST(ADemotion, LetsTheCandidateCatchUpFirst)
         "end the idle sessions, if there are many\n"
         "stop the scheduled events\n"
         "let short transactions finish\n"
-        "close for writes\n"
+        "make the server read-only\n"
         "end the clients' sessions\n");
 }
 
@@ -725,7 +726,7 @@ TEST(ADemotion, WithNobodyToTakeOverJustCloses)
     EXPECT_EQ(
         to_text(Decision{plan_demotion(ServerFacts{}, "")}),
         "stop the scheduled events\n"
-        "close for writes\n"
+        "make the server read-only\n"
         "end the clients' sessions\n");
 }
 
@@ -744,7 +745,7 @@ TEST(ADemotion, OfAServerWhoseCommitsWaitForNobodyEndsItRatherThanThem)
     EXPECT_EQ(
         to_text(Decision{plan_demotion(facts, "m2")}),
         "stop the scheduled events\n"
-        "close for writes\n"
+        "make the server read-only\n"
         "end the clients' sessions\n"
         "# 3 commits wait for a replica, and none is connected\n");
 }
@@ -790,7 +791,7 @@ TEST(AFormerWriter, LetsItsCommitsWaitForNobodyWhenItFollows)
 {
     EXPECT_EQ(
         to_text(Decision{as_a_replica({}, with_waiting_commits())}),
-        "let commits wait for nobody\n");
+        "stop waiting for semi-sync acknowledgements\n");
     EXPECT_EQ(to_text(Decision{as_a_replica({}, ServerFacts{})}), "");
 }
 

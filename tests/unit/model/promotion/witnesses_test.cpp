@@ -36,7 +36,10 @@ protected:
         slave_.facts->link->filter = "replicate_ignore_table=app.audit";
     }
 
-    static auto opens() { return AllOf(HasSubstr("open for writes\n"), Not(HasSubstr("\n! "))); }
+    static auto opens()
+    {
+        return AllOf(HasSubstr("make the server writable\n"), Not(HasSubstr("\n! ")));
+    }
 
     static auto refuses(const std::string& why)
     {
@@ -63,13 +66,14 @@ TEST_F(AWitness, OfAWriterThatWasAloneCanBeGivenUp)
 {
     rules_.record->alone_since = 1000;
     rules_.loss_accepted = "by root";
-    EXPECT_THAT(decision(), AllOf(HasSubstr("open for writes\n"), HasSubstr("accepted by root")));
+    EXPECT_THAT(
+        decision(), AllOf(HasSubstr("make the server writable\n"), HasSubstr("accepted by root")));
 }
 
 TEST_F(AWitness, ProvesNothingByAConfigurationThatMayBeOutdated)
 {
     rules_.unheard_node = "m1";
-    EXPECT_THAT(decision(), refuses("m1 may have committed alone before that"));
+    EXPECT_THAT(decision(), refuses("m1 may have committed without a replica before then"));
 }
 
 TEST_F(AWitness, OfWritesThatTheLastWritersLogHasForgottenIsNotFetchedFrom)
@@ -104,7 +108,9 @@ TEST_F(AWitness, ThatHasLostItsPowerProvesNothingWhileTheLastWriterIsSilent)
     EXPECT_THAT(decision(), opens());
     rules_.unproven = parse_unproven({{"s1", "unknown"}, {"m2", ""}});
     EXPECT_EQ(rules_.unproven.size(), 1U);
-    EXPECT_THAT(decision(), refuses("s1 may lack what it had acknowledged to the last writer m1"));
+    EXPECT_THAT(
+        decision(),
+        refuses("s1 may lack transactions that it acknowledged (semi-sync) to the last writer m1"));
     EXPECT_THAT(decision(), HasSubstr("mmm_control promote --accept-loss m2"));
     writer_ = Host("m1").has("0-1-100");
     EXPECT_THAT(decision(), opens());
@@ -132,7 +138,7 @@ TEST_F(AWitness, ThatHasCeasedToAcknowledgeCountsWithWhatItHadThen)
     lets_the_slave_filter();
     rules_.departed["s1"] = *Transactions::parse("0-1-80");
     EXPECT_THAT(decision(), opens());
-    EXPECT_THAT(decision(), HasSubstr("s1 has acknowledged nothing that m2 lacks"));
+    EXPECT_THAT(decision(), HasSubstr("s1 has acknowledged no transaction that m2 lacks"));
     slave_.facts->semi_sync.replica_enabled = true;
     EXPECT_THAT(decision(), refuses("only s1 has")) << "somebody has switched it on again";
 }
@@ -148,7 +154,7 @@ TEST_F(AWitness, OutsideTheClusterIsAGapUntilTheWriterIsHeard)
     rules_.record->strangers = "a replica outside the cluster (10.0.0.9) acknowledges commits";
     EXPECT_THAT(decision(), refuses("10.0.0.9"));
     rules_.loss_accepted = "by root on m2";
-    EXPECT_THAT(decision(), AllOf(HasSubstr("open for writes\n"), HasSubstr("10.0.0.9")));
+    EXPECT_THAT(decision(), AllOf(HasSubstr("make the server writable\n"), HasSubstr("10.0.0.9")));
     rules_.loss_accepted.clear();
     writer_ = Host("m1").has("0-1-100");
     EXPECT_THAT(decision(), opens());
@@ -185,7 +191,7 @@ TEST_F(AWitness, MayShowAWriterThatAReleasedVersionHasNotRecorded)
     rules_.has_all_it_wrote = true;
     rules_.late->other_masters = {{"m2", "addr-m2"}};
     rules_.unproven = {{"s1", std::nullopt}};
-    const auto later_writer = refuses("m2 does not answer and may have been the writer since");
+    const auto later_writer = refuses("m2 does not answer and may have been a later writer");
     for (const auto* address : {"", "addr-m1"}) { // unknown where the own name means loopback
         rules_.last_writer_address = address;
         slave_ = Host("s1").has("0-1-13").follows("m2");

@@ -110,8 +110,9 @@ TEST(MastersThatDiffer, AreNamedWithoutTheValues)
 
     EXPECT_EQ(
         set.faults_of_m1(),
-        std::vector<std::string>{"after a failover the application would meet other settings: m2 "
-                                 "has another init_connect; give both masters the same"});
+        std::vector<std::string>{
+            "after a failover the application would get different settings: m2 has a different "
+            "init_connect; set the same values on both masters"});
 }
 
 TEST(AGoodSet, HasNoFault)
@@ -158,8 +159,8 @@ INSTANTIATE_TEST_SUITE_P(
         Example{
             "log_bin",
             [](Set& set) { set.set("log_bin", "OFF"); },
-            "log_bin is \"OFF\": without a binary log no other host can follow this one; set "
-            "log_bin in my.cnf"},
+            "log_bin is \"OFF\": without a binary log no other host can replicate from this one; "
+            "set log_bin in my.cnf"},
         Example{
             "log_slave_updates",
             [](Set& set) { set.set("log_slave_updates", "OFF"); },
@@ -173,28 +174,28 @@ INSTANTIATE_TEST_SUITE_P(
         Example{
             "server_id",
             [](Set& set) { set.set("server_id", "0"); },
-            "server_id is \"0\": replication needs a number; give each host its own"},
+            "server_id is \"0\": replication needs a non-zero server_id; give each host its own "
+            "server_id"},
         Example{
             "binlog_format",
             [](Set& set) { set.set("binlog_format", "STATEMENT"); },
-            "binlog_format is \"STATEMENT\": statements may replay differently; set "
-            "binlog_format=ROW "
-            "(or MIXED) in my.cnf"},
+            "binlog_format is \"STATEMENT\": statements may give different results on replicas; "
+            "set binlog_format=ROW (or MIXED) in my.cnf"},
         Example{
             "sync_binlog",
             [](Set& set) { set.set("sync_binlog", "0"); },
-            "sync_binlog is \"0\": a crash of the host loses commits that clients were told of; "
-            "set sync_binlog=1 in my.cnf"},
+            "sync_binlog is \"0\": a crash of the host can lose committed transactions; set "
+            "sync_binlog=1 in my.cnf"},
         Example{
             "flush_log",
             [](Set& set) { set.set("innodb_flush_log_at_trx_commit", "2"); },
-            "innodb_flush_log_at_trx_commit is \"2\": a crash of the host loses commits that "
-            "clients were told of; set innodb_flush_log_at_trx_commit=1 in my.cnf"},
+            "innodb_flush_log_at_trx_commit is \"2\": a crash of the host can lose committed "
+            "transactions; set innodb_flush_log_at_trx_commit=1 in my.cnf"},
         Example{
             "filter",
             [](Set& set) { set.set("replicate_wild_ignore_table", "tmp.%"); },
-            "replicate_wild_ignore_table is \"tmp.%\": a host that filters cannot take over; "
-            "remove the filter from my.cnf"}),
+            "replicate_wild_ignore_table is \"tmp.%\": a host with replication filters cannot "
+            "become the writer; remove the filter from my.cnf"}),
     [](const auto& example) { return example.param.name; });
 
 INSTANTIATE_TEST_SUITE_P(
@@ -226,7 +227,7 @@ INSTANTIATE_TEST_SUITE_P(
             "server_id_clash",
             [](Set& set) { set.s1.facts->identity.server_id = 1; },
             "server_id 1 is used by s1 as well: they would drop each other's transactions; give "
-            "each host its own"},
+            "each host its own server_id"},
         Example{
             "increment_too_small",
             [](Set& set) { set.set("auto_increment_increment", "1"); },
@@ -240,13 +241,14 @@ INSTANTIATE_TEST_SUITE_P(
         Example{
             "offset_clash",
             [](Set& set) { set.set("auto_increment_offset", "2"); },
-            "auto_increment_offset is 2 here and on m2: generated keys could collide after a "
-            "failover; give each master its own"},
+            "auto_increment_offset is 2 on this host and on m2: generated keys could collide after "
+            "a failover; give each master its own offset"},
         Example{
             "virtual_source",
             [](Set& set) { set.m1.facts->link->source_host = "192.0.2.70"; },
-            "replicates from 192.0.2.70, which is no host's own address (a virtual address moves "
-            "and takes the replica to another binary log); use the address of a host"},
+            "replicates from 192.0.2.70, which is not the fixed address of a cluster host (a "
+            "virtual address can move to a server with a different binary log); use a host's own "
+            "address"},
         Example{
             "source_by_position",
             [](Set& set) { set.m1.facts->link->uses_gtid = false; },
@@ -261,18 +263,20 @@ INSTANTIATE_TEST_SUITE_P(
         Example{
             "ignored_database",
             [](Set& set) { set.set("binlog_ignore_db", "tmp"); },
-            "binlog_ignore_db is \"tmp\": what the binary log leaves out is missing on all "
-            "replicas, and stops them when it is needed; remove the filter from my.cnf"},
+            "binlog_ignore_db is \"tmp\": changes that the binary log leaves out are missing on "
+            "all replicas, and replication stops when a later change needs them; remove the filter "
+            "from my.cnf"},
         Example{
             "chosen_database",
             [](Set& set) { set.set("binlog_do_db", "shop"); },
-            "binlog_do_db is \"shop\": what the binary log leaves out is missing on all replicas, "
-            "and stops them when it is needed; remove the filter from my.cnf"},
+            "binlog_do_db is \"shop\": changes that the binary log leaves out are missing on all "
+            "replicas, and replication stops when a later change needs them; remove the filter "
+            "from my.cnf"},
         Example{
             "log_in_innodb",
             [](Set& set) { set.set("binlog_storage_engine", "InnoDB"); },
-            "binlog_storage_engine is \"InnoDB\": such a log knows neither places for replicas nor "
-            "semi-synchronous replication; remove it from my.cnf"}),
+            "binlog_storage_engine is \"InnoDB\": a binary log in InnoDB supports neither binlog "
+            "positions for replicas nor semi-synchronous replication; remove it from my.cnf"}),
     [](const auto& example) { return example.param.name; });
 
 INSTANTIATE_TEST_SUITE_P(
@@ -282,19 +286,19 @@ INSTANTIATE_TEST_SUITE_P(
         Example{
             "not_reached_at_its_address",
             [](Set& set) { set.m1.unreachable = "refused"; },
-            "the server runs, and cannot be reached at this host's own address 192.0.2.1, by which "
-            "replicas and clients come: refused; look at bind_address and skip_networking in "
+            "the server is running, but cannot be reached at this host's own address 192.0.2.1, "
+            "which replicas and clients use: refused; check bind_address and skip_networking in "
             "my.cnf"},
         Example{
             "another_host_not_reached",
             [](Set& set) { set.m2.unreachable = "timed out"; },
-            "the server of m2 cannot be reached from here: timed out; unless that host is still "
-            "to be made ready, look at its bind_address and at firewalls between the hosts"},
+            "the server of m2 cannot be reached from this host: timed out; if that host is already "
+            "set up, check its bind_address and the firewalls between the hosts"},
         Example{
             "not_at_the_addresses_of_roles",
             [](Set& set) { set.set("bind_address", "192.0.2.1"); },
-            "bind_address is \"192.0.2.1\": the server does not answer at the addresses of the "
-            "roles that this host gets; set bind_address=* in my.cnf"}),
+            "bind_address is \"192.0.2.1\": the server does not answer at the writer and reader "
+            "addresses that this host gets; set bind_address=* in my.cnf"}),
     [](const auto& example) { return example.param.name; });
 
 /// What is told of a good set with this setup.
@@ -390,7 +394,7 @@ TEST(ASpoiltHost, HasAllItsFaultsToldInOneRun)
           "auto_increment_increment",
           "BINLOG MONITOR, SLAVE MONITOR, PROCESS, RELOAD",
           "server_id 1",
-          "192.0.2.70, which is no host's own address",
+          "192.0.2.70, which is not the fixed address of a cluster host",
           "by file and position"}) {
         EXPECT_TRUE(std::ranges::any_of(faults, [&](const std::string& fault) {
             return fault.find(word) != std::string::npos;
@@ -443,7 +447,10 @@ TEST(AMysqlHost, HasTheFaultsOfItsFamilyTold)
     EXPECT_TRUE(faults[1].starts_with("enforce_gtid_consistency is \"WARN\"")) << faults[1];
     EXPECT_NE(faults[2].find("lacks privileges: REPLICATION CLIENT, "), std::string::npos);
     EXPECT_NE(faults[2].find("grants --server mysql-9.7"), std::string::npos) << faults[2];
-    EXPECT_NE(faults[3].find("is that of s1 as well"), std::string::npos) << faults[3];
+    EXPECT_NE(
+        faults[3].find("is used by s1 as well, because this host is a copy of it"),
+        std::string::npos)
+        << faults[3];
     EXPECT_NE(faults[4].find("use auto position"), std::string::npos) << faults[4];
 }
 

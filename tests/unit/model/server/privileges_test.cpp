@@ -144,7 +144,8 @@ TEST(Accounts, AreMadeByStatementsOfTheirSeries)
         "of mmm_agent> PASSWORD EXPIRE NEVER;\n"
         "GRANT REPLICATION CLIENT, REPLICATION SLAVE, PROCESS, RELOAD, EVENT, "
         "REPLICATION_SLAVE_ADMIN, SYSTEM_VARIABLES_ADMIN, CONNECTION_ADMIN, SYSTEM_USER, "
-        "SET_ANY_DEFINER, ALLOW_NONEXISTENT_DEFINER, BACKUP_ADMIN ON *.* TO "
+        "SET_ANY_DEFINER, ALLOW_NONEXISTENT_DEFINER, BACKUP_ADMIN, SELECT, SHOW VIEW, TRIGGER, "
+        "LOCK TABLES ON *.* TO "
         "'mmm_agent'@'localhost', "
         "'mmm_agent'@'192.168.0.%';\n"
         "GRANT SELECT ON mysql.user TO 'mmm_agent'@'localhost', 'mmm_agent'@'192.168.0.%';\n"
@@ -183,10 +184,10 @@ INSTANTIATE_TEST_SUITE_P(
     Examples,
     BadAccounts,
     testing::Values(
-        BadNames{"quote", "mysql-9.7", {"x'y", "r", "%"}, "\"x'y\" is not an account's name"},
-        BadNames{"empty", "mysql-9.7", {"a", "", "%"}, "\"\" is not an account's name"},
+        BadNames{"quote", "mysql-9.7", {"x'y", "r", "%"}, "\"x'y\" is not a valid account name"},
+        BadNames{"empty", "mysql-9.7", {"a", "", "%"}, "\"\" is not a valid account name"},
         BadNames{"same", "mysql-9.7", {"a", "a", "%"}, "cannot be both"},
-        BadNames{"network", "mysql-9.7", {"a", "b", "%'; DROP"}, "is not a network"},
+        BadNames{"network", "mysql-9.7", {"a", "b", "%'; DROP"}, "is not a valid host pattern"},
         BadNames{"long_for_56", "mysql-5.6", {"seventeen_letters", "b", "%"}, "16 characters"},
         BadNames{
             "long", "mysql-9.7", {"thirtythree_letters_are_too_many_", "b", "%"}, "32 characters"}),

@@ -37,7 +37,7 @@ TEST(ACandidate, IsNearEnoughOnlyByARoundThatWasMeasured)
 
 TEST(ACandidate, IsDescribedByHowFastItApplies)
 {
-    EXPECT_EQ(describe("M2", with_round(4ms)), "M2 needs 4 ms for what it has to apply");
+    EXPECT_EQ(describe("M2", with_round(4ms)), "M2 needs 4 ms to catch up");
     EXPECT_EQ(
         describe("M2", with_backlog(5000, 5000, 200)),
         "M2 lacks 5000 transactions and applies 200 a second: clients would wait for about 25 s");
@@ -46,8 +46,8 @@ TEST(ACandidate, IsDescribedByHowFastItApplies)
     EXPECT_FALSE(predicted_wait(stuck));
     EXPECT_EQ(
         describe("M2", stuck),
-        "M2 lacks 9 transactions and has not caught up within 7 s; its applier is at: DELETE FROM "
-        "t; each changed row is searched for in tables without a primary key: app.t");
+        "M2 lacks 9 transactions and has not caught up within 7 s; its replication SQL thread is "
+        "busy with: DELETE FROM t; tables without a primary key slow replication down: app.t");
 }
 
 TEST(ADemotionUnderWrites, SlowsClientsDownOnlyWhenThatHelps)

@@ -38,7 +38,7 @@ INSTANTIATE_TEST_SUITE_P(
             "DoNothingWhenItFollowsAlready",
             Host("s1").has("0-1-100,0-2-105").follows("m2").received("0-2-108"),
             m2_writer,
-            "# s1 follows m2 already\n"},
+            "# s1 already replicates from m2\n"},
         Following{"StartFromScratch", Host("s1"), m2_writer, "replicate from m2 (addr-m2)\n"},
         Following{
             "LeaveADeadSource",
@@ -73,7 +73,7 @@ INSTANTIATE_TEST_SUITE_P(
             "StartAnApplierThatStandsStill",
             Host("s1").has("0-1-90").follows("m2").received("0-2-110").applier_stopped(),
             m2_writer,
-            "start the applier\n"},
+            "start the replication SQL thread\n"},
         Following{
             "StayApartWithWhatTheWriterHasLost",
             Host("s1").has("0-2-105").follows("m2").receiver_stopped(
@@ -83,9 +83,9 @@ INSTANTIATE_TEST_SUITE_P(
                 "though both a prior and a subsequent sequence number does exist), and GTID "
                 "strict mode is enabled'"),
             Host("m2").has("0-2-1000000007").open(),
-            "quarantine: s1 has transactions that the writer m2 lacks: 0-2-105; they are kept "
-            "here, and the writer refuses this host; to see them: mmm_control quarantine "
-            "s1\n"},
+            "quarantine: s1 has transactions that the writer m2 lacks: 0-2-105; they are kept on "
+            "this host, and the writer refuses it as a replica; to see them: mmm_control "
+            "quarantine s1\n"},
         Following{
             "KeepTheRelayLogWhenOnlyTheReceiverStopped",
             Host("s1").has("0-1-100").follows("m2").receiver_stopped(),
@@ -101,9 +101,9 @@ INSTANTIATE_TEST_SUITE_P(
             "NotLoseARelayLogThatNobodyCanRead",
             Host("s1").has("0-1-100").follows("m1").by_position().connecting(),
             m2_writer,
-            "refuse: s1 replicates from addr-m1 by file and position, so that it is unknown what "
-            "it received and has not applied; apply its relay log (START SLAVE SQL_THREAD), then "
-            "RESET SLAVE ALL\n"},
+            "refuse: s1 replicates from addr-m1 by binlog position, so its relay log may hold "
+            "unknown transactions; apply the relay log (START SLAVE SQL_THREAD), then RESET SLAVE "
+            "ALL\n"},
         Following{
             "GoOnWhereApplyingAKeptRelayLogWasInterrupted",
             Host("s1")
@@ -127,10 +127,10 @@ INSTANTIATE_TEST_SUITE_P(
                 .lost_relay_log(),
             m2_writer,
             "stop replication\n"
-            "forget the source\n"
+            "remove the replication settings\n"
             "replicate from m2 (addr-m2)\n"
-            "# the server of s1 cannot open its relay log; what it held is fetched again from "
-            "m2\n"},
+            "# the server of s1 cannot open its relay log; those transactions are fetched again "
+            "from m2\n"},
         Following{
             "NotLoseARelayLogOfAnotherThatCannotBeOpened",
             Host("s1")
@@ -140,21 +140,21 @@ INSTANTIATE_TEST_SUITE_P(
                 .applier_stopped()
                 .lost_relay_log(),
             m2_writer,
-            "refuse: the server of s1 cannot open what it received from addr-m1, so that it is "
-            "unknown what that is; save what you need of its relay log files, then RESET SLAVE "
+            "refuse: the server of s1 cannot open its relay log from addr-m1, which may hold "
+            "unapplied transactions; save what you need of the relay log files, then RESET SLAVE "
             "ALL\n"},
         Following{
             "QuarantineItselfWithWritesTheWriterLacks",
             Host("m1").has("0-1-105"),
             m2_writer,
             "quarantine: m1 has transactions that the writer m2 lacks: 0-1-101..105; they are kept "
-            "here and not replicated; to see them: mmm_control quarantine m1\n"},
+            "on this host and not replicated; to see them: mmm_control quarantine m1\n"},
         Following{
             "QuarantineItselfEvenWhileReplicationRuns",
             Host("m1").has("0-1-100,0-2-105,0-1-106").follows("m2"),
             m2_writer,
-            "quarantine: m1 has transactions that the writer m2 lacks: 0-1-106; they are kept "
-            "here and not replicated; to see them: mmm_control quarantine m1\n"},
+            "quarantine: m1 has transactions that the writer m2 lacks: 0-1-106; they are kept on "
+            "this host and not replicated; to see them: mmm_control quarantine m1\n"},
         Following{
             "QuarantineARelayLogTheWriterLacks",
             Host("s1").has("0-1-90").follows("m1").received("0-1-105").connecting(),
@@ -173,8 +173,8 @@ INSTANTIATE_TEST_SUITE_P(
             "QuarantineASlaveThatWroteItself",
             Host("s1").has("0-1-100,0-11-101").follows("m1"),
             Host("m1").has("0-1-105").open(),
-            "quarantine: s1 has transactions that the writer m1 lacks: 0-11-101; they are kept "
-            "here and not replicated; to see them: mmm_control quarantine s1\n"},
+            "quarantine: s1 has transactions that the writer m1 lacks: 0-11-101; they are kept on "
+            "this host and not replicated; to see them: mmm_control quarantine s1\n"},
         Following{
             "FollowAWriterThatWasMadeFromACopy",
             // Of what m2 wrote once, m1 knows nothing but the data.
@@ -196,13 +196,13 @@ INSTANTIATE_TEST_SUITE_P(
             "NotJudgeItselfByAHostThatIsNotOpen",
             Host("s1").has("0-1-100,0-2-110").follows("m2"),
             Host("m1").has("0-1-100"),
-            "refuse: m1 is not open for writes, so that nobody can follow it\n"},
+            "refuse: m1 is not writable, so no host is made its replica\n"},
         Following{
             "NotFollowWhileItIsOpenItself",
             Host("m1").has("0-1-100").open(),
             m2_writer,
-            "refuse: m1 is open for writes itself and follows nobody; demote it before it follows "
-            "m2\n"}),
+            "refuse: m1 is writable, so it is not made a replica; demote it before it replicates "
+            "from m2\n"}),
     [](const testing::TestParamInfo<Following>& example) { return example.param.name; });
 
 class AReplicaOfALostWriter : public testing::TestWithParam<Following> {};
@@ -223,7 +223,7 @@ INSTANTIATE_TEST_SUITE_P(
             Host("m2").has("0-1-100"),
             "stop replication\n"
             "replicate from m2 (addr-m2)\n"
-            "# m2 has all that s1 has\n"},
+            "# m2 has all transactions of s1\n"},
         Following{
             "NotWhileItHasToApply",
             Host("s1").has("0-1-90").follows("m1").received("0-1-100"),
@@ -281,19 +281,20 @@ INSTANTIATE_TEST_SUITE_P(
             m1_writer,
             {Host("s1").has("0-1-100").follows("m1"), Host("m2").has("0-1-100").follows("m1")},
             "replicate from m2 (addr-m2)\n"
-            "# the other master m2 follows without a difference\n"},
+            "# the other master m2 replicates from the writer and has not diverged\n"},
         Ring{
             "WithAMasterThatLags",
             m1_writer,
             {Host("m2").has("0-1-60").follows("m1").received("0-1-90")},
             "replicate from m2 (addr-m2)\n"
-            "# the other master m2 follows without a difference\n"},
+            "# the other master m2 replicates from the writer and has not diverged\n"},
         Ring{
             "WithAMasterThatIsRefusedForWhatItWroteByItself",
             Host("m1").has("0-1-100,4294967293-2-1").open(),
             {Host("m2").has("0-1-90,4294967293-2-2").follows("m1").receiver_stopped(1236)},
             "replicate from m2 (addr-m2)\n"
-            "# the other master m2 can follow when this one has what it wrote by itself\n"},
+            "# the other master m2 can replicate once the writer has fetched that master's local "
+            "transactions\n"},
         Ring{
             "NotWithAMasterThatIsRefusedForAnythingElse",
             m1_writer,
@@ -305,14 +306,14 @@ INSTANTIATE_TEST_SUITE_P(
             {Host("m2").has("0-1-100").follows("m1")},
             "stop replication\n"
             "replicate from m2 (addr-m2)\n"
-            "# the other master m2 follows without a difference\n"},
+            "# the other master m2 replicates from the writer and has not diverged\n"},
         Ring{
             "InPlaceOfALinkToALostHost",
             Host("m1").has("0-1-100").open().follows("m3").connecting(),
             {Host("m2").has("0-1-100").follows("m1")},
             "stop replication\n"
             "replicate from m2 (addr-m2)\n"
-            "# the other master m2 follows without a difference\n"},
+            "# the other master m2 replicates from the writer and has not diverged\n"},
         Ring{
             "OnceOnly",
             Host("m1").has("0-1-100").open().follows("m2"),
@@ -328,7 +329,7 @@ INSTANTIATE_TEST_SUITE_P(
             m1_writer,
             {Host("m2").has("0-1-100,4294967293-2-3").follows("m1")},
             "replicate from m2 (addr-m2)\n"
-            "# the other master m2 follows without a difference\n"},
+            "# the other master m2 replicates from the writer and has not diverged\n"},
         Ring{
             "NotWithAMasterThatFollowsAnother",
             m1_writer,
@@ -431,11 +432,11 @@ TEST(ASalvage, AppliesWhatWasReceivedAndForgetsTheSource)
     ASSERT_TRUE(plan);
     EXPECT_EQ(
         to_text(Decision{*plan}),
-        "apply the kept relay log from relay.000002:400\n"
+        "apply the existing relay log from relay.000002:400\n"
         "wait until 0-1-102 of the relay log is applied\n"
         "stop replication\n"
-        "forget the source\n"
-        "# nobody is the writer, and only what is applied can be fetched from s1\n");
+        "remove the replication settings\n"
+        "# there is no writer, and other hosts can fetch only applied transactions from s1\n");
 }
 
 TEST(ASalvage, LeavesOtherLinksAlone)
