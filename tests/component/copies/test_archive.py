@@ -58,7 +58,7 @@ class TheArchive(Archiving):
         self.purge()
         self.insert()
         behind = next_second()
-        self.assertIn("does not go on from there", self.archive(self.writer, self.store)["hole"])
+        self.assertIn("does not continue from that GTID set", self.archive(self.writer, self.store)["hole"])
         self.assertIn("the archived logs have a hole", self.refusal(self.replica, "restore", self.store, options(time=behind)))
         self.restore(self.store, time=before)
         self.assertEqual(self.replica.value(ROWS), rows)
@@ -78,7 +78,8 @@ class TheArchive(Archiving):
         self.replica.sql("STOP SLAVE")
         self.purge()
         rows = self.insert()
-        self.assertIn("another host may add", self.refusal(self.writer, "archive", self.store, options(patience=600)))
+        self.assertIn("another host may still archive the missing transactions",
+                      self.refusal(self.writer, "archive", self.store, options(patience=600)))
         self.archive(self.replica, self.store, helper=1)
         self.assertEqual(self.archive(self.writer, self.store, patience=600)["hole"], "")
         self.restore(self.store)
@@ -100,7 +101,7 @@ class TheArchive(Archiving):
                 self.writer.sql("FLUSH LOCAL BINARY LOGS")
                 self.insert()
                 behind = next_second()
-                self.assertRegex(self.archive(self.writer, self.store)["hole"], "does not go on from there.*is damaged")
+                self.assertRegex(self.archive(self.writer, self.store)["hole"], "does not continue from that GTID set.*is damaged")
                 self.assertIn("the archived logs have a hole", self.refusal(self.replica, "restore", self.store, options(time=behind)))
         self.purge()
 
@@ -267,7 +268,7 @@ class ARestore(Archiving):
         argv = step_argv(self.writer, "back-up", self.store)
         write(argv[3], lines)
         subprocess.run(argv, env=environment(), check=True, capture_output=True)
-        self.assertIn("the copy lacks what its source has: app.t;", self.refusal(self.replica, "restore", self.store))
+        self.assertIn("the copy lacks tables that its source has: app.t;", self.refusal(self.replica, "restore", self.store))
 
     def test_writes_through_no_link_of_the_servers_account(self):
         self.back_up()
@@ -340,7 +341,7 @@ class OfMysql(Archiving):
         self.replica.sql("SET PERSIST max_connections = 77")
         about = os.path.join(self.store, self.back_up(), "about")
         write(about, "".join(line for line in read(about).splitlines(True) if "sha256" not in line), "root")
-        self.assertIn("has left tables empty that are not InnoDB's: app.old", self.refusal(self.replica, "restore", self.store))
+        self.assertIn("left these non-InnoDB tables empty: app.old", self.refusal(self.replica, "restore", self.store))
         self.restore(self.store, allow_empty=1)
         self.assertRegex(read(os.path.join(self.replica.datadir, "mysqld-auto.cnf")), '"max_connections".{1,20}"77"')
 

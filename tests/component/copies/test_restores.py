@@ -115,7 +115,7 @@ class AHistory(TwoServers):
             text = file.read()
         with open(about, "w", encoding="utf-8") as file:
             file.write(text.replace("cluster=ours", "cluster=theirs"))
-        self.assertIn(f"the backup {self.backup} and the archived logs are of different clusters", self.refused(store))
+        self.assertIn(f"the backup {self.backup} and the archived logs belong to different clusters", self.refused(store))
 
     def test_names_a_hole_in_logs_that_were_kept_by_hand(self):
         logs = self.new_folder(like=self.logs)
@@ -123,7 +123,7 @@ class AHistory(TwoServers):
         os.unlink(files[-2])
         self.assertRegex(self.refused(self.store, logs=logs), f"^before {files[-1]}: transactions are missing")
         os.unlink(files[-1])
-        self.assertIn("before that time", self.refused(self.store, logs=logs, time=self.moments[-1][0]))
+        self.assertIn("before --to-time", self.refused(self.store, logs=logs, time=self.moments[-1][0]))
         os.truncate(files[-3], os.path.getsize(files[-3]) - 500)
         self.assertIn(f"{files[-3]} is cut short", self.refused(self.store, logs=logs))
 

@@ -57,7 +57,7 @@ class Tls(unittest.TestCase):
         self.assertIsNone(self.over_network("preferred"))
         refusal = self.over_network("required")
         self.assertEqual(refusal["code"], REFUSED)
-        self.assertIn("TLS is required, and the server has none; give it a certificate", refusal["error"])
+        self.assertIn("TLS is required, but the server does not offer it; give the server a certificate", refusal["error"])
 
     def test_is_used_by_default_servers_of_mysql(self):
         self.use("mysql-9.7")

@@ -101,7 +101,8 @@ class Off(FenceTest):
     def test_is_not_believed_while_the_host_answers(self):
         lie = self.program("lie", "exit 0")
         self.refused(self.fence("off", kill_program=lie, timeout="3"),
-                     f"could not switch off M2: timed out: {lie} said that it is done, but ping still answers")
+                     f"could not switch off M2: timed out: {lie} reported success, but the host is not confirmed "
+                     "to be off: ping still answers")
 
     def test_is_not_believed_while_its_server_answers(self):
         half = self.program("half", self.no_icmp())
@@ -119,7 +120,7 @@ class Off(FenceTest):
 
     def test_fails_with_what_the_program_said(self):
         broken = self.program("broken", "echo 'no such outlet' >&2; exit 3")
-        self.refused(self.fence("off", kill_program=broken), f"{broken} ended with 3: no such outlet")
+        self.refused(self.fence("off", kill_program=broken), f"{broken} exited with status 3: no such outlet")
 
     def test_fails_when_the_program_hangs_and_leaves_nothing_of_it(self):
         hangs = self.program("hangs", f"echo $$ >{self.folder}/pid; sleep 600")
@@ -158,11 +159,12 @@ class Silence(FenceTest):
     def test_of_a_host_that_was_silent_before_needs_a_witness(self):
         subprocess.run([self.off], check=True)
         self.refused(self.fence("off", kill_program=self.program("ok", "exit 0")),
-                     "it was silent before, so its silence proves nothing; set the option witness")
+                     "the host did not answer before fencing either, so its silence proves nothing; set the option witness")
         self.assertEqual(self.fence("off", kill_program=self.program("ok", "exit 0"), witness=WITNESS), DONE, self.errors)
 
     def test_of_the_witnesses_too_proves_nothing(self):
-        self.refused(self.fence("off", witness="192.0.2.250,192.0.2.251", timeout="9"), "no witness answers either")
+        self.refused(self.fence("off", witness="192.0.2.250,192.0.2.251", timeout="9"),
+                     "no address in the option witness answers either")
 
     def test_is_outweighed_by_the_status_program(self):
         subprocess.run([self.off], check=True)
@@ -180,7 +182,7 @@ class OtherWays(FenceTest):
 
     def test_a_probe_program_that_fails_is_no_proof(self):
         probe = self.program("probe", "exit 7")
-        self.refused(self.fence("off", verify="probe", probe_program=probe, timeout="3"), f"{probe} ended with 7")
+        self.refused(self.fence("off", verify="probe", probe_program=probe, timeout="3"), f"{probe} exited with status 7")
 
     def test_status_is_told_by_exit_code(self):
         self.assertEqual(self.fence("status"), DONE)
@@ -215,7 +217,7 @@ class OnAndReboot(FenceTest):
 
     def test_reboot_that_does_not_come_back_has_fenced(self):
         self.assertEqual(self.fence("reboot", on_program=self.program("on", "exit 1")), DONE)
-        self.assertIn("M2 is off, and fenced by that", self.errors)
+        self.assertIn("M2 could not be switched on again; it was switched off, so fencing succeeded", self.errors)
 
     def test_reboot_that_does_not_go_off_has_not(self):
         self.assertEqual(self.fence("reboot", kill_program=self.program("no", "exit 1"), on_program=self.on), FAILED)

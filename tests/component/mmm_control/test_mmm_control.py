@@ -284,7 +284,7 @@ class Moving(MmmControlTest):
         began = time.monotonic()
         self.check("move_role writer M1",
                    "ERROR: Role 'writer' could not be moved to 'M1': not done within 1 s: mysql "
-                   "is not promoted there. It is still on 'M2'.\n", 0, self.unasked, MMM_MOVE_TIMEOUT="1")
+                   "is not promoted on that host. It is still on 'M2'.\n", 0, self.unasked, MMM_MOVE_TIMEOUT="1")
         self.assertLess(time.monotonic() - began, patient(20))
         self.assertIn("--lifetime=PT61S", self.calls("crm_resource")[0])
 
@@ -332,7 +332,7 @@ class Moving(MmmControlTest):
     def test_shows_beforehand_what_it_cannot_know(self):
         self.check("plan move_role writer M1",
                    "Plan: move role 'writer' from 'M2' to 'M1'. Nothing is changed.\n"
-                   "the cluster has nothing against it\n"
+                   "Pacemaker's state does not prevent the move\n"
                    + self.unasked.replace("mmm_control: the", "not known: the") + "\n")
         written = [call for call in self.calls("attrd_updater") if "--query" not in call]
         self.assertEqual((self.calls("crm_resource"), written), ([], []))
@@ -366,25 +366,26 @@ class SwitchingModes(MmmControlTest):
         self.check("set_passive", "OK: Already in passive mode.\n")
 
     def test_says_what_is_missing_when_the_cluster_does_not_follow(self):
-        self.check("set_passive", "ERROR: Can't switch into passive mode: resource mysql is managed (not within 1 s). Try "
-                   "again, it does what is left.\n", MMM_MOVE_TIMEOUT="1")
+        self.check("set_passive", "ERROR: Can't switch into passive mode: resource mysql is managed (not within 1 s). Run "
+                   "the command again to finish the remaining steps.\n", MMM_MOVE_TIMEOUT="1")
 
 
 class Explaining(MmmControlTest):
     def test_has_a_line_for_each_finding_and_an_empty_one(self):
         self.write("status", captured("standby.crm_mon.xml"))
-        once = "never gets it again by itself (no failure-timeout)"
+        once = "that host never gets the address again automatically (no failure-timeout)"
         self.check("why",
                    "slave1: is in standby. Next: pcs node unstandby slave1\n"
-                   "cluster: while a host is busy the whole cluster does one thing at a time, a failover too (load-threshold is "
-                   "not set: 80 % of the processors). Next: pcs property set load-threshold=0%\n"
-                   "cluster: when a host is lost, the cluster often stands still for one or two seconds more than it has to (no "
+                   "cluster: while a host is under load, Pacemaker runs only one action at a time in the whole cluster, "
+                   "which slows a failover (load-threshold is not set; its default is 80 %). Next: pcs property set "
+                   "load-threshold=0%\n"
+                   "cluster: when a host is lost, the cluster often takes one or two seconds longer than necessary to react (no "
                    "transition-delay). Next: pcs property set --force transition-delay=20ms\n"
-                   f"cluster: a host on which writer failed to start once, as while a switch restarts, {once}. Next: pcs resource "
-                   "meta writer failure-timeout=20s\n"
-                   f"cluster: a host on which reader failed to start once, as while a switch restarts, {once}. Next: pcs resource "
-                   "meta reader failure-timeout=60s\n"
-                   "cluster: after each promotion clients wait until all hosts have been told of it (the constraint "
+                   f"cluster: if writer fails to start on a host once (say, while a network switch restarts), {once}. "
+                   "Next: pcs resource meta writer failure-timeout=20s\n"
+                   f"cluster: if reader fails to start on a host once (say, while a network switch restarts), {once}. "
+                   "Next: pcs resource meta reader failure-timeout=60s\n"
+                   "cluster: after each promotion clients wait until Pacemaker has notified all hosts (the constraint "
                    "order-mysql-clone-writer-mandatory). Next: pcs resource update writer writer_of=mysql && pcs constraint "
                    "delete order-mysql-clone-writer-mandatory\n"
                    'cluster: "pcs cluster stop --all" may hang on the writer\'s node (the constraint '
@@ -409,8 +410,8 @@ class Explaining(MmmControlTest):
                    "No  When                       Writer    Kind     Interruption  Loss      By\n"
                    "1   2025/11/21 10:00:00 +0000  - -> M1   first    -             none      cluster\n"
                    "2   2025/11/21 10:01:40 +0000  M1 -> M2  planned  212 ms        possible  root by mmm_control on M2\n"
-                   "    closed at 0-1-5\n"
-                   "    opened at 0-1-5\n"
+                   "    old writer became read-only at 0-1-5\n"
+                   "    new writer became writable at 0-1-5\n"
                    "    possible loss: one line\n\n", MMM_HISTORY_DIRECTORY=self.folder)
         told = json.loads(self.run_it("history", "--json", "--last", "1", MMM_HISTORY_DIRECTORY=self.folder).stdout)
         self.assertEqual([(move["number"], move["opened_at"]) for move in told["moves"]], [(2, "0-1-5")])
@@ -426,9 +427,10 @@ class AcceptingLoss(MmmControlTest):
 
     def test_leaves_the_word_then_lets_the_cluster_try(self):
         self.check("promote --accept-loss M2",
-                   "# 'M2' refused: could not promote: stub refuses, 3 transactions of M1 are missing here\n"
-                   "# What that names is given up now; the history of moves will tell.\n"
-                   "OK: Host 'M2' has been promoted. What was given up is shown by: mmm_control history\n")
+                   "# The promotion of 'M2' was refused: could not promote: stub refuses, 3 transactions of M1 are "
+                   "missing here\n"
+                   "# Overriding the refusal. Any transactions that it names are lost; mmm_control history will record this.\n"
+                   "OK: Host 'M2' has been promoted. To see what may have been lost: mmm_control history\n")
         self.assertEqual(self.calls("crm_resource"), ["crm_resource --cleanup --resource=mysql --node=M2"])
         self.assertRegex(self.calls("attrd_updater")[0], r"^attrd_updater --name=mmm-accept-loss-mysql --update=by \S+ on "
                          r"\S+ at \d{10} --private --node=M2$")
@@ -442,10 +444,10 @@ class AcceptingLoss(MmmControlTest):
 
     def test_changes_nothing_without_the_option_or_with_a_writer(self):
         self.check("promote M2", "ERROR: Can't promote 'M2': could not promote: stub refuses, 3 transactions of M1 are missing "
-                   "here. To give up what that names: mmm_control promote --accept-loss M2\n")
+                   "here. To promote it anyway and accept the loss: mmm_control promote --accept-loss M2\n")
         self.write("status", captured("refused.crm_mon.xml"))
-        self.check("promote --accept-loss M2", "ERROR: Can't promote 'M2': 'M1' is the writer; nothing has to be given up. "
-                   "Use: mmm_control move_role writer M2.\n")
+        self.check("promote --accept-loss M2", "ERROR: Can't promote 'M2': 'M1' is the writer, so no transaction has to "
+                   "be discarded. Use: mmm_control move_role writer M2.\n")
         self.assertEqual((self.calls("crm_resource"), self.calls("attrd_updater")), ([], []))
 
 

@@ -58,7 +58,7 @@ class ABinaryLogWithoutRoom(MondTest):
         since = time.time()
         self.begin_write("app")
         self.wait_for_report(since, PATIENCE + 2 * PERIOD)
-        self.assertIn(f"and there is no room in {self.logs}", self.log())
+        self.assertIn(f"and there is no disk space in {self.logs}", self.log())
         for action in ("demote", "stop"):
             self.assertLess(self.do(self.host, action).seconds, patient(1))
             self.assertEqual(self.host.servers(), [])
@@ -92,6 +92,6 @@ class ABinaryLogWithoutRoom(MondTest):
         data = self.mounted("small", "64m")
         self.host.run("cp", "-a", "--sparse=always", self.host.path("data") + "/.", data)
         self.fill(data)
-        outcome = self.do(self.host, "start", GENERIC, f"no room is left in {data}; make room", datadir=data)
+        outcome = self.do(self.host, "start", GENERIC, f"no disk space is left in {data}; free some", datadir=data)
         self.assertLess(outcome.seconds, patient(1))
         self.assertEqual(self.host.servers(), [])

@@ -150,7 +150,7 @@ class TheService(HealthTest):
         for words, status, told in ((["--listen", str(PORT)], 1, "could not listen at port 8008: Address already in use"),
                                     (["--listen", "localhost:1"], 2, "numeric address"), ([], 2, "name one check"),
                                     (["writer"], 2, "no such check"), (["replica", "--lag", "x"], 2, "seconds"),
-                                    (["--resource", "../x", "primary"], 2, "no name of a resource")):
+                                    (["--resource", "../x", "primary"], 2, "not a valid resource name")):
             done = self.command(*words)
             self.assertEqual((done.returncode, done.stdout), (status, ""), words)
             self.assertIn(told, done.stderr)

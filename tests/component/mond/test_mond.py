@@ -55,7 +55,7 @@ class AServerThatDies(MondTest):
         self.wait_for_report(time.time(), 1)
         self.do(self.host, "start")
         self.assertEqual(self.daemon(), daemon)
-        wait_until(lambda: self.log().count("watches the server") == 2, "it watches the new server")
+        wait_until(lambda: self.log().count("watching the server") == 2, "it watches the new server")
         self.host.cluster_calls()
         self.host.signal(signal.SIGKILL)
         self.wait_for_report(time.time(), 1)
@@ -69,7 +69,7 @@ class AServerThatDies(MondTest):
         self.host.manage(True)
         self.started()
         self.host.manage(False)
-        wait_until(lambda: "does not look after the server" in self.log(), "the daemon has looked")
+        wait_until(lambda: "does not manage the server" in self.log(), "the daemon has looked")
         self.host.signal(signal.SIGKILL)
         wait_until(lambda: len(self.reports()) == 1, "it is told")
         self.host.manage(True)
@@ -159,11 +159,11 @@ class AServerThatRefuses(MondTest):
             wait_until(lambda: not self.daemons(), "the daemon is gone")
             clients.extend(self.host.take_all_connections(others=1))
             self.monitor(self.host, DEGRADED)
-            self.wait_for_log("cannot be asked: could not connect to socket")
+            self.wait_for_log("cannot check the server: could not connect to socket")
             self.assertIn("Too many connections", self.log())
             clients.pop().close()
             clients.pop().close()
-            self.wait_for_log("can be asked again")
+            self.wait_for_log("can check the server again")
             cursor.execute("SET GLOBAL max_connections = 100")
         self.assertEqual(self.reports(), [])
 
@@ -174,7 +174,7 @@ class AServerThatRefuses(MondTest):
         self.wait_for_log("Access denied")
         self.host.sql("SET sql_log_bin = 0",
                       f"SET PASSWORD FOR mmm_agent@localhost = PASSWORD('{PASSWORDS['mmm_agent']}')")
-        self.wait_for_log("can be asked again")
+        self.wait_for_log("can check the server again")
         self.assertEqual(self.reports(), [])
         self.assertNotIn(PASSWORDS["mmm_agent"], self.log())
 
@@ -280,7 +280,7 @@ class TheDaemon(MondTest):
         self.wait_for_lock()
         os.kill(outside, signal.SIGKILL)
         self.assertEqual(child.wait(patient(LIMIT)), 0)
-        self.assertIn("executor has ended", self.log())
+        self.assertIn("pacemaker-execd has ended", self.log())
 
     def wait_for_lock(self):
         wait_until(lambda: os.path.exists(self.host.root(LOCK)), "the lock is there")
@@ -290,7 +290,7 @@ class TheDaemon(MondTest):
         self.do(self.host, "stop")
         child = self.launch("mysql", variables={"MMM_EXECUTOR": "4194303"})
         self.assertEqual(child.wait(patient(LIMIT)), 0)
-        self.assertIn("executor has ended", self.log())
+        self.assertIn("pacemaker-execd has ended", self.log())
 
     def test_ends_when_its_lock_is_removed(self):
         daemon = self.started()
@@ -389,20 +389,20 @@ class AWriterWithoutItsCluster(MondTest):
         self.addCleanup(client.close)
         wait_until(self.has_closed, "the writer is closed", self.LEASE + LIMIT)
         self.assertLess(time.monotonic() - since, patient(self.LEASE + 1))
-        self.wait_for_log("m1 is closed for writes")
-        self.assertRegex(self.log(), "corosync has not answered for . s: closing the writer")
+        self.wait_for_log("m1 is read-only at")
+        self.assertRegex(self.log(), "corosync has not answered for . s: making the writer read-only")
         with self.assertRaises(pymysql.err.OperationalError):
             client.ping(reconnect=False)
-        self.do(self.host, "monitor", FAILED_PROMOTED, "mmm_mond closed the writer: corosync has not answered",
+        self.do(self.host, "monitor", FAILED_PROMOTED, "mmm_mond made the writer read-only: corosync has not answered",
                 meta={"interval": 2000, "role": "Promoted"})
 
     def test_is_killed_when_it_cannot_be_closed(self):
         since = self.open_writer(check_timeout=60)
-        self.wait_for_log("watches the server")
+        self.wait_for_log("watching the server")
         self.host.signal(signal.SIGSTOP)
         wait_until(lambda: not self.host.servers(), "the server is gone", self.LEASE + LIMIT)
         self.assertLess(time.monotonic() - since, patient(self.LEASE + 1))
-        self.assertIn("could not close the server for writes, ending it instead", self.log())
+        self.assertIn("could not make the server read-only, killing it instead", self.log())
 
     def test_is_closed_when_its_demotion_was_killed(self):
         self.open_writer()
@@ -410,7 +410,7 @@ class AWriterWithoutItsCluster(MondTest):
             file.write("demote:0")
         self.assertNotEqual(self.host.begin("demote", {}).wait(patient(LIMIT)), 0)
         wait_until(self.has_closed, "the writer is closed", self.LEASE + LIMIT)
-        self.assertIn("closing the writer", self.log())
+        self.assertIn("making the writer read-only, because", self.log())
 
     def test_is_closed_when_its_promotion_has_outlived_the_executor(self):
         self.host.parameters["lease"] = self.LEASE
@@ -420,7 +420,7 @@ class AWriterWithoutItsCluster(MondTest):
         with open(self.host.root("/run/mmm-ha/mysql-mysql.replication-lock"), "a", encoding="ascii") as lock:
             fcntl.flock(lock, fcntl.LOCK_EX)  # as a promotion that is under way
             launched = self.launch("mysql", variables={"MMM_EXECUTOR": "4194303"})
-            self.wait_for_log("stays for the writer's lease")
+            self.wait_for_log("keeps running, to make the writer read-only")
             daemon = self.daemon()
             os.kill(daemon, signal.SIGSTOP)  # so that it does not see the lock change hands
         try:
@@ -440,7 +440,7 @@ class AWriterWithoutItsCluster(MondTest):
         since = self.open_writer()
         self.do(self.host, "demote")
         wait_until(lambda: time.monotonic() - since > self.LEASE + 1, "more than the lease", LIMIT)
-        self.assertNotIn("closing the writer", self.log())
+        self.assertNotIn("making the writer read-only, because", self.log())
 
 
 def _child_of(pid):

@@ -234,7 +234,7 @@ class AMonitor(OneHost):
         self.do(self.host, "start")
         self.host.sql("SET GLOBAL read_only=0")
         outcome = self.monitor(self.host)
-        self.assertIn("was open for writes without being promoted", outcome.log)
+        self.assertIn("was writable without being promoted", outcome.log)
         self.assertTrue(self.read_only())
 
     def test_gives_the_cluster_time_to_relieve_a_writer_that_somebody_closed(self):

@@ -89,8 +89,8 @@ class WritesInAnEncryptedLog(AnOldWriter):
         encrypt_logs(host)
 
     def test_are_taken_back_and_kept_though_nobody_can_tell_which(self):
-        self.assertRegex(self.come_back(), r"crash recovery rolled back transactions, and nobody can tell which: the binary log is "
-                                           r"encrypted; its last \d+ bytes are kept in /var/lib/mmm-ha/archive/")
+        self.assertRegex(self.come_back(), r"crash recovery rolled back transactions, that could not be identified: the binary log "
+                                           r"is encrypted; the binary log's last \d+ bytes are kept in /var/lib/mmm-ha/archive/")
         self.assertEqual(len(self.kept_logs()), 1)
         self.assert_follows_again()
 
@@ -102,7 +102,7 @@ class ADefinitionBehindThem(AnOldWriter):
 
     def test_sets_the_old_writer_apart_with_all_it_has(self):
         log = self.come_back()
-        self.assertIn("crash recovery could not take back what no other host had acknowledged", log)
+        self.assertIn("crash recovery could not roll back the transactions that no other host had acknowledged", log)
         self.assertIn("quarantined: m1 has transactions that the writer m2 lacks", log)
 
 

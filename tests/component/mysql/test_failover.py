@@ -36,7 +36,8 @@ class AFailover(Replication):
     def test_is_no_reason_to_follow_anybody_else(self):
         self.s1.sql("STOP SLAVE", f"CHANGE MASTER TO MASTER_HOST='{ADDRESSES['m2']}'", "START SLAVE")
         told = self.monitor(self.s1)
-        self.assertIn("s1 replicates from 192.0.2.2, which is not the writer m1: somebody has changed that", told.log)
+        self.assertIn("s1 replicates from 192.0.2.2, which is not the writer m1: the source was changed outside the cluster",
+                      told.log)
         self.wait_for_source(self.s1, "m1")
         self.write(self.m1)
         self.wait_for_rows(self.s1, 4)
@@ -145,7 +146,7 @@ class AFailover(Replication):
         self.do(self.m2, "start")
         self.assertEqual(self.m2.replication()["Gtid_IO_Pos"], "", "the server knows what it received after all")
         outcome = self.promote_m2()
-        self.assertIn("apply the kept relay log from", outcome.log)
+        self.assertIn("apply the existing relay log from", outcome.log)
         self.assertEqual(self.rows(self.m2), 8)
         self.assertIsNone(self.m2.replication())
         self.told_of_writer(self.s1, "m2")
@@ -192,8 +193,8 @@ class AFailover(Replication):
         self.m2.sql("STOP SLAVE")
         self.receive_without_applying(self.s1, 2)
         self.m1.signal(signal.SIGKILL)
-        outcome = self.promote_m2(GENERIC, "s1 received transactions up to", "its applier stands still")
-        self.assertNotIn("waiting with the promotion", outcome.log)
+        outcome = self.promote_m2(GENERIC, "s1 received transactions up to", "its replication SQL thread is stopped")
+        self.assertNotIn("the promotion is waiting", outcome.log)
         self.s1.sql("START SLAVE SQL_THREAD")
         self.promote_m2()
         self.assertEqual(self.rows(self.m2), 5)
@@ -213,7 +214,7 @@ class AFailover(Replication):
 
     def test_fetches_what_a_restarted_slave_had_received(self):
         outcome = self.restart_slave_without_a_writer("m1")
-        self.assertIn("apply the kept relay log from", outcome.log)
+        self.assertIn("apply the existing relay log from", outcome.log)
         self.assertEqual(self.rows(self.s1), 7)
         self.assertIsNone(self.s1.replication())
         self.promote_m2()
@@ -228,7 +229,7 @@ class AFailover(Replication):
             written.append(self.m1.value("@@global.gtid_binlog_pos"))
         written = []
         started = self.restart_slave_without_a_writer("m1", write_what_takes_long)
-        self.assertIn("is not promoted yet, it applies what it received", started.log)
+        self.assertIn("is not promoted yet, it is applying its relay log", started.log)
         self.do(self.s1, "stop", meta={"promotable": "true"}, durability="lossless")
         with open(self.s1.root("/run/cluster-calls"), encoding="utf-8") as calls:
             self.assertRegex(calls.read(), f"--name=mmm-gone-mysql .*{written[0]}")
@@ -246,7 +247,7 @@ class AFailover(Replication):
         self.lose_the_relay_log(self.s1)
         self.do(self.s1, "start")
         outcome = self.promote_m2(GENERIC, "the relay log of s1 was not read to its end",
-                                  "the server could not open it when it started")
+                                  "the server could not open its relay log at startup")
         self.assertLess(outcome.seconds, patient(5) + 5)  # the agent waits 5 s for this mock of a cluster to take its score
         self.s1.sql("RESET SLAVE ALL")
         self.promote_m2()
@@ -256,9 +257,9 @@ class AFailover(Replication):
         self.m2.sql("SET sql_log_bin=0", "SET GLOBAL read_only=0", f"INSERT INTO app.t VALUES ({self.last_id()}, 7)",
                     "SET GLOBAL read_only=1")
         self.m1.signal(signal.SIGKILL)
-        outcome = self.promote_m2(GENERIC, "of the relay log is applied: the applier stopped with error 1062")
-        self.assertNotIn("waiting with the promotion", outcome.log)
-        self.promote_m2(GENERIC, "the applier of m2 stopped with error 1062")
+        outcome = self.promote_m2(GENERIC, "of the relay log is applied: the replication SQL thread stopped with error 1062")
+        self.assertNotIn("the promotion is waiting", outcome.log)
+        self.promote_m2(GENERIC, "the replication SQL thread of m2 stopped with error 1062")
 
     def hold_up_the_applier(self):
         """A lock in the way of what m2 has received; gives what releases it."""
@@ -275,14 +276,14 @@ class AFailover(Replication):
             holder.query("FLUSH TABLES WITH READ LOCK")
             self.m1.signal(signal.SIGKILL)
             outcome = self.promote_m2()
-        self.assertIn("a lock of a client holds up what m2 has to apply", outcome.log)
+        self.assertIn("a client's lock blocks transactions that m2 has to apply", outcome.log)
         self.assertLess(outcome.seconds, patient(4))
         self.assertEqual(self.rows(self.m2), 8)
 
     def test_that_takes_too_long_ends_in_time_and_says_why(self):
         release = self.hold_up_the_applier()
         self.m1.signal(signal.SIGKILL)
-        outcome = self.do(self.m2, "promote", GENERIC, "could not put the promotion off", meta={"timeout": 3000},
+        outcome = self.do(self.m2, "promote", GENERIC, "could not postpone the promotion", meta={"timeout": 3000},
                           lists=self.dead_writer_lists("m1", "m2"))
         self.assertLess(outcome.seconds, patient(3))
         self.assertEqual(self.m2.value("@@global.read_only"), 1)
@@ -307,7 +308,7 @@ class AFailover(Replication):
     def test_is_refused_when_another_host_lets_the_agent_not_in(self):
         self.s1.sql("DROP USER mmm_agent@'192.0.2.%'")
         self.m1.signal(signal.SIGKILL)
-        self.promote_m2(GENERIC, "the server of s1 turns the agent away", "let the agent's account in")
+        self.promote_m2(GENERIC, "the server of s1 refuses the agent's login", "allow the agent's account to log in")
         self.assertEqual(self.m2.value("@@global.read_only"), 1)
 
     def test_is_refused_when_another_host_is_full(self):
@@ -352,7 +353,8 @@ class AfterAPowerCut(Replication):
             with open(self.m2.root(f"/run/{name}"), "w", encoding="utf-8") as file:
                 file.write(text)
         lists = {"active": "m2", "unpromoted": "m2", "promote": "m2"}
-        self.do(self.m2, "promote", GENERIC, "m2 may lack what it had acknowledged to the last writer", "bring m1 back", lists=lists,
+        self.do(self.m2, "promote", GENERIC, "m2 may lack transactions that it acknowledged (semi-sync) to the last writer",
+                "bring m1 back", lists=lists,
                 meta={"notify_all_uname": "m1 m2"})
         self.do(self.m1, "start")
         self.promote(self.m1)
@@ -483,7 +485,7 @@ class AReplicaWithMore(Replication):
         self.s1.sql("INSERT INTO app.t (v) VALUES (99)")  # root may write on a read-only server
         self.m1.signal(signal.SIGKILL)
         outcome = self.do(self.m2, "promote", lists=self.dead_writer_lists("m1", "m2"))
-        self.assertIn("s1 is no master and left out: it wrote 4294967292-3-1 itself", outcome.log)
+        self.assertIn("s1 is not a master and is ignored: it wrote 4294967292-3-1 itself", outcome.log)
         self.assertEqual(self.rows(self.m2), 3)
         self.told_of_writer(self.s1, "m2")
         wait_until(lambda: "4294967292-3-1" in self.s1.state().get("quarantine", ""), "s1 is quarantined")

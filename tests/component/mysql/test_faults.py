@@ -70,7 +70,7 @@ class AHungServer(ARunningServer):
     def test_is_ended_by_a_demotion(self):
         outcome = self.do(self.host, "demote")
         self.assertEqual(self.host.servers(), [])
-        self.assertIn("ending it instead", outcome.log)
+        self.assertIn("killing it instead", outcome.log)
         self.assertLess(outcome.seconds, patient(6))
         self.probe(self.host, NOT_RUNNING)
 
@@ -126,7 +126,7 @@ class AServerThatLetsTheAgentNotIn(ARunningServer):
 
     def test_is_ended_by_a_demotion_as_it_cannot_be_closed(self):
         outcome = self.do(self.host, "demote")
-        self.assertIn("ending it instead", outcome.log)
+        self.assertIn("killing it instead", outcome.log)
         self.assertEqual(self.host.servers(), [])
 
     def test_is_stopped(self):
@@ -172,7 +172,7 @@ class ADemotion(ARunningServer):
     def test_ends_a_client_that_holds_a_table_lock(self):
         client = self.client("LOCK TABLES app.t WRITE")
         outcome = self.demote(max_kill_retries=1)
-        self.assertIn("ending them", outcome.log)
+        self.assertIn("ending the client sessions", outcome.log)
         self.assertLess(outcome.seconds, patient(6))
         self.assert_gone(client)
 

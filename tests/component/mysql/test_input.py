@@ -82,7 +82,8 @@ class ACredentialsFile(WrongInput):
     def test_is_readable_by_others(self):
         for mode in (0o640, 0o604, 0o644):
             os.chmod(self.host.path("credentials.cnf"), mode)
-            self.refuse_value(ARGS, "credentials", self.host.path("credentials.cnf"), "others", "chmod 600 it")
+            self.refuse_value(ARGS, "credentials", self.host.path("credentials.cnf"), "users other than its owner",
+                              "chmod 600 it")
 
     def test_lacks_an_account(self):
         for user in ("mmm_agent", "mmm_replication"):

@@ -41,9 +41,11 @@ class APreflight(MysqlTest):
         self.m1.sql("REVOKE READ_ONLY ADMIN, CONNECTION ADMIN ON *.* FROM mmm_agent@localhost",
                     "CHANGE MASTER TO MASTER_HOST='192.0.2.70', MASTER_USE_GTID=no")
         expected = ("server_id 2 is used by m2", 'log_slave_updates is "OFF"', 'gtid_strict_mode is "OFF"',
-                    "auto_increment_offset is 2 here and on m2", 'binlog_format is "STATEMENT"', 'sync_binlog is "0"',
+                    "auto_increment_offset is 2 on this host and on m2",
+                    'binlog_format is "STATEMENT"', 'sync_binlog is "0"',
                     'replicate_ignore_db is "tmp"', "lacks privileges: READ_ONLY ADMIN, CONNECTION ADMIN;",
-                    "replicates from 192.0.2.70, which is no host's own address", "by file and position")
+                    "replicates from 192.0.2.70, which is not the fixed address of a cluster host",
+                    "by file and position")
         outcome = self.do(self.m1, "validate-all", ARGS, *expected, level=10)
         lines = [line for line in outcome.log.splitlines() if "ERROR: m1: " in line]
         self.assertEqual(len(lines), len(expected) + 1, outcome)  # one each, and all of them as the reason
@@ -68,7 +70,7 @@ class APreflight(MysqlTest):
         self.start()
         self.do(self.m1, "validate-all", ARGS, "cannot be reached at this host's own address 192.0.2.1", level=10)
         outcome = self.do(self.m2, "validate-all", level=10)
-        self.assertIn("WARNING: m2: the server of m1 cannot be reached from here", outcome.log)
+        self.assertIn("WARNING: m2: the server of m1 cannot be reached from this host", outcome.log)
 
     def test_names_what_the_binary_log_leaves_out(self):
         self.m1.configure(binlog_ignore_db="scratch")
@@ -79,7 +81,7 @@ class APreflight(MysqlTest):
         self.start()
         self.m1.sql("SET sql_log_bin = 0", "CREATE TABLE app.sessions (i INT) ENGINE=MEMORY",
                     "GRANT SELECT ON app.* TO mmm_agent@localhost")
-        self.assertIn("differ from the writer's then: app.sessions;", self.do(self.m1, "validate-all", level=10).log)
+        self.assertIn("then differ from the writer's: app.sessions;", self.do(self.m1, "validate-all", level=10).log)
 
     def test_degrades_a_writer_and_leaves_it_open(self):
         self.m1.configure(sync_binlog=0)
@@ -93,7 +95,7 @@ class APreflight(MysqlTest):
         self.do(self.m1, "validate-all", level=10)
 
     def test_without_a_server_says_so(self):
-        self.do(self.m1, "validate-all", GENERIC, "could not run the preflight", "could not connect", level=10)
+        self.do(self.m1, "validate-all", GENERIC, "could not check the host's setup", "could not connect", level=10)
 
 
 if __name__ == "__main__":

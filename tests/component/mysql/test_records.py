@@ -78,7 +78,8 @@ class ACrashedLog(MysqlTest):
 
     def test_that_cannot_be_copied_refuses_a_start_with_the_next_step(self):
         subprocess.run(self.host.inside("sh", "-c", FILL), check=True)
-        self.do(self.host, "start", PERMISSION, "make room in /var/lib/mmm-ha", "clean up", lists=BESIDE_M2)
+        self.do(self.host, "start", PERMISSION, "disk space", "in /var/lib/mmm-ha, then: pcs resource cleanup",
+                lists=BESIDE_M2)
         self.assertEqual(self.host.servers(), [])
         subprocess.run(self.host.inside("umount", "/var/lib/mmm-ha/archive"), check=True)
         self.do(self.host, "start", lists=BESIDE_M2)

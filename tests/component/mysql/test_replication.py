@@ -62,7 +62,7 @@ class WhatASlaveWritesByItself(Replication):
     def test_is_told_and_sets_nobody_apart(self):
         self.write_among_others("FLUSH TABLES", "CREATE USER only_here@localhost")
         told = self.monitor(self.s1).log
-        self.assertRegex(told, r"changed nothing that it replicates: FLUSH TABLES \(\d+-\d+-1\), CREATE USER only_here")
+        self.assertRegex(told, r"changed no replicated data: FLUSH TABLES \(\d+-\d+-1\), CREATE USER only_here")
         self.assertTrue(self.follows(self.s1, "m1"))
         self.assertNotIn("wrote", self.monitor(self.s1).log)
 
@@ -104,7 +104,7 @@ class AReceiverThatDoesNotAcknowledge(Replication):
         self.wait_for_source(self.m2, "m1")
         wait_until(lambda: self.acknowledging() == 1, "one replica acknowledges")
         outcome = self.monitor(self.m2)
-        self.assertIn("does not acknowledge what it receives", outcome.log)
+        self.assertIn("sends no semi-sync acknowledgements", outcome.log)
         wait_until(lambda: self.acknowledging() == 2, "both replicas acknowledge")
         self.assertNotIn("acknowledge", self.monitor(self.m2).log)
 
@@ -124,7 +124,7 @@ class AReceiverThatDoesNotAcknowledge(Replication):
             self.monitor(host)
         wait_until(lambda: self.acknowledging() == 2, "both replicas acknowledge")
         outcome = self.monitor(self.m1, PROMOTED, role="Promoted")
-        self.assertIn("has received already: acknowledged them", outcome.log)
+        self.assertIn("had received them: the agent has acknowledged them", outcome.log)
         for commit in commits:
             commit.join(patient(5))
             self.assertFalse(commit.is_alive())
@@ -149,7 +149,7 @@ class AReplicaWithAnOldPassword(Replication):
             for user, password in PASSWORDS.items()), 0o600)
         self.write(self.m1, 3)
         outcome = self.monitor(self.m2)
-        self.assertIn("replication logs in to m1 with the account that the file credentials has now", outcome.log)
+        self.assertIn("replication logs in to m1 with the account and password that are now in the credentials file", outcome.log)
         self.wait_for_source(self.m2, "m1")
         self.wait_for_rows(self.m2, 3)
 
@@ -173,7 +173,7 @@ class AWriterFullOfWaitingClients(Replication):
         wait_until(lambda: self.m2.replication()["Last_IO_Errno"] == 1040, "the replica is turned away")
         idle.pop().close()  # the one place that the server keeps for administrators
         outcome = self.monitor(self.m2)
-        self.assertIn("making room for replication", outcome.log)
+        self.assertIn("freeing one for replication", outcome.log)
         for commit in commits:
             commit.join(patient(5))
             self.assertFalse(commit.is_alive())
@@ -249,11 +249,11 @@ class APlannedMove(Replication):
         outcome = self.do(self.m1, "demote", lists=self.move_lists("m1", "m2"), max_kill_retries=1)
         for client in clients:
             client.join()
-        self.assertIn("ending them", outcome.log)
+        self.assertIn("ending the client sessions", outcome.log)
         self.assertEqual(self.m1.servers(), servers, outcome)
 
     def test_is_refused_while_the_old_writer_is_open(self):
-        self.do(self.m2, "promote", GENERIC, "m1 is still open for writes", lists=self.move_lists("m1", "m2"))
+        self.do(self.m2, "promote", GENERIC, "m1 is still writable", lists=self.move_lists("m1", "m2"))
         self.assertEqual(self.m2.value("@@global.read_only"), 1)
 
     def test_waits_for_what_the_candidate_still_lacks(self):
@@ -337,7 +337,7 @@ class AReplicaThatComesBack(Replication):
             client.query("INSERT INTO app.t (v) VALUES (1)")
             wait_until(lambda: not self.greets(self.m1), "MariaDB waits for the former connection")
             outcome = self.monitor(self.m1, PROMOTED, role="Promoted")
-        self.assertIn("ended the connection from 192.0.2.", outcome.log)
+        self.assertIn("closed a stale connection from 192.0.2.", outcome.log)
         self.assertLess(outcome.seconds, patient(2.5))
         self.assertTrue(self.greets(self.m1))
         self.wait_for_source(self.m2, "m1")

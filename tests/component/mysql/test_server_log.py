@@ -59,7 +59,7 @@ class AServerWithoutAnErrorLog(OneHost):
 
     def test_gets_no_file_in_a_folder_that_others_may_change(self):
         self.shell(f"install -d -o mysql {FOLDER}")
-        self.assertIn("give it to root", self.do(self.host, "start").log)
+        self.assertIn("set its owner to root", self.do(self.host, "start").log)
         self.assertEqual(os.listdir(self.host.root(FOLDER)), [])
 
 

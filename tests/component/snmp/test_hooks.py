@@ -75,14 +75,14 @@ class Hooks(unittest.TestCase):
         done = self.move(f"program={hook}\ntimeout=1")
         self.assertLess(time.monotonic() - began, patient(5))
         self.assertEqual(done.returncode, 1)
-        self.assertIn("did not end in time", done.stderr)
+        self.assertIn("did not finish in time", done.stderr)
         wait_until(lambda: not os.path.exists(f"/proc/{self.lines()[0]}/exe"), "the child is gone")
 
     def test_that_fail_or_are_set_up_wrongly_are_logged(self):
         hook = self.program("echo no network >&2; exit 7")
-        for group, told in ((f"program={hook}", "ended with 7: no network"), ("program=/nowhere", "could not execute"),
+        for group, told in ((f"program={hook}", "exited with status 7: no network"), ("program=/nowhere", "could not execute"),
                             ("program=mail", "absolute path"), (f"program={hook}\ntimeout=60", "from 1 to 20"),
-                            (f"program={hook}\nevents=moved", "writer_moved"), (f"program={hook}\nversion=3", "not an option")):
+                            (f"program={hook}\nevents=moved", "writer_moved"), (f"program={hook}\nversion=3", "not a valid option")):
             done = self.move(group)
             self.assertEqual(done.returncode, 1, group)
             self.assertIn(told, done.stderr)

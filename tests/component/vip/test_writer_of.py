@@ -55,7 +55,7 @@ class TheWritersAddress(VipTest):
         self.peer.ip("addr", "add", f"{V4}/24", "dev", "eth0")
         parameters = {**self.parameters, "nodad": "false"}
         started = self.do("start", **parameters)
-        self.assertRegex(started.log, f"address {V4} is in use.*asking again when the server opens")
+        self.assertRegex(started.log, f"address {V4} is in use.*checking again when the database server becomes writable")
         self.open.touch()
         self.do("monitor", **parameters)
         self.assertFalse(self.is_there())
