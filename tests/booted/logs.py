@@ -8,21 +8,23 @@ OUR_LINE = re.compile(r"^\S+ \S+ (mysql|vip|transfer|mmm_\w+)\S*: (ERROR|WARNING
 BLAME = re.compile(r"NOTICE: .*(from ONLINE to REPLICATION_FAIL|is flapping)")
 
 # An emulated host is slow, and may say so in a warning.
-SLOWNESS = (r"WARNING: .*(did not end in time|Lost connection to server|Can't connect to server on .*\((110|115)\))",
-            r"WARNING: nobody told this host that \w+ is the writer", r"WARNING: not checked: ")
+SLOWNESS = (r"WARNING: .*(did not (end|finish) in time|Lost connection to server|Can't connect to server on .*\((110|115)\))",
+            r"WARNING: this host missed the notification that \w+ is the writer", r"WARNING: not checked: ")
 WITHOUT_REPLICA = (r"commits of clients wait, because no replica is connected", r"commits of clients wait for a replica, and go on waiting",
-                   r"commits of clients waited for what a replica has received already")
-RECOVERY = (r"crash recovery rolled back", r"which that host has left behind", r"a failover needs a new login to .*Can't connect")
-POWER = (r"has lost its power, and perhaps received transactions", r"could not read master.info or relay-log.info", *RECOVERY)
+                   r"commits of clients waited for a semi-sync acknowledgement, although a replica had received them")
+RECOVERY = (r"crash recovery rolled back", r"closed a stale connection from", r"a failover needs a new login to .*Can't connect")
+POWER = (r"has lost its power, and may have lost received transactions", r"could not read master.info or relay-log.info", *RECOVERY)
 # By event of a scenario, the lines that the event makes true.
 TRUE_AFTER = {
-    "killed": (r"the server \(pid \d+\) has ended: telling the cluster", r"the server does not run", *RECOVERY, *WITHOUT_REPLICA),
+    "killed": (r"the server \(pid \d+\) has ended: reporting the failure to the cluster",
+               r"the server does not run", *RECOVERY, *WITHOUT_REPLICA),
     "lost": (*POWER, *WITHOUT_REPLICA),
-    "cut": (r"corosync has not answered|has no quorum|has lost (its )?quorum", r"could not close the server for writes, ending it instead",
-            r"the server \(pid \d+\) has ended: telling the cluster"),
+    "cut": (r"corosync has not answered|has no quorum|has lost (its )?quorum", r"could not make the server read-only, killing it instead",
+            r"the server \(pid \d+\) has ended: reporting the failure to the cluster"),
     "blackout": (*POWER, *WITHOUT_REPLICA),
-    "accepted": (r"may lack what it had acknowledged", r"does not answer and may hold", r"waiting with the promotion", r"quarantined: "),
-    "alone": (r"cannot go on without a replica yet", r"commits alone, and has the only copy"),
+    "accepted": (r"may lack transactions that it acknowledged", r"does not answer and may hold",
+                 r"the promotion is waiting", r"quarantined: "),
+    "alone": (r"cannot go on without a replica yet", r"commits without semi-sync, and has the only copy"),
 }
 
 

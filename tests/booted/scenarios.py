@@ -238,7 +238,7 @@ def selinux_confines_the_server(site, writes, _writer):
 def a_pair_loses_its_replica(site, writes, writer):
     other = site.other_master(writer)
     other.pull_power()
-    wait_until(lambda: None if "one copy only" in (shown := writer.attempt("mmm_control show").stdout) else shown, 300, "the writer alone", 3)
+    wait_until(lambda: None if "only one copy" in (shown := writer.attempt("mmm_control show").stdout) else shown, 300, "the writer alone", 3)
     writes.wait_for_more()
     expect(site.writer() is writer, "the writer has moved")
     other.power_on()

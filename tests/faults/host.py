@@ -247,7 +247,7 @@ def the_only_acknowledging_replica_cannot_read_its_source(scene):
     def decision():
         if scene.shell(scene.other, "mysql -Ne 'SELECT @@read_only' || true").strip() == "0":
             return "opened"  # an opening without the slave's last writes shows as their loss
-        return "slave1 may lack what it had acknowledged" in scene.shell(scene.other, "mmm_control why || true") and "refused"
+        return "slave1 may lack transactions that it acknowledged" in scene.shell(scene.other, "mmm_control why || true") and "refused"
     scene.note(scene.wait_for("an opening or a refusal", decision, 120))
     scene.heal_replication(scene.other)
     switch_on(scene, scene.writer_)

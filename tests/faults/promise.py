@@ -86,7 +86,7 @@ def a_replica_outside_acknowledges(scene):
         scene.cut_replication(scene.writer_, scene.other, "slave1")
         scene.writes_for(1)
         scene.power(scene.writer_, "off")
-        scene.logs(scene.other, "acknowledges commits, which no host of the cluster may have")
+        scene.logs(scene.other, "acknowledges commits, so those commits may be missing on every host of the cluster")
         stays_closed(scene, scene.other)
     switch_on(scene, scene.writer_)
     scene.writes_go_on(120)
@@ -101,7 +101,7 @@ def a_slave_that_filters(scene):
     becomes_a_bystander(scene, "replicate_ignore_table=app.audit")
     strangers = scene.lab("logs", scene.other).count("a replica outside the cluster")
     lose_the_writer_while_only_the_slave_receives(scene, lambda: commits_wait(scene))
-    scene.logs(scene.other, "slave1 has acknowledged nothing that", 5)
+    scene.logs(scene.other, "slave1 has acknowledged no transaction that", 5)
     switch_on(scene, scene.writer_)
     scene.writes_go_on()
     assert scene.lab("logs", scene.other).count("a replica outside the cluster") == strangers, "the lost writer is no stranger"
@@ -175,7 +175,7 @@ def read_only_is_persisted(scene):
     scene.kill(scene.writer_)
     scene.wait(f"writer={scene.other}")
     scene.wait_back(scene.writer_)
-    assert "was open for writes without being promoted" not in scene.lab("logs", scene.writer_)
+    assert "was writable without being promoted" not in scene.lab("logs", scene.writer_)
     scene.why_says(f"{scene.writer_}: SET PERSIST has stored read_only=OFF", "RESET PERSIST read_only")
     scene.sql(scene.writer_, "RESET PERSIST")
     scene.why_is_silent_on("PERSIST")
@@ -217,7 +217,7 @@ def a_second_channel(scene):
         feed(4)
         assert "erp" in scene.sql("slave1", "SHOW ALL SLAVES STATUS" if scene.is_mariadb else "SHOW REPLICA STATUS")
         scene.sql(scene.other, "STOP SLAVE 'erp'" if scene.is_mariadb else "STOP REPLICA FOR CHANNEL 'erp'")
-        scene.why_is_silent_on("a named channel receives")
+        scene.why_is_silent_on("a named replication channel is running")
 
 
 @scenario(moves=1, servers=(MYSQL,), longest=90, spoils=True)
@@ -243,12 +243,12 @@ def the_writers_log_is_reset(scene):
     scene.run.stop()
     reset = "STOP REPLICA; RESET MASTER" + ("; STOP REPLICA; SET GLOBAL gtid_slave_pos=''" if scene.is_mariadb else "")
     scene.replica_sql(scene.writer_, reset)
-    scene.why_says(f"{scene.other} has transactions of the writer that the writer's binary log has forgotten", within=20)
+    scene.why_says(f"{scene.other} has transactions of the writer that are no longer in the writer's binary log", within=20)
     reply = scene.shell("slave1", f"mmm_control move_role writer {scene.other} 2>&1 || true")
     assert "ERROR" in reply and scene.writer() == scene.writer_, reply
     for node in (scene.other, "slave1"):
         scene.run_on(scene.writer_, "mmm_clone", node, "--from", scene.writer_, within=300)
-    scene.why_is_silent_on("has forgotten")
+    scene.why_is_silent_on("no longer in the writer's binary log")
     scene.run = type(scene.run)(scene.folder, name=scene.lab_name)
 
 
@@ -327,7 +327,7 @@ def a_transaction_is_skipped(scene):
         scene.wait_for("a second domain", lambda: "," in scene.sql("slave1", "SELECT @@global.gtid_slave_pos"))
     scene.sql("slave1", f"{opening}SET sql_log_bin=0; INSERT INTO app.skip VALUES (1)")
     scene.sql(scene.writer_, "INSERT INTO app.skip VALUES (1)")
-    advice = scene.why_says("slave1: its applier has stopped").partition("type there: ")[2]
+    advice = scene.why_says("slave1: its replication SQL thread has stopped").partition("run on that host: ")[2]
     gtid = re.search(r"transaction '([^']+)'", scene.sql("slave1", "SHOW SLAVE STATUS\\G"))
     for statements in advice.split("; and afterwards: "):
         scene.sql("slave1", statements.replace("GTID OF THE ERROR", gtid[1] if gtid else ""))
@@ -350,13 +350,13 @@ def a_promotion_waits(scene):
     show gives the candidate no writer's role and its own state, and why calls no server open."""
     scene.run_on(scene.other, "nft", "add table inet cut; add chain inet cut out { type filter hook output priority 0 ; }; "
                  f"add rule inet cut out ip daddr {scene.address('slave1')} tcp dport 3306 drop")
-    before = scene.lab("logs", scene.other).count("waiting with the promotion")
+    before = scene.lab("logs", scene.other).count("the promotion is waiting")
     scene.power(scene.writer_, "off")
-    scene.logs(scene.other, "waiting with the promotion", before=before)
+    scene.logs(scene.other, "the promotion is waiting", before=before)
     _, state, roles = scene.hosts()[scene.other]
     why = scene.control("why", node=scene.other)
     assert state != "HARD_OFFLINE" and f"writer({WRITER_IP})" not in roles, scene.show()
-    assert "is being promoted" in why and "open for writes" not in why and "is the writer" not in why, why
+    assert "is being promoted" in why and "is writable" not in why and "is the writer" not in why, why
     scene.heal_replication(scene.other)
     scene.wait(f"writer={scene.other}")
     switch_on(scene, scene.writer_)
@@ -373,7 +373,7 @@ def start_slave_while_the_writer_is_lost(scene):
     scene.writes_for(0.5)
     scene.power(scene.writer_, "off")
     scene.sql("slave1", "STOP SLAVE; START SLAVE")
-    scene.logs(scene.other, "slave1 may lack what it had acknowledged", 30)
+    scene.logs(scene.other, "slave1 may lack transactions that it acknowledged", 30)
     stays_closed(scene, scene.other)
     switch_on(scene, scene.writer_)
     scene.writes_go_on(120)

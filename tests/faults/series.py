@@ -25,7 +25,7 @@ def go_through_all(scene):
     scene.power(scene.writer_, "on")
     come_back(scene, scene.writer_)
     told = scene.run_on(scene.other, "mmm_clone", "slave1", within=300)
-    assert "OK: slave1 has the data of " in told, told
+    assert "OK: slave1 was rebuilt from " in told, told
 
 
 @scenario(moves=3, servers=WITH_SEMI_SYNC)

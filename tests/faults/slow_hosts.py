@@ -85,7 +85,7 @@ def replicas_outlast_a_slow_fencing(scene):
 @scenario(moves=1, longest=45)
 def a_writer_is_cut_off_during_a_slow_fencing(scene):
     """The writer lives on without a network for 20 s. It does not claim that a replica has its waiting commits, and no replica is blamed."""
-    with slow_fencing(scene), never_logs(scene, scene.nodes, "has received already", "from ONLINE to REPLICATION_FAIL"):
+    with slow_fencing(scene), never_logs(scene, scene.nodes, "although a replica had received them", "from ONLINE to REPLICATION_FAIL"):
         scene.net(scene.writer_, "cut")
         scene.wait(f"writer={scene.other}")
         scene.writes_go_on()

@@ -14,7 +14,7 @@ from support.waiting import patient
 
 SECONDS_TO_GO_ALONE = 2
 FAULT_FILE = "/run/mmm-ha/mysql-mysql.fault"
-ONE_COPY = "there is one copy only"
+ONE_COPY = "the latest commits have only one copy"
 
 
 def is_alone_on_record(scene, node):
@@ -66,7 +66,7 @@ def kill_the_replica(scene):
 
 def power_off_the_replica(scene):
     """The other master's host loses its power: the writer goes on alone, as the forecast has said."""
-    assert "would go on alone" in scene.run_on(scene.writer_, "mmm_control", "plan", "lose", scene.other)
+    assert "would keep accepting writes without a replica" in scene.run_on(scene.writer_, "mmm_control", "plan", "lose", scene.other)
     scene.power(scene.other, "off")
     goes_on_alone(scene, scene.writer_)
     switch_on(scene, scene.other)

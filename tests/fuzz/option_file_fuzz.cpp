@@ -18,9 +18,9 @@ void require_no_secret(std::string message)
     std::erase_if(message, [](char c) { return c >= '0' && c <= '9'; });
     constexpr std::array<std::string_view, 5> known{
         "line : \"]\" is missing",
-        "line : no [group] stands above it",
+        "line : the option is not under a [group] header",
         "line : no name before \"=\"",
-        "line : files are not included here; write the accounts into this one",
+        "line : !include and !includedir are not supported; write the accounts into this file",
         "it is saved as UTF-; save it as UTF-"};
     require(std::ranges::find(known, message) != known.end());
 }

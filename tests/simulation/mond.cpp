@@ -116,7 +116,7 @@ void Mond::end_without_lease()
     if (lease_.is_needed()) {
         executor_look_.set(executor_look_interval, [this] { end_without_lease(); });
     } else {
-        mmm::log::info("the cluster's executor has ended, so this ends as well");
+        mmm::log::info("pacemaker-execd has ended, so mmm_mond exits too");
         loop_.stop();
     }
 }

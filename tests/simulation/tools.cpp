@@ -206,7 +206,7 @@ run_program(const std::vector<std::string>& argv, Deadline deadline, std::string
     scheduler.wait(std::min(duration / 2, left));
     if (duration > left) {
         scheduler.wait(std::max<simulation::Time>(left - duration / 2, 0));
-        return Error{Errc::timeout, cat("\"", argv.front(), "\" did not end in time")};
+        return Error{Errc::timeout, cat("\"", argv.front(), "\" did not finish in time")};
     }
     constexpr int share_of_failures = 20;
     const bool fails =

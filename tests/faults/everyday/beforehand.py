@@ -99,7 +99,7 @@ def the_other_master_skips_errors(scene):
     switch(scene, scene.other, slave_exec_mode="'IDEMPOTENT'")
     only_on(scene, scene.other, "DELETE FROM app.stock WHERE id = 1")
     scene.sql(scene.writer_, "UPDATE app.stock SET n = 7")
-    scene.note(scene.why_says(scene.other, "slave_exec_mode=IDEMPOTENT", "cannot take over without a loss"))
+    scene.note(scene.why_says(scene.other, "slave_exec_mode=IDEMPOTENT", "cannot take over without data loss"))
     assert "_exec_mode is" in scene.shell(scene.other, "crm_resource --resource mysql --validate=10 2>&1 || true")
     scene.kill(scene.writer_)
     scene.writes_go_on(120)

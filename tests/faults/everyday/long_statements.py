@@ -51,7 +51,7 @@ def lose_the_writer_during_a_long_statement(scene):
         begin_long_statement(scene, scene.other)
         server = process(scene, scene.other)
         scene.lab("mysqld", scene.writer_, "stop")
-        scene.wait_for("the reason", lambda: "applies what it received" in scene.control("why", node=scene.other), 60)
+        scene.wait_for("the reason", lambda: "is applying its relay log" in scene.control("why", node=scene.other), 60)
         scene.wait(f"writer={scene.other}", STATEMENT + 60)
         scene.writes_go_on()
         if process(scene, scene.other) != server:

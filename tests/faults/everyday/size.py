@@ -9,7 +9,7 @@ from support.crowd import agents_peak, crowd, fill_log
 from faults.scenario import BOTH, LOSSLESS, scenario
 
 LARGE = (*LOSSLESS, "--my-cnf", "max_connections=2500")
-CLOSED = "is closed for writes"
+CLOSED = "is read-only at "
 
 
 def sessions_of_app(scene, node):
@@ -65,9 +65,9 @@ def moves_behind_a_slow_statement(scene):
     began = time.time()
     delete_slowly(scene, writer, other)
     plan = scene.control("plan", "move_role", "writer", other)
-    assert re.search(r"would wait.*\n.*DELETE FROM app.nokey.*without a primary key: app.nokey", plan), plan
+    assert re.search(r"would wait.*\n.*DELETE FROM app.nokey.*without a primary key slow replication down: app.nokey", plan), plan
     told = scene.run_on(other, "sh", "-c", f"MMM_MOVE_TIMEOUT=3 mmm_control move_role writer {other} 2>&1")
-    assert re.search(r"waiting while writes go on(.|\n)*\nERROR: .*DELETE FROM app.nokey.*Nothing was changed", told), told
+    assert re.search(r"waiting \(clients can still write\)(.|\n)*\nERROR: .*DELETE FROM app.nokey.*Nothing was changed", told), told
     scene.note(told.strip().splitlines()[-1])
     assert scene.lab("logs", writer).count(CLOSED) == closings
     scene.move_to(other)

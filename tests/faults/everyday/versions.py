@@ -57,7 +57,7 @@ def ubuntus_package_sets_up_its_accounts(scene):
     for node, helper in ((scene.other, scene.writer_), (scene.writer_, scene.other)):
         with standby(scene, node):
             scene.shell(node, UBUNTUS_SCRIPT.format(password=password), within=180)
-        scene.logs(node, "changed nothing that it replicates: ALTER USER")
+        scene.logs(node, "changed no replicated data: ALTER USER")
         scene.wait(f"state={node}:ONLINE")
         follows_on(scene, node)
         scene.move_to(node)
