@@ -82,10 +82,10 @@ INSTANTIATE_TEST_SUITE_P(
             "banned",
             "configuration",
             "writer: M2 is the writer and has the role writer\n"
-            "writer: no other host could take over if M2 were lost. Next: see the lines of the "
-            "hosts\n"
-            "M1: the constraint cli-ban-mysql-clone-on-M1 keeps the database off it, left over "
-            "from a ban or a move. Next: pcs resource clear mysql-clone M1\n"
+            "writer: no other host could take over if M2 were lost. Next: see each host's line in "
+            "mmm_control why\n"
+            "M1: the constraint cli-ban-mysql-clone-on-M1 keeps the database from running on this "
+            "host, left over from a ban or a move. Next: pcs resource clear mysql-clone M1\n"
             "slave1: never becomes the writer: a slave, not named in the parameter masters\n"
             "readers: M1 has no address of the role reader: its state is ADMIN_OFFLINE\n"},
         Situation{
@@ -94,52 +94,56 @@ INSTANTIATE_TEST_SUITE_P(
             "cluster: maintenance-mode=true: the cluster changes nothing, whatever happens. Next: "
             "pcs property set maintenance-mode=false\n"
             "writer: M2 is the writer and has the role writer\n"
-            "writer: no other host would be promoted if M2 were lost, since the cluster does not "
-            "act. Next: see the lines of the cluster\n"
+            "writer: no other host would be promoted if M2 were lost, because the cluster has no "
+            "quorum or is PASSIVE. Next: see the \"cluster:\" lines in mmm_control why\n"
             "M1: may be promoted (score 100: it is more than max_backlog behind), but M2 is the "
-            "writer and keeps the role while well. Next: see the lines of the cluster\n"
+            "writer and keeps the role while it is healthy. Next: see the \"cluster:\" lines in "
+            "mmm_control why\n"
             "slave1: never becomes the writer: a slave, not named in the parameter masters\n"
-            "readers: M1 has no address of the role reader: the cluster moves nothing now\n"},
+            "readers: M1 has no address of the role reader: the cluster moves no address while it "
+            "is PASSIVE or has no quorum\n"},
         Situation{
             "unmanaged",
             "configuration",
-            "cluster: mysql-clone is unmanaged (is-managed=false): the cluster does not touch it. "
-            "Next: pcs resource manage mysql-clone\n"
+            "cluster: mysql-clone is unmanaged (is-managed=false): the cluster does not start, "
+            "stop or move it. Next: pcs resource manage mysql-clone\n"
             "writer: M2 is the writer and has the role writer\n"
-            "writer: no other host would be promoted if M2 were lost, since the cluster does not "
-            "act. Next: see the lines of the cluster\n"
+            "writer: no other host would be promoted if M2 were lost, because the cluster has no "
+            "quorum or is PASSIVE. Next: see the \"cluster:\" lines in mmm_control why\n"
             "M1: may be promoted (score 100: it is more than max_backlog behind), but M2 is the "
-            "writer and keeps the role while well. Next: see the lines of the cluster\n"
+            "writer and keeps the role while it is healthy. Next: see the \"cluster:\" lines in "
+            "mmm_control why\n"
             "slave1: never becomes the writer: a slave, not named in the parameter masters\n"
-            "readers: M1 has no address of the role reader: the cluster moves nothing now\n"},
+            "readers: M1 has no address of the role reader: the cluster moves no address while it "
+            "is PASSIVE or has no quorum\n"},
         Situation{
             "node-maintenance",
             "configuration",
-            "writer: M2 is in maintenance: the cluster changes nothing there. Next: pcs node "
-            "unmaintenance M2\n"
+            "writer: M2 is in maintenance: the cluster changes nothing on that host. Next: pcs "
+            "node unmaintenance M2\n"
             "writer: M2 is the writer and has the role writer\n"
             "writer: M1 would be promoted if M2 were lost: score 100, it is more than max_backlog "
             "behind\n"
             "slave1: never becomes the writer: a slave, not named in the parameter masters\n"
-            "readers: M1 has no address of the role reader: they move just now\n"},
+            "readers: M1 has no address of the role reader: the addresses are being moved\n"},
         Situation{
             "refused",
             "configuration",
             "writer: M1 is the writer and has the role writer\n"
-            "writer: no other host could take over if M1 were lost. Next: see the lines of the "
-            "hosts\n"
+            "writer: no other host could take over if M1 were lost. Next: see each host's line in "
+            "mmm_control why\n"
             "M2: promote failed at T1795260790: could not promote: stub refuses, 3 transactions of "
-            "M1 are missing here; Pacemaker keeps the database off until T1795260795 "
-            "(migration-threshold=1, failure-timeout=5s). Next: mend the cause, then pcs resource "
-            "cleanup mysql node=M2\n"
+            "M1 are missing here; Pacemaker does not start the database on this host until "
+            "T1795260795 (migration-threshold=1, failure-timeout=5s). Next: fix the cause, then "
+            "pcs resource cleanup mysql node=M2\n"
             "slave1: never becomes the writer: a slave, not named in the parameter masters\n"
             "readers: M2 has no address of the role reader: its state is HARD_OFFLINE\n"},
         Situation{
             "fenced",
             "configuration",
             "writer: M2 is the writer and has the role writer\n"
-            "writer: no other host could take over if M2 were lost. Next: see the lines of the "
-            "hosts\n"
+            "writer: no other host could take over if M2 were lost. Next: see each host's line in "
+            "mmm_control why\n"
             "M1: is not in the cluster (offline). Next: boot it, or start its cluster daemons: pcs "
             "cluster start M1\n"
             "slave1: never becomes the writer: a slave, not named in the parameter masters\n"
@@ -147,16 +151,15 @@ INSTANTIATE_TEST_SUITE_P(
         Situation{
             "no-quorum",
             "configuration",
-            "cluster: this part has no quorum (1 of 3 nodes are here; missing: M1, slave1), so "
-            "nothing is started or promoted here. Next: bring the missing nodes back, or the "
-            "network between them (corosync-quorumtool)\n"
-            "cluster: slave1 is lost and not fenced yet: until it is certain that it is off, "
-            "nothing it had is given to another host. Next: look at the fencing device (pcs "
-            "stonith history show slave1), or switch it off by hand and then: pcs stonith confirm "
-            "slave1\n"
+            "cluster: this part of the cluster has no quorum (1 of 3 nodes are online; missing: "
+            "M1, slave1), so it starts and promotes nothing. Next: bring the missing nodes back, "
+            "or repair the network between the nodes (corosync-quorumtool)\n"
+            "cluster: slave1 is lost and not fenced yet: its roles do not fail over until the node "
+            "is known to be off. Next: check the fencing device (pcs stonith history show slave1), "
+            "or power the node off by hand and then: pcs stonith confirm slave1\n"
             "writer: M2 is the writer and has the role writer\n"
-            "writer: no other host would be promoted if M2 were lost, since the cluster does not "
-            "act. Next: see the lines of the cluster\n"
+            "writer: no other host would be promoted if M2 were lost, because the cluster has no "
+            "quorum or is PASSIVE. Next: see the \"cluster:\" lines in mmm_control why\n"
             "M1: is not in the cluster (offline). Next: boot it, or start its cluster daemons: pcs "
             "cluster start M1\n"
             "readers: M1 has no address of the role reader: it is not in the cluster\n"},
@@ -166,8 +169,9 @@ INSTANTIATE_TEST_SUITE_P(
             "writer: M2 is the writer and has the role writer\n"
             "writer: M1 would be promoted if M2 were lost: score 100, it is more than max_backlog "
             "behind\n"
-            "writer: the constraint cli-prefer-mysql-clone prefers M1 for a limited time, left "
-            "over from a move or of one under way. Next: pcs resource clear mysql-clone\n"
+            "writer: the constraint cli-prefer-mysql-clone prefers M1 for a limited time; it comes "
+            "from a move that is still running or was not cleaned up. Next: pcs resource clear "
+            "mysql-clone\n"
             "slave1: never becomes the writer: a slave, not named in the parameter masters\n"
             "readers: every host has a reader address\n"}));
 
@@ -189,11 +193,10 @@ INSTANTIATE_TEST_SUITE_P(
             "banned",
             "configuration",
             "writer: M1 is the writer and has the role writer\n"
-            "writer: no other host could take over if M1 were lost. Next: see the lines of the "
-            "hosts\n"
-            "M2: the constraint cli-ban-mysql-clone-on-M2 keeps the database off it, left over "
-            "from "
-            "a ban or a move. Next: pcs resource clear mysql-clone M2\n"
+            "writer: no other host could take over if M1 were lost. Next: see each host's line in "
+            "mmm_control why\n"
+            "M2: the constraint cli-ban-mysql-clone-on-M2 keeps the database from running on this "
+            "host, left over from a ban or a move. Next: pcs resource clear mysql-clone M2\n"
             "slave1: never becomes the writer: a slave, not named in the parameter masters\n"
             "readers: M2 has no address of the role reader: its state is ADMIN_OFFLINE (the server "
             "does not run)\n",
@@ -204,11 +207,11 @@ INSTANTIATE_TEST_SUITE_P(
             "cluster: maintenance-mode=true: the cluster changes nothing, whatever happens. Next: "
             "pcs property set maintenance-mode=false\n"
             "writer: M1 is the writer and has the role writer\n"
-            "writer: no other host would be promoted if M1 were lost, since the cluster does not "
-            "act. Next: see the lines of the cluster\n"
+            "writer: no other host would be promoted if M1 were lost, because the cluster has no "
+            "quorum or is PASSIVE. Next: see the \"cluster:\" lines in mmm_control why\n"
             "M2: may be promoted (score 499: it replicates and is not behind), but M1 is the "
-            "writer "
-            "and keeps the role while well. Next: see the lines of the cluster\n"
+            "writer and keeps the role while it is healthy. Next: see the \"cluster:\" lines in "
+            "mmm_control why\n"
             "slave1: never becomes the writer: a slave, not named in the parameter masters\n"
             "readers: every host has a reader address\n",
             "3.0.0"},
@@ -216,11 +219,12 @@ INSTANTIATE_TEST_SUITE_P(
             "failed",
             "configuration",
             "writer: M1 is the writer and has the role writer\n"
-            "writer: no other host could take over if M1 were lost. Next: see the lines of the "
-            "hosts\n"
+            "writer: no other host could take over if M1 were lost. Next: see each host's line in "
+            "mmm_control why\n"
             "M2: monitor failed at T1797777531: reported as failed; the log of M2 says why; "
-            "Pacemaker keeps the database off until T1797777536 (migration-threshold=1, "
-            "failure-timeout=5s). Next: mend the cause, then pcs resource cleanup mysql node=M2\n"
+            "Pacemaker does not start the database on this host until T1797777536 "
+            "(migration-threshold=1, failure-timeout=5s). Next: fix the cause, then pcs resource "
+            "cleanup mysql node=M2\n"
             "slave1: never becomes the writer: a slave, not named in the parameter masters\n"
             "readers: every host has a reader address\n",
             "3.0.0"},
@@ -228,8 +232,8 @@ INSTANTIATE_TEST_SUITE_P(
             "fenced",
             "configuration",
             "writer: M2 is the writer and has the role writer\n"
-            "writer: no other host could take over if M2 were lost. Next: see the lines of the "
-            "hosts\n"
+            "writer: no other host could take over if M2 were lost. Next: see each host's line in "
+            "mmm_control why\n"
             "M1: is not in the cluster (offline). Next: boot it, or start its cluster daemons: pcs "
             "cluster start M1\n"
             "slave1: never becomes the writer: a slave, not named in the parameter masters\n"

@@ -221,7 +221,7 @@ TEST(AnId, ThatIsTakenIsTold)
     EXPECT_EQ(
         change_cib(cib(R"(<primitive id="a"/>)"), difference).error().message,
         "could not make the new configuration: the cluster uses the id \"a\" for something else; "
-        "rename that");
+        "rename the existing object");
     EXPECT_TRUE(change_cib(
         cib(R"(<primitive id="b"/>)",
             R"(<rsc_order id="o"><resource_set id="s"><resource_ref id="b"/></resource_set></rsc_order>)"),

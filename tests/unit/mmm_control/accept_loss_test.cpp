@@ -51,18 +51,20 @@ TEST_F(Promote, LeavesTheOperatorsWordBeforeTheClusterTriesAgain)
 
     EXPECT_EQ(
         reply.output,
-        "OK: Host 'M2' has been promoted. What was given up is shown by: mmm_control history");
+        "OK: Host 'M2' has been promoted. To see what may have been lost: mmm_control history");
     EXPECT_THAT(
         at_clean_up,
         ElementsAre(
             Pair("mmm-accept-loss-mysql M2", "by root on M2 at 1763719300"),
             Pair("mmm-request-mysql M2", "root by mmm_control on M2 at 1763719300123")));
     EXPECT_THAT(cluster.calls, ElementsAre("clean up mysql M2"));
-    EXPECT_THAT(cluster.said, Contains("# 'M2' refused: could not promote: 3 are missing"));
+    EXPECT_THAT(
+        cluster.said,
+        Contains("# The promotion of 'M2' was refused: could not promote: 3 are missing"));
     EXPECT_THAT(
         cluster.logged,
-        Contains("root accepts on M2 what the promotion of M2 may lose: could not promote: 3 are "
-                 "missing"));
+        Contains("root accepts on M2 that the promotion of M2 may lose data: could not promote: 3 "
+                 "are missing"));
 }
 
 TEST_F(Promote, GivesTheRefusingServerTheTimeOfAMoveToStop)
@@ -112,7 +114,9 @@ TEST_F(Promote, WaitsForARefusalBeforeItLiftsOne)
     cluster.on_clean_up = [&] { cluster.now.database("M2").role = model::InstanceRole::promoted; };
 
     EXPECT_THAT(run().output, HasSubstr("OK: Host 'M2' has been promoted."));
-    EXPECT_EQ(cluster.said.front(), "# No refusal is known at present; waiting for the next one.");
+    EXPECT_EQ(
+        cluster.said.front(),
+        "# No refused promotion is known at present; waiting for the next refusal.");
 }
 
 TEST_F(Promote, HasNothingToLiftWithoutARefusal)
@@ -130,8 +134,8 @@ TEST_F(Promote, WithoutTheOptionChangesNothingAndSaysWhatToDo)
 {
     EXPECT_EQ(
         run("promote M2").output,
-        "ERROR: Can't promote 'M2': could not promote: 3 are missing. To give up what that names: "
-        "mmm_control promote --accept-loss M2");
+        "ERROR: Can't promote 'M2': could not promote: 3 are missing. To promote it anyway and "
+        "accept the loss: mmm_control promote --accept-loss M2");
     EXPECT_THAT(cluster.calls, IsEmpty());
     EXPECT_THAT(cluster.attributes, IsEmpty());
     EXPECT_THAT(cluster.said, IsEmpty());

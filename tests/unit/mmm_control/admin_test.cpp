@@ -59,9 +59,9 @@ TEST(SetOffline, SaysWhatIsMissingWhenItIsNotFollowed)
 
     EXPECT_EQ(
         run(cluster, "set_offline M1", milliseconds(0)).output,
-        "ERROR: State of 'M1' was ordered to be ADMIN_OFFLINE, but it still has "
-        "reader(192.168.0.72), writer(192.168.0.70) (not within 0 s). The order stays; look again "
-        "with 'mmm_control show' and 'mmm_control why'.");
+        "ERROR: State of 'M1' was requested to be ADMIN_OFFLINE, but it still has "
+        "reader(192.168.0.72), writer(192.168.0.70) (not within 0 s). The request stays in effect; "
+        "check again with 'mmm_control show' and 'mmm_control why'.");
 }
 
 TEST(SetOffline, InManualPinsTheWriterToItsSuccessorFirst)
@@ -106,7 +106,7 @@ TEST(AnOrder, StaysWhenTheCommandIsInterrupted)
 
     const auto reply = run(cluster, "set_offline M1");
 
-    EXPECT_THAT(reply.output, ::testing::HasSubstr("(interrupted). The order stays;"));
+    EXPECT_THAT(reply.output, ::testing::HasSubstr("(interrupted). The request stays in effect;"));
     EXPECT_EQ(reply.exit_status, 128 + SIGTERM);
 }
 

@@ -89,8 +89,8 @@ TEST(TheMode, IsNotSaidToBeSwitchedWhenTheClusterDoesNotShowIt)
 
     EXPECT_EQ(
         run(cluster, "set_passive", milliseconds(0)).output,
-        "ERROR: Can't switch into passive mode: resource mysql is managed (not within 0 s). Try "
-        "again, it does what is left.");
+        "ERROR: Can't switch into passive mode: resource mysql is managed (not within 0 s). Run "
+        "the command again to finish the remaining steps.");
     EXPECT_THAT(cluster.logged, IsEmpty());
 }
 
@@ -101,8 +101,8 @@ TEST(TheMode, IsNotSaidToBeSwitchedWhenAToolFails)
 
     EXPECT_EQ(
         run(cluster, "set_passive").output,
-        "ERROR: Can't switch into passive mode: could not set is-managed=false. Try again, it does "
-        "what is left.");
+        "ERROR: Can't switch into passive mode: could not set is-managed=false. Run the command "
+        "again to finish the remaining steps.");
     EXPECT_EQ(cluster.calls.size(), 1U);
 }
 
@@ -156,9 +156,8 @@ TEST(SetIp, ThatCannotBeAppliedIsTold)
 
     EXPECT_EQ(
         run(cluster, "set_active").output,
-        "ERROR: Switched into active mode, but not all that set_ip set: Can't move role to host "
-        "with "
-        "state REPLICATION_FAIL.");
+        "ERROR: Switched into active mode, but a role assigned with set_ip was not moved: Can't "
+        "move role to host with state REPLICATION_FAIL.");
     EXPECT_EQ(cluster.calls.back(), "option writer mmm-set-host=");
 }
 

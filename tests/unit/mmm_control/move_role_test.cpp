@@ -76,7 +76,9 @@ TEST(MoveRole, NamesWhoIsLeftBehindBesideTheSentenceOfMmm)
 
         EXPECT_EQ(reply.output, moved);
         EXPECT_THAT(
-            reply.error, ::testing::StartsWith("M2 (MySQL 8.0) leaves M1 (MySQL 5.7) behind"));
+            reply.error,
+            ::testing::StartsWith(
+                "M2 (MySQL 8.0) is not a supported replication source for M1 (MySQL 5.7)"));
     }
 }
 
@@ -261,7 +263,7 @@ TEST(MoveRole, TellsWhatIsMissingAtTheEndOfItsPatience)
     EXPECT_EQ(
         reply.output,
         "ERROR: Role 'writer' could not be moved to 'M2': not done within 0 s: mysql is not "
-        "promoted there. It is still on 'M1'.");
+        "promoted on that host. It is still on 'M1'.");
     EXPECT_FALSE(cluster.constrained);
 }
 
@@ -273,8 +275,8 @@ TEST(MoveRole, SeesThatTheClusterTookItBack)
 
     EXPECT_EQ(
         run(cluster).output,
-        "ERROR: Role 'writer' could not be moved to 'M2': it did not stay there: mysql is not "
-        "promoted there. It is still on 'M1'.");
+        "ERROR: Role 'writer' could not be moved to 'M2': the role did not stay on the new host: "
+        "mysql is not promoted on that host. It is still on 'M1'.");
 }
 
 TEST(MoveRole, LooksAgainWhenItSawNothing)
@@ -301,8 +303,8 @@ TEST(MoveRole, AdmitsThatItDoesNotKnowHowItEnded)
 
     EXPECT_EQ(
         reply.output,
-        "ERROR: Role 'writer' could not be moved to 'M2': not done within 0 s: Pacemaker is "
-        "gone. Check where it is with 'mmm_control show'.");
+        "ERROR: Role 'writer' could not be moved to 'M2': not done within 0 s: Pacemaker is gone. "
+        "Check where the role is with 'mmm_control show'.");
 }
 
 TEST(MoveRole, TellsWhyTheClusterDidNotTakeTheConstraint)
@@ -340,8 +342,8 @@ TEST(MoveRole, TellsHowToRemoveAConstraintThatStayed)
     EXPECT_EQ(reply.output, moved);
     EXPECT_EQ(
         reply.error,
-        "could not clear the resource: gone; the constraint ends by itself after 120 seconds, or "
-        "with: crm_resource --clear --resource mysql-clone");
+        "could not clear the resource: gone; the move's location constraint expires after 120 "
+        "seconds. To remove it now: crm_resource --clear --resource mysql-clone");
 }
 
 TEST(MoveRole, RemovesTheConstraintWhenInterrupted)
@@ -480,7 +482,7 @@ TEST(MoveRole, LeavesTheWriterUntouchedWhenTheCandidateStaysBehind)
         ::testing::HasSubstr("clients would wait for about 25 s. Nothing was changed."));
     EXPECT_THAT(
         cluster.said,
-        ElementsAre(::testing::StartsWith("waiting while writes go on: M2 lacks 5000")));
+        ElementsAre(::testing::StartsWith("waiting (clients can still write): M2 lacks 5000")));
     EXPECT_THAT(cluster.calls, IsEmpty());
 }
 

@@ -33,7 +33,7 @@ TEST(APlanOfAMove, ChangesNothing)
         text,
         ::testing::StartsWith(
             "Plan: move role 'writer' from 'M1' to 'M2'. Nothing is changed.\non M1:\n  1. "));
-    EXPECT_THAT(text, ::testing::EndsWith("\nnothing speaks against it\n"));
+    EXPECT_THAT(text, ::testing::EndsWith("\nnothing prevents the switchover\n"));
     EXPECT_THAT(cluster.calls, IsEmpty());
     EXPECT_TRUE(cluster.attributes.empty());
 }
@@ -48,7 +48,7 @@ TEST(APlanOfAMove, WaitsForALateScoreAsTheMoveDoes)
 
     EXPECT_THAT(
         preview(cluster, servers, "plan move_role writer M2").output,
-        ::testing::EndsWith("\nnothing speaks against it\n"));
+        ::testing::EndsWith("\nnothing prevents the switchover\n"));
     EXPECT_THAT(cluster.said, ::testing::ElementsAre("waiting for the promotion score of M2"));
     EXPECT_EQ(cluster.pauses, 1) << "a busy cluster is no reason to wait";
     EXPECT_THAT(cluster.calls, IsEmpty());

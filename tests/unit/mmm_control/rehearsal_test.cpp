@@ -144,8 +144,8 @@ TEST_F(ARehearsal, TellsAForecastAndIsStrictOnABadOne)
         good.output,
         "If M1 died now, M2 would take over.\n"
         "  votes: 2 left, 2 needed\n"
-        "  scheduler: fences M1, promotes M2\n"
-        "  proof: would hold\n"
+        "  Pacemaker: fences M1, promotes M2\n"
+        "  data check: would verify that the new writer has all committed transactions\n"
         "  could be lost: nothing\n"
         "  without writes: about 8 s (6600 ms until Corosync notices, 1000 ms for the promotion), "
         "and the time that fencing takes\n");
@@ -162,7 +162,8 @@ TEST_F(ARehearsal, JudgesTheClusterAgainAfterTheAnswer)
     on_question = [this] { at.stopped("slave1"); };
 
     EXPECT_THAT(
-        type("drill").output, StartsWith("ERROR: No drill, and nothing was changed: the forecast"));
+        type("drill").output,
+        StartsWith("ERROR: The drill was not started, and nothing was changed: the forecast"));
     EXPECT_TRUE(probe.writes.empty());
 }
 

@@ -131,7 +131,7 @@ TEST_F(ARestart, IsRefusedForAHostThatIsRemovedDuringThatWait)
 TEST_F(ARestart, DoesNotWaitForATransferThatIsUnderWay)
 {
     transfer(model::TransferPhase::copying);
-    EXPECT_THAT(run("restart M2"), HasSubstr("data is transferred on slave1"));
+    EXPECT_THAT(run("restart M2"), HasSubstr("data is being copied on slave1"));
     EXPECT_EQ(cluster.pauses, 0);
 }
 
@@ -145,7 +145,8 @@ TEST_F(ARestart, GoesOnWithAHostThatStartsAndStillReportsItsOldSettings)
 {
     mark("M2", "starting", 1);
     cluster.now.says("M2", "HARD_OFFLINE").node("M2").attributes["mmm-settings-mysql"] = "back_log";
-    EXPECT_THAT(run("restart --all"), HasSubstr("Can't restart 'M2': it is not back"));
+    EXPECT_THAT(
+        run("restart --all"), HasSubstr("Can't restart 'M2': the host is not back in service"));
 }
 
 TEST_F(ARestart, OfAMasterIsNotOverWithoutItsScore)
@@ -156,7 +157,8 @@ TEST_F(ARestart, OfAMasterIsNotOverWithoutItsScore)
             cluster.now.node("M2").attributes.erase("master-mysql");
         }
     };
-    EXPECT_THAT(run("restart M2"), HasSubstr("it is not back: it has no promotion score"));
+    EXPECT_THAT(
+        run("restart M2"), HasSubstr("the host is not back in service: it has no promotion score"));
 }
 
 TEST_F(ARestart, LeavesOutWhatIsDoneUnlessThatIsOldOrASettingWaits)
@@ -176,7 +178,9 @@ TEST_F(ARestart, EndsAtAHostThatDoesNotCatchUpOrIsQuarantined)
 {
     servers.situation.now.catch_up.reset();
     EXPECT_THAT(
-        run("restart --all"), HasSubstr("'slave1': it is not back: it could not be compared"));
+        run("restart --all"),
+        HasSubstr("'slave1': the host is not back in service: its lag behind the writer could not "
+                  "be measured"));
     cluster.now.says("slave1", "AWAITING_RECOVERY").node("slave1").attributes["mmm-reason-mysql"] =
         "has more";
     EXPECT_THAT(run("restart --all"), HasSubstr("it is AWAITING_RECOVERY: has more. Next"));
@@ -220,12 +224,12 @@ TEST_F(ARestart, IsRefusedBeforeAnythingIsChanged)
     EXPECT_THAT(run("restart M2"), HasSubstr("it is ADMIN_OFFLINE"));
     EXPECT_THAT(run("restart M1"), HasSubstr("no other master can take over"));
     parameters()["durability"] = "lossless";
-    EXPECT_THAT(run("restart slave1"), HasSubstr("writes would wait"));
+    EXPECT_THAT(run("restart slave1"), HasSubstr("commits would block"));
     cluster.now.node("slave1").attributes["mmm-settings-mysql"] = "?unreadable";
     EXPECT_THAT(run("restart slave1"), HasSubstr("would not start again"));
     EXPECT_THAT(run("restart M9"), HasSubstr("Unknown host name"));
     servers.error = Error{Errc::no_permission, "not root"};
-    EXPECT_THAT(run("restart --all"), HasSubstr("the servers cannot be asked: not root"));
+    EXPECT_THAT(run("restart --all"), HasSubstr("could not query the servers: not root"));
     EXPECT_THAT(cluster.calls, IsEmpty());
 }
 

@@ -99,7 +99,7 @@ TEST(WhatIsNoPartOfAValue, IsTold)
     };
 
     for (const auto& example :
-         {Case{"mmm_agent   # agents", "a comment behind it"},
+         {Case{"mmm_agent   # agents", "a comment after it"},
           Case{"= mmm_agent", "a \"=\" in front of it"},
           Case{"\"mmm_agent\"", "quotes around it"},
           Case{"mmm_agent\xC2\xA0", "a no-break space"},
@@ -110,7 +110,7 @@ TEST(WhatIsNoPartOfAValue, IsTold)
             ElementsAre(
                 cat("The value of agent_user has ",
                     example.told,
-                    ", which MMM takes for a part of it, in 'f.conf' on line 2!")));
+                    ", which MMM reads as part of the value, in 'f.conf' on line 2!")));
         EXPECT_THAT(told(user), ElementsAre("host->M1="));
 
         const auto password =
@@ -160,16 +160,16 @@ TEST(AStrayEnd, EndsTheFile)
     EXPECT_THAT(contents.errors, IsEmpty());
     EXPECT_THAT(
         contents.warnings,
-        ElementsAre("what follows line 2 of 'f.conf' is ignored, as MMM did: the end of a section "
-                    "that none had begun"));
+        ElementsAre("what follows line 2 of 'f.conf' is ignored, as MMM did: that line closes a "
+                    "section that was never opened"));
 }
 
 TEST(ASection, ThatIsNotClosedIsTold)
 {
     EXPECT_THAT(
         parsed("debug 0\n<monitor>\nip 1.2.3.4\n").warnings,
-        ElementsAre("the section that begins on line 2 of 'f.conf' is not closed; all that follows "
-                    "was taken for a part of it"));
+        ElementsAre("the section that begins on line 2 of 'f.conf' is not closed; the rest of the "
+                    "file was read as part of that section"));
 }
 
 struct Mistake {
@@ -193,14 +193,14 @@ INSTANTIATE_TEST_SUITE_P(
         Mistake{
             "without_its_tag",
             "ip 1.2.3.4\nmysql_port 3306\ncolor red\n</host>\n",
-            {"Unknown variable ip in 'f.conf' on line 1! It belongs into a section, and none is "
-             "open there",
+            {"Unknown variable ip in 'f.conf' on line 1! It belongs in a section, but this line is "
+             "outside any section",
              "Unknown variable color in 'f.conf' on line 3!"}},
         Mistake{
             "comment_behind_an_include",
             "include x.conf # x\n",
-            {"The value of include has a comment behind it, which MMM takes for a part of it, in "
-             "'f.conf' on line 1!"}},
+            {"The value of include has a comment after it, which MMM reads as part of the value, "
+             "in 'f.conf' on line 1!"}},
         Mistake{
             "unknown_there",
             "<host a>\nping_ips 1.2.3.4\n</host>\n",
@@ -221,7 +221,7 @@ INSTANTIATE_TEST_SUITE_P(
         Mistake{
             "comment_behind_a_tag",
             "<host a> # the first\nip 1.2.3.4\nmode master\n</host>\n",
-            {"Invalid config line in file 'f.conf' on line 1! It has a comment behind the tag"}},
+            {"Invalid config line in file 'f.conf' on line 1! It has a comment after the tag"}},
         Mistake{"equals", "debug = 1\n", {}},
         Mistake{
             "two_tags",
@@ -398,8 +398,8 @@ TEST_F(MmmFilesOnDisk, OfMmm1AreToldOnce)
     EXPECT_THAT(
         read("mmm_mon.conf").errors,
         ElementsAre(
-            cat("these are files of MMM 1, which had sections without \"<\" and \">\"; write them "
-                "as MMM 2 has them (in '",
+            cat("these are files of MMM 1, which had sections without \"<\" and \">\"; convert "
+                "them to MMM 2's syntax, like <host db1> ... </host> (in '",
                 common,
                 "' on line 4)")));
 }

@@ -34,14 +34,14 @@ TEST(ACommandOfTheSettings, IsWordsThatNoShellReads)
 TEST(TheSettingsOfBackups, NameWhatIsWrong)
 {
     for (const auto& [lines, said] : std::vector<std::pair<std::string, std::string>>{
-             {"encrypt = age", "whole path"},
+             {"encrypt = age", "absolute path"},
              {"encrypt = /bin/a | /bin/b", "not run by a shell"},
              {"encrypt = /bin/a 'b", "quote"},
-             {"encrypt =", "whole path"},
-             {"encrpyt = /bin/a", "is no setting"},
+             {"encrypt =", "absolute path"},
+             {"encrpyt = /bin/a", "is not a setting"},
              {"put = /bin/a", "needs {}"},
              {"put = /bin/a {}", "all of put, get, list and remove"},
-             {"directory = backup", "whole path"},
+             {"directory = backup", "absolute path"},
              {"[other]", "one group"}}) {
         EXPECT_THAT(settings_of(lines).error().message, HasSubstr(said)) << lines;
     }
@@ -54,7 +54,8 @@ TEST(ATimeOfAnOperator, IsNeverGuessed)
     EXPECT_EQ(*parse_local_time("2026-12-18T04:30:00Z"), 1797568200);
     EXPECT_EQ(*parse_local_time("2026-12-18 06:30:00 +02:00"), 1797568200);
     EXPECT_THAT(parse_local_time("2026-10-25 02:30:00").error().message, HasSubstr("twice"));
-    EXPECT_THAT(parse_local_time("2026-03-29 02:30:00").error().message, HasSubstr("never"));
+    EXPECT_THAT(
+        parse_local_time("2026-03-29 02:30:00").error().message, HasSubstr("does not exist"));
     EXPECT_EQ(
         local_time_text(*parse_local_time("2026-10-25 02:30:00+02:00")),
         "2026-10-25 02:30:00+0200");

@@ -132,13 +132,12 @@ TEST(SetOnline, DoesNotEndWhatAnotherCommandDid)
 
     EXPECT_EQ(
         sentence(online(standby, "M2")),
-        "ERROR: Host 'M2' is 'ADMIN_OFFLINE' because its node is in standby. End that with 'pcs "
-        "node "
-        "unstandby M2'.");
+        "ERROR: Host 'M2' is 'ADMIN_OFFLINE' because its node is in standby. End the standby with "
+        "'pcs node unstandby M2'.");
     EXPECT_EQ(
         sentence(online(banned, "M2")),
-        "ERROR: Host 'M2' is 'ADMIN_OFFLINE' because the database is banned from it. End that with "
-        "'pcs resource clear mysql-clone M2'.");
+        "ERROR: Host 'M2' is 'ADMIN_OFFLINE' because a constraint bans the database from this "
+        "host. Remove the ban with 'pcs resource clear mysql-clone M2'.");
 }
 
 TEST(SetOffline, RefusesInMmmsWords)
@@ -241,9 +240,9 @@ TEST(AnOrder, IsToldInMmmsSentences)
         "roles!");
     EXPECT_EQ(
         not_followed_reply(off, "it is still promoted (not within 60 s)"),
-        "ERROR: State of 'M1' was ordered to be ADMIN_OFFLINE, but it is still promoted (not "
-        "within "
-        "60 s). The order stays; look again with 'mmm_control show' and 'mmm_control why'.");
+        "ERROR: State of 'M1' was requested to be ADMIN_OFFLINE, but it is still promoted (not "
+        "within 60 s). The request stays in effect; check again with 'mmm_control show' and "
+        "'mmm_control why'.");
     EXPECT_EQ(
         not_ordered_reply(on, "could not set it"),
         "ERROR: Can't switch state of host 'M1': could not set it.");

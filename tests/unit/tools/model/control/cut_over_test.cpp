@@ -83,7 +83,7 @@ TEST(ACutOver, TrustsAClosedClusterOnlyAfterAHandover)
 {
     auto seen = before_cut_over(false);
     seen.is_of_cluster = true;
-    EXPECT_THAT(against_cut_over(seen), HasSubstr("may open it again"));
+    EXPECT_THAT(against_cut_over(seen), HasSubstr("may make it writable again"));
     seen.has_handover = true;
     EXPECT_EQ(against_cut_over(seen), "");
 }
@@ -94,9 +94,9 @@ TEST(ACutOver, RefusesAClosedSourceBehindAnOpenOrUnknownOne)
     seen.upstream = server_at("192.168.0.66:3306", 2, "0-1-50");
     EXPECT_EQ(against_cut_over(seen), "");
     seen.upstream->facts->read_only = false;
-    EXPECT_THAT(against_cut_over(seen), HasSubstr("is open for writes"));
+    EXPECT_THAT(against_cut_over(seen), HasSubstr("is writable"));
     seen.upstream->facts.reset();
-    EXPECT_THAT(against_cut_over(seen), HasSubstr("cannot be asked"));
+    EXPECT_THAT(against_cut_over(seen), HasSubstr("cannot be queried"));
 }
 
 TEST(ACutOver, AcceptsALossOnlyOfASilentSource)
@@ -107,7 +107,7 @@ TEST(ACutOver, AcceptsALossOnlyOfASilentSource)
     seen.source.facts.reset();
     EXPECT_EQ(plan_cut_over(seen)->closing, CutOverPlan::Closing::unknown);
     seen.source.denied = true;
-    EXPECT_THAT(against_cut_over(seen), HasSubstr("lives"));
+    EXPECT_THAT(against_cut_over(seen), HasSubstr("is running, but denies this cluster access"));
 }
 
 TEST(ACutOver, NeedsAHostThatCanAcknowledge)
@@ -116,7 +116,7 @@ TEST(ACutOver, NeedsAHostThatCanAcknowledge)
     seen.hosts[1].quarantined = true;
     EXPECT_THAT(against_cut_over(seen), HasSubstr("no second host"));
     seen.hosts[0].facts->link->applier_running = false;
-    EXPECT_THAT(against_cut_over(seen), HasSubstr("no master follows"));
+    EXPECT_THAT(against_cut_over(seen), HasSubstr("no master replicates from"));
 }
 
 TEST(ThePromotionOfAStandby, FetchesAllOfAClosedSourceAndLeavesIt)
@@ -154,7 +154,7 @@ TEST(AHostOfAStandby, FollowsOnlyWithTheSourcesDataAndAnIdOfItsOwn)
     EXPECT_THAT(refuse_source(standby_host("N1", 1), source)->reason, HasSubstr("server_id 1"));
     auto older = standby_host("N1", 101);
     older.facts->version = "10.5.1-MariaDB";
-    EXPECT_THAT(refuse_source(older, source)->reason, HasSubstr("cannot follow"));
+    EXPECT_THAT(refuse_source(older, source)->reason, HasSubstr("cannot replicate from"));
 }
 
 TEST(AHostOfAStandby, NeverAcknowledgesAndComparesWithEachNewServer)

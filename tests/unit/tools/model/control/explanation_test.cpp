@@ -82,9 +82,9 @@ TEST(AnExplanation, NamesSettingsThatTheConfigurationLacks)
 
     EXPECT_THAT(
         explained(cluster.view),
-        Contains("cluster: while a host is busy the whole cluster does one thing at a time, a "
-                 "failover too (load-threshold is not set: 80 % of the processors). Next: pcs "
-                 "property set load-threshold=0%"));
+        Contains("cluster: while a host is under load, Pacemaker runs only one action at a time in "
+                 "the whole cluster, which slows a failover (load-threshold is not set; its "
+                 "default is 80 %). Next: pcs property set load-threshold=0%"));
 }
 
 TEST(AnExplanation, OfOneHostSaysWhyItIsNotTheWriter)
@@ -92,8 +92,8 @@ TEST(AnExplanation, OfOneHostSaysWhyItIsNotTheWriter)
     EXPECT_THAT(
         explained(a_fenced_cluster().view, "M2"),
         Contains("M2: may be promoted (score 500: it replicates and is not behind), but M1 is the "
-                 "writer and keeps the role while well. Next: mmm_control move_role writer M2 "
-                 "moves it"));
+                 "writer and keeps the role while it is healthy. Next: mmm_control move_role "
+                 "writer M2 switches over"));
 }
 
 TEST(AnExplanation, NamesTheRefusalAndBothWaysOutWhenThereIsNoWriter)
@@ -106,13 +106,15 @@ TEST(AnExplanation, NamesTheRefusalAndBothWaysOutWhenThereIsNoWriter)
 
     EXPECT_THAT(
         lines,
-        Contains("writer: no host is promoted, and none can be. Next: see the lines of the hosts"));
+        Contains("writer: no host is promoted, and no host can be promoted. Next: see each host's "
+                 "line in mmm_control why"));
     EXPECT_THAT(
         lines,
         Contains("M2: promote failed at T1763719300: could not promote: 3 are missing; Pacemaker "
-                 "keeps the database off until T1763719600 (migration-threshold=1, "
-                 "failure-timeout=5min). Next: mend the cause, then pcs resource cleanup mysql "
-                 "node=M2; or give up what it would lose: mmm_control promote --accept-loss M2"));
+                 "does not start the database on this host until T1763719600 "
+                 "(migration-threshold=1, failure-timeout=5min). Next: fix the cause, then pcs "
+                 "resource cleanup mysql node=M2; or accept the loss of any transactions that the "
+                 "host lacks: mmm_control promote --accept-loss M2"));
 }
 
 TEST(AnExplanation, OffersNoLossWhileThereIsAWriter)
@@ -133,9 +135,9 @@ TEST(AnExplanation, SaysWhenABarEndsOnlyByHand)
 
     EXPECT_THAT(
         explained(cluster.view),
-        Contains("M2: start failed at T1763719300: no space left; Pacemaker keeps the database off "
-                 "until that is cleaned up (migration-threshold=1). Next: mend the cause, then pcs "
-                 "resource cleanup mysql node=M2"));
+        Contains("M2: start failed at T1763719300: no space left; Pacemaker does not start the "
+                 "database on this host until the failure is cleaned up (migration-threshold=1). "
+                 "Next: fix the cause, then pcs resource cleanup mysql node=M2"));
 }
 
 TEST(AnExplanation, TellsHowToLeaveAMode)
@@ -157,8 +159,8 @@ TEST(AnExplanation, TellsHowToLeaveAMode)
     passive.managed(false);
     EXPECT_THAT(
         explained(passive.view),
-        Contains("cluster: PASSIVE: the database and its roles are unmanaged, the cluster does not "
-                 "touch them. Next: mmm_control set_active"));
+        Contains("cluster: PASSIVE: the database and its roles are unmanaged, so the cluster does "
+                 "not start, stop or move them. Next: mmm_control set_active"));
 }
 
 TEST(AnExplanation, HasARemedyForEachThingAnOperatorDid)
@@ -189,15 +191,16 @@ TEST(AnExplanation, HasARemedyForEachThingAnOperatorDid)
          .preferred = true});
     EXPECT_THAT(
         explained(preferred.view),
-        Contains("writer: the constraint cli-prefer-mysql-clone prefers M2, left over from a move "
-                 "or of one under way. Next: pcs resource clear mysql-clone"));
+        Contains(
+            "writer: the constraint cli-prefer-mysql-clone prefers M2; it comes from a move that "
+            "is still running or was not cleaned up. Next: pcs resource clear mysql-clone"));
 
     auto disabled = a_fenced_cluster();
     disabled.view.configuration.resources.front().meta["target-role"] = "Unpromoted";
     EXPECT_THAT(
         explained(disabled.view),
-        Contains("cluster: the database shall not be promoted (target-role=Unpromoted). Next: pcs "
-                 "resource enable mysql-clone"));
+        Contains("cluster: the database is configured not to be promoted (target-role=Unpromoted). "
+                 "Next: pcs resource enable mysql-clone"));
 }
 
 /// As mmm_config makes it of MMM's "prefer M1".
@@ -247,8 +250,8 @@ TEST(AnExplanation, OfASlaveNamesWhatAilsItBeforeItsMode)
     failed.node("slave1").attributes["mmm-reason-mysql"] = "error 1062";
     EXPECT_THAT(
         explained(failed.view),
-        Contains("slave1: its state is REPLICATION_FAIL (error 1062). Next: look at its "
-                 "replication: mmm_control checks slave1, SHOW SLAVE STATUS"));
+        Contains("slave1: its state is REPLICATION_FAIL (error 1062). Next: check its replication: "
+                 "mmm_control checks slave1, SHOW SLAVE STATUS"));
 
     auto quarantined = a_fenced_cluster();
     quarantined.says("slave1", "AWAITING_RECOVERY");
@@ -266,7 +269,8 @@ TEST(AnExplanation, LooksForTheReasonAtTheClusterWhenNothingStarts)
 
     EXPECT_THAT(
         explained(cluster.view),
-        Contains("M2: its server does not run. Next: see the lines of the cluster"));
+        Contains(
+            "M2: its server does not run. Next: see the \"cluster:\" lines in mmm_control why"));
 }
 
 std::vector<std::string> urgent(const ACluster& cluster)
@@ -283,7 +287,7 @@ TEST(AFirstGlance, ShowsWhatNobodyMayMiss)
     EXPECT_THAT(
         urgent(cluster),
         ElementsAre("no host has reader(192.168.0.73), writer(192.168.0.70); \"mmm_control why\" "
-                    "tells more"));
+                    "shows the cause"));
     EXPECT_THAT(
         urgent(ACluster()),
         ElementsAre(StartsWith("no fencing device is configured, and nothing starts without one")));
@@ -305,16 +309,16 @@ TEST(AnExplanation, NamesAHostThatNoDeviceCanFence)
 
     EXPECT_THAT(
         explained(cluster.view),
-        Contains("cluster: no fencing device is for M2: if it is lost, nothing is taken over from "
-                 "it. Next: pcs stonith create power-M2 ... pcmk_host_list=M2"));
+        Contains("cluster: no fencing device covers M2: if that host is lost, its roles do not "
+                 "fail over. Next: pcs stonith create power-M2 ... pcmk_host_list=M2"));
 }
 
 TEST(AnExplanation, TellsWhatIsWrongWithFencing)
 {
     EXPECT_THAT(
         explained(ACluster().view),
-        Contains(StartsWith("cluster: no fencing device is configured: a host that is lost is "
-                            "never replaced")));
+        Contains(StartsWith(
+            "cluster: no fencing device is configured: the roles of a lost host never fail over")));
 
     ACluster by_watchdog;
     by_watchdog.view.configuration.properties["have-watchdog"] = "true";
@@ -331,8 +335,8 @@ TEST(AnExplanation, TellsWhatIsWrongWithFencing)
     broken.instance("power").role = InstanceRole::stopped;
     EXPECT_THAT(
         explained(broken.view),
-        Contains("cluster: the fencing device power does not run. Next: look why with crm_mon -1, "
-                 "then pcs resource cleanup power"));
+        Contains("cluster: the fencing device power does not run. Next: find the cause with "
+                 "crm_mon -1, then pcs resource cleanup power"));
 
     auto failing = a_fenced_cluster();
     failing.node("M1").unclean = true;
@@ -340,11 +344,11 @@ TEST(AnExplanation, TellsWhatIsWrongWithFencing)
     const auto lines = explained(failing.view);
     EXPECT_THAT(
         lines,
-        Contains(StartsWith("cluster: M1 is lost and not fenced yet (the last try failed): ")));
+        Contains(StartsWith("cluster: M1 is lost and not fenced yet (the last attempt failed): ")));
     EXPECT_THAT(
         lines,
         Contains("writer: M1 is the writer and has the role writer, but is lost and its server may "
-                 "still be open"));
+                 "still be writable"));
 }
 
 TEST(AnExplanation, TellsOfAnAddressThatDidNotFollow)
@@ -356,7 +360,7 @@ TEST(AnExplanation, TellsOfAnAddressThatDidNotFollow)
     EXPECT_THAT(
         explained(cluster.view),
         Contains("writer: M1 is promoted, and the address of the role writer is on no host: start "
-                 "failed on M1: the address is in use. Next: mend the cause, then pcs resource "
+                 "failed on M1: the address is in use. Next: fix the cause, then pcs resource "
                  "cleanup writer"));
 }
 
@@ -405,12 +409,12 @@ TEST(AHostThatIsBusy, TellsSinceWhenAndHowFarItIs)
     cluster.node("M2").attributes["mmm-progress-mysql"] = progress.to_text();
     EXPECT_THAT(
         explained(cluster.view, "M2"),
-        Contains("M2: cannot be promoted before it is through; since T100 it applies what it "
-                 "received: 3 transactions up to 0-1-500 are left. Next: wait"));
+        Contains("M2: cannot be promoted yet; since T100 it is applying its relay log: 3 "
+                 "transactions up to 0-1-500 are left. Next: wait"));
     progress.work = HostProgress::Work::starting;
     cluster.node("M2").attributes["mmm-progress-mysql"] = progress.to_text();
     EXPECT_THAT(
-        explained(cluster.view, "M2"), Contains(HasSubstr("since T100 it starts its server")));
+        explained(cluster.view, "M2"), Contains(HasSubstr("since T100 it is starting its server")));
 }
 
 TEST(AnExplanation, WaitsForAPromotionUnderWay)
@@ -433,8 +437,9 @@ TEST(AnExplanation, PromisesNoSuccessorWhileTheClusterDoesNotAct)
     for (const auto& view : {passive.view, alone.view}) {
         EXPECT_THAT(
             explained(view),
-            Contains("writer: no other host would be promoted if M1 were lost, since the cluster "
-                     "does not act. Next: see the lines of the cluster"));
+            Contains(
+                "writer: no other host would be promoted if M1 were lost, because the cluster has "
+                "no quorum or is PASSIVE. Next: see the \"cluster:\" lines in mmm_control why"));
     }
     alone.view.configuration.properties["no-quorum-policy"] = "ignore";
     EXPECT_THAT(explained(alone.view), Contains(StartsWith("writer: M2 would be promoted")));
@@ -445,12 +450,14 @@ TEST(AScore, HasAMeaningDownToTheNextOne)
     EXPECT_EQ(meaning_of_score(1000), "it was the writer when it last reported");
     EXPECT_EQ(meaning_of_score(500), "it replicates and is not behind");
     EXPECT_EQ(meaning_of_score(499), "it replicates and is not behind");
-    EXPECT_EQ(meaning_of_score(399), "it replicates from nobody");
+    EXPECT_EQ(meaning_of_score(399), "it has no replication source");
     EXPECT_EQ(meaning_of_score(200), "it does not reach its source and may lack transactions");
     EXPECT_EQ(meaning_of_score(99), "it is more than max_backlog behind");
-    EXPECT_EQ(meaning_of_score(74), "it waits for its recovery");
+    EXPECT_EQ(meaning_of_score(74), "it is in AWAITING_RECOVERY");
     EXPECT_EQ(meaning_of_score(24), "it reaches none of ping_ips");
-    EXPECT_EQ(meaning_of_score(-1000000), "set aside, or its applier failed");
+    EXPECT_EQ(
+        meaning_of_score(-1000000),
+        "for example, it is quarantined or its replication SQL thread failed");
 }
 
 TEST(AReason, ThatPacemakerHasCutSaysWhereTheRestIs)

@@ -57,8 +57,8 @@ TEST(AForcedPromotion, IsNotForAClusterThatHasAWriter)
 {
     EXPECT_EQ(
         judged(ACluster()),
-        "ERROR: Can't promote 'M2': 'M1' is the writer; nothing has to be given up. Use: "
-        "mmm_control move_role writer M2.");
+        "ERROR: Can't promote 'M2': 'M1' is the writer, so no transaction has to be discarded. "
+        "Use: mmm_control move_role writer M2.");
     EXPECT_EQ(judged(ACluster(), "M1"), "OK: 'M1' is the writer already. Skipping command.");
 }
 
@@ -71,7 +71,7 @@ TEST(AForcedPromotion, WaitsForTheFencingOfTheOldWriter)
     EXPECT_EQ(
         judged(cluster),
         "ERROR: Can't promote 'M2': 'M1' was the writer and is not fenced yet, so it may still be "
-        "open; make sure that it is off, then: pcs stonith confirm M1.");
+        "writable; make sure that the host is off, then: pcs stonith confirm M1.");
 }
 
 TEST(AForcedPromotion, IsRefusedWhereTheOperatorsWordIsNotWhatIsMissing)
@@ -94,7 +94,8 @@ TEST(AForcedPromotion, IsRefusedWhereTheOperatorsWordIsNotWhatIsMissing)
     cluster.node("M2").standby = true;
     EXPECT_EQ(
         judged(cluster),
-        "ERROR: Can't promote 'M2': an operator took it out; see mmm_control why M2.");
+        "ERROR: Can't promote 'M2': an operator set it offline or put it in maintenance; see "
+        "mmm_control why M2.");
 
     cluster = refused();
     cluster.view.status.failures.clear();

@@ -39,7 +39,7 @@ TEST(AMoveThatAllCanFollow, SaysNothingOfVersions)
 {
     EXPECT_THAT(
         preview(lossless().versions("8.0.33", "5.7.20", "8.0.33")),
-        EndsWith("way\nnothing speaks against it\n"));
+        EndsWith("blocks the switchover\nnothing prevents the switchover\n"));
     EXPECT_THAT(
         preview(lossless().versions("8.0.11", "8.0.33", "8.0.11").silent("slave1", "down")),
         Not(HasSubstr("versions")));
@@ -49,9 +49,10 @@ TEST(TheLastMoveOfAnUpgrade, NamesTheOldWriterAndIsAllowed)
 {
     EXPECT_THAT(
         preview(lossless().versions("5.7.20-log", "8.0.33", "8.0.33")),
-        EndsWith("versions:\n  M2 (MySQL 8.0) leaves M1 (MySQL 5.7) behind: replication to an "
-                 "older version may stop at any transaction. Next: upgrade M1\n"
-                 "nothing else speaks against it, and move_role would do it\n"));
+        EndsWith(
+            "versions:\n  M2 (MySQL 8.0) is not a supported replication source for M1 (MySQL 5.7): "
+            "replication to an older version may stop at any transaction. Next: upgrade M1\n"
+            "nothing else prevents the switchover, and move_role would perform it\n"));
 }
 
 TEST(TheLastMoveOfAnUpgrade, IsAllowedWithTwoHosts)
@@ -71,7 +72,9 @@ TEST(AMoveThatLeavesAllBehind, IsRefusedOnlyWithLossless)
 
     situation.now.rules.durability = Durability::available;
     EXPECT_THAT(find_objections(situation.now), IsEmpty());
-    EXPECT_THAT(preview(situation), HasSubstr("leaves M1 (MySQL 5.7), slave1 (MySQL 5.7) behind"));
+    EXPECT_THAT(
+        preview(situation),
+        HasSubstr("is not a supported replication source for M1 (MySQL 5.7), slave1 (MySQL 5.7):"));
 }
 
 TEST(AHostThatIsDown, IsNotTakenToFollow)
@@ -81,7 +84,8 @@ TEST(AHostThatIsDown, IsNotTakenToFollow)
 
     EXPECT_THAT(
         preview(situation),
-        HasSubstr("it is not known whether slave1 (version unknown) can follow M2 (MySQL 8.0)"));
+        HasSubstr(
+            "it is not known whether slave1 (version unknown) can replicate from M2 (MySQL 8.0)"));
 }
 
 std::vector<std::string> why(const ACluster& cluster)
@@ -108,10 +112,12 @@ TEST(Why, NamesMixedVersionsAndWhomTheNextWriterWouldLeaveBehind)
 
     EXPECT_THAT(
         lines,
-        Contains(HasSubstr("cluster: the servers have different versions: M1 (MySQL 5.7), M2 "
+        Contains(HasSubstr("cluster: the servers have different major versions: M1 (MySQL 5.7), M2 "
                            "(MySQL 8.0), slave1 (version unknown)")));
     EXPECT_THAT(
-        lines, Contains(HasSubstr("writer: M2 (MySQL 8.0) would leave M1 (MySQL 5.7) behind")));
+        lines,
+        Contains(HasSubstr("writer: M2 (MySQL 8.0), the failover candidate, is not a supported "
+                           "replication source for M1 (MySQL 5.7):")));
 }
 
 TEST(Why, NamesTheVersionAsTheCauseOnlyOfAReplicaThatIsOlderThanTheWriter)
@@ -123,9 +129,9 @@ TEST(Why, NamesTheVersionAsTheCauseOnlyOfAReplicaThatIsOlderThanTheWriter)
 
     EXPECT_THAT(
         why(cluster),
-        Contains(
-            "slave1: does not replicate, and its MySQL 5.7 cannot follow the MySQL 8.0 of the "
-            "writer M1 (error 22). Next: upgrade slave1; it then goes on where it has stopped"));
+        Contains("slave1: does not replicate, and its MySQL 5.7 cannot replicate from the MySQL "
+                 "8.0 of the writer M1 (error 22). Next: upgrade slave1; replication then resumes "
+                 "where it stopped"));
     EXPECT_THAT(why(cluster.runs("slave1", "8.0.11")), Each(Not(HasSubstr("upgrade"))));
 }
 

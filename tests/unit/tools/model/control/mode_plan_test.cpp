@@ -166,8 +166,8 @@ TEST(SetManual, NeedsAWriterThatCouldStayIt)
 
     EXPECT_EQ(
         refusal(cluster, manual),
-        "ERROR: Can't switch into manual mode: no host is the writer now, so there is none that "
-        "could stay it.");
+        "ERROR: Can't switch into manual mode: this mode keeps the current writer, but no host is "
+        "the writer now.");
     EXPECT_EQ(refusal(cluster.pinned({"M1"}), manual), "OK: Already in manual mode.");
 }
 
@@ -190,9 +190,8 @@ TEST(AMode, CannotBeLeftWhenTheWholeClusterIsInMaintenance)
 
     EXPECT_EQ(
         refusal(cluster, active),
-        "ERROR: Can't switch into active mode: the cluster is in maintenance mode, which is not "
-        "ours "
-        "to end. End it with 'pcs property set maintenance-mode=false'.");
+        "ERROR: Can't switch into active mode: the cluster is in maintenance mode, which "
+        "mmm_control does not end. End it with 'pcs property set maintenance-mode=false'.");
 }
 
 std::string missing(const ACluster& cluster, MonitorMode wanted)
@@ -225,12 +224,12 @@ TEST(ASwitch, IsToldInMmmsSentences)
     EXPECT_EQ(switched_reply(passive), "OK: Switched into passive mode.");
     EXPECT_EQ(
         not_switched_reply(passive, "resource reader is managed"),
-        "ERROR: Can't switch into passive mode: resource reader is managed. Try again, it does "
-        "what "
-        "is left.");
+        "ERROR: Can't switch into passive mode: resource reader is managed. Run the command again "
+        "to finish the remaining steps.");
     EXPECT_EQ(
         switched_without_move_reply(active, "ERROR: Unknown host name 'M7'!"),
-        "ERROR: Switched into active mode, but not all that set_ip set: Unknown host name 'M7'!");
+        "ERROR: Switched into active mode, but a role assigned with set_ip was not moved: Unknown "
+        "host name 'M7'!");
 }
 
 struct IpCase {

@@ -186,7 +186,7 @@ TEST(AMove, IsRefusedWithoutAPromotionScore)
     cluster.without("M2", "master-mysql");
     EXPECT_EQ(
         answer(cluster, "writer", "M2"),
-        "ERROR: Can't move role 'writer' to host 'M2': it has no promotion score, and it names no "
+        "ERROR: Can't move role 'writer' to host 'M2': it has no promotion score and it reports no "
         "cause. Next: mmm_control why M2.");
 
     cluster.node("M2").attributes["mmm-reason-mysql"] = "has transactions the writer lacks";
@@ -200,11 +200,11 @@ TEST(AMove, IsRefusedWithAPromotionScoreThatForbidsIt)
 {
     EXPECT_EQ(
         answer(ACluster().scored("M2", -1000000), "writer", "M2"),
-        "ERROR: Can't move role 'writer' to host 'M2': its promotion score is -1000000, and it "
-        "names no cause. Next: mmm_control why M2.");
+        "ERROR: Can't move role 'writer' to host 'M2': its promotion score is -1000000 and it "
+        "reports no cause. Next: mmm_control why M2.");
     EXPECT_EQ(
         answer(ACluster().scored("M2", 0), "writer", "M2"),
-        "ERROR: Can't move role 'writer' to host 'M2': its promotion score is 0, and it names no "
+        "ERROR: Can't move role 'writer' to host 'M2': its promotion score is 0 and it reports no "
         "cause. Next: mmm_control why M2.");
 }
 
@@ -241,7 +241,7 @@ TEST(AMoveUnderWay, WaitsForThePromotion)
     const auto now = progress(writer_to_m2, {});
 
     EXPECT_EQ(now.state, State::waiting);
-    EXPECT_EQ(now.reason, "mysql is not promoted there");
+    EXPECT_EQ(now.reason, "mysql is not promoted on that host");
 }
 
 TEST(AMoveUnderWay, WaitsForTheAddress)
@@ -252,7 +252,7 @@ TEST(AMoveUnderWay, WaitsForTheAddress)
     EXPECT_EQ(progress(writer_to_m2, cluster).reason, "address 192.168.0.70 is on M1");
 
     cluster.instance("writer").nodes.clear();
-    EXPECT_EQ(progress(writer_to_m2, cluster).reason, "address 192.168.0.70 is nowhere");
+    EXPECT_EQ(progress(writer_to_m2, cluster).reason, "address 192.168.0.70 is on no host");
 }
 
 TEST(AMoveUnderWay, WaitsForTheScoreThatKeepsItThere)
@@ -321,7 +321,8 @@ TEST(AMoveUnderWay, WaitsWhileTheClusterDealsWithAFailureElsewhere)
 
     EXPECT_EQ(now.state, State::waiting);
     EXPECT_EQ(
-        now.reason, "mysql is not promoted there; demote of mysql failed on M1: clients hang");
+        now.reason,
+        "mysql is not promoted on that host; demote of mysql failed on M1: clients hang");
 }
 
 TEST(AMoveUnderWay, FailsWhenTheHostIsLost)
@@ -386,7 +387,7 @@ TEST(TheReplyToAMove, TellsWhyNotAndWhoHasTheRole)
     roles = view_roles(cluster.view, "");
     EXPECT_EQ(
         not_moved_reply(writer_to_m2, "it refused", &*roles),
-        "ERROR: Role 'writer' could not be moved to 'M2': it refused. No host holds it now.");
+        "ERROR: Role 'writer' could not be moved to 'M2': it refused. No host holds the role now.");
 }
 
 TEST(TheReplyToAMove, AdmitsThatNobodyKnows)
@@ -394,8 +395,7 @@ TEST(TheReplyToAMove, AdmitsThatNobodyKnows)
     EXPECT_EQ(
         not_moved_reply(writer_to_m2, "Pacemaker does not answer", nullptr),
         "ERROR: Role 'writer' could not be moved to 'M2': Pacemaker does not answer. Check where "
-        "it "
-        "is with 'mmm_control show'.");
+        "the role is with 'mmm_control show'.");
     EXPECT_EQ(
         not_moved_reply(readers_off_m1, "it still holds addresses", nullptr),
         "ERROR: Balanced role reader could not be removed from host 'M1': it still holds "

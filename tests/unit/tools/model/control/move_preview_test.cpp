@@ -37,13 +37,13 @@ TEST(APreview, ListsTheStepsOfBothHostsInTheirOrder)
 
     const auto demoted = text.find("on M1:\n  1. ");
     const auto promoted = text.find("on M2:\n  1. ");
-    const auto opened = text.find("open for writes");
+    const auto opened = text.find("make the server writable");
     EXPECT_NE(demoted, std::string::npos) << text;
     EXPECT_LT(demoted, promoted) << text;
     EXPECT_LT(promoted, opened) << text;
     EXPECT_LT(opened, text.size());
-    EXPECT_THAT(text, HasSubstr("M2 is 0 s behind\nno client of M1 is in the way\n"));
-    EXPECT_THAT(text, HasSubstr("\nnothing speaks against it\n"));
+    EXPECT_THAT(text, HasSubstr("M2 is 0 s behind\nno client of M1 blocks the switchover\n"));
+    EXPECT_THAT(text, HasSubstr("\nnothing prevents the switchover\n"));
 }
 
 TEST(APreview, ObjectsToACandidateThatIsTooFarBehind)
@@ -79,10 +79,10 @@ TEST(APreview, ShowsYoungWorkWithoutObjecting)
 
     EXPECT_THAT(
         text,
-        HasSubstr("clients' work on M1, ended if it takes longer (statements and locks 3 s, "
-                  "transactions 500 ms):\n  session 42 of "
-                  "app has had a transaction with changes open for 1 s: UPDATE t SET a=1\n"));
-    EXPECT_THAT(text, HasSubstr("nothing speaks against it"));
+        HasSubstr("client sessions on M1, killed if they do not finish in time (statements and "
+                  "locks 3 s, transactions 500 ms):\n  session 42 of app has had a transaction "
+                  "with changes open for 1 s: UPDATE t SET a=1\n"));
+    EXPECT_THAT(text, HasSubstr("nothing prevents the switchover"));
 }
 
 TEST(APreview, ObjectsToAPromotionThatWouldBeRefused)
@@ -93,7 +93,7 @@ TEST(APreview, ObjectsToAPromotionThatWouldBeRefused)
     const auto objections = find_objections(situation.now);
 
     ASSERT_EQ(objections.size(), 1U);
-    EXPECT_THAT(objections.front(), HasSubstr("M2 would refuse: "));
+    EXPECT_THAT(objections.front(), HasSubstr("M2 would refuse its promotion: "));
     EXPECT_THAT(objections.front(), HasSubstr("slave1"));
 }
 
@@ -118,7 +118,7 @@ TEST(APreview, NamesWhatItCouldNotAskWithoutObjecting)
     EXPECT_THAT(find_objections(situation.now), IsEmpty());
     EXPECT_THAT(
         find_gaps(situation.now),
-        ElementsAre("the server of M1 could not be asked: access denied"));
+        ElementsAre("the server of M1 could not be queried: access denied"));
     EXPECT_THAT(render_preview(to_m2, situation.now), Not(HasSubstr("on M1:")));
 
     AMoveSituation blind;
@@ -126,7 +126,7 @@ TEST(APreview, NamesWhatItCouldNotAskWithoutObjecting)
     blind.now.blockers_error = "PROCESS is missing";
     EXPECT_THAT(
         find_gaps(blind.now),
-        ElementsAre("the clients of M1 could not be looked at: PROCESS is missing"));
+        ElementsAre("the clients of M1 could not be checked: PROCESS is missing"));
 }
 
 TEST(APreview, RefusesInTheFormOfMmm)
@@ -145,7 +145,7 @@ TEST(APreview, ObjectsToAServerThatRefusesTheAgent)
 
     EXPECT_THAT(
         find_objections(situation.now),
-        ElementsAre("the server of M1 does not let the agent in: access denied"));
+        ElementsAre("the server of M1 refuses the agent's login: access denied"));
     EXPECT_THAT(find_gaps(situation.now), IsEmpty());
 }
 
@@ -153,7 +153,7 @@ TEST(APreview, ObjectsToACandidateThatNobodyReaches)
 {
     EXPECT_THAT(
         find_objections(AMoveSituation().silent("M2", "connection refused").now),
-        ElementsAre("the server of M2 is not reached: connection refused"));
+        ElementsAre("the server of M2 is unreachable: connection refused"));
 }
 
 TEST(APreview, TellsOfCommitsThatWaitInOneSentence)
@@ -166,8 +166,8 @@ TEST(APreview, TellsOfCommitsThatWaitInOneSentence)
 
     EXPECT_THAT(
         find_objections(situation.now),
-        ElementsAre("98 commits on M1 wait for a replica, and none is connected that acknowledges "
-                    "them"));
+        ElementsAre(
+            "98 commits on M1 wait for an acknowledgement, but no semi-sync replica is connected"));
 }
 
 TEST(APreview, NamesTheLongestOfManySessions)

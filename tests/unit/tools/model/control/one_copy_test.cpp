@@ -76,10 +76,10 @@ TEST_F(TheDisplays, NameNoSuccessorOfAWriterThatIsAlone)
     ASSERT_EQ(snapshot().next_writer, "M2");
     permanent("M1")["mmm-writer-mysql"] = term + ";alone=1000";
 
-    EXPECT_THAT(roles().warnings, Contains(HasSubstr("there is one copy only: M1")));
+    EXPECT_THAT(roles().warnings, Contains(HasSubstr("the latest commits have only one copy: M1")));
     EXPECT_THAT(
         why(),
-        AllOf(Contains(HasSubstr("one copy only")), Not(Contains(HasSubstr("would be promoted")))));
+        AllOf(Contains(HasSubstr("only one copy")), Not(Contains(HasSubstr("would be promoted")))));
     EXPECT_TRUE(snapshot().has_one_copy);
     EXPECT_EQ(snapshot().next_writer, "");
 }
@@ -92,7 +92,7 @@ TEST_F(TheDisplays, NameTheHostsThatHaveNotConfirmedContinue)
     parameters["voters"] = "slave1";
     permanent("M1")["mmm-continue-mysql"] = "1";
 
-    EXPECT_THAT(why(), Contains(HasSubstr("it is not confirmed by M2. Next")));
+    EXPECT_THAT(why(), Contains(HasSubstr("the setting is not confirmed by M2. Next")));
     EXPECT_FALSE(roles().without_replica.continues());
     permanent("M2")["mmm-continue-mysql"] = "1";
     EXPECT_TRUE(roles().without_replica.continues());

@@ -18,7 +18,7 @@ std::string against_end(const ACluster& cluster)
 TEST(AQuarantine, EndsOnlyWhereNobodyCanBeTheWriter)
 {
     ACluster cluster;
-    EXPECT_THAT(against_end(cluster), testing::HasSubstr("cannot follow the writer 'M1'"));
+    EXPECT_THAT(against_end(cluster), testing::HasSubstr("cannot replicate from the writer 'M1'"));
     cluster.node("M1").unclean = true;
     EXPECT_THAT(against_end(cluster), testing::HasSubstr("not fenced yet"));
     cluster.database_stopped("M1");

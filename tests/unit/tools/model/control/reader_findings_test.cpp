@@ -42,7 +42,7 @@ TEST(Readers, AtReplicasThatAreNotWellAreToldWhileNobodyIsOnline)
     EXPECT_THAT(
         lines,
         Contains("readers: M2 has addresses of the role reader although its state is "
-                 "REPLICATION_FAIL, because no host is ONLINE. Next: look at its replication: "
+                 "REPLICATION_FAIL, because no host is ONLINE. Next: check its replication: "
                  "mmm_control checks M2, SHOW SLAVE STATUS"));
     EXPECT_THAT(
         lines,
@@ -59,7 +59,7 @@ TEST(Readers, AtAReplicaThatIsNotWellAreAboutToMoveWhenSomebodyIsOnline)
     EXPECT_THAT(
         findings(cluster),
         ElementsAre("readers: slave1 has addresses of the role reader although its state is "
-                    "REPLICATION_FAIL: they move just now. Next: look at its replication: "
+                    "REPLICATION_FAIL; the addresses are being moved. Next: check its replication: "
                     "mmm_control checks slave1, SHOW SLAVE STATUS"));
 }
 

@@ -41,7 +41,7 @@ TEST(ATransfersFinding, IsThereWhileThereIsATransfer)
     EXPECT_THAT(explain_transfers(ACluster().view.status), IsEmpty());
     const auto finding = only_finding(in_transfer(TransferPhase::preparing));
     EXPECT_EQ(finding.subject, "slave1");
-    EXPECT_EQ(finding.cause, "has the data of M2, and makes it consistent");
+    EXPECT_EQ(finding.cause, "has copied the data of M2, and is making the copy consistent");
 }
 
 TEST(ATransfersFinding, NamesTheWayOutOfWhatOneHasLeft)
@@ -55,7 +55,7 @@ TEST(ATransfersFinding, NamesTheWayOutOfWhatOneHasLeft)
     EXPECT_THAT(finding.next, HasSubstr("mmm_clone slave1"));
     EXPECT_THAT(finding.next, HasSubstr("pcs constraint delete cli-ban-mmm-clone-slave1"));
     cluster.node("slave1").attributes.clear();
-    EXPECT_THAT(only_finding(cluster).cause, HasSubstr("a transfer that has ended"));
+    EXPECT_THAT(only_finding(cluster).cause, HasSubstr("a data copy that has ended"));
 }
 
 TEST(ATransfersFinding, SaysThatTheHostWasLostMeanwhile)
@@ -77,7 +77,7 @@ TEST(ATransfersFinding, IsAlsoOfAServerThatStandsStillForIt)
          .absolute = true});
     const auto finding = only_finding(cluster);
     EXPECT_EQ(finding.subject, "M2");
-    EXPECT_THAT(finding.cause, HasSubstr("stands still while its data is copied"));
+    EXPECT_THAT(finding.cause, HasSubstr("is stopped while its data is copied"));
 }
 
 } // namespace

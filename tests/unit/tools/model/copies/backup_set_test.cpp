@@ -121,7 +121,7 @@ TEST(TheHostThatCanBeSpared, IsASlave)
     EXPECT_THAT(choose_spare_host(three_hosts(), "slave1").reason, IsEmpty());
     const auto other = choose_spare_host(three_hosts(), "M2");
     EXPECT_EQ(other.host, "slave1");
-    EXPECT_THAT(other.reason, HasSubstr("slave1 can be spared more easily"));
+    EXPECT_THAT(other.reason, HasSubstr("slave1 is better suited for a backup"));
 }
 
 TEST(TheHostThatCanBeSpared, IsTheOtherMasterWithoutAGoodSlave)

@@ -84,7 +84,7 @@ TEST(ACopy, ByCloneGoesToTheSameSeriesOnly)
 {
     EXPECT_THAT(
         copy_obstacle(source("8.4.3"), CopyWay::mysql_clone, "9.7.4"),
-        HasSubstr("one series only"));
+        HasSubstr("one major version only"));
 }
 
 TEST(CopyWay, IsReadAsItIsWritten)

@@ -111,7 +111,9 @@ TEST(AForecast, IsUnknownWhereTheLastCommitDecides)
     ALossSituation at;
     at.server("slave1").facts->link->applier_running = false;
 
-    EXPECT_THAT(told(at.lose({"M1"}, "M2")), is("unknown", "slave1: its applier stands still"));
+    EXPECT_THAT(
+        told(at.lose({"M1"}, "M2")),
+        is("unknown", "slave1: its replication SQL thread is stopped"));
 }
 
 TEST(AForecast, SaysWhyNobodyIsPromoted)
@@ -127,7 +129,7 @@ TEST(AForecast, DoesNotTakeFencingForGranted)
 {
     ALossSituation at;
     at.cluster.view.status.fencing.push_back({"M1", false, std::nullopt});
-    EXPECT_THAT(told(at.lose({"M1"}, "M2")), is("unknown", "could not be fenced"));
+    EXPECT_THAT(told(at.lose({"M1"}, "M2")), is("unknown", "the last attempt to fence it failed"));
 
     at.cluster.view.configuration.resources.back().parameters["pcmk_host_list"] = "M2";
     EXPECT_THAT(told(at.lose({"M1"}, "M2")), is("stops", "no enabled device"));
@@ -142,8 +144,12 @@ TEST(AForecast, HasTheRefusalOfAnUnprovenReplica)
     const auto forecast = at.lose({"M1"}, "M2");
 
     EXPECT_THAT(told(forecast), is("stops", "M2: would refuse"));
-    EXPECT_THAT(forecast.proof_reasons, ElementsAre(HasSubstr("slave1 may lack what it had")));
-    EXPECT_THAT(forecast.at_risk.value(), ElementsAre(HasSubstr("what the proof names")));
+    EXPECT_THAT(
+        forecast.proof_reasons,
+        ElementsAre(HasSubstr("slave1 may lack transactions that it acknowledged")));
+    EXPECT_THAT(
+        forecast.at_risk.value(),
+        ElementsAre(HasSubstr("the transactions that could not be verified")));
 }
 
 TEST(AForecast, KnowsWhatAHostHadWhenItLeft)
@@ -165,7 +171,8 @@ TEST(AForecast, NeedsAReplicaForLosslessCommitsOnly)
 {
     ALossSituation at;
     at.stopped("slave1");
-    EXPECT_THAT(told(at.lose({"M2"}, "M1")), is("stops", "M2 is lost, slave1 runs no server"));
+    EXPECT_THAT(
+        told(at.lose({"M2"}, "M1")), is("stops", "M2 is lost, slave1 has no running server"));
     EXPECT_EQ(told(at.with(Durability::available).lose({"M2"}, "M1")), "survives");
 }
 
@@ -174,7 +181,7 @@ TEST(AForecast, DoesNotCountOnAReplicaThatIsNotSeenToReceive)
     ALossSituation at;
     at.server("M1").facts->executed = up_to("0-1-510");
 
-    EXPECT_THAT(told(at.lose({"M2"}, "M1")), is("unknown", "slave1 is not seen to receive"));
+    EXPECT_THAT(told(at.lose({"M2"}, "M1")), is("unknown", "slave1 is not confirmed to receive"));
 }
 
 TEST(AForecast, CountsWhatAWriterHasCommittedAlone)
@@ -204,8 +211,8 @@ TEST(ADrill, BeginsOnlyWithAGoodForecastOnTheRightHost)
         *plan_drill(DrillKind::move, at.now(), good, "slave1"),
         (DrillPlan{DrillKind::move, "writer", "M1", "M2", "192.168.0.70"}));
     EXPECT_THAT(refusal(DrillKind::move, at.lose({"M1"}, ""), "M1"), HasSubstr("plan lose M1"));
-    EXPECT_THAT(refusal(DrillKind::kill, good, "M2"), HasSubstr("type it on M1"));
-    EXPECT_THAT(refusal(DrillKind::fence, good, "M1"), HasSubstr("type it on M2"));
+    EXPECT_THAT(refusal(DrillKind::kill, good, "M2"), HasSubstr("run the drill on M1"));
+    EXPECT_THAT(refusal(DrillKind::fence, good, "M1"), HasSubstr("run the drill on M2"));
 }
 
 TEST(TheProbe, FindsTheLongestPauseAndWhatIsMissing)

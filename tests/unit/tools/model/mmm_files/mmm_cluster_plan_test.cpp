@@ -250,7 +250,7 @@ INSTANTIATE_TEST_SUITE_P(
         Fault{
             "no_writer",
             "top active_master_role nobody\n",
-            "no role takes the writes: active_master_role is missing, or names none"},
+            "no role takes the writes: active_master_role is missing, or names no existing role"},
         Fault{
             "no_master",
             "role writer hosts slave1\n",
@@ -258,17 +258,18 @@ INSTANTIATE_TEST_SUITE_P(
         Fault{
             "users",
             "host M2 agent_user other\n",
-            "agent_user is \"mmm_agent\" on M1 and \"other\" on M2; here it is the same on all"},
+            "agent_user is \"mmm_agent\" on M1 and \"other\" on M2; mmm-ha needs the same value on "
+            "all hosts"},
         Fault{
             "one_port",
             "host M1 mysql_port 3307\n",
-            "mysql_port is \"3307\" on M1 and \"3306\" (the default) on M2; here it is the same on "
-            "all"},
+            "mysql_port is \"3307\" on M1 and \"3306\" (the default) on M2; mmm-ha needs the same "
+            "value on all hosts"},
         Fault{
             "one_option_file",
             "host slave1 mysql_cnf /etc/mysql/my.cnf\n",
             "mysql_cnf is \"/etc/mysql/my.cnf\" on slave1 and \"/etc/my.cnf\" (the default) on M1; "
-            "here it is the same on all"},
+            "mmm-ha needs the same value on all hosts"},
         Fault{"no_address", "role writer ips ,\n", "role \"writer\" has no address"},
         Fault{
             "name",
@@ -280,7 +281,7 @@ TEST(ADirectiveWithoutCounterpart, IsWarnedOfOnce)
 {
     for (const auto* told :
          {"host->cluster_interface is not used: ocf:mmm:vip takes the interface whose network",
-          "host->monitor_user is not used: each host looks at its own server",
+          "host->monitor_user is not used: each host checks its own server",
           "monitor->status_path is not used: the cluster's configuration",
           "host->pid_path is not used: Pacemaker starts the agents"}) {
         EXPECT_THAT(plan().warnings, Contains(HasSubstr(told)).Times(1));
@@ -309,10 +310,13 @@ INSTANTIATE_TEST_SUITE_P(
         Warning{
             "kill_host",
             "monitor kill_host_bin k\n",
-            "monitor->kill_host_bin is not used: a fencing device for each host"},
+            "monitor->kill_host_bin is not used: each host needs a fencing device"},
         Warning{"careful", "monitor careful_startup 1\n", "monitor->careful_startup is not used"},
         Warning{"agent_port", "host M1 agent_port 9989\n", "host->agent_port is not used"},
-        Warning{"socket", "socket type ssl\n", "socket->type is not used: there is no port"},
+        Warning{
+            "socket",
+            "socket type ssl\n",
+            "socket->type is not used: the hosts communicate over Corosync"},
         Warning{"lvm", "host M1 lvm_volume_group vg\n", "host->lvm_volume_group is not used"},
         Warning{
             "ssh", "host M1 ssh_user root\n", "host->ssh_user is not used: mmm_clone, mmm_backup"},
@@ -322,17 +326,17 @@ INSTANTIATE_TEST_SUITE_P(
         Warning{
             "manual",
             "monitor mode manual\n",
-            "monitor->mode manual is not used: say \"mmm_control set_manual\" once"},
-        Warning{"passive", "monitor mode passive\n", "say \"mmm_control set_passive\" once"},
+            "monitor->mode manual is not used: run \"mmm_control set_manual\" once"},
+        Warning{"passive", "monitor mode passive\n", "run \"mmm_control set_passive\" once"},
         Warning{
             "trap",
             "check rep_backlog trap_period 1\n",
-            "check->rep_backlog->trap_period is not used: one trap_period counts for replication, "
-            "that of rep_threads (10)"},
+            "check->rep_backlog->trap_period is not used: both replication checks use the "
+            "trap_period of rep_threads (10)"},
         Warning{
             "period",
             "check ping check_period 1\n",
-            "check->ping->check_period is not used: that of the check mysql counts"},
+            "check->ping->check_period is not used: all checks use the value of the check mysql"},
         Warning{
             "prefer",
             "role reader prefer M1\n",
@@ -374,8 +378,8 @@ TEST(Passwords, ThatAreMissingOrDifferAreTold)
             "host \"a\" has no replication_user or no replication_password"));
     EXPECT_THAT(
         mmm_accounts(mmm_config(cat(whole_mmm, "host M2 agent_password other\n"))).errors,
-        ElementsAre("host \"M2\" has another agent_user or agent_password than the hosts before "
-                    "it; here they are the same on all"));
+        ElementsAre("host \"M2\" has a different agent_user or agent_password than the hosts "
+                    "before it; mmm-ha needs the same on all hosts"));
     EXPECT_THAT(
         mmm_accounts(mmm_config(cat(whole_mmm, "host default replication_user mmm_agent\n")))
             .errors,

@@ -229,7 +229,7 @@ TEST(AFinding, TellsFileAndLine)
                     "'master', 'slave' (in 'mmm_common.conf' on line 11)"));
     EXPECT_THAT(
         mmm_faults(config),
-        ElementsAre("Config entry 'host->M1->ip': '10.0.0.999' is no IP address (in "
+        ElementsAre("Config entry 'host->M1->ip': '10.0.0.999' is not an IP address (in "
                     "'mmm_common.conf' on line 12)"));
 }
 
@@ -249,7 +249,7 @@ TEST(Names, BecomeAddresses)
     EXPECT_THAT(asked, ElementsAre("db1.example", "gateway", "nobody"));
     EXPECT_THAT(
         mmm_faults(config),
-        testing::Contains("Config entry 'monitor->ping_ips': 'nobody' is no IP address"));
+        testing::Contains("Config entry 'monitor->ping_ips': 'nobody' is not an IP address"));
 }
 
 TEST(APassword, MayHaveAnyAlphabet)
@@ -297,25 +297,25 @@ INSTANTIATE_TEST_SUITE_P(
         Example{
             "address",
             "host M1 ip 192.168.0.650\n",
-            {"Config entry 'host->M1->ip': '192.168.0.650' is no IP address"}},
+            {"Config entry 'host->M1->ip': '192.168.0.650' is not an IP address"}},
         Example{
             "addresses",
             "monitor ping_ips 10.0.0.1, gateway\n",
-            {"Config entry 'monitor->ping_ips': 'gateway' is no IP address"}},
+            {"Config entry 'monitor->ping_ips': 'gateway' is not an IP address"}},
         Example{
             "number",
             "monitor flap_count many\n",
-            {"Config entry 'monitor->flap_count': 'many' is no number from 0 to 2147483647"}},
+            {"Config entry 'monitor->flap_count': 'many' is not a number from 0 to 2147483647"}},
         Example{
             "negative",
             "check default timeout -1\ncheck mysql timeout 1\ncheck ping timeout 1\n"
             "check rep_threads timeout 1\n",
-            {"Config entry 'check->rep_backlog->timeout': '-1' is no number from 0 to "
+            {"Config entry 'check->rep_backlog->timeout': '-1' is not a number from 0 to "
              "2147483647"}},
         Example{
             "port",
             "host M1 mysql_port 0\n",
-            {"Config entry 'host->M1->mysql_port': '0' is no port (1 to 65535)"}},
+            {"Config entry 'host->M1->mysql_port': '0' is not a port (1 to 65535)"}},
         Example{
             "twice",
             "host M2 ip 192.168.0.65\nrole reader ips 192.168.0.70\n",
@@ -325,14 +325,14 @@ INSTANTIATE_TEST_SUITE_P(
             "own_peer",
             "host M1 peer M1\n",
             {"Config entry 'host->M1->peer': the host is its own peer",
-             "Config entry 'host->M2->peer': the peer of host \"M1\" is \"M1\"; two masters name "
-             "each other"}},
+             "Config entry 'host->M2->peer': the peer of host \"M1\" is \"M1\"; two masters must "
+             "name each other as peer"}},
         Example{
             "slave_peer",
             "host M2 peer slave1\n",
             {"Config entry 'host->M1->peer': the peer of host \"M2\" is \"slave1\"; two masters "
-             "name each other",
-             "Config entry 'host->M2->peer': host \"slave1\" is no master"}},
+             "must name each other as peer",
+             "Config entry 'host->M2->peer': host \"slave1\" is not a master"}},
         Example{
             "no_hosts",
             "role reader hosts ,\nrole reader ips ,\n",
@@ -395,10 +395,10 @@ TEST(TwoPrograms, MayNotContradictEachOther)
     EXPECT_THAT(
         faults,
         ElementsAre(
-            "Config entry 'host->a->agent_password': mmm_agent.conf has another one than the "
-            "files before",
+            "Config entry 'host->a->agent_password': mmm_agent.conf has a different password than "
+            "the files read earlier",
             "Config entry 'host->a->ip': '10.0.0.2' for mmm_agent.conf, '10.0.0.1' for the files "
-            "before"));
+            "read earlier"));
 }
 
 TEST(NoPrograms, HaveNothing)

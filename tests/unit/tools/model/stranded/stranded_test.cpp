@@ -151,7 +151,7 @@ TEST_F(StrandedRows, ConflictWhenTheyBuildOnAConflict)
     logged(row(1, 9), row(1, 11));
     logged(row(1, 11), row(1, 12));
     EXPECT_THAT(judge(), ElementsAre("conflict", "same", "conflict"));
-    EXPECT_THAT(review.verdicts.back().reason, HasSubstr("it builds on 0-1-1"));
+    EXPECT_THAT(review.verdicts.back().reason, HasSubstr("it depends on the transaction 0-1-1"));
 }
 
 TEST_F(StrandedRows, AreUnknownWhenTheWriterDoesNotAnswerOrTheLogLacksAColumn)
