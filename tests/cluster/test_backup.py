@@ -145,7 +145,7 @@ class MariaDB1011(Backups):
         self.assertIn("slave1 gets the data of M2 by ", said)
         code, said = self.told(self.writer(), "mmm_backup", "--dest-dir", backups)
         self.assertEqual(code, 3, said)
-        self.assertIn("type it on slave1", said)
+        self.assertIn("run mmm_backup on slave1", said)
 
 
 class MySQL80(Backups):

@@ -15,7 +15,7 @@ class MariaDB1011(Clones):
         self.rebuild_a_master_from_a_slave()
         _, spared = self.masters()
         self.sql("slave1", "CREATE DATABASE by_hand")
-        with self.assertRaisesRegex(LabError, f"slave1 wrote them itself: CREATE DATABASE by_hand.* {spared} is as it was"):
+        with self.assertRaisesRegex(LabError, f"slave1 wrote them itself: CREATE DATABASE by_hand.* {spared} was left unchanged"):
             self.clone(spared, "--from", "slave1")
         self.assertIn("OK", self.clone("slave1"))
 
@@ -25,7 +25,7 @@ class MariaDB1011(Clones):
         # No file can be renamed over a mount point.
         self.run_on("slave1", "sh", "-ec", f"touch {notes}; sed -i /^other_data=/d {notes}; mount --bind {notes} {notes}")
         try:
-            with self.assertRaisesRegex(LabError, f'could not write "{notes}".* slave1 is as it was'):
+            with self.assertRaisesRegex(LabError, f'could not write "{notes}".* slave1 was left unchanged'):
                 self.clone("slave1")
         finally:
             self.run_on("slave1", "umount", notes)
@@ -46,7 +46,7 @@ class MariaDB1011(Clones):
         self.run_on("M1", "pkill", "-INT", "-x", "mmm_clone")
         said = running.communicate(timeout=200)[0]
         self.assertNotEqual(running.returncode, 0, said)
-        self.assertIn("slave1 is as it was", said)
+        self.assertIn("slave1 was left unchanged", said)
         self.wait_until_whole()
         self.assertEqual(self.run_on("slave1", "stat", "-c", "%i", "/var/lib/mysql/ibdata1"), before)
         self.assert_clean("slave1")
@@ -75,7 +75,7 @@ class MySQL56(Clones):
     profile = "available"
 
     def test_rebuilds_a_host_under_writes(self):
-        self.assertIn("stands still", self.clone("slave1", "--dry-run"))
+        self.assertIn("is stopped during the copy", self.clone("slave1", "--dry-run"))
         self.rebuild_under_writes()
 
 

@@ -22,10 +22,10 @@ class MariaDB1011(Clones):
         running = self.begin("slave1", "--limit-rate", "2M", "--from", "M2")
         lab("power", "M2", "off")
         said = running.communicate(timeout=300)[0]
-        self.assertIn("slave1 is as it was", said)
+        self.assertIn("slave1 was left unchanged", said)
         lab("power", "M2", "on")
         self.wait_until_whole()
-        self.assertIn("OK: slave1 has the data of M2", self.clone("slave1"))
+        self.assertIn("OK: slave1 was rebuilt from M2", self.clone("slave1"))
         self.assert_clean("slave1")
 
     def test_survives_the_loss_of_the_host_that_gets_the_data(self):
@@ -33,7 +33,7 @@ class MariaDB1011(Clones):
         running = self.begin("slave1", "--limit-rate", "2M")
         lab("power", "slave1", "off")
         said = running.communicate(timeout=300)[0]
-        self.assertIn("slave1 is lost", said)
+        self.assertIn("slave1 has left the cluster", said)
         lab("power", "slave1", "on")
         self.wait_until_whole()
         self.wait_for("the end", lambda: "mmm-clone" not in self.run_on("M1", "cibadmin", "--query"), within=120)
@@ -46,7 +46,7 @@ class MariaDB1011(Clones):
             running = self.begin("slave1", "--limit-rate", "10M")
             lab("mysqld", writer, "kill")
             said = running.communicate(timeout=300)[0]
-            self.assertIn("OK: slave1 has the data of", said)
+            self.assertIn("OK: slave1 was rebuilt from", said)
             self.wait_for_writes(run, time.time())
         self.wait_until_whole()
         self.assert_nothing_lost(run)
@@ -62,7 +62,7 @@ class MariaDB1011(Clones):
         said = running.communicate(timeout=300)[0]
         self.run_on("slave1", "rm", "/var/lib/mysql/somebody-elses")
         self.assertRegex(said, "(?i)no space left on device")
-        self.assertIn("slave1 is as it was", said)
+        self.assertIn("slave1 was left unchanged", said)
         self.wait_until_whole()
         self.assertEqual(self.run_on("slave1", "stat", "-c", "%i", "/var/lib/mysql/ibdata1"), before)
         self.assert_clean("slave1")

@@ -16,7 +16,7 @@ from support.waiting import patient
 
 RATE = 30
 ACCOUNT = "/etc/mmm-ha/drill.cnf"
-REFUSED = "ERROR: No drill, and nothing was changed: "
+REFUSED = "ERROR: The drill was not started, and nothing was changed: "
 
 
 class Drills(ClusterTest):
@@ -87,7 +87,7 @@ class Drills(ClusterTest):
                               check=False, timeout=patient(180))
         os.close(ours)
         os.close(theirs)
-        self.assertIn(f"The drill moves the writer from {self.first} to {self.other}, and moves it back.", done.stderr)
+        self.assertIn(f"The drill moves the writer from {self.first} to {self.other}, and moves the writer back.", done.stderr)
         return done.stdout
 
 
@@ -101,17 +101,17 @@ class Planned(Drills):
         self.add_account("astray", "ALL ON app.*", "/run/astray.cnf", "host=192.168.0.67\\n")
         self.add_account("weak", "CREATE, INSERT, SELECT ON app.*", "/run/weak.cnf")
         for words, node, reason in (
-                ((), "slave1", "nobody has said yes"),
-                (("--yes", "--kill"), "slave1", f"type it on {self.first}"),
-                (("--yes", "--fence"), self.first, f"type it on {self.other}"),
+                ((), "slave1", "the drill was not confirmed"),
+                (("--yes", "--kill"), "slave1", f"run the drill on {self.first}"),
+                (("--yes", "--fence"), self.first, f"run the drill on {self.other}"),
                 (("--yes", "--account", "/run/none.cnf"), "slave1", "write [client]"),
-                (("--yes", "--account", "/run/mighty.cnf"), "slave1", "could write to a closed server"),
+                (("--yes", "--account", "/run/mighty.cnf"), "slave1", "could write to a read-only server"),
                 (("--yes", "--account", "/run/astray.cnf"), "slave1", "does not lead to the writer"),
                 (("--yes", "--account", "/run/weak.cnf"), "slave1", "DROP command denied")):
             self.assertRegex(self.drill(*words, node=node), f"^{REFUSED}.*{re.escape(reason)}")
-        self.assertRegex(self.answered("n"), f"^{REFUSED}nobody has said yes")
+        self.assertRegex(self.answered("n"), f"^{REFUSED}the drill was not confirmed")
         self.sql(self.first, "CREATE TABLE app.mmm_drill (mine INT PRIMARY KEY)")
-        self.assertRegex(self.drill("--yes"), f"^{REFUSED}.*that no drill has made")
+        self.assertRegex(self.drill("--yes"), f"^{REFUSED}.*that was not created by a drill")
         self.sql(self.first, "DROP TABLE app.mmm_drill")
         self.run_on("slave1", "mmm_control", "set_manual")
         self.assertRegex(self.drill("--yes"), f'^{REFUSED}the forecast for the loss of {self.first} is "stops"')

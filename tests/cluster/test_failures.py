@@ -49,7 +49,7 @@ class Failures(ClusterTest):
             lab("power", writer, "on")
             self.assert_taken_over(run, writer, other, pulled, "power off")
             # Else some clients would still wait for the dead host.
-            self.assertTrue("resets the connections that" in lab("logs", other), "nobody told the clients")
+            self.assertTrue("resetting the connections that" in lab("logs", other), "nobody told the clients")
         self.assert_nothing_lost(run)
 
     def assert_comes_back_beside_the_writer(self, host):

@@ -32,7 +32,7 @@ systemctl enable mariadb.socket
     def make_mistakes(self):
         """Each is told where it is made, and none hides the others."""
         self.run_on("M2", "sed", "-i", "s/192.168.0.66/192.168.0.99/", DESCRIPTION)
-        self.assert_tells("M2", "the description gives M2 the address 192.168.0.99, which this host has not")
+        self.assert_tells("M2", "the configuration file gives M2 the address 192.168.0.99, which this host does not have")
         self.copy_description(["M2"])
         self.run_on("M2", "chmod", "644", DESCRIPTION)
         self.assert_tells("M2", f"Configuration file {DESCRIPTION} is world readable!")
@@ -53,7 +53,7 @@ systemctl enable mariadb.socket
         self.run_on("M1", "nft", "add", "chain", "inet", "wall", "in", "{ type filter hook input priority 0 ; }")
         self.run_on("M1", "nft", "add", "rule", "inet", "wall", "in", "iif", "eth0", "tcp", "dport", "3306", "drop")
         self.assertRegex(self.told("M2", "mmm_config", "host", "--yes")[1],
-                         "(?m)^mmm_config: warning: M2: the server of M1 cannot be reached from here: ")
+                         "(?m)^mmm_config: warning: M2: the server of M1 cannot be reached from this host: ")
         self.run_on("M1", "nft", "delete", "table", "inet", "wall")
 
     def mend_mistakes(self):

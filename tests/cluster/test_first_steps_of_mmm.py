@@ -33,7 +33,7 @@ class TheFilesOfMmmOnMySQL(FirstSteps):
         self.apply()
         self.wait_until_whole()
         self.fail_over()
-        self.assertIn("OK: slave1 has the data of ", self.run_on("M1", "mmm_clone", "slave1", within=300))
+        self.assertIn("OK: slave1 was rebuilt from ", self.run_on("M1", "mmm_clone", "slave1", within=300))
 
 
 if __name__ == "__main__":

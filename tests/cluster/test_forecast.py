@@ -226,7 +226,7 @@ class MoreOfLossless(Forecasts):
 
     def test_the_other_master_while_the_slave_is_stopped_by_hand(self):
         self.scene.replica_sql("slave1", "STOP REPLICA")
-        self.holds("survives", self.other, says="started its receiver")
+        self.holds("survives", self.other, says="started a replica's replication I/O thread")
 
     def test_the_writer_while_the_other_master_receives_nothing(self):
         self.cut_replication(self.first, self.other)  # ends with the writer's power
@@ -238,7 +238,7 @@ class MoreOfLossless(Forecasts):
     def test_the_writer_while_the_other_master_applies_nothing(self):
         self.scene.replica_sql(self.other, "STOP REPLICA SQL_THREAD")
         self.scene.writes_for(2)
-        self.holds("survives", self.first, says="to apply what it lacks")
+        self.holds("survives", self.first, says="to apply its backlog")
 
     def test_the_writer_while_the_other_master_filters(self):
         self.ignore_table(self.other, "app.audit")
@@ -269,11 +269,11 @@ class Available(Forecasts):
 
     def test_the_writer_while_the_slave_is_in_standby(self):
         self.slave_in_standby()
-        self.holds("survives", self.first, says="would go on without a replica")
+        self.holds("survives", self.first, says="would keep accepting writes without a semi-sync replica")
 
     def test_the_other_master_while_the_slave_is_in_standby(self):
         self.slave_in_standby()
-        self.holds("survives", self.other, says="would go on without a replica")
+        self.holds("survives", self.other, says="would keep accepting writes without a semi-sync replica")
 
     def test_the_writer_while_it_goes_on_alone(self):
         def is_alone():

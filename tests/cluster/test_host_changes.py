@@ -44,7 +44,7 @@ class AThirdMaster(ChoreTest):
             self.describe(whole)
             self.run_on("M3", "mmm_config", "host", "--yes", within=300)
             self.kill_apply_at("start the cluster on M3")
-            self.kill_apply_at("give M3 its data")
+            self.kill_apply_at("copy the data to M3")
             self.say(self.run_on("M1", "mmm_config", "apply", "--yes", within=600))
             self.nodes = type(self).nodes
             self.wait_until_whole()

@@ -84,7 +84,7 @@ class AvailableMariaDB(MovesOnAServer):
         self.assertGreater(lost, 100)
         self.assertEqual(duplicated, 0)
         moves = self.run_on(other, "mmm_control", "history")
-        self.assertIn(f"{writer} does not answer and may have acknowledged", moves)
+        self.assertIn(f"{writer} does not answer and may have committed", moves)
         self.wait_until_back(writer)
         reported = self.wait_for("the loss in the history", lambda: [
             loss for loss in self.losses(writer) if loss["fate"] == "quarantined"] and self.losses(writer))

@@ -128,7 +128,7 @@ class TheMigration(ClusterTest):
 
     def prepare(self):
         told = self.follow("files")["M1"]
-        self.assertIn("right: /etc/mysql-mmm/mmm_mon.conf, ", told)
+        self.assertIn("valid: /etc/mysql-mmm/mmm_mon.conf, ", told)
         self.assertIn("pcs resource create writer ocf:mmm:vip ip=192.168.0.70 writer_of=mysql "
                       "meta failure-timeout=20s\n", told)
         self.follow("accounts")

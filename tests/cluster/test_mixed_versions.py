@@ -51,7 +51,7 @@ class MixedVersions(ClusterTest):
         self.assertNotEqual(self.writer(), newer)
 
     def the_last_move_names_the_old_writer_and_stays(self, writer, newer):
-        left_behind = f"{newer} (MySQL 8.0) leaves {writer} (MySQL 5.7) behind"
+        left_behind = f"{newer} (MySQL 8.0) is not a supported replication source for {writer} (MySQL 5.7)"
         self.assertIn(left_behind, self.control("plan", "move_role", "writer", newer))
         with self.writes(rate=20) as run:
             said = self.control("move_role", "writer", newer)

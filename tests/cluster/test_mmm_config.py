@@ -63,7 +63,7 @@ class TheFilesOfTwoMastersAndASlave(ClusterTest):
         status, told = self.config("apply")
         self.assertEqual(status, 1)
         self.assertIn('- parameter of mysql: max_backlog="9"\n', told)
-        self.assertIn("say --yes to apply this\n", told)
+        self.assertIn("add --yes to apply this\n", told)
         self.assertEqual(self.config("diff")[0], 3)
         self.assertEqual(self.config("apply", "--yes")[0], 0)
 
@@ -89,7 +89,7 @@ class TheFilesOfTwoMastersAndASlave(ClusterTest):
         self.addCleanup(self.run_on, "slave1", "sed", "-i", "s/slave9/slave1/", "/etc/mysql-mmm/mmm_common.conf")
         status, told = self.config("apply", "--yes", node="slave1")
         self.assertEqual(status, 1)
-        self.assertIn('host "slave9" is no node of the cluster', told)
+        self.assertIn('host "slave9" is not a node of the cluster', told)
         self.assertEqual(self.config("diff")[0], 0)
 
     def test_have_their_passwords_in_a_file_of_root_alone(self):

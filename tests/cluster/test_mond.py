@@ -136,7 +136,7 @@ class Mond(ClusterTest):
         self.wait_for("maintenance", lambda: 'maintenance-mode="true"' in self.run_on(
             "slave1", "crm_mon", "-1", "--output-as=xml", "--include=options"))
         killed = self.kill_server("slave1")
-        self.wait_for("a word of it in the log", lambda: "not told, the cluster is in maintenance" in self.run_on(
+        self.wait_for("a word of it in the log", lambda: "not reported to Pacemaker, because the cluster is in maintenance" in self.run_on(
             "slave1", "cat", PACEMAKER_LOG))
         self.assertEqual(self.failures("slave1", killed), [])
         self.run_on("M1", "pcs", "property", "set", "maintenance-mode=false")

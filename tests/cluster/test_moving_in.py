@@ -91,8 +91,8 @@ class FromOneServerOfMariadb(OntoNewHosts):
     @staticmethod
     def for_mariadb(page):
         page = page.replace("N1# mmm_site grants --server mysql-5.6 | ssh M2 mysql\n", "").replace(" --server mysql-5.6", "")
-        return page.replace(" --without-gtid\n", "\n").replace("no way back: MySQL 5.6 cannot follow MySQL 5.7",
-                                                              f"make {SOURCE}:3306 follow this cluster")
+        return page.replace(" --without-gtid\n", "\n").replace("no way back: MySQL 5.6 cannot replicate from MySQL 5.7",
+                                                              f"make {SOURCE}:3306 replicate from this cluster")
 
     def give_all_a_certificate(self):
         """One that is its own authority, and names every server."""
@@ -141,7 +141,7 @@ class FromOneServerOfMariadb(OntoNewHosts):
         self.assertIn(f"type on {SOURCE}:3306: STOP SLAVE; RESET SLAVE ALL; SET GLOBAL read_only=OFF", told)
         first.sql("M1", f"CHANGE MASTER TO MASTER_HOST='{ADDRESSES['M2']}'")
         told = second.told("N3", "mmm_site", "hand-back")[1]
-        self.assertIn(f"its source follows {ADDRESSES['M2']}", told)
+        self.assertIn(f"its source replicates from {ADDRESSES['M2']}", told)
         self.assertNotIn("read_only=OFF", told)
 
 
@@ -151,7 +151,8 @@ class EveryTypeOfMariadb(OntoNewHosts):
     unit = "mariadb"
     # What fill must refuse before it begins, what its message names, and the remedy.
     obstacle = ("CREATE TABLE app.exact (id INT PRIMARY KEY, s BIGINT UNSIGNED AS ROW START, e BIGINT UNSIGNED AS ROW END, "
-                "PERIOD FOR SYSTEM_TIME (s, e)) WITH SYSTEM VERSIONING", "app.exact has a history by transaction ids", "DROP TABLE app.exact")
+                "PERIOD FOR SYSTEM_TIME (s, e)) WITH SYSTEM VERSIONING", "app.exact is system-versioned by transaction ids",
+                "DROP TABLE app.exact")
     more = "GRANT SELECT ON app.keyless TO PUBLIC"
     questions = ("SHOW GRANTS FOR PUBLIC", "SELECT *, row_start, row_end FROM app.prices FOR SYSTEM_TIME ALL ORDER BY row_end, id")
 
@@ -178,7 +179,8 @@ class EveryTypeOfMariadb(OntoNewHosts):
         self.assert_refuses_early("CREATE TABLE app.gone (id INT); CREATE VIEW app.broken AS SELECT id FROM app.gone; DROP TABLE app.gone",
                                   "broken", "DROP VIEW app.broken")
         run = self.write_to(self.first, SOURCE)
-        self.assertRegex(self.shell("N1", "mmm_site fill"), f"OK: All tables on N1, N2, N3 equal .*\nOK: all hosts follow {SOURCE}:3306\n$")
+        self.assertRegex(self.shell("N1", "mmm_site fill"),
+                         f"OK: All tables on N1, N2, N3 equal .*\nOK: all hosts replicate from {SOURCE}:3306\n$")
         run.stop()
         self.second.sql("N3", "STOP SLAVE SQL_THREAD")
         self.wait_for("the cause", lambda: "SHOW SLAVE STATUS" in self.second.run_on("N1", "mmm_control", "why", "N3"), 60)

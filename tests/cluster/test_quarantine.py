@@ -38,15 +38,16 @@ CASES = (
     ("INSERT INTO app.kinds (id) VALUES (12)", "", "free", None), ("UPDATE app.kinds SET c0 = 1 WHERE id = 12", "", "free", None),
     ("INSERT INTO app.states VALUES (1, 'new')", "ALTER TABLE app.states MODIFY state ENUM('paid','new')", "conflict", "other columns"),
     ("UPDATE app.items SET name = 'mine' WHERE id = 1", "UPDATE app.items SET name = 'A' WHERE id = 1", "conflict", "has changed the row"),
-    ("UPDATE app.items SET code = 100 WHERE id = 1", "", "conflict", "it builds on"),
+    ("UPDATE app.items SET code = 100 WHERE id = 1", "", "conflict", "it depends on the transaction"),
     ("UPDATE app.items SET name = 'x' WHERE id = 2", "DELETE FROM app.items WHERE id = 2", "conflict", "does not have the row"),
     ("INSERT INTO app.items VALUES (6, 'f', 6)", "INSERT INTO app.items VALUES (6, 'g', 60)", "conflict", "another row with this key"),
     ("INSERT INTO app.items VALUES (7, 'h', 7)", "INSERT INTO app.items VALUES (70, 'h', 7)", "conflict", "`code` = 7"),
     ("DELETE FROM app.items WHERE id = 3", "DELETE FROM app.items WHERE id = 3", "same", None),
     ("BEGIN; INSERT INTO app.parents VALUES (3); INSERT INTO app.children VALUES (1, 3); COMMIT", "", "free", None),
     ("INSERT INTO app.children VALUES (2, 1)", "DELETE FROM app.parents WHERE id = 1", "conflict", "parents has no row"),
-    ("DELETE FROM app.parents WHERE id = 2", "", "unknown", "foreign keys point"),
-    ("INSERT INTO app.keyless VALUES (1)", "", "unknown", "no key"), ("INSERT INTO app.watched VALUES (1)", "", "unknown", "triggers"),
+    ("DELETE FROM app.parents WHERE id = 2", "", "unknown", "foreign keys may reference"),
+    ("INSERT INTO app.keyless VALUES (1)", "", "unknown", "no primary key or usable unique key"),
+    ("INSERT INTO app.watched VALUES (1)", "", "unknown", "triggers"),
     ("CREATE TABLE app.late (id INT PRIMARY KEY)", "", "unknown", "as a statement"),
     ("BEGIN; INSERT INTO app.items VALUES (8, 'i', 8); UPDATE app.items SET name = 'late' WHERE id = 4; COMMIT", "", "free", None))
 
@@ -79,8 +80,8 @@ class AQuarantinedHost(ChoreTest):
         self.sql("M2", "; ".join(case[1] for case in CASES if case[1]))
         self.write_login("M1")
         with self.writes(40) as run:
-            self.assertIn("ERROR: Type this as root on 'M1'", self.control("M2", "quarantine", "M1"))
-            self.assertIn("cannot follow the writer 'M2'", self.control("M1", "quarantine", "--end", "M1"))
+            self.assertIn("ERROR: Run this as root on 'M1'", self.control("M2", "quarantine", "M1"))
+            self.assertIn("cannot replicate from the writer 'M2'", self.control("M1", "quarantine", "--end", "M1"))
             self.assertEqual({each["verdict"] for each in self.verdicts()}, {"unknown"}, "root does not get to the writer")
             found = self.verdicts("--login", LOGIN)
             self.say(self.control("M1", "quarantine", "--login", LOGIN, "M1"))

@@ -67,7 +67,7 @@ class Restarts(ChoreTest):
                 self.put("slave1", SITE + "x.cnf", "[mysqld]\nno_such_option = 1\n", "644")
                 command.enter()
                 told = command.end()[1]
-            self.assertRegex(told, "ERROR: Can't restart 'slave1': it is not back: .*no_such_option")
+            self.assertRegex(told, "ERROR: Can't restart 'slave1': the host is not back in service: .*no_such_option")
             self.run_on("slave1", "rm", SITE + "x.cnf")
             self.assertIn("OK: Restarted slave1.", self.control("M2", "restart", "slave1"))
         self.assertEqual([node for node, start in self.server_starts().items() if start != before[node]], ["slave1"])

@@ -86,10 +86,10 @@ class MariaDB1011(MovesOnAServer):
         self.assert_refuses(store, time, f"{piece} is gone")
         for node in NODES:
             self.run_on("M1", "crm_attribute", "--node", node, "--name", "mmm-backups-mysql", "--update", "another")
-        self.assert_refuses(self.store, time, "is of another cluster")
+        self.assert_refuses(self.store, time, "the backup belongs to another cluster")
         told = subprocess.run([PROGRAM, "exec", self.writer(), "--", "mmm_backup", "--dest-dir", self.store, "--archive-logs"],
                               stdin=subprocess.DEVNULL, capture_output=True, text=True, timeout=120, check=False)
-        self.run_on("M1", "sh", "-ec", re.search("are of another cluster.*anew: (.*)", told.stderr)[1])
+        self.run_on("M1", "sh", "-ec", re.search("belong to another cluster.*only reinstalled, type: (.*)", told.stderr)[1])
 
     def assert_restores_the_cluster(self, time, state):
         self.assertIn("OK: the cluster has the data of ",
@@ -101,7 +101,7 @@ class MariaDB1011(MovesOnAServer):
 
     def assert_finishes_a_killed_restore(self, time, state):
         self.run_on("M2", "sh", "-c", """mkfifo /run/said; mmm_restore --cluster "$@" 2>/run/said &
-            grep -q 'exchanging the data' /run/said && kill -KILL $!""", "sh", "--src-dir", self.store, "--to-time", time, within=600)
+            grep -q 'replacing the old data' /run/said && kill -KILL $!""", "sh", "--src-dir", self.store, "--to-time", time, within=600)
         self.assertRegex(self.run_on("slave1", "sh", "-c", "mmm_restore --cluster 2>&1", within=600),
                          "(?s)finishing the restore that was interrupted.*OK: the cluster has the data of ")
         self.wait_until_whole()
@@ -121,7 +121,7 @@ class MariaDB1011(MovesOnAServer):
         self.go_on()
         self.move()
         self.assert_restores_beside(*self.moments[-1])
-        self.assertIn("OK: slave1 has the data of ", self.run_on("M1", "mmm_clone", "slave1", within=400))
+        self.assertIn("OK: slave1 was rebuilt from ", self.run_on("M1", "mmm_clone", "slave1", within=400))
         self.assertEqual(self.state("slave1"), self.moments[-1][1])
         self.assert_finishes_a_killed_restore(*self.moments[-2])  # a time that the first restore has left
 

@@ -70,7 +70,7 @@ class RedHatsMariaDB(FirstSteps):
         self.make_cluster()
         self.apply()
         self.wait_until_whole()
-        self.assertIn("OK: slave1 has the data of ", self.run_on("M1", "mmm_clone", "slave1", within=300))
+        self.assertIn("OK: slave1 was rebuilt from ", self.run_on("M1", "mmm_clone", "slave1", within=300))
         self.assertIn("masked", self.told("slave1", "systemctl", "start", self.unit)[1])
         self.fail_over()
 

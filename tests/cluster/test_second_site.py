@@ -46,8 +46,8 @@ class OnMariadb(TwoSites):
         self.assertIn("is a standby", second.run_on("N2", "mmm_control", "plan", "move_role", "writer", "N2"))
         acknowledging = first.sql(first.writer(), "SHOW STATUS LIKE 'Rpl_semi_sync_%_clients'").split()[-1]
         self.assertEqual(acknowledging, "2")
-        self.assertEqual(second.told("N1", "mmm_site", "promote"), (1, "mmm_site: the source 192.168.0.70:3306 is open for writes; "
-                                                                       "to close it: mmm_site promote --close-source\n"))
+        self.assertEqual(second.told("N1", "mmm_site", "promote"), (1, "mmm_site: the source 192.168.0.70:3306 is writable; "
+                                                                       "to make it read-only: mmm_site promote --close-source\n"))
 
     def switch(self, old, new, command):
         runs = self.cut_over(old, new, command)
@@ -83,7 +83,7 @@ class OnMariadb(TwoSites):
     def refuse_a_ticket_beside_an_open_source(self):
         second = self.second
         second.run_on("N1", "crm_ticket", "--ticket", "mmm-mysql", "--grant", "--force")
-        second.wait_for("a refusal", lambda: "is still open for writes" in second.told("N1", "crm_mon", "-1")[1], 90)
+        second.wait_for("a refusal", lambda: "is still writable" in second.told("N1", "crm_mon", "-1")[1], 90)
         second.run_on("N1", "crm_ticket", "--ticket", "mmm-mysql", "--revoke", "--force")
         self.assertEqual(second.open_hosts(), [])
         second.run_on("N1", "pcs", "resource", "cleanup")
@@ -95,7 +95,7 @@ class OnMariadb(TwoSites):
         first.sql(first.writer(), "INSERT INTO mmm.site_terms SELECT COALESCE(MAX(number), 0) + 2, 1 FROM mmm.site_terms")
         first.wait_for("a closed site", lambda: "mmm_site reopen" in first.run_on("slave1", "mmm_control", "why"))
         self.assertEqual(first.open_hosts(), [])
-        self.assertIn("is closed already", self.shell("N1", "mmm_site promote --dry-run"))
+        self.assertIn("is already read-only", self.shell("N1", "mmm_site promote --dry-run"))
         self.assertIn("OK: ", self.shell("M1", "mmm_site reopen"))
         first.wait_until_whole()
         self.second.wait_until_standby_of(first.writer_ip)
@@ -122,7 +122,7 @@ class OnMariadb(TwoSites):
         self.assertIn("--accept-loss", second.told("N1", "mmm_site", "promote", "--close-source")[1])
         self.type_section(PAGE, "The first site is lost")
         self.assertRegex(second.run_on(second.writer(), "mmm_control", "history", "--last", "1"),
-                         r"(?s)unknown +accepted .*may have acknowledged transactions after \S*\d")
+                         r"(?s)unknown +accepted .*may have committed transactions after \S*\d")
         run = self.write_to(second)
         first.lab("link", "heal")
         first.wait_for("a closed first site", lambda: not first.open_hosts())

@@ -122,7 +122,7 @@ class SelfProtectionTest(ClusterTest):
 
     def lease_ends(self, node):
         """What mmm_mond of the node logged when it closed the writer."""
-        return re.findall(r"mmm_mond.*closing the writer.*", lab("logs", node))
+        return re.findall(r"mmm_mond.*making the writer read-only.*", lab("logs", node))
 
 
 class ALostWriter(SelfProtectionTest):

@@ -43,7 +43,7 @@ class ASite(ClusterTest):
         for node, closed in ((writer, "0"), (other, "1")):
             self.sql(node, f"SET GLOBAL super_read_only = 0; UNINSTALL PLUGIN clone; SET GLOBAL super_read_only = {closed}")
             warning = next(line for line in self.preflight(node).splitlines() if 'the plugin "clone" is not loaded' in line)
-            self.sql(node, warning.partition("type as root: ")[2])
+            self.sql(node, warning.partition("run this SQL as root: ")[2])
             self.assertEqual(self.sql(node, "SELECT @@super_read_only, @@read_only, @@clone_buffer_size > 0").split(),
                              [closed, closed, "1"])
         self.assertEqual(self.writer(), writer)

@@ -39,7 +39,7 @@ class WithAQuorumDevice(TwoHosts):
         self.type_section(PAGE, SECTION)
         of_the_lab = cluster.corosync_conf(topology.build(self.nodes).with_third_vote("device"))
         self.assertEqual(self.device_of(self.run_on("M2", "cat", "/etc/corosync/corosync.conf")), self.device_of(of_the_lab))
-        self.assertIn("the cluster is there", self.run_on("M1", "mmm_config", "cluster"))
+        self.assertIn("the cluster exists already", self.run_on("M1", "mmm_config", "cluster"))
         self.wait_until_whole()
         writer, other = self.masters()
         with self.writes(RATE) as run:
@@ -69,7 +69,7 @@ class WithAVoterAndAWatchdog(TwoHosts):
         self.shell("M1", "sed -i.kept 's/^SBD_WATCHDOG_TIMEOUT=.*/SBD_WATCHDOG_TIMEOUT=30/' /etc/default/sbd")
         status, told = self.told("M1", "mmm_config", "apply", "--yes")
         self.assertEqual(status, 1, told)
-        self.assertIn("for reset after 10 s, and sbd resets it only after 30 s", told)
+        self.assertIn("as fenced after 10 s, but sbd resets it only after 30 s", told)
         self.shell("M1", "mv /etc/default/sbd.kept /etc/default/sbd")
 
     @in_the_long_run

@@ -79,12 +79,12 @@ class Why(ClusterTest):
     def test_a_long_transaction_stops_a_planned_move_and_not_the_writer(self):
         writer, other = self.masters()
         healthy = self.control("plan", "move_role", "writer", other)
-        self.assertIn("nothing speaks against it", healthy)
-        self.assertRegex(healthy, rf"(?s)on {writer}:\n  1\. .*close for writes.*on {other}:\n  1\. .*open for writes")
+        self.assertIn("nothing prevents the switchover", healthy)
+        self.assertRegex(healthy, rf"(?s)on {writer}:\n  1\. .*make the server read-only.*on {other}:\n  1\. .*make the server writable")
         with self.writes() as run, self.a_long_transaction(writer):
             began = run.acknowledged()[-1]
             self.assertIn("has had a transaction with changes open for",
-                          self.control("plan", "move_role", "writer", other).split("against it")[1])
+                          self.control("plan", "move_role", "writer", other).split("move_role would refuse, because:")[1])
             told = self.control("move_role", "writer", other)
             self.assertRegex(told, f"^ERROR: Can't move role 'writer' to host '{other}': on {writer} session \\d+ of root "
                              "has had a transaction with changes open for \\d+ s: .*Nothing was changed")
@@ -114,19 +114,19 @@ class Why(ClusterTest):
         lab("power", writer, "off")
         self.wait(f"node={writer}:fenced")
         line = self.assert_says(f"{other}: its promotion is refused: ", f"mmm_control promote --accept-loss {other}")
-        self.assertIn("the server of slave1 turns the agent away", line)
-        self.assert_says("writer: no host is promoted, and none can be. Next: see the lines of the hosts")
+        self.assertIn("the server of slave1 refuses the agent's login", line)
+        self.assert_says("writer: no host is promoted, and no host can be promoted. Next: see each host's line in mmm_control why")
         refused = self.wait_for("a refusal", lambda: re.search(
-            "turns the agent away.*To give up what that names: mmm_control promote --accept-loss",
+            "refuses the agent's login.*To promote it anyway and accept the loss: mmm_control promote --accept-loss",
             self.control("promote", other)))
         self.assertTrue(refused)
         told = self.control("promote", "--accept-loss", other)
-        self.assertRegex(told, f"(?sm)^# '{other}' refused: .*\nOK: Host '{other}' has been promoted")
+        self.assertRegex(told, f"(?sm)^# The promotion of '{other}' was refused: .*\nOK: Host '{other}' has been promoted")
         self.wait(f"writer={other}")
         self.wait_for("the override in the history", lambda: "override: accepted by root on" in self.control("history"))
         lab("power", "slave1", "off")
-        line = self.assert_says("cluster: this part has no quorum (1 of 3 nodes are here; missing: ", node=other)
-        self.assertRegex(line, rf"missing: ({writer}, slave1|slave1, {writer})\), so nothing is started or promoted here")
+        line = self.assert_says("cluster: this part of the cluster has no quorum (1 of 3 nodes are online; missing: ", node=other)
+        self.assertRegex(line, rf"missing: ({writer}, slave1|slave1, {writer})\), so it starts and promotes nothing")
 
 
 if __name__ == "__main__":

@@ -87,7 +87,7 @@ class WithoutGtid(WithoutGtidTest):
         self.wait(f"mysqld={node}:up")
         if self.wait_for("a verdict", lambda: self.verdict_on(node), within=60) != "ONLINE":
             self.say(f"{node}: {self.reason(node)}")
-            self.assertIn("wrote transactions behind", self.reason(node))
+            self.assertIn("wrote transactions after", self.reason(node))
             lab("rebuild", node, within=300)
             # It fetches all there ever was, one transaction after the other.
             self.wait_for(f"{node} has all", lambda: self.rows(node) == self.rows(self.writer()), within=240)

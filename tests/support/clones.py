@@ -19,7 +19,7 @@ class Clones(MovesOnAServer):
         _, spared = self.masters()
         with self.writes() as run:
             began = time.time()
-            self.assertIn(f"OK: slave1 has the data of {spared}, and replicates.", self.clone("slave1"))
+            self.assertIn(f"OK: slave1 was rebuilt from {spared}, and replicates.", self.clone("slave1"))
             self.assertEqual(self.hosts()["slave1"][1], "ONLINE")
             self.wait_for_writes(run, time.time())
             self.say(f"{time.time() - began:.1f} s, longest interruption {run.interruption(began):.0f} ms")
@@ -31,7 +31,7 @@ class Clones(MovesOnAServer):
         """What an administrator types on a slave is in its log, and no reason to keep the new data apart."""
         _, spared = self.masters()
         self.sql("slave1", "FLUSH TABLES")
-        self.assertIn(f"OK: {spared} has the data of slave1, and replicates.", self.clone(spared, "--from", "slave1"))
+        self.assertIn(f"OK: {spared} was rebuilt from slave1, and replicates.", self.clone(spared, "--from", "slave1"))
         self.assert_clean(spared)
 
     def fill(self, megabytes):
