@@ -158,7 +158,7 @@ Result<std::vector<std::string>> cut_off_since(const CrashedLog& log)
         }
         cut = Error{
             Errc::unsupported,
-            cat("crash recovery rolled back transactions, that could not be identified: ",
+            cat("crash recovery rolled back transactions that could not be identified: ",
                 why,
                 "; the binary log's last ",
                 *before - (is_copied_part ? *size : gap->end),

@@ -137,7 +137,8 @@ class TheHostsData(ChoreTest):
         self.sql(self.main, "CREATE TABLE app.sessions (id INT PRIMARY KEY) ENGINE=MEMORY; INSERT INTO app.sessions VALUES (1)")
         self.run_on("slave1", "mmm_backup", "--dest-dir", store, within=400)
         self.sql(self.main, f"{LAX} CREATE TABLE app.saved AS SELECT * FROM app.charsets; DELETE FROM app.charsets; "
-                            "INSERT INTO app.charsets SELECT * FROM app.saved; UPDATE app.kinds SET id = 3 WHERE id = 2")
+                            "INSERT INTO app.charsets SELECT * FROM app.saved; UPDATE app.kinds SET id = 3 WHERE id = 2; "
+                            "UPDATE app.sessions SET id = 2; CREATE TABLE app.carts (id INT) ENGINE=MEMORY; INSERT INTO app.carts VALUES (1)")
         before = stored_bits(lambda text: self.sql(self.main, text))
         time = self.run_on(self.main, "date", "-d", f"@{next_second()}", "+%F %T").strip()
         self.sql(self.main, "DELETE FROM app.by_text")

@@ -29,7 +29,7 @@ DIGITS = "(SELECT 0 AS d" + "".join(f" UNION ALL SELECT {digit}" for digit in ra
 # More than one range of a comparison.
 NUMBERS = f"(SELECT a.d + 10 * b.d + 100 * c.d + 1000 * e.d AS n FROM {DIGITS} a, {DIGITS} b, {DIGITS} c, {DIGITS} e WHERE e.d < 3) numbers"
 TYPED_JSON = ("JSON_OBJECT('price', 1.50, 'at', CAST('2024-02-29 23:59:59.012' AS DATETIME(3)), 'day', DATE '2024-02-29', "
-              "'took', CAST('-838:00:01.5' AS TIME(1)), 'bytes', X'00FF', 'big', 18446744073709551615, 'list', JSON_ARRAY(0.1e0, 'x', TRUE, NULL))")
+              "'took', CAST('-23:00:01.5' AS TIME(1)), 'bytes', X'00FF', 'big', 18446744073709551615, 'list', JSON_ARRAY(0.1e0, 'x', TRUE, NULL))")
 
 OF_BOTH = f"""
 CREATE TABLE app.kinds (id INT PRIMARY KEY, {COLUMNS}, twice BIGINT AS (id * 2) VIRTUAL);

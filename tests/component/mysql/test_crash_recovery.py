@@ -89,7 +89,7 @@ class WritesInAnEncryptedLog(AnOldWriter):
         encrypt_logs(host)
 
     def test_are_taken_back_and_kept_though_nobody_can_tell_which(self):
-        self.assertRegex(self.come_back(), r"crash recovery rolled back transactions, that could not be identified: the binary log "
+        self.assertRegex(self.come_back(), r"crash recovery rolled back transactions that could not be identified: the binary log "
                                            r"is encrypted; the binary log's last \d+ bytes are kept in /var/lib/mmm-ha/archive/")
         self.assertEqual(len(self.kept_logs()), 1)
         self.assert_follows_again()

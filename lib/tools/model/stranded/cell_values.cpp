@@ -289,14 +289,15 @@ std::optional<std::string> typed_json_value(unsigned type, std::string_view byte
     const auto months = seconds >> 22U;
     const auto day = day_text(months / 13, months % 13, seconds >> 17U & 31U);
     const auto clock =
-        cat(clock_text(
-                seconds >> 12U & (type == time ? 0x3ffU : 31U), seconds >> 6U & 63U, seconds & 63U),
+        cat(clock_text(seconds >> 12U & 31U, seconds >> 6U & 63U, seconds & 63U),
             fraction_text(amount & 0xffffffU, 3));
     switch (value.has_failed() ? 0 : type) {
     case date:
         return cat("CAST('", day, "' AS DATE)");
-    case time:
-        return cat("CAST('", is_negative ? "-" : "", clock, "' AS TIME(6))");
+    case time: // from an expression MySQL 8.0 puts only five bits of the hours into a document
+        return seconds >> 17U == 0
+                   ? std::optional(cat("CAST('", is_negative ? "-" : "", clock, "' AS TIME(6))"))
+                   : std::nullopt;
     case timestamp: // to MySQL's JSON functions the same as a DATETIME
     case datetime:
         return cat("CAST('", day, " ", clock, "' AS DATETIME(6))");
