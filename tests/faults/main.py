@@ -136,7 +136,7 @@ def parse(argv):
     parser.add_argument("--rate", type=int, default=RATE, metavar="N",
                         help=f"writes a second ({RATE}); with fewer a small machine has room for more labs")
     parser.add_argument("--quick", action="store_true", help="the scenarios that the usual test run has")
-    parser.add_argument("--record", action="store_true", help="write docs/results.md, and the tables in docs/reliability.md and README.md")
+    parser.add_argument("--record", action="store_true", help="write tests/faults/results.md, and the tables in docs/reliability.md and README.md")
     parser.add_argument("--ledger", default=ledger.PATH, metavar="FILE", help="another one than tests/faults/ledger.tsv, for trials")
     parser.add_argument("--list", action="store_true", help="list the scenarios")
     options = parser.parse_args(argv)

@@ -1,6 +1,6 @@
 # SPDX-FileCopyrightText: mmm-ha contributors
 # SPDX-License-Identifier: GPL-2.0-or-later
-"""Makes docs/results.md, and the overview in docs/reliability.md, of the ledger."""
+"""Makes results.md, and the overview in docs/reliability.md, of the ledger."""
 import os
 import textwrap
 
@@ -10,7 +10,7 @@ from faults.ledger import grouped, total
 
 MIX = "random-mix"
 RELIABILITY = os.path.join(REPOSITORY, "docs", "reliability.md")
-RESULTS = os.path.join(REPOSITORY, "docs", "results.md")
+RESULTS = os.path.join(REPOSITORY, "tests", "faults", "results.md")
 README = os.path.join(REPOSITORY, "README.md")
 BEGIN, END = "<!-- ledger: begin -->", "<!-- ledger: end -->"
 HEAD = ("server", "scenarios", "ran on this state", "runs", "failed", "acknowledged", "lost", "twice", "two writers",
