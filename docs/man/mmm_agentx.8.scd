@@ -10,15 +10,14 @@ mmm_agentx - serves MMM-HA-MIB as a subagent of snmpd
 
 # DESCRIPTION
 
-Runs in the foreground, one per node, and answers snmpd's requests for the subtree of MMM-HA-MIB: the cluster, its hosts,
-roles, checks, replication and moves of the writer, as this node sees them. It looks at the cluster when somebody asks and
-what it knows is older than _--max-age_; when nobody asks, it does nothing. All values of a request are of one moment.
+*mmm_agentx* runs in the foreground, one per node, and answers snmpd's requests for MMM-HA-MIB: the cluster, its hosts,
+roles, checks, replication and moves of the writer, as this node sees them. It reads the cluster only on request, when its
+data is older than _--max-age_. All values of a request come from one snapshot.
 
-It needs no privilege but to be in the group *haclient*, whose members may ask Pacemaker, and access to snmpd's AgentX
-socket.
+It needs the group *haclient*, whose members may query Pacemaker, and access to snmpd's AgentX socket.
 
-An snmpd that is not there is waited for, and one that was restarted is found again. A cluster that does not answer is
-served as such: _mmmClusterReachable_ is false.
+It waits for snmpd to start, and reconnects after a restart of snmpd. snmpd is told to wait five seconds for an answer. If
+the cluster does not answer, _mmmClusterReachable_ is false.
 
 # OPTIONS
 
@@ -33,24 +32,24 @@ served as such: _mmmClusterReachable_ is false.
 	How old an answer may be, 0 to 3600. Default: 5.
 
 *--ping-interval* _SECONDS_
-	How often a lost snmpd is looked for, 1 to 3600. Default: 5.
+	How often to try to reconnect to snmpd, 1 to 3600. Default: 5.
 
 *--help*, *--version*
-	What they say.
+	Print the help, or the version.
 
 # FILES
 
 _/etc/mmm-ha/monitor.cnf_
-	The account that asks the servers: one group named after the user, with *password*. Owner root, group haclient, mode 640.
-	Without it nothing is served that only the servers know.
+	The monitoring account: one group named after the user, with *password*. Owner root, group haclient, mode 640.
+	Without this file the servers' own values are missing, such as version and lag.
 
 _/usr/share/snmp/mibs/MMM-HA-MIB.txt_
-	What the objects mean.
+	The description of each object.
 
 # ENVIRONMENT
 
 *MMM_MONITOR_FILE*, *MMM_HISTORY_DIRECTORY*, *MMM_PACEMAKER_TOOLS*
-	Other places of the file above, of the history of moves (_/var/lib/mmm-ha_) and of Pacemaker's tools (_/usr/sbin_).
+	Other paths of monitor.cnf, of the history of moves (_/var/lib/mmm-ha_) and of Pacemaker's tools (_/usr/sbin_).
 
 # EXIT STATUS
 

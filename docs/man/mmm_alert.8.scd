@@ -2,7 +2,7 @@ mmm_alert(8) "mmm-ha"
 
 # NAME
 
-mmm_alert - tells of what happens in the cluster by SNMP notifications and hooks
+mmm_alert - reports cluster events by SNMP notifications and hooks
 
 # SYNOPSIS
 
@@ -11,21 +11,21 @@ mmm_alert - tells of what happens in the cluster by SNMP notifications and hooks
 
 # DESCRIPTION
 
-An alert agent of Pacemaker, which calls it, as the user hacluster, when a node, a resource or a node attribute changed. It
-sends the notifications of MMM-HA-MIB, as traps or informs of SNMP version 2c or 3, and ends:
+*mmm_alert* is an alert agent. Pacemaker calls it as the user hacluster when a node, a resource or a node attribute has
+changed. It sends the notifications of MMM-HA-MIB, as traps or informs of SNMP version 2c or 3:
 
 [- notification
 :- when
 |  _mmmHostStateChanged_
 :  a host published another state, or was lost
 |  _mmmWriterMoved_
-:  a host became the writer and is open
+:  a host became the writer and is writable
 |  _mmmCheckFailed_, _mmmCheckRecovered_
 :  a check of a host failed, or passed again
 |  _mmmHostQuarantinedNow_
 :  a host holds transactions that the writer lacks
 |  _mmmMoveRefused_
-:  a host was to become the writer, and refused or failed to
+:  the promotion of a host was refused or has failed
 |  _mmmCommitsWaiting_, _mmmCommitsResumed_
 :  commits on the writer wait, or do not any more
 |  _mmmWriterAlone_, _mmmWriterNotAlone_
@@ -33,10 +33,10 @@ sends the notifications of MMM-HA-MIB, as traps or informs of SNMP version 2c or
 |  _mmmFailoverAtRisk_
 :  a login fails that a failover needs, or a password or certificate expires soon
 
-Pacemaker does not wait for it. For most calls there is nothing to tell, and it ends at once; otherwise it takes 10 s at most,
-to wait for what another program is about to write down, and for the answer to an inform.
+Pacemaker does not wait for *mmm_alert*. Most calls have nothing to report, and end at once. The others wait up to 10 s for the
+details of the event, and for the answer to an inform.
 
-A recipient may be a hook instead: a program that is run for each notification, with one line of JSON to read and the same
+A recipient may be a hook instead: a program that is run for each notification, with one line of JSON on standard input and the same
 values in the variables *MMM_EVENT*, *MMM_TEXT*, *MMM_HOST* and others, which docs/monitoring.md lists. All hooks of one call have
 28 s together. _/usr/share/mmm-ha/hooks_ has examples for mail and for a webhook.
 
@@ -56,7 +56,7 @@ recipient is a group of _/etc/mmm-ha/alert.cnf_; a configuration may have severa
 	Prints the engine ID of this node's traps of version 3, for *createUser -e* of the receiver.
 
 *--help*, *--version*
-	What they say.
+	Print the help, or the version.
 
 # FILES
 
@@ -70,23 +70,23 @@ _/etc/mmm-ha/alert.cnf_
 		_2c_ or _3_.
 
 	*type*
-		_trap_, or _inform_, which the receiver answers and is sent again otherwise. Default: trap with version 2c, inform
+		_trap_, or _inform_, which is repeated if the receiver does not answer. Default: trap with version 2c, inform
 		with version 3.
 
 	*community*
-		Of version 2c.
+		For version 2c.
 
 	*user*, *auth_protocol*, *auth_password*, *privacy_protocol*, *privacy_password*
-		Of version 3. Without a password there is no authentication, or no encryption. Protocols when none are given:
+		For version 3. Without a password there is no authentication, or no encryption. Default protocols:
 		SHA-256 and AES.
 
 	*engine_id*
-		Of traps of version 3, in hexadecimal. Default: made of the node's name.
+		For traps of version 3, in hexadecimal. Default: derived from the node's name.
 
 	The group of a hook has these options instead:
 
 	*program*
-		Its absolute path.
+		The absolute path of the program.
 
 	*target*
 		Any text; the program gets it as *MMM_TARGET*.
@@ -99,24 +99,25 @@ _/etc/mmm-ha/alert.cnf_
 		Seconds after which the program is killed with its children, 1 to 20. Default: 10.
 
 _/run/mmm-ha-alert_
-	What was told of each host, as Pacemaker tells everything again whenever one host writes. Without it, checks that
-	recover are not told, and the rest perhaps several times.
+	What was last reported of each host. Pacemaker repeats all attributes whenever one host writes. Without this directory,
+	recovered checks are not reported, and other events may be reported several times.
 
 # ENVIRONMENT
 
 *CRM_alert_...*
-	What Pacemaker says.
+	The event, set by Pacemaker.
 
 *settings*
-	Another place of alert.cnf, as option of the alert: *pcs alert update mmm options settings=FILE*.
+	Another path of alert.cnf, as an option of the alert: *pcs alert update mmm options settings=FILE*.
 
 *MMM_PACEMAKER_TOOLS*, *MMM_HISTORY_DIRECTORY*, *MMM_ALERT_MEMORY*
-	Other places of Pacemaker's tools (/usr/sbin), of the history (/var/lib/mmm-ha), and of what was told
+	Other paths of Pacemaker's tools (/usr/sbin), of the history (/var/lib/mmm-ha), and of the reported events
 	(/run/mmm-ha-alert).
 
 # EXIT STATUS
 
-0, 1 when a notification could not be sent or a hook failed, 2 when not Pacemaker called. Pacemaker ignores it; the log has the reason.
+0 on success, 1 when a notification could not be sent or a hook failed, 2 when the caller was not Pacemaker. Pacemaker ignores the
+exit status; the log has the reason.
 
 # SEE ALSO
 

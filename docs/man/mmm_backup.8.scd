@@ -2,7 +2,7 @@ mmm_backup(8) "mmm-ha" "Cluster administration"
 
 # NAME
 
-mmm_backup - copy the data of this host's server while it goes on
+mmm_backup - back up this host's running database server
 
 # SYNOPSIS
 
@@ -13,64 +13,63 @@ mmm_backup - copy the data of this host's server while it goes on
 
 # DESCRIPTION
 
-*mmm_backup* is typed as root on the host whose data is to be copied. The server goes on: MariaDB is copied by
-*mariadb-backup*, MySQL from 8.0.17 on by its CLONE, older ones by XtraBackup. Each backup is a directory with the
-time in its name; in its file _about_ stands up to which transaction it has the data. A backup that fails leaves nothing
-behind.
+Run *mmm_backup* as root on the host to back up. The server keeps running. MariaDB is copied by *mariadb-backup*, MySQL
+8.0.17 and later by CLONE, and older MySQL by XtraBackup. Each backup is a directory with the time in its name. Its file
+_about_ names the last transaction in the backup. A failed backup leaves nothing behind.
 
-The writer is not copied unless you say so: on the writer's host nothing is done, and another host is named.
+The writer is backed up only with *--writer*. Otherwise the command does nothing there, and names another host.
 
-Success is one line. *mmm_restore*(8) brings the data back.
+On success the command prints one line. *mmm_restore*(8) restores the data.
 
 # OPTIONS
 
 *--dest-dir* _DIRECTORY_
-	The directory of the backups, which is made when missing. When not given: what the settings say, else _backup_dir_
+	The directory of the backups, created if missing. Default: the directory in backup.cnf, else _backup_dir_
 	of this host in MMM's mmm_tools.conf, else /var/backups/mmm-ha.
 
 *--settings* _FILE_
-	Instead of /etc/mmm-ha/backup.cnf.
+	Read this file instead of /etc/mmm-ha/backup.cnf.
 
 *--archive-logs*
-	On the writer: adds the transactions since the last run, of whichever host, to the archive beside the backups. Other
-	hosts have nothing to do, unless they have what the writer's log lacks. *mmm-archive-logs.timer* runs it every 20 seconds.
+	On the writer: adds all transactions since the last run to the archive beside the backups. Another host archives only
+	transactions that the writer's binary log lacks. *mmm-archive-logs.timer* runs it every 20 seconds.
 
 *--compress* [gzip|zstd]
 	Compresses, with zstd where it is installed.
 
 *--incremental*
-	Copies only what has changed since the last backup of this host; a full one where there is none to build on. Not
-	for MySQL's CLONE, which is always full.
+	Copies only what has changed since the last backup of this host. Without an earlier backup, and with MySQL's CLONE,
+	the backup is a full one.
 
 *--keep* _N_
-	Afterwards removes all but the last _N_ backups, and what these build on; and the archived logs that none of them
-	needs. Backups of other clusters stay.
+	After the backup, keeps only the last _N_ backups, the backups that they build on, and the archived logs that they
+	need. Backups of other clusters stay.
 
 *--if-spared*
-	Does it only where this host is the one that can best be spared: a slave that is ONLINE, else the master that
-	is not the writer. So the same line may be in the crontab of every host.
+	Backs up only if this host is the best one for the job: a slave that is ONLINE, else the master that is not the
+	writer. So every host can have the same line in its crontab.
 
 *--writer*
-	Also when this host is the writer.
+	Backs up even if this host is the writer.
 
 *--verify* [_BACKUP_]
-	Restores the last backup with the logs since, or this backup alone, into a directory beside it, starts a server on it
-	that nobody else reaches, reads all rows of all tables, and compares with what was noted when the backup was taken.
+	Tests the last backup with its archived logs, or _BACKUP_ alone. Restores it into a temporary directory, starts a private
+	server, reads all rows of all tables, and compares the result with what the backup has recorded.
 
 *--work-dir* _DIRECTORY_
-	Where it is restored for that. When not given: the directory of the backups, or /var/tmp if there is none.
+	Where *--verify* restores the backup. Default: the directory of the backups, or /var/tmp if there is none.
 
 *--list*
-	Tells which backups there are, from when to when the database can be restored, and which files are gone.
+	Lists the backups, the times to which the database can be restored, and missing files.
 
 *--database* _RESOURCE_
-	Which database, where a cluster has several.
+	The database resource, if the cluster has several.
 
 *--dry-run*
 	Only says what would be done.
 
 *--json*
-	The answer as a JSON object, one a line. A failure is an object whose _event_ is _failed_, with its _text_.
+	Prints one JSON object per line. A failure is an object whose _event_ is _failed_, with its _text_.
 
 MMM's options *--host* (has to be this host), *--config* and *--copy-method* (has no effect) are accepted.
 
@@ -81,9 +80,9 @@ MMM's options *--host* (has to be this host), *--config* and *--copy-method* (ha
 |  *1*
 :  it failed; a line on standard error says why
 |  *2*
-:  the command line makes no sense
+:  invalid command line
 |  *3*
-:  nothing was done: this host is the writer, or another one can be spared more easily
+:  nothing was done: this host is the writer, or *--if-spared* has chosen another host
 
 # FILES
 
@@ -93,11 +92,11 @@ MMM's options *--host* (has to be this host), *--config* and *--copy-method* (ha
 	backup.md among the documents.
 
 /var/lib/mmm-ha/mysql-_RESOURCE_.backups
-	The times that *mmm_metrics*(8) tells.
+	The times that *mmm_metrics*(8) reports.
 
 # EXAMPLE
 
-Every night at three, on each host, to a directory that all of them have:
+Every night at three, on each host, to a directory that all hosts share:
 
 ```
 0 3 * * *  root  mmm_backup --if-spared --compress --keep 14 --dest-dir /backup || [ $? -eq 3 ]

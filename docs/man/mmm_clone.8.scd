@@ -2,7 +2,7 @@ mmm_clone(8) "mmm-ha" "Cluster administration"
 
 # NAME
 
-mmm_clone - give a host of the cluster the data of another one
+mmm_clone - rebuild a host with the data of another host
 
 # SYNOPSIS
 
@@ -11,71 +11,69 @@ mmm_clone - give a host of the cluster the data of another one
 
 # DESCRIPTION
 
-*mmm_clone* fills a host that is new, has lost its data, or is set apart with transactions that nobody else has. It is
-typed on any node of the cluster. At the end _HOST_ replicates from the writer, and is ONLINE.
+*mmm_clone* rebuilds a host that is new, has lost its data, or is quarantined. Run it on any node of the cluster. At the end
+_HOST_ replicates from the writer, and is ONLINE.
 
-The writer and the other hosts go on meanwhile. The data is that of a slave if one is well, else that of the other
-master, and the writer's only when there is nobody else. It is copied by the server's own tool (*mariadb-backup*(1),
-MySQL's CLONE), or by xtrabackup; the plan names the way, and says so when the server of the other host has to stand still,
-or when writes will wait. A master gets the data of a host only once that has caught up with the writer. The copy is compared
-with its source: it has to have the same tables, of every engine.
+The writer and the other hosts keep running. The source of the copy is a healthy slave, else the other master, else the
+writer. The data is copied by *mariadb-backup*(1), MySQL's CLONE or xtrabackup. The plan names the method, and says if the source's
+server must be stopped or writes will wait. A master is rebuilt only from a host that has caught up with the writer. The copy
+must have the same tables as its source, of every engine.
 
-MySQL's CLONE copies only InnoDB, and before 8.0.37 only between servers of one release. In these cases the other host first makes
-a whole copy on its own disk (_packed-clone_). With tables of other engines its server commits nothing meanwhile.
+MySQL's CLONE copies only InnoDB, and before 8.0.37 only between servers of the same release. In these cases the source first makes
+a full copy on its own disk (_packed-clone_). If the source has tables of other engines, it commits nothing meanwhile.
 
-The server of _HOST_ runs on until the new data is complete and checked, and its old data is removed when it replicates
-with the new. Where there is no room for both, *mmm_clone* asks whether the old data may go first.
+The server of _HOST_ keeps running until the new data is complete and checked. The old data is removed when the host replicates
+again. If the disk cannot hold both, *mmm_clone* asks whether to remove the old data first.
 
-Pacemaker runs the transfer, by a resource on each of the two hosts, and removes them at the end. The data goes over one
-connection, from the one host to the other, by TLS 1.3; each takes only the certificate that the other one has made for
-this transfer. Nothing has to be prepared for it, but a packet filter between the hosts must let TCP port 9989 through (*--port*).
-MySQL's CLONE goes from server to server instead, over the port of the database, encrypted. It wants the plugin *clone* on the
-host that gives its data, and the privilege BACKUP_ADMIN of the agent's account there; *mmm_clone* says so when one is missing.
+Pacemaker runs the transfer, with a temporary resource on each of the two hosts. The data goes over one TLS 1.3 connection.
+Each host accepts only the certificate that the other one has made for this transfer. A firewall between the hosts must allow TCP
+port 9989 (*--port*). MySQL's CLONE uses the database's port instead, encrypted. CLONE needs the plugin *clone* on the source, and
+BACKUP_ADMIN for the agent's account there; *mmm_clone* says so when one is missing.
 
-*mmm_clone* itself only shows how it goes: the same command shows it again, on another node as well, and
-*mmm_control*(8) _show_ and _why_ do. With Ctrl-C the hosts take back what they have done.
+*mmm_clone* itself only shows the progress. The same command shows it again on any node, and so do _show_ and _why_ of
+*mmm_control*(8). Ctrl-C rolls the transfer back.
 
 # OPTIONS
 
 *--from* _HOST_
-	The host whose data it shall be.
+	The host to copy the data from.
 
 *--discard*
-	Remove the old data of _HOST_ before the new one comes. If the transfer fails then, the host has no data, and its
-	server stays away, until the next one succeeds.
+	Remove the old data of _HOST_ before the copy. If the transfer then fails, the host has no data, and its
+	server stays stopped until a transfer succeeds.
 
 *--limit-rate* _RATE_
-	Copy at most so much a second: _50M_, _800K_.
+	The maximum bytes per second: _50M_, _800K_.
 
 *--port* _PORT_
-	The TCP port of _HOST_ to which the other host connects. When not given: 9989, or a free one while that is in use.
+	The TCP port of _HOST_ to which the other host connects. Default: 9989, or a free one while that is in use.
 
 *--database* _NAME_
-	The resource of the database, in a cluster with several.
+	The database resource, if the cluster has several.
 
 *--dry-run*
-	Only say what would be done: from where, how much, how long, and whether there is room. For that a resource that looks runs
-	on each host for a moment.
+	Only say what would be done: from where, how much, how long, and whether the disk space suffices. For this a
+	temporary resource runs on each host.
 
 *--json*
 	Print a JSON object on each line: _plan_, _progress_, and _done_ or _failed_, each named by _event_.
 
-MySQL-MMM's options are taken, too: typed on the host that gets the data, *--host* _HOST_ is the one that gives its own, and
-*--clone-mode*, *--copy-method*, *--dest-dir* and *--config* are told to have no effect, with what is done instead.
+MySQL-MMM's options are accepted too. Run the command on the host to rebuild, and name the source with *--host* _HOST_.
+*--clone-mode*, *--copy-method*, *--dest-dir* and *--config* are ignored, with a note.
 
 # EXIT STATUS
 
 [[ *0*
 :[ the host replicates with the new data; *--dry-run*: it could be done
 |  *1*
-:  the host has not got the data; a line on standard error says why, and what became of it
+:  the host was not rebuilt; a line on standard error says why, and in which state the host is
 |  *2*
-:  the command line makes no sense
+:  invalid command line
 
 # FILES
 
 /var/lib/mmm-ha/archive
-	The end of the binary log of a host that was set apart, with what only that host had.
+	The end of the binary log of a quarantined host, with the transactions that only that host had.
 
 # EXAMPLE
 

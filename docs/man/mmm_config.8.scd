@@ -2,7 +2,7 @@ mmm_config(8) "mmm-ha" "Cluster administration"
 
 # NAME
 
-mmm_config - make a cluster of hosts, or out of MySQL-MMM's configuration files
+mmm_config - set up a cluster from cluster.conf, or from MySQL-MMM's configuration files
 
 # SYNOPSIS
 
@@ -24,22 +24,22 @@ mmm_config - make a cluster of hosts, or out of MySQL-MMM's configuration files
 
 # DESCRIPTION
 
-*mmm_config* makes a cluster of Pacemaker out of one description of its hosts and addresses: the file that *new* writes,
-/etc/mmm-ha/cluster.conf, or the files of MySQL-MMM, which it reads as MMM's programs did. *host*, *cluster* and *apply* tell what
-they are going to do and ask once, can be run again, and keep a copy of each file that they replace. *diff* and
-*apply* need a running cluster on this host; only to add or remove a host does *apply* need pcs.
+*mmm_config* sets up a Pacemaker cluster from a list of its hosts and addresses. That is /etc/mmm-ha/cluster.conf, which *new*
+writes, or the files of MySQL-MMM. *host*, *cluster* and *apply* show their plan and ask once. They can be run again, and keep a
+copy of each file that they replace. *diff* and *apply* need a running cluster on this host. *apply* needs pcs only to add or
+remove a host.
 
-MMM's files are mmm_mon.conf and mmm_agent.conf with what they include, usually mmm_common.conf. What two of them
-say differently is an error; mmm_agent.conf does not count where MMM's agent would have refused it and mmm_mon.conf is
-right. Where only mmm_common.conf is found, it is taken for all.
+MMM's files are mmm_mon.conf and mmm_agent.conf with what they include, usually mmm_common.conf. A contradiction between them is
+an error. mmm_agent.conf is ignored if MMM's agent would have refused it and mmm_mon.conf is valid. If only mmm_common.conf
+is found, it is used alone.
 
-As in MMM the files are sought in /etc, /etc/mmm and /etc/mysql-mmm, ".conf" is added to names without it, and files
+As in MMM, the files are searched for in /etc, /etc/mmm and /etc/mysql-mmm, and ".conf" is added to names without it. Files
 that everybody may read or write are refused.
 
 # OPTIONS
 
 *--config-dir* _DIRECTORY_
-	Where the files are, and what they include.
+	The directory of the configuration files and of the files that they include.
 
 *--cluster* _NAME_
 	Read mmm_mon_NAME.conf and mmm_agent_NAME.conf, as MMM's programs did for _@NAME_.
@@ -47,11 +47,11 @@ that everybody may read or write are refused.
 # COMMANDS
 
 *new*
-	Writes the description of a new cluster, with new passwords, for root only. Without *--masters* it is made of MMM's files,
-	with their accounts. Every host needs the same file. When there is one already, its passwords stay, and so does a copy of it.
+	Writes cluster.conf with new passwords, readable by root only. Without *--masters* it converts MMM's files, with their
+	accounts. Every host needs the same file. If the file exists, its passwords are kept, and so is a copy.
 
 	*--masters*, *--slaves* _NAME=ADDRESS_,...
-		The hosts, by the names that their systems have, with their own addresses.
+		The hosts, by their host names, with their own addresses.
 
 	*--writer* _ADDRESS_, *--readers* _ADDRESS_,...
 		The addresses that clients use. Leave them out behind a load balancer.
@@ -63,111 +63,109 @@ that everybody may read or write are refused.
 		The cluster is a standby of this server (*mmm_site*(8)), and its servers get ids from 101 on.
 
 	*--without-gtid*
-		That server is MySQL with gtid_mode=OFF, and so are the cluster's.
+		The source is MySQL with gtid_mode=OFF, and so are the cluster's servers.
 
 	*--watchdog* _DEVICE_
 		Fencing by sbd without a disk, in place of fencing devices. It needs three votes.
 
 	*--watchdog-timeout* _SECONDS_
-		After which the watchdog resets a host, 5 to 600. When not given: 5, with a quorum device 15. The cluster waits twice as long.
+		The time after which the watchdog resets a host, 5 to 600. Default: 5, with a quorum device 15. The cluster waits twice as long.
 
 	*--durability* lossless|available
-		As the parameter of *ocf_mmm_mysql*(7). When not given: lossless with three hosts or more; with two and a third
+		As the parameter of *ocf_mmm_mysql*(7). Default: lossless with three hosts or more; with two and a third
 		vote lossless and without_replica continue; otherwise available.
 
 	*--name* _NAME_
-		The name that *cluster* gives the cluster (cluster_name in the description): letters, digits, hyphens and underscores.
-		When not given: mmm. Clusters that share a quorum device need different names. A cluster that exists keeps its name.
+		The name that *cluster* gives the cluster (cluster_name in cluster.conf): letters, digits, hyphens and underscores.
+		Default: mmm. Clusters that share a quorum device need different names. A cluster that exists keeps its name.
 
 	*--output* _FILE_
-		Another place for the file.
+		Write this file instead.
 
 *host*
-	Makes the host on which it runs ready for the cluster: the accounts of the agent and of replication, past the binary log;
-	their passwords in /etc/mmm-ha/credentials.cnf; the server's settings in a file zz-mmm.cnf behind those of the distribution,
-	and a restart of the server if they are new. systemd does not start the server any more, the distribution's example
-	of a cluster is removed, and the user hacluster gets its password. Then it looks at the server, and at those of the other hosts, as the
-	agent's preflight does, and names each fault. The server's data stays as it is. With other passwords in the description it changes
-	those of the accounts.
+	Prepares this host for the cluster. It creates the agent's and the replication account, outside the binary log, and writes
+	their passwords to /etc/mmm-ha/credentials.cnf. It writes the server's settings to zz-mmm.cnf, and restarts the server if they
+	are new. It keeps systemd from starting the server, removes the distribution's example cluster, and sets the password of
+	the user hacluster. Then it runs the agent's preflight on this and the other servers, and names each fault. The server's
+	data is not changed. If cluster.conf has new passwords, the accounts get them.
 
-	On the machine of the third vote it only lets pcs in, and starts corosync-qnetd on a quorum device.
+	On the machine of the third vote it only allows pcs to log in, and starts corosync-qnetd on a quorum device.
 
 *cluster*
-	Joins the hosts to a cluster with *pcs*(8), adds the quorum device and enables sbd if the description has them, starts
+	Joins the hosts to a cluster with *pcs*(8), adds the quorum device and enables sbd if cluster.conf has them, starts
 	the cluster, and prints an example of a fencing device for each node that has none. It does only what is missing.
 
 *check*
-	Tells all that is wrong with the files, in MMM's words where MMM refused, and then what MMM took though no
-	cluster works with it: addresses that are none or are used twice, masters that do not name each other, hosts
-	and numbers that are none. A directory stands for all of MMM's files in it, those of other clusters and of the
-	tools, too. Warnings tell what is not used here, and what stands in its place.
+	Lists all errors in the files. First come those that MMM refused, in MMM's words. Then come those that MMM accepted but no
+	cluster can use: invalid or duplicate addresses, masters that do not name each other, unknown hosts and invalid numbers. For a
+	directory it checks all of MMM's files there, also those of other clusters and of the tools. Warnings name unused directives,
+	and what replaces them.
 
 *pcs*, *crmsh*, *cib*
-	Prints the cluster of the files: as commands of *pcs*, as lines of *crm configure*, or as the configuration
-	section of the CIB. The first two are for a cluster without these resources. Passwords are in none of them.
+	Prints the cluster's configuration: as commands of *pcs*, as lines of *crm configure*, or as the configuration
+	section of the CIB. The first two are for a cluster without these resources. The output has no passwords.
 
 *haproxy*
 	Prints a whole haproxy.cfg: one port that leads to the writer, and one for reads. It asks *mmm_health*(8) on each host.
 
 	*--bind* _ADDRESS_
-		Where HAProxy listens. When not given: all addresses.
+		Where HAProxy listens. Default: all addresses.
 
 	*--writer-port*, *--reader-port*, *--health-port* _PORT_
-		3306 and 3307 of HAProxy, and 8008 of the hosts, when not given.
+		Defaults: 3306 and 3307 on HAProxy, and 8008 on the hosts.
 
 *diff*
-	Tells what would change in the running cluster: a line for each change, with "+" for what would be new, "-" for
-	what would go, and "~" for a new value. Lines of "stays:" name what is left alone though the files do not have
-	it. What the files say nothing of (other parameters, times of operations, other resources) is not looked at.
+	Shows what would change in the running cluster: "+" for an addition, "-" for a removal, and "~" for a new value.
+	Lines with "stays:" name what is kept although the files lack it. Other parameters, the times of operations and other
+	resources are not compared.
 
 *apply*
-	Shows the same, asks, and makes all the changes in one transaction. Again, it says that there is nothing to do.
-	It refuses without quorum, when a host of the files is no node and cannot become one, when there is no
-	fencing device, when a watchdog's sbd does not run or its time-outs do not fit, and when servers that are to become a cluster's hold different data. Servers that run already are stopped by the cluster, and started as the agent does it.
+	Shows the same, asks, and makes all changes in one transaction. It refuses without quorum or a fencing device, and when a
+	host cannot become a node. It also refuses when a watchdog's sbd does not run or has unsuitable time-outs, and when the servers
+	of a new cluster hold different data. The cluster restarts servers that were running before it took them over.
 
-	A host that the description has gained joins: *apply* makes it a node, by the description's cluster_password, and
-	replaces its data with *mmm_clone*(8). It needs *mmm_config host* and a fencing device first. A host that the
-	description has lost is stopped and taken out of the cluster, and keeps its data. That is refused for the writer, for
-	this host, and for the last replica with durability=lossless. No other server restarts. After an interruption,
-	*apply* goes on where it was.
+	A host that was added to cluster.conf joins. *apply* makes it a node, using cluster_password, and replaces its data with
+	*mmm_clone*(8). The host needs *mmm_config host* and a fencing device first. A host that was removed from cluster.conf is
+	stopped, leaves the cluster, and keeps its data. That is refused for the writer, for this host, and for the last replica with
+	durability=lossless. No other server restarts. After an interruption, run *apply* again to continue.
 
 	*--yes*
-		Does not ask. Without a terminal nothing is applied but with this.
+		Does not ask. Required without a terminal.
 
 	*--fencing-later*
 		Applies also without a fencing device. Pacemaker starts nothing before there is one.
 
 *credentials*
 	Writes the passwords of agent and replication into the option file that every host needs for itself, usually
-	/etc/mmm-ha/credentials.cnf. It is replaced at once, with mode 600; its directory is made when missing.
+	/etc/mmm-ha/credentials.cnf. The file is replaced atomically, with mode 600. A missing directory is created.
 
 	*--output* _FILE_
-		The file; it has to be given.
+		The file to write. Required.
 
 *grants*
-	Prints the SQL that makes the accounts of the agent, of replication and of monitoring with the least privileges that
-	do, in the words of one series of servers. Put quoted passwords of your own in place of the marks in
-	angle brackets, and run it on every host; it keeps itself out of the binary log.
+	Prints the SQL that creates the agent's, the replication and the monitoring account, with the least privileges, for one major
+	version. Put quoted passwords in place of the marks in angle brackets, and run the SQL on every host. It stays out of the
+	binary log.
 
 	*--server* _SERIES_
 		mysql-5.6, mysql-5.7, mysql-8.0, mysql-8.4, mysql-9.7, mariadb-10.5, mariadb-10.11, mariadb-11.8 or
 		mariadb-12.0.
 
 	*--agent-user* _NAME_, *--replication-user* _NAME_
-		The accounts' names, as the parameters of *ocf:mmm:mysql* have them. When not given: mmm_agent and
+		The accounts' names, as the parameters of *ocf:mmm:mysql* have them. Default: mmm_agent and
 		mmm_replication.
 
 	*--monitor-user* _NAME_
-		Also an account that only looks, for *mmm_agentx*(8) and *mmm_metrics*(8), usually mmm_monitor.
+		Also creates a monitoring account for *mmm_agentx*(8) and *mmm_metrics*(8), usually mmm_monitor.
 
 	*--from* _NETWORK_
-		From where they log in, as accounts have it: _192.168.0.%_. When not given: from everywhere.
+		The accounts' host pattern, like _192.168.0.%_. Default: any host.
 
 	*--existing*
-		The accounts for the network are there, as MMM's are: they only get the privileges they lack.
+		The accounts exist already, for example from MMM. They only get the privileges that they lack.
 
 	*--table*
-		Prints instead which privilege is needed for what, in every series, as Markdown.
+		Prints instead which privilege is needed for what, in every major version, as Markdown.
 
 *directives*
 	Prints what becomes of each directive of MMM's files, as Markdown.
@@ -201,10 +199,10 @@ that everybody may read or write are refused.
 |  passwords
 :  the file of *credentials*
 |  everything else
-:  a warning that says what stands in its place
+:  a warning that names the replacement
 
-Where the files are silent, MMM's default counts for auto_set_online (0: hosts that come back wait for *mmm_control
-set_online*), and the agent's for all else.
+A value that the files do not set gets the agent's default. The exception is auto_set_online, which gets MMM's default 0:
+hosts that come back wait for *mmm_control set_online*.
 
 # EXIT STATUS
 
@@ -213,7 +211,7 @@ set_online*), and the agent's for all else.
 |  *1*
 :  it could not be done, or the files are wrong; a line each on standard error says why
 |  *2*
-:  the command line makes no sense
+:  invalid command line
 |  *3*
 :  *diff*: there is a difference
 

@@ -11,16 +11,17 @@ mmm_control - show and move the roles of a MySQL master-master cluster
 
 # DESCRIPTION
 
-*mmm_control* speaks as the command of that name in MySQL-MMM does, to the byte where scripts may
-look at it, and works on every node of a Pacemaker cluster that runs the resource agents
-*ocf:mmm:mysql* and *ocf:mmm:vip*. It keeps nothing itself: it reads the cluster's configuration and
-status, and acts by telling Pacemaker.
+*mmm_control* has the commands and the exact output of MySQL-MMM's program of that name, and more commands. It works on
+every node of a Pacemaker cluster that runs the resource agents *ocf:mmm:mysql* and *ocf:mmm:vip*. It keeps no state:
+it reads the cluster's configuration and status, and acts through Pacemaker.
 
 A host is a node on which the database may run. A role is a resource of type *ocf:mmm:vip*: exclusive
 (the writer) when it is a primitive, balanced (readers) when it is a clone.
 
 @_name_ chooses the database resource where a cluster has several: the id of the primitive or of its
 clone. The name of the cluster itself is accepted as well.
+
+With the package bash-completion, Tab completes commands, hosts, roles, addresses and checks.
 
 # COMMANDS
 
@@ -37,10 +38,9 @@ clone. The name of the cluster itself is accepted as well.
 	Says whether the cluster answers.
 
 *show*
-	One line per host: name, address, master or slave, state, and the roles it has now. What an
-	operator should know first stands above them, with "# Warning:" in front: no quorum, fencing
-	switched off or without a device, addresses that no host has, a host that is not reachable, a resource that is
-	blocked.
+	One line per host: name, address, master or slave, state, and its roles. Warnings come first, in lines that
+	begin with "# Warning:". Examples are no quorum, no fencing, an address that no host has, an unreachable host,
+	and a blocked resource.
 
 *checks* [_host_|all [_check_|all]]
 	The results of the checks _ping_, _mysql_, _rep_threads_ and _rep_backlog_ on one host or all of
@@ -50,7 +50,7 @@ clone. The name of the cluster itself is accepted as well.
 	The same as one line of JSON.
 
 *show --watch* [_seconds_]
-	Shows again whenever something has changed; looks each second, or each _seconds_. Ends by SIGINT.
+	Prints *show* again whenever it has changed, until Ctrl-C. Checks each second, or each _seconds_.
 
 *mode* [*--json*]
 	_ACTIVE_; _MANUAL_: the writer stays where it is, also when it fails; _WAIT_: nobody is the writer
@@ -58,25 +58,24 @@ clone. The name of the cluster itself is accepted as well.
 	roles alone, because of *set_passive*, or because the cluster is in maintenance mode.
 
 *set_active*, *set_manual*, *set_passive*
-	Switch the mode. What is not ours is left alone: *set_passive* makes the database and the roles
-	unmanaged, and *set_active* does not end maintenance mode of the whole cluster. Killed half-way, the
-	same command does the rest.
+	Switch the mode. *set_passive* makes only the database and the roles unmanaged. *set_active* does not
+	end the maintenance mode of the whole cluster. If a command was killed, run it again.
 
 *set_offline* _host_, *set_online* _host_
-	Take a host out of the cluster, its server running on without roles and without replication, and
-	give it back; *set_online* also ends AWAITING_RECOVERY. The order outlasts restarts. Both wait until
-	it has been followed, or tell what is missing.
+	*set_offline* takes a host's roles away and stops its replication; the server keeps running. This
+	outlasts restarts. *set_online* puts the host back into service, and also ends AWAITING_RECOVERY. Both
+	wait for the new state, or report why it was not reached.
 
 *set_ip* _ip_ _host_
-	In PASSIVE only: says where the exclusive role with this address shall be. *set_active* and
+	In PASSIVE only: chooses the host for the exclusive role with this address. *set_active* and
 	*set_manual* move it there.
 
 *move_role* _role_ _host_
 	Moves an exclusive role to a host, or takes a balanced role off it. The command waits until the
-	cluster has done it, or tells why it has not and who has the role now. It refuses at once what
+	cluster has done it, or reports why it has not and who has the role now. It refuses at once what
 	cannot succeed, for instance a host whose state is not ONLINE. No constraint is left behind.
 
-	Of the writer it is refused, too, when the host is more than max_backlog seconds behind, when a
+	A switchover of the writer is also refused when the host is more than max_backlog seconds behind, when a
 	client's statement or transaction on the writer is older than max_kill_retries seconds, or when the
 	host's agent would refuse the promotion. The old writer is not touched by a refusal.
 
@@ -87,28 +86,25 @@ clone. The name of the cluster itself is accepted as well.
 	The same without asking the servers.
 
 *move_role --force* _role_ _host_
-	The same for the writer and a host whose state is REPLICATION_FAIL or REPLICATION_DELAY. It forces
-	no loss.
+	Moves the writer to a host in REPLICATION_FAIL or REPLICATION_DELAY. This accepts no data loss.
 
 *why* [*--json*] [_host_]
-	What the cluster would do now and why, or why it does not do what one expects: quorum, fencing,
-	maintenance, who is the writer, who would be next, and for every other host why not. One line for
-	each finding, with its cause and the next step; problems come first. Long lines are wrapped on a
-	terminal only.
+	Lists each problem with its cause and the next step, then advice, then the writer and the failover
+	candidate. With _host_ the other hosts are left out. Long lines are wrapped on a terminal only.
 
 *plan move_role* [*--json*] _role_ _host_
-	What *move_role* would do, step by step, and what speaks against it. Changes nothing.
+	What *move_role* would do, step by step, and what would prevent it. Changes nothing.
 
 *plan lose* [*--json*] [_host_ [_host_]]
-	What would happen if these hosts died now; without a name, each in turn. Tells whether there
-	would be quorum, whom Pacemaker's scheduler would promote, whether the agent's proof would hold,
-	what could be lost, about how long writes would be away, and what to do. Changes nothing. With
-	*--strict* it ends with 1 unless writes are known to go on without a loss.
+	What would happen if these hosts died now; without a name, each in turn. Reports whether there
+	would be quorum, which host would be promoted, whether that host could verify that it has all committed
+	transactions, what could be lost, and how long writes would stop. Changes nothing. With *--strict* it
+	exits with 1 unless writes are known to continue without a loss.
 
 *drill* [*--kill*|*--fence*] [*--account* _file_] [*--yes*] [*--json*]
-	Moves the writer to the next master and back, while a probe writes through the writer's address.
+	Moves the writer to the next master and back, while a test client writes through the writer's address.
 	Prints the date, the time without writes and the writes lost. Asks first, unless *--yes* is given,
-	and refuses when the forecast of *plan lose* for the writer is not good.
+	and refuses when the forecast of *plan lose* for the writer is not _survives_.
 
 	*--kill*, typed on the writer's host, kills its server in place of the first move. *--fence*, typed
 	on another host, has the writer's host rebooted by the cluster's fencing.
@@ -118,16 +114,16 @@ clone. The name of the cluster itself is accepted as well.
 	request, how long nobody could write, what may be missing. Needs no cluster.
 
 *restart* [*--pause*] [*--json*] _host_|*--all*
-	Restarts the server of one host, or of all: slaves first, each back and caught up before the next.
-	The writer is moved away before its turn. Ends at the first host that does not return; typed again,
-	it goes on there. *--pause* waits for Enter at each stopped host; without an answer the server stays
-	stopped. *why* tells which settings wait for a restart.
+	Restarts the server of one host, or of all: slaves first, each caught up before the next.
+	The writer role is moved away first. Ends at the first host that does not return; run it again to
+	continue. *--pause* waits for Enter at each stopped host; without an answer the server stays
+	stopped. *why* shows which settings wait for a restart.
 
 *quarantine* [*--sql*|*--json*] [*--login* _file_] [*--with-kept*] _host_
-	On a quarantined host: the transactions that the writer lacks, by time, table and key, each _free_,
-	_same_, _conflict_ or _unknown_ beside the writer's rows. These are read with the account in the
-	group [client] of _file_, or else with root's. *--sql* prints the free ones. Nothing is applied.
-	*--with-kept* also checks the saved copies of transactions that were rolled back or given up earlier.
+	On a quarantined host: lists the transactions that the writer lacks, by time, table and key. Each is
+	compared with the writer's rows, and marked _free_, _same_, _conflict_ or _unknown_. The rows are read with the
+	account in the group [client] of _file_, or else as root. *--sql* prints the free ones. Nothing is applied.
+	*--with-kept* also checks the saved copies of transactions that were rolled back or discarded earlier.
 
 *quarantine --end* [*--json*] _host_
 	On a quarantined host, while there is no writer: ends the quarantine, so that it may be promoted.
@@ -140,15 +136,66 @@ clone. The name of the cluster itself is accepted as well.
 
 *report* [*--hours* _n_] [*--json*] [_file_]
 	Writes a tar archive for a bug report: versions, configuration, states, history, the preflight, and
-	the last 6 or _n_ hours of this host's logs, without passwords. Needs root, and no cluster.
+	the last 6 or _n_ hours of this host's logs, without passwords. Needs root, and no cluster. An existing
+	file is not replaced.
 
 *promote* [*--json*] _host_
 	Prints why the promotion of the host is refused. Changes nothing.
 
 *promote --accept-loss* _host_
-	Overrides the refusal of a promotion when there is no writer: what the refusal names is given up.
-	Prints it, has the cluster try again, waits, and leaves a line in the system's log. Never promotes
-	a host while another one is open for writes.
+	Overrides a refused promotion when there is no writer. The transactions that the refusal names are
+	lost. Prints the refusal, makes the cluster try again, waits, and writes a line to syslog. Never promotes
+	a host while another one is writable.
+
+# JSON
+
+Times are seconds since the epoch. An unknown value is null. The keys are:
+
+*show*
+	mode, cause, warnings, hosts (name, address, mode, state, reason, since, reachable, roles) and roles (name,
+	mode, addresses with their hosts, preferred_host, set_host). A standby also has standby (source, and
+	lag_seconds by host). A refusal is printed as without *--json*.
+
+*checks*
+	checks (host, check, ok, since, message).
+
+*why*
+	findings (subject, cause, next, is_problem).
+
+*plan move_role*
+	role, from, to, outcome, steps (host, step), objections, waits_for, possible_loss, not_known and versions.
+	The outcome is moves, waits (for the host to catch up), refused, stays (nothing to move) or unknown (the
+	servers were not asked).
+
+*plan lose*
+	forecasts (lost, outcome, writer_before, writer, quorum, fenced, proof, proof_reasons, could_be_lost,
+	without_writes_ms, not_measured, objections, warnings). proof is the check that the new writer has all
+	committed transactions: holds, has_gaps, refused, not_needed or unknown.
+
+*drill*
+	passed, time, way, acknowledged, lost, steps (step, from, to, without_writes_ms, lost), writer and problems.
+
+*history*
+	moves and losses.
+
+*restart*
+	restarted, restarted_before, left, paused (a host, or null) and writer.
+
+*compare*
+	reference, result (equal, differs, incomplete; or failed, with text), time, seconds, warnings and hosts.
+	Each host has host, result, quarantined, tables, rows, not_compared (kind, schema, name, reason) and
+	differences (kind, schema, name, text, and ranges with fault, first, last, rows).
+
+*quarantine*
+	host, writer, warnings, session (the statement that the SQL needs first) and transactions (gtid, time,
+	kept_in, verdict, reason, statements, rows). Each row has change, schema, table, key and sql, and session
+	if its statement needs another sql_mode.
+
+*report*
+	archive, files and missing.
+
+*promote*
+	host, writer, refusal and message.
 
 # A PREFERRED HOST
 
@@ -170,7 +217,7 @@ pcs constraint location mysql-clone rule constraint-id=mmm-prefer-writer role=Pr
 |  REPLICATION_FAIL
 :  its replication does not run
 |  AWAITING_RECOVERY
-:  it has to be looked at before it may have roles; the reason is in the attribute mmm-reason-_resource_
+:  it gets no role yet, for example because it is quarantined; the reason is in the attribute mmm-reason-_resource_
 |  ADMIN_OFFLINE
 :  taken out by an operator: *set_offline*, standby, or a ban of the database
 |  HARD_OFFLINE
@@ -183,18 +230,21 @@ or "ERROR:". 1 when the cluster does not answer. 128 and the number of the signa
 waits, or *--watch*, was interrupted. 255 without a command.
 
 With *--strict*, or MMM_STRICT=1 in the environment, also 1 for a reply that begins with "ERROR:" or
-"Error:", and 2 for an invalid command.
+"Error:", and 2 for an invalid command. *status* and *compare* then exit with 1 unless their result is OK.
 
 # ENVIRONMENT
 
 *MMM_MOVE_TIMEOUT*
-	Seconds for which a command waits for the cluster to follow; 60 when it is not set.
+	Seconds for which a command waits for its effect. Default: 60.
 
 *MMM_RESTART_TIMEOUT*
-	Seconds for which *restart* waits for a server to stop, and to be back; 600 when it is not set.
+	Seconds for which *restart* waits for a server to stop, and to return. Default: 600.
 
 *MMM_STRICT*
 	1: as with *--strict*.
+
+*NO_COLOR*
+	1: *status* uses no colour.
 
 # FILES
 
@@ -206,7 +256,7 @@ _/etc/mmm-ha/credentials.cnf_
 	credentials of *ocf_mmm_mysql*(7).
 
 _/etc/mmm-ha/drill.cnf_
-	The account of the drill's probe, mode 600: [client] with user, password and database, perhaps
+	The account of the drill's test client, mode 600: [client] with user, password and database, perhaps
 	host, port, ssl-ca, ssl-cert and ssl-key. It needs CREATE, DROP, INSERT, SELECT and UPDATE on the
 	table mmm_drill of that database.
 

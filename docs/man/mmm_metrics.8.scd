@@ -13,8 +13,8 @@ mmm_metrics - the state of the cluster for Prometheus and for a browser
 
 # DESCRIPTION
 
-Looks at the cluster as this node sees it, and prints metrics in Prometheus' text format, writes them into a file, or
-serves them over HTTP. The file is replaced at once, so that node_exporter's textfile collector never reads half of it.
+*mmm_metrics* reads the cluster as this node sees it. It prints metrics in Prometheus' text format, writes them into a file, or
+serves them over HTTP. The file is replaced atomically, so that node_exporter's textfile collector never reads half of it.
 
 The unit _mmm-metrics.timer_ writes _/run/mmm-ha-metrics/mmm_ha.prom_ every 15 seconds; _mmm-metrics-listener.service_ listens
 at 127.0.0.1:9867. Both are off until you enable them.
@@ -40,12 +40,12 @@ at 127.0.0.1:9867. Both are off until you enable them.
 	Prints all metrics with their labels and meanings, in Markdown.
 
 *--help*, *--version*
-	What they say.
+	Print the help, or the version.
 
 # FILES
 
 _/etc/mmm-ha/monitor.cnf_
-	The account that asks the servers, see *mmm_agentx*(8). Without it there are no samples of what only the servers know.
+	The monitoring account, see *mmm_agentx*(8). Without it the servers' own values are missing, such as version and lag.
 
 _/usr/share/mmm-ha/prometheus/mmm-ha.rules.yml_
 	Alert rules.
@@ -56,12 +56,12 @@ _/usr/share/mmm-ha/grafana/mmm-ha.json_
 # ENVIRONMENT
 
 *MMM_MONITOR_FILE*, *MMM_HISTORY_DIRECTORY*, *MMM_PACEMAKER_TOOLS*
-	As of *mmm_agentx*(8).
+	See *mmm_agentx*(8).
 
 # EXIT STATUS
 
-0, also when the cluster does not answer: the metrics say so. 1 when the file could not be written or the address not be
-listened at, 2 for a wrong option.
+0, also when the cluster does not answer: the metrics say so. 1 when the file could not be written or *--listen*
+cannot use the address, 2 for a wrong option.
 
 # SEE ALSO
 

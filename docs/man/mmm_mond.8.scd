@@ -2,7 +2,7 @@ mmm_mond(8) "mmm-ha"
 
 # NAME
 
-mmm_mond - sees at once when the database server of this host fails
+mmm_mond - detects a failure of this host's database server at once
 
 # SYNOPSIS
 
@@ -10,64 +10,63 @@ mmm_mond - sees at once when the database server of this host fails
 
 # DESCRIPTION
 
-The daemon of the resource agent *ocf:mmm:mysql*, one per host and resource. Nobody starts it by hand: the agent's start
-does, its monitor starts it again when it is gone, and its stop ends it first. It has the parameters of the
-resource, which *reload-agent* renews.
+The daemon of the resource agent *ocf:mmm:mysql*, one per host and resource. Do not start it by hand. The agent starts and stops it,
+and restarts it when it is gone. It uses the parameters of the resource, which *reload-agent* renews.
 
-It sees what the recurring monitor sees, only at once, and decides nothing about placement:
+*mmm_mond* finds the same failures as the monitor operation, but at once. It does not decide where roles go.
 
-- The writer's process ends: the host's promotion score is withdrawn, and Pacemaker moves the role at once. This server is
+- The writer's process ends: the host's promotion score is withdrawn, and Pacemaker moves the role at once. The server is
   restarted afterwards.
-- The process of another server ends: Pacemaker is told within milliseconds (*crm_resource --fail*), and recovers the
-  resource as after a failed monitor. In the cluster's status the failed operation is called _asyncmon_ and its reason
-  _Simulated failure_, for which the tool leaves no choice; the log has the true one.
-- The server is asked for a sign of life four times in *check_period*, over a connection of the agent's account
-  that stays. When it does not answer within *check_timeout*, the same happens. "Too many connections", a
-  refused password, and a server that starts or shuts down are no failures.
-- The writer's binary log is asked for instead while its disk has less than 1 MiB left: a server that waits for room
-  answers all else, and commits nothing. The same time, the same report.
+- The process of a replica ends: Pacemaker learns of it within milliseconds (*crm_resource --fail*), and recovers the
+  resource. The cluster's status shows the operation _asyncmon_ with the fixed text _Simulated failure_. The log has the real
+  reason.
+- The server does not answer within *check_timeout*: the same happens. *mmm_mond* pings the server four times per
+  *check_period*, over a persistent connection of the agent's account. "Too many connections", a refused password, and a server
+  that starts or shuts down are not failures.
+- The writer's disk has less than 1 MiB left: *mmm_mond* queries the binary log instead, with the same time-out. A server that
+  waits for disk space answers pings, but commits nothing.
 
-While the cluster or the node is in maintenance it tells nothing. While the server stays down it tells it again every
-ten seconds, and at once when the resource is managed again after it was not.
+*mmm_mond* reports nothing while the cluster or the node is in maintenance. While the server stays down, it repeats its report every
+ten seconds, and at once when the resource becomes managed again.
 
-When the configuration changes, when _ping_ips_ begin or cease to answer, and when the server comes up, it judges the host and
-publishes what changed, as the monitor does.
+It publishes the host's new state when the configuration changes, when _ping_ips_ begin or cease to answer, and when the server
+comes up.
 
-While the server is open for writes it keeps the writer's lease: corosync must say that this host has quorum, and
-Pacemaker must show that it lives. What is missing for _lease_ seconds has closed the server by then, or ended it.
-Not in maintenance or while the resource is not managed, and not for lack of quorum with _no-quorum-policy_ ignore or freeze.
+While the server is writable, *mmm_mond* enforces the writer's lease. Corosync must report quorum, and Pacemaker must be alive.
+If either is missing for _lease_ seconds, the server is read-only or killed by then. This does not apply in maintenance, to an
+unmanaged resource, or to lost quorum with _no-quorum-policy_ ignore or freeze.
 
 It starts *mmm_broker*, which stays connected to Pacemaker's daemons and answers the agents' questions about node
-attributes. Where that does not run, the agents start Pacemaker's tools.
+attributes. Without *mmm_broker* the agents run Pacemaker's tools.
 
-It tells the daemons of the other hosts, over corosync, which clients are connected to the server. Whoever takes over an
-address of a lost host resets their connections (*ocf_mmm_vip*(7)).
+It sends the list of the server's clients to the other hosts, over corosync. The host that takes over an address of a lost host
+resets these clients' connections (*ocf_mmm_vip*(7)).
 
-Twice a second it writes the report from which *mmm_health*(8) answers load balancers. When no monitor has looked at the
-server for twelve seconds, as in maintenance, it looks itself.
+Twice a second it writes the report from which *mmm_health*(8) answers load balancers. If no monitor operation has checked the
+server for twelve seconds, as in maintenance, *mmm_mond* checks the server itself.
 
-Without it the cluster works as well, only slower: the next monitor finds what it would have told. Health checks fail
-after three seconds.
+Without *mmm_mond* the cluster still works, but only the next monitor operation finds a failure. Health checks fail after
+three seconds.
 
-It ends when its lock file is removed or replaced, and when the process that executes Pacemaker's agents on this node
-has ended; beside an open writer only when that is closed. It can be killed at any time.
+*mmm_mond* exits when its lock file is removed or replaced, and when pacemaker-execd has ended. On the writer it first waits until
+the server is read-only. It can be killed at any time.
 
 # FILES
 
 _/run/mmm-ha/mysql-RESOURCE.mond_
-	Its lock; whoever holds that is the daemon of the resource.
+	The lock file, held by the running daemon.
 
 _/run/mmm-ha/mysql-RESOURCE.hung_
-	The server that did not answer, for the actions that follow: demote and stop do not ask it again.
+	Marks a server that did not answer, so that demote and stop do not query it again.
 
 _/run/mmm-ha/mysql-RESOURCE.acted_
-	When the cluster last had the promoted server looked at.
+	When the cluster last checked the promoted server.
 
 _/run/mmm-ha/mysql-RESOURCE.closed_
-	Why the writer was closed, for the monitor that finds it so.
+	Why the writer was made read-only, for the next monitor operation.
 
 _/run/mmm-ha/mysql-RESOURCE.look_
-	Whether the server was read-only at the last look, and its lag.
+	Whether the server was read-only at the last check, and its lag.
 
 _/run/mmm-ha/health/RESOURCE_
 	The report for load balancers; everybody may read it.
@@ -76,11 +75,11 @@ _/run/mmm-ha/broker.socket_
 	Where *mmm_broker* listens, for root only.
 
 _/run/mmm-ha/clients-RESOURCE-NODEID_
-	The clients of another host, by corosync's number of it.
+	The clients of another host, by its corosync node id.
 
 # EXIT STATUS
 
-0 after a request to end, and when another one runs; 1 when its parameters are wrong, or the lock could not be taken.
+0 after a request to end, and when another *mmm_mond* runs; 1 when its parameters are wrong, or the lock could not be taken.
 
 # SEE ALSO
 

@@ -2,7 +2,7 @@ mmm_restore(8) "mmm-ha" "Cluster administration"
 
 # NAME
 
-mmm_restore - bring data back from a backup, as it was at any second
+mmm_restore - restore a backup, to any point in time
 
 # SYNOPSIS
 
@@ -16,72 +16,72 @@ mmm_restore - bring data back from a backup, as it was at any second
 
 # DESCRIPTION
 
-*mmm_restore* makes data of a backup of *mmm_backup*(8), starts a server on it that nobody else reaches, opens every
-table, and then puts it into the place of this host's data. The cluster stops the host's server only for that moment, and
-starts it again; the host then follows the writer. The old data is removed when it does.
+*mmm_restore* unpacks a backup of *mmm_backup*(8), starts a private server on it, and opens every table. Then it replaces
+this host's data. The cluster stops the host's server only for that exchange. The old data is removed when the host replicates
+from the writer again.
 
-With the archived logs the data goes on from the backup, to their end, or to a point in time or a transaction. A
-transaction that is missing on the way, or a file that is not what was stored, is named before anything is changed.
+The archived logs are applied to the backup: all of them, or up to a point in time or a transaction. A missing transaction or a
+damaged file is reported before anything is changed.
 
-Without *--cluster* it refuses on the writer, and refuses to go back in time as long as another host is the writer: this host would follow
-it to the present again.
+Without *--cluster* the command refuses to run on the writer. It also refuses to go back in time while another host is the writer,
+because replication would bring this host to the present again.
 
-Whatever ends it, typing it again is the way on. If it was ended while the data changed places, the server does not start,
-and the next *mmm_restore* on the host finishes that exchange, whatever its options are. If it was ended right after that,
-the next one names the command that lets the server start.
+After any interruption, run the command again. If the exchange of the data was interrupted, the server does not start. The next
+*mmm_restore* on the host then finishes the exchange, whatever its options are. If the exchange was complete, *mmm_restore* names the
+command that lets the server start.
 
 # OPTIONS
 
 *--src-dir* _DIRECTORY_
-	The directory of the backups. When not given: as with *mmm_backup*(8).
+	The directory of the backups. Default: as with *mmm_backup*(8).
 
 *--settings* _FILE_
-	Instead of /etc/mmm-ha/backup.cnf.
+	Read this file instead of /etc/mmm-ha/backup.cnf.
 
 *--version* _BACKUP_
-	The backup, without logs unless an end or *--logs* is given; else the last one that will do. *list* lists them.
-	Alone it asks for the program's version.
+	The backup to restore. No logs are applied unless an end point or *--logs* is given. Default: the last suitable backup.
+	*list* lists the backups. Without a value the option prints the program's version.
 
 *--logs* _DIRECTORY_
-	Binary logs of any host of the cluster that go on from the backup, instead of the archive. With *--to-time* they
-	have to have a transaction of that time or later.
+	Applies these binary logs, from any host of the cluster, instead of the archive. With *--to-time* they must
+	include a transaction of that time or later.
 
 *--to-time* _TIME_
-	Nothing from then on: "2026-12-18 05:30:00", in local time, or with "Z" or "+01:00" behind.
+	Stops before this time: "2026-12-18 05:30:00", in local time, or with "Z" or "+01:00" at the end.
 
 *--to-gtid* _POSITION_
 	MariaDB: up to this position and no further. MySQL: only these transactions.
 
 *--dest-dir* _DIRECTORY_
-	Only makes the data, in this new directory. No server of the cluster is touched.
+	Restores into this new directory only. No server of the cluster is touched.
 
 *--serve* _DIRECTORY_
 	Runs a server on such a directory until Ctrl-C, and names its socket. It asks for no password.
 
 *--cluster*
-	Restores all hosts, each from the same directory or commands. The database is stopped when all have made the same data,
-	and started again. Interrupted in between, the command goes on when it is typed again, whatever its other options are.
+	Restores all hosts, each from the same directory or commands. The database is stopped when all hosts have prepared the same data,
+	and then started again. After an interruption the same command continues, whatever its other options are.
 
 *--remove-old*
 	Removes the data that a restore has replaced on this host.
 
 *--discard*
-	Removes the old data first, when there is no room for both: after the backup and the logs have been read.
+	Removes the old data first if the disk cannot hold both, but only after the backup and the logs have been read.
 
 *--allow-empty-tables*
-	Takes a backup that version 0.1 has made by MySQL's CLONE, though its tables that are not InnoDB's are empty.
+	Accepts a backup that version 0.1 has made with MySQL's CLONE, although its non-InnoDB tables are empty.
 
 *--database* _RESOURCE_
-	Which database, where a cluster has several.
+	The database resource, if the cluster has several.
 
 *--dry-run*
 	Only says what would be done.
 
 *--json*
-	The answer as a JSON object. A failure is an object whose _event_ is _failed_, with its _text_.
+	Prints the answer as a JSON object. A failure is an object whose _event_ is _failed_, with its _text_.
 
-MMM's options *--mode* and *--config* are accepted. *--mode data-only* needs *--dest-dir*; with the others the cluster
-says whom the host follows.
+MMM's options *--mode* and *--config* are accepted. *--mode data-only* needs *--dest-dir*; in the other modes the cluster
+chooses the host's replication source.
 
 # EXIT STATUS
 
@@ -90,7 +90,7 @@ says whom the host follows.
 |  *1*
 :  it failed; a line on standard error says why
 |  *2*
-:  the command line makes no sense
+:  invalid command line
 
 # SEE ALSO
 

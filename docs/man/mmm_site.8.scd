@@ -2,7 +2,7 @@ mmm_site(8) "mmm-ha" "Cluster administration"
 
 # NAME
 
-mmm_site - a cluster that follows a source outside, and the cut-over between the two
+mmm_site - load a standby cluster from an external source, and switch over between the two
 
 # SYNOPSIS
 
@@ -15,8 +15,8 @@ mmm_site - a cluster that follows a source outside, and the cut-over between the
 
 # DESCRIPTION
 
-A cluster with a _source_ (*mmm_config new --source*) is a standby while it does not have the ticket _mmm-mysql_: all its
-servers are closed, and follow that source. *mmm_site* is typed as root on a host of the cluster. Each command can be typed
+A cluster with a _source_ (*mmm_config new --source*) is a standby while it does not have the ticket _mmm-mysql_. All its
+servers are then read-only, and replicate from that source. Run *mmm_site* as root on a host of the cluster. Each command can be typed
 again after an interruption.
 
 # COMMANDS
@@ -27,42 +27,44 @@ again after an interruption.
 
 *fill*
 	Copy the source's data and accounts into this host, give the data to the other hosts by *mmm_clone*(8), and compare all
-	hosts with the source. Hosts that follow the source are left alone, unless their data differs and *--discard* is given.
-	root must get into this host's server with the *mysql* client.
+	hosts with the source. Hosts that replicate from the source are left alone, unless their data differs and *--discard* is given.
+	root must be able to log in to this host's server with the *mysql* client.
 
 *promote*
-	Take over from the source, which must be closed. The new writer proves that it has all that the source has. Then the
-	source follows this cluster, if its version can.
+	Take over from the source, which must be read-only. The new writer verifies that it has all of the source's transactions.
+	Then the source replicates from this cluster, if its version allows that.
 
 *hand-back*
-	Close this cluster, and open a source that follows it and is no cluster of mmm-ha, when that has all writes.
+	Make this cluster read-only, and make the source writable once it has all writes. The source must replicate from this
+	cluster, and must not be a cluster of mmm-ha.
 
 *reopen*
-	Open the cluster again that has written last: after a stop of all its nodes, or after a switch that was given up. That the
-	other site is not open is your word when that site does not answer.
+	Make the cluster that wrote last writable again: after a stop of all its nodes, or after an abandoned switchover. If the
+	other site is unreachable, you must make sure yourself that it takes no writes.
 
 # OPTIONS
 
 *--server* _KIND_
-	The source's kind, like _mysql-5.6_, when it is not this cluster's.
+	The source's product and major version, like _mysql-5.6_, if they differ from this cluster's.
 
 *--discard*
-	Hosts that have data, and do not follow the source, give it up. The end of a quarantined host's binary log is kept.
+	Discard the data of hosts that do not replicate from the source. The end of a quarantined host's binary log is kept.
 
 *--lock-tables*
-	Writes on the source wait during the dump. Needed for tables that are not InnoDB's.
+	Writes on the source wait during the dump. Needed for non-InnoDB tables.
 
 *--close-source*
-	Close the source if it is open, once the masters have caught up.
+	Make the source read-only, once the masters have caught up.
 
 *--accept-loss*
-	The source does not answer: give up what only it has. Nothing here keeps it closed.
+	Promote although the source does not answer. Transactions that only the source has are lost. This cluster cannot keep the
+	source read-only.
 
 *--dry-run*
-	Only say what would be done, or what is against it.
+	Only say what would be done, or what prevents it.
 
 *--database* _NAME_
-	The resource of the database, in a cluster with several.
+	The database resource, if the cluster has several.
 
 # EXIT STATUS
 
@@ -71,7 +73,7 @@ again after an interruption.
 |  *1*
 :  not done; a line on standard error says why, and what to type
 |  *2*
-:  the command line makes no sense
+:  invalid command line
 
 # SEE ALSO
 

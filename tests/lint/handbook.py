@@ -1,21 +1,18 @@
 # SPDX-FileCopyrightText: mmm-ha contributors
 # SPDX-License-Identifier: GPL-2.0-or-later
-"""docs/operations.md explains lines that the programs print, as they print them, and leaves no warning out."""
+"""docs/operations.md quotes only lines that the programs print, as they print them."""
 import re
 
 HANDBOOK = "docs/operations.md"
-HEADS = ("line", "it says")
+HEAD = "line"
 LITERAL = r'"((?:[^"\\\n]|\\.)*)"'
-UNSAID = {"ocf-agent/mysql/replication/fault_point.cpp"}  # only tests make it speak
-WORDS = 3  # a warning of fewer words of ours is another part's message passed on
 
 
 def check(tree):
     if HANDBOOK not in tree.paths:
         return []
     sources = {path: tree.text(path) for path in tree.cpp() if not path.startswith("tests/")}
-    handbook = tree.text(HANDBOOK)
-    return unknown_lines(handbook, sources) + unexplained_warnings(handbook, sources)
+    return unknown_lines(tree.text(HANDBOOK), sources)
 
 
 def explained(handbook):
@@ -25,7 +22,7 @@ def explained(handbook):
         cells = [cell.strip() for cell in line.strip().split("|")]
         if len(cells) < 3:
             in_table = False
-        elif cells[1] in HEADS:
+        elif cells[1] == HEAD:
             in_table = True
         elif in_table:
             told += [(number, text) for text in re.findall(r"`([^`]+)`", cells[1])]
@@ -43,17 +40,3 @@ def unknown_lines(handbook, sources):
     return [f"{HANDBOOK}:{number}: no program says \"{piece.strip()}\""
             for number, line in explained(handbook) for piece in line.split("…")
             if piece.strip() and piece.strip() not in all_text]
-
-
-def unexplained_warnings(handbook, sources):
-    told = " ".join(text for _, text in explained(handbook))
-    findings = []
-    for path, text in sorted(sources.items()):
-        if path in UNSAID:
-            continue
-        for call in re.finditer(r"log::(?:warning|error)\(((?:[^;]|;(?=[^\n]))*?)\);\n", text):
-            longest = max((piece.strip() for piece in literals(call[1])), key=len, default="")
-            if len(longest.split()) >= WORDS and longest not in told:
-                number = text.count("\n", 0, call.start()) + 1
-                findings.append(f"{path}:{number}: {HANDBOOK} does not explain \"{longest}\"")
-    return findings

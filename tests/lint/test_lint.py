@@ -21,10 +21,8 @@ import version  # noqa: E402
 import words  # noqa: E402
 from tree import Tree  # noqa: E402
 
-
 def tree_with(path, text, *others):
     return Tree.of_texts({path: text, **{other: "" for other in others}})
-
 
 class Calls(unittest.TestCase):
     def findings(self, line, path="lib/base/run.cpp"):
@@ -42,7 +40,6 @@ class Calls(unittest.TestCase):
             self.assertEqual(self.findings(line), [], line)
         self.assertEqual(self.findings('system("x");', "tests/unit/x_test.cpp"), [])
 
-
 class Handbook(unittest.TestCase):
     SOURCE = 'log::warning(\n    cat(name, " is open for "\n        "writes; close it"));\n'
 
@@ -55,14 +52,12 @@ class Handbook(unittest.TestCase):
     def test_a_warning_of_which_the_handbook_tells_is_accepted(self):
         self.assertEqual(self.findings("`… is open for writes; close it`"), [])
 
-    def test_a_warning_needs_an_explanation(self):
-        [finding] = self.findings()
-        self.assertIn('lib/db/x.cpp:1: docs/operations.md does not explain "is open for writes; close it"', finding)
+    def test_a_warning_needs_no_row(self):
+        self.assertEqual(self.findings(), [])
 
     def test_a_line_that_nobody_prints_is_not_explained(self):
         [finding] = self.findings("`… is open for writes; close it`", "`… is shut …`")
         self.assertIn('no program says "is shut"', finding)
-
 
 class Includes(unittest.TestCase):
     def assert_refused(self, path, included, why):
@@ -134,7 +129,6 @@ class Includes(unittest.TestCase):
     def test_programs_do_not_need_tests(self):
         self.assert_refused("lib/db/server.h", '"tests/unit/fake.h"', "tests")
 
-
 class Version(unittest.TestCase):
     def tree(self, cmake="1.2.3", debian="1.2.3", spec="1.2.3", log="1.2.3"):
         return Tree.of_texts({
@@ -154,7 +148,6 @@ class Version(unittest.TestCase):
     def test_a_missing_file_is_found(self):
         self.assertIn("CHANGELOG.md has none", version.check(tree_with("CMakeLists.txt", ""))[0])
 
-
 class Licence(unittest.TestCase):
     HEAD = "// SPDX-FileCopyrightText: mmm-ha contributors\n// SPDX-License-Identifier: GPL-2.0-or-later\n"
 
@@ -170,7 +163,6 @@ class Licence(unittest.TestCase):
         self.assertEqual(len(licence.check(tree_with("tests/run", "#!/bin/sh\necho\n"))), 1)
         self.assertEqual(licence.check(tree_with("notes", "echo\n")), [])
 
-
 class Names(unittest.TestCase):
     def test_a_name_is_used_once(self):
         self.assertEqual(len(names.check(tree_with("lib/db/plan.h", "", "lib/model/writer/plan.cpp"))), 1)
@@ -179,7 +171,6 @@ class Names(unittest.TestCase):
 
     def test_actions_have_the_same_names_in_every_agent(self):
         self.assertEqual(names.check(tree_with("ocf-agent/vip/start.cpp", "", "ocf-agent/mysql/start.cpp")), [])
-
 
 class Words(unittest.TestCase):
     def test_paths_of_a_machine_and_secrets_are_found(self):
@@ -190,7 +181,6 @@ class Words(unittest.TestCase):
     def test_other_paths_are_left_alone(self):
         for text in ("tests/work/x", "/usr/lib/ocf", "https://example.org/home/", "the /homeless"):
             self.assertEqual(words.check(tree_with("a.md", text)), [], text)
-
 
 class WithTools(unittest.TestCase):
     def setUp(self):
@@ -215,7 +205,6 @@ class WithTools(unittest.TestCase):
         self.assertEqual(shell.complaints("shellcheck", self.root, ["good"]), [])
         self.assertIn("SC2086", "\n".join(shell.complaints("shellcheck", self.root, ["bad"])))
 
-
 class TheRepository(unittest.TestCase):
     def test_is_found_with_and_without_git(self):
         with tempfile.TemporaryDirectory() as root:
@@ -224,7 +213,6 @@ class TheRepository(unittest.TestCase):
                 with open(os.path.join(root, path), "w", encoding="utf-8"):
                     pass
             self.assertEqual(Tree.of_repository(root).paths, ["a.cpp"])
-
 
 if __name__ == "__main__":
     unittest.main()
