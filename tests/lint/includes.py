@@ -34,6 +34,7 @@ PURE = ("lib/model/", "lib/tools/model/")
 PURE_BASE = {"lib/base/" + name for name in (
     "byte_cursor.h", "cat.h", "encoded_field.h", "field_table.h", "ip_address.h", "json.h", "percent_text.h", "result.h", "text.h",
     "text_fields.h", "xml_text.h")}
+PURE_SYSTEM = {"iconv.h"}  # converts text, and nothing else
 IMPURE_STANDARD = {"iostream", "fstream", "filesystem", "thread", "mutex", "future", "random", "cstdio", "ctime"}
 # What a room of these folders knows of the others. No arrow may point back.
 ROOMS = {
@@ -142,6 +143,6 @@ def _system(path, header):
     for prefix, allowed in LIBRARIES.items():
         if re.match(prefix, header) and not re.fullmatch(allowed, path):
             return f"only {allowed} may see this library"
-    if path.startswith(PURE) and (header.endswith(".h") or header in IMPURE_STANDARD):
+    if path.startswith(PURE) and header not in PURE_SYSTEM and (header.endswith(".h") or header in IMPURE_STANDARD):
         return "the model is pure: no system, no file, no clock"
     return None
