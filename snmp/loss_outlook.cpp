@@ -5,13 +5,12 @@
 #include "lib/base/cat.h"
 #include "lib/base/clock.h"
 #include "lib/tools/adapters/scheduler.h"
+#include "snmp/writer_forecast.h"
 
 #include <sys/resource.h>
 #include <unistd.h>
 
 #include <algorithm>
-#include <array>
-#include <ctime>
 #include <utility>
 
 namespace mmm::monitoring {
@@ -83,18 +82,6 @@ Result<model::Schedule> run_simulation(
 }
 
 } // namespace
-
-std::string node_time_text(std::int64_t seconds)
-{
-    const std::time_t when = seconds;
-    std::tm parts{};
-    std::array<char, 64> text{};
-    if (::localtime_r(&when, &parts) == nullptr ||
-        std::strftime(text.data(), text.size(), "%Y-%m-%d %H:%M:%S %z", &parts) == 0) {
-        return cat("@", seconds);
-    }
-    return text.data();
-}
 
 LossOutlook::LossOutlook(std::string tools)
     : tools_(std::move(tools))

@@ -17,9 +17,6 @@
 
 namespace mmm::monitoring {
 
-/// Seconds since the epoch as "2026-12-29 17:02:12 +0100", in the node's time zone.
-std::string node_time_text(std::int64_t seconds);
-
 /// The cluster at one moment.
 struct OutlookInput {
     std::int64_t taken_at = 0; ///< seconds since the epoch

@@ -9,6 +9,7 @@
 #include "lib/cluster/cib_tools.h"
 #include "lib/tools/adapters/corosync_tools.h"
 #include "snmp/status_page_files.h"
+#include "snmp/writer_forecast.h"
 
 #include <unistd.h>
 
@@ -57,24 +58,6 @@ std::string name_of_this_node()
 {
     std::array<char, 256> name{};
     return ::gethostname(name.data(), name.size() - 1) == 0 ? name.data() : "this node";
-}
-
-std::vector<model::HostFacts> servers_for_outlook(const SnapshotBasis& basis)
-{
-    std::vector<model::HostFacts> all;
-    for (const auto& host : basis.roles.hosts) {
-        if (const auto asked = basis.servers.find(host.name); asked != basis.servers.end()) {
-            auto& seen = all.emplace_back();
-            seen.name = host.name;
-            seen.address = host.address;
-            seen.is_master = host.mode == model::HostMode::master;
-            // A failover depends on the agent's login, whatever the monitoring account sees.
-            seen.denied = host.kept_out;
-            seen.facts = host.kept_out ? std::nullopt : asked->second;
-            seen.error = host.kept_out ? host.reason : "asked with the monitoring account";
-        }
-    }
-    return all;
 }
 
 Json page_table(const model::StatusView& view)
@@ -194,7 +177,7 @@ void StatusSite::renew(const model::ClusterSnapshot& snapshot)
         now.roles = basis.roles;
         now.votes =
             input_.cib ? cluster::read_votes(tools_, *input_.cib, deadline) : input_.cib.error();
-        now.servers = servers_for_outlook(basis);
+        now.servers = facts_of_hosts(basis.roles, basis.servers);
         if (!basis.has_account) {
             now.not_asked = "mmm_metrics has no monitoring account";
             now.way_to_ask =

@@ -10,6 +10,8 @@
 #include "lib/tools/adapters/corosync_tools.h"
 #include "lib/tools/adapters/scheduler.h"
 
+#include <array>
+#include <ctime>
 #include <utility>
 
 namespace mmm::monitoring {
@@ -19,6 +21,8 @@ namespace {
 constexpr std::chrono::milliseconds forecast_budget{2000};
 /// Rules with dates change the answer without a change of the CIB.
 constexpr std::chrono::seconds schedule_lasts{300};
+
+} // namespace
 
 std::vector<model::HostFacts>
 facts_of_hosts(const model::MmmView& roles, const model::ServersSeen& servers)
@@ -39,7 +43,17 @@ facts_of_hosts(const model::MmmView& roles, const model::ServersSeen& servers)
     return all;
 }
 
-} // namespace
+std::string node_time_text(std::int64_t seconds)
+{
+    const std::time_t when = seconds;
+    std::tm parts{};
+    std::array<char, 64> text{};
+    if (::localtime_r(&when, &parts) == nullptr ||
+        std::strftime(text.data(), text.size(), "%Y-%m-%d %H:%M:%S %z", &parts) == 0) {
+        return cat("@", seconds);
+    }
+    return text.data();
+}
 
 model::LossForecast WriterForecast::make(
     const model::ClusterView& view, const model::MmmView& roles, const model::ServersSeen& servers)
@@ -56,7 +70,7 @@ model::LossForecast WriterForecast::make(
         now,
         lost,
         cib ? schedule(*cib, model::question_of_loss(now, lost), deadline) : cib.error(),
-        [](std::int64_t seconds) { return cat("@", seconds); });
+        node_time_text);
 }
 
 Result<model::Schedule> WriterForecast::schedule(

@@ -73,7 +73,9 @@ Result<> check_json_values(db::Connection& source, const model::StoredTable& tab
             source.query(cat("SELECT 1 FROM ", model::sql_name(table.name), inexact, " LIMIT 1"));
         RETURN_IF_ERROR(rows);
         if (!rows->empty()) {
+            // Two steps, because MySQL skips an update to a document that compares as equal.
             const auto name = model::sql_name(column.name);
+            const auto update = cat("UPDATE ", model::sql_name(table.name), " SET ", name, " = ");
             return Error{
                 Errc::refused,
                 cat(model::SchemaObject{table.name}.to_text(),
@@ -81,14 +83,18 @@ Result<> check_json_values(db::Connection& source, const model::StoredTable& tab
                     column.name,
                     " that no SQL text can copy exactly, such as a DECIMAL or a date in a "
                     "document; if plain JSON numbers and strings will do, type on the source: "
-                    "UPDATE ",
-                    model::sql_name(table.name),
-                    " SET ",
+                    "BEGIN; ",
+                    update,
+                    "JSON_OBJECT('mmm_text', CAST(",
                     name,
-                    " = CAST(",
+                    " AS CHAR))",
+                    inexact,
+                    "; ",
+                    update,
                     name,
-                    " AS CHAR)",
-                    inexact)};
+                    "->>'$.mmm_text' WHERE ",
+                    name,
+                    "->'$.mmm_text' IS NOT NULL; COMMIT")};
         }
     }
     return {};

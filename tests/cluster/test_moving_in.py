@@ -200,7 +200,8 @@ class EveryTypeOfMysql(EveryTypeOfMariadb):
     lab_arguments = ("--no-configure", "--nodes", "M1", "--server", "mysql-8.0")
     second_server = "mysql-8.0"
     unit = "mysql"
-    obstacle = (f"INSERT INTO app.own (id, place, document) SELECT 2, place, {TYPED_JSON} FROM app.own",
+    obstacle = (f"INSERT INTO app.own (id, place, document) SELECT 2, place, {TYPED_JSON} FROM app.own "
+                "UNION ALL SELECT 3, place, JSON_ARRAY(1.5) FROM app.own",
                 "app.own has JSON values in the column document", None)
     more = "CREATE ROLE reading; GRANT SELECT ON app.* TO reading; GRANT reading TO owner@'%'; SET DEFAULT ROLE reading TO owner@'%'"
     questions = ("SELECT id, HEX(place), hidden, document FROM app.own ORDER BY id",)

@@ -164,17 +164,17 @@ std::string json_survives_text(const TableColumn& column, bool has_sizes)
 {
     const auto name = sql_name(column.name);
     const auto again = cat("CAST(CAST(", name, " AS CHAR) AS JSON)");
-    // JSON_EXTRACT leaves out the free space that an update in place has left.
+    // JSON_ARRAY stores the document anew, without the free space that an update in place has left.
     return cat(
         "(",
         name,
         " = ",
         again,
-        has_sizes ? cat(" AND JSON_STORAGE_SIZE(JSON_EXTRACT(",
+        has_sizes ? cat(" AND JSON_STORAGE_SIZE(JSON_ARRAY(",
                         name,
-                        ", '$')) = JSON_STORAGE_SIZE(",
+                        ")) = JSON_STORAGE_SIZE(JSON_ARRAY(",
                         again,
-                        ")")
+                        "))")
                   : "",
         ")");
 }
