@@ -133,7 +133,10 @@ Result<TrapTarget> read_target(const config::OptionGroups& groups, const std::st
     if (group == groups.end()) {
         return Error{
             Errc::bad_on_this_host,
-            cat("there is no group [", recipient, "], which the recipient of the alert names")};
+            cat("there is no group [",
+                recipient,
+                "] in the alert's settings file; add that group, or correct the recipient of the "
+                "Pacemaker alert")};
     }
     return TargetReader(group->second, recipient).read();
 }

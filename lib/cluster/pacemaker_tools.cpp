@@ -550,7 +550,11 @@ Result<std::vector<ListedNode>> PacemakerTools::read_nodes(Deadline deadline) co
 Result<bool> PacemakerTools::is_down(std::string_view node, Deadline deadline) const
 {
     if (node.find('\'') != std::string_view::npos) {
-        return Error{Errc::bad_parameter, cat("the name of the node \"", node, "\" has a quote")};
+        return Error{
+            Errc::bad_parameter,
+            cat("the name of the node \"",
+                node,
+                "\" contains a single quote, which mmm-ha does not support; rename the node")};
     }
     const auto found = query(
         Call{

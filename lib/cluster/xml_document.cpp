@@ -54,7 +54,10 @@ Result<XmlDocument> XmlDocument::parse(std::string_view bytes)
 {
     if (bytes.size() >= size_limit) {
         return Error{
-            Errc::malformed_input, cat("more XML than can be read (", bytes.size(), " bytes)")};
+            Errc::malformed_input,
+            cat("the XML from Pacemaker is too large for mmm-ha to read (",
+                bytes.size(),
+                " bytes)")};
     }
     // Pacemaker never writes one, and entities can only be declared there. The characters cannot
     // stand in an attribute value, where "<" is written as "&lt;".

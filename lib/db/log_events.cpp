@@ -49,7 +49,9 @@ Result<std::vector<model::LogEvent>> read_log_events(
         // MySQL 8.0 and later go on to the next event without a word.
         return Error{
             Errc::refused,
-            cat("could not read the log from ", from.to_text(), " on: no event begins there")};
+            cat("could not read the log from ",
+                from.to_text(),
+                " on: that position is not the start of a log event")};
     }
     std::vector<model::LogEvent> events;
     for (std::size_t row = 0; row < rows->size(); ++row) {

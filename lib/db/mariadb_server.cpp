@@ -60,7 +60,8 @@ public:
             Errc::unsupported,
             cat("could not accept ",
                 transactions.to_text(),
-                ": MariaDB has no empty transactions")};
+                ": only MySQL can mark GTIDs as executed with empty transactions; rebuild the host "
+                "with mmm_clone")};
     }
 
     Result<> require_acknowledgement(

@@ -175,9 +175,9 @@ Result<> cut_off(const CrashedLog& log, std::uintmax_t size)
     if (gap && size < gap->end) { // an earlier start made the copy, by another answer of the writer
         return Error{
             Errc::conflict,
-            cat("the copy ",
-                log.copy,
-                " lacks transactions that would be rolled back; remove the copy")};
+            cat(log.copy,
+                ", the saved copy of the binary log, lacks transactions that crash recovery would "
+                "roll back; remove the copy")};
     }
     return change_end(log.original, size, {});
 }

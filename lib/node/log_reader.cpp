@@ -63,7 +63,10 @@ private:
         for (bool again = false;; again = true) {
             if (deadline_.passed()) {
                 return Error{
-                    Errc::timeout, cat("reading the log from ", from.to_text(), " takes too long")};
+                    Errc::timeout,
+                    cat("timed out reading the binary or relay log at ",
+                        from.to_text(),
+                        "; check the load on the server and its disk")};
             }
             auto rows = server_.read_log_events(kind_, from, page);
             RETURN_IF_ERROR(rows);
@@ -81,7 +84,11 @@ private:
                 if (too_much_ == TooMuch::refuse) {
                     return Error{
                         Errc::refused,
-                        cat("the log up to ", from.to_text(), " is too long to compare")};
+                        cat("could not compare the hosts' transactions: more than ",
+                            most_events,
+                            " binary or relay log events would have to be read (stopped at ",
+                            from.to_text(),
+                            ")")};
                 }
                 events_.erase(events_.begin(), events_.end() - most_events / 2);
             }

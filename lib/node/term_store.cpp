@@ -133,7 +133,11 @@ Result<> TermStore::amend(
     const auto before = read_record(host, deadline);
     if (!before || !*before) {
         RETURN_IF_ERROR(before);
-        return Error{Errc::conflict, cat("the cluster has no record of ", host, " as the writer")};
+        return Error{
+            Errc::conflict,
+            cat("could not update the cluster's record of the last writer: the node ",
+                host,
+                " has no such record; see mmm_control why")};
     }
     auto term = **before;
     change(term);

@@ -93,7 +93,7 @@ Result<> fill_report(
                 Errc::refused,
                 cat("the host is quarantined; \"mmm_control compare ",
                     host->name,
-                    "\" compares it as it is")};
+                    "\" compares its current data, without waiting for replication")};
         }
         if (!server) {
             found.omissions.push_back({std::nullopt, server.error().message});

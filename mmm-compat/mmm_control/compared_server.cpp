@@ -71,7 +71,8 @@ Result<bool> wait_for_replica(ComparedServer& reference, ComparedServer& host, D
             cat(host.name,
                 " replicates with a delay of ",
                 link->delay_seconds,
-                " s, so it never has the same rows")};
+                " s, so its rows cannot be compared with the writer's; to compare them, first set "
+                "its MASTER_DELAY to 0")};
     }
     return goal->uses_gtid
                ? host.replication->wait_until_applied(missing, deadline)

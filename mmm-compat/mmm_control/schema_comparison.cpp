@@ -64,7 +64,9 @@ public:
         if (!unused_patterns_.empty() && std::ranges::none_of(hosts_, &ComparedHost::has_ended)) {
             return Error{
                 Errc::bad_parameter,
-                cat("the account sees no schema or table ", join(unused_patterns_, ", "))};
+                cat("the account sees no schema or table ",
+                    join(unused_patterns_, ", "),
+                    "; check the spelling, and the account's privileges")};
         }
         return {};
     }

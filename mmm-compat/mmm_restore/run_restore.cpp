@@ -84,7 +84,11 @@ Outcome serve(const RestoreContext& context)
     if (cat(directory, "/", copies::scratch_folder, "/socket").size() >=
         sizeof(sockaddr_un::sun_path)) {
         return failed(
-            {Errc::refused, cat("the path \"", directory, "\" is too long for a socket in it")});
+            {Errc::refused,
+             cat("the path \"",
+                 directory,
+                 "\" is too long to hold the server's Unix socket; move the directory to a shorter "
+                 "path")});
     }
     const auto lock =
         FileLock::take(cat(directory, "/.mmm-served"), Deadline::after(std::chrono::seconds(1)));

@@ -74,7 +74,7 @@ Result<std::string> as_root(const ThisSite& site, const std::string& statements)
     }
     return Error{
         Errc::tool_failed,
-        cat("as root on the server of ",
+        cat("could not run SQL statements as root on the server of ",
             site.host.name,
             ": ",
             copies::last_lines(done->standard_error))};
@@ -139,17 +139,18 @@ Result<> check_definitions(db::Connection& source, const DumpOrder& order)
     const auto schemas = db::read_schemas(source);
     RETURN_IF_ERROR(schemas);
     if (*schemas != order.schemas) {
-        return refusal("a schema was created or dropped on the source while the copy began");
+        return refusal("a schema was created or dropped on the source while the copy was starting; "
+                       "type the command again");
     }
     for (std::size_t i = 0; i < schemas->size(); ++i) {
         const auto now = db::read_catalog(source, order.schemas[i]);
         RETURN_IF_ERROR(now);
         if (const auto changed = model::compare_definitions(order.catalogs.at(i), *now, true);
             !changed.empty()) {
-            return refusal(
-                cat("the definition of ",
-                    changed.begin()->first.to_text(),
-                    " was changed on the source while the copy began"));
+            return refusal(cat(
+                "the definition of ",
+                changed.begin()->first.to_text(),
+                " was changed on the source while the copy was starting; type the command again"));
         }
     }
     return {};

@@ -195,7 +195,7 @@ Result<> wait_until_online(const ThisSite& site)
         cat(site.host.name,
             " has the data, and is not ONLINE: ",
             reason,
-            "; then type the command again, without --discard"));
+            "; fix that, then type the command again, without --discard"));
 }
 
 Result<> fill_this_host(

@@ -161,7 +161,11 @@ check_way_back(const ThisSite& site, const model::CutOverSituation& seen, const 
     }
     const auto& link = source.facts->link;
     if (!source.facts->read_only || !link || !link->running()) {
-        return refusal(cat("the source ", source.name, " is writable, or does not replicate"));
+        return refusal(
+            cat("the source ",
+                source.name,
+                " is writable, or does not replicate; it must be a read-only replica of this "
+                "cluster before it can take the writes back"));
     }
     const auto followed =
         std::ranges::find(seen.hosts, link->source_host, &model::HostFacts::address);

@@ -96,7 +96,12 @@ Result<> apply_all_of(
         RETURN_IF_ERROR(has_all);
         return {};
     }
-    return Error{Errc::timeout, cat(replica, " has not caught up with ", origin, " in time")};
+    return Error{
+        Errc::timeout,
+        cat(replica,
+            " has not caught up with ",
+            origin,
+            " in time; check its replication (SHOW SLAVE STATUS), then type the command again")};
 }
 
 Result<> catch_up(const ThisSite& site, const std::string& origin, const std::string& replica)
@@ -111,7 +116,10 @@ Result<> catch_up(const ThisSite& site, const std::string& origin, const std::st
         if (deadline.passed()) {
             return Error{
                 Errc::timeout,
-                cat(replica, " cannot catch up with ", origin, " while writes go on")};
+                cat(replica,
+                    " cannot catch up with ",
+                    origin,
+                    " while writes go on; type the command again when there are fewer writes")};
         }
         say(cat("# ", replica, " is catching up"));
     }

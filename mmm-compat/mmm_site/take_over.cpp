@@ -52,7 +52,8 @@ Result<> close_by_statement(const ThisSite& site)
                        cat(ended.error().message,
                            "; ",
                            source,
-                           " is read-only, but may still get writes; type the command again (to "
+                           " has read_only=ON, but its scheduled events or open administrator "
+                           "sessions may still write; type the command again (to "
                            "cancel: SET GLOBAL read_only=OFF on the source)"));
 }
 

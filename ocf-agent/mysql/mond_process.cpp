@@ -156,7 +156,9 @@ Result<> end_mond(const std::string& resource, Deadline deadline)
     if (ends_by(process, deadline.within(end_budget))) {
         return {};
     }
-    return Error{Errc::timeout, cat("mmm_mond (pid ", *pid, ") still runs after SIGKILL")};
+    return Error{
+        Errc::timeout,
+        cat("mmm_mond (pid ", *pid, ") still runs after SIGKILL; see the kernel's log (dmesg)")};
 }
 
 } // namespace mmm::mysql

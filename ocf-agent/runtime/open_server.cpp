@@ -35,7 +35,11 @@ void note_open_server(const std::string& resource)
     const auto path = path_of(resource, open_mark);
     const Fd mark(::open(path.c_str(), O_WRONLY | O_CREAT | O_CLOEXEC | O_NOFOLLOW, 0600));
     if (!mark.valid()) {
-        log::warning(cat("could not create \"", path, "\": the writer's address waits for it"));
+        log::warning(
+            cat("could not create \"",
+                path,
+                "\": the writer's address waits for it, and is not started without that file; free "
+                "some space in /run"));
     }
 }
 

@@ -154,7 +154,7 @@ Result<std::vector<net::InterfaceAddress>> read_back(net::Netlink& netlink, cons
                     net::to_text(one.address.address),
                     " vanished from interface \"",
                     one.link.name,
-                    "\" as soon as it was added")};
+                    "\" as soon as it was added; check whether a network manager removes it")};
         }
         added.push_back(*found);
     }
@@ -324,7 +324,8 @@ bool has_to_wait(const Settings& settings)
         log::warning(
             cat("writer_of=\"",
                 database,
-                "\": no ocf:mmm:mysql resource of that name has run on this host"));
+                "\": no ocf:mmm:mysql resource of that name has run on this host; set writer_of to "
+                "the database resource's name, without -clone"));
     }
     return is_known;
 }

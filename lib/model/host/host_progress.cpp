@@ -54,7 +54,11 @@ Result<HostProgress> HostProgress::parse(std::string_view text)
     auto goal = Transactions::parse(field(fields, "goal"));
     if ((word != applying_word && word != starting_word) || !since || !goal) {
         return Error{
-            Errc::malformed_input, cat("\"", text, "\" is not a valid progress report of a host")};
+            Errc::malformed_input,
+            cat("\"",
+                text,
+                "\" is not a valid progress report of a host, and is ignored; check that all hosts "
+                "run the same version of mmm-ha")};
     }
     HostProgress progress;
     progress.work = word == applying_word ? Work::applying : Work::starting;

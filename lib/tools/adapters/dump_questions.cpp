@@ -41,7 +41,11 @@ Result<SnapshotPosition> read_mariadb_snapshot(Connection& connection)
     RETURN_IF_ERROR(rows);
     const auto gtids = rows->value(0, "gtids");
     if (!gtids) {
-        return Error{Errc::conflict, cat("the source has no binary log at ", place.to_text())};
+        return Error{
+            Errc::conflict,
+            cat("the source has no GTID set for the dump's binlog position ",
+                place.to_text(),
+                "; check whether that binary log was purged")};
     }
     return SnapshotPosition{place, *gtids};
 }

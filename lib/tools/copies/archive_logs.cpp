@@ -235,7 +235,9 @@ private:
             !passed_.covers(reader->before().of_writers())) {
             return Error{
                 Errc::malformed_input,
-                cat(log_.files[file_at_hand_], ": the end of the file is missing")};
+                cat(log_.files[file_at_hand_],
+                    ": the end of this binary log is missing, so its last transactions cannot be "
+                    "archived")};
         }
         file_at_hand_ = file;
         RETURN_IF_ERROR(reader);

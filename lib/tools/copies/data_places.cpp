@@ -169,7 +169,11 @@ std::vector<std::string> folders_inside(const ServerFiles& files)
 Result<> begin_exchange(const DataPlaces& places)
 {
     if (!is_there(places.incoming)) {
-        return Error{Errc::conflict, cat("there is no new data in \"", places.incoming, "\"")};
+        return Error{
+            Errc::conflict,
+            cat("could not replace the data directory: there is no new data in \"",
+                places.incoming,
+                "\"; repeat the restore or clone")};
     }
     if (is_there(places.outgoing)) {
         return Error{

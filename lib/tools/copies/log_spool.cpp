@@ -225,7 +225,7 @@ Result<LogSpool> spool_logs(
                 cat(path,
                     " is cut short after ",
                     course.position().to_text(),
-                    "; --to-gtid restores up to that GTID set")};
+                    "; to restore up to that point, give that GTID set with --to-gtid")};
         }
         return read;
     });

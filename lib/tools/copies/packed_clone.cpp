@@ -128,7 +128,7 @@ Result<> check_clone_is_whole(const std::string& directory)
     }
     return Error{
         Errc::tool_failed,
-        cat("MySQL's CLONE left these non-InnoDB tables empty: ",
+        cat("the copy is incomplete, because MySQL's CLONE left these non-InnoDB tables empty: ",
             model::tables_text(inventory->not_innodb()))};
 }
 

@@ -94,7 +94,9 @@ Result<> Restoration::choose()
     if (later != list->damaged.end() && wish.backup.empty() && !has_end && plan_.pieces.empty()) {
         return Error{
             Errc::malformed_input,
-            cat(later->second, "; --version ", backup().name, " restores the backup before it")};
+            cat(later->second,
+                "; to restore an older backup instead, without the later changes, add --version ",
+                backup().name)};
     }
     return {};
 }

@@ -162,7 +162,9 @@ members_that_confirm(const ocf::Call& call, const Settings& settings)
         if (!*confirmed) {
             return Error{
                 Errc::refused,
-                cat(node.name, " has not confirmed without_replica=continue; see mmm_control why")};
+                cat(node.name,
+                    " has not confirmed that it supports without_replica=continue; start its "
+                    "server, with GTIDs and this version of mmm-ha (see mmm_control why)")};
         }
         if (node.is_member && node.name != call.environment.node) {
             members.push_back(node.name);

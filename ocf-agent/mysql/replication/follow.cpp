@@ -206,7 +206,7 @@ Result<> check_source(
                 source.name,
                 ", and the previous server's binlog positions are not valid on it: the data of ",
                 self.name,
-                " may be wrong"));
+                " may be wrong; rebuild it with mmm_clone"));
         stand_still(call, server);
         RETURN_IF_ERROR(server.forget_source());
         self.facts->link.reset();

@@ -80,8 +80,11 @@ Result<std::vector<model::Doubt>> look_at_source(const ocf::Call& call, const Se
                  " and this cluster are both writable; make one of them read-only"),
              true}};
     case model::SiteChore::give_up_ticket:
-        log::notice(cat(
-            "the site at ", settings.source, " has taken over: this cluster gives up its ticket"));
+        log::notice(
+            cat("the site at ",
+                settings.source,
+                " has taken over the writes: this cluster gives up its ticket, so none of its "
+                "hosts is promoted"));
         done = cluster::PacemakerTools().set_ticket(
             model::site_ticket(settings.resource), false, Deadline::after(tool_budget));
         break;
@@ -207,9 +210,8 @@ Result<std::uint64_t> site_number_to_open(
             Errc::refused,
             cat("the site at ",
                 settings.source,
-                " has asked for the writer's role; if that site is read-only and is to stay so, "
-                "run: "
-                "mmm_site reopen")};
+                " has asked for the writer's role and may be writable; if that site is read-only "
+                "and is to stay so, run: mmm_site reopen")};
     }
     return number;
 }

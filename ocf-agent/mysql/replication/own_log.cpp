@@ -161,7 +161,9 @@ private:
     Result<std::vector<model::LogEvent>> read_page(const model::LogPlace& from)
     {
         if (deadline_.passed()) {
-            return Error{Errc::timeout, "reading the binary log takes too long"};
+            return Error{
+                Errc::timeout,
+                "timed out reading the binary log; check the load on the server and its disk"};
         }
         return server_.read_log_events(model::LogKind::binary, from, events_a_page);
     }

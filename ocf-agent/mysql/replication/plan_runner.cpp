@@ -380,8 +380,9 @@ private:
             return Error{
                 Errc::refused,
                 cat(second->semi_sync.waiting,
-                    " commits wait for a semi-sync replica in vain, and killing their sessions "
-                    "would commit transactions that no other host has")};
+                    " commits get no semi-sync acknowledgement, and killing their sessions would "
+                    "commit transactions that no other host has; check that the replicas are up "
+                    "and connected")};
         }
         log::warning(cat(why.message, ": ending the client sessions"));
         RETURN_IF_ERROR(server_.end_client_sessions());

@@ -105,7 +105,10 @@ bool find_writer(const ocf::Call& call, const Settings& settings)
         if (!facts || facts->read_only) {
             return !facts; // a term is on record a moment before its writer opens
         }
-        log::warning(cat("this host missed the notification that ", writer, " is the writer"));
+        log::warning(
+            cat("this host missed the notification that ",
+                writer,
+                " is the writer, and learns it from the cluster's record now"));
         log::failure(change_role(resource, [&](model::Role& role) { role.hears_of(writer); }));
     }
     return !complete_history(resource, **term);

@@ -400,7 +400,11 @@ Result<> kill_server(const Settings& settings, pid_t pid, Deadline deadline)
             return {};
         }
         if (deadline.passed()) {
-            return Error{Errc::timeout, cat("the server (pid ", pid, ") still runs after SIGKILL")};
+            return Error{
+                Errc::timeout,
+                cat("the server (pid ",
+                    pid,
+                    ") still runs after SIGKILL; see the kernel's log (dmesg)")};
         }
     }
     return {};

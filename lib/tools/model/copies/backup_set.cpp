@@ -67,11 +67,11 @@ Result<std::vector<Backup>> chain_of(const std::vector<Backup>& backups, std::st
         if (base == nullptr || chain.size() > backups.size()) {
             return Error{
                 Errc::conflict,
-                cat("\"",
+                cat("the incremental backup \"",
                     chain.front().name,
                     "\" builds on \"",
                     chain.front().base,
-                    "\", which is not there any more")};
+                    "\", which is not there any more; name another backup with --version")};
         }
         chain.insert(chain.begin(), *base);
     }

@@ -100,7 +100,10 @@ Result<> ReplayCourse::check_end() const
 {
     if (const auto lacking = awaited_.ahead_of(passed_); !lacking.empty()) {
         return Error{
-            Errc::refused, cat("transactions are missing in the logs, up to ", lacking.to_text())};
+            Errc::refused,
+            cat("transactions are missing in the binary logs, up to ",
+                lacking.to_text(),
+                "; restore to an earlier point with --to-gtid or --to-time")};
     }
     const auto reached = last_of_domains(position_);
     const bool is_there = std::ranges::all_of(
@@ -108,7 +111,7 @@ Result<> ReplayCourse::check_end() const
     if (end_.transactions && !(has_arrived_ && is_there)) {
         return Error{
             Errc::refused,
-            cat("the logs do not have ",
+            cat("the binary logs do not have the requested GTID set ",
                 end_.transactions->to_text(),
                 "; they end at ",
                 position_.to_text())};

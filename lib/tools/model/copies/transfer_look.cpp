@@ -52,7 +52,11 @@ Result<TransferLook> TransferLook::parse(std::string_view text)
     const auto fields = fields_in(text);
     if (field(fields, "transfer").empty()) {
         return Error{
-            Errc::malformed_input, cat("\"", text, "\" is not a valid report from a host")};
+            Errc::malformed_input,
+            cat("\"",
+                text,
+                "\" is not a valid report from a host about a data transfer, and is ignored; check "
+                "that all hosts run the same version of mmm-ha")};
     }
     return TransferLook{
         .transfer = field(fields, "transfer"),

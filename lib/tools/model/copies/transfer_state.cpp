@@ -71,7 +71,12 @@ Result<TransferState> TransferState::parse(std::string_view text)
     FieldReader reader(text);
     list_transfer_fields(reader, state);
     if (!reader.damaged().empty()) {
-        return Error{Errc::malformed_input, cat("\"", text, "\" is not a valid transfer state")};
+        return Error{
+            Errc::malformed_input,
+            cat("\"",
+                text,
+                "\" is not a valid transfer state; check that all hosts run the same version of "
+                "mmm-ha")};
     }
     return state;
 }
