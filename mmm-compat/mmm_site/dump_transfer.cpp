@@ -338,6 +338,7 @@ Result<> dump_definitions(const ThisSite& site, const model::ServerSeries& sourc
             {.argv = dump_command(site, order, part), .options = login->get()},
             copies::was_told_to_end,
             gather));
+        text = without_final_semicolons(std::move(text));
     }
     return {};
 }

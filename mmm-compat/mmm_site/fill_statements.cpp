@@ -122,6 +122,19 @@ std::vector<std::string> dump_options(const model::ServerSeries& series, DumpedD
     return options;
 }
 
+std::string without_final_semicolons(std::string dump)
+{
+    for (const std::string_view end : {"*/;;\n", "*/ ;;\n"}) {
+        for (auto at = dump.find(end, 1); at != std::string::npos; at = dump.find(end, at + 1)) {
+            const auto last = dump.find_last_not_of(" \t\r\n", at - 1);
+            if (last != std::string::npos && dump[last] == ';') {
+                dump[last] = ' ';
+            }
+        }
+    }
+    return dump;
+}
+
 std::string obstacle_to_copying(
     const model::StoredTable& table,
     const model::ServerSeries& source,

@@ -40,6 +40,10 @@ enum class DumpedDefinitions {
 /// The options of the dump's program, without the login and the schemas.
 std::vector<std::string> dump_options(const model::ServerSeries& series, DumpedDefinitions part);
 
+/// A trigger or event that a driver has created may end with a semicolon. MySQL's dump program
+/// keeps that semicolon inside a comment, where no server accepts it.
+std::string without_final_semicolons(std::string dump);
+
 /// Why the rows of this table would not arrive exactly, with the next step; empty if they would.
 std::string obstacle_to_copying(
     const model::StoredTable& table,

@@ -218,6 +218,14 @@ Result<LogSpool> spool_logs(
                 return choice ? choice : std::move(choice).error().during(path);
             },
             stopped);
+        if (!read && read.error().code == Errc::malformed_input) {
+            return Error{
+                Errc::malformed_input,
+                cat(read.error().message,
+                    "; --to-gtid ",
+                    course.position().to_text(),
+                    " restores the transactions before that event")};
+        }
         // Of any other file the next one tells whether something is missing.
         if (read && !course.has_arrived() && path == logs.back() && reader->is_cut_short()) {
             return Error{

@@ -125,7 +125,7 @@ class AHistory(TwoServers):
         os.unlink(files[-1])
         self.assertIn("before --to-time", self.refused(self.store, logs=logs, time=self.moments[-1][0]))
         os.truncate(files[-3], os.path.getsize(files[-3]) - 500)
-        self.assertIn(f"{files[-3]} is cut short", self.refused(self.store, logs=logs))
+        self.assertRegex(self.refused(self.store, logs=logs), f"{files[-3]}: the event at position [0-9]+ is damaged; --to-gtid ")
 
 
 class OfMariadb(AHistory):

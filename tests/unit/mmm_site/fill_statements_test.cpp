@@ -22,6 +22,13 @@ TEST(ATableWithHistory, IsRefusedWhereItsHistoryCannotBeLoaded)
     EXPECT_NE(obstacle_to_copying(table, mariadb(10, 11), mariadb(10, 11)), "");
 }
 
+TEST(ADumpedTrigger, LosesItsFinalSemicolon)
+{
+    EXPECT_EQ(
+        without_final_semicolons("DO 1; DO 2; */;;\nDO 3 */ ;;\n"),
+        "DO 1; DO 2  */;;\nDO 3 */ ;;\n");
+}
+
 TEST(ANameOfTheSource, StaysANameInTheStatements)
 {
     const model::ServerSeries series{model::ServerFamily::mysql, 8, 0};
