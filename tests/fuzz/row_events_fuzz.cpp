@@ -14,7 +14,7 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
     using namespace mmm;
     const auto [choice, rest] = fuzz::choice_of(data, size);
     const auto bytes = fuzz::text_of(rest);
-    static_cast<void>(model::binary_json_text(bytes));
+    static_cast<void>(model::json_cell(bytes));
     static_cast<void>(model::events_have_checksums(bytes));
     model::StrandedReview review{"M1", "M2"};
     review.transactions.push_back({"0-1-1", 0, model::read_changes(bytes, choice % 2 == 1)});

@@ -174,7 +174,7 @@ TEST_F(TheProgram, FindsNothingWrongWithTheSeedsFiles)
     EXPECT_EQ(outcome.exit_status, exit_done);
     EXPECT_EQ(
         outcome.text,
-        cat("right: ",
+        cat("valid: ",
             file("mmm_mon.conf"),
             ", ",
             file("mmm_common.conf"),

@@ -391,8 +391,8 @@ INSTANTIATE_TEST_SUITE_P(
             Host("m2").executed("m1", "3:900").quarantined(),
             {Host("m1").log_at("3:900")},
             Rules(),
-            "refuse: m2 is quarantined with transactions no other host has; mmm_clone m2 before it "
-            "may become the writer\n"}),
+            "refuse: m2 is quarantined with transactions no other host has; to see them: "
+            "mmm_control quarantine m2\n"}),
     name_of);
 
 } // namespace

@@ -173,8 +173,8 @@ INSTANTIATE_TEST_SUITE_P(
             "OfAQuarantinedHostIsRefused",
             Host("m2").has("0-2-100").quarantined(),
             {dead_m1()},
-            "refuse: m2 is quarantined with transactions no other host has; mmm_clone m2 before it "
-            "may become the writer\n"}),
+            "refuse: m2 is quarantined with transactions no other host has; to see them: "
+            "mmm_control quarantine m2\n"}),
     name_of);
 
 } // namespace

@@ -127,7 +127,7 @@ TEST(ARestore, IsRefusedWhereTheArchiveDoesNotGo)
         planned(backups, three_pieces(), {.time = 301}), HasSubstr("end at 300, before 301"));
     EXPECT_THAT(
         planned(backups, three_pieces(), {.transactions = at("0-1-35")}),
-        HasSubstr("do not have the requested GTID set 0-1-35"));
+        HasSubstr("do not have 0-1-35"));
     EXPECT_THAT(planned(backups, {}, {.time = 60}), HasSubstr("no binary logs are archived"));
     EXPECT_THAT(planned({taken(50, "0-1-5")}, three_pieces()), HasSubstr("have a hole"));
     EXPECT_THAT(
