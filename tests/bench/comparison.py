@@ -8,15 +8,16 @@ import time
 
 from support.lab_cluster import ADDRESSES, NODES, LabCluster, Writes
 
-ROWS = 10_000_000
+ROWS, BATCH = 10_000_000, 500_000
 DAMAGED = 7_654_321
 # Neighbouring values of a FLOAT.
 RIGHT, WRONG = 1234567.875, 1234567.75
 
 
 def fill(cluster, node):
-    cluster.lab("sql", node, f"SET sql_log_bin = 0, unique_checks = 0, foreign_key_checks = 0; USE app; INSERT INTO large "
-                             f"SELECT seq, seq % 1000, {RIGHT}, CONCAT('row ', seq) FROM seq_1_to_{ROWS}", within=1200)
+    for first in range(1, ROWS, BATCH):
+        cluster.run_on(node, "mysql", "app", "-e", "SET sql_log_bin = 0; INSERT INTO large "
+                       f"SELECT seq, seq % 1000, {RIGHT}, CONCAT('row ', seq) FROM seq_{first}_to_{first + BATCH - 1}")
 
 
 def timed(cluster, node, script):
