@@ -249,7 +249,8 @@ Result<> send_inform(netsnmp_session* open, netsnmp_pdu* pdu, const TrapTarget& 
             Errc::refused,
             cat("could not send to ",
                 target.address,
-                ": the receiver does not know the user, or its passwords differ")};
+                ": the SNMP manager does not know the SNMPv3 user, or has other passwords for that "
+                "user")};
     }
     return {};
 }

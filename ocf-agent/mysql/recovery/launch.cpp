@@ -157,7 +157,9 @@ Arrival start_with_whole_log(const ocf::Call& call, const Settings& settings, Ar
     completed = completed ? put_back(*crashed, facts->executed) : std::move(completed);
     if (!completed) {
         log::warning(
-            cat("the binary log still lacks transactions that the server had committed: ",
+            cat("after crash recovery the binary log still lacks transactions that the server had "
+                "committed, so this host may refuse replicas that need them (rebuild those with "
+                "mmm_clone): ",
                 completed.error().message));
     }
     auto logs = ends_of_logs(settings);
