@@ -346,7 +346,9 @@ settled_move(const std::vector<HistoryEntry>& history, const std::string& host, 
             auto settled = *move;
             settled.possible_loss.clear();
             settled.settled =
-                cat(host, " came back with all that it had written, and nothing of it is missing");
+                cat(host,
+                    " came back with all that it had written to its binary log, and none of these "
+                    "transactions is missing");
             return settled;
         }
     }
