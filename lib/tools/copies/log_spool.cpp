@@ -183,9 +183,11 @@ Result<LogSpool> spool_archive(
         auto reader = fetch_piece(store, piece, directory);
         RETURN_IF_ERROR(reader);
         RETURN_IF_ERROR(check(piece.before));
-        // The server's own word on what came before. Version 0.2.0 took damage for the end of a
+        // MariaDB's own word on what came before. Version 0.2.0 took damage for the end of a
         // file, and its index does not show the hole.
-        RETURN_IF_ERROR(check(reader->before()));
+        if (!piece.runs.empty()) {
+            RETURN_IF_ERROR(check(reader->before()));
+        }
         RETURN_IF_ERROR(writer.add(*reader, choose, store.stopped()));
         return check(piece.after);
     };
