@@ -42,7 +42,8 @@ Result<Fd> lock_network_namespace(Deadline deadline)
         if (deadline.passed()) {
             return Error{
                 Errc::timeout,
-                "another address resource on this host did not finish changing addresses in time"};
+                "another address resource on this host did not finish its change of addresses in "
+                "time"};
         }
         std::this_thread::sleep_for(std::chrono::milliseconds{1}); // held for less than that
     }
