@@ -138,8 +138,9 @@ Result<DumpOrder> order_dump(
     if (auto dumped = dump_definitions(site, series, order); !dumped) {
         return refusal(
             cat(dumped.error().message,
-                "; nothing was changed. Fix or drop that object on the source, then type the "
-                "command again"));
+                "; nothing was changed. If access is denied, type the statements of \"mmm_site "
+                "grants\" on the source again; otherwise fix or drop that object there. Then type "
+                "the command again"));
     }
     return order;
 }
