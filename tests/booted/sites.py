@@ -17,6 +17,8 @@ QUORUM_PACKAGES = {"M1": "corosync-qdevice", "M2": "corosync-qdevice", "arbiter"
 # A master that is lost four times within an hour would rightly wait for an operator. And while an emulated machine boots, the servers
 # of the others stand still for longer than the default time-outs.
 PARAMETERS = {"flap_duration": 300, "check_timeout": 15, "disk_timeout": 60}
+# An emulated scheduler may need more than the default 5 s to look at a failure, which has expired by then.
+FAILURE_TIMEOUT = "20s"
 # Only the set-up needs pcsd, whose start is half of an emulated boot.
 WITHOUT_PCSD = 'systemctl disable --no-reload pcsd pcsd-ruby; systemctl stop pcsd pcsd-ruby; systemctl reset-failed "pcsd*"; sync'
 
@@ -110,6 +112,7 @@ class Site:
         self[self.wait_until_online()].type(f'mariadb -e "{clients.ACCOUNT}"')
         for name, value in PARAMETERS.items():
             self.hosts[0].type(f"crm_resource --resource mysql --set-parameter {name} --parameter-value {value}")
+        self.hosts[0].type(f"crm_resource --resource mysql --meta --set-parameter failure-timeout --parameter-value {FAILURE_TIMEOUT}")
         on_each(self.machines, lambda machine: machine.type(WITHOUT_PCSD))
 
     def writer(self):
