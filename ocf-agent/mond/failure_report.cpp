@@ -45,7 +45,11 @@ void tell(
         settings,
         urgency,
         failure.is_supervised ? mysql::FirstStep::stop : mysql::FirstStep::move_role);
-    mysql::note_silence(call, settings);
+    if (urgency == mysql::Urgency::when_idle) {
+        mysql::publish_silence(call, settings);
+    } else {
+        mysql::note_silence(call, settings); // a new attribute would delay the failover
+    }
     send_message(socket, told ? said_told : told.error().message);
 }
 

@@ -238,6 +238,25 @@ void judge_look(
     }
 }
 
+enum class Audience { this_host, cluster };
+
+void judge_silence(const ocf::Call& call, const Settings& settings, Audience audience)
+{
+    model::HostJudgement judgement;
+    update_agent_state(call.environment.resource, [&](AgentState& state) {
+        if (state.host.state == model::HostState::unknown) {
+            return; // nobody has looked at it yet
+        }
+        judgement =
+            model::judge_host(state.host, observe_host(call, settings, state), settings.rules);
+        state.host = judgement.memory;
+        if (audience == Audience::cluster) {
+            want_host_state(call, judgement, state);
+        }
+    });
+    log_all(judgement.log);
+}
+
 } // namespace
 
 void judge_server(
@@ -297,16 +316,13 @@ void note_ping(const ocf::Call& call, bool answered)
 
 void note_silence(const ocf::Call& call, const Settings& settings)
 {
-    model::HostJudgement judgement;
-    update_agent_state(call.environment.resource, [&](AgentState& state) {
-        if (state.host.state == model::HostState::unknown) {
-            return; // nobody has looked at it yet
-        }
-        judgement =
-            model::judge_host(state.host, observe_host(call, settings, state), settings.rules);
-        state.host = judgement.memory;
-    });
-    log_all(judgement.log);
+    judge_silence(call, settings, Audience::this_host);
+}
+
+void publish_silence(const ocf::Call& call, const Settings& settings)
+{
+    judge_silence(call, settings, Audience::cluster);
+    publish(call, settings);
 }
 
 void judge_stop(const ocf::Call& call, const Settings& settings, bool server_runs)

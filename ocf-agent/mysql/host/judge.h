@@ -58,6 +58,10 @@ void note_ping(const ocf::Call& call, bool answered);
 /// The stop that follows reports the state.
 void note_silence(const ocf::Call& call, const Settings& settings);
 
+/// Like note_silence(), and publishes the host's state. For a failure that the cluster has not
+/// acted on: once the failure has expired, nothing else shows that the server is down.
+void publish_silence(const ocf::Call& call, const Settings& settings);
+
 /// Reports the host's state when the cluster stops the resource. If the server still runs, this is
 /// an orderly stop and no failure.
 void judge_stop(const ocf::Call& call, const Settings& settings, bool server_runs);

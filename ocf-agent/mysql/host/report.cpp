@@ -183,7 +183,8 @@ Result<> write_score_at_once(const ocf::Call& call, int score)
 
 } // namespace
 
-void want(const ocf::Call& call, const model::HostJudgement& judgement, AgentState& state)
+void want_host_state(
+    const ocf::Call& call, const model::HostJudgement& judgement, AgentState& state)
 {
     const model::ReportAttributes names(call.environment.resource);
     auto reason = judgement.reason;
@@ -192,6 +193,11 @@ void want(const ocf::Call& call, const model::HostJudgement& judgement, AgentSta
     state.wanted[names.since] = std::to_string(judgement.memory.since);
     state.wanted[names.reason] = reason;
     state.wanted[names.checks] = model::encode_checks(judgement.memory.checks.results);
+}
+
+void want(const ocf::Call& call, const model::HostJudgement& judgement, AgentState& state)
+{
+    want_host_state(call, judgement, state);
     want_if_any(
         model::attribute_name("source", call.environment.resource),
         model::is_outside(state.role.writer) ? state.role.writer : "",

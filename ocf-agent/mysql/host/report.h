@@ -15,6 +15,10 @@ namespace mmm::mysql {
 /// Puts the values to publish for a judgement into state.wanted.
 void want(const ocf::Call& call, const model::HostJudgement& judgement, AgentState& state);
 
+/// Like want(), but leaves the promotion score and the source as they are.
+void want_host_state(
+    const ocf::Call& call, const model::HostJudgement& judgement, AgentState& state);
+
 /// Writes the wanted values that differ from those last written, or all values after 15 minutes. If
 /// several processes call this at once, one writes and the others wait. If the cluster does not
 /// answer, that is only logged: the next check tries again.

@@ -64,6 +64,8 @@ class AServerThatDies(MondTest):
         self.started()
         self.host.signal(signal.SIGKILL)
         wait_until(lambda: len(self.reports()) > 1, "it is told again", 15)
+        wait_until(lambda: any("--name=mmm-state-mysql --update-both=HARD_OFFLINE" in call for call in self.host.cluster_calls()),
+                   "the host is no longer listed as ONLINE")
 
     def test_is_told_again_when_the_cluster_looks_after_the_server_again(self):
         self.host.manage(True)
