@@ -9,10 +9,10 @@ mmm_config - set up a cluster from cluster.conf, or from MySQL-MMM's configurati
 *mmm_config* new --masters _NAME=ADDRESS_,... [--slaves _NAME=ADDRESS_,...] [--writer _ADDRESS_] [--readers _ADDRESS_,...] [_OPTION_]...++
 *mmm_config* new [--config-dir _DIRECTORY_] [--cluster _NAME_] [_OPTION_]...++
 *mmm_config* host|cluster [--yes|--dry-run] [--config-dir _DIRECTORY_] [--cluster _NAME_]++
-*mmm_config* check [_FILE_|_DIRECTORY_]...++
+*mmm_config* check [--json] [_FILE_|_DIRECTORY_]...++
 *mmm_config* pcs|crmsh|cib [--config-dir _DIRECTORY_] [--cluster _NAME_]++
 *mmm_config* haproxy [--bind _ADDRESS_] [--writer-port _PORT_] [--reader-port _PORT_] [--health-port _PORT_] [--config-dir _DIRECTORY_] [--cluster _NAME_]++
-*mmm_config* diff [--config-dir _DIRECTORY_] [--cluster _NAME_]++
+*mmm_config* diff [--json] [--config-dir _DIRECTORY_] [--cluster _NAME_]++
 *mmm_config* apply [--yes|--dry-run] [--fencing-later] [--config-dir _DIRECTORY_] [--cluster _NAME_]++
 *mmm_config* credentials --output _FILE_ [--config-dir _DIRECTORY_] [--cluster _NAME_]++
 *mmm_config* grants --server _SERIES_ [--agent-user _NAME_] [--replication-user _NAME_] [--monitor-user _NAME_] [--from _NETWORK_] [--existing]++
@@ -101,6 +101,9 @@ that everybody may read or write are refused.
 	directory it checks all of MMM's files there, also those of other clusters and of the tools. Warnings name unused directives,
 	and what replaces them.
 
+	*--json*
+		Prints an object with _valid_ (true or false) and the lists _files_, _errors_ and _warnings_.
+
 *pcs*, *crmsh*, *cib*
 	Prints the cluster's configuration: as commands of *pcs*, as lines of *crm configure*, or as the configuration
 	section of the CIB. The first two are for a cluster without these resources. The output has no passwords.
@@ -118,6 +121,10 @@ that everybody may read or write are refused.
 	Shows what would change in the running cluster: "+" for an addition, "-" for a removal, and "~" for a new value.
 	Lines with "stays:" name what is kept although the files lack it. Other parameters, the times of operations and other
 	resources are not compared.
+
+	*--json*
+		Prints an object with _differs_ (true or false) and the lists _changes_, _notes_ (what stays) and _obstacles_ (what
+		*apply* cannot change). A failure is an object whose _event_ is _failed_, with its _text_.
 
 *apply*
 	Shows the same, asks, and makes all changes in one transaction. It refuses without quorum or a fencing device, and when a

@@ -3,6 +3,7 @@
 #include "mmm-compat/mmm_config/apply.h"
 
 #include "lib/base/cat.h"
+#include "lib/base/json.h"
 #include "lib/base/text.h"
 #include "lib/cluster/cib_description.h"
 #include "lib/model/server/outside_source.h"
@@ -249,20 +250,26 @@ Wanted plan_of(LoadedFiles files)
     return wanted;
 }
 
-Outcome show_difference(const Wanted& wanted, ConfigCluster& cluster)
+Outcome show_difference(const Wanted& wanted, ConfigCluster& cluster, bool json)
 {
     const auto comparison = compare_with(wanted, cluster);
     if (!comparison) {
         return failed(comparison.error());
     }
     const auto& difference = comparison->difference;
-    if (difference.empty() && difference.obstacles.empty()) {
-        return {.text = cat(text_of(difference), nothing_to_do)};
+    const bool differs = !difference.empty() || !difference.obstacles.empty();
+    Outcome outcome{
+        .messages = difference.obstacles, .exit_status = differs ? exit_different : exit_done};
+    if (json) {
+        outcome.text = Json::object({{"differs", differs},
+                                     {"changes", difference.lines},
+                                     {"notes", difference.notes},
+                                     {"obstacles", difference.obstacles}})
+                           .line();
+    } else {
+        outcome.text = cat(text_of(difference), differs ? std::string_view() : nothing_to_do);
     }
-    return {
-        .text = text_of(difference),
-        .messages = difference.obstacles,
-        .exit_status = exit_different};
+    return outcome;
 }
 
 Outcome apply(

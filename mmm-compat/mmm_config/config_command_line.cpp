@@ -39,11 +39,7 @@ public:
         program_.help = command::Help::command;
         add_new();
         add_hosts();
-        add("check",
-            "report all errors in MMM's configuration files",
-            [this] { return Command(Check{paths_}); })
-            .add("paths", &paths_, "configuration files, or directories that contain them")
-            .takes_file();
+        add_check();
         add_printer("pcs", "print the commands of pcs that make the cluster", Format::pcs);
         add_printer(
             "crmsh", "print the lines of \"crm configure\" that make the cluster", Format::crmsh);
@@ -95,6 +91,18 @@ private:
     {
         to.add("--yes", &yes_, help_of_yes);
         to.add("--dry-run", &dry_run_, "only show what would be done");
+    }
+
+    void add_json(command::Command& to) { to.add("--json", &json_, "print the answer as JSON"); }
+
+    void add_check()
+    {
+        auto& added = add("check", "report all errors in MMM's configuration files", [this] {
+            return Command(Check{paths_, json_});
+        });
+        added.add("paths", &paths_, "configuration files, or directories that contain them")
+            .takes_file();
+        add_json(added);
     }
 
     void add_new()
@@ -226,9 +234,11 @@ private:
 
     void add_appliers()
     {
-        add_files(add("diff", "show what would change in the running cluster", [this] {
-            return Command(ShowDifference{files_});
-        }));
+        auto& diff = add("diff", "show what would change in the running cluster", [this] {
+            return Command(ShowDifference{files_, json_});
+        });
+        add_files(diff);
+        add_json(diff);
         auto& apply = add(
             "apply", "show the changes to the running cluster, and make them all at once", [this] {
                 return Command(Apply{files_, yes_, fencing_later_, dry_run_});
@@ -380,6 +390,7 @@ private:
     std::string server_;
     model::AccountNames names_;
     bool table_only_ = false;
+    bool json_ = false;
     bool yes_ = false;
     bool dry_run_ = false;
     bool fencing_later_ = false;

@@ -44,6 +44,7 @@ struct PrintVariableTable {};
 /// What is wrong with files, or with all of those in directories.
 struct Check {
     std::vector<std::string> paths; ///< empty: where MMM looked
+    bool json = false;
 };
 
 enum class Format : std::uint8_t { pcs, crmsh, cib };
@@ -63,6 +64,7 @@ struct PrintHaproxy {
 /// What would change in the running cluster.
 struct ShowDifference {
     MmmFiles files;
+    bool json = false;
 };
 
 struct Apply {

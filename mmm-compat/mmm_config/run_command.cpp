@@ -3,6 +3,7 @@
 #include "mmm-compat/mmm_config/run_command.h"
 
 #include "lib/base/cat.h"
+#include "lib/base/json.h"
 #include "lib/model/server/variable_table.h"
 #include "mmm-compat/mmm_config/create_description.h"
 #include "mmm-compat/mmm_config/credentials_file.h"
@@ -116,12 +117,20 @@ struct Runner {
                 add_new(found.warnings, set.warnings);
             }
         }
-        if (!found.errors.empty()) {
-            return not_usable(found);
+        const bool is_valid = found.errors.empty();
+        Outcome outcome{
+            .messages = messages_of(found.errors, found.warnings),
+            .exit_status = is_valid ? exit_done : exit_failed};
+        if (command.json) {
+            outcome.text = Json::object({{"valid", is_valid},
+                                         {"files", files},
+                                         {"errors", found.errors},
+                                         {"warnings", found.warnings}})
+                               .line();
+        } else if (is_valid) {
+            outcome.text = cat("valid: ", join(files, ", "), "\n");
         }
-        return {
-            .text = cat("valid: ", join(files, ", "), "\n"),
-            .messages = messages_of({}, found.warnings)};
+        return outcome;
     }
 
     Outcome operator()(const PrintCluster& command) const
@@ -146,7 +155,10 @@ struct Runner {
     Outcome operator()(const ShowDifference& command) const
     {
         const auto wanted = plan_of(load_cluster_files(command.files, around.names));
-        return wanted.errors.empty() ? show_difference(wanted, around.cluster) : not_usable(wanted);
+        return with_json_failure(
+            wanted.errors.empty() ? show_difference(wanted, around.cluster, command.json)
+                                  : not_usable(wanted),
+            command.json);
     }
 
     Outcome operator()(const Apply& command) const

@@ -4,6 +4,7 @@
 
 #include "lib/base/cat.h"
 #include "lib/base/file_lock.h"
+#include "lib/base/json.h"
 #include "lib/node/half_exchange.h"
 #include "lib/tools/copies/backup_folder.h"
 #include "lib/tools/copies/data_mounts.h"
@@ -136,7 +137,14 @@ Outcome list(const RestoreContext& context)
     }
     std::string text;
     for (const auto& backup : found->backups) {
-        text += cat(backup.name, "  ", backup.host, "  up to ", backup.position.to_text(), "\n");
+        const auto position = backup.position.to_text();
+        if (context.command.json) {
+            text +=
+                Json::object({{"name", backup.name}, {"host", backup.host}, {"position", position}})
+                    .line();
+        } else {
+            text += cat(backup.name, "  ", backup.host, "  up to ", position, "\n");
+        }
     }
     return {.text = std::move(text)};
 }

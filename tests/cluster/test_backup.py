@@ -1,6 +1,7 @@
 # SPDX-FileCopyrightText: mmm-ha contributors
 # SPDX-License-Identifier: GPL-2.0-or-later
 """mmm_backup and mmm_restore: all hosts have lost their data, and it comes back up to the moment before a mistake."""
+import json
 import os
 import subprocess
 
@@ -140,6 +141,8 @@ class MariaDB1011(Backups):
         self.assertIn("everybody may read it: chmod 640", said)
         code, said = self.told("slave1", "mmm_restore", "--version", "list")
         self.assertEqual((code, said.count("slave1  up to")), (0, 1), said)
+        listed = json.loads(self.run_on("slave1", "mmm_restore", "--version", "list", "--json"))
+        self.assertIn(f"{listed['name']}  {listed['host']}  up to {listed['position']}\n", said)
         code, said = self.told("slave1", "mmm_clone", "--host", "M2", "--clone-mode", "master-slave", "--dry-run")
         self.assertEqual(code, 0, said)
         self.assertIn("slave1 gets the data of M2 by ", said)

@@ -1,6 +1,7 @@
 # SPDX-FileCopyrightText: mmm-ha contributors
 # SPDX-License-Identifier: GPL-2.0-or-later
 """MMM's own files make a cluster: by apply, by pcs and by crmsh the same one."""
+import json
 import os
 import unittest
 import xml.etree.ElementTree as ElementTree
@@ -56,6 +57,9 @@ class TheFilesOfTwoMastersAndASlave(ClusterTest):
         for node in NODES:
             self.assertEqual(self.config("apply", "--yes", node=node), (0, NOTHING))
             self.assertEqual(self.config("diff", node=node), (0, NOTHING))
+        self.assertEqual(json.loads(self.run_on("M1", "mmm_config", "diff", "--json")),
+                         {"differs": False, "changes": [], "notes": [], "obstacles": []})
+        self.assertIs(json.loads(self.run_on("M1", "mmm_config", "check", "--json"))["valid"], True)
 
     def test_are_not_applied_without_a_yes(self):
         self.run_on("M1", "crm_resource", "--resource", "mysql", "--set-parameter", "max_backlog",

@@ -313,6 +313,52 @@ TEST_F(TheProgram, TellsTheDifferenceToAnEmptyCluster)
     EXPECT_EQ(cluster.changes, 0);
 }
 
+TEST_F(TheProgram, TellsAsJsonThatFilesAreValid)
+{
+    const auto outcome = run(cat("check ", directory(), " --json"));
+
+    EXPECT_EQ(outcome.exit_status, exit_done);
+    EXPECT_THAT(outcome.text, StartsWith(cat(R"({"valid":true,"files":[")", file("mmm_mon.conf"))));
+    EXPECT_THAT(outcome.text, HasSubstr(R"("errors":[],"warnings":[")"));
+    EXPECT_THAT(outcome.text, HasSubstr("\"host->cluster_interface"));
+}
+
+TEST_F(TheProgram, TellsAsJsonWhatIsWrongWithFiles)
+{
+    write("mmm_common.conf", cat(read("mmm_common.conf"), "color red\n"));
+
+    const auto outcome = run(cat("check --json ", directory()));
+
+    EXPECT_EQ(outcome.exit_status, exit_failed);
+    EXPECT_THAT(outcome.text, StartsWith(R"({"valid":false,)"));
+    EXPECT_THAT(outcome.text, HasSubstr(R"("errors":["Unknown variable color in )"));
+    EXPECT_THAT(run_on("diff --json").text, StartsWith(R"({"event":"failed","text":"Unknown )"));
+}
+
+TEST_F(TheProgram, TellsTheDifferenceAsJson)
+{
+    cluster.add_fencing();
+
+    const auto before = run_on("diff --json");
+    run_on("apply --yes");
+    const auto after = run_on("diff --json");
+
+    EXPECT_EQ(before.exit_status, exit_different);
+    EXPECT_THAT(before.text, StartsWith(R"({"differs":true,"changes":["+ )"));
+    EXPECT_EQ(after.exit_status, exit_done);
+    EXPECT_EQ(after.text, "{\"differs\":false,\"changes\":[],\"notes\":[],\"obstacles\":[]}\n");
+}
+
+TEST_F(TheProgram, TellsAsJsonThatNoClusterAnswers)
+{
+    cluster.cib.clear();
+
+    const auto outcome = run_on("diff --json");
+
+    EXPECT_EQ(outcome.exit_status, exit_failed);
+    EXPECT_EQ(outcome.text, "{\"event\":\"failed\",\"text\":\"no cluster here\"}\n");
+}
+
 TEST_F(TheProgram, AppliesTheFilesAndThenHasNothingToDo)
 {
     cluster.add_fencing();
