@@ -48,7 +48,7 @@ that everybody may read or write are refused.
 
 *new*
 	Writes cluster.conf with new passwords, readable by root only. Without *--masters* it converts MMM's files, with their
-	accounts. Every host needs the same file. If the file exists, its passwords are kept, and so is a copy.
+	accounts. Every host needs the same file. If the file exists, its passwords and its cluster_name are kept, and so is a copy.
 
 	*--masters*, *--slaves* _NAME=ADDRESS_,...
 		The hosts, by their host names, with their own addresses.
@@ -77,7 +77,9 @@ that everybody may read or write are refused.
 
 	*--name* _NAME_
 		The name that *cluster* gives the cluster (cluster_name in cluster.conf): letters, digits, hyphens and underscores.
-		Default: mmm. Clusters that share a quorum device need different names. A cluster that exists keeps its name.
+		Default: mmm- and the first master's name, like mmm-M1, cut to 32 characters. Clusters that share a quorum device need
+		different names. A cluster that exists keeps its name, and *new* adds none to its cluster.conf. Without cluster_name
+		the name is mmm.
 
 	*--output* _FILE_
 		Write this file instead.

@@ -153,7 +153,11 @@ private:
                 "the --source server is MySQL with gtid_mode=OFF")
             .needs(source);
         add_votes_and_watchdog(added);
-        added.add("--name", &cluster.name, "the name of the cluster; mmm when not given")
+        added
+            .add(
+                "--name",
+                &cluster.name,
+                "the name of the cluster; by default mmm- and the first master's name")
             .checked_by(check_one_word);
         added
             .add(

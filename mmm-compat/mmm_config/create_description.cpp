@@ -4,9 +4,11 @@
 
 #include "lib/base/cat.h"
 #include "lib/base/random_word.h"
+#include "lib/base/text.h"
 #include "lib/tools/adapters/mmm_config_file.h"
 #include "lib/tools/model/mmm_files/mmm_accounts.h"
 #include "lib/tools/model/mmm_files/votes_and_fencing.h"
+#include "mmm-compat/mmm_config/machine_look.h"
 #include "mmm-compat/mmm_config/server_places.h"
 
 namespace mmm::config_tool {
@@ -141,6 +143,33 @@ description_of_mmm(const LoadedFiles& files, const NewPasswords& passwords, cons
         files.text);
 }
 
+/// The name without --name. A cluster that is described or made already gets no new one: its
+/// other hosts may have a version that refuses cluster_name.
+std::string
+default_cluster_name(const NamedHost& first_master, const std::string& path, ThisHost& host)
+{
+    const auto before =
+        model::mmm_config_of(parsed(host.read(path).value_or(""), path).assignments);
+    if (!before.hosts.empty()) {
+        return before.top.given("cluster_name") ? before.top.text("cluster_name") : std::string();
+    }
+    const auto corosync = split(host.read(corosync_path).value_or(""));
+    const bool is_made =
+        present_cluster(host) == PresentCluster::real &&
+        (contains(corosync, first_master.name) || contains(corosync, first_master.address));
+    return is_made ? std::string() : cluster_name_after(first_master.name);
+}
+
+std::optional<NamedHost> first_master_in(const model::MmmConfig& config)
+{
+    for (const auto& host : config.hosts) {
+        if (host.text("mode") == "master") {
+            return NamedHost{host.name(), host.text("ip")};
+        }
+    }
+    return std::nullopt;
+}
+
 /// The text, or what is wrong.
 struct WantedText {
     std::string text = {};
@@ -155,6 +184,9 @@ WantedText wanted_text(
 {
     auto wish = command.cluster;
     if (!wish.masters.empty()) {
+        if (wish.name.empty()) {
+            wish.name = default_cluster_name(wish.masters.front(), command.output, host);
+        }
         wish.places = lines_for_places(host);
         auto text = description_text(wish, passwords);
         auto faults = faults_of(text, command.output);
@@ -169,13 +201,17 @@ WantedText wanted_text(
                                                     : command.files.directory,
                     "; describe a new cluster with --masters, --slaves, --writer and --readers")}};
     }
+    const auto master = first_master_in(files.config);
+    if (master && wish.name.empty() && !files.config.top.given("cluster_name")) {
+        wish.name = default_cluster_name(*master, command.output, host);
+    }
     wish.places = lines_for_places(host, files.config);
     auto text = description_of_mmm(files, passwords, wish);
     add_new(
         files.errors,
         model::vote_and_fencing_faults(
             model::mmm_config_of(parsed(text, command.output).assignments)));
-    if (files.errors.empty() && !wish.name.empty()) {
+    if (files.errors.empty() && !command.cluster.name.empty()) {
         files.errors = faults_of(text, command.output); // the name is not in MMM's files
     }
     return {std::move(text), std::move(files.errors)};

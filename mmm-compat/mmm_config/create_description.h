@@ -10,7 +10,7 @@
 namespace mmm::config_tool {
 
 /// Writes the description of a new cluster with new passwords, or changes the one that is there,
-/// whose passwords stay. `names` is for hosts that MMM's files name without an address.
+/// whose passwords and name stay. `names` is for hosts that MMM's files name without an address.
 Outcome create_description(
     const CreateDescription& command,
     ThisHost& host,

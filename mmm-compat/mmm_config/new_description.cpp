@@ -105,6 +105,18 @@ DurabilityChoice suitable_durability(const NewCluster& cluster, std::size_t host
     return {durability, may_continue && durability == model::Durability::lossless};
 }
 
+std::string cluster_name_after(std::string_view first_master)
+{
+    constexpr std::size_t longest = 32;
+    auto name = cat("mmm-", first_master).substr(0, longest);
+    for (char& c : name) {
+        const bool is_allowed =
+            (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || (c >= '0' && c <= '9') || c == '_';
+        c = is_allowed ? c : '-';
+    }
+    return name;
+}
+
 std::string cluster_name_text(const NewCluster& cluster)
 {
     if (cluster.name.empty()) {

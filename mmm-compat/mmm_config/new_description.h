@@ -9,6 +9,7 @@
 
 #include <optional>
 #include <string>
+#include <string_view>
 #include <vector>
 
 namespace mmm::config_tool {
@@ -55,6 +56,10 @@ struct NewPasswords {
     std::string replication;
     std::string cluster;
 };
+
+/// "mmm-M1", with a hyphen for each character that cluster_name does not allow. At most 32
+/// characters, which every pcs accepts.
+std::string cluster_name_after(std::string_view first_master);
 
 /// The directive cluster_name; empty without a name, so that older versions can read the file.
 std::string cluster_name_text(const NewCluster& cluster);

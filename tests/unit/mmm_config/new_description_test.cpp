@@ -68,6 +68,13 @@ TEST(AHostWithItsAddress, HasASignBetween)
     }
 }
 
+TEST(TheNameAfterAMaster, IsValidForCorosync)
+{
+    EXPECT_EQ(cluster_name_after("M1"), "mmm-M1");
+    EXPECT_EQ(cluster_name_after("db_1.example.com"), "mmm-db_1-example-com");
+    EXPECT_EQ(cluster_name_after(std::string(60, 'a')), cat("mmm-", std::string(28, 'a')));
+}
+
 class Creating : public AConfigDirectory {
 protected:
     Outcome create(const NewCluster& cluster)
@@ -86,6 +93,11 @@ protected:
             host,
             {},
             {});
+    }
+
+    std::string written_name()
+    {
+        return wanted_by(host.files["/d/cluster.conf"]).config.top.text("cluster_name");
     }
 
     FakeHost host;
@@ -128,6 +140,66 @@ TEST_F(Creating, AnotherClusterAsksAndKeepsThePasswords)
     auto expected = first;
     expected.replace(expected.find("192.168.0.70"), 12, "192.168.0.80");
     EXPECT_EQ(host.files["/d/cluster.conf"], expected);
+}
+
+TEST_F(Creating, NamesTheClusterAfterItsFirstMaster)
+{
+    host.files["/etc/corosync/corosync.conf"] = "cluster_name: debian\nname: M1\n";
+
+    create(three_hosts());
+
+    EXPECT_EQ(written_name(), "mmm-M1");
+}
+
+TEST_F(Creating, AgainKeepsTheNameUnlessAnotherIsGiven)
+{
+    auto named = three_hosts();
+    named.name = "shop";
+    answer = true;
+    create(three_hosts());
+    create(named);
+
+    EXPECT_THAT(create(three_hosts()).text, HasSubstr("is already up to date"));
+    EXPECT_EQ(written_name(), "shop");
+}
+
+TEST_F(Creating, AddsNoNameToAnOlderFile)
+{
+    host.files["/d/cluster.conf"] = description_text(three_hosts(), {"a", "r", "c"});
+    answer = true;
+
+    EXPECT_EQ(create(three_hosts()).exit_status, exit_done);
+    EXPECT_EQ(written_name(), "mmm");
+}
+
+TEST_F(Creating, GivesNoNameToAClusterThatExists)
+{
+    host.files["/etc/corosync/corosync.conf"] = "cluster_name: shop\nname: M1\n";
+
+    EXPECT_EQ(create(three_hosts()).exit_status, exit_done);
+    EXPECT_THAT(host.files["/d/cluster.conf"], Not(HasSubstr("cluster_name")));
+}
+
+TEST_F(Creating, NamesASecondSiteOnAHostOfTheFirst)
+{
+    host.files["/etc/corosync/corosync.conf"] = "cluster_name: mmm\nname: A1\n";
+
+    create(three_hosts());
+
+    EXPECT_EQ(written_name(), "mmm-M1");
+}
+
+TEST_F(Creating, OfMmmsFilesNamesTheClusterUnlessTheyDo)
+{
+    copy("seed-a");
+    create_from_files();
+    EXPECT_EQ(written_name(), "mmm-M1");
+
+    host.files.clear();
+    write("mmm_common.conf", cat("cluster_name shop\n", read("mmm_common.conf")));
+    create_from_files();
+    EXPECT_EQ(written_name(), "shop");
+    EXPECT_THAT(host.files["/d/cluster.conf"], Not(HasSubstr("mmm-M1")));
 }
 
 TEST_F(Creating, OfMmmsFilesAddsWhatTheyCannotSay)
