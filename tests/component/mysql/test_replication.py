@@ -298,6 +298,36 @@ class ARing(Replication):
                 cursor.execute("INSERT INTO app.t (v) VALUES (1)")
 
 
+class ARingWhoseOtherMasterGetsANewAddress(Replication):
+    """The old address still answers, so the writer's replication has no error that would make its monitor look."""
+
+    names = ("m1", "m2")
+    new_address = "192.0.2.12"
+
+    def prepare(self, host):
+        if host.name == "m2":
+            done = host.run("ip", "addr", "add", f"{self.new_address}/32", "dev", "lo")
+            self.assertEqual(done.returncode, 0, done.stderr)
+            host.configure(bind_address=f"{host.address},{self.new_address}")
+
+    def has_moved_after_a_monitor(self):
+        self.monitor(self.m1, PROMOTED, role="Promoted")
+        row = self.m1.replication()
+        return row["Master_Host"] == self.new_address and row["Slave_IO_Running"] == row["Slave_SQL_Running"] == "Yes"
+
+    def test_follows_host_map(self):
+        self.monitor(self.m1, PROMOTED, role="Promoted")
+        self.wait_for_source(self.m1, "m2")
+        addresses = {**ADDRESSES, "m2": self.new_address}
+        self.m1.parameters["host_map"] = ";".join(f"{name}:{address}" for name, address in addresses.items())
+        # The monitor tries at most every ten seconds.
+        wait_until(self.has_moved_after_a_monitor, "m1 replicates from the new address of m2", interval=0.5)
+        self.write(self.m1, 3)
+        wait_until(lambda: self.m1.value("@@global.gtid_slave_pos") == self.m1.value("@@global.gtid_binlog_pos"),
+                   "the writer's own transactions have gone round")
+        self.assertEqual(self.rows(self.m1), 3)
+
+
 if __name__ == "__main__":
     unittest.main()
 
