@@ -145,8 +145,8 @@ groups:
         labels:
           severity: critical
         annotations:
-          summary: "The host {{ $labels.host }} holds transactions that the writer of {{ $labels.resource }} lacks"
-          description: "The host is quarantined. On that host, mmm_control quarantine HOST lists the transactions. Apply those that you need on the writer, then rebuild the host with mmm_clone."
+          summary: "The host {{ $labels.host }} of {{ $labels.resource }} is quarantined: it does not replicate, and cannot become the writer"
+          description: "mmm_control why names the cause. Usually the host has transactions that the writer lacks. On that host, mmm_control quarantine HOST lists the transactions. Apply those that you need on the writer, then rebuild the host with mmm_clone."
 
       - alert: MmmPromiseInDoubt
         expr: max by (resource, host) (mmm_host_doubts{kind="gap"}) > 0

@@ -86,7 +86,10 @@ Error unknown_protocol(std::string_view protocol)
 {
     return Error{
         Errc::bad_on_this_host,
-        cat("could not send: net-snmp does not know the protocol \"", protocol, "\"")};
+        cat("could not send: net-snmp does not know the protocol \"",
+            protocol,
+            "\"; correct auth_protocol or privacy_protocol in the alert's settings file (the "
+            "defaults are SHA-256 and AES)")};
 }
 
 Result<> add_privacy(netsnmp_session& session, const TrapTarget& target)

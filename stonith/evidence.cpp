@@ -44,7 +44,7 @@ Verdict judge(const Look& look)
         return {Power::unknown, "nothing was checked"};
     }
     const auto doubt = look.by_status ? std::string() : doubt_about_silence(look);
-    return doubt.empty() ? Verdict{Power::off, "no check got an answer"}
+    return doubt.empty() ? Verdict{Power::off, "the host has stopped answering"}
                          : Verdict{Power::unknown, doubt};
 }
 

@@ -78,7 +78,12 @@ Result<> wait_until_gone(const Settings& settings, bool was_silent_before, Deadl
                 cat("timed out: ",
                     settings.kill_program,
                     " reported success, but the host is not confirmed to be off: ",
-                    verdict.reason)};
+                    verdict.reason,
+                    verdict.power == Power::off
+                        ? ", but for fewer checks in a row than the option confirmations requires"
+                        : "",
+                    "; fencing has failed: make sure that the host is off, then type pcs stonith "
+                    "confirm HOST")};
         }
         std::this_thread::sleep_for(between_looks);
     }

@@ -57,7 +57,9 @@ Result<XmlDocument> XmlDocument::parse(std::string_view bytes)
             Errc::malformed_input,
             cat("the XML from Pacemaker is too large for mmm-ha to read (",
                 bytes.size(),
-                " bytes)")};
+                " bytes; the limit is ",
+                size_limit,
+                ")")};
     }
     // Pacemaker never writes one, and entities can only be declared there. The characters cannot
     // stand in an attribute value, where "<" is written as "&lt;".

@@ -177,7 +177,9 @@ Result<> cut_off(const CrashedLog& log, std::uintmax_t size)
             Errc::conflict,
             cat(log.copy,
                 ", the saved copy of the binary log, lacks transactions that crash recovery would "
-                "roll back; remove the copy")};
+                "roll back, so the server is not started; move the copy to another directory (it "
+                "may hold transactions that an earlier start rolled back), then: pcs resource "
+                "cleanup. The next start makes a new copy")};
     }
     return change_end(log.original, size, {});
 }

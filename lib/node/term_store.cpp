@@ -135,9 +135,11 @@ Result<> TermStore::amend(
         RETURN_IF_ERROR(before);
         return Error{
             Errc::conflict,
-            cat("could not update the cluster's record of the last writer: the node ",
+            cat("could not update the cluster's record of the last writer: the node attribute ",
+                model::attribute_name("writer", resource_),
+                " of ",
                 host,
-                " has no such record; see mmm_control why")};
+                ", which holds that record, is missing; see mmm_control why")};
     }
     auto term = **before;
     change(term);

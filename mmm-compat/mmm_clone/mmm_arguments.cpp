@@ -36,7 +36,8 @@ Result<Options> read_options(const std::vector<std::string>& arguments)
                 Errc::bad_parameter,
                 cat("\"",
                     arguments[i],
-                    "\" cannot be combined with MMM's options; see mmm_clone --help")};
+                    "\" cannot be combined with MMM's options (--host, --clone-mode, "
+                    "--copy-method, --dest-dir, --config); see mmm_clone --help")};
         }
         const bool follows = equals == std::string::npos;
         if (follows && i + 1 == arguments.size()) {

@@ -58,7 +58,7 @@ public:
                 cat("an older version of mmm-ha started the servers of ",
                     join(cluster_.not_reloading, ", "),
                     ", so this change would restart them all at once; first: mmm_control restart "
-                    "--all"));
+                    "--all (it restarts one host at a time)"));
         }
         return std::move(change_);
     }

@@ -98,6 +98,8 @@ private:
                         host_,
                         "': no refusal of its promotion is known, so there is nothing to "
                         "override. See: mmm_control why ",
+                        host_,
+                        ". For a normal switchover: mmm_control move_role writer ",
                         host_)};
             }
             if (!told) {

@@ -93,7 +93,8 @@ Result<> fill_report(
                 Errc::refused,
                 cat("the host is quarantined; \"mmm_control compare ",
                     host->name,
-                    "\" compares its current data, without waiting for replication")};
+                    "\" compares its current data, without waiting for replication; mmm_control "
+                    "why explains the quarantine")};
         }
         if (!server) {
             found.omissions.push_back({std::nullopt, server.error().message});

@@ -211,7 +211,11 @@ private:
             fail("no other host has taken over. Next: mmm_control why");
         } else if (writer() != plan.successor) {
             fail(
-                cat(writer(), " has taken over, but the expected new writer was ", plan.successor));
+                cat(writer(),
+                    " has taken over, but the expected new writer was ",
+                    plan.successor,
+                    ". Next: mmm_control why ",
+                    plan.successor));
         }
     }
 

@@ -205,7 +205,10 @@ Result<> LiveRehearsal::kill_server(const model::LossSituation& now, Deadline de
     send_signal(process, SIGKILL);
     if (!process.valid() || !ends_by(process, deadline)) {
         return Error{
-            Errc::timeout, cat("the server (pid ", peer.pid, ") is still running after SIGKILL")};
+            Errc::timeout,
+            cat("the server (pid ",
+                peer.pid,
+                ") is still running after SIGKILL; see the kernel's log (dmesg) on this host")};
     }
     return {};
 }

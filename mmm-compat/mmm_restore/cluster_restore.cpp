@@ -251,7 +251,8 @@ private:
                         ", ",
                         word.first,
                         " to ",
-                        note.value_or({}).position.to_text())};
+                        note.value_or({}).position.to_text(),
+                        "; check that all hosts see the same backups and archived logs")};
             }
             note_ = *note;
             return {};

@@ -88,7 +88,8 @@ Result<> check_leftovers(const RestoreContext& context, const DataPlaces& places
     return Error{
         Errc::conflict,
         cat(clean.error().message,
-            ". Before you remove it, let the server start with the new data: pcs resource clear ",
+            ". Before you remove the old data, let the server start with the new data: pcs "
+            "resource clear ",
             context.host.roles.database_clone,
             " ",
             context.host.name)};

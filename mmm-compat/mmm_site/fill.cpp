@@ -159,7 +159,10 @@ Result<> compare_with_source(const ThisSite& site)
     RETURN_IF_ERROR(now);
     if (std::ranges::any_of(now->roles.hosts, &model::Host::is_known_to_differ)) {
         return refusal(
-            cat("the data differs from that of ", name, "; do not switch over to this cluster"));
+            cat("the data differs from that of ",
+                name,
+                "; do not switch over to this cluster. The lines above name the differences; to "
+                "copy the data again: mmm_site fill --discard"));
     }
     const bool is_equal = std::ranges::all_of(now->roles.hosts, [&](const model::Host& host) {
         return host.comparison && host.comparison->at >= began_at &&

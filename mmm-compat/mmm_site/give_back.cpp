@@ -63,7 +63,9 @@ Error without_writer(const ThisSite& site, const model::HostFacts& source)
     constexpr std::string_view nothing = "this cluster has no writer, and so nothing to hand back";
     if (*last && !model::is_outside((*last)->writer)) {
         return refusal(
-            cat(nothing, "; it was the last site to take writes: first type mmm_site reopen"));
+            cat(nothing,
+                "; it was the last site to take writes: first type mmm_site reopen on this host, "
+                "which makes this cluster writable again"));
     }
     if (!source.facts || !source.facts->read_only ||
         site.host.view.status.tickets.at(site.ticket)) {
@@ -73,12 +75,13 @@ Error without_writer(const ThisSite& site, const model::HostFacts& source)
     if (const auto& link = source.facts->link; link && !is_own_address(site, link->source_host)) {
         return refusal(cat(nothing, "; its source replicates from ", link->source_host));
     }
-    return refusal(cat(
-        nothing,
-        "; it is a standby, and its source is read-only; unless another server writes, type on ",
-        source.name,
-        ": ",
-        opening_by_hand));
+    return refusal(
+        cat(nothing,
+            "; it is a standby, and its source is read-only. To make the source writable, first "
+            "make sure that no other server takes the writes, then type on ",
+            source.name,
+            ": ",
+            opening_by_hand));
 }
 
 /// The source has all writes, and the cluster is closed. Each step may be repeated.
@@ -157,7 +160,8 @@ check_way_back(const ThisSite& site, const model::CutOverSituation& seen, const 
             cat("the source ",
                 source.name,
                 " is another cluster, or does not answer; if it is a cluster, type on one of its "
-                "hosts: mmm_site promote --close-source"));
+                "hosts: mmm_site promote --close-source; if it is down, type the command again "
+                "when it answers"));
     }
     const auto& link = source.facts->link;
     if (!source.facts->read_only || !link || !link->running()) {
@@ -175,7 +179,8 @@ check_way_back(const ThisSite& site, const model::CutOverSituation& seen, const 
                 source.name,
                 " replicates from ",
                 link->source_host,
-                " by file and position; first move the writer role to that host"));
+                " by file and position, and that is not the writer; first move the writer role to "
+                "the host with that address (mmm_control move_role)"));
     }
     return {};
 }
@@ -233,7 +238,11 @@ Result<> reopen(const ThisSite& site, const SiteWish& wish)
     const auto last = last_term(site);
     RETURN_IF_ERROR(last);
     if (!*last || model::is_outside((*last)->writer)) {
-        return refusal(cat("this cluster is a standby of ", name, "; see mmm_site promote"));
+        return refusal(
+            cat("this cluster is a standby of ",
+                name,
+                ", and reopen is only for the site that took writes last; to take the writes over "
+                "from the source, use mmm_site promote"));
     }
     const auto source = observe(site, name);
     if (source.denied || (source.facts && !source.facts->read_only)) {

@@ -82,8 +82,8 @@ Result<> check_json_values(db::Connection& source, const model::StoredTable& tab
                     " has JSON values in the column ",
                     column.name,
                     " that no SQL text can copy exactly, such as a DECIMAL or a date in a "
-                    "document; if plain JSON numbers and strings will do, type on the source: "
-                    "BEGIN; ",
+                    "document; if plain JSON numbers and strings will do, rewrite those documents "
+                    "in the source's table; type on the source: BEGIN; ",
                     update,
                     "JSON_OBJECT('mmm_text', CAST(",
                     name,

@@ -168,7 +168,9 @@ Result<std::string> turn_source(const ThisSite& site)
         return refusal(
             cat(name,
                 " is writable again, or has logged more since it was made read-only; check the end "
-                "of its binary log"));
+                "of its binary log for writes that this cluster lacks. Send all clients to this "
+                "cluster, and keep read_only=ON on ",
+                name));
     }
     const auto writer = observe(site, term.writer).facts;
     if (const auto why =

@@ -46,7 +46,8 @@ Result<ThisSite> read_this_site(const std::string& database)
         return refusal(
             cat("the cluster has no source, or no constraint with the ticket ",
                 ticket,
-                "; write \"source HOST\" into cluster.conf, then mmm_config apply"));
+                "; mmm_site is only for a cluster with a second site or an external source. To add "
+                "one, write \"source HOST\" into cluster.conf, then mmm_config apply"));
     }
     if (!host->view.status.quorate) {
         return refusal("this part of the cluster has no quorum");

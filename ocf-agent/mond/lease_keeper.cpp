@@ -186,7 +186,8 @@ void LeaseKeeper::close(const std::string& why)
     log::error(
         cat(why,
             ": making the writer read-only, because another host may be about to become writable; "
-            "the cluster promotes a writer when it works again"));
+            "the cluster promotes a writer when the cluster itself works again; check Corosync, "
+            "Pacemaker and the network"));
     const auto time = rules_of(settings_, policy_).closing_time();
     auto call = within(call_, time - kill_reserve);
     call.environment.timeout = time;

@@ -39,7 +39,7 @@ void note_open_server(const std::string& resource)
             cat("could not create \"",
                 path,
                 "\": the writer's address waits for it, and is not started without that file; free "
-                "some space in /run"));
+                "some space in /run, and the next monitor operation creates the file"));
     }
 }
 

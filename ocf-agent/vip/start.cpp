@@ -216,7 +216,9 @@ void tell_clients(const std::vector<net::InterfaceAddress>& added)
         return;
     }
     log::info(
-        cat("resetting the connections that ", clients.size(), " clients had to another host"));
+        cat("resetting the connections that ",
+            clients.size(),
+            " clients had to another host on this address, so that they reconnect at once"));
 }
 
 /// Adds and announces. Returns the addresses as they are now: their announcement has to be
@@ -348,7 +350,8 @@ take(const ocf::Call& call, net::Netlink& netlink, const StartPlan& plan, const 
         if (!free) {
             log::warning(
                 cat(free.error().message,
-                    "; checking again when the database server becomes writable"));
+                    "; checking again when the database server becomes writable, and not adding "
+                    "the address before"));
         }
     }
     return waits ? wait_in_background(

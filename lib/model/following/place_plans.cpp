@@ -222,8 +222,8 @@ private:
         }
         return Refusal{
             cat(self_.name,
-                " has the binary log of ",
-                record.former,
+                self_.name == record.former ? std::string(" has written its binary log")
+                                            : cat(" has the binary log of ", record.former),
                 " up to ",
                 stands.to_text(),
                 stands < record.former_place ? ", less" : ", more",

@@ -400,7 +400,12 @@ private:
                                       theirs.held().covers(have_.of_writers());
         have_ = have_.merged_with(goal);
         plan_.reasons.push_back(
-            cat(source->name, " is ", missing, " transactions ahead (", goal.to_text(), ")"));
+            cat(source->name,
+                " is ",
+                missing,
+                missing == 1 ? " transaction ahead (" : " transactions ahead (",
+                goal.to_text(),
+                ")"));
         if (!is_fetching_from(*source)) {
             stop_replication();
             if (is_source_behind) {

@@ -45,7 +45,8 @@ Result<SnapshotPosition> read_mariadb_snapshot(Connection& connection)
             Errc::conflict,
             cat("the source has no GTID set for the dump's binlog position ",
                 place.to_text(),
-                "; check whether that binary log was purged")};
+                "; check whether that binary log was purged; if so, keep binary logs longer on the "
+                "source, and type the command again")};
     }
     return SnapshotPosition{place, *gtids};
 }

@@ -60,7 +60,9 @@ Result<std::string> read_all(const Fd& file, const std::string& path)
         if (text.size() > size_limit) {
             return Error{
                 Errc::malformed_input,
-                cat("could not read '", path, "': it is larger than any configuration")};
+                cat("could not read '",
+                    path,
+                    "': it is larger than any configuration file may be (1 MiB)")};
         }
     }
 }

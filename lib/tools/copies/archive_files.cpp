@@ -119,8 +119,8 @@ Result<std::optional<ArchiveIndex>> read_archive_head(const Store& store)
     return Error{
         Errc::malformed_input,
         cat(head.error().message,
-            ", and its spare copy is unusable too; --version NAME restores a backup without logs. "
-            "To start a new archive, move ",
+            ", and its spare copy is unusable too, so the archived logs cannot be restored; "
+            "--version NAME restores a backup without logs. To start a new archive, move ",
             store.where(archive_folder),
             " away")};
 }

@@ -199,7 +199,8 @@ private:
             cat(damage_,
                 ". The other hosts archive their logs meanwhile. Next: check the disk of ",
                 wish_.host,
-                ", and type FLUSH LOCAL BINARY LOGS there")};
+                ", and type FLUSH LOCAL BINARY LOGS there, so that archiving can go on in a new "
+                "binary log")};
     }
 
     Result<> sort_log()
@@ -280,7 +281,12 @@ private:
                 RETURN_IF_ERROR(write_archive_head(store_, head));
                 return Error{
                     Errc::conflict,
-                    cat(run_.hole, "; another host may still archive the missing transactions")};
+                    cat(run_.hole,
+                        "; another host may still archive the missing transactions; if none does "
+                        "within ",
+                        wish_.patience.count(),
+                        " s, the next run reports a hole in the archive, and you need a new "
+                        "backup")};
             }
         }
         const bool turns = run_.has_begun || !before_.covers(head.pieces.back().after);

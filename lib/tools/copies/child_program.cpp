@@ -301,7 +301,9 @@ Result<ChildProgram::End> ChildProgram::end(Deadline deadline)
     }
     ::kill(-pid_, SIGKILL);
     auto ended = reap();
-    return Error{Errc::timeout, cat("the program did not end in time: ", last_lines(ended.said))};
+    return Error{
+        Errc::timeout,
+        cat("the program did not end in time, and was killed: ", last_lines(ended.said))};
 }
 
 Result<> run_to_end(const ChildCommand& command, const Stopped& stopped)

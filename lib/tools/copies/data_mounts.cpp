@@ -30,7 +30,8 @@ Result<std::vector<std::string>> mounts_below(const std::string& datadir)
                         "/",
                         inner,
                         "; the data can be replaced only if each such mount point is directly in ",
-                        datadir)};
+                        datadir,
+                        "; unmount that file system, or mount it one level higher")};
             }
         }
     }

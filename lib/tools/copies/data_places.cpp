@@ -246,7 +246,8 @@ Result<DataPlaces> places_of(const LocalServer& server)
                 server.datadir,
                 " (",
                 join(files->data_elsewhere, ", "),
-                "): mmm-ha can replace only data that is inside the data directory")};
+                "): mmm-ha can replace only data that is inside the data directory; first move "
+                "those parts into it, and change my.cnf to match")};
     }
     places.logs = logs_elsewhere(*files);
     places.folders = folders_inside(*files);

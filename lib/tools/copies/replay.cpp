@@ -243,7 +243,8 @@ private:
                                                            cat("the data ends at ",
                                                                has.to_text(),
                                                                ", but should end at ",
-                                                               spool_.end.to_text()));
+                                                               spool_.end.to_text(),
+                                                               "; do not use this restored data"));
     }
 
     ScratchServer& scratch_;

@@ -309,7 +309,9 @@ Result<> ScratchServer::end(Deadline deadline)
     if (ended->exit_status != 0) {
         return Error{
             Errc::tool_failed,
-            cat("the server that checked the copy did not shut down cleanly: ", errors())};
+            cat("the temporary server that checked the copy did not shut down cleanly, so the copy "
+                "must not be used: ",
+                errors())};
     }
     opened_.reset();
     return remove_tree(folder_);

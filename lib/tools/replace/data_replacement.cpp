@@ -128,8 +128,9 @@ Error DataReplacement::has_become_writer() const
     return Error{
         Errc::refused,
         cat(order_.host,
-            " has become the writer meanwhile, and its own data is the latest; to replace that "
-            "data all the same, type the command again when another host is the writer")};
+            " has become the writer meanwhile, and its own data is the latest, so it was left "
+            "unchanged; to replace that data all the same, type the command again when another "
+            "host is the writer (mmm_control move_role writer HOST)")};
 }
 
 } // namespace mmm::replace

@@ -65,7 +65,9 @@ public:
         const auto states = read_of_all("state");
         if (!states) {
             log::info(
-                cat("could not test the logins that a failover needs: ", states.error().message));
+                cat("could not test the logins that a failover needs: ",
+                    states.error().message,
+                    "; the agent tests them again later"));
             return;
         }
         for (const auto& [host, state] : *states) {

@@ -130,7 +130,8 @@ Arrival await_without_roll_back(const ocf::Call& call, const Settings& settings,
             cat("crash recovery could not roll back the transactions that no other host had "
                 "acknowledged (",
                 why,
-                "): they are kept, and compared with the writer's data"));
+                "): they are kept, and compared with the writer's data; if the writer lacks them, "
+                "this host is quarantined (see mmm_control why)"));
     }
     return arrival;
 }

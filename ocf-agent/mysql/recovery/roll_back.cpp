@@ -106,7 +106,8 @@ Result<> tell_cut_off(
             " transactions that no other host is known to have: ",
             transactions,
             "; they are kept in ",
-            log.copy));
+            log.copy,
+            " (with durability=lossless no client was told that they were committed)"));
     return note_lost_own(resource);
 }
 
@@ -116,9 +117,11 @@ void write_under_new_names(const Settings& settings)
 {
     if (auto removed = remove_server_uuid(settings.datadir); !removed) {
         log::warning(
-            cat("GTIDs of lost transactions may be reused; rebuild the hosts that were down "
-                "(mmm_clone HOST): ",
-                removed.error().message));
+            cat("GTIDs of lost transactions may be reused, because this host could not get a new "
+                "server_uuid (",
+                removed.error().message,
+                "); rebuild each host that has been down since this host lost those transactions "
+                "(mmm_clone HOST)"));
     }
 }
 

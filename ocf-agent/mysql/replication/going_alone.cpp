@@ -48,7 +48,10 @@ model::HostFacts with_own_address(const Settings& settings, model::HostFacts sel
 void tell_obstacle(const std::string& resource, const Error& error)
 {
     if (read_agent_state(resource).alone.obstacle != error.message) {
-        log::warning(cat("commits cannot go on without a replica yet: ", error.message));
+        log::warning(
+            cat("commits cannot go on without a replica yet: ",
+                error.message,
+                "; they wait, and the agent tries again"));
         update_agent_state(
             resource, [&](AgentState& state) { state.alone.obstacle = error.message; });
     }

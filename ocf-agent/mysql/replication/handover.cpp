@@ -68,7 +68,8 @@ void Handover::let_catch_up(const std::string& host)
                 cat("could not let ",
                     host,
                     " catch up before making the writer read-only: ",
-                    seen.error().message));
+                    seen.error().message,
+                    "; the switchover goes on, but clients may wait longer"));
             return;
         }
         const auto next = model::judge_catch_up(*seen, slowdown == slowdowns.end());
@@ -140,7 +141,7 @@ void Handover::let_transactions_finish()
                 log::info(cat(
                     "all short transactions have reached their commit; commits were delayed by ",
                     hold.count(),
-                    " ms"));
+                    " ms, so that the switchover does not abort those transactions"));
                 return;
             }
             pause_for(between_looks);

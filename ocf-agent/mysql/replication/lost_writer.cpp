@@ -78,7 +78,7 @@ Error still_open(const std::string& writer)
         Errc::refused,
         cat(writer,
             " has left the cluster and is still writable; make it read-only (SET GLOBAL "
-            "read_only=1), and configure fencing")};
+            "read_only=1), and configure fencing; no other host is promoted while it is writable")};
 }
 
 Result<std::optional<std::string>>

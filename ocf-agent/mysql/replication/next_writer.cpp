@@ -201,7 +201,8 @@ void follow_new_writer(const ocf::Call& call)
             log::notice(
                 cat(writer,
                     " did not become writable: its promotion has failed, so this host does not "
-                    "switch its replication to it"));
+                    "switch its replication to it; mmm_control why shows whether there is a writer "
+                    "now"));
         }
     });
     if (!begun) {

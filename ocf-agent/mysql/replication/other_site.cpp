@@ -211,7 +211,8 @@ Result<std::uint64_t> site_number_to_open(
             cat("the site at ",
                 settings.source,
                 " has asked for the writer's role and may be writable; if that site is read-only "
-                "and is to stay so, run: mmm_site reopen")};
+                "and is to stay so, run: mmm_site reopen; if it is writable, or you cannot tell, "
+                "leave this cluster read-only")};
     }
     return number;
 }

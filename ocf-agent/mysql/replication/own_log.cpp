@@ -290,7 +290,8 @@ bool pass_over_harmless_writes(
             log::notice(
                 cat(self.name,
                     " wrote to its binary log while it was read-only, but changed no data: ",
-                    model::to_text(*writes)));
+                    model::to_text(*writes),
+                    "; no action is needed"));
         }
         harmless = harmless.merged_with(own.ahead_of(known));
         peer.facts->executed = peer.facts->executed.merged_with(own);
@@ -338,7 +339,8 @@ Result<std::vector<model::OwnWrite>> settle_own_writes(
         log::notice(
             cat(self.name,
                 " wrote to its binary log while it was read-only, but changed no replicated data: ",
-                model::to_text(*writes)));
+                model::to_text(*writes),
+                "; no action is needed"));
         now.own_after = writer.facts->executed.written_by(self.facts->identity);
         now.own = own;
     }
@@ -376,7 +378,8 @@ void settle_fetched_writes(
             log::notice(
                 cat(self.name,
                     " has replicated transactions from a read-only host; they changed no data: ",
-                    model::to_text(*writes)));
+                    model::to_text(*writes),
+                    "; no action is needed"));
             harmless = harmless.merged_with(theirs);
         }
         tell_writer(call, settings, writer, theirs.ahead_of(writer.facts->executed));

@@ -206,7 +206,9 @@ public:
         if (!done) {
             log::error(
                 cat("could not take over the scheduled events, start them by hand: ",
-                    done.error().message));
+                    done.error().message,
+                    "; on this host, type ALTER EVENT ... ENABLE for each event that ran on the "
+                    "old writer, then SET GLOBAL event_scheduler=ON"));
         }
         return {};
     }
@@ -265,9 +267,11 @@ public:
     {
         if (auto left_out = server_.leave_out_numbers(); !left_out) {
             log::warning(
-                cat("GTIDs of lost transactions may be reused; rebuild the hosts that were down "
-                    "(mmm_clone HOST): ",
-                    left_out.error().message));
+                cat("GTIDs of lost transactions may be reused, because this host could not skip "
+                    "their sequence numbers (",
+                    left_out.error().message,
+                    "); rebuild each host that has been down since this host lost those "
+                    "transactions (mmm_clone HOST)"));
         }
         return {};
     }

@@ -70,7 +70,8 @@ void reconsider_refusal(const ocf::Call& call, const Settings& settings, db::Ser
         if (!choice) {
             log::warning(
                 cat("could not check whether the promotion is still refused: ",
-                    choice.error().message));
+                    choice.error().message,
+                    "; the agent checks again later"));
             return;
         }
         const auto* refusal = std::get_if<model::Refusal>(&choice->decision);

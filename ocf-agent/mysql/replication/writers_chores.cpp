@@ -52,7 +52,8 @@ Result<> restore_term(const ocf::Call& call, const Settings& settings)
         cat("the cluster's configuration is older than writer change number ",
             again->move,
             ": recording that change again; check that none of your own configuration changes is "
-            "lost"));
+            "lost (pcs config): somebody pushed a saved configuration, or a returning node brought "
+            "its own"));
     update_agent_state(settings.resource, [](AgentState& state) {
         state.writer_watch.surveyed.clear();
         state.told_events.reset();
@@ -69,8 +70,10 @@ void keep_term(const ocf::Call& call, const Settings& settings)
     }
     const auto restored = restore_term(call, settings);
     if (const auto kept = restored ? forget_outdated_departure(call) : restored; !kept) {
-        log::info(cat(
-            "could not check the cluster's record of the current writer: ", kept.error().message));
+        log::info(
+            cat("could not check the cluster's record of the current writer: ",
+                kept.error().message,
+                "; the agent checks again later"));
         return;
     }
     update_agent_state(settings.resource, [&](AgentState& now) {

@@ -78,7 +78,11 @@ std::string user_to_start_as(const Settings& settings)
             cat("the account ",
                 settings.user,
                 " cannot read the server's program or all of its option files, so the server "
-                "starts as root; that fails with SELinux"));
+                "starts as root; that fails with SELinux; let that account read ",
+                settings.binary,
+                ", ",
+                settings.config,
+                " and the files that it includes"));
         return {};
     }
     // MySQL locks its memory only when it starts as root.

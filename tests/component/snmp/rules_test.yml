@@ -225,8 +225,8 @@ tests:
         exp_alerts:
           - exp_labels: {severity: critical, resource: mysql, host: M2}
             exp_annotations:
-              summary: "The host M2 holds transactions that the writer of mysql lacks"
-              description: "The host is quarantined. On that host, mmm_control quarantine HOST lists the transactions. Apply those that you need on the writer, then rebuild the host with mmm_clone."
+              summary: "The host M2 of mysql is quarantined: it does not replicate, and cannot become the writer"
+              description: "mmm_control why names the cause. Usually the host has transactions that the writer lacks. On that host, mmm_control quarantine HOST lists the transactions. Apply those that you need on the writer, then rebuild the host with mmm_clone."
       - eval_time: 3m
         alertname: MmmPromiseInDoubt
         exp_alerts:

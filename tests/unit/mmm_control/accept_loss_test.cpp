@@ -126,7 +126,8 @@ TEST_F(Promote, HasNothingToLiftWithoutARefusal)
     EXPECT_EQ(
         run().output,
         "ERROR: Can't promote 'M2': no refusal of its promotion is known, so there is nothing to "
-        "override. See: mmm_control why M2");
+        "override. See: mmm_control why M2. For a normal switchover: mmm_control move_role writer "
+        "M2");
     EXPECT_THAT(cluster.calls, IsEmpty());
 }
 

@@ -37,7 +37,7 @@ Evidence found(const char* way, Finding finding, const char* detail = "")
     return {way, finding, detail};
 }
 
-constexpr auto no_answer = "no check got an answer";
+constexpr auto no_answer = "the host has stopped answering";
 
 INSTANTIATE_TEST_SUITE_P(
     Cases,

@@ -268,7 +268,8 @@ void look_at_writer(Situation& at)
                 " and ",
                 hosts[1]->name,
                 " are both promoted, but only one host may be the writer"),
-            "check pcs status at once");
+            "check pcs status at once; if both servers have read_only=OFF, stop the applications "
+            "until only one has");
     }
     for (const auto* host : hosts) {
         explain_writer(at, *host);

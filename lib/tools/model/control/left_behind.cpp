@@ -82,13 +82,19 @@ std::vector<std::string> describe_followers(const Followers& followers)
     const auto writer = list_with_versions({followers.writer});
     std::vector<std::string> lines;
     if (!followers.left_behind.empty()) {
-        lines.push_back(
-            cat(writer,
-                " is not a supported replication source for ",
-                list_with_versions(followers.left_behind),
-                ": replication to an older version may stop at any transaction. Next: "
-                "upgrade ",
-                list_of_names(followers.left_behind)));
+        const bool is_other_product =
+            std::ranges::any_of(followers.left_behind, [&](const HostSeries& other) {
+                return other.series->family != followers.writer.series->family;
+            });
+        lines.push_back(cat(
+            writer,
+            " is not a supported replication source for ",
+            list_with_versions(followers.left_behind),
+            is_other_product
+                ? ": replication between MySQL and MariaDB may stop at any transaction. Next: "
+                  "install the new writer's product and version on "
+                : ": replication to an older version may stop at any transaction. Next: upgrade ",
+            list_of_names(followers.left_behind)));
     }
     if (!followers.unknown.empty()) {
         lines.push_back(

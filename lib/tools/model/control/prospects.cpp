@@ -320,7 +320,14 @@ private:
                 " of the writer ",
                 writer->name,
                 reason()),
-            cat("upgrade ", host_.name, "; replication then resumes where it stopped"));
+            host_.series->family == writer->series->family
+                ? cat("upgrade ", host_.name, "; replication then resumes where it stopped")
+                : cat("install ",
+                      display_name(*writer->series),
+                      " on ",
+                      host_.name,
+                      ", then: mmm_clone ",
+                      host_.name));
     }
 
     [[nodiscard]] std::optional<Prospect> look_at_server() const

@@ -122,7 +122,7 @@ Result<> ReplayCourse::check_end() const
             cat("the logs end at ",
                 passed_.to_text(),
                 ", before --to-time, and later ones may be missing; without --to-time the restore "
-                "goes to their end")};
+                "goes to their end; or add the later binary logs to the directory of --logs")};
     }
     return {};
 }

@@ -101,7 +101,9 @@ public:
         if (time <= line->from) {
             return refuse(cat(
                 "no logs were archived for the last moments before the cluster was restored at ",
-                time_text_(line->from)));
+                time_text_(line->from),
+                "; give a --to-time after that restore, or an earlier one that the archive "
+                "covers"));
         }
         return along(*line);
     }

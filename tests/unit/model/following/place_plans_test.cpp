@@ -214,8 +214,9 @@ INSTANTIATE_TEST_SUITE_P(
             Host("m1").log_at("4:120"),
             m2(),
             AfterOpening().own_writes("").not_located("the logs differ: X"),
-            "refuse: m1 has the binary log of m1 up to binlog.000004:120, more than m2 had when it "
-            "became writable (binlog.000003:900), and the binlog position to continue from is not "
+            "refuse: m1 has written its binary log up to binlog.000004:120, more than m2 had when "
+            "it became writable (binlog.000003:900), and the binlog position to continue from is "
+            "not "
             "certain: the logs differ: X; its replication is left unchanged; mmm_clone m1\n"},
         Scenario{
             "IsQuarantinedWhenItWroteMore",

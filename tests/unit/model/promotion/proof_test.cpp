@@ -178,7 +178,7 @@ INSTANTIATE_TEST_SUITE_P(
             "wait until 0-2-101 of m1 is applied\n" +
                 std::string(opens) +
                 "# the server of m2 cannot open its relay log, so the relay log is discarded\n"
-                "# m1 is 1 transactions ahead (0-2-101)\n"
+                "# m1 is 1 transaction ahead (0-2-101)\n"
                 "# m2 was the last writer and still has all its transactions\n"},
         Scenario{
             "TheRelayLogOfTheLastWriterDoesNotMatterWhenAllAnswer",
@@ -425,7 +425,7 @@ INSTANTIATE_TEST_SUITE_P(
                 "remove the replication settings\n"
                 "take over the scheduled events\n"
                 "# m1 did not answer: connection refused\n"
-                "# s1 is 1 transactions ahead (0-2-17)\n"
+                "# s1 is 1 transaction ahead (0-2-17)\n"
                 "# every commit that the last writer m1 acknowledged is also on another host\n")},
         Scenario{
             "ItsOwnClosingDoesNotTellWhatTwoSilentHostsDidAfterwards",
@@ -474,7 +474,7 @@ INSTANTIATE_TEST_SUITE_P(
             "enable semi-synchronous replication\n"
             "make the server writable\n"
             "take over the scheduled events\n"
-            "# m2 is 1 transactions ahead (0-2-101)\n"
+            "# m2 is 1 transaction ahead (0-2-101)\n"
             "# m1 was the last writer and still has all its transactions\n"},
         Scenario{
             "WhatAFormerWriterWroteWasDecidedAboutWhenTheLastOneOpened",

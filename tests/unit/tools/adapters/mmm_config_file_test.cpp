@@ -442,8 +442,10 @@ TEST_F(MmmFilesOnDisk, AreRegularAndNotHuge)
         ElementsAre(cat("could not read '", directory_, "/d.conf': it is not a regular file")));
     EXPECT_THAT(
         read("huge.conf").errors,
-        ElementsAre(cat(
-            "could not read '", directory_, "/huge.conf': it is larger than any configuration")));
+        ElementsAre(
+            cat("could not read '",
+                directory_,
+                "/huge.conf': it is larger than any configuration file may be (1 MiB)")));
 }
 
 TEST_F(MmmFilesOnDisk, NameTheirClusters)
