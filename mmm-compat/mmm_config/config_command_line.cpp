@@ -39,11 +39,7 @@ public:
         program_.help = command::Help::command;
         add_new();
         add_hosts();
-        add("check",
-            "report all errors in MMM's configuration files",
-            [this] { return Command(Check{paths_}); })
-            .add("paths", &paths_, "configuration files, or directories that contain them")
-            .takes_file();
+        add_check();
         add_printer("pcs", "print the commands of pcs that make the cluster", Format::pcs);
         add_printer(
             "crmsh", "print the lines of \"crm configure\" that make the cluster", Format::crmsh);
@@ -97,6 +93,18 @@ private:
         to.add("--dry-run", &dry_run_, "only show what would be done");
     }
 
+    void add_json(command::Command& to) { to.add("--json", &json_, "print the answer as JSON"); }
+
+    void add_check()
+    {
+        auto& added = add("check", "report all errors in MMM's configuration files", [this] {
+            return Command(Check{paths_, json_});
+        });
+        added.add("paths", &paths_, "configuration files, or directories that contain them")
+            .takes_file();
+        add_json(added);
+    }
+
     void add_new()
     {
         auto& added =
@@ -145,7 +153,11 @@ private:
                 "the --source server is MySQL with gtid_mode=OFF")
             .needs(source);
         add_votes_and_watchdog(added);
-        added.add("--name", &cluster.name, "the name of the cluster; mmm when not given")
+        added
+            .add(
+                "--name",
+                &cluster.name,
+                "the name of the cluster; by default mmm- and the first master's name")
             .checked_by(check_one_word);
         added
             .add(
@@ -226,9 +238,11 @@ private:
 
     void add_appliers()
     {
-        add_files(add("diff", "show what would change in the running cluster", [this] {
-            return Command(ShowDifference{files_});
-        }));
+        auto& diff = add("diff", "show what would change in the running cluster", [this] {
+            return Command(ShowDifference{files_, json_});
+        });
+        add_files(diff);
+        add_json(diff);
         auto& apply = add(
             "apply", "show the changes to the running cluster, and make them all at once", [this] {
                 return Command(Apply{files_, yes_, fencing_later_, dry_run_});
@@ -380,6 +394,7 @@ private:
     std::string server_;
     model::AccountNames names_;
     bool table_only_ = false;
+    bool json_ = false;
     bool yes_ = false;
     bool dry_run_ = false;
     bool fencing_later_ = false;
