@@ -79,7 +79,7 @@ command that lets the server start.
 
 *--json*
 	Prints the answer as a JSON object. A failure is an object whose _event_ is _failed_, with its _text_.
-	*--version list* prints a line for each backup: an object with _name_, _host_ and _position_.
+	*--version list* prints a line for each backup: an object with _name_, _host_ and _position_. *--dry-run* prints an object with _plan_.
 
 MMM's options *--mode* and *--config* are accepted. *--mode data-only* needs *--dest-dir*; in the other modes the cluster
 chooses the host's replication source.

@@ -64,6 +64,7 @@ public:
         backup_ = restoration->backup().name;
         if (context_.command.dry_run) {
             return planned(
+                context_,
                 *restoration,
                 cat("replaces the data of ", join(hosts_.present, ", "), absent_text()));
         }
@@ -300,9 +301,7 @@ private:
     Outcome go_on(model::NameValues parameters)
     {
         if (context_.command.dry_run) {
-            return {
-                .text = "Plan: the restore that was interrupted would be finished. Nothing is "
-                        "changed.\n"};
+            return planned(context_, "the restore that was interrupted would be finished");
         }
         context_.tell("finishing the restore that was interrupted");
         name_ = model::value_of(parameters, "transfer");

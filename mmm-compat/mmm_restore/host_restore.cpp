@@ -222,9 +222,7 @@ Outcome finish_exchange(const RestoreContext& context)
         return failed(places.error());
     }
     if (context.command.dry_run) {
-        return {
-            .text = "Plan: the interrupted replacement of the data would be finished. Nothing is "
-                    "changed.\n"};
+        return planned(context, "the interrupted replacement of the data would be finished");
     }
     context.tell("finishing the interrupted replacement of the data");
     bool is_banned = false;
@@ -275,7 +273,7 @@ Outcome restore_host(const RestoreContext& context)
         return failed(allowed.error());
     }
     if (context.command.dry_run) {
-        return planned(*restoration, cat("replaces ", places->datadir));
+        return planned(context, *restoration, cat("replaces ", places->datadir));
     }
     bool is_banned = false;
     const auto data = replace_data(context, *restoration, *places, is_banned);

@@ -45,23 +45,30 @@ const model::Host* RestoreContext::writer() const
     return found == host.roles.hosts.end() ? nullptr : &*found;
 }
 
-Outcome planned(const copies::Restoration& restoration, const std::string& what)
+Outcome planned(const RestoreContext& context, const std::string& plan)
+{
+    return {
+        .text = context.command.json ? Json::object({{"plan", plan}}).line()
+                                     : cat("Plan: ", plan, ". Nothing is changed.\n")};
+}
+
+Outcome planned(
+    const RestoreContext& context, const copies::Restoration& restoration, const std::string& what)
 {
     const auto& backup = restoration.backup();
     const auto logs = restoration.logs_text();
-    return {
-        .text =
-            cat("Plan: the data of ",
-                backup.name,
-                " (",
-                backup.host,
-                ", up to ",
-                backup.position.to_text(),
-                ") ",
-                logs,
-                logs.empty() ? "" : " ",
-                what,
-                ". Nothing is changed.\n")};
+    return planned(
+        context,
+        cat("the data of ",
+            backup.name,
+            " (",
+            backup.host,
+            ", up to ",
+            backup.position.to_text(),
+            ") ",
+            logs,
+            logs.empty() ? "" : " ",
+            what));
 }
 
 Outcome restored(

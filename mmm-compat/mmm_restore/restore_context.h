@@ -37,8 +37,12 @@ struct RestoreContext {
     [[nodiscard]] const model::Host* writer() const;
 };
 
-/// What a dry run prints: `what` becomes of the data.
-Outcome planned(const copies::Restoration& restoration, const std::string& what);
+/// What a dry run prints.
+Outcome planned(const RestoreContext& context, const std::string& plan);
+
+/// The same for a restore: `what` becomes of the data.
+Outcome planned(
+    const RestoreContext& context, const copies::Restoration& restoration, const std::string& what);
 
 /// `who` has the data, and `word` is what has become of it.
 Outcome restored(

@@ -49,7 +49,7 @@ Outcome restore_directory(const RestoreContext& context)
         return failed(restoration.error());
     }
     if (context.command.dry_run) {
-        return planned(*restoration, cat("goes into ", directory));
+        return planned(context, *restoration, cat("goes into ", directory));
     }
     const auto gathered = restoration->gather_logs(directory);
     const auto data =
@@ -121,8 +121,7 @@ Outcome remove_old(const RestoreContext& context)
         return failed({Errc::conflict, "the data of this host is being replaced"});
     }
     if (context.command.dry_run) {
-        return {
-            .text = cat("Plan: ", places->outgoing, " would be removed. Nothing is changed.\n")};
+        return planned(context, cat(places->outgoing, " would be removed"));
     }
     const auto removed = copies::remove_old_data(*places);
     return removed ? Outcome{.text = cat("OK: ", context.host.name, " has no old data any more\n")}

@@ -143,6 +143,8 @@ class MariaDB1011(Backups):
         self.assertEqual((code, said.count("slave1  up to")), (0, 1), said)
         listed = json.loads(self.run_on("slave1", "mmm_restore", "--version", "list", "--json"))
         self.assertIn(f"{listed['name']}  {listed['host']}  up to {listed['position']}\n", said)
+        planned = json.loads(self.run_on("slave1", "mmm_restore", "--dest-dir", "/var/tmp/planned", "--dry-run", "--json"))
+        self.assertRegex(planned["plan"], f"^the data of {listed['name']} .* goes into /var/tmp/planned$")
         code, said = self.told("slave1", "mmm_clone", "--host", "M2", "--clone-mode", "master-slave", "--dry-run")
         self.assertEqual(code, 0, said)
         self.assertIn("slave1 gets the data of M2 by ", said)

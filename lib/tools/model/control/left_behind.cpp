@@ -40,6 +40,13 @@ bool are_mixed(const std::vector<HostSeries>& hosts)
     });
 }
 
+bool Followers::mixes_products() const
+{
+    return std::ranges::any_of(left_behind, [&](const HostSeries& other) {
+        return other.series && writer.series && other.series->family != writer.series->family;
+    });
+}
+
 Followers sort_followers(const std::vector<HostSeries>& hosts, std::string_view writer)
 {
     Followers followers;
@@ -82,15 +89,11 @@ std::vector<std::string> describe_followers(const Followers& followers)
     const auto writer = list_with_versions({followers.writer});
     std::vector<std::string> lines;
     if (!followers.left_behind.empty()) {
-        const bool is_other_product =
-            std::ranges::any_of(followers.left_behind, [&](const HostSeries& other) {
-                return other.series->family != followers.writer.series->family;
-            });
         lines.push_back(cat(
             writer,
             " is not a supported replication source for ",
             list_with_versions(followers.left_behind),
-            is_other_product
+            followers.mixes_products()
                 ? ": replication between MySQL and MariaDB may stop at any transaction. Next: "
                   "install the new writer's product and version on "
                 : ": replication to an older version may stop at any transaction. Next: upgrade ",

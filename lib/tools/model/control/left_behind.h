@@ -32,6 +32,9 @@ struct Followers {
     std::vector<HostSeries> left_behind;
     /// Empty unless versions are mixed: a host that is down, or has an older agent, is no news.
     std::vector<HostSeries> unknown;
+
+    /// A host is left behind because MySQL and MariaDB are mixed, not for its version.
+    [[nodiscard]] bool mixes_products() const;
 };
 
 Followers sort_followers(const std::vector<HostSeries>& hosts, std::string_view writer);

@@ -4,8 +4,6 @@
 #include "lib/tools/model/control/left_behind.h"
 #include "lib/tools/model/control/situation.h"
 
-#include <algorithm>
-
 namespace mmm::model {
 
 void explain_mixed_versions(Situation& at)
@@ -26,10 +24,6 @@ void explain_left_behind(Situation& at, const Host& host)
 {
     const auto followers = sort_followers(series_of_hosts(at.roles), host.name);
     if (!followers.left_behind.empty()) {
-        const bool is_other_product =
-            std::ranges::any_of(followers.left_behind, [&](const HostSeries& other) {
-                return other.series->family != followers.writer.series->family;
-            });
         at.add(
             "writer",
             cat(list_with_versions({followers.writer}),
@@ -37,7 +31,7 @@ void explain_left_behind(Situation& at, const Host& host)
                     ? " is not a supported replication source for "
                     : ", the failover candidate, is not a supported replication source for ",
                 list_with_versions(followers.left_behind),
-                is_other_product
+                followers.mixes_products()
                     ? ": replication between MySQL and MariaDB may stop at any transaction"
                     : ": replication to an older version may stop at any transaction"));
     }

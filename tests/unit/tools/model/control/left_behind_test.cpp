@@ -55,6 +55,14 @@ TEST(TheLastMoveOfAnUpgrade, NamesTheOldWriterAndIsAllowed)
             "nothing else prevents the switchover, and move_role would perform it\n"));
 }
 
+TEST(AHostOfTheOtherProduct, IsNotToldToUpgrade)
+{
+    EXPECT_THAT(
+        preview(lossless().versions("10.11.6-MariaDB", "8.0.33", "8.0.33")),
+        HasSubstr("replication between MySQL and MariaDB may stop at any transaction. Next: "
+                  "install the new writer's product and version on M1\n"));
+}
+
 TEST(TheLastMoveOfAnUpgrade, IsAllowedWithTwoHosts)
 {
     auto situation = lossless().versions("5.7.20", "8.0.33", "");
