@@ -196,7 +196,10 @@ Result<> hand_back(const ThisSite& site, const SiteWish& wish)
     if (const auto former =
             model::host_handing_back(site.host.view.configuration, site.settings.resource);
         !former.empty() && can_finish_hand_back(site, *seen)) {
-        say(cat("# finish the hand-back that was interrupted: make ", source, " writable"));
+        say(cat(
+            "# an earlier \"mmm_site hand-back\" was interrupted; its last step is now to make ",
+            source,
+            " writable"));
         return wish.dry_run ? Result<>()
                             : finish_hand_back(site, former, seen->source.facts->uses_gtid);
     }

@@ -201,7 +201,10 @@ void ClientShare::start()
             ::close_range(news + 1, ~0U, 0);
             log::open_again();
             if (const auto ended = share(call_, settings_, news); !ended) {
-                log::debug(cat("could not share the list of clients: ", ended.error().message));
+                log::debug(
+                    cat("could not exchange the addresses of connected clients with the other "
+                        "hosts, which reset those connections after a failover: ",
+                        ended.error().message));
             }
         },
         [this](const Message&) { again_.set(pause_after_end, [this] { start(); }); });

@@ -27,7 +27,8 @@ bool explain_site(Situation& at)
     if (!host_handing_back(at.view.configuration, at.roles.database).empty()) {
         at.add(
             "writer",
-            "a hand-back has not finished, so this cluster and its source may both be read-only",
+            "a hand-back has not finished (the return of the writes from this cluster to its "
+            "source), so both may be read-only",
             "mmm_site hand-back");
     } else if (source.empty()) {
         at.add(
