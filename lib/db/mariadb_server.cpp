@@ -396,7 +396,8 @@ Result<bool> MariadbServer::wait_until_place_applied(const model::LogPlace& plac
         Errc::unsupported,
         cat("could not wait for ",
             place.to_text(),
-            ": on MariaDB the agent uses GTIDs, not binlog positions")};
+            ": on MariaDB the agent uses GTIDs, not binlog positions; this is a bug in mmm-ha, "
+            "please report it")};
 }
 
 } // namespace
