@@ -47,7 +47,7 @@ On success the command prints one line. *mmm_restore*(8) restores the data.
 
 *--if-spared*
 	Backs up only if this host is the best one for the job: a slave that is ONLINE, else the master that is not the
-	writer. So every host can have the same line in its crontab.
+	writer. A host in which *mmm_control compare* has found differences comes last. So every host can have the same line in its crontab.
 
 *--writer*
 	Backs up even if this host is the writer.

@@ -22,14 +22,16 @@ const Backup* find_backup(const std::vector<Backup>& backups, std::string_view n
 std::optional<int> cost_of_copy(const Host& host)
 {
     constexpr int lags = 2;
+    constexpr int differs = 4; // the last choice, but better than no backup
     if (!host.running || !host.reachable || host.promoted) {
         return std::nullopt;
     }
-    const int mode = host.mode == HostMode::slave ? 0 : 1;
+    const int cost =
+        (host.mode == HostMode::slave ? 0 : 1) + (host.is_known_to_differ() ? differs : 0);
     if (host.state == HostState::online) {
-        return mode;
+        return cost;
     }
-    return host.state == HostState::replication_delay ? std::optional(mode + lags) : std::nullopt;
+    return host.state == HostState::replication_delay ? std::optional(cost + lags) : std::nullopt;
 }
 
 std::string why_not_spared(const Host& self, const std::string& better)

@@ -132,6 +132,18 @@ TEST(TheHostThatCanBeSpared, IsTheOtherMasterWithoutAGoodSlave)
     EXPECT_EQ(choose_spare_host(roles, "M1").host, "M2");
 }
 
+TEST(TheHostThatCanBeSpared, HasOtherRowsThanTheWriterOnlyIfAllHave)
+{
+    auto roles = three_hosts();
+    const LastComparison differing{.at = 1, .reference = "M1", .result = DataResult::differs};
+    roles.hosts[2].comparison = differing;
+    roles.hosts[1].state = HostState::replication_delay;
+    EXPECT_EQ(choose_spare_host(roles, "slave1").host, "M2");
+
+    roles.hosts[1].comparison = differing;
+    EXPECT_EQ(choose_spare_host(roles, "M2").host, "slave1");
+}
+
 TEST(TheHostThatCanBeSpared, IsNeverTheWriter)
 {
     auto roles = three_hosts();
