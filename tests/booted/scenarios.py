@@ -52,6 +52,14 @@ def expect_move(site, writes, former, kind):
     return other
 
 
+def move_writer(site, writes, former):
+    """An emulated cluster stays busy for longer than the command waits."""
+    other = site.other_master(former)
+    command = f"mmm_control move_role writer {other.name}"
+    wait_until(lambda: said if "Please, wait some time" in (said := site.type(other, command)) else None, 240, "an idle cluster", 5)
+    expect_move(site, writes, former, "planned")
+
+
 def status_of(url):
     try:
         with urllib.request.build_opener(urllib.request.ProxyHandler({})).open(url, timeout=20) as answer:
@@ -68,9 +76,7 @@ def kill_server(machine):
 
 @scenario()
 def a_switchover(site, writes, writer):
-    other = site.other_master(writer)
-    site.type(other, f"mmm_control move_role writer {other.name}")
-    expect_move(site, writes, writer, "planned")
+    move_writer(site, writes, writer)
 
 
 @scenario()
@@ -134,8 +140,7 @@ def serves_confined(site, writes, writer, domain):
     site.wait_until_online()
     seen = site.type(writer, "cat /proc/$(cat /run/mysqld/mysqld.pid)/attr/current; echo; ls -Zd /var/lib/mysql")
     expect(domain in seen, f"the server is not confined: {seen}")
-    site.type(other, f"mmm_control move_role writer {writer.name}")
-    expect_move(site, writes, other, "planned")
+    move_writer(site, writes, other)
 
 
 @scenario("killed")
