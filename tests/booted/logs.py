@@ -17,7 +17,7 @@ POWER = (r"has lost its power, and may have lost received transactions", r"could
 # By event of a scenario, the lines that the event makes true.
 TRUE_AFTER = {
     "killed": (r"the server \(pid \d+\) has ended: reporting the failure to the cluster",
-               r"the server does not run", *RECOVERY, *WITHOUT_REPLICA),
+               r"the server does not run", r"Server has gone away", *RECOVERY, *WITHOUT_REPLICA),
     "lost": (*POWER, *WITHOUT_REPLICA),
     "cut": (r"corosync has not answered|has no quorum|has lost (its )?quorum", r"could not make the server read-only, killing it instead",
             r"the server \(pid \d+\) has ended: reporting the failure to the cluster"),
