@@ -44,7 +44,7 @@ echo "${0##*/} $*" >>/run/cluster-calls
 case "$*" in
 --quorum) echo 1 ;;
 *--name=mmm-admin-mysql*--query*) cat /run/admin-order 2>/dev/null ;;
-*--node=m1*--name=mmm-writer-mysql*--query*) cat /run/writer-record 2>/dev/null ;;
+*--node=m1*--name=mmm-writer-mysql*--query*) ! test -e /run/slow-record || sleep 6; cat /run/writer-record 2>/dev/null ;;
 *--name=mmm-unproven-mysql*--query*) cat /run/unproven 2>/dev/null ;;
 *--name=mmm-opened-mysql*--query*) grep -qx mmm-follower "/proc/$PPID/comm" && cat /run/opening 2>/dev/null ;;
 *=HARD_OFFLINE*) ! rm /run/slow-once 2>/dev/null || exec sleep 60 ;;

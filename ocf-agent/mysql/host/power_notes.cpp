@@ -16,6 +16,7 @@
 #include "ocf-agent/mysql/server/budgets.h"
 #include "ocf-agent/mysql/server/insist.h"
 #include "ocf-agent/mysql/server/server_process.h"
+#include "ocf-agent/mysql/server/start_budget.h"
 
 #include <filesystem>
 #include <functional>
@@ -33,7 +34,7 @@ Result<> forget_boot(const std::string& resource)
 std::optional<model::Transactions> had_at_most(const ocf::Call& call)
 {
     const auto noted = ClusterMemory(call.environment.resource)
-                           .read_departure(call.environment.node, call.deadline.within(tool_budget))
+                           .read_departure(call.environment.node, tool_deadline_of_start(call))
                            .value_or(std::nullopt);
     return noted && !noted->empty() ? noted : std::nullopt;
 }

@@ -8,6 +8,7 @@
 #include "lib/node/term_store.h"
 #include "ocf-agent/mysql/memory/cluster_memory.h"
 #include "ocf-agent/mysql/server/budgets.h"
+#include "ocf-agent/mysql/server/start_budget.h"
 
 #include <algorithm>
 
@@ -42,8 +43,7 @@ announce_return(const ocf::Call& call, const Settings& settings)
 {
     const auto& node = call.environment.node;
     const ClusterMemory memory(call.environment.resource);
-    // While hosts boot, Pacemaker's tools are slow, and a failure here restarts the server.
-    const auto deadline = call.deadline.within(std::max(tool_budget, call.environment.timeout / 4));
+    const auto deadline = tool_deadline_of_start(call);
     // A closing that stayed would pass for the bound of a server that has been started since.
     RETURN_IF_ERROR(memory.forget_closing(deadline));
     RETURN_IF_ERROR(memory.forget_departure(node, deadline));

@@ -13,6 +13,7 @@
 #include "lib/node/term_store.h"
 #include "ocf-agent/mysql/memory/recorder.h"
 #include "ocf-agent/mysql/server/budgets.h"
+#include "ocf-agent/mysql/server/start_budget.h"
 
 #include <optional>
 
@@ -176,7 +177,7 @@ Result<Recovery> prepare_recovery(const ocf::Call& call, const Settings& setting
     if (!crashed_log_file(environment.resource)) {
         return Recovery::commit;
     }
-    const auto term = TermStore(settings).read_last(call.deadline.within(tool_budget));
+    const auto term = TermStore(settings).read_last(tool_deadline_of_start(call));
     if (!term && environment.promotable) { // without a cluster to ask, everything is kept
         return term.error();
     }

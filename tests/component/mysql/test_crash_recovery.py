@@ -60,6 +60,11 @@ class Writes(AnOldWriter):
         self.assertEqual(len(self.kept_logs()), 1)
         self.assert_follows_again()
 
+    def test_are_taken_back_though_pacemaker_answers_slowly_as_after_a_boot(self):
+        self.m1.run("touch", "/run/slow-record")
+        started = self.do(self.m1, "start", meta={"timeout": 120000}, lists={"promoted": "m2", "active": "m2", "start": "m1"})
+        self.assertIn("crash recovery rolled back 2 transactions", started.log)
+
     def test_are_taken_back_though_somebody_kills_the_server_again_and_again(self):
         killed = []
 
