@@ -86,12 +86,12 @@ class Site:
             return self.type_again_if_told(machine, command, tries - 1)
 
     def add_fencing_devices(self):
-        """Without cipher=3 each call waits 10 s for the simulator."""
+        """Without cipher=3 each call waits 10 s for the simulator. For a machine that stays off, an emulated fence agent takes over a minute."""
         for host in self.hosts:
             host.start_controller()
         on_each(self.hosts, lambda host: self.type(
             host, f"pcs stonith create power-{host.name} fence_ipmilan ip={network.OWN_ADDRESS} ipport={host.controller_port} lanplus=1 "
-                  f"cipher=3 username=admin password=secret pcmk_host_list={host.name} "
+                  f"cipher=3 username=admin password=secret pcmk_host_list={host.name} pcmk_reboot_timeout=300s "
                   "op start timeout=120s monitor interval=1h timeout=120s"))
 
     def make_cluster(self):
