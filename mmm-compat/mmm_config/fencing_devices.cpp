@@ -40,10 +40,12 @@ missing_devices(const model::MmmConfig& config, const model::ClusterDescription&
                    (hosts == nullptr || std::ranges::find(names, node.name) != names.end());
         });
         if (!has_device) {
+            // Without disable_timeout=false the agent waits for ever for a dead host to power on.
             missing.push_back(
                 cat("pcs stonith create power-",
                     node.name,
-                    " fence_ipmilan ip=ADDRESS username=USER password=PASSWORD pcmk_host_list=",
+                    " fence_ipmilan ip=ADDRESS username=USER password=PASSWORD "
+                    "disable_timeout=false pcmk_host_list=",
                     node.name));
         }
     }

@@ -91,7 +91,7 @@ class Site:
             host.start_controller()
         on_each(self.hosts, lambda host: self.type(
             host, f"pcs stonith create power-{host.name} fence_ipmilan ip={network.OWN_ADDRESS} ipport={host.controller_port} lanplus=1 "
-                  f"cipher=3 username=admin password=secret pcmk_host_list={host.name} pcmk_reboot_timeout=300s "
+                  f"cipher=3 username=admin password=secret disable_timeout=false pcmk_host_list={host.name} pcmk_reboot_timeout=300s "
                   "op start timeout=120s monitor interval=1h timeout=120s"))
 
     def make_cluster(self):

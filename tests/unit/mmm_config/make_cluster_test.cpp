@@ -96,6 +96,7 @@ TEST_F(TheHosts, BecomeACluster)
     EXPECT_THAT(host.told, testing::Contains("step 3 of 4: pcs cluster enable --all"));
     EXPECT_EQ(host.ran.front().second, "secret-c\n");
     EXPECT_THAT(outcome.text, HasSubstr("pcs stonith create power-slave1 fence_ipmilan"));
+    EXPECT_THAT(outcome.text, HasSubstr(" disable_timeout=false pcmk_host_list=slave1"));
     EXPECT_THAT(outcome.text, Not(HasSubstr("secret")));
 }
 
