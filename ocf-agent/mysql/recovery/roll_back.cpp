@@ -108,7 +108,7 @@ Result<> tell_cut_off(
             transactions,
             "; they are kept in ",
             log.copy,
-            " (with durability=lossless no client was told that they were committed)"));
+            " (if a client misses a commit, read that file with mysqlbinlog)"));
     return note_lost_own(resource);
 }
 
