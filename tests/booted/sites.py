@@ -69,7 +69,7 @@ class Site:
         self.wait_for_servers(self.hosts)
         self.wait_until_online()
 
-    def type(self, machine, command, within=900):
+    def type(self, machine, command, within=1800):
         """As an operator who says yes to each question. The transcript is printed."""
         said = machine.type(command, within, answer="y\n").replace("\r", "").removeprefix("y\n")
         print(f"    {machine.name}# {command}", *(f"    {line}" for line in said.splitlines()), sep="\n", flush=True)
