@@ -19,7 +19,7 @@ TRUE_AFTER = {
     "killed": (r"the server \(pid \d+\) has ended: reporting the failure to the cluster",
                r"the server does not run", r"Server has gone away", *RECOVERY, *WITHOUT_REPLICA),
     "lost": (*POWER, *WITHOUT_REPLICA),
-    "cut": (r"corosync has not answered|has no quorum|has lost (its )?quorum", r"could not make the server read-only, killing it instead",
+    "cut": (r"corosync has not answered|has (had )?no quorum", r"could not make the server read-only, killing it instead",
             r"the server \(pid \d+\) has ended: reporting the failure to the cluster"),
     "blackout": (*POWER, *WITHOUT_REPLICA),
     "accepted": (r"may lack transactions that it acknowledged", r"does not answer and may hold",
