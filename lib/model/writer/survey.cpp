@@ -36,6 +36,18 @@ std::string find_strangers(const WriterSurvey& survey)
     return cat("a replica outside the cluster (", join(foreign, " or "), ") acknowledges commits");
 }
 
+/// find_strangers() may have credited a stranger's acknowledgements to a member: to one that did
+/// not answer in time, or that has not yet noticed the end of its connection.
+bool may_hide_stranger(const WriterSurvey& survey)
+{
+    const auto foreign = foreign_readers(survey.readers, survey.known_hosts);
+    const auto reads_log = [&](const HostFacts& host) { return is_connected(host, survey.self); };
+    const auto connected = std::ranges::count_if(survey.members, reads_log);
+    const bool adds_up = std::ssize(survey.readers) - std::ssize(foreign) == connected &&
+                         survey.self.facts->semi_sync.replicas == survey.after.semi_sync.replicas;
+    return !foreign.empty() && !adds_up;
+}
+
 /// Empty when the writer's log continues what the member has.
 std::string
 why_cut_off(const HostFacts& member, const ServerFacts& writer, const ServerFacts& after)
@@ -104,6 +116,7 @@ WriterFindings judge_survey(const WriterSurvey& survey)
 {
     WriterFindings findings;
     findings.strangers = find_strangers(survey);
+    findings.is_inconclusive = may_hide_stranger(survey);
     bool is_any_continued = false;
     for (const auto& member : survey.members) {
         if (!member.facts) {

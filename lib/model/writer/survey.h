@@ -37,6 +37,9 @@ struct WriterFindings {
     /// True if commits wait for a replica, and an acknowledging member has all earlier
     /// transactions.
     bool has_second_copy = false;
+    /// True if a host outside the cluster reads the binlog, and the members' answers do not match
+    /// the writer's connections. Empty `strangers` then prove nothing, so the survey is repeated.
+    bool is_inconclusive = false;
 };
 
 /// Returns the binlog readers that are not hosts of the cluster.

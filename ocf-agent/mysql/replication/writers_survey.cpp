@@ -128,7 +128,8 @@ Result<std::optional<std::vector<model::Doubt>>> judge_and_record(
     }
     watch.is_alone = term.is_alone();
     auto doubts = doubts_of_writer(confirmed, term);
-    watch.is_unsettled = !doubts.empty() || term.durability != settings.durability;
+    watch.is_unsettled =
+        !doubts.empty() || term.durability != settings.durability || findings.is_inconclusive;
     return watch.is_suspicious ? std::nullopt : std::optional(std::move(doubts));
 }
 

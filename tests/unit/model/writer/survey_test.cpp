@@ -50,6 +50,33 @@ TEST_F(ASurvey, TakesTheLingeringConnectionOfALostMemberForNoStranger)
     EXPECT_EQ(findings().strangers, "");
 }
 
+TEST_F(ASurvey, IsInconclusiveWhileASilentMemberMayHideAStranger)
+{
+    survey_.members[1] = Host("s1").silent("no answer");
+    EXPECT_FALSE(findings().is_inconclusive) << "only members read the log";
+    survey_.readers.emplace_back("10.0.0.9");
+    EXPECT_TRUE(findings().is_inconclusive);
+    survey_.members[1] = Host("s1").has("0-1-100").follows("m1");
+    survey_.members[1].facts->semi_sync.replica_enabled = false;
+    EXPECT_FALSE(findings().is_inconclusive);
+    EXPECT_THAT(findings().strangers, testing::HasSubstr("10.0.0.9"));
+}
+
+TEST_F(ASurvey, IsInconclusiveWhileAMemberHasNotNoticedTheEndOfItsConnection)
+{
+    survey_.readers = {"addr-m2", "10.0.0.9"};
+    EXPECT_EQ(findings().strangers, "");
+    EXPECT_TRUE(findings().is_inconclusive);
+}
+
+TEST_F(ASurvey, IsInconclusiveWhenAReplicaLeavesMeanwhile)
+{
+    survey_.readers.emplace_back("10.0.0.9");
+    EXPECT_FALSE(findings(3).is_inconclusive);
+    survey_.after.semi_sync.replicas = 2;
+    EXPECT_TRUE(judge_survey(survey_).is_inconclusive);
+}
+
 TEST_F(ASurvey, CallsTheLogBrokenOnlyWhenItContinuesNoMember)
 {
     survey_.members[1] = Host("s1").has("0-1-200").follows("m1");
