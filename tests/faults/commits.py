@@ -7,11 +7,15 @@ import re
 import time
 
 from faults.host import switch_on
+from faults.outsider import password
 from faults.scenario import AVAILABLE, BOTH, scenario
+from support.lab_cluster import PROGRAM
 from support.waiting import patient
 
 SECONDS_TO_COMMIT = 5   # from the opening of the new writer
 SECONDS_TO_TELL = 10    # that commits wait
+SECONDS_TO_OPEN = 8     # from the loss of the writer's host, with nothing to fetch
+FETCHED_A_SECOND = 300  # transactions, at least
 HOLD = "SELECT SLEEP(600) AS holds_a_lock"
 # What backup tools and reports take, and a write that then has to wait for it. Clients' inserts wait where there is none.
 SCHEMA_CHANGE = "ALTER TABLE app.held COMMENT 'changed'"
@@ -115,6 +119,43 @@ def only_the_locked_slave_has_the_last_writes(scene):
         commits_are_back_in_time(scene, scene.other, "fetched from the slave")
         scene.logs(scene.other, "a client's lock on slave1")
     switch_on(scene, scene.writer_)
+
+
+@scenario(moves=3, servers=BOTH, longest=40)
+def the_writer_is_lost_at_each_stage_of_a_cut(scene):
+    """The writer's packets do not reach the other master, and the writer's host is lost: before that master has noticed, while it
+    tries to connect, and when it is REPLICATION_FAIL. Each failover takes longer only by the time to fetch from the slave."""
+    for seconds in (2, 8, 16):
+        writer, other = scene.masters()
+        scene.cut_replication(writer, other)  # ends with the writer's power
+        cut = time.time()
+        scene.writes_for(seconds)
+        lost = time.time()
+        scene.power(writer, "off")
+        commits_are_back_in_time(scene, other, f"cut for {seconds} s, from the opening to a commit")
+        took = finished_move(scene, other, other)["time_ms"] / 1000 - lost
+        lacked = sum(cut < moment < lost for moment in scene.run.acknowledged())
+        told = f"cut for {seconds} s, {lacked} transactions behind: opened after {took:.1f} s"
+        scene.note(told)
+        assert took < patient(SECONDS_TO_OPEN + lacked / FETCHED_A_SECOND), told
+        switch_on(scene, writer)
+        scene.rebuild_kept_apart()
+        scene.wait_for("all hosts to be ONLINE", lambda: not scene.troubled_hosts(), 120)
+        scene.wait("settled")
+
+
+@scenario(moves=1, longest=10)
+def a_move_spares_a_replica_that_connects(scene):
+    """A session of replication's account has logged in to the next writer, and has not asked for the binary log yet: the promotion
+    ends a client's session, and not that one."""
+    def users():
+        return sorted(scene.sql(scene.other, "SELECT user FROM information_schema.processlist WHERE info LIKE 'SELECT SLEEP(600)%'").split())
+    login = ("--no-defaults", "--ssl", "-h", scene.address(scene.other), "-u", "mmm_replication", f"-p{password(scene, 'mmm_replication')}")
+    with scene.session(scene.other, HOLD), scene.beside(PROGRAM, "exec", "slave1", "--", "mysql", *login, "-e", HOLD):
+        scene.wait_for("both sessions", lambda: len(users()) == 2)
+        scene.move_to(scene.other)
+        scene.wait_for(lambda: f"only replication's session to be left: {users()}", lambda: users() == ["mmm_replication"], 5)
+        scene.sql(scene.other, f"KILL {holders(scene, scene.other)[0]}")
 
 
 def metric(scene, node, name):

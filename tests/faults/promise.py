@@ -1,6 +1,7 @@
 # SPDX-FileCopyrightText: mmm-ha contributors
 # SPDX-License-Identifier: GPL-2.0-or-later
 """Set-ups and habits that undermine the promise: who acknowledges, what it holds, and what people do to a server."""
+import contextlib
 import json
 import os
 import re
@@ -65,6 +66,25 @@ def commits_wait(scene):
         scene.writer_, "SHOW STATUS LIKE 'Rpl_semi_sync_master_wait_sessions'").endswith("\t0"))
 
 
+def let_acknowledge(scene, stranger, members):
+    """`members` hosts of the cluster acknowledge already."""
+    log, position = scene.sql(scene.writer_, "SHOW MASTER STATUS").split()[:2]
+    stranger.sql(f"CHANGE MASTER TO MASTER_HOST='{WRITER_IP}', MASTER_USER='mmm_replication', MASTER_LOG_FILE='{log}', "
+                 f"MASTER_PASSWORD='{password(scene, 'mmm_replication')}', MASTER_LOG_POS={position}, "
+                 f"{'MASTER_USE_GTID=no' if scene.is_mariadb else 'MASTER_SSL=1'}; START REPLICA IO_THREAD")
+    scene.wait_for(lambda: f"one more replica that acknowledges: {stranger.sql('SHOW REPLICA STATUS')}",
+                   lambda: acknowledging_replicas(scene) == members + 1, 20)
+
+
+@contextlib.contextmanager
+def slave_as_a_bystander(scene):
+    scene.run_on("slave1", "pcs", "resource", "update", "mysql", "bystanders=slave1")
+    becomes_a_bystander(scene, "the parameter bystanders")
+    yield
+    scene.run_on("slave1", "pcs", "resource", "update", "mysql", "bystanders=")
+    acknowledges_again(scene)
+
+
 # Who acknowledges
 
 @scenario(moves=range(0, 2), servers=BOTH, longest=150)
@@ -72,12 +92,7 @@ def a_replica_outside_acknowledges(scene):
     """A replica outside the cluster has semi-sync on, and alone gets the last writes before the writer's host is lost: the
     cluster has told of that replica, and nobody is promoted before the writer is back."""
     with outsider(scene) as stranger:
-        log, position = scene.sql(scene.writer_, "SHOW MASTER STATUS").split()[:2]
-        stranger.sql(f"CHANGE MASTER TO MASTER_HOST='{WRITER_IP}', MASTER_USER='mmm_replication', MASTER_LOG_FILE='{log}', "
-                     f"MASTER_PASSWORD='{password(scene, 'mmm_replication')}', MASTER_LOG_POS={position}, "
-                     f"{'MASTER_USE_GTID=no' if scene.is_mariadb else 'MASTER_SSL=1'}; START REPLICA IO_THREAD")
-        scene.wait_for(lambda: f"a third replica that acknowledges: {stranger.sql('SHOW REPLICA STATUS')}",
-                       lambda: acknowledging_replicas(scene) == 3, 20)
+        let_acknowledge(scene, stranger, members=2)
         began = time.monotonic()
         scene.why_says(f"a replica outside the cluster ({stranger.address()}) acknowledges")
         scene.note(f"told after {time.monotonic() - began:.0f} s")
@@ -90,6 +105,32 @@ def a_replica_outside_acknowledges(scene):
         stays_closed(scene, scene.other)
     switch_on(scene, scene.writer_)
     scene.writes_go_on(120)
+
+
+@scenario(servers=BOTH, longest=10)
+def a_replica_outside_comes_while_a_bystander_is_silent(scene):
+    """A replica outside the cluster begins to acknowledge while the writer's agent cannot ask a bystander, and so cannot tell
+    which of the two acknowledges: the cluster tells of that replica when the bystander answers again."""
+    with slave_as_a_bystander(scene):
+        with outsider(scene) as stranger:
+            scene.run_on(scene.writer_, "nft", "add table inet cut; add chain inet cut out { type filter hook output priority 0 ; }; "
+                         f"add rule inet cut out ip daddr {scene.address('slave1')} tcp dport 3306 drop")
+            let_acknowledge(scene, stranger, members=1)
+            scene.writes_for(10)  # several monitors of the writer
+            scene.heal_replication(scene.writer_)
+            scene.why_says(f"a replica outside the cluster ({stranger.address()}) acknowledges", within=30)
+        scene.why_is_silent_on("a replica outside the cluster")
+
+
+@scenario(longest=30)
+def the_only_replica_is_killed_while_it_connects(scene):
+    """Only the other master acknowledges. Again and again somebody kills its session on the writer, and once more while it
+    connects again: each time it gets in, and commits go on."""
+    kill = "KILL CONNECTION USER mmm_replication"
+    with slave_as_a_bystander(scene):
+        for _ in range(40):
+            scene.sql(scene.writer_, f"{kill}; DO SLEEP({scene.random.uniform(0, 0.03):.4f}); {kill}")  # the moment is the fault
+            scene.writes_go_on(30)
 
 
 @scenario(moves=1, servers=BOTH, longest=40)
