@@ -14,14 +14,16 @@ class Job:
     cases: int
     needs_root: bool = True
     run: object = dataclasses.field(compare=False, default=None)  # run(name of the lab, only the cases with .., results)
+    in_each_run: bool = False
 
 
 def in_order(jobs, commit, left_out=()):
-    """First one job of each kind, then what was left out last time. What is first among equals is chosen by the commit,
-    so that in a run that is too short for all of them each has its turn."""
+    """First the jobs of each run and one job of each kind, then what was left out last time. What is first among equals is chosen
+    by the commit, so that in a run that is too short for all of them each has its turn."""
     mixed = sorted(jobs, key=lambda job: hashlib.sha256(f"{commit} {job.name}".encode()).digest())
-    mixed.sort(key=lambda job: job.name not in left_out)
-    first = list({job.kind: job for job in reversed(mixed)}.values())[::-1]
+    mixed.sort(key=lambda job: (not job.in_each_run, job.name not in left_out))
+    first_of_kind = {job.kind: job for job in reversed(mixed)}
+    first = [job for job in mixed if job.in_each_run or job is first_of_kind[job.kind]]
     return [*first, *(job for job in mixed if job not in first)]
 
 
@@ -50,7 +52,7 @@ class Schedule:
     def _next(self, seconds_left):
         if seconds_left == 0:
             return None
-        new = [job for job in self.waiting if job.kind not in self._begun]
+        new = [job for job in self.waiting if job.in_each_run or job.kind not in self._begun]
         if new:
             return new[0]
         if seconds_left is None or sum(map(self._expected, self.waiting)) < seconds_left * self._lanes:

@@ -47,7 +47,7 @@ def of_modules(kind, folder, budget):
 def of_faults(whole, budget):
     """Scenarios of the fault catalogue, those with the same kind of cluster in one job. `whole`: not just the part that is
     meant for each run."""
-    from faults import main as catalogue, runs  # pylint: disable=import-outside-toplevel
+    from faults import main as catalogue, process, runs  # pylint: disable=import-outside-toplevel
     from mmmlab import servers  # pylint: disable=import-outside-toplevel
 
     def job(cluster, entries):
@@ -67,7 +67,9 @@ def of_faults(whole, budget):
                     tell(results[-1])
             finally:
                 lane.close()
-        return Job("faults", f"faults/{cluster}", len(entries), run=run)
+        # However short a run is, a writer is killed on MariaDB and on MySQL.
+        return Job("faults", f"faults/{cluster}", len(entries), run=run,
+                   in_each_run=any(scenario.act is process.kill_the_writers_server for scenario, _, _ in entries))
 
     def name_of(scenario, server, _seed):
         return f"faults/{scenario.name}.{server}"

@@ -18,6 +18,12 @@ class TheOrder(unittest.TestCase):
         ordered = in_order(JOBS, "1", left_out=("cluster/g", "cluster/h", "component/c"))
         self.assertEqual({job.name for job in ordered[:3]}, {"cluster/g", "cluster/h", "component/c"})
 
+    def test_begins_the_jobs_of_each_run_however_short_the_time_is(self):
+        failovers = [Job("faults", f"faults/{server}", 5, in_each_run=True) for server in ("mariadb", "mysql")]
+        schedule = Schedule(in_order([*JOBS, Job("faults", "faults/large", 1), *failovers], "1", left_out=("faults/large",)), 1)
+        schedule.done(first := schedule.take(60), 600)
+        self.assertCountEqual([first, schedule.take(1)], failovers)
+
     def test_gives_each_its_turn_as_commits_go_by(self):
         self.assertEqual({in_order(JOBS, str(commit))[2].name for commit in range(200)}, {job.name for job in JOBS})
 
