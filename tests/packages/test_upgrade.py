@@ -1,6 +1,6 @@
 # SPDX-FileCopyrightText: mmm-ha contributors
 # SPDX-License-Identifier: GPL-2.0-or-later
-"""A cluster of the release b6d790f, made by that release's lab and with its packages, gets this version from a repository."""
+"""A cluster of an earlier release, made by that release's lab and with its packages, gets this version from a repository."""
 import glob
 import os
 import shutil
@@ -11,7 +11,7 @@ from unittest import mock
 
 import packages
 import root
-from faults.released import released_stage
+from faults.released import RELEASE, released_stage
 from root import run
 from support import lab_cluster
 from support.lab_cluster import NODES, LabCluster, Writes
@@ -32,9 +32,12 @@ def released_packages(checkout):
 
 @unittest.skipUnless(os.environ.get("MMM_EVERYTHING"), "compiles a release: MMM_EVERYTHING=1")
 class AClusterOfTheLastRelease(LabCluster, unittest.TestCase):
+    release, version = RELEASE, "0.2.0"
+    has_archive = True
+
     @classmethod
     def setUpClass(cls):
-        cls.stage = released_stage("b6d790f")
+        cls.stage = released_stage(cls.release)
         cls.checkout = os.path.dirname(os.path.dirname(cls.stage))
         cls.older = released_packages(cls.checkout)
 
@@ -64,14 +67,25 @@ class AClusterOfTheLastRelease(LabCluster, unittest.TestCase):
     def servers(self):
         return [self.run_on(node, "pgrep", "-x", "mysqld|mariadbd") for node in NODES]
 
-    def back_up(self, mark, *options):
+    def mark(self, mark):
         self.sql(self.writer(), f"CREATE TABLE IF NOT EXISTS app.marks (name CHAR(9) PRIMARY KEY); INSERT INTO app.marks VALUES ('{mark}')")
+
+    def back_up(self, mark, *options):
+        self.mark(mark)
         self.wait_for("the mark on the slave", lambda: self.sql("slave1", "SHOW TABLES IN app LIKE 'marks'") and
                       mark in self.sql("slave1", MARKS))
         self.run_on("slave1", "mmm_backup", "--compress", "--dest-dir", self.backups, *options, within=400)
 
+    def meaning_of_the_description(self):
+        """What `mmm_config` has made of cluster.conf."""
+        return (self.run_on("M1", "crm_resource", "--resource", "mysql", "--get-parameter", "durability"),
+                self.run_on("M1", "cibadmin", "--query").count("without_replica"),
+                [self.sql(node, "SELECT @@sync_relay_log, @@sync_binlog, @@innodb_flush_log_at_trx_commit, @@server_id, @@skip_name_resolve")
+                 for node in NODES],
+                [self.run_on(node, "cat", "/etc/mmm-ha/cluster.conf") for node in NODES])
+
     def upgrade(self):
-        """docs/runbooks.md, without maintenance mode."""
+        """docs/runbooks.md, without maintenance mode, and what the changelog says to type."""
         writer, other = self.masters()
         servers = self.servers()
         self.publish(os.path.join(root.OUTPUT, "deb"))
@@ -80,7 +94,9 @@ class AClusterOfTheLastRelease(LabCluster, unittest.TestCase):
             self.assertIn("returned 0 (ok)", self.shell(node, "crm_resource --resource mysql --validate=10"))
             self.wait_until_whole()
         self.assertEqual((self.writer(), self.servers()), (writer, servers))
-        self.shell(writer, "mmm_control restart --all")
+        for node in (writer, other, "slave1"):
+            self.shell(node, "mmm_config host --yes")
+        self.shell(writer, "mmm_config apply --yes; mmm_control restart --all")
         self.wait_until_whole()
 
     def fail_over(self, writes):
@@ -93,13 +109,18 @@ class AClusterOfTheLastRelease(LabCluster, unittest.TestCase):
 
     def test_is_upgraded_under_writes_and_its_backups_are_restored(self):
         self.publish(self.older)
-        self.assertEqual({self.install(node) for node in NODES}, {"0.1.0"})
+        self.assertEqual({self.install(node) for node in NODES}, {self.version})
         writes = Writes(self.folder, rate=100)
         self.addCleanup(writes.stop)
         self.wait_for("writes", writes.acknowledged)
         self.back_up("full")
         self.back_up("later", "--incremental")
+        if self.has_archive:
+            self.mark("logged")
+            self.shell(self.writer(), f"mmm_backup --archive-logs --dest-dir {self.backups}")
+        meaning = self.meaning_of_the_description()
         self.upgrade()
+        self.assertEqual(self.meaning_of_the_description(), meaning)
         self.fail_over(writes)
         writes.stop()
         self.assertIn("lost 0, duplicated 0, longest", self.lab("verify", "--log", writes.log))
@@ -112,7 +133,12 @@ class AClusterOfTheLastRelease(LabCluster, unittest.TestCase):
         self.sql(self.writer(), "DROP TABLE app.marks")
         self.shell("M1", f"pcs resource disable mysql-clone --wait; mmm_restore --cluster --src-dir {self.backups}")
         self.wait_until_whole()
-        self.assertEqual({self.sql(node, MARKS) for node in NODES}, {"full,later"})
+        self.assertEqual({self.sql(node, MARKS) for node in NODES}, {"full,later,logged" if self.has_archive else "full,later"})
+
+
+class AClusterOfTheReleaseBefore(AClusterOfTheLastRelease):
+    release, version = "b6d790f", "0.1.0"
+    has_archive = False
 
 
 if __name__ == "__main__":
