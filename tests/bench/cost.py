@@ -98,6 +98,12 @@ def rows_of(site, turns, with_settings):
             for name, (rate, slow, batch) in medians.items()]
 
 
+def share_of_lossless(table):
+    """Of the transactions a second of plain replication."""
+    rates = {name: float(rate) for name, rate, *_ in table[1]}
+    return rates["lossless"] / rates[PLAIN]
+
+
 def measure(server, turns):
     """Two tables, each a head and rows."""
     head = ["transactions a second", "ratio", "99th percentile, ms", "commit of 5000 inserts, ms"]

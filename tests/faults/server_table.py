@@ -1,33 +1,42 @@
 # SPDX-FileCopyrightText: mmm-ha contributors
 # SPDX-License-Identifier: GPL-2.0-or-later
 """Makes README's table of servers of the ledger."""
-from faults.ledger import total
-from faults.record import row
+from faults import record
 
-HEAD = ("server", "a move, a killed writer, a lost host, a clone", "upgrade, host by host")
+HEAD = ("server", "system", "in the lab", "upgrade in the lab", "on booted machines")
 FOUR = ("a-move-a-kill-a-lost-host-and-a-clone", "the-four-without-semi-sync")
 UPGRADES = ("a-new-release-host-by-host", "two-new-releases-host-by-host")
 NAMES = {"mariadb": "MariaDB", "mysql": "MySQL"}
+# What follows a server's name in the ledger.
+SYSTEMS = {"": "Debian 12", "@debian-13": "Debian 13"}
+MACHINES = "@machines"
 
 
-def outcome(entries):
-    if not entries:
-        return "not run"
-    whole = total(entries)
-    counted = f"{whole.lost} of {whole.acknowledged} writes lost" if whole.acknowledged else "no writes were counted"
-    return f"{whole.passed} of {whole.runs} runs passed; {counted}"
+def title(server):
+    family, _, series = server.partition("-")
+    return f"{NAMES[family]} {series}"
+
+
+def verdict(results, state):
+    """results: the last one of each scenario."""
+    if not results:
+        return "-"
+    passed = sum(1 for entry in results if not entry.failed)
+    said = "passed" if passed == len(results) else f"{passed} of {len(results)} scenarios passed" if passed else "failed"
+    return said if all(entry.state == state for entry in results) else f"{said} earlier"
 
 
 def table(entries, servers, upgrades, state):
     """servers: in the order of the rows. upgrades: server -> the series that its scenario leads to."""
-    def cell(server, scenarios):
-        ran = [entry for entry in entries if entry.server == server and entry.scenario in scenarios]
-        last = max(reversed(ran), key=lambda entry: (entry.state == state, entry.last), default=None)
-        told = outcome([entry for entry in ran if entry.state == last.state])
-        return f"{told} (earlier sources, `{last.state}`)" if last and last.state != state else told
+    last = record.last_results(entries, state).values()
 
-    def line(server):
-        family, _, series = server.partition("-")
+    def cell(server, scenarios=None):
+        return verdict([entry for entry in last if entry.server == server and (not scenarios or entry.scenario in scenarios)], state)
+
+    def line(server, suffix):
         later = " and ".join(name.partition("-")[2] for name in upgrades.get(server, ()))
-        return row(f"{NAMES[family]} {series}", cell(server, FOUR), f"to {later}: {cell(server, UPGRADES)}" if later else "")
-    return "\n".join([row(*HEAD), "|" + "---|" * len(HEAD), *map(line, servers)])
+        upgrade = cell(server + suffix, UPGRADES)
+        return record.row(title(server), SYSTEMS[suffix], cell(server + suffix, FOUR),
+                          upgrade if upgrade == "-" else f"to {later}: {upgrade}", "-" if suffix else cell(server + MACHINES))
+    return record.table(HEAD, [line(server, suffix) for server in servers for suffix in SYSTEMS
+                               if not suffix or cell(server + suffix, FOUR) != "-"])

@@ -178,13 +178,17 @@ class TheCatalogue(unittest.TestCase):
 
 
 class TheTableOfServers(unittest.TestCase):
-    def test_names_the_state_of_a_result_that_is_not_of_today(self):
-        entries = [ledger.Entry(server_table.FOUR[0], "mysql-5.7", "now", "2026-01-01", passed=1, failed=1, acknowledged=9),
-                   ledger.Entry(server_table.UPGRADES[1], "mysql-5.7", "before", "2026-01-01", passed=1)]
+    def test_says_what_has_run_where_and_whether_on_this_state(self):
+        def entry(scenario, server, state="now", failed=0):
+            return ledger.Entry(scenario, server, state, "2026-01-01", passed=1, failed=failed)
+        entries = [entry(server_table.FOUR[0], "mysql-5.7", failed=1), entry(server_table.UPGRADES[1], "mysql-5.7", "before"),
+                   entry(server_table.FOUR[0], "mariadb-11.8@debian-13"),
+                   entry("a-reboot", "mariadb-11.8@machines"), entry("a-power-cut", "mariadb-11.8@machines", failed=1)]
         lines = server_table.table(entries, ["mysql-5.7", "mariadb-11.8"], {"mysql-5.7": ("mysql-8.0", "mysql-8.4")}, "now")
         self.assertEqual(lines.splitlines()[2:], [
-            "| MySQL 5.7 | 1 of 2 runs passed; 0 of 9 writes lost | to 8.0 and 8.4: 1 of 1 runs passed; no writes were counted "
-            "(earlier sources, `before`) |", "| MariaDB 11.8 | not run |  |"])
+            "| MySQL 5.7 | Debian 12 | failed | to 8.0 and 8.4: passed earlier | - |",
+            "| MariaDB 11.8 | Debian 12 | - | - | 1 of 2 scenarios passed |",
+            "| MariaDB 11.8 | Debian 13 | passed | - | - |"])
 
 
 if __name__ == "__main__":
