@@ -164,8 +164,9 @@ def metric(scene, node, name):
 
 
 def tells_that_commits_wait(scene, cause, since):
+    """`cause` is a regular expression."""
     writer = scene.writer_
-    scene.wait_for("show to say that commits wait", lambda: cause in scene.run_on(writer, "mmm_control", "show"))
+    scene.wait_for("show to say that commits wait", lambda: re.search(cause, scene.run_on(writer, "mmm_control", "show")))
     took = time.time() - since
     scene.note(f"told after {took:.1f} s")
     assert took < patient(SECONDS_TO_TELL), f"told after {took:.1f} s"
@@ -184,7 +185,7 @@ def no_replica_hears_the_writer(scene):
     """The writer's packets reach no replica, and its server goes on counting both: show, why and the metrics say within 10 s that
     commits wait."""
     scene.cut_replication(scene.writer_, scene.other, "slave1")
-    tells_that_commits_wait(scene, "no replica", time.time())
+    tells_that_commits_wait(scene, "since no (semi-sync )?replica", time.time())
     scene.heal_replication(scene.writer_)
     tells_that_commits_go_on(scene)
 

@@ -37,12 +37,8 @@ def acknowledges_again(scene):
 
 
 def stays_closed(scene, node):
-    def is_closed():
-        try:
-            return scene.sql(node, "SELECT @@global.read_only") == "1"
-        except LabError:  # a promotion that fails restarts the server
-            return True
-    scene.stays(3, f"{node} closed", is_closed)
+    """A host whose promotion is refused keeps its server."""
+    scene.stays(3, f"{node} closed", lambda: scene.sql(node, "SELECT @@global.read_only") == "1")
 
 
 def has_a_doubt(scene, node, kind):
@@ -397,7 +393,7 @@ def a_promotion_waits(scene):
     _, state, roles = scene.hosts()[scene.other]
     why = scene.control("why", node=scene.other)
     assert state != "HARD_OFFLINE" and f"writer({WRITER_IP})" not in roles, scene.show()
-    assert "is being promoted" in why and "is writable" not in why and "is the writer" not in why, why
+    assert "is being promoted" in why and "writable" not in why and "is the writer" not in why, why
     scene.heal_replication(scene.other)
     scene.wait(f"writer={scene.other}")
     switch_on(scene, scene.writer_)
