@@ -90,7 +90,8 @@ class WithAVoterAndAWatchdog(TwoHosts):
             self.wait(f"writer={other}", 90)
             self.assertRegex(self.lab("status"), rf"(?m)^{writer} +\S+ +off ")
             self.lab("net", writer, "heal")
-            self.lab("power", writer, "on")  # commits wait for this replica
+            self.lab("power", writer, "on")
+            self.wait_until_whole()  # commits do not wait for this replica: without_replica=continue
             self.wait_for_writes(run, time.time(), 90)
         self.assert_nothing_lost(run, self.nodes)
 
