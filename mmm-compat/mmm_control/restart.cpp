@@ -95,6 +95,17 @@ private:
         return {};
     }
 
+    /// A move or a start keeps Pacemaker busy, and one slow answer must not end the work half-way.
+    Result<> refresh_between_steps()
+    {
+        Result<> seen;
+        static_cast<void>(watch(cluster_, limits_, [&]() -> std::string {
+            seen = refresh();
+            return !seen && seen.error().code == Errc::timeout ? seen.error().message : "";
+        }));
+        return seen;
+    }
+
     /// mmm_clone says OK before the old data is gone, and a runbook goes on at once. A transfer
     /// that outlasts the wait is an obstacle like any other.
     void wait_for_end_of_transfer()
@@ -211,7 +222,7 @@ private:
         }
         // Noted first and then looked at again: of two such commands one sees the other.
         auto free = mark(RestartPhase::stopping);
-        free = free ? refresh() : free;
+        free = free ? refresh_between_steps() : free;
         if (free && host().promoted) {
             free = not_restarted("it has become the writer meanwhile");
         } else if (auto obstacle = model::obstacle_to_restart(scene(), host()); free && obstacle) {
@@ -238,7 +249,7 @@ private:
         if (!reply.error.empty()) {
             cluster_.tell_progress(reply.error);
         }
-        RETURN_IF_ERROR(refresh());
+        RETURN_IF_ERROR(refresh_between_steps());
         const auto* moved = look_.roles.find_role(role); // the configuration may have lost it
         if (host().promoted || moved == nullptr || !moved->is_on(*successor)) {
             cluster_.tell_progress(reply.output);
@@ -259,10 +270,10 @@ private:
     {
         tell("starting its server");
         // A start that has failed keeps the server away until somebody has the cluster forget it.
-        auto done = refresh();
+        auto done = refresh_between_steps();
         done =
             done && has_failures() ? cluster_.clean_up(look_.roles.database, host_, soon()) : done;
-        done = done ? refresh() : done;
+        done = done ? refresh_between_steps() : done;
         const auto known = look_.cluster.status.failures;
         done = done ? mark(RestartPhase::starting) : done;
         done = done ? write("standby", "") : done;
@@ -277,7 +288,7 @@ private:
         tell("is ONLINE and has caught up");
         done = mark(RestartPhase::done);
         RETURN_IF_ERROR(done);
-        return refresh();
+        return refresh_between_steps();
     }
 
     [[nodiscard]] bool has_failures() const

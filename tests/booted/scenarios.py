@@ -122,11 +122,11 @@ def a_backup_and_the_archive_by_its_timer(site, _writes, writer):
 @scenario()
 def the_servers_packages_are_upgraded(site, writes, writer):
     """By the runbook, on the writer. Debian has no newer ones, so the same ones run the scripts of an upgrade."""
-    site.type(writer, f"mmm_control restart --pause {writer.name} </dev/null")
+    expect("PAUSED" in site.type(writer, f"mmm_control restart --pause {writer.name} </dev/null"), "the server is not stopped")
     expect_move(site, writes, writer, "planned")
     writer.type("DEBIAN_FRONTEND=noninteractive dpkg --install /srv/server/*.deb", 900)
     expect(writer.attempt("pgrep -x 'mariadbd|mysqld'").returncode == 1, "the package has started a server")
-    site.type(writer, f"mmm_control restart {writer.name}")
+    expect("OK: Restarted" in site.type(writer, f"mmm_control restart {writer.name}"), "the server is not started")
 
 
 def serves_confined(site, writes, writer, domain):

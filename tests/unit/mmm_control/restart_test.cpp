@@ -209,6 +209,17 @@ TEST_F(ARestart, StaysPausedWithoutAnAnswerAndGoesOnLater)
     EXPECT_THAT(stopped, testing::ElementsAre("M2"));
 }
 
+TEST_F(ARestart, GoesOnWhenPacemakerIsSlowAfterEachChange)
+{
+    patience = std::chrono::seconds(10);
+    cluster.on_change = [this] {
+        follow_standby();
+        cluster.unseen = Error{Errc::timeout, "cibadmin did not finish in time"};
+    };
+    cluster.on_pause = [this](int) { cluster.unseen.reset(); };
+    EXPECT_EQ(run("restart M2"), "OK: Restarted M2. The writer is on 'M1'.");
+}
+
 TEST_F(ARestart, DoesNotStopAWriterThatWasNotMoved)
 {
     servers.situation.now.blockers.reset();
