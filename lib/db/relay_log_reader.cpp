@@ -71,7 +71,7 @@ Result<bool> scan_relay_log_file(
         }
         count = std::max(count / 2, fewest_events);
     }
-    return Error{Errc::timeout, "could not read the relay log in time: it is too long"};
+    return Error{Errc::timeout, "could not read the relay log in time"};
 }
 
 Result<> scan_relay_log(

@@ -173,8 +173,15 @@ model::HostFacts observe_by_network(
     }
     server->reset();
     server = connect_over_network(settings, host, read_by, answer_by);
-    return server ? observe_fully(settings, host, **server, read_by)
-                  : not_let_in(settings, host, server.error());
+    auto fully = server ? observe_fully(settings, host, **server, read_by)
+                        : not_let_in(settings, host, server.error());
+    if (fully.facts || seen.facts->read_only) {
+        return fully;
+    }
+    // Commits wait for replicas, and replicas need not know the writer's relay log to follow.
+    seen.unread = true;
+    seen.error = std::move(fully.error);
+    return seen;
 }
 
 } // namespace

@@ -2,6 +2,7 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 """Replicas follow the writer, and a planned move loses nothing."""
 import contextlib
+import os
 import socket
 import threading
 import unittest
@@ -30,6 +31,21 @@ class AStart(Replication):
         self.do(self.s1, "start", lists={"active": "m1 m2", "promoted": "m1", "start": "s1"}, meta={"promotable": "true"})
         self.wait_for_source(self.s1, "m1")
         self.wait_for_rows(self.s1, 5)
+
+    def test_follows_a_writer_whose_own_relay_log_cannot_be_read_in_time(self):
+        self.do(self.s1, "stop")
+        self.m1.sql("STOP SLAVE", f"CHANGE MASTER TO MASTER_HOST='{ADDRESSES['m2']}', MASTER_USE_GTID=slave_pos")
+        log = os.path.join(self.m1.path("data"), self.m1.replication()["Relay_Log_File"])
+        os.remove(log)
+        os.mkfifo(log)  # the server waits when it opens the file
+        os.chmod(log, 0o666)
+        try:
+            self.do(self.s1, "start", lists={"promoted": "m1", "active": "m1 m2", "start": "s1"})
+            self.wait_for_source(self.s1, "m1")
+        finally:
+            release = os.open(log, os.O_RDWR)
+            os.remove(log)
+            os.close(release)
 
     def test_follows_nobody_when_the_writer_is_about_to_change(self):
         self.do(self.s1, "stop")
