@@ -41,6 +41,8 @@ public:
         return db::read_log_readers(connection_);
     }
 
+    Result<bool> has_unfinished_dump() override { return db::has_unfinished_dump(connection_); }
+
     Result<std::vector<model::ClientSession>> read_client_sessions() override
     {
         return db::read_client_sessions(connection_);

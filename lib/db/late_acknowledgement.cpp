@@ -3,6 +3,8 @@
 #include "lib/db/late_acknowledgement.h"
 
 #include "lib/base/errno_text.h"
+#include "lib/base/wait.h"
+#include "lib/db/relay_log_reader.h"
 
 #include <poll.h>
 #include <sys/socket.h>
@@ -28,23 +30,8 @@ void append(std::string& packet, std::uint64_t number, int bytes)
     }
 }
 
-} // namespace
-
-std::string binlog_request(const model::LogPlace& place)
-{
-    std::string body;
-    append(body, dump_command, 1);
-    append(body, place.position, 4);
-    append(body, wait_for_more, 2);
-    append(body, nobodys_server_id, 4);
-    body += place.file;
-    std::string packet;
-    append(packet, body.size(), 3);
-    append(packet, 0, 1); // the first packet of a command
-    return packet + body;
-}
-
-Result<> acknowledge_up_to(
+/// The server takes everything before `place` for acknowledged.
+Result<Connection> connect_as_replica(
     const Endpoint& endpoint,
     const Account& account,
     const model::LogPlace& place,
@@ -68,9 +55,52 @@ Result<> acknowledge_up_to(
     // It has taken note when it begins to answer, at the latest with a heartbeat. The next one
     // tells it that nobody listens any more.
     pollfd answer{connection->socket(), POLLIN, 0};
-    return ::poll(&answer, 1, static_cast<int>(deadline.remaining().count())) == 1
-               ? Result<>()
-               : Result<>(Error{Errc::timeout, "the server does not send its binary log"});
+    if (::poll(&answer, 1, static_cast<int>(deadline.remaining().count())) != 1) {
+        return Error{Errc::timeout, "the server does not send its binary log"};
+    }
+    return connection;
+}
+
+} // namespace
+
+std::string binlog_request(const model::LogPlace& place)
+{
+    std::string body;
+    append(body, dump_command, 1);
+    append(body, place.position, 4);
+    append(body, wait_for_more, 2);
+    append(body, nobodys_server_id, 4);
+    body += place.file;
+    std::string packet;
+    append(packet, body.size(), 3);
+    append(packet, 0, 1); // the first packet of a command
+    return packet + body;
+}
+
+Result<> acknowledge_up_to(
+    const Endpoint& endpoint,
+    const Account& account,
+    const model::LogPlace& place,
+    Deadline deadline)
+{
+    const auto connection = connect_as_replica(endpoint, account, place, deadline);
+    RETURN_IF_ERROR(connection);
+    return {};
+}
+
+Result<> stand_in_for_replica(
+    const Endpoint& endpoint,
+    const Account& account,
+    const std::function<bool()>& is_done,
+    Deadline deadline)
+{
+    constexpr std::chrono::milliseconds between_looks{20};
+    // A request without the name of a file is for the oldest file.
+    const auto connection =
+        connect_as_replica(endpoint, account, {"", first_event_position}, deadline);
+    RETURN_IF_ERROR(connection);
+    wait_for(deadline, between_looks, is_done);
+    return {};
 }
 
 } // namespace mmm::db

@@ -10,6 +10,7 @@
 #include "lib/db/connection.h"
 #include "lib/model/server/server_facts.h"
 
+#include <functional>
 #include <string>
 
 namespace mmm::db {
@@ -21,6 +22,14 @@ Result<> acknowledge_up_to(
     const Endpoint& endpoint,
     const Account& account,
     const model::LogPlace& place,
+    Deadline deadline);
+
+/// Is connected like a semi-sync replica until `is_done` or the deadline, and acknowledges nothing.
+/// Errors: as above.
+Result<> stand_in_for_replica(
+    const Endpoint& endpoint,
+    const Account& account,
+    const std::function<bool()>& is_done,
     Deadline deadline);
 
 /// Returns the protocol packet that requests the binary log from a file and position. Pure.

@@ -90,6 +90,8 @@ public:
 
     /// The hosts, without ports, of the connections that read the binary log.
     virtual Result<std::vector<std::string>> read_log_readers() = 0;
+    /// True if a session that sent the binary log has ended, and is still waiting to leave.
+    virtual Result<bool> has_unfinished_dump() = 0;
 
     virtual Result<BinaryLog> read_binary_log() = 0;
 

@@ -221,6 +221,18 @@ Result<std::vector<std::string>> read_log_readers(Connection& connection)
     return hosts;
 }
 
+Result<bool> has_unfinished_dump(Connection& connection)
+{
+    const auto sessions = list_processes(connection);
+    RETURN_IF_ERROR(sessions);
+    for (std::size_t row = 0; row < sessions->size(); ++row) {
+        if (sessions->text(row, "State") == "Waiting to finalize termination") {
+            return true;
+        }
+    }
+    return false;
+}
+
 Result<bool> is_replication_being_stopped(Connection& connection)
 {
     const auto sessions = list_processes(connection);

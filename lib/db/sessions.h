@@ -56,4 +56,7 @@ std::optional<model::Blocker> blocker_in(const Rows& sessions, std::size_t row);
 /// Server::read_log_readers().
 Result<std::vector<std::string>> read_log_readers(Connection& connection);
 
+/// Server::has_unfinished_dump().
+Result<bool> has_unfinished_dump(Connection& connection);
+
 } // namespace mmm::db

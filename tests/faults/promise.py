@@ -127,6 +127,7 @@ def the_only_replica_is_killed_while_it_connects(scene):
         for _ in range(40):
             scene.sql(scene.writer_, f"{kill}; DO SLEEP({scene.random.uniform(0, 0.03):.4f}); {kill}")  # the moment is the fault
             scene.writes_go_on(30)
+    scene.note(f"{scene.lab('logs', scene.writer_).count('old session, which kept')} sessions had to be ended by the agent")
 
 
 @scenario(moves=1, servers=BOTH, longest=40)

@@ -157,4 +157,11 @@ Result<> acknowledge_up_to(
     return {};
 }
 
+/// A simulated server has no session that fails to leave.
+Result<>
+stand_in_for_replica(const Endpoint&, const Account&, const std::function<bool()>&, Deadline)
+{
+    return {};
+}
+
 } // namespace mmm::db

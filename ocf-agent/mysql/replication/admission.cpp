@@ -185,4 +185,28 @@ acknowledge_for_replicas(const ocf::Call& call, const Settings& settings, db::Se
         call.deadline.within(entry_budget));
 }
 
+Result<bool>
+free_unfinished_dump(const ocf::Call& call, const Settings& settings, db::Server& server)
+{
+    auto is_there = server.has_unfinished_dump();
+    if (!is_there || !*is_there) {
+        return is_there;
+    }
+    const auto accounts = read_accounts(settings);
+    const auto address = host_address(settings, call.environment.node);
+    RETURN_IF_ERROR(accounts);
+    RETURN_IF_ERROR(address);
+    const MoreRoom room(server);
+    const auto is_gone = [&server] { return !server.has_unfinished_dump().value_or(true); };
+    RETURN_IF_ERROR(db::stand_in_for_replica(
+        endpoint_at(settings, *address),
+        accounts->replication,
+        is_gone,
+        call.deadline.within(entry_budget)));
+    if (!is_gone()) {
+        return Error{Errc::timeout, "the session is still there"};
+    }
+    return true;
+}
+
 } // namespace mmm::mysql

@@ -29,4 +29,11 @@ Result<bool> renew_login(
 Result<>
 acknowledge_for_replicas(const ocf::Call& call, const Settings& settings, db::Server& server);
 
+/// For a MariaDB writer without a semi-sync replica. The session of a replica that is cut off just
+/// after it has connected may wait for the server's thread for acknowledgements, which sleeps until
+/// the next replica connects. The same replica cannot connect again while its old session is there,
+/// so the agent connects in its place. True if there was such a session.
+Result<bool>
+free_unfinished_dump(const ocf::Call& call, const Settings& settings, db::Server& server);
+
 } // namespace mmm::mysql

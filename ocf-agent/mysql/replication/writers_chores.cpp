@@ -148,6 +148,26 @@ bool are_commits_stuck(const ocf::Call& call, db::Server& server, const model::S
     return later && is_stuck(*later);
 }
 
+void let_replicas_connect(
+    const ocf::Call& call,
+    const Settings& settings,
+    db::Server& server,
+    const model::ServerFacts& facts)
+{
+    if (facts.family != model::ServerFamily::mariadb || !facts.semi_sync.source_enabled ||
+        facts.semi_sync.replicas > 0) {
+        return;
+    }
+    const auto freed = free_unfinished_dump(call, settings, server);
+    if (!freed) {
+        log::warning(
+            cat("could not make sure that no old session keeps a replica from connecting: ",
+                freed.error().message));
+    } else if (*freed) {
+        log::notice("ended a replica's old session, which kept that replica from connecting again");
+    }
+}
+
 /// Somebody turned semi-sync off, or the parameters changed. Not while commits wait: a change would
 /// let them go.
 void keep_acknowledgement(
@@ -232,6 +252,7 @@ void do_writers_chores(
     if (!self.facts || self.facts->read_only) {
         return;
     }
+    let_replicas_connect(call, settings, server, *self.facts);
     // Before the rest: the record must know that commits go on alone before they do.
     survey_replicas(call, settings, server, self);
     if (!read_agent_state(settings.resource).role.commits_alone) {
