@@ -34,7 +34,9 @@ CONTROLLER_START = "mc_setbmc 0x20\nmc_add 0x20 0 no-device-sdrs 0x23 9 8 0x9f 0
 
 
 def has_kvm():
-    return os.access("/dev/kvm", os.R_OK | os.W_OK)
+    """Without the processor's help there may be a /dev/kvm all the same (PVM), which only boots kernels that were built for it."""
+    with open("/proc/cpuinfo", encoding="utf-8") as file:
+        return os.access("/dev/kvm", os.R_OK | os.W_OK) and not {"vmx", "svm"}.isdisjoint(file.read().split())
 
 
 class Machine:
