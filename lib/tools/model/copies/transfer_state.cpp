@@ -50,8 +50,12 @@ std::string copying_text(const TransferState& state)
     const auto share = std::min<std::uint64_t>(99, state.copied * 100 / state.expected);
     auto text = cat(": ", share, " % of ", size_text(state.expected));
     if (state.rate > 0) {
+        text += cat(", ", size_text(state.rate), "/s");
+    }
+    // The first bytes come while the copying program starts, and would predict months.
+    if (state.rate > 0 && share > 0) {
         const auto left = state.expected - std::min(state.expected, state.copied);
-        text += cat(", ", size_text(state.rate), "/s, ", duration_text(left / state.rate), " left");
+        text += cat(", ", duration_text(left / state.rate), " left");
     }
     return text;
 }

@@ -41,6 +41,8 @@ TEST(TheStateOfATransfer, TellsHowFarItIs)
         .expected = 10ULL << 30U,
         .rate = 100ULL << 20U};
     EXPECT_EQ(describe(state), "gets the data of M2: 50 % of 10.0 GiB, 100.0 MiB/s, 51 s left");
+    state.copied = 1ULL << 20U;
+    EXPECT_EQ(describe(state), "gets the data of M2: 0 % of 10.0 GiB, 100.0 MiB/s");
     state.copied = 11ULL << 30U;
     EXPECT_EQ(describe(state), "gets the data of M2: 99 % of 10.0 GiB, 100.0 MiB/s, 0 s left");
     state.expected = 0;
