@@ -28,6 +28,8 @@ for name in corosync corosync-qdevice pacemaker pcsd sbd; do rm -f /etc/init.d/$
 find /lib/systemd/system-generators /etc/apparmor.d -maxdepth 1 -type f ! -name '*fstab*' -delete   # slow at each reload or boot
 echo DefaultTimeoutStartSec=600s >>/etc/systemd/system.conf   # pcsd's first start may take longer than 90 s
 printf 'PCSD_CHECK_INTERVAL_MS=5000\nPCSD_WORKER_COUNT=1\n' >>/etc/default/pcsd   # an idle pcsd would take a third of a processor
+mkdir /etc/systemd/system/corosync.service.d   # with real-time priority Corosync starves its own network threads when a host joins
+printf '[Service]\nRestrictRealtime=yes\n' >/etc/systemd/system/corosync.service.d/emulated.conf
 sed -i /pam_systemd/d /etc/pam.d/common-session
 sed -i 's/^default_request_timeout = .*/default_request_timeout = 300/' /usr/lib/python3/dist-packages/pcs/settings.py   # for "cluster setup"
 cat >/usr/local/bin/systemctl-for-pcs <<'END'   # an emulated systemd takes half a minute for each of these questions

@@ -79,7 +79,7 @@ class Machine:
         processor = ["-accel", "kvm", "-cpu", "host"] if has_kvm() else ["-accel", "tcg"]
         # cache=unsafe: a machine that is killed loses its own page cache, and this computer keeps the rest anyway.
         run(["qemu-system-x86_64", "-name", self.name, "-machine", "q35", *processor, "-m", "2048", "-nodefaults", "-display", "none",
-             "-smp", "2",  # Corosync has real-time priority, and can take a processor for seconds
+             "-smp", "2",  # Corosync has the highest priority, and can take a processor for seconds
              "-kernel", os.path.join(RUN, "kernel"), "-initrd", os.path.join(RUN, "initrd"),
              "-append", f"{KERNEL_OPTIONS} systemd.hostname={self.name} {self._read('options')}",
              "-drive", f"file={self.disk},format=raw,if=virtio,cache=unsafe", "-device", "virtio-rng-pci",

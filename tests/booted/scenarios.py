@@ -70,8 +70,12 @@ def status_of(url):
         return None
 
 
+def pid_of_server(machine):
+    return int(machine.type("cat /run/mysqld/mysqld.pid"))
+
+
 def kill_server(machine):
-    machine.type("kill -9 $(cat /run/mysqld/mysqld.pid)")
+    machine.type(f"kill -9 {pid_of_server(machine)}")
 
 
 @scenario()
@@ -211,17 +215,17 @@ def the_writer_freezes_with_ipmi(site, writes, writer):
 
 @scenario()
 def our_packages_are_upgraded(site, _writes, writer):
+    """Host by host, the writer last."""
     version = f"{packages.version()}+1"
+    servers = on_each(site.hosts, pid_of_server)
     with tempfile.TemporaryDirectory() as work, tempfile.TemporaryDirectory() as newer:
         for deb in packages.debs().values():
             os.rename(made := packages.repack(deb, work, version), os.path.join(newer, os.path.basename(made)))
-
-        def upgrade(host):
+        for host in sorted(site.hosts, key=lambda host: host is writer):
             host.put(newer, "/srv/newer")
             host.type("dpkg --install /srv/newer/*.deb", 900)
-        on_each([host for host in site.hosts if host is not writer], upgrade)
-        upgrade(writer)
     expect(site.writer() is writer, "the upgrade has moved the writer")
+    expect(on_each(site.hosts, pid_of_server) == servers, "the upgrade has restarted a server")
 
 
 @scenario("killed")

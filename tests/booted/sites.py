@@ -19,6 +19,9 @@ QUORUM_PACKAGES = {"M1": "corosync-qdevice", "M2": "corosync-qdevice", "arbiter"
 PARAMETERS = {"flap_duration": 300, "check_timeout": 15, "disk_timeout": 60}
 # An emulated scheduler may need more than the default 5 s to look at a failure, which has expired by then.
 FAILURE_TIMEOUT = "20s"
+# On an emulated host that installs packages, an agent may need more than the 2 s that it keeps for its end.
+LONGER_MONITORS = ("""cibadmin --query --scope resources | sed '/name="monitor"/s/timeout="20s"/timeout="60s"/' | """
+                   "cibadmin --replace --scope resources --xml-pipe")
 # Only the set-up needs pcsd, whose start is half of an emulated boot.
 WITHOUT_PCSD = 'systemctl disable --no-reload pcsd pcsd-ruby; systemctl stop pcsd pcsd-ruby; systemctl reset-failed "pcsd*"; sync'
 
@@ -113,6 +116,7 @@ class Site:
         for name, value in PARAMETERS.items():
             self.hosts[0].type(f"crm_resource --resource mysql --set-parameter {name} --parameter-value {value}")
         self.hosts[0].type(f"crm_resource --resource mysql --meta --set-parameter failure-timeout --parameter-value {FAILURE_TIMEOUT}")
+        self.hosts[0].type(LONGER_MONITORS)
         on_each(self.machines, lambda machine: machine.type(WITHOUT_PCSD))
 
     def writer(self):
