@@ -78,7 +78,7 @@ Result<> set_position(Connection& connection, const Source& source)
     RETURN_IF_ERROR(pass_over_copies_of_feeds(connection));
     const auto corrected = read_correction(connection);
     RETURN_IF_ERROR(corrected);
-    if (!*corrected && !source.after_own_writes) {
+    if (!*corrected && !source.after_own_writes && source.known_own.empty()) {
         return {};
     }
     // What a former writer wrote itself is in its binary log, but not in gtid_slave_pos, from where

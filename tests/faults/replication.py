@@ -218,3 +218,22 @@ def available_kill_the_writers_server(scene):
     scene.wait(f"writer={scene.other}")
     scene.writes_go_on()
     scene.wait_back(scene.writer_)
+
+
+@scenario()
+def the_ring_closes_after_a_clone(scene):
+    """The other master is quarantined while the writes go on, and is then cloned. Its new binary log begins after the writer's
+    position in the ring. The writer replicates from that master again."""
+    writer, other = scene.writer_, scene.other
+    scene.sql(writer, f"{PLAIN}; DELETE FROM app.plain; INSERT INTO app.plain VALUES (1, 1)")
+    scene.wait_for("the row", lambda: scene.sql(other, "SELECT COUNT(*) FROM app.plain") == "1")
+    not_logged(scene, other, "DELETE FROM app.plain")
+    scene.sql(writer, "DELETE FROM app.plain WHERE id = 1")
+    kept_apart(scene, other)
+    scene.writes_go_on()
+    scene.run_on(writer, "mmm_clone", other, within=300)
+    scene.wait_until_whole()
+    # A receiver that is refused runs for a moment at each try. Only a statement that arrives proves the ring.
+    scene.sql(other, "ANALYZE TABLE app.writes")
+    logged = scene.sql(other, "SELECT @@gtid_binlog_pos")
+    scene.wait_for("the other master's statement on the writer", lambda: scene.sql(writer, f"SELECT MASTER_GTID_WAIT('{logged}', 0)") == "0")

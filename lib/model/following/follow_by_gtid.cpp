@@ -74,6 +74,27 @@ bool would_wait_for_ever(const HostFacts& writer, const HostFacts& replica)
            replica.facts->executed.count_beyond(writer.facts->executed) > 1;
 }
 
+/// The writer's position in the ring stands still while the other master is away. After a clone,
+/// the binary log of that master begins later, and MariaDB refuses the position. The ring then
+/// resumes at that master's position. Empty if that could make the writer execute anything twice:
+/// the writer skips only its own transactions.
+Transactions later_start_of_ring(const HostFacts& writer, const HostFacts& other)
+{
+    const auto& facts = *writer.facts;
+    if (facts.family != ServerFamily::mariadb || !writer.replicates_from(other) ||
+        facts.link->receiver_errno != refused_by_source) {
+        return {};
+    }
+    const auto without_feeds = [&](const Transactions& executed) {
+        return executed.of_writers().without(facts.fed_in).without(other.facts->fed_in);
+    };
+    const auto ours = without_feeds(facts.executed);
+    const auto theirs = without_feeds(other.facts->executed);
+    return theirs.covers(ours) || ours.beyond_is_written_by(facts.identity, theirs)
+               ? theirs
+               : Transactions();
+}
+
 /// The writer has executed these. With MySQL that is not yet so for a commit that waits for a
 /// replica, and a host that has it may be the one that the writer waits for.
 bool is_known_to(const HostFacts& writer, const Transactions& has)
@@ -352,7 +373,7 @@ Plan plan_ring(const HostFacts& self, const std::vector<HostFacts>& peers)
             peer.facts->link->running()
                 ? " replicates from the writer and has not diverged"
                 : " can replicate once the writer has fetched that master's local transactions"));
-        return plan;
+        return behind_known(std::move(plan), later_start_of_ring(self, peer));
     }
     return {};
 }

@@ -380,6 +380,20 @@ TEST(ARing, IsNotBegunWhereTheWriterWouldWaitForItsOnlyReplica)
     EXPECT_TRUE(begins_ring("4294967293-2-2"));
 }
 
+TEST(ARing, ResumesAtTheOtherMastersPositionIfThatMasterRefusesTheWriter)
+{
+    const auto start = [](int error, const std::string& other_has) {
+        const HostFacts m1 =
+            Host("m1").has("0-2-50,0-1-100").open().follows("m2").receiver_stopped(error);
+        const auto plan = plan_ring(m1, {Host("m2").has(other_has).follows("m1")});
+        return std::get<ReplicateFrom>(plan.steps.back()).known_own.to_text();
+    };
+    EXPECT_EQ(start(1236, "0-2-50,0-1-100"), "0-1-100");
+    EXPECT_EQ(start(1236, "0-2-50,0-1-90,4294967293-2-3"), "0-1-90");
+    EXPECT_EQ(start(1236, "0-2-40"), "") << "the writer would execute 0-2-41..50 again";
+    EXPECT_EQ(start(1045, "0-2-50,0-1-90"), "");
+}
+
 TEST(WhatAClosedServerWrote, IsNoDivergence)
 {
     const HostFacts m1 = Host("m1").has("0-1-105");
