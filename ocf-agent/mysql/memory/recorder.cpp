@@ -161,6 +161,17 @@ void let_address_come(const std::string& resource, const std::string& writer)
     }
 }
 
+/// Asks this host's own history. The attribute cannot tell: a new value becomes readable only after
+/// it has gone through Corosync, which stands still while a host leaves.
+bool has_opened_again(const config::HistoryFile& history, const model::MoveEntry& move)
+{
+    return std::ranges::any_of(history.read().value_or({}), [&](const model::HistoryEntry& entry) {
+        const auto* later = std::get_if<model::MoveEntry>(&entry);
+        return later != nullptr && later->to == move.to && later->number > move.number &&
+               later->time_ms >= move.time_ms;
+    });
+}
+
 /// Tells of the move once more, with the time for which clients have really waited.
 void finish_move(
     const Settings& settings,
@@ -177,13 +188,11 @@ void finish_move(
     const auto& resource = settings.resource;
     const auto turn = lock_telling(resource, Deadline::after(tell_budget));
     const auto soon = Deadline::after(tell_budget);
-    const ClusterMemory memory(resource);
-    const auto told = model::parse_entry(memory.read_move(term.writer, soon));
-    const auto* last = told ? std::get_if<model::MoveEntry>(&*told) : nullptr;
-    if (last != nullptr && last->number == entry.number) { // else this host has opened again
-        log::failure(memory.write_move(print_entry(entry), soon));
+    const config::HistoryFile history(resource);
+    if (!has_opened_again(history, entry)) {
+        log::failure(ClusterMemory(resource).write_move(print_entry(entry), soon));
     }
-    log::failure(config::HistoryFile(resource).append(entry, soon));
+    log::failure(history.append(entry, soon));
 }
 
 /// Replicas wait for the word that this host has opened.
