@@ -28,6 +28,8 @@ def long_token(scene):
     usual = int(scene.shell("slave1", "corosync-cmapctl -g totem.token").split()[-1])
     set_token(10000)
     yield
+    # In two steps: an idle member holds the token for a fifth of the former time-out, and must not outlast the new one.
+    set_token(3200)
     set_token(usual)
 
 
