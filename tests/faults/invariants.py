@@ -43,9 +43,9 @@ def new_moves(before, after):
 
 
 def reported_loss(before, after):
-    """How many transactions hosts say that they had alone."""
+    """How many transactions hosts say that they had alone. Without GTID a host cannot count them, which excuses no loss."""
     def all_of(histories):
-        return {(loss["host"], loss["transactions"]): loss["count"]
+        return {(loss["host"], loss["transactions"]): loss["count"] or 0
                 for history in histories.values() for loss in history["losses"]}
     old = all_of(before)
     return sum(count for key, count in all_of(after).items() if key not in old)
