@@ -36,9 +36,9 @@ struct Source {
     /// MariaDB only: local writes of a read-only source, which the replica skips. The source's
     /// binary log may no longer go back that far.
     model::Transactions left_out = {};
-    /// MariaDB only: set if the source has only some of the local writes that this server made
-    /// while read-only, and names those. The source refuses a replica that asks to resume after the
-    /// rest.
+    /// MariaDB only: replaces this server's replication position in the GTID domains named here,
+    /// because the source refuses that position. model::ReplicateFrom::known_own has the two cases
+    /// in which a source does so.
     model::Transactions known_own = {};
     /// Without files, the link uses TLS if both servers have it, and verifies no certificate.
     model::TlsFiles tls = {};

@@ -29,7 +29,7 @@ Plan as_a_replica(Plan plan, const ServerFacts& self);
 /// originated on `self` while it was read-only.
 Transactions known_own(const ServerFacts& self, const ServerFacts& source);
 
-/// Returns `plan` with `known` (from known_own()) set in its ReplicateFrom steps.
+/// Returns `plan` with `known` as the `known_own` of its ReplicateFrom steps.
 Plan behind_known(Plan plan, const Transactions& known);
 
 /// Returns why replication can never give `self` the data of the writable `writer`: `self` has lost

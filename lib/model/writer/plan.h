@@ -82,9 +82,9 @@ struct ReplicateFrom {
     /// MariaDB only: transactions to skip that originated on `host` while it was read-only. Its
     /// binlog may no longer reach back to them.
     Transactions left_out = {};
-    /// MariaDB only: if `host` has just some of the transactions that originated on this server
-    /// while it was read-only, the ones that `host` has. It refuses a replica that starts after the
-    /// rest.
+    /// MariaDB only: where to resume in the domains named here, because `host` refuses this
+    /// server's own position. Either `host` has just some of the transactions that originated here
+    /// while read-only, or `host` was cloned and its binlog begins after the writer's position.
     Transactions known_own = {};
 
     bool operator==(const ReplicateFrom&) const = default;

@@ -163,9 +163,11 @@ void let_address_come(const std::string& resource, const std::string& writer)
 
 /// Asks this host's own history. The attribute cannot tell: a new value becomes readable only after
 /// it has gone through Corosync, which stands still while a host leaves.
-bool has_opened_again(const config::HistoryFile& history, const model::MoveEntry& move)
+Result<bool> has_opened_again(const config::HistoryFile& history, const model::MoveEntry& move)
 {
-    return std::ranges::any_of(history.read().value_or({}), [&](const model::HistoryEntry& entry) {
+    const auto entries = history.read();
+    RETURN_IF_ERROR(entries);
+    return std::ranges::any_of(*entries, [&](const model::HistoryEntry& entry) {
         const auto* later = std::get_if<model::MoveEntry>(&entry);
         return later != nullptr && later->to == move.to && later->number > move.number &&
                later->time_ms >= move.time_ms;
@@ -189,7 +191,10 @@ void finish_move(
     const auto turn = lock_telling(resource, Deadline::after(tell_budget));
     const auto soon = Deadline::after(tell_budget);
     const config::HistoryFile history(resource);
-    if (!has_opened_again(history, entry)) {
+    // The attribute may hold a later move, which this one must not replace.
+    if (const auto outdated = has_opened_again(history, entry); !outdated) {
+        log::warning(outdated.error().message);
+    } else if (!*outdated) {
         log::failure(ClusterMemory(resource).write_move(print_entry(entry), soon));
     }
     log::failure(history.append(entry, soon));
