@@ -228,15 +228,19 @@ Result<> prepare_copy(
     if (goes_on) {
         first.emplace_back("--apply-log-only");
     }
-    auto done = lend_host_files(server, directory);
-    done = done ? run_on_copy(server, directory, {.argv = std::move(first)}, stopped) : done;
+    // Applying an increment deletes the host's files, among them the keys of encrypted tables.
+    const auto run = [&](std::vector<std::string> argv) -> Result<> {
+        RETURN_IF_ERROR(lend_host_files(server, directory));
+        return run_on_copy(server, directory, {.argv = std::move(argv)}, stopped);
+    };
+    auto done = run(std::move(first));
     for (std::size_t i = 0; done && i < increments.size(); ++i) {
         auto next = prepare;
         next.push_back(cat("--incremental-dir=", place, "/", increments[i]));
         if (goes_on && i + 1 < increments.size()) {
             next.emplace_back("--apply-log-only");
         }
-        done = run_on_copy(server, directory, {.argv = std::move(next)}, stopped);
+        done = run(std::move(next));
     }
     return done;
 }

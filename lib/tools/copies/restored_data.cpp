@@ -28,9 +28,14 @@ namespace mmm::copies {
 
 namespace {
 
+/// When the backup tools apply an incremental backup, they delete the files in the data directory
+/// and in its subdirectories, which they take for databases. They go no deeper, so the logs and the
+/// incremental backups wait in subdirectories of this folder.
+constexpr std::string_view waiting_folder = ".mmm-waiting";
+
 std::string spool_folder(const std::string& directory)
 {
-    return cat(directory, "/.mmm-logs");
+    return cat(directory, "/", waiting_folder, "/logs");
 }
 
 /// The tools leave the position of the full backup when they have applied an incremental one.
@@ -163,9 +168,9 @@ std::string Restoration::logs_text() const
 Result<> Restoration::gather_logs(const std::string& directory)
 {
     const auto folder = spool_folder(directory);
-    RETURN_IF_ERROR(for_each_step(std::array{directory, folder}, [&](const std::string& path) {
-        return make_directory_of(server_.user, path);
-    }));
+    const std::array folders{directory, cat(directory, "/", waiting_folder), folder};
+    RETURN_IF_ERROR(for_each_step(
+        folders, [&](const std::string& path) { return make_directory_of(server_.user, path); }));
     auto spool = logs_.empty()
                      ? spool_archive(store_, plan_, order_.wish.end, folder)
                      : spool_logs(logs_, backup(), order_.wish.end, folder, store_.stopped());
@@ -190,7 +195,7 @@ Result<> Restoration::unpack(const std::string& directory) const
     std::vector<std::string> increments;
     const auto unpack_one = [&](const model::Backup& each) {
         if (each.is_incremental()) {
-            increments.push_back(cat(".mmm-increment-", increments.size() + 1));
+            increments.push_back(cat(waiting_folder, "/increment-", increments.size() + 1));
         }
         const auto place =
             each.is_incremental() ? cat(directory, "/", increments.back()) : directory;
@@ -286,7 +291,7 @@ Result<RestoredData> Restoration::make_data(
         done = end ? note_position(directory, *position) : end.error();
     }
     RETURN_IF_ERROR(done);
-    RETURN_IF_ERROR(remove_tree(spool_folder(directory)));
+    RETURN_IF_ERROR(remove_tree(cat(directory, "/", waiting_folder)));
     return RestoredData{
         std::move(*position), spool_.transactions, spool_.last_time, spool_.last_piece};
 }

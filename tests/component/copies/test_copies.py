@@ -170,6 +170,26 @@ class OfMariadb(Copies):
         self.exchange(self.replica)
         self.assertEqual(checksum(self.replica), checksum(self.writer))
 
+    def test_as_several_incremental_backups_goes_on_with_binary_logs(self):
+        def tables(server):
+            names = [row["Tables_in_app"] for row in server.sql("SHOW TABLES IN app")]
+            return [server.sql(f"CHECKSUM TABLE app.{name} EXTENDED") for name in names]
+
+        folder = os.path.join(self.replica.folder, "backups")
+        self.writer.sql("CREATE TABLE app.dropped AS SELECT * FROM app.t", "CREATE TABLE app.aria ENGINE=Aria AS SELECT * FROM app.t")
+        last = run_step(self.writer, "back-up", folder).split("\n")[0]
+        for change in ("CREATE TABLE app.added AS SELECT * FROM app.t", "DROP TABLE app.dropped", "RENAME TABLE app.added TO app.renamed"):
+            self.writer.sql(INSERT, change, "INSERT INTO app.aria SELECT * FROM app.t")
+            name, base, _ = run_step(self.writer, "back-up", folder, "incremental=1").split("\n")
+            self.assertEqual(base, last)
+            last = name
+        self.writer.sql(INSERT, "INSERT INTO app.aria SELECT * FROM app.t")
+        self.assertEqual(self.restored(folder, f"logs={self.writer.datadir}"), self.writer.value("@@global.gtid_binlog_pos"))
+        self.exchange(self.replica)
+        self.assertEqual(tables(self.replica), tables(self.writer))
+        self.assertEqual([row["Msg_text"] for row in self.replica.sql("CHECK TABLE app.aria, mysql.global_priv")], ["OK", "OK"])
+        self.assertEqual(glob.glob(os.path.join(self.replica.datadir, ".mmm-waiting")), [])
+
     def test_goes_on_with_binary_logs_up_to_a_transaction(self):
         folder = os.path.join(self.replica.folder, "backups")
         run_step(self.writer, "back-up", folder)
@@ -181,7 +201,12 @@ class OfMariadb(Copies):
         self.assertEqual(checksum(self.replica), wanted)
 
 
-class OfMariadb118(Copies):
+class OfMariadb105(Copies):
+    kind = "mariadb-10.5"
+    test_as_several_incremental_backups_goes_on_with_binary_logs = OfMariadb.test_as_several_incremental_backups_goes_on_with_binary_logs
+
+
+class OfMariadb118(OfMariadb105):
     """It ends when it has taken back half a commit."""
 
     kind = "mariadb-11.8"
