@@ -33,7 +33,7 @@ def released_packages(checkout):
 @unittest.skipUnless(os.environ.get("MMM_EVERYTHING"), "compiles a release: MMM_EVERYTHING=1")
 class AClusterOfTheLastRelease(LabCluster, unittest.TestCase):
     release, version = RELEASE, "0.2.0"
-    has_archive = True
+    has_archive = has_description = True
 
     @classmethod
     def setUpClass(cls):
@@ -50,6 +50,8 @@ class AClusterOfTheLastRelease(LabCluster, unittest.TestCase):
         self.enterContext(mock.patch.dict(os.environ, MMM_STAGE=self.stage))
         self.addCleanup(self.lab, "down")
         self.lab("up", "--durability", "lossless", within=600)
+        for node in NODES:  # the earlier lab's stand-in for systemd cannot mask a unit
+            self.run_on(node, "install", os.path.join(root.REPOSITORY, "tests", "lab", "systemctl"), "/usr/bin/systemctl")
 
     def shell(self, node, text):
         return self.run_on(node, "sh", "-ec", f"exec 2>&1; {text}", within=400)
@@ -82,7 +84,7 @@ class AClusterOfTheLastRelease(LabCluster, unittest.TestCase):
                 self.run_on("M1", "cibadmin", "--query").count("without_replica"),
                 [self.sql(node, "SELECT @@sync_relay_log, @@sync_binlog, @@innodb_flush_log_at_trx_commit, @@server_id, @@skip_name_resolve")
                  for node in NODES],
-                [self.run_on(node, "cat", "/etc/mmm-ha/cluster.conf") for node in NODES])
+                [self.run_on(node, "cat", "/etc/mmm-ha/cluster.conf") for node in NODES if self.has_description])
 
     def upgrade(self):
         """docs/runbooks.md, without maintenance mode, and what the changelog says to type."""
@@ -94,9 +96,11 @@ class AClusterOfTheLastRelease(LabCluster, unittest.TestCase):
             self.assertIn("returned 0 (ok)", self.shell(node, "crm_resource --resource mysql --validate=10"))
             self.wait_until_whole()
         self.assertEqual((self.writer(), self.servers()), (writer, servers))
-        for node in (writer, other, "slave1"):
-            self.shell(node, "mmm_config host --yes")
-        self.shell(writer, "mmm_config apply --yes; mmm_control restart --all")
+        if self.has_description:
+            for node in (writer, other, "slave1"):
+                self.shell(node, "mmm_config host --yes")
+            self.shell(writer, "mmm_config apply --yes")
+        self.shell(writer, "mmm_control restart --all")
         self.wait_until_whole()
 
     def fail_over(self, writes):
@@ -115,6 +119,7 @@ class AClusterOfTheLastRelease(LabCluster, unittest.TestCase):
         self.wait_for("writes", writes.acknowledged)
         self.back_up("full")
         self.back_up("later", "--incremental")
+        self.back_up("latest", "--incremental")
         if self.has_archive:
             self.mark("logged")
             self.shell(self.writer(), f"mmm_backup --archive-logs --dest-dir {self.backups}")
@@ -133,12 +138,12 @@ class AClusterOfTheLastRelease(LabCluster, unittest.TestCase):
         self.sql(self.writer(), "DROP TABLE app.marks")
         self.shell("M1", f"pcs resource disable mysql-clone --wait; mmm_restore --cluster --src-dir {self.backups}")
         self.wait_until_whole()
-        self.assertEqual({self.sql(node, MARKS) for node in NODES}, {"full,later,logged" if self.has_archive else "full,later"})
+        self.assertEqual({self.sql(node, MARKS) for node in NODES}, {"full,later,latest,logged" if self.has_archive else "full,later,latest"})
 
 
 class AClusterOfTheReleaseBefore(AClusterOfTheLastRelease):
     release, version = "b6d790f", "0.1.0"
-    has_archive = False
+    has_archive = has_description = False  # that lab sets its cluster up by hand, without a cluster.conf
 
 
 if __name__ == "__main__":
