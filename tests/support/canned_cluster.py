@@ -1,10 +1,12 @@
 # SPDX-FileCopyrightText: mmm-ha contributors
 # SPDX-License-Identifier: GPL-2.0-or-later
 """A cluster that says what a real one said: Pacemaker's tools are replaced by scripts that print it."""
+import contextlib
 import os
 import tempfile
 
 from support import stage
+from support.waiting import wait_until
 
 DATA = os.path.join(stage.REPOSITORY, "tests", "data", "pacemaker-2.1.5")
 HISTORY = (
@@ -18,7 +20,7 @@ class CannedCluster:
 
     def __init__(self, test):
         self._folder = tempfile.TemporaryDirectory()
-        test.addCleanup(self._folder.cleanup)
+        test.addCleanup(wait_until, self._remove, "the canned cluster's folder is removed")
         self.folder = self._folder.name
         os.chmod(self.folder, 0o755)
         self.env = {**stage.CLEAN_ENV, "TZ": "UTC", "MMM_PACEMAKER_TOOLS": self.folder,
@@ -28,6 +30,12 @@ class CannedCluster:
         self.is_in("healthy")
         with open(os.path.join(DATA, "configuration.cib.xml"), encoding="utf-8") as file:
             self.write("configuration", file.read())
+
+    def _remove(self):
+        """A tool can outlive the program that called it for a moment, and note its call in the folder."""
+        with contextlib.suppress(OSError):
+            self._folder.cleanup()
+        return not os.path.exists(self.folder)
 
     def path(self, name):
         return os.path.join(self.folder, name)

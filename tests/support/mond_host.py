@@ -31,7 +31,8 @@ class MondTest(MysqlTest):
 
     def daemon(self):
         """The one that runs."""
-        [pid] = wait_until(self.daemons, "the daemon runs")
+        [pid] = wait_until(self.daemons, lambda: "the daemon runs. The host runs "
+                           f"{[program_of(pid) for pid in self.host.processes()]}, and its log says:\n{self.log()}")
         return pid
 
     def started(self):
