@@ -155,6 +155,11 @@ class Server:
             return False
         return True
 
+    def restart_with(self, **settings):
+        self.kill()
+        self._changes.update(settings)
+        self.start()
+
     def kill(self):
         if self._process is not None:
             self._process.kill()

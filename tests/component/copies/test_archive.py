@@ -293,24 +293,19 @@ class ARestore(Archiving):
 
 
 class AHostWithFilesOfItsOwn(Archiving):
-    def configure(self, server, **settings):
-        server.kill()
-        server._changes.update(settings)  # pylint: disable=protected-access
-        server.start()
-
     def test_keeps_its_key_its_mount_and_its_logs(self):
         for server in (self.writer, self.replica):
             keys = os.path.join(server.datadir, "keys", "tables.txt")
             os.mkdir(os.path.dirname(keys))
             write(keys, "1;" + "5b" * 32 + "\n")
-            self.configure(server, plugin_load_add="file_key_management", file_key_management_filename=keys)
+            server.restart_with(plugin_load_add="file_key_management", file_key_management_filename=keys)
         logs, mount = self.new_folder(), os.path.join(self.replica.datadir, "big")
         shutil.chown(logs, "mysql")
         os.mkdir(mount)
         subprocess.run(["mount", "-t", "tmpfs", "-o", "uid=mysql", "none", mount], check=True)
         self.addCleanup(subprocess.run, ["umount", "--lazy", mount], check=True)
-        self.configure(self.replica, **{"log-bin": f"{logs}/bin.log", "log-bin-index": f"{logs}/b.index",
-                                        "relay-log": f"{logs}/relay", "relay-log-index": f"{logs}/r.index"})
+        self.replica.restart_with(**{"log-bin": f"{logs}/bin.log", "log-bin-index": f"{logs}/b.index",
+                                     "relay-log": f"{logs}/relay", "relay-log-index": f"{logs}/r.index"})
         self.replica.sql("SET sql_log_bin = 0", "CREATE TABLE big.old (i INT)", "CHANGE MASTER TO MASTER_HOST='127.0.0.1'")
         write(os.path.join(self.replica.datadir, "notes.txt"), "of an operator")
         self.tell(self.writer, "open")

@@ -5,6 +5,7 @@ data makes room for it, and the same by a backup."""
 import contextlib
 import glob
 import os
+import pathlib
 import threading
 import unittest
 
@@ -199,6 +200,19 @@ class OfMariadb(Copies):
         self.assertEqual(self.restored(folder, f"logs={self.writer.datadir};gtid={position}"), position)
         self.exchange(self.replica)
         self.assertEqual(checksum(self.replica), wanted)
+
+
+class OfMariadbWithItsKeysInTheDataDirectory(Copies):
+    def setUp(self):
+        super().setUp()
+        for server in (self.writer, self.replica):
+            keys = os.path.join(server.datadir, "keys.txt")
+            pathlib.Path(keys).write_text(f"1;{'5b' * 32}\n", encoding="ascii")
+            server.restart_with(plugin_load_add="file_key_management", file_key_management_filename=keys,
+                                innodb_encrypt_tables="ON", innodb_encrypt_log="ON")
+        self.agent(self.writer)("open")
+
+    test_as_several_incremental_backups_goes_on_with_binary_logs = OfMariadb.test_as_several_incremental_backups_goes_on_with_binary_logs
 
 
 class OfMariadb105(Copies):
