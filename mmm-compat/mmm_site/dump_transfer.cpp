@@ -139,18 +139,18 @@ Result<> check_definitions(db::Connection& source, const DumpOrder& order)
     const auto schemas = db::read_schemas(source);
     RETURN_IF_ERROR(schemas);
     if (*schemas != order.schemas) {
-        return refusal("a schema was created or dropped on the source while the copy was starting; "
-                       "type the command again");
+        return refusal(
+            "no schema may be created or dropped on the source while the copy starts, but one was");
     }
     for (std::size_t i = 0; i < schemas->size(); ++i) {
         const auto now = db::read_catalog(source, order.schemas[i]);
         RETURN_IF_ERROR(now);
         if (const auto changed = model::compare_definitions(order.catalogs.at(i), *now, true);
             !changed.empty()) {
-            return refusal(cat(
-                "the definition of ",
-                changed.begin()->first.to_text(),
-                " was changed on the source while the copy was starting; type the command again"));
+            return refusal(
+                cat("no definition may change on the source while the copy starts, but that of ",
+                    changed.begin()->first.to_text(),
+                    " has changed"));
         }
     }
     return {};

@@ -179,6 +179,7 @@ class EveryTypeOfMariadb(OntoNewHosts):
         self.assert_refuses_early("CREATE TABLE app.gone (id INT); CREATE VIEW app.broken AS SELECT id FROM app.gone; DROP TABLE app.gone",
                                   "broken", "DROP VIEW app.broken")
         run = self.write_to(self.first, SOURCE)
+        self.wait_for("the client's table and first writes", run.acknowledged)  # fill refuses when a table appears at its start
         self.assertRegex(self.shell("N1", "mmm_site fill"),
                          f"OK: All tables on N1, N2, N3 equal .*\nOK: all hosts replicate from {SOURCE}:3306\n$")
         run.stop()
