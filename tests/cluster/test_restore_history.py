@@ -129,6 +129,15 @@ class MariaDB1011(MovesOnAServer):
 class MariaDB105(MariaDB1011):
     server = "mariadb-10.5"
 
+    def setUp(self):
+        """With the remedy of docs/known-faults.md for "mixed engines on 10.5"."""
+        super().setUp()
+        for node in NODES:
+            self.run_on(node, "sh", "-c", "printf '[mysqld]\\nslave_parallel_threads = 0\\n' >/etc/mysql/mariadb.conf.d/zzz-site.cnf")
+        self.run_on("M1", "mmm_control", "restart", "--all", within=400)
+        self.wait_until_whole()
+        self.assertEqual({self.sql(node, "SELECT @@slave_parallel_threads") for node in NODES}, {"0"})
+
 
 class MySQL80(MariaDB1011):
     server = "mysql-8.0"

@@ -44,12 +44,10 @@ class Workload:
         self._is_mariadb, self._kind = kind.startswith("mariadb"), kind
         self._engines = [engine for engine in ("InnoDB", "MyISAM", "CSV", "MEMORY", "Aria" if self._is_mariadb else "ARCHIVE")
                          if engine not in without_engines]
-        # The parallel applier of 10.5 logs this mix of engines out of order, and stops.
-        self._session = ["SET SESSION skip_parallel_replication = ON"] if kind == "mariadb-10.5" else []
         self._kinds = [getattr(self, name) for name in dir(self) if name.startswith("_do_")]
 
     def beginning(self):
-        return [*self._session, "CREATE DATABASE shop",
+        return ["CREATE DATABASE shop",
                 *(f"CREATE TABLE shop.{engine.lower()}_rows (i INT NOT NULL, s VARCHAR(200) NOT NULL) ENGINE={engine}"
                   for engine in self._engines),
                 "CREATE TABLE shop.orders (i INT PRIMARY KEY AUTO_INCREMENT, s LONGBLOB) ENGINE=InnoDB",
@@ -57,7 +55,7 @@ class Workload:
 
     def round(self):
         """Each kind once, in another order each time."""
-        statements = list(self._session)
+        statements = []
         for kind in self._random.sample(self._kinds, len(self._kinds)):
             self._number += 1
             statements += kind()
