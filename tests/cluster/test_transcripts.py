@@ -106,8 +106,11 @@ class WhatAnOperatorDoes(Replay):
 
     def test_9_a_slave_is_behind(self):
         self.writer_on("M1")
-        with self.writes(rate=20), self.session(
-                "exec", "slave1", "--", "mysql", "--unbuffered", statement="FLUSH TABLES WITH READ LOCK;"):
+        with self.session("exec", "slave1", "--", "mysql", "--unbuffered",
+                          statement="FLUSH TABLES WITH READ LOCK; DO GET_LOCK('tables_locked', 0);"):
+            self.wait_for("the lock on slave1", lambda: self.sql("slave1", "SELECT IS_FREE_LOCK('tables_locked')") == "0")
+            # One write only, so that the lag drops to zero at once. As in MMM, a check keeps the text of its last change.
+            self.sql("M1", "CREATE DATABASE applied_late")
             self.replay("lag", "behind")
         self.replay("lag", "back")
 
