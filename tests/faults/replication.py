@@ -146,7 +146,7 @@ def the_candidates_applier_has_stopped_at_an_error(scene):
 @scenario(longest=30, servers=BOTH, spoils=True)
 def a_log_that_a_replica_needs_is_purged(scene):
     """The slave is off while the writer purges its binary logs: the cluster serves, the slave is kept apart with the
-    reason, and is rebuilt; while it gets the other master's data no replica acknowledges."""
+    reason, and mmm_clone rebuilds the slave."""
     scene.power("slave1", "off")
     scene.wait("node=slave1:fenced")
     scene.writes_for(2)
@@ -159,7 +159,7 @@ def a_log_that_a_replica_needs_is_purged(scene):
     kept_apart(scene, "slave1", 120)
     scene.writes_go_on()
     scene.note(f"slave1: {scene.attribute('slave1', 'mmm-reason-mysql')}")
-    scene.copy_data(scene.other, "slave1")  # `lab rebuild` would need the first log
+    scene.run_on(scene.writer_, "mmm_clone", "slave1", within=300)
 
 
 def purged(scene, node):

@@ -4,7 +4,6 @@
 import contextlib
 import os
 import random
-import shutil
 import subprocess
 import time
 
@@ -189,21 +188,6 @@ class Scene(LabCluster):
         with self.beside("/usr/bin/python3", "-B", f"{FOLDER}/privileged.py", node, str(count)):
             self.wait_for("rows of theirs", lambda: self.sql(node, "SELECT COUNT(*) > 50 FROM app.privileged") == "1")
             yield
-
-    def copy_data(self, source, target):
-        """The target gets the source's data, as from a backup; both are replicas. What the agent remembers of the
-        target goes."""
-        for node in (target, source):
-            self.run_on(self.writer_, "pcs", "node", "standby", node)
-        for node in (target, source):
-            self.wait(f"mysqld={node}:down")
-        shutil.rmtree(self.root(target, "/var/lib/mysql"), ignore_errors=True)  # all but the directory itself
-        subprocess.run(["cp", "-a", f"{self.root(source, '/var/lib/mysql')}/.", self.root(target, "/var/lib/mysql")],
-                       check=True, timeout=120)
-        self.shell(target, "rm -f /var/lib/mysql/auto.cnf /run/mmm-ha/*.state; rm -rf /var/lib/mmm-ha/*")
-        for node in (source, target):
-            self.run_on(self.writer_, "pcs", "node", "unstandby", node)
-            self.wait(f"mysqld={node}:up")
 
     def root(self, node, path):
         """A path of a node as seen from outside."""
