@@ -151,6 +151,7 @@ void list_state_fields(auto& table, auto& state)
     table.field("asks_for_move_until_ms", state.asks_for_move_until_ms);
     table.field("ring_tried_at_ms", state.ring_tried_at_ms);
     table.field("writer_sought_at_ms", state.writer_sought_at_ms);
+    table.field("configuration_requested_at_ms", state.configuration_requested_at_ms);
     table.field("quarantine_compared_at_ms", state.quarantine_compared_at_ms);
     table.field("login_renewed_at_ms", state.login_renewed_at_ms);
     if (table.has("told_events", state.told_events)) {

@@ -204,6 +204,7 @@ struct AgentState {
     /// When each task that puts load on another host was last tried, in milliseconds of uptime.
     std::int64_t ring_tried_at_ms = 0;
     std::int64_t writer_sought_at_ms = 0;
+    std::int64_t configuration_requested_at_ms = 0;
     std::int64_t quarantine_compared_at_ms = 0;
     std::int64_t login_renewed_at_ms = 0;
 

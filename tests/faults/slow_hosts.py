@@ -20,13 +20,13 @@ def slow_fencing(scene):
 
 
 @contextlib.contextmanager
-def long_token(scene):
+def long_token(scene, token_ms=10000, voters=()):
     def set_token(milliseconds):
-        for node in scene.nodes:
+        for node in (*scene.nodes, *voters):
             scene.shell(node, f"sed -i -E 's/^( *token:).*/\\1 {milliseconds}/' /etc/corosync/corosync.conf")
-        scene.shell("slave1", "corosync-cfgtool -R")
-    usual = int(scene.shell("slave1", "corosync-cmapctl -g totem.token").split()[-1])
-    set_token(10000)
+        scene.shell(scene.nodes[-1], "corosync-cfgtool -R")
+    usual = int(scene.shell(scene.nodes[-1], "corosync-cmapctl -g totem.token").split()[-1])
+    set_token(token_ms)
     yield
     # In two steps: an idle member holds the token for a fifth of the former time-out, and must not outlast the new one.
     set_token(3200)

@@ -10,6 +10,8 @@ from faults.commits import metric
 from faults.host import switch_on
 from faults.scenario import ANY, BOTH, LOSSLESS, MARIADB, enter_again
 from faults.scene import LabError
+from faults.slow_hosts import long_token, slow_fencing
+from mmmlab.topology import ARBITER
 from support.waiting import patient
 
 SECONDS_TO_GO_ALONE = 2
@@ -79,6 +81,25 @@ def power_off_the_writer(scene):
     scene.wait(f"writer={scene.other}")
     goes_on_alone(scene, scene.other)
     switch_on(scene, scene.writer_)
+    scene.rebuild_kept_apart()
+    await_two_copies(scene)
+
+
+def cut_off_the_writer(scene):
+    """The writer's host is cut off: the other master opens alone. The old writer's commits wait, yet the old writer does not change
+    its copy of the configuration, which would compete with the cluster's copy."""
+    def records_of_being_alone():
+        return len(re.findall(rf"@value=move=\d+;writer={scene.writer_};\S*;alone=", scene.lab("logs", scene.writer_)))
+
+    before = records_of_being_alone()
+    # The old writer sees its commits wait before it loses quorum, and is fenced well after that.
+    with long_token(scene, 4000, [ARBITER]), slow_fencing(scene):
+        scene.net(scene.writer_, "cut")
+        with scene.session(scene.writer_, "INSERT INTO app.writes (run, seq, server) VALUES (0, 0, 0)"):  # a commit that waits
+            scene.wait(f"writer={scene.other}")
+        scene.net(scene.writer_, "heal")
+        scene.wait_back(scene.writer_)
+    assert records_of_being_alone() == before, "the writer has changed the configuration while it was cut off"
     scene.rebuild_kept_apart()
     await_two_copies(scene)
 
@@ -218,6 +239,7 @@ SCENARIOS = (
     (faults_around_the_records, {"moves": ANY, "longest": 180, "timeouts": True, "servers": BOTH}),
 )
 WITH_A_VOTER = (
+    (cut_off_the_writer, {"moves": 1, "longest": 60, "timeouts": True, "spoils": True}),
     (the_agent_is_killed_between_the_steps, {"moves": ANY, "longest": 30}),
     (a_host_has_not_confirmed, {"longest": 60, "timeouts": True, "servers": (MARIADB,)}),
 )

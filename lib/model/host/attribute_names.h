@@ -3,7 +3,6 @@
 // The node attributes through which hosts, agents and commands share information about a database.
 // Their names are "mmm-WHAT-RESOURCE". Hosts with other versions read them, so a released name
 // never changes. Pure.
-//
 // Transient, of the node, and seen by location rules:
 //     state reason since address checks    a host's report about itself (host_report.h)
 //     version                              the version of its server, while the server runs
@@ -22,8 +21,9 @@
 //     writer                               the record of the move that made the host the writer
 //     standby                              the record of the term of an external source
 //     restart                              how far mmm_control restart has got with the host
-//     gone back                            a host's GTID set when it left, and since when it is
-//     back continue                             the host's agent honours without_replica=continue
+//     gone back                            a host's GTIDs when it left, and since when it is back
+//     continue                             the host's agent honours without_replica=continue
+//     resync                               for a moment, to get an outdated configuration replaced
 // Private, known to the cluster's attribute daemon alone:
 //     closed opened move loss              what hosts report to each other about a move
 //     unreached                            the masters whose servers a host does not reach

@@ -22,6 +22,14 @@ std::optional<WriterRecord> Terms::last() const
     return latest;
 }
 
+std::optional<WriterRecord> Terms::unrecorded() const
+{
+    const auto known = last();
+    const auto latest = std::ranges::max_element(told, {}, &WriterRecord::move);
+    return known && latest != told.end() && latest->move > known->move ? std::optional(*latest)
+                                                                       : std::nullopt;
+}
+
 bool Terms::are_written_first(const std::vector<std::string>& hosts) const
 {
     return std::ranges::all_of(hosts, [this](const std::string& host) {

@@ -23,6 +23,10 @@ struct Terms {
     /// Returns the term with the highest number; empty before the first writer.
     [[nodiscard]] std::optional<WriterRecord> last() const;
 
+    /// Returns the latest term in `told` if that term is later than last(). Either this node's
+    /// configuration is outdated, or an operator has removed the records since that term.
+    [[nodiscard]] std::optional<WriterRecord> unrecorded() const;
+
     /// True if each of these hosts is known to record its term before it becomes writable.
     [[nodiscard]] bool are_written_first(const std::vector<std::string>& hosts) const;
 

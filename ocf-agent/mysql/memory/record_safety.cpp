@@ -36,16 +36,6 @@ Result<bool> has_confirmed(const ocf::Call& call, const std::string& host)
     return !value->empty();
 }
 
-Result<> check_quorum(const ocf::Call& call)
-{
-    const auto has = cluster::PacemakerTools().has_quorum(call.deadline.within(tool_budget));
-    if (has && !*has) {
-        return Error{Errc::refused, "this part of the cluster has no quorum"};
-    }
-    RETURN_IF_ERROR(has);
-    return {};
-}
-
 /// A node that does not answer is unknown.
 Result<std::vector<NodeStanding>> ask_other_nodes(const ocf::Call& call)
 {
@@ -126,6 +116,16 @@ Result<> set_confirmation(const ocf::Call& call, bool confirms)
 
 } // namespace
 
+Result<> check_quorum(const ocf::Call& call)
+{
+    const auto has = cluster::PacemakerTools().has_quorum(call.deadline.within(tool_budget));
+    if (has && !*has) {
+        return Error{Errc::refused, "this part of the cluster has no quorum"};
+    }
+    RETURN_IF_ERROR(has);
+    return {};
+}
+
 void confirm_continue(
     const ocf::Call& call, const Settings& settings, const model::ServerFacts& facts)
 {
@@ -173,7 +173,7 @@ members_that_confirm(const ocf::Call& call, const Settings& settings)
     return members;
 }
 
-Result<> check_alone_is_known(const ocf::Call& call, const Settings& settings)
+Result<> check_nodes_answer(const ocf::Call& call)
 {
     const auto others = ask_other_nodes(call);
     RETURN_IF_ERROR(others);
@@ -183,6 +183,12 @@ Result<> check_alone_is_known(const ocf::Call& call, const Settings& settings)
             others->size() == 1 ? "the other node does not answer, and is not fenced yet"
                                 : "most nodes of the cluster do not answer"};
     }
+    return {};
+}
+
+Result<> check_alone_is_known(const ocf::Call& call, const Settings& settings)
+{
+    RETURN_IF_ERROR(check_nodes_answer(call));
     // After the answers: a write of the record that had seemed to fail has arrived by now.
     const auto term =
         TermStore(settings).read_record(call.environment.node, call.deadline.within(tool_budget));

@@ -12,6 +12,9 @@
 
 namespace mmm::mysql {
 
+/// Errors: refused, without quorum; those of Pacemaker's tools.
+Result<> check_quorum(const ocf::Call& call);
+
 /// For each monitor. Confirms in the configuration that this host uses the setting, or withdraws
 /// the confirmation. Also records when this host knows the present writer.
 void confirm_continue(
@@ -21,6 +24,10 @@ void confirm_continue(
 /// host that has not confirmed the setting; those of Pacemaker's tools.
 Result<std::vector<std::string>>
 members_that_confirm(const ocf::Call& call, const Settings& settings);
+
+/// Checks that every node that could promote a host has this node's changes of the configuration.
+/// Errors: refused, with what is missing; those of the tools.
+Result<> check_nodes_answer(const ocf::Call& call);
 
 /// Checks that this host's term says that it commits without a replica, that this node has quorum,
 /// and that no other host can be promoted without reading that term. Errors: refused, with what is

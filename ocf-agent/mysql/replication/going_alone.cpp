@@ -66,6 +66,9 @@ Result<> note_record_to_lift(const std::string& resource)
 
 Result<> record_alone(const ocf::Call& call, const Settings& settings)
 {
+    // A writer that is cut off must not change its copy of the configuration, which would compete
+    // with the other nodes' copy later. Quorum alone does not tell: Corosync notices a cut late.
+    RETURN_IF_ERROR(check_nodes_answer(call));
     RETURN_IF_ERROR(note_record_to_lift(settings.resource));
     const auto recorded = TermStore(settings).amend(
         call.environment.node,

@@ -18,6 +18,7 @@
 #include "ocf-agent/mysql/host/report.h"
 #include "ocf-agent/mysql/memory/cluster_memory.h"
 #include "ocf-agent/mysql/memory/homecoming.h"
+#include "ocf-agent/mysql/memory/outdated_configuration.h"
 #include "ocf-agent/mysql/memory/recorder.h"
 #include "ocf-agent/mysql/replication/admission.h"
 #include "ocf-agent/mysql/replication/client_locks.h"
@@ -91,11 +92,19 @@ bool hear_of_source(const std::string& resource, const std::string& source)
 bool find_writer(const ocf::Call& call, const Settings& settings)
 {
     const auto& resource = call.environment.resource;
-    const auto term = TermStore(settings).read_last(call.deadline);
-    if (!term || !*term || (*term)->writer == call.environment.node) {
-        return term.has_value();
+    const auto terms = TermStore(settings).read(call.deadline);
+    if (!terms) {
+        return false;
     }
-    const auto& writer = (*term)->writer;
+    if (is_configuration_outdated(call, settings, *terms)) {
+        log::failure(request_current_configuration(call));
+        return false;
+    }
+    const auto term = terms->last();
+    if (!term || term->writer == call.environment.node) {
+        return true;
+    }
+    const auto& writer = term->writer;
     if (model::is_outside(writer)) {
         return hear_of_source(resource, writer);
     }
@@ -111,7 +120,7 @@ bool find_writer(const ocf::Call& call, const Settings& settings)
                 " is the writer, and learns it from the cluster's record now"));
         log::failure(change_role(resource, [&](model::Role& role) { role.hears_of(writer); }));
     }
-    return !complete_history(resource, **term);
+    return !complete_history(resource, *term);
 }
 
 /// The notification of a new writer may have been missed: the cluster drops it together with its

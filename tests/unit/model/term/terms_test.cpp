@@ -51,6 +51,16 @@ TEST(TheLastTerm, MayBeOneThatAReleasedVersionHasOnlyToldOf)
     EXPECT_EQ((Terms{{written_first(1, "m1")}, {written_first(5, "m2")}}.last()->writer), "m1");
 }
 
+TEST(AnUnrecordedTerm, IsTheLatestOpeningBehindTheLastRecord)
+{
+    const auto m1 = written_first(4, "m1");
+    EXPECT_EQ((Terms{{m1}, {written_first(5, "m2"), m1}}.unrecorded()), written_first(5, "m2"));
+    EXPECT_FALSE((Terms{{m1}, {m1, written_first(3, "m2")}}.unrecorded()));
+    EXPECT_FALSE((Terms{{m1}}.unrecorded()));
+    EXPECT_FALSE((Terms{{m1}, {record(5, "m2", 0)}}.unrecorded())) << "last() has that term";
+    EXPECT_FALSE((Terms{{}, {m1}}.unrecorded())) << "an operator has removed all records";
+}
+
 TEST(TheNextNumber, IsAboveEveryRecordOpeningAndMove)
 {
     MoveEntry move;

@@ -41,6 +41,7 @@ AgentState a_state()
     state.promise = {5000011, "one doubt", "sql_log_bin is off", true, 5000012, "another"};
     state.ring_tried_at_ms = 5000013;
     state.writer_sought_at_ms = 5000014;
+    state.configuration_requested_at_ms = 5000114;
     state.quarantine_compared_at_ms = 5000015;
     state.login_renewed_at_ms = 5000016;
     return state;
