@@ -15,7 +15,7 @@ mmm_simulated(simulated_agent ocf-agent/mysql
     server/check_settings.cpp
     server/waiting_commits.cpp
     memory/cluster_memory.cpp memory/homecoming.cpp memory/lease_notes.cpp memory/lost_hosts.cpp memory/openings.cpp memory/record_safety.cpp
-    memory/first_commit.cpp memory/recorder.cpp
+    memory/first_commit.cpp memory/outdated_configuration.cpp memory/recorder.cpp
     host/failed_server.cpp host/judge.cpp host/neighbours.cpp host/power_notes.cpp host/progress.cpp
     host/reach.cpp host/report.cpp host/report_check.cpp host/versions.cpp
     recovery/launch.cpp recovery/roll_back.cpp recovery/slow_start.cpp
