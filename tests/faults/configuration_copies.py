@@ -4,7 +4,7 @@
 import os
 import re
 
-from faults.scenario import scenario
+from faults.scenario import BOTH, scenario
 
 REFUSED = "current num_updates is greater than the replacement"
 HEAD_START = 40  # more status updates than a node gets by itself while it joins
@@ -35,7 +35,7 @@ def add_tickets_singly(scene, node, count):
     scene.run_on(node, "nice", "-n", "-15", "sh", "-c", f"for n in $(seq {count}); do {add_tickets(TICKET.format('$n'))}; done")
 
 
-@scenario(moves=1, longest=20, timeouts=True, spoils=True)
+@scenario(moves=1, servers=BOTH, longest=20, timeouts=True, spoils=True)
 def a_former_writer_refuses_the_configuration(scene):
     """The former writer boots with its own configuration under the cluster's epoch, as after a change in a partition, and counts more
     status updates than the DC before it has joined. Pacemaker refuses the DC's copy; the agent gets the copy replaced, and follows."""
