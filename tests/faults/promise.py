@@ -340,6 +340,11 @@ def replication_logs_in_with_a_certificate(scene):
     demand_certificate(scene, "mmm_replication")
     scene.kill(writer)  # the next writer forgets its source
     scene.wait(f"writer={other}")
+    scene.run_on(other, "pcs", "node", "standby", writer)
+    # The agent tries its logins every 30 s.
+    scene.stays(35, "a writer without a source logs in with its certificate",
+                lambda: "login:" not in (scene.attribute(other, "mmm-doubts-mysql") or ""))
+    scene.run_on(other, "pcs", "node", "unstandby", writer)
     scene.wait_back(writer)
     scene.move_to(writer)
     scene.wait("settled")

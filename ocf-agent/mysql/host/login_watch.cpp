@@ -19,6 +19,7 @@
 #include "lib/node/observe.h"
 #include "ocf-agent/mysql/host/report.h"
 #include "ocf-agent/mysql/server/budgets.h"
+#include "ocf-agent/mysql/server/link_tls.h"
 
 #include <sys/stat.h>
 
@@ -32,18 +33,6 @@ namespace {
 constexpr std::int64_t login_interval_ms = 30000;
 /// So that a finding is confirmed, and ends, with the next monitor.
 constexpr std::int64_t retry_interval_ms = 5000;
-
-/// Those of the parameters; else the site's own, which the agent keeps when it points replication.
-model::TlsFiles tls_of_replication(const Settings& settings, const model::ServerFacts& facts)
-{
-    auto files = settings.tls.empty() && facts.link ? facts.link->tls : settings.tls;
-    for (auto* path : {&files.ca, &files.certificate, &files.key}) {
-        if (!path->empty() && !path->starts_with('/')) {
-            *path = cat(settings.datadir, "/", *path);
-        }
-    }
-    return files;
-}
 
 /// One round of logins, and the look at this host's own dates.
 class LoginRound {
@@ -149,11 +138,8 @@ private:
             return;
         }
         try_account(host, *endpoint, accounts_.agent);
-        endpoint->tls = tls_.empty() ? db::Tls::preferred : db::Tls::required;
-        endpoint->tls_ca = tls_.verifies ? tls_.ca : "";
-        endpoint->tls_certificate = tls_.certificate;
-        endpoint->tls_key = tls_.key;
-        try_account(host, *endpoint, accounts_.replication);
+        endpoint->tls = db::Tls::preferred;
+        try_account(host, with_link_tls(*endpoint, tls_), accounts_.replication);
     }
 
     void
@@ -305,12 +291,12 @@ void try_logins(const ocf::Call& call, const Settings& settings, const model::Se
     if (is_first || !accounts) {
         return;
     }
-    log::failure(
-        run_in_background("mmm-logins", {}, [=, tls = tls_of_replication(settings, facts)] {
-            if (const auto lock = lock_logins(settings.resource, Deadline::after({}))) {
-                LoginRound(settings, call.environment.node, tls, *accounts).run();
-            }
-        }));
+    static_cast<void>(remember_link_tls(settings, facts));
+    log::failure(run_in_background("mmm-logins", {}, [=, tls = link_tls_files(settings)] {
+        if (const auto lock = lock_logins(settings.resource, Deadline::after({}))) {
+            LoginRound(settings, call.environment.node, tls, *accounts).run();
+        }
+    }));
 }
 
 } // namespace mmm::mysql

@@ -11,6 +11,7 @@
 #include "lib/node/log_files.h"
 #include "lib/node/observe.h"
 #include "ocf-agent/mysql/server/budgets.h"
+#include "ocf-agent/mysql/server/link_tls.h"
 
 #include <algorithm>
 #include <map>
@@ -110,8 +111,10 @@ Result<bool> renew_login(
     const auto endpoint = endpoint_of(settings, writer);
     RETURN_IF_ERROR(accounts);
     RETURN_IF_ERROR(endpoint);
-    const auto let_in =
-        db::connect_server(*endpoint, accounts->replication, call.deadline.within(entry_budget));
+    const auto let_in = db::connect_server(
+        with_link_tls(*endpoint, link_tls_files(settings)),
+        accounts->replication,
+        call.deadline.within(entry_budget));
     if (!let_in) {
         return false;
     }
@@ -179,7 +182,7 @@ acknowledge_for_replicas(const ocf::Call& call, const Settings& settings, db::Se
     }
     const MoreRoom room(server); // the waiting clients may have taken all of it
     return db::acknowledge_up_to(
-        endpoint_at(settings, *address),
+        with_link_tls(endpoint_at(settings, *address), link_tls_files(settings)),
         accounts->replication,
         place,
         call.deadline.within(entry_budget));
@@ -199,7 +202,7 @@ free_unfinished_dump(const ocf::Call& call, const Settings& settings, db::Server
     const MoreRoom room(server);
     const auto is_gone = [&server] { return !server.has_unfinished_dump().value_or(true); };
     RETURN_IF_ERROR(db::stand_in_for_replica(
-        endpoint_at(settings, *address),
+        with_link_tls(endpoint_at(settings, *address), link_tls_files(settings)),
         accounts->replication,
         is_gone,
         call.deadline.within(entry_budget)));

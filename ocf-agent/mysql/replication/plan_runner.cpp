@@ -14,6 +14,7 @@
 #include "ocf-agent/mysql/replication/fault_point.h"
 #include "ocf-agent/mysql/replication/handover.h"
 #include "ocf-agent/mysql/replication/stop_replication.h"
+#include "ocf-agent/mysql/server/link_tls.h"
 #include "ocf-agent/mysql/server/waiting_commits.h"
 #include "ocf-agent/runtime/open_server.h"
 
@@ -401,19 +402,6 @@ private:
     std::vector<Fd> dropped_files_;
     bool has_opened_ = false;
 };
-
-model::TlsFiles remember_link_tls(const Settings& settings, const model::ServerFacts& facts)
-{
-    auto files = read_host_notes(settings.resource).value_or({}).link_tls;
-    // A new link has no files yet; one that works without them does not need them any more.
-    const auto& link = facts.link;
-    if (link && link->tls != files && (!link->tls.empty() || link->running())) {
-        files = link->tls;
-        log::failure(change_notes(
-            settings.resource, [&](model::HostNotes& notes) { notes.link_tls = files; }));
-    }
-    return settings.tls.empty() ? files : settings.tls;
-}
 
 PlanRun::PlanRun(
     const model::Plan& plan, const ocf::Call& call, const Settings& settings, db::Server& server)

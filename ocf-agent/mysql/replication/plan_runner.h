@@ -61,8 +61,4 @@ private:
 Result<> run_plan(
     const model::Plan& plan, const ocf::Call& call, const Settings& settings, db::Server& server);
 
-/// Keeps the site's TLS settings of the link, for the time when the server has forgotten its
-/// source. Gives the settings for the next link: those of the parameters, or else the site's.
-model::TlsFiles remember_link_tls(const Settings& settings, const model::ServerFacts& facts);
-
 } // namespace mmm::mysql

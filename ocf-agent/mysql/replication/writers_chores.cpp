@@ -18,6 +18,7 @@
 #include "ocf-agent/mysql/replication/plan_runner.h"
 #include "ocf-agent/mysql/replication/writers_survey.h"
 #include "ocf-agent/mysql/server/budgets.h"
+#include "ocf-agent/mysql/server/link_tls.h"
 #include "ocf-agent/mysql/server/waiting_commits.h"
 
 #include <algorithm>
