@@ -74,6 +74,25 @@ Result<model::Transactions> parse_set(const std::string& text, std::string_view 
     return model::Transactions(std::move(*set));
 }
 
+/// Returns, as a GTID set, the transactions of the server `uuid` in the value of gtid_owned. That
+/// value is "UUID[:TAG]:NUMBER#THREAD:NUMBER#THREAD", with nothing between one UUID's last thread
+/// and the next UUID.
+std::string owned_of_server(std::string_view owned, const std::string& uuid)
+{
+    std::vector<std::string> sets;
+    auto found = uuid.empty() ? std::string_view::npos : owned.find(uuid);
+    for (; found != std::string_view::npos; found = owned.find(uuid, found + uuid.size())) {
+        auto& set = sets.emplace_back(uuid);
+        auto at = found + uuid.size();
+        while (at < owned.size() && owned[at] == ':') {
+            const auto end = std::min(owned.find_first_of(":#", at + 1), owned.size());
+            set += owned.substr(at, end - at);
+            at = owned.find_first_not_of("#0123456789", end);
+        }
+    }
+    return join(sets, ",");
+}
+
 Result<model::ReplicationLink> parse_link(const StatusRow& row)
 {
     model::ReplicationLink link;
@@ -287,6 +306,10 @@ Result<model::ServerFacts> parse_mysql_facts(
     auto executed = parse_set(variables.text(0, "gtid_executed"), "gtid_executed");
     RETURN_IF_ERROR(executed);
     facts.executed = std::move(*executed);
+    auto committing = parse_set(
+        owned_of_server(variables.text(0, "gtid_owned"), facts.identity.uuid), "gtid_owned");
+    RETURN_IF_ERROR(committing);
+    facts.committing = std::move(*committing);
     auto purged = parse_set(variables.text(0, "gtid_purged"), "gtid_purged");
     RETURN_IF_ERROR(purged);
     facts.purged = std::move(*purged);

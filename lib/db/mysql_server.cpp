@@ -142,9 +142,11 @@ Result<model::ServerFacts> MysqlServer::read_facts()
     if (!waiting) {
         return std::move(waiting).error().during("reading the state of semi-sync");
     }
+    // gtid_owned stands before gtid_executed, so that a commit between the two reads is not missed.
     auto variables = connection().query(
         cat("SELECT @@global.server_id AS server_id, @@global.server_uuid AS server_uuid,"
             " @@global.read_only AS read_only, @@global.gtid_mode AS gtid_mode,"
+            " @@global.gtid_owned AS gtid_owned,"
             " @@global.gtid_executed AS gtid_executed, @@global.gtid_purged AS gtid_purged",
             cat(", @@global.",
                 dialect_.variable_prefix,

@@ -8,7 +8,7 @@ import time
 
 from faults.host import switch_on
 from faults.outsider import password
-from faults.scenario import AVAILABLE, BOTH, scenario
+from faults.scenario import AVAILABLE, BOTH, MYSQL, scenario
 from support.lab_cluster import PROGRAM
 from support.waiting import patient
 
@@ -266,3 +266,26 @@ def the_writer_crashes_after_a_reset_of_its_log(scene):
     scene.writes_go_on()
     for node in (scene.other, "slave1"):
         scene.run_on(scene.writer_, "mmm_clone", node, "--from", scene.writer_, within=300)
+
+
+def slave_applies_waiting_commits(scene):
+    """Stops the slave's replication. True if the slave has applied several commits that the writer still waits for; the
+    slave's agent may have switched the acknowledgements on again too early for that."""
+    scene.replica_sql("slave1", "STOP REPLICA; SET GLOBAL rpl_semi_sync_slave_enabled = 0; DO SLEEP(0.5); "
+                                "START REPLICA; DO SLEEP(0.5); STOP REPLICA")
+    applied = scene.sql("slave1", "SELECT REPLACE(@@global.gtid_executed, '\\n', '')")
+    beyond = scene.sql(scene.writer_, f"SELECT GTID_SUBTRACT('{applied}', @@global.gtid_executed)")
+    return re.search(r":\d+-\d+$", beyond)
+
+
+@scenario(servers=(MYSQL,), longest=90)
+def the_only_replica_has_a_group_of_waiting_commits(scene):
+    """The slave has applied several commits without acknowledging them, and its server dies. MySQL counts these commits as
+    neither executed nor waiting, except for one. The slave is not quarantined: nobody else can acknowledge them."""
+    scene.cut_replication(scene.other, scene.writer_)
+    try:
+        scene.wait_for("the slave to be ahead of the writer", lambda: slave_applies_waiting_commits(scene))
+        scene.kill("slave1")
+        scene.writes_go_on()
+    finally:
+        scene.heal_replication(scene.other)

@@ -221,6 +221,16 @@ void Database::look_at_semi_sync()
     go_on();
 }
 
+std::vector<Gtid> Database::waiting_gtids() const
+{
+    std::vector<Gtid> gtids;
+    gtids.reserve(waiting_.size());
+    for (const auto& commit : waiting_) {
+        gtids.push_back(log.transactions()[commit.end - 1].gtid);
+    }
+    return gtids;
+}
+
 std::vector<ClientSession> Database::sessions() const
 {
     std::vector<ClientSession> sessions;

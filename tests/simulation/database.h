@@ -105,6 +105,9 @@ public:
 
     [[nodiscard]] std::size_t waiting() const { return waiting_.size(); }
 
+    /// Of the commits that wait.
+    [[nodiscard]] std::vector<Gtid> waiting_gtids() const;
+
     void acknowledged_up_to(std::size_t end);
     /// A replica has come or gone, or a setting has changed.
     void look_at_semi_sync();

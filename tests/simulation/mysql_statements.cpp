@@ -30,12 +30,17 @@ Rows facts(Session& session, std::string_view /*sql*/)
 {
     const auto& database = as_mysql(*session.database);
     const auto server = database.host().server_id;
+    std::string owned;
+    for (const auto& gtid : database.waiting_gtids()) {
+        owned += uuid_of(gtid.server) + ":" + std::to_string(gtid.sequence) + "#1";
+    }
     return one_row(
         {{"server_id", std::to_string(server)},
          {"server_uuid", uuid_of(database.uuid())},
          {"read_only", text_of(database.read_only)},
          {"offline_mode", "0"},
          {"gtid_mode", "ON"},
+         {"gtid_owned", owned},
          {"gtid_executed", database.executed().to_text()}});
 }
 

@@ -23,7 +23,7 @@ Reconciliation reconcile_quarantine(const ReplicaSituation& at)
     const auto& writer = at.writer->facts;
     const auto& self = *at.self.facts;
     const bool lasts = !at.writer->can_be_followed() ||
-                       !self.held().without(self.fed_in).within(writer->executed) ||
+                       !self.held().without(self.fed_in).within(writer->logged()) ||
                        lacks_own_writes(at.self, *at.writer, at.own_term);
     return {lasts ? Chore::nothing : Chore::follow};
 }

@@ -95,15 +95,10 @@ Transactions later_start_of_ring(const HostFacts& writer, const HostFacts& other
                : Transactions();
 }
 
-/// The writer has executed these. With MySQL that is not yet so for a commit that waits for a
-/// replica, and a host that has it may be the one that the writer waits for.
+/// Waiting commits count too: the host that has them may be the replica that the writer waits for.
 bool is_known_to(const HostFacts& writer, const Transactions& has)
 {
-    const auto& facts = *writer.facts;
-    return has.within(facts.executed) ||
-           (facts.family == ServerFamily::mysql &&
-            has.beyond_is_written_by(facts.identity, facts.executed) &&
-            has.count_beyond(facts.executed) <= facts.semi_sync.waiting);
+    return has.within(writer.facts->logged());
 }
 
 /// `self` may not replicate until somebody decided about the `count` transactions `extra`, which it
@@ -141,7 +136,7 @@ Refusal set_apart(
     std::string_view verb,
     std::string_view now)
 {
-    const auto& known = writer.facts->executed;
+    const auto known = writer.facts->logged();
     return set_apart(self, writer, has.beyond(known), has.count_beyond(known), verb, now);
 }
 

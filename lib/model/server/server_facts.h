@@ -118,7 +118,7 @@ struct SemiSync {
     bool replica_enabled = false;   ///< this server acknowledges what it receives
     std::uint64_t timeout_ms = 0;   ///< after this time a commit stops waiting
     unsigned replicas = 0;          ///< connected semi-sync replicas
-    unsigned waiting = 0;           ///< sessions whose commit waits
+    unsigned waiting = 0;           ///< waiting commits; of a group, MySQL counts one
     std::uint64_t acknowledged = 0; ///< commits so far that a replica has acknowledged
     /// MySQL: true if a named channel is receiving. The plugin keeps one state for all channels, so
     /// the channels break each other unless none of them acknowledges.
@@ -137,6 +137,9 @@ struct ServerFacts {
     bool uses_gtid = true;
     /// All executed transactions, whether local or replicated.
     Transactions executed;
+    /// MySQL: the server's own transactions whose commit is under way. The binary log and replicas
+    /// may have them, but MySQL counts them as executed only when a replica has acknowledged them.
+    Transactions committing;
     /// The part of `executed` that the binary log does not have (gtid_purged of MySQL).
     Transactions purged;
     /// The part of `executed` that came by replication channels other than the agent's.
@@ -145,6 +148,9 @@ struct ServerFacts {
     LogPlace binlog_place;
     std::optional<ReplicationLink> link;
     SemiSync semi_sync;
+
+    /// Returns all transactions that a replica may have fetched from this server.
+    [[nodiscard]] Transactions logged() const { return executed.merged_with(committing); }
 
     /// Returns all transactions that are executed, or received and still to be applied.
     [[nodiscard]] Transactions held() const

@@ -61,9 +61,7 @@ why_cut_off(const HostFacts& member, const ServerFacts& writer, const ServerFact
             ", which the writer's binary log does not have (the log was purged, or a dump has set "
             "GTID_PURGED)");
     }
-    // MySQL counts a commit as executed only when a replica has it.
-    const bool has_more = theirs.executed.beyond_has_writes_of(after.identity, after.executed) &&
-                          theirs.executed.count_beyond(after.executed) > after.semi_sync.waiting;
+    const bool has_more = theirs.executed.beyond_has_writes_of(after.identity, after.logged());
     return has_more ? cat(member.name,
                           " has transactions of the writer that are no longer in the writer's "
                           "binary log (RESET MASTER?)")

@@ -108,6 +108,7 @@ bool say_facts(db::Server& server, bool with_relay_log)
     say("semi_sync_timeout", std::to_string(semi_sync.timeout_ms));
     say("semi_sync_clients", std::to_string(semi_sync.replicas));
     say("semi_sync_waiting", std::to_string(semi_sync.waiting));
+    say("logged", facts->logged().to_text());
     say("link", facts->link.has_value());
     if (facts->link) {
         say_link(*facts->link);

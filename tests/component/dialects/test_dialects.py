@@ -259,6 +259,27 @@ class Dialect:
         self.at_writer("acknowledge", "available", 1500)
         self.assertEqual(self.at_writer("facts")["semi_sync_timeout"], "1500")
 
+    def test_every_waiting_commit_counts_as_logged(self):
+        if not (self.semi_sync and self.by_gtid):
+            self.skipTest("needs semi-synchronous replication and GTID")
+        self.at_writer("acknowledge", "lossless", 1000)
+        self.addCleanup(self.at_writer, "stop_acknowledgement")
+        self.at_replica("stop_receiver")
+        wait_until(lambda: self.at_writer("facts")["semi_sync_clients"] == "0", "the replica is gone")
+        logged = [self.at_writer("facts")["logged"]]
+        threads = [threading.Thread(target=write, args=(self.writer,)) for _ in range(2)]
+        try:
+            for thread in threads:
+                thread.start()
+                wait_until(lambda: self.at_writer("facts")["logged"] != logged[-1], "the commit is logged")
+                logged.append(self.at_writer("facts")["logged"])
+            self.assertTrue(all(thread.is_alive() for thread in threads))
+        finally:
+            self.at_replica("start")
+            for thread in filter(threading.Thread.is_alive, threads):
+                thread.join()
+        self.assertEqual(self.at_writer("facts")["executed"], logged[-1])
+
     def test_a_former_writer_waits_for_nobody_and_for_everybody_again_as_the_writer(self):
         if not self.semi_sync:
             return

@@ -232,6 +232,24 @@ TEST(AMysqlServer, ThatTellsNothingIsRefused)
     EXPECT_EQ(facts.error().code, Errc::malformed_input);
 }
 
+TEST(AMysqlServer, ReportsItsOwnCommitsThatAreUnderWay)
+{
+    const auto committing = [](const std::string& owned) {
+        auto values = variables();
+        values["gtid_owned"] = owned;
+        return parse_mysql_facts("9.7.4", mysql_dialect({9, 7, 4}), {rows_of({values}), {}, {}, {}})
+            ->committing.to_text();
+    };
+    const std::string own = uuid_2;
+    const std::string other = uuid_1;
+
+    EXPECT_EQ(committing(""), "");
+    EXPECT_EQ(committing(other + ":12#9"), "");
+    EXPECT_EQ(committing(own + ":5#31:3#7:4#120"), own + ":3-5");
+    EXPECT_EQ(committing(other + ":12#9" + own + ":3#7" + other + ":mytag:2#8"), own + ":3");
+    EXPECT_EQ(committing(own + ":3#7" + own + ":mytag:1#8:2#9"), own + ":3:mytag:1-2");
+}
+
 TEST(AMysqlServer, WithASetThatCannotBeReadIsRefused)
 {
     auto broken = variables();

@@ -68,6 +68,17 @@ TEST_F(AFollower, LeavesItsQuarantineOnlyWhenTheWriterHasItsTransactions)
     EXPECT_EQ(chore(), Chore::follow);
 }
 
+TEST_F(AFollower, LeavesItsQuarantineWhenItHasOnlyTheWritersWaitingCommits)
+{
+    const std::string writers = "00000000-0000-0000-0000-000000000001:";
+    at_.role.quarantine = "it has more";
+    at_.self = Host("s1").has_set(writers + "1-104");
+    at_.writer = Host("m1").has_set(writers + "1-100").open();
+    EXPECT_EQ(chore(), Chore::nothing);
+    at_.writer->facts->committing = *Transactions::parse(writers + "101-104");
+    EXPECT_EQ(chore(), Chore::follow);
+}
+
 TEST_F(AFollower, TellsItsBoundAsABystanderAndTakesItBackBeforeItAcknowledges)
 {
     at_.role.bystander = "it is delayed";

@@ -419,10 +419,12 @@ TEST(WhatASlaveOfMysqlWrote, IsNoDivergence)
 TEST(WhatTheWritersCommitsWaitFor, IsNoDivergence)
 {
     const std::string writers = "00000000-0000-0000-0000-000000000002:";
-    const HostFacts s1 = Host("s1").has_set(writers + "1-101");
+    const HostFacts s1 = Host("s1").has_set(writers + "1-104");
     HostFacts m2 = Host("m2").has_set(writers + "1-100").open();
-    EXPECT_TRUE(std::holds_alternative<Refusal>(plan_follow(s1, m2)));
-    m2.facts->semi_sync.waiting = 1;
+    m2.facts->semi_sync.waiting = 1; // MySQL counts only the leader of a group commit
+    m2.facts->committing = *Transactions::parse(writers + "101-103");
+    EXPECT_EQ(std::get<Refusal>(plan_follow(s1, m2)).extra, writers + "104");
+    m2.facts->committing = *Transactions::parse(writers + "101-104");
     EXPECT_TRUE(std::holds_alternative<Plan>(plan_follow(s1, m2)));
     const HostFacts others = Host("s1").has_set("00000000-0000-0000-0000-000000000001:1");
     EXPECT_TRUE(std::holds_alternative<Refusal>(plan_follow(others, m2)));
