@@ -87,7 +87,8 @@ def maintenance_mode_and_back(scene):
 def the_writer_dies_in_maintenance_mode(scene):
     """Nobody is promoted while the cluster looks away; afterwards writes come back and nothing is lost."""
     scene.run_on("M1", "pcs", "property", "set", "maintenance-mode=true")
-    scene.run_on("M1", "crm_resource", "--wait", "--timeout", "60")
+    # In maintenance mode, crm_resource --wait never ends if a monitor's failure is on record.
+    scene.wait_for("the monitors to end", lambda: 'id="mysql_monitor_' not in scene.run_on("M1", "cibadmin", "-Q", "-o", "status"))
     scene.kill(scene.writer_)
     scene.stays(5, "nobody opens", lambda: scene.sql(scene.other, "SELECT @@global.read_only") == "1")
     scene.run_on("M1", "pcs", "property", "unset", "maintenance-mode")

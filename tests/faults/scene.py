@@ -241,8 +241,14 @@ class Scene(LabCluster):
         verdict = self.verdict_on(node)
         if verdict == "ONLINE" and node in (self.writer_, self.other) and self.attribute(node, "master-mysql") is None:
             return None  # the state from before a quick restart: only the score is taken back at once
-        waits = verdict == "AWAITING_RECOVERY"
-        return verdict if not waits or (self.attribute(node, "mmm-reason-mysql") and not self.set_online_if_flapping(node)) else None
+        if verdict != "AWAITING_RECOVERY":
+            return verdict
+        # The reason is read last: the wait of a flapping host ends by itself when the host becomes the writer.
+        return verdict if not self.set_online_if_flapping(node) and self.is_kept_apart(node) else None
+
+    def is_kept_apart(self, node):
+        reason = self.attribute(node, "mmm-reason-mysql")
+        return reason and not reason.startswith("flapping: ")
 
     def wait_back(self, node, within=120):
         """The host serves again, or is kept apart: then it is rebuilt in the end."""

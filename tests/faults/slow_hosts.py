@@ -19,18 +19,11 @@ def slow_fencing(scene):
     scene.lab("fencing", "0")
 
 
-@contextlib.contextmanager
-def long_token(scene, token_ms=10000, voters=()):
-    def set_token(milliseconds):
-        for node in (*scene.nodes, *voters):
-            scene.shell(node, f"sed -i -E 's/^( *token:).*/\\1 {milliseconds}/' /etc/corosync/corosync.conf")
-        scene.shell(scene.nodes[-1], "corosync-cfgtool -R")
-    usual = int(scene.shell(scene.nodes[-1], "corosync-cmapctl -g totem.token").split()[-1])
-    set_token(token_ms)
-    yield
-    # In two steps: an idle member holds the token for a fifth of the former time-out, and must not outlast the new one.
-    set_token(3200)
-    set_token(usual)
+def lengthen_token(scene, token_ms=10000, voters=()):
+    """Spoils the lab: a running Corosync can lose its quorum when the time-out is lowered again."""
+    for node in (*scene.nodes, *voters):
+        scene.shell(node, f"sed -i -E 's/^( *token:).*/\\1 {token_ms}/' /etc/corosync/corosync.conf")
+    scene.shell(scene.nodes[-1], "corosync-cfgtool -R")
 
 
 @contextlib.contextmanager
@@ -54,16 +47,15 @@ def serves_readers(scene, node):
     return scene.attribute(node, "mmm-state-mysql") == "ONLINE" and "192.168.0.7" in scene.shell(node, "ip -4 address")
 
 
-@scenario(moves=1, longest=45)
+@scenario(moves=1, longest=45, spoils=True)
 def replicas_outlast_a_slow_corosync(scene):
     """The writer's host is lost, and Corosync lists the host for another 22 s. The replicas stay ONLINE."""
-    with long_token(scene):
-        with never_logs(scene, (scene.other, "slave1"), "to REPLICATION_FAIL"):
-            scene.power(scene.writer_, "off")
-            scene.wait(f"writer={scene.other}")
-            scene.writes_go_on()
-        switch_on(scene, scene.writer_)
-        scene.rebuild_kept_apart()
+    lengthen_token(scene)
+    with never_logs(scene, (scene.other, "slave1"), "to REPLICATION_FAIL"):
+        scene.power(scene.writer_, "off")
+        scene.wait(f"writer={scene.other}")
+        scene.writes_go_on()
+    switch_on(scene, scene.writer_)
 
 
 @scenario(moves=1, servers=BOTH, longest=45)

@@ -10,7 +10,7 @@ from faults.commits import metric
 from faults.host import switch_on
 from faults.scenario import ANY, BOTH, LOSSLESS, MARIADB, enter_again
 from faults.scene import LabError
-from faults.slow_hosts import long_token, slow_fencing
+from faults.slow_hosts import lengthen_token, slow_fencing
 from mmmlab.topology import ARBITER
 from support.waiting import patient
 
@@ -93,7 +93,8 @@ def cut_off_the_writer(scene):
 
     before = records_of_being_alone()
     # The old writer sees its commits wait before it loses quorum, and is fenced well after that.
-    with long_token(scene, 4000, [ARBITER]), slow_fencing(scene):
+    lengthen_token(scene, 4000, [ARBITER])
+    with slow_fencing(scene):
         scene.net(scene.writer_, "cut")
         with scene.session(scene.writer_, "INSERT INTO app.writes (run, seq, server) VALUES (0, 0, 0)"):  # a commit that waits
             scene.wait(f"writer={scene.other}")
