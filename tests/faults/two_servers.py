@@ -173,12 +173,15 @@ def a_host_has_not_confirmed(scene):
     await_two_copies(scene)
     scene.signal(scene.other, "STOP", "pacemaker-execd")  # no monitor confirms it again
     scene.run_on(scene.writer_, "pcs", "node", "attribute", scene.other, "mmm-continue-mysql=")
+    starts, hangs = map(scene.lab("logs", scene.other).count, ("watching the server", "the server did not answer within"))
     scene.freeze(scene.other)
+    scene.logs(scene.other, "the server did not answer within", before=hangs)
     scene.why_says("is not in force", scene.other)
     scene.why_says("commits wait")
     assert not is_alone_on_record(scene, scene.writer_)
     scene.thaw(scene.other)
     scene.signal(scene.other, "CONT", "pacemaker-execd")
+    scene.logs(scene.other, "watching the server", before=starts)  # until the restart, the state is still ONLINE
     scene.wait_back(scene.other)
     await_two_copies(scene)
 
