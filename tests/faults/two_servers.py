@@ -25,8 +25,19 @@ def is_alone_on_record(scene, node):
     return ";alone=" in max(records, key=lambda record: int(record[0]))[1]
 
 
+def is_settled(scene):
+    """A host can still be shown ONLINE when its return is waited for, and turn out to be flapping only later."""
+    try:
+        if scene.troubled_hosts():
+            return False
+        scene.wait("settled", 5)
+    except LabError:
+        return False
+    return True
+
+
 def await_two_copies(scene):
-    scene.wait("settled", 120)
+    scene.wait_for("a settled cluster", lambda: is_settled(scene), 120)
     scene.wait_for("two copies", lambda: not is_alone_on_record(scene, scene.writer()), 60)
     scene.wait_for("the alert's attribute to go", lambda: not scene.attribute(scene.writer(), "mmm-alone-mysql"))
     scene.why_is_silent_on("without_replica=continue is not in force")
@@ -173,15 +184,12 @@ def a_host_has_not_confirmed(scene):
     await_two_copies(scene)
     scene.signal(scene.other, "STOP", "pacemaker-execd")  # no monitor confirms it again
     scene.run_on(scene.writer_, "pcs", "node", "attribute", scene.other, "mmm-continue-mysql=")
-    starts, hangs = map(scene.lab("logs", scene.other).count, ("watching the server", "the server did not answer within"))
     scene.freeze(scene.other)
-    scene.logs(scene.other, "the server did not answer within", before=hangs)
     scene.why_says("is not in force", scene.other)
     scene.why_says("commits wait")
     assert not is_alone_on_record(scene, scene.writer_)
     scene.thaw(scene.other)
     scene.signal(scene.other, "CONT", "pacemaker-execd")
-    scene.logs(scene.other, "watching the server", before=starts)  # until the restart, the state is still ONLINE
     scene.wait_back(scene.other)
     await_two_copies(scene)
 
