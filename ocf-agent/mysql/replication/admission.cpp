@@ -182,7 +182,7 @@ acknowledge_for_replicas(const ocf::Call& call, const Settings& settings, db::Se
     }
     const MoreRoom room(server); // the waiting clients may have taken all of it
     return db::acknowledge_up_to(
-        with_link_tls(endpoint_at(settings, *address), link_tls_files(settings)),
+        endpoint_at(settings, *address),
         accounts->replication,
         place,
         call.deadline.within(entry_budget));
@@ -202,7 +202,7 @@ free_unfinished_dump(const ocf::Call& call, const Settings& settings, db::Server
     const MoreRoom room(server);
     const auto is_gone = [&server] { return !server.has_unfinished_dump().value_or(true); };
     RETURN_IF_ERROR(db::stand_in_for_replica(
-        with_link_tls(endpoint_at(settings, *address), link_tls_files(settings)),
+        endpoint_at(settings, *address),
         accounts->replication,
         is_gone,
         call.deadline.within(entry_budget)));
