@@ -7,7 +7,7 @@ import json
 
 from faults.everyday.own_log import follows_on
 from faults.host import switch_on
-from faults.scenario import BOTH, scenario
+from faults.scenario import BOTH, LOSSLESS, scenario
 
 FENCING_SECONDS = 20
 
@@ -47,7 +47,7 @@ def serves_readers(scene, node):
     return scene.attribute(node, "mmm-state-mysql") == "ONLINE" and "192.168.0.7" in scene.shell(node, "ip -4 address")
 
 
-@scenario(moves=1, longest=45, spoils=True)
+@scenario(moves=1, longest=45, spoils=True, lab=(*LOSSLESS, "--param", "lease=25"))  # a lease that suits the long token
 def replicas_outlast_a_slow_corosync(scene):
     """The writer's host is lost, and Corosync lists the host for another 22 s. The replicas stay ONLINE."""
     lengthen_token(scene)
