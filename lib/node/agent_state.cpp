@@ -84,6 +84,7 @@ void list_cached_fields(auto& table, auto& state)
 void list_watch_fields(auto& table, auto& state)
 {
     table.field("survey.executed", state.writer_watch.executed);
+    table.field("survey.reset", state.writer_watch.was_log_reset);
     table.field("survey.of", state.writer_watch.surveyed);
     table.field("survey.listed_at_ms", state.writer_watch.listed_at_ms);
     table.field("survey.known_hosts", state.writer_watch.known_hosts);

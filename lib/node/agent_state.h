@@ -100,6 +100,7 @@ struct UntoldMove {
 struct WriterWatch {
     /// The writer's GTID set at the last check. A smaller set means that the binary log was reset.
     std::string executed = {};
+    bool was_log_reset = false; ///< during this term
     /// At the last survey: how many replicas acknowledged, who read the log, and what was purged.
     std::string surveyed = {};
     std::int64_t listed_at_ms = 0; ///< of uptime

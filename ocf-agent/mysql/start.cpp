@@ -143,9 +143,10 @@ Result<> settle_late(
     std::optional<pid_t> running)
 {
     const auto writer = read_agent_state(call.environment.resource).role.writer;
-    RETURN_IF_ERROR(welcome(call, settings, server, running, writer));
+    const auto term = welcome(call, settings, server, running, writer);
+    RETURN_IF_ERROR(term);
     if (writer.empty()) {
-        apply_what_was_received(call, settings, server);
+        apply_after_start(call, settings, server, *term ? (*term)->writer : "", true);
     }
     RETURN_IF_ERROR(look_and_judge(call, settings, {}));
     return {};
@@ -184,7 +185,7 @@ Outcome start_server(const ocf::Call& call, const Settings& settings)
     if (!term) {
         return Outcome::failure(term.error());
     }
-    apply_what_was_received(call, settings, **server);
+    apply_after_start(call, settings, **server, *term ? (*term)->writer : "", false);
     follow_known_writer(call, settings, **server, *term);
     start_mond(call, true);
     return Outcome::success();

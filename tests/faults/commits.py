@@ -255,17 +255,40 @@ def reset_the_writers_log(scene):
     scene.wait_for("the gap on record", lambda: "broken_log=" in scene.run_on("slave1", "pcs", "node", "attribute"))
 
 
-@scenario(servers=BOTH, lab=AVAILABLE, longest=60, spoils=True)
-def the_writer_crashes_after_a_reset_of_its_log(scene):
-    """After RESET MASTER the replicas are known to lack writes, and the writer's server is killed: the cluster waits for that
-    server, which opens again with everything. The replicas are cloned."""
-    reset_the_writers_log(scene)
+def crash_and_clone_the_replicas(scene):
     scene.kill(scene.writer_)
     scene.logs(scene.other, "s to come back first")
     scene.wait(f"writer={scene.writer_}")
     scene.writes_go_on()
     for node in (scene.other, "slave1"):
         scene.run_on(scene.writer_, "mmm_clone", node, "--from", scene.writer_, within=300)
+    scene.why_is_silent_on("binary log")
+
+
+@scenario(servers=BOTH, lab=AVAILABLE, longest=60, spoils=True)
+def the_writer_crashes_after_a_reset_of_its_log(scene):
+    """After RESET MASTER the replicas are known to lack writes, and the writer's server is killed: the cluster waits for that
+    server, which opens again with everything. The replicas are cloned."""
+    reset_the_writers_log(scene)
+    crash_and_clone_the_replicas(scene)
+
+
+def highest_gtid_number(scene, node):
+    gtids = scene.sql(node, "SELECT @@global.gtid_binlog_pos" if scene.is_mariadb else "SELECT @@global.gtid_executed")
+    return max(map(int, re.findall(r"[-:](\d+)(?:,|$)", gtids)), default=0)
+
+
+@scenario(servers=BOTH, lab=AVAILABLE, longest=60, spoils=True)
+def the_writer_reuses_its_gtids_after_a_reset(scene):
+    """After RESET MASTER the writer's new GTIDs pass those of the replicas, which then look up to date. The warning stays,
+    and the cluster still waits for the writer's killed server. The clones end the warning."""
+    reset_the_writers_log(scene)
+    reused = max(highest_gtid_number(scene, node) for node in (scene.other, "slave1"))
+    while highest_gtid_number(scene, scene.writer_) <= reused:
+        scene.sql(scene.writer_, "DROP TABLE IF EXISTS app.none; " * 500)
+    scene.why_says(scene.other, "has used the same GTIDs for new transactions")
+    scene.stays(8, "the gap on record", lambda: "broken_log=" in scene.run_on("slave1", "pcs", "node", "attribute"))
+    crash_and_clone_the_replicas(scene)
 
 
 def slave_applies_waiting_commits(scene):

@@ -4,6 +4,7 @@
 from support.lab_cluster import LabError
 
 from faults.host import switch_on
+from faults.process import FAULT_POINT
 from faults.scenario import BOTH, scenario
 
 
@@ -45,6 +46,22 @@ def the_candidate_dies_during_a_failover(scene):
     for node in (scene.writer_, scene.other):
         scene.wait_back(node)
     scene.writes_go_on()
+
+
+@scenario(moves=1, servers=BOTH, longest=60)
+def the_candidate_fails_before_it_reports_the_failover(scene):
+    """The writer's host is lost, and the other master's agent is killed when its server has just become writable. That
+    master is promoted again, and the history shows the change of writer."""
+    killed = "ended at the fault point promote:4"
+    before = scene.lab("logs", scene.other).count(killed)
+    scene.cut_replication("slave1", scene.writer_)  # with nothing to fetch, the server is writable after step 4 at the latest
+    scene.writes_for(1)
+    scene.shell(scene.other, f"echo promote:4 > {FAULT_POINT}")
+    scene.power(scene.writer_, "off")
+    scene.logs(scene.other, killed, before=before)
+    scene.heal_replication("slave1")
+    scene.writes_go_on(120)
+    switch_on(scene, scene.writer_)
 
 
 @scenario(moves=range(0, 3), servers=BOTH, longest=40)

@@ -355,6 +355,20 @@ settled_move(const std::vector<HistoryEntry>& history, const std::string& host, 
     return std::nullopt;
 }
 
+std::string writer_before(const MoveEntry& move, const std::vector<HistoryEntry>& history)
+{
+    const MoveEntry* last = nullptr;
+    for (const auto& entry : history) {
+        if (const auto* earlier = std::get_if<MoveEntry>(&entry);
+            earlier != nullptr && !is_same_move(move, *earlier)) {
+            last = earlier;
+        }
+    }
+    const bool follows_untold_term =
+        move.from == move.to && last != nullptr && last->number + 1 < move.number;
+    return follows_untold_term ? last->to : move.from;
+}
+
 bool has_move(const std::vector<HistoryEntry>& history, const MoveEntry& move)
 {
     return std::ranges::any_of(history, [&move](const HistoryEntry& entry) {

@@ -88,6 +88,11 @@ std::string add_to_history(std::string_view text, const HistoryEntry& entry, std
 std::optional<MoveEntry>
 settled_move(const std::vector<HistoryEntry>& history, const std::string& host, std::uint64_t own);
 
+/// Returns the host that the history should name as the writer before `move`. That is `move.from`,
+/// unless `move.to` follows itself after a term that ended before it was reported: the history
+/// would then never show that the writer has changed.
+std::string writer_before(const MoveEntry& move, const std::vector<HistoryEntry>& history);
+
 /// True if the history contains this same move.
 bool has_move(const std::vector<HistoryEntry>& history, const MoveEntry& move);
 

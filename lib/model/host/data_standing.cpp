@@ -45,6 +45,7 @@ void list_comparison_fields(auto& table, auto& comparison)
     table.field_if_set(
         "tables", comparison.differing, FieldFormat{print_table_names, parse_table_names});
     table.field_if_set("more", comparison.has_more);
+    table.field_if_set("reset", comparison.has_reused_gtids);
 }
 
 void list_crash_fields(auto& table, auto& crash)
@@ -102,6 +103,12 @@ std::string crash_attribute(std::string_view resource)
 
 std::string describe_difference(const LastComparison& comparison)
 {
+    if (comparison.has_reused_gtids) {
+        return cat(
+            "its data differs from ",
+            comparison.reference,
+            ", which has reset its binary log and has used the same GTIDs for new transactions");
+    }
     auto names = comparison.differing;
     if (comparison.has_more) {
         names.emplace_back("further tables");

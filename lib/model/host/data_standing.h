@@ -20,7 +20,8 @@ enum class DataResult {
 
 std::string_view to_text(DataResult result);
 
-/// The last result of "mmm_control compare" for a host.
+/// The last result of "mmm_control compare" for a host, or the writer's own finding that the host's
+/// data differs.
 struct LastComparison {
     std::int64_t at = 0;   ///< seconds since the epoch, when the comparison began
     std::string reference; ///< the writer, or a standby's source
@@ -28,6 +29,9 @@ struct LastComparison {
     /// The first few tables and other objects that differ.
     std::vector<std::string> differing = {};
     bool has_more = false; ///< further objects differ
+    /// True if the reference has reset its binary log, and reuses GTIDs that the host already has.
+    /// The host skips those transactions, and GTID sets stop showing that after a while.
+    bool has_reused_gtids = false;
 
     [[nodiscard]] std::string to_text() const;
     /// Empty for an attribute that is not set, or damaged.

@@ -48,10 +48,51 @@ bool may_hide_stranger(const WriterSurvey& survey)
     return !foreign.empty() && !adds_up;
 }
 
-/// Empty when the writer's log continues what the member has.
-std::string
-why_cut_off(const HostFacts& member, const ServerFacts& writer, const ServerFacts& after)
+bool is_ahead_of_log(const HostFacts& member, const ServerFacts& writer)
 {
+    return member.facts &&
+           member.facts->executed.beyond_has_writes_of(writer.identity, writer.logged());
+}
+
+std::string describe_reset(const std::string& host)
+{
+    return cat(
+        host,
+        " has transactions of the writer that are no longer in the writer's binary log (RESET "
+        "MASTER?)");
+}
+
+/// Once the writer's new GTIDs have passed those of a host, the host looks like a healthy replica,
+/// so the finding must go on record before. A reset of all hosts while nobody writes reuses
+/// nothing.
+std::vector<std::string> find_reused_gtids(const WriterSurvey& survey)
+{
+    const auto& writer = survey.after;
+    std::vector<std::string> hosts;
+    if (!survey.was_log_reset || !writer.executed.beyond_has_writes_of(writer.identity, {})) {
+        return hosts;
+    }
+    auto unseen = survey.other_masters;
+    for (const auto& member : survey.members) {
+        std::erase(unseen, member.name);
+        if (!member.facts) {
+            unseen.push_back(member.name);
+        } else if (
+            is_ahead_of_log(member, writer) && !contains(survey.with_reused_gtids, member.name)) {
+            hosts.push_back(member.name);
+        }
+    }
+    // Only with the first finding: later a host may be down because it is being cloned.
+    if (!hosts.empty() && survey.with_reused_gtids.empty()) {
+        hosts.insert(hosts.end(), unseen.begin(), unseen.end());
+    }
+    return hosts;
+}
+
+/// Empty when the writer's log continues what the member has.
+std::string why_cut_off(const HostFacts& member, const WriterSurvey& survey)
+{
+    const auto& writer = *survey.self.facts;
     const auto& theirs = *member.facts;
     if (const auto purged = writer.purged.ahead_of(theirs.held()); !purged.empty()) {
         return cat(
@@ -61,11 +102,9 @@ why_cut_off(const HostFacts& member, const ServerFacts& writer, const ServerFact
             ", which the writer's binary log does not have (the log was purged, or a dump has set "
             "GTID_PURGED)");
     }
-    const bool has_more = theirs.executed.beyond_has_writes_of(after.identity, after.logged());
-    return has_more ? cat(member.name,
-                          " has transactions of the writer that are no longer in the writer's "
-                          "binary log (RESET MASTER?)")
-                    : std::string();
+    return is_ahead_of_log(member, survey.after) || contains(survey.with_reused_gtids, member.name)
+               ? describe_reset(member.name)
+               : std::string();
 }
 
 bool has_all_of(const HostFacts& member, const HostFacts& writer)
@@ -120,7 +159,7 @@ WriterFindings judge_survey(const WriterSurvey& survey)
         if (!member.facts) {
             continue;
         }
-        const auto why = why_cut_off(member, *survey.self.facts, survey.after);
+        const auto why = why_cut_off(member, survey);
         if (why.empty()) {
             is_any_continued = true;
             findings.is_covered = findings.is_covered || has_all_of(member, survey.self);
@@ -132,6 +171,14 @@ WriterFindings judge_survey(const WriterSurvey& survey)
     }
     if (is_any_continued) {
         findings.broken_log = "";
+    }
+    findings.newly_with_reused_gtids = find_reused_gtids(survey);
+    // No healthy slave can help such a master, which would not ask for what it seems to have.
+    for (const auto& master : survey.other_masters) {
+        if (contains(survey.with_reused_gtids, master) ||
+            contains(findings.newly_with_reused_gtids, master)) {
+            findings.broken_log = describe_reset(master);
+        }
     }
     return findings;
 }

@@ -22,6 +22,13 @@ struct WriterSurvey {
     std::vector<std::string> readers;
     /// The names and addresses of all hosts of the cluster.
     std::vector<std::string> known_hosts;
+    /// The other masters, including those that are not members now.
+    std::vector<std::string> other_masters = {};
+    /// True if the writer's GTID set has shrunk during this term.
+    bool was_log_reset = false;
+    /// The hosts that are on record as having GTIDs that the writer has reused
+    /// (LastComparison::has_reused_gtids).
+    std::vector<std::string> with_reused_gtids = {};
 };
 
 struct WriterFindings {
@@ -29,8 +36,10 @@ struct WriterFindings {
     std::string strangers;
     /// For each member that cannot continue from the writer's binlog: why, and what to do.
     std::vector<std::string> cut_off;
-    /// WriterRecord::broken_log: no member can continue from the writer's binlog. No value if no
-    /// member has answered.
+    /// The hosts to add to WriterSurvey::with_reused_gtids.
+    std::vector<std::string> newly_with_reused_gtids;
+    /// WriterRecord::broken_log: no member can continue from the writer's binlog, or the other
+    /// master has reused GTIDs. No value if that is unknown, because no member has answered.
     std::optional<std::string> broken_log;
     /// True if a member that can be a source has everything the writer had before the survey.
     bool is_covered = false;

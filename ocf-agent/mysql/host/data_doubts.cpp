@@ -58,4 +58,40 @@ CachedDifference ask_for_difference(
     return {configuration, comparison && comparison->result == model::DataResult::differs};
 }
 
+Result<> note_reused_gtids(const ocf::Call& call, const std::vector<std::string>& hosts)
+{
+    const model::LastComparison finding{
+        .at = wall_clock(),
+        .reference = call.environment.node,
+        .result = model::DataResult::differs,
+        .has_reused_gtids = true};
+    for (const auto& host : hosts) {
+        log::warning(cat(host, ": ", model::describe_difference(finding), "; mmm_clone ", host));
+        RETURN_IF_ERROR(cluster::PacemakerTools().set_permanent_attribute(
+            model::comparison_attribute(call.environment.resource),
+            finding.to_text(),
+            host,
+            call.deadline.within(tool_budget)));
+    }
+    return {};
+}
+
+Result<std::vector<std::string>>
+read_reused_gtids(const ocf::Call& call, const std::vector<std::string>& hosts)
+{
+    std::vector<std::string> found;
+    for (const auto& host : hosts) {
+        const auto text = cluster::PacemakerTools().read_permanent_attribute(
+            model::comparison_attribute(call.environment.resource),
+            host,
+            call.deadline.within(tool_budget));
+        RETURN_IF_ERROR(text);
+        const auto last = model::LastComparison::parse(*text);
+        if (last && last->has_reused_gtids && last->reference == call.environment.node) {
+            found.push_back(host);
+        }
+    }
+    return found;
+}
+
 } // namespace mmm::mysql

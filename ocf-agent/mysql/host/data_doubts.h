@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
-// The agent's part in what the cluster knows about this host's rows
+// The agent's part in what the cluster knows about the hosts' rows
 // (lib/model/host/data_standing.h).
 #pragma once
 
@@ -9,6 +9,7 @@
 #include "ocf-agent/runtime/agent.h"
 
 #include <string>
+#include <vector>
 
 namespace mmm::mysql {
 
@@ -19,5 +20,13 @@ void note_unchecked_crash(const ocf::Call& call, const Settings& settings);
 /// Asks the cluster only if `configuration`, a configuration_stamp(), is not that of `known`.
 CachedDifference ask_for_difference(
     const ocf::Call& call, const CachedDifference& known, const std::string& configuration);
+
+/// For the writer: records that it has reused GTIDs that these hosts have. The record lasts until a
+/// host gets new data, or "mmm_control compare" finds the host's data equal.
+Result<> note_reused_gtids(const ocf::Call& call, const std::vector<std::string>& hosts);
+
+/// Returns those of `hosts` for which this host has made that record.
+Result<std::vector<std::string>>
+read_reused_gtids(const ocf::Call& call, const std::vector<std::string>& hosts);
 
 } // namespace mmm::mysql

@@ -210,6 +210,7 @@ void tell_move(const Settings& settings, const model::WriterRecord& term, const 
     const auto soon = Deadline::after(tell_budget);
     auto told = TermStore(settings).tell_opening(term, soon);
     auto entry = whole_entry_of(term, move, memory, soon);
+    entry.from = model::writer_before(entry, config::HistoryFile(resource).read().value_or({}));
     if (entry.interruption_ms && model::commits_need_replica(term.durability)) {
         log::failure(run_in_background("mmm-recorder", {}, [=] {
             finish_move(settings, term, entry, std::max(term.opened_at_ms, move.opened_at_ms));

@@ -6,6 +6,7 @@
 #include "lib/base/cat.h"
 #include "lib/base/clock.h"
 #include "lib/base/log.h"
+#include "lib/base/text.h"
 #include "lib/base/wait.h"
 #include "lib/model/following/follow_by_gtid.h"
 #include "lib/model/host/host_progress.h"
@@ -131,7 +132,7 @@ Result<> go_on_in_background(
     return end_salvage_in_time(call, settings, progress);
 }
 
-/// The host that is to be the writer has it, applied or not.
+/// True if the host answers and has the transactions, applied or not.
 bool is_held_by(
     const ocf::Call& call,
     const Settings& settings,
@@ -205,6 +206,27 @@ void apply_what_was_received(
                          .during("could not apply the transactions received before the restart")
                          .message);
     }
+}
+
+void apply_after_start(
+    ocf::Call call,
+    const Settings& settings,
+    db::Server& server,
+    const std::string& last_writer,
+    bool is_late)
+{
+    // The cluster counts a host as promoted whose promotion was refused, perhaps for want of this
+    // very relay log. No further promotion, and so no notification, follows a refusal.
+    auto& lists = call.environment.lists;
+    const bool may_live =
+        is_late || (contains(lists.promoted, last_writer) && !contains(lists.stop, last_writer));
+    const bool is_certain = !is_late && may_live && !contains(lists.demote, last_writer);
+    if (is_certain || last_writer.empty() || model::is_outside(last_writer)) {
+        apply_what_was_received(call, settings, server);
+        return;
+    }
+    lists.promoted.clear();
+    apply_what_was_received(call, settings, server, may_live ? last_writer : "");
 }
 
 Result<> end_salvage_in_time(

@@ -25,6 +25,15 @@ void apply_what_was_received(
     db::Server& server,
     const std::string& next_writer = {});
 
+/// The same for a server that has just started. `last_writer` is empty if there has been none.
+/// `is_late`: the start has taken so long that the cluster's notification is outdated.
+void apply_after_start(
+    ocf::Call call,
+    const Settings& settings,
+    db::Server& server,
+    const std::string& last_writer,
+    bool is_late);
+
 /// Waits in the background until the relay log from before the restart is applied. Then makes this
 /// host ready to be promoted or to replicate.
 Result<> end_salvage_in_time(

@@ -13,11 +13,13 @@
 #include "lib/node/observe.h"
 #include "lib/node/server_connections.h"
 #include "lib/node/term_store.h"
+#include "ocf-agent/mysql/host/data_doubts.h"
 #include "ocf-agent/mysql/host/report.h"
 #include "ocf-agent/mysql/server/budgets.h"
 
 #include <algorithm>
 #include <chrono>
+#include <iterator>
 #include <set>
 
 namespace mmm::mysql {
@@ -36,18 +38,18 @@ model::Durability durability_in_force(const Settings& settings, const model::Sem
                : model::Durability::available;
 }
 
-/// Asks the hosts that report to the cluster. `known_hosts` grows by their names and addresses.
+/// Asks the hosts that report to the cluster. `watch` learns their names and addresses.
 Result<model::WriterSurvey> ask_members(
     const ocf::Call& call,
     const Settings& settings,
     db::Server& server,
     const model::HostFacts& self,
-    std::string& known_hosts)
+    WriterWatch& watch)
 {
     const auto addresses = cluster::PacemakerTools().read_attribute_of_all(
         model::ReportAttributes(settings.resource).address, call.deadline.within(hearsay_budget));
     RETURN_IF_ERROR(addresses);
-    model::WriterSurvey survey{self, {}, {}, {}, split(known_hosts)};
+    model::WriterSurvey survey{self, {}, {}, {}, split(watch.known_hosts)};
     survey.self.address = host_address(settings, self.name).value_or({});
     const auto know = [&](const std::string& name) {
         if (!name.empty() && !contains(survey.known_hosts, name)) {
@@ -69,7 +71,19 @@ Result<model::WriterSurvey> ask_members(
             members.push_back(host);
         }
     }
-    known_hosts = join(survey.known_hosts, " ");
+    watch.known_hosts = join(survey.known_hosts, " ");
+    survey.other_masters = settings.masters;
+    std::erase(survey.other_masters, self.name);
+    survey.was_log_reset = watch.was_log_reset;
+    auto suspects = survey.other_masters; // only a master's record decides a failover
+    if (survey.was_log_reset) {
+        std::ranges::copy_if(members, std::back_inserter(suspects), [&](const auto& host) {
+            return !settings.is_master(host);
+        });
+    }
+    auto recorded = read_reused_gtids(call, suspects);
+    RETURN_IF_ERROR(recorded);
+    survey.with_reused_gtids = *std::move(recorded);
     survey.members = observe_hosts(settings, members, call.deadline.within(members_budget));
     auto after = server.read_facts();
     RETURN_IF_ERROR(after);
@@ -94,7 +108,7 @@ doubts_of_writer(const model::WriterFindings& findings, const model::WriterRecor
     }
     if (findings.cut_off.empty() && !term.broken_log.empty()) {
         doubts.push_back(
-            {cat("no other host has all of the writer's data: ", term.broken_log), true});
+            {cat("no other master has all of the writer's data: ", term.broken_log), true});
     }
     return doubts;
 }
@@ -108,6 +122,8 @@ Result<std::optional<std::vector<model::Doubt>>> judge_and_record(
     WriterWatch& watch)
 {
     const auto findings = model::judge_survey(survey);
+    // At once: by the next survey the writer's GTIDs may have passed those of the hosts.
+    RETURN_IF_ERROR(note_reused_gtids(call, findings.newly_with_reused_gtids));
     const bool has_found = !findings.strangers.empty() || !findings.cut_off.empty();
     watch.is_suspicious =
         has_found && !watch.is_suspicious && (watch.doubts.empty() || watch.has_failed);
@@ -162,6 +178,7 @@ void survey_replicas(
     const auto written = facts.executed.of_writers();
     const bool went_back = !written.covers(model::Transactions::parse(watch.executed).value_or({}));
     watch.executed = written.to_text();
+    watch.was_log_reset = watch.was_log_reset || went_back;
     const auto seen =
         cat(facts.semi_sync.replicas,
             " ",
@@ -186,8 +203,8 @@ void survey_replicas(
         }
         const auto now = readers ? seen + join(*readers, " ") : "";
         if (is_urgent || watch.is_unsettled || now != watch.surveyed) {
-            auto survey = readers ? ask_members(call, settings, server, self, watch.known_hosts)
-                                  : readers.error();
+            auto survey =
+                readers ? ask_members(call, settings, server, self, watch) : readers.error();
             if (survey) {
                 survey->readers = *readers;
             }

@@ -199,7 +199,7 @@ class AFailover(Replication):
         self.promote_m2()
         self.assertEqual(self.rows(self.m2), 5)
 
-    def restart_slave_without_a_writer(self, last_writer, write=lambda: None):
+    def restart_slave_without_a_writer(self, last_writer, write=lambda: None, lists=None):
         """s1 alone has what m1 wrote last, and its server ends before it is applied."""
         with open(self.s1.root("/run/writer-record"), "w", encoding="utf-8") as file:
             file.write(f"move=1;writer={last_writer};durability=lossless;opened=;opened_place=;former=;former_place=;"
@@ -209,7 +209,7 @@ class AFailover(Replication):
         write()
         self.m1.signal(signal.SIGKILL)
         self.s1.signal(signal.SIGKILL)
-        lists = {"active": "m2", "promoted": "m1", "demote": "m1", "stop": "m1 s1", "start": "s1", "promote": "m2"}
+        lists = lists or {"active": "m2", "promoted": "m1", "demote": "m1", "stop": "m1 s1", "start": "s1", "promote": "m2"}
         return self.do(self.s1, "start", lists=lists, meta={"promotable": "true"})
 
     def test_fetches_what_a_restarted_slave_had_received(self):
@@ -221,6 +221,12 @@ class AFailover(Replication):
         self.assertEqual(self.rows(self.m2), 7)
         self.told_of_writer(self.s1, "m2")
         self.wait_for_source(self.s1, "m2")
+
+    def test_fetches_from_a_slave_that_starts_after_a_refused_promotion(self):
+        """The cluster counts m2 as promoted until it has demoted m2."""
+        self.restart_slave_without_a_writer("m1", lists={"active": "m2", "promoted": "m2", "demote": "m2", "start": "s1"})
+        self.promote_m2()
+        self.assertEqual(self.rows(self.m2), 7)
 
     def test_is_told_of_all_that_a_slave_had_which_was_stopped_while_it_applied(self):
         def write_what_takes_long():

@@ -243,9 +243,11 @@ std::optional<LastComparison> comparison_to_record(
     }
     after.has_more = names.size() > most_names || (differed && before->has_more && !is_whole);
     names.resize(std::min(names.size(), most_names));
-    if (!names.empty() || after.has_more) {
+    const bool is_equal = names.empty() && is_whole && host.omissions.empty();
+    after.has_reused_gtids = differed && before->has_reused_gtids && !is_equal;
+    if (!names.empty() || after.has_more || after.has_reused_gtids) {
         after.result = DataResult::differs;
-    } else if (is_whole && host.omissions.empty()) {
+    } else if (is_equal) {
         after.result = DataResult::equal;
     }
     return after;

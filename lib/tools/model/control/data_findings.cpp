@@ -46,6 +46,15 @@ Finding explain_comparison(const Host& host, const LastComparison& last, std::in
     case DataResult::differs:
         break;
     }
+    if (last.has_reused_gtids && !host.promoted) {
+        return {
+            host.name,
+            describe_difference(last),
+            cat("mmm_clone ",
+                host.name,
+                "; if you have reloaded the host yourself: mmm_control compare ",
+                host.name)};
+    }
     const bool is_candidate = host.mode == HostMode::master && !host.promoted;
     return {
         host.name,

@@ -82,6 +82,20 @@ TEST(AMoveThatMayHaveLostSomething, StaysWhenItsNumberIsGivenAgain)
     EXPECT_FALSE(is_new_move(history, next.number, next.time_ms));
 }
 
+TEST(AWriterThatFollowsItself, NamesTheWriterBeforeATermThatWasNeverReported)
+{
+    auto before = a_move(3);
+    before.to = "M1";
+    auto again = a_move(5);
+    again.from = again.to;
+
+    EXPECT_EQ(writer_before(again, {before, a_loss()}), "M1");
+    EXPECT_EQ(writer_before(again, {before, again}), "M1") << "when it is reported once more";
+    EXPECT_EQ(writer_before(again, {before, a_move(4)}), "M2");
+    EXPECT_EQ(writer_before(again, {}), "M2");
+    EXPECT_EQ(writer_before(a_move(5), {a_move(3)}), "M1") << "another master's term";
+}
+
 TEST(AHistory, PutsAMoveThatIsToldLateInItsPlace)
 {
     auto next = a_move(3);

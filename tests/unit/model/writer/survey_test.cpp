@@ -88,6 +88,53 @@ TEST_F(ASurvey, CallsTheLogBrokenOnlyWhenItContinuesNoMember)
     EXPECT_EQ(findings().broken_log, std::nullopt) << "unknown, not fine";
 }
 
+class ASurveyAfterAReset : public ASurvey {
+protected:
+    ASurveyAfterAReset()
+    {
+        survey_.other_masters = {"m2"};
+        survey_.was_log_reset = true;
+        survey_.self = Host("m1").has("0-1-3").open();
+    }
+};
+
+TEST_F(ASurveyAfterAReset, RecordsEachHostWithReusedGtidsOnce)
+{
+    EXPECT_THAT(findings().newly_with_reused_gtids, testing::ElementsAre("m2", "s1"));
+    survey_.with_reused_gtids = {"m2"};
+    EXPECT_THAT(findings().newly_with_reused_gtids, testing::ElementsAre("s1"));
+}
+
+TEST_F(ASurveyAfterAReset, RecordsNothingBeforeTheWriterHasWritten)
+{
+    survey_.self.facts->executed = {};
+    EXPECT_THAT(findings().newly_with_reused_gtids, testing::IsEmpty());
+}
+
+TEST_F(ASurveyAfterAReset, RecordsAMasterThatIsDownOnlyWithTheFirstFinding)
+{
+    survey_.members.erase(survey_.members.begin());
+    EXPECT_THAT(findings().newly_with_reused_gtids, testing::ElementsAre("s1", "m2"));
+    survey_.with_reused_gtids = {"s2"};
+    EXPECT_THAT(findings().newly_with_reused_gtids, testing::ElementsAre("s1"));
+}
+
+TEST_F(ASurveyAfterAReset, KeepsTheLogBrokenUntilTheOtherMasterHasNewData)
+{
+    survey_.self = Host("m1").has("0-1-101").open();
+    survey_.with_reused_gtids = {"m2"};
+    EXPECT_THAT(findings().cut_off, testing::ElementsAre(testing::EndsWith("mmm_clone m2")));
+    EXPECT_THAT(findings().broken_log.value(), testing::HasSubstr("RESET MASTER"));
+    survey_.with_reused_gtids = {"s1"};
+    EXPECT_EQ(findings().broken_log, "");
+}
+
+TEST_F(ASurvey, RecordsNoReusedGtidsWithoutAReset)
+{
+    survey_.members[1] = Host("s1").has("0-1-200").follows("m1");
+    EXPECT_THAT(findings().newly_with_reused_gtids, testing::IsEmpty());
+}
+
 TEST_F(ASurvey, EndsADoubtOnlyWhenAMemberHasAll)
 {
     WriterRecord term;

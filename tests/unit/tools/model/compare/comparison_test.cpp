@@ -69,6 +69,20 @@ TEST_F(AKnownDifference, EndsWithAWholeComparison)
     EXPECT_EQ(recorded(), (LastComparison{2, "M1", DataResult::equal}));
 }
 
+TEST_F(AKnownDifference, OfReusedGtidsEndsOnlyWhenEverythingIsEqual)
+{
+    before.differing.clear();
+    before.has_reused_gtids = true;
+    EXPECT_EQ(LastComparison::parse(before.to_text()), before);
+    EXPECT_EQ(recorded(), (LastComparison{2, "M1", DataResult::equal}));
+    host.omissions.push_back({SchemaObject{{"shop", "big"}}, "no key"});
+    EXPECT_TRUE(recorded().has_reused_gtids);
+    EXPECT_EQ(recorded().result, DataResult::differs);
+    host.omissions.clear();
+    report.is_limited = true;
+    EXPECT_TRUE(recorded().has_reused_gtids);
+}
+
 TEST_F(AKnownDifference, StaysForATableThatWasNotCompared)
 {
     const LastComparison rest{2, "M1", DataResult::differs, {"shop.a;=b"}};
