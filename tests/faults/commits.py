@@ -9,7 +9,7 @@ import time
 from faults.host import switch_on
 from faults.outsider import password
 from faults.scenario import AVAILABLE, BOTH, MYSQL, scenario
-from support.lab_cluster import PROGRAM
+from support.lab_cluster import PROGRAM, LabError
 from support.waiting import patient
 
 SECONDS_TO_COMMIT = 5   # from the opening of the new writer
@@ -63,11 +63,17 @@ def holders(scene, node):
 
 @contextlib.contextmanager
 def lock(scene, node, statements):
+    def is_released():
+        with contextlib.suppress(LabError):  # waiting clients may have all connections until the server misses the lock's client
+            for session in holders(scene, node):
+                scene.sql(node, f"KILL {session}")
+            return True
+        return False
+
     with scene.session(node, f"{statements}; {HOLD}"):
         scene.wait_for("the lock", lambda: holders(scene, node))
         yield
-        for session in holders(scene, node):
-            scene.sql(node, f"KILL {session}")
+    scene.wait_for("the end of the lock", is_released)
 
 
 @scenario(moves=range(6, 9), servers=BOTH, longest=20)
@@ -224,10 +230,8 @@ def readers_stay_while_the_promotion_is_refused(scene):
     other = scene.other
     scene.cut_replication(scene.writer_, other)
     scene.writes_for(1)
-    scene.power("slave1", "pause")
-    scene.power(scene.writer_, "off")
-    scene.power("slave1", "resume")
     scene.lab("mysqld", "slave1", "stop")
+    scene.power(scene.writer_, "off")
     server = scene.shell(other, "cat /run/mysqld/mysqld.pid")
 
     def is_refused():

@@ -9,8 +9,10 @@ import os
 import select
 import subprocess
 
+from support.waiting import patient
+
 FOLDER = os.path.dirname(os.path.realpath(__file__))
-START_SECONDS = 10
+START_SECONDS = patient(10)
 SAMPLE_SECONDS = 0.010  # what one sample of two writers stands for
 FEWER = 0.020  # samples further apart than this are told
 

@@ -195,6 +195,18 @@ CachedDifference ask_for_difference(
     return known;
 }
 
+// Nobody resets a simulated server's binary log.
+Result<> note_reused_gtids(const ocf::Call& /*call*/, const std::vector<std::string>& hosts)
+{
+    return hosts.empty() ? Result<>() : Error{Errc::unsupported, "reused GTIDs are not simulated"};
+}
+
+Result<std::vector<std::string>>
+read_reused_gtids(const ocf::Call& /*call*/, const std::vector<std::string>& /*hosts*/)
+{
+    return {};
+}
+
 Result<std::vector<std::string>> find_tables_without_transactions(const std::string& /*datadir*/)
 {
     return {};

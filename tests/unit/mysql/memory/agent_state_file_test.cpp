@@ -37,7 +37,8 @@ AgentState a_state()
     state.role.bystander = "its replication is delayed by 3600 s";
     state.role.has_told_bound = true;
     state.role.has_emptied_relay_log = true;
-    state.writer_watch = {"0-1-7", "2 10.0.0.2", 5000010, "db1 db2", true, true, true, "a doubt"};
+    state.writer_watch = {
+        "0-1-7", true, "2 10.0.0.2", 5000010, "db1 db2", true, true, true, "a doubt"};
     state.promise = {5000011, "one doubt", "sql_log_bin is off", true, 5000012, "another"};
     state.ring_tried_at_ms = 5000013;
     state.writer_sought_at_ms = 5000014;
