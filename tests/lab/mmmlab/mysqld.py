@@ -92,7 +92,7 @@ def _hold(node):
 def lift(node):
     for program in kind_of(node).programs:
         while os.path.exists(node.root(program)) and _mounted_over(node, program):
-            node.run(["umount", program])
+            node.run(["umount", "-l", program])  # the cluster may be trying to start it right now
     if held(node):
         os.unlink(_hold_mark(node))
 
