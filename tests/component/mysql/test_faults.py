@@ -157,7 +157,7 @@ class ADemotion(ARunningServer):
     def test_ends_every_client(self):
         clients = [self.client("SELECT 1") for _ in range(50)]
         outcome = self.demote()
-        self.assertIn("50 client connections ended", outcome.log)
+        self.assertRegex(outcome.log, "5[01] client connections ended")  # one more may be logging in or out just then
         self.assertLess(outcome.seconds, patient(3))
         for client in clients:
             self.assert_gone(client)

@@ -101,7 +101,9 @@ def the_way_out_that_a_refusal_names(scene):
     scene.wait(f"writer={scene.writer_}")
     scene.writes_go_on()
     not_logged(scene, "slave1", "RENAME USER hidden@'192.168.0.%' TO mmm_agent@'192.168.0.%'")
-    # A refused login is tried again when the slave reports a change of its accounts, which takes up to 30 s.
+    # As the warning says: the slave checks its accounts every 30 s, and may have missed both changes.
+    for node in (scene.writer_, scene.other):
+        scene.run_on(node, "touch", SECRETS)
     scene.wait_for("the end of the warnings about the login", lambda: not any(
         scene.attribute(node, "mmm-doubts-mysql") for node in (scene.writer_, scene.other)), 60)
 
