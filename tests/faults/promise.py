@@ -290,6 +290,35 @@ def the_writers_log_is_reset(scene):
     scene.run = type(scene.run)(scene.folder, name=scene.lab_name)
 
 
+@scenario(moves=1, servers=BOTH, longest=120, lab=AVAILABLE, spoils=True)
+def all_logs_are_reset_by_hand(scene):
+    """A DBA resets the binary logs of all hosts, and writes to the writer in between. The replicas lack nothing in the end, and
+    mmm_control compare ends the warning about reused GTIDs without a clone."""
+    replicas = (scene.other, "slave1")
+    reset = "STOP REPLICA; RESET MASTER; STOP REPLICA; " + ("SET GLOBAL gtid_slave_pos=''" if scene.is_mariadb else "RESET REPLICA")
+    scene.writes_for(10)
+    scene.run.stop()
+    scene.sql(scene.writer_, "CREATE TABLE app.before_reset (id INT PRIMARY KEY)")
+    for node in replicas:
+        scene.wait_for(f"the table on {node}", lambda node=node: scene.sql(node, "SHOW TABLES FROM app LIKE 'before_reset'"))
+        scene.replica_sql(node, "STOP REPLICA")
+    scene.replica_sql(scene.writer_, reset)
+    scene.sql(scene.writer_, "INSERT INTO app.before_reset VALUES (1)")
+    for node in replicas:
+        scene.why_says(node, "has used the same GTIDs for new transactions")
+    for node in replicas:
+        scene.replica_sql(node, f"{reset}; START REPLICA")
+        scene.wait_for(f"the row on {node}", lambda node=node: scene.sql(node, "SELECT id FROM app.before_reset"))
+    scene.replica_sql(scene.writer_, "START REPLICA")
+    scene.run_on(scene.writer_, "mmm_control", "--strict", "compare")
+    scene.why_is_silent_on("binary log")
+    for node in replicas:  # the result "equal" would count as left behind
+        scene.run_on(node, "pcs", "node", "attribute", node, "mmm-compared-mysql=")
+    scene.run = type(scene.run)(scene.folder, name=scene.lab_name)
+    scene.move_to(scene.other)
+    scene.writes_go_on()
+
+
 CERTIFICATES = """mkdir -p /etc/mysql/tls && cd /etc/mysql/tls && cat > ca.pem <<END && cat > ca-key.pem <<END2 &&
 {ca}
 END

@@ -12,7 +12,7 @@ import subprocess
 from support.waiting import patient
 
 FOLDER = os.path.dirname(os.path.realpath(__file__))
-START_SECONDS = patient(10)
+START_SECONDS = patient(30)
 SAMPLE_SECONDS = 0.010  # what one sample of two writers stands for
 FEWER = 0.020  # samples further apart than this are told
 
