@@ -1,20 +1,15 @@
 # SPDX-FileCopyrightText: mmm-ha contributors
 # SPDX-License-Identifier: GPL-2.0-or-later
 #
-# For RHEL 9 (with EPEL, CodeReady Builder and HighAvailability) and Fedora. The split, the files and their modes are
-# those of debian/: tests/packages compares them.
+# For RHEL 9 and 10 (with EPEL, CodeReady Builder and HighAvailability) and Fedora. The split, the files and their modes
+# are those of debian/: tests/packages compares them.
 
 # Programs only other programs start. Pacemaker configurations name paths below it, so it is the same everywhere.
 %global mmm_libdir %{_prefix}/lib/mmm-ha
 %global ocf_dir %{_prefix}/lib/ocf/resource.d/mmm
 
-# The unit tests, as Debian's build runs them; --without check leaves them out. EPEL 9 has GoogleTest 1.11, and they
-# need 1.12.
-%if 0%{?rhel} && 0%{?rhel} < 10
-%bcond_with check
-%else
+# The unit tests, as Debian's build runs them; --without check leaves them out.
 %bcond_without check
-%endif
 
 Name:           mmm-ha
 Version:        0.3.0
@@ -28,7 +23,7 @@ BuildRequires:  cli11-devel >= 2.1
 BuildRequires:  cmake >= 3.20
 BuildRequires:  corosynclib-devel
 BuildRequires:  gcc-c++ >= 11
-BuildRequires:  libmicrohttpd-devel >= 0.9.71
+BuildRequires:  libmicrohttpd-devel >= 1:0.9.71
 BuildRequires:  libnl3-devel
 BuildRequires:  libqb-devel
 BuildRequires:  libxml2-devel
@@ -37,12 +32,12 @@ BuildRequires:  mariadb-connector-c-devel
 BuildRequires:  pacemaker-libs-devel >= 2.1
 BuildRequires:  pkgconf-pkg-config
 BuildRequires:  net-snmp-devel
-BuildRequires:  openssl-devel >= 3
+BuildRequires:  openssl-devel >= 1:3
 BuildRequires:  scdoc
 BuildRequires:  systemd-rpm-macros
 %if %{with check}
-BuildRequires:  gmock-devel >= 1.12
-BuildRequires:  gtest-devel >= 1.12
+BuildRequires:  gmock-devel >= 1.11
+BuildRequires:  gtest-devel >= 1.11
 %endif
 
 Requires:       %{name}-fence-agent = %{version}
@@ -68,7 +63,10 @@ Requires:       mariadb-connector-c
 Requires:       pacemaker
 Requires:       pacemaker-cli
 Recommends:     logrotate
-Recommends:     mysql-server
+# MariaDB does not provide mysql-server on RHEL, and RHEL 10 has MySQL's version in the name.
+Recommends:     (mysql-server or mysql8.4-server or mariadb-server)
+# Its program tells when TLS certificates expire.
+Recommends:     openssl
 Suggests:       pcs
 
 %description resource-agents
@@ -87,8 +85,11 @@ it only when the host is gone.
 
 %package mmm-compat
 Summary:        MySQL and MariaDB master-master high availability - mmm_control and mmm_config
+Requires:       gzip
+Requires:       iproute
 Requires:       mariadb-connector-c
 Requires:       pacemaker-cli
+Requires:       tar
 Conflicts:      mysql-mmm-monitor
 
 %description mmm-compat
@@ -99,8 +100,11 @@ MySQL-MMM's files.
 %package tools
 Summary:        MySQL and MariaDB master-master high availability - data of hosts
 Requires:       %{name}-resource-agents = %{version}
+Requires:       gzip
 Requires:       pacemaker-cli
-Recommends:     mariadb-backup
+Requires:       tar
+# It requires MariaDB's server, which conflicts with MySQL's.
+Recommends:     (mariadb-backup if mariadb-server)
 Recommends:     zstd
 Conflicts:      mysql-mmm-tools
 
