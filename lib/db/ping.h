@@ -18,7 +18,7 @@ namespace mmm::db {
 constexpr std::array<std::uint8_t, 5> ping_packet{1, 0, 0, 0, 0x0e};
 
 /// Returns the whole packet for a statement. One packet holds at most 16 MiB less two bytes.
-constexpr std::vector<std::uint8_t> query_packet(std::string_view statement)
+inline std::vector<std::uint8_t> query_packet(std::string_view statement)
 {
     constexpr std::uint8_t query_command = 0x03;
     const std::size_t length = statement.size() + 1;
