@@ -1,4 +1,8 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
+# Pacemaker looks for fence agents in /usr/sbin only, and the units and the manual name paths below /usr.
+if(CMAKE_INSTALL_PREFIX_INITIALIZED_TO_DEFAULT)
+    set_property(CACHE CMAKE_INSTALL_PREFIX PROPERTY VALUE /usr)
+endif()
 include(GNUInstallDirs)
 
 # Pacemaker looks for agents below /usr/lib/ocf on every architecture, whatever the library
