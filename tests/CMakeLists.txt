@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
-find_package(GTest 1.12 REQUIRED)
+find_package(GTest 1.11 REQUIRED)
 include(GoogleTest)
 
 # What is run to its end at once: unit tests, and fuzzers if the preset has them.

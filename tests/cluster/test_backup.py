@@ -5,6 +5,8 @@ import json
 import os
 import subprocess
 
+import pytest
+
 from support.cluster import NODES, PROGRAM
 from support.durability import MovesOnAServer
 
@@ -95,6 +97,7 @@ class Backups(MovesOnAServer):
             self.assertEqual(self.rows(node), wanted, node)
 
 
+@pytest.mark.lab("copies")
 class MariaDB1011(Backups):
     def test_bring_an_empty_cluster_back_to_before_a_mistake(self):
         self.bring_an_empty_cluster_back_to_before_a_mistake()
@@ -153,6 +156,7 @@ class MariaDB1011(Backups):
         self.assertIn("run mmm_backup on slave1", said)
 
 
+@pytest.mark.lab("copies-mysql")
 class MySQL80(Backups):
     server = "mysql-8.0"
     last_transaction = "SELECT @@global.gtid_executed"

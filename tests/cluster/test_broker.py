@@ -3,6 +3,8 @@
 """mmm_broker says what Pacemaker's tools say, and nobody needs it."""
 import re
 
+import pytest
+
 from support.cluster import NODES, ClusterTest
 
 # One message with a NUL behind each field: the kind, the attribute's name, the node, "private", dampening, the value.
@@ -16,6 +18,7 @@ with socket.socket(socket.AF_UNIX, socket.SOCK_SEQPACKET) as broker:
 AWKWARD = "a \"quoted\" & <größer>; 'x'=\\y"
 
 
+@pytest.mark.lab("default")
 class Broker(ClusterTest):
     def ask(self, node, *fields):
         """What the broker answers: values by node, or None."""

@@ -3,10 +3,13 @@
 """mmm_clone: a host gets the data of another one, while clients write."""
 import json
 
+import pytest
+
 from support.clones import Clones
 from support.lab_cluster import LabError
 
 
+@pytest.mark.lab("copies")
 class MariaDB1011(Clones):
     def test_rebuilds_a_host_under_writes(self):
         self.rebuild_under_writes()
@@ -59,6 +62,7 @@ class MariaDB118(Clones):
         self.rebuild_under_writes()
 
 
+@pytest.mark.lab("copies-mysql")
 class MySQL80(Clones):
     server = "mysql-8.0"
 

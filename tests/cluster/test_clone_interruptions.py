@@ -3,10 +3,13 @@
 """What becomes of a transfer of data when a host, a server or the command that watches it is lost."""
 import time
 
+import pytest
+
 from support.clones import Clones
 from support.cluster import lab
 
 
+@pytest.mark.lab("copies")
 class MariaDB1011(Clones):
     def test_goes_on_without_the_command(self):
         self.fill(64)

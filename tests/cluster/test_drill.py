@@ -1,6 +1,6 @@
 # SPDX-FileCopyrightText: mmm-ha contributors
 # SPDX-License-Identifier: GPL-2.0-or-later
-"""`mmm_control drill` under other clients' writes. The usual run has the planned drill and its refusals; MMM_EVERYTHING=1 also
+"""`mmm_control drill` under other clients' writes. `tests/run cluster` has the planned drill and its refusals; MMM_EVERYTHING=1 also
 --kill, --fence and interruptions, on both servers."""
 import json
 import os

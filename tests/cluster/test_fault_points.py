@@ -5,12 +5,15 @@ cluster ends whole by itself, with one writer and nothing lost."""
 import contextlib
 import time
 
+import pytest
+
 from support.cluster import NODES, LabError
 from support.durability import MovesOnAServer
 
 FAULT = "/run/mmm-ha/mysql-mysql.fault"
 
 
+@pytest.mark.lab("moves")
 class FaultPoints(MovesOnAServer):
     def arm(self, node, place):
         self.run_on(node, "sh", "-c", f"echo {place} > {FAULT}")

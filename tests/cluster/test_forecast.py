@@ -1,7 +1,7 @@
 # SPDX-FileCopyrightText: mmm-ha contributors
 # SPDX-License-Identifier: GPL-2.0-or-later
 """What `mmm_control plan lose` and the metric say of a state, against what happens when the hosts then lose their power.
-The usual run has a good and a bad state; MMM_EVERYTHING=1 all of them, on both servers."""
+`tests/run cluster` has a good and a bad state; MMM_EVERYTHING=1 all of them."""
 import concurrent.futures
 import contextlib
 import json
@@ -164,7 +164,9 @@ class Lossless(Forecasts):
 
 
 @in_the_long_run
-class MoreOfLossless(Forecasts):
+class WhatPacemakerDecides(Forecasts):
+    """These forecasts do not depend on the kind of server."""
+
     lab_arguments = Lossless.lab_arguments
 
     def test_a_forecast_that_is_killed_leaves_nothing(self):
@@ -175,12 +177,6 @@ class MoreOfLossless(Forecasts):
                                    "kill -KILL $! $scheduler || true")
         self.assertEqual(traces(), before)
         self.assertEqual(self.forecast(self.first)["outcome"], "survives")
-
-    def test_the_other_master(self):
-        self.holds("survives", self.other)
-
-    def test_the_slave(self):
-        self.holds("survives", "slave1")
 
     def test_the_writer_and_the_slave(self):
         self.holds("stops", self.first, "slave1", says="no quorum")
@@ -213,6 +209,17 @@ class MoreOfLossless(Forecasts):
     def test_the_writer_while_fencing_is_off(self):
         self.types("pcs property set stonith-enabled=false", undo="pcs property set stonith-enabled=true")
         self.holds("survives", self.first, says="fencing is off")
+
+
+@in_the_long_run
+class MoreOfLossless(Forecasts):
+    lab_arguments = Lossless.lab_arguments
+
+    def test_the_other_master(self):
+        self.holds("survives", self.other)
+
+    def test_the_slave(self):
+        self.holds("survives", "slave1")
 
     def test_the_writer_while_the_slave_is_in_standby(self):
         self.slave_in_standby()

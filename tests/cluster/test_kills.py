@@ -1,8 +1,7 @@
 # SPDX-FileCopyrightText: mmm-ha contributors
 # SPDX-License-Identifier: GPL-2.0-or-later
-"""The writer's server is killed under writes, again and again, on every server: in the lossless
-profile nothing that was acknowledged is lost, in the available one never more than is reported.
-MMM_ROUNDS sets how often."""
+"""The writer's server is killed under writes with durability=available: never more is lost than is reported.
+MMM_ROUNDS sets how often. The fault catalogue has the kills with durability=lossless."""
 import statistics
 import time
 
@@ -13,11 +12,9 @@ from support.durability import MovesOnAServer, rounds
 class Kills:
     """Of the writer's server, which is back before the next one."""
 
-    usual_rounds = 1
-
     def test_the_writers_server_is_killed_again_and_again(self):
         interruptions = []
-        for number in range(rounds(self.usual_rounds)):
+        for number in range(rounds(1)):
             with self.writes() as run:
                 killed, successor = self.kill_writer_under_writes(run)
             acknowledged, lost, duplicated, longest = self.verdict(run, (successor, "slave1"))
@@ -30,21 +27,6 @@ class Kills:
             self.say(f"round {number + 1}: lost {lost}, duplicated {duplicated}, {longest} ms without writes")
         self.say(f"{self.server} {self.profile}, {len(interruptions)} kills: median "
                  f"{statistics.median(interruptions):.0f} ms, longest {max(interruptions)} ms without writes")
-
-    def assert_loss_is_accounted_for(self, _killed, lost):
-        self.assertEqual(lost, 0)
-
-
-class MariaDB1011(Kills, MovesOnAServer):
-    usual_rounds = 2
-
-
-class MariaDB118(Kills, MovesOnAServer):
-    server = "mariadb-11.8"
-
-
-class MySQL80(Kills, MovesOnAServer):
-    server = "mysql-8.0"
 
 
 class MySQL56(Kills, MovesOnAServer):

@@ -9,7 +9,7 @@ from support import documents
 from support.cluster import ADDRESSES, REPOSITORY
 from support.every_type import TYPED_JSON, create_every_type, stored_bits
 from support.first_steps import ACCOUNTS
-from support.restores import EVERYTHING
+from support.restores import in_the_long_run
 from support.two_sites import TwoSites
 
 SOURCE = ADDRESSES["M1"]
@@ -17,7 +17,7 @@ PEM = "/etc/mysql/lab.pem"
 CUT_OVER = "mmm_site promote --close-source"
 
 
-@unittest.skipUnless(EVERYTHING, "takes minutes: MMM_EVERYTHING=1")
+@in_the_long_run
 class OntoNewHosts(TwoSites):
     """The page's commands are typed in three parts: until the cut-over, that command, and the rest."""
 

@@ -5,6 +5,8 @@ after a restart, and also when another replica has it."""
 import re
 import time
 
+import pytest
+
 from support.cluster import lab
 from support.durability import MovesOnAServer
 
@@ -86,10 +88,12 @@ class CatchUp:
         self.assert_all_alike(run)
 
 
+@pytest.mark.lab("moves")
 class MariaDBCatchUp(CatchUp, MovesOnAServer):
     pass
 
 
+@pytest.mark.lab("moves-mysql")
 class MySQLCatchUp(CatchUp, MovesOnAServer):
     server = "mysql-8.0"
 

@@ -1,6 +1,8 @@
 # SPDX-FileCopyrightText: mmm-ha contributors
 # SPDX-License-Identifier: GPL-2.0-or-later
 """Scheduled events run on the writer only, the same ones wherever it is."""
+import pytest
+
 from support.cluster import NODES, lab
 from support.durability import MovesOnAServer
 
@@ -50,10 +52,12 @@ class Events:
         self.assert_runs_on(writer)
 
 
+@pytest.mark.lab("moves")
 class MariaDB1011(Events, MovesOnAServer):
     pass
 
 
+@pytest.mark.lab("moves-mysql")
 class MySQL80(Events, MovesOnAServer):
     server = "mysql-8.0"
 

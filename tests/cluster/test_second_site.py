@@ -5,7 +5,7 @@ switch and the loss of a site, and all of it on MySQL 8.0."""
 import time
 import unittest
 
-from support.restores import EVERYTHING
+from support.restores import EVERYTHING, in_the_long_run
 from support.two_sites import SECOND_WRITER_IP, TwoSites
 
 PAGE = "second-site.md"
@@ -150,7 +150,7 @@ class OnMariadb(TwoSites):
             self.lose_the_first_site()
 
 
-@unittest.skipUnless(EVERYTHING, "takes minutes: MMM_EVERYTHING=1")
+@in_the_long_run
 class OnMysql(OnMariadb):
     lab_arguments = (*OnMariadb.lab_arguments, "--server", "mysql-8.0")
     second_server = "mysql-8.0"

@@ -2,51 +2,31 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 """tests/run faults [options]: runs the fault catalogue, judges each run, and tells."""
 import argparse
-import concurrent.futures
 import itertools
 import math
 import os
 import random
-import signal
 import sys
-import threading
+import tempfile
 import time
 
 from faults import ledger, record, server_table, turns
 from faults.catalogue import CATALOGUE
-from faults.everyday.versions import LATER_SERIES, a_new_release_host_by_host
+from faults.everyday.versions import LATER_SERIES
+from faults.plan import SEED, Plan, ledger_name, servers_of, stage_state
 from faults.random_mix import RANDOM
-from faults.runs import Lane
-from faults.scenario import MARIADB, MYSQL, NEXT_MYSQL
-from mmmlab import servers as kinds, systems, topology
-from mmmlab.lab import Lab
+from faults.scenario import MARIADB
+from mmmlab import servers as kinds
+from runner.results import FAILED, NOT_RUN, SKIPPED, Journal, Result, summary
+from runner.steps import LANES, PyTest, Scope, interrupt_on_signals
 from support.lab_cluster import RATE
 
-LABS_AT_ONCE = 2  # most of their time they wait
-SYSTEM = os.environ.get("MMM_LAB_SYSTEM") or topology.HOST
-
-
-def servers_of(scenario, quick=False):
-    """On hosts with another system its own server stands for that of this machine. What depends on the server runs on both
-    series of MySQL, but for the upgrade from the one to the other."""
-    own = kinds.default(topology.HOST)
-    named = [kinds.default(SYSTEM) if server == own else server for server in scenario.servers]
-    also_next = MYSQL in named and NEXT_MYSQL not in named and not quick and scenario.act is not a_new_release_host_by_host
-    return [*named, NEXT_MYSQL] if also_next else named
-
-
-def ledger_name(server):
-    """What a server does on another system proves nothing for this one."""
-    return server if SYSTEM == topology.HOST else f"{server}@{SYSTEM}"
-
-
-def stage_state():
-    return ledger.source_state(Lab.stage(systems.system(SYSTEM)))
+SHORTEST_MIX_SECONDS = 3  # pytest needs a list with an end
 
 
 def jobs_of(options):
     """(scenario, server, seed) of the catalogue, those of one kind of lab behind each other."""
-    jobs = [(scenario, server, options.seed + n) for scenario in CATALOGUE for server in servers_of(scenario, options.quick)
+    jobs = [(scenario, server, options.seed + n) for scenario in CATALOGUE for server in servers_of(scenario, not options.quick)
             for n in range(options.repeat)
             if (not options.servers or server in options.servers)
             and (not options.quick or scenario.quick)
@@ -67,55 +47,20 @@ def plan(options, entries, state, why_unavailable):
     return jobs, skipped
 
 
-class Session:
-    """Lanes that take one job after the other, until there is none, or the time is over. done(run) is called for one at a time."""
-
-    def __init__(self, jobs, seconds, done, rate=RATE):
-        self._rate = rate
-        self._jobs = iter(jobs)
-        self._lock = threading.Lock()
-        self._done = done
-        self._end = math.inf if seconds is None else time.monotonic() + seconds
-        self._broken_off = False
-        self.runs = []
-
-    def _next(self):
-        with self._lock:
-            return None if self._broken_off or time.monotonic() >= self._end else next(self._jobs, None)
-
-    def _work(self, name):
-        lane = Lane(name, self._rate)
-        try:
-            while (job := self._next()) is not None:
-                run = lane.run(*job)
-                with self._lock:
-                    if not self._broken_off:  # the signal that ends a session ends its labs' commands, too
-                        self.runs.append(run)
-                        self._done(run)
-        finally:
-            lane.close()
-
-    def run(self, labs, prefix):
-        with concurrent.futures.ThreadPoolExecutor(labs) as pool:
-            lanes = [pool.submit(self._work, f"{prefix}{letter}") for letter in "abcd"[:labs]]
-            try:
-                for lane in lanes:
-                    lane.result()
-            except BaseException:
-                self._broken_off = True
-                raise
-        return self.runs
-
-
-def work_text(work):
-    """What the cluster did during a piece of everyday work."""
-    return "; ".join([f"{work['interruption']} ms", *(["the writer moved"] if work["moved"] else []), *work["troubled"]])
-
-
-def tell(run):
-    line = f"{'failed' if run.broken else 'passed':8} {run.seconds:6.1f} s  {run.name} {run.server} seed {run.seed}: {run.told}"
-    more = [*run.broken, *run.notes, *(f"{work['what']}: {work_text(work)}" for work in run.works)]
-    print("\n    ".join([line, *more]), flush=True)
+def run(jobs, options, state):
+    """Returns the results of the jobs."""
+    if options.random:
+        jobs = itertools.islice(jobs, options.labs * math.ceil(options.seconds / SHORTEST_MIX_SECONDS))
+    runs = [(scenario.name, server, seed) for scenario, server, seed in jobs]
+    if not runs or options.seconds == 0:
+        return []
+    in_one_lab = min(turns.IN_ONE_LAB, math.ceil(len(runs) / options.labs))
+    with tempfile.TemporaryDirectory(prefix="mmm-faults-") as folder:
+        Plan(runs, options.rate, in_one_lab, options.ledger, state).save(f"{folder}/plan")
+        journal = Journal(f"{folder}/results")
+        step = PyTest(name="faults", tests=("faults/*",), options=(f"--fault-plan={folder}/plan",))
+        step.run(Scope(lanes=options.labs, deadline=time.time() + (options.seconds or math.inf)), journal)
+        return journal.read()
 
 
 def list_scenarios():
@@ -127,15 +72,15 @@ def parse(argv):
     parser = argparse.ArgumentParser(prog="tests/run faults", description=__doc__)
     parser.add_argument("--only", action="append", metavar="NAME", help="scenarios with NAME in their name; may be repeated")
     parser.add_argument("--server", action="append", dest="servers", metavar="S", help="on this kind of server; may be repeated")
-    parser.add_argument("--seed", type=int, default=None, metavar="N", help="of what is left to chance; printed with each run")
+    parser.add_argument("--seed", type=int, default=None, metavar="N", help=f"of what is left to chance ({SEED}; with --random a new one)")
     parser.add_argument("--repeat", type=int, default=1, metavar="N", help="run each scenario N times, with seeds from N on")
     parser.add_argument("--random", action="store_true", help="mixes of faults instead of the catalogue, one seed each")
     parser.add_argument("--for", type=float, dest="seconds", metavar="S",
                         help="run first what has waited longest, and begin no run after so many seconds")
-    parser.add_argument("--labs", type=int, default=LABS_AT_ONCE, choices=(1, 2, 3, 4), help="clusters at once (2)")
+    parser.add_argument("--labs", type=int, default=LANES, choices=(1, 2, 3, 4), help="clusters at once (2)")
     parser.add_argument("--rate", type=int, default=RATE, metavar="N",
                         help=f"writes a second ({RATE}); with fewer a small machine has room for more labs")
-    parser.add_argument("--quick", action="store_true", help="the scenarios that the usual test run has")
+    parser.add_argument("--quick", action="store_true", help="a dozen runs of the most important scenarios")
     parser.add_argument("--record", action="store_true", help="write tests/faults/results.md, and the tables in docs/reliability.md and README.md")
     parser.add_argument("--ledger", default=ledger.PATH, metavar="FILE", help="another one than tests/faults/ledger.tsv, for trials")
     parser.add_argument("--list", action="store_true", help="list the scenarios")
@@ -145,7 +90,7 @@ def parse(argv):
     if options.random and options.seconds is None:
         options.seconds = 600
     if options.seed is None:
-        options.seed = random.SystemRandom().randrange(1, 10**6)
+        options.seed = random.SystemRandom().randrange(1, 10**6) if options.random else SEED
     return options
 
 
@@ -175,31 +120,24 @@ def main(argv):
     if options.list:
         list_scenarios()
         return 0
-    for number in (signal.SIGTERM, signal.SIGHUP):
-        signal.signal(number, lambda *_: sys.exit(1))
+    interrupt_on_signals()
     try:
         entries = ledger.read(options.ledger)
     except ValueError as error:
         sys.exit(f"{options.ledger}: {error}")
     state = stage_state()
-
-    def done(run):
-        tell(run)
-        # A build meanwhile changes the stage under the labs.
-        ran_on = state if stage_state() == state else ledger.UNKNOWN
-        ledger.add(options.ledger, ledger.entry_of(run, ledger_name(run.server), ran_on))
-
     jobs, skipped = plan(options, entries, state, kinds.why_unavailable)
-    for name, server, reason in skipped:
-        print(f"{'skipped':18}  {name} {server}: {reason}", flush=True)
-    runs = Session(jobs, options.seconds, done, options.rate).run(options.labs, f"f{os.getpid()}")
+    try:
+        results = run(jobs, options, state)
+    except KeyboardInterrupt:
+        sys.exit("interrupted")
+    results += [Result(f"faults/{name}.{server}", SKIPPED, text=reason) for name, server, reason in skipped]
     entries = ledger.read(options.ledger)
     if options.record:
         write_documents(entries)
     tell_progress(entries, state)
-    failed = sum(1 for run in runs if run.broken)
-    print(f"{len(runs) - failed} passed, {failed} failed, {len(skipped)} skipped")
-    return 0 if (runs or skipped or options.seconds == 0) and not failed else 1
+    print(summary([result for result in results if result.outcome != NOT_RUN]))  # the lines above count the others
+    return 0 if (results or options.seconds == 0) and all(result.outcome != FAILED for result in results) else 1
 
 
 if __name__ == "__main__":

@@ -19,8 +19,10 @@ def a_planned_move(scene):
 @scenario(moves=6, servers=BOTH, longest=2)
 def planned_moves_back_and_forth(scene):
     """Six moves, each as soon as the one before is done."""
-    for target in (scene.other, scene.writer_) * 3:
-        scene.control("move_role", "writer", target)
+    for writer, target in ((scene.writer_, scene.other), (scene.other, scene.writer_)) * 3:
+        said = scene.control("move_role", "writer", target, node=target).strip()
+        assert said == (f"OK: Role 'writer' has been moved from '{writer}' to '{target}'. "
+                        "Now you can wait some time and check new roles info!"), said
         scene.wait("settled")
         scene.writes_go_on()
 

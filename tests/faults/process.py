@@ -19,18 +19,22 @@ def kill_the_writers_server(scene):
     scene.wait_back(scene.writer_)
 
 
+def kill_a_replica(scene, node):
+    scene.kill(node)
+    scene.wait_for(f"{node} to lose its reader address", lambda: not scene.readers_of(node))
+    scene.wait(f"mysqld={node}:up")
+
+
 @scenario(longest=1)
 def kill_the_other_masters_server(scene):
     """SIGKILL to the other master's server: it is started again; clients of the writer notice nothing."""
-    scene.kill(scene.other)
-    scene.wait(f"mysqld={scene.other}:up")
+    kill_a_replica(scene, scene.other)
 
 
 @scenario(longest=1)
 def kill_a_slaves_server(scene):
     """SIGKILL to the slave's server: it is started again; clients of the writer notice nothing."""
-    scene.kill("slave1")
-    scene.wait("mysqld=slave1:up")
+    kill_a_replica(scene, "slave1")
 
 
 @scenario(moves=1, servers=BOTH, longest=15)

@@ -3,7 +3,8 @@
 """Replication that breaks, transactions that only one host has, servers that must not be promoted."""
 from faults.host import switch_on
 from faults.process import SERVERS
-from faults.scenario import AVAILABLE, BOTH, scenario
+from faults.process import freeze_the_writers_server
+from faults.scenario import AVAILABLE, BOTH, enter_again, scenario
 
 PLAIN = "CREATE TABLE IF NOT EXISTS app.plain (id INT PRIMARY KEY, v INT)"
 
@@ -43,6 +44,8 @@ def the_candidate_gets_the_rest_from_the_slave(scene):
     is fetched from it before the other master opens."""
     scene.cut_replication(scene.other, scene.writer_)
     scene.writes_for(5)
+    on_the_slave, on_the_candidate = (int(scene.sql(node, "SELECT COUNT(*) FROM app.writes")) for node in ("slave1", scene.other))
+    assert on_the_slave > on_the_candidate, "the candidate is not behind"
     scene.power(scene.writer_, "off")
     scene.wait(f"writer={scene.other}")
     scene.heal_replication(scene.other)
@@ -173,8 +176,8 @@ def a_replica_is_opened_by_hand(scene):
     """SET GLOBAL read_only=0 on the other master and on the slave: closed again; clients never reach it as writer."""
     for node in (scene.other, "slave1"):
         scene.sql(node, "SET GLOBAL read_only = 0")
-    for node in (scene.other, "slave1"):
-        scene.wait_for(f"{node} closed", lambda node=node: scene.sql(node, "SELECT @@global.read_only") == "1", 20)
+    for node in (scene.other, "slave1"):  # the monitor of a replica runs every 3 s
+        scene.wait_for(f"{node} closed", lambda node=node: scene.sql(node, "SELECT @@global.read_only") == "1", 6)
 
 
 @scenario(longest=15, servers=BOTH)
@@ -211,13 +214,17 @@ def available_a_writer_that_went_on_alone_is_lost(scene):
     switch_on(scene, scene.writer_)
 
 
-@scenario(moves=1, lab=AVAILABLE, servers=BOTH, longest=15)
+@scenario(moves=1, lab=AVAILABLE, servers=BOTH, longest=15, keeps_all=True)
 def available_kill_the_writers_server(scene):
     """durability=available: with replicas that acknowledge, a killed server loses nothing either."""
     scene.kill(scene.writer_)
     scene.wait(f"writer={scene.other}")
     scene.writes_go_on()
     scene.wait_back(scene.writer_)
+
+
+enter_again(freeze_the_writers_server, "available", __name__, moves=1, lab=AVAILABLE, longest=15, timeouts=True, keeps_all=True)
+enter_again(the_candidate_gets_the_rest_from_the_slave, "available", __name__, moves=1, lab=AVAILABLE, longest=90, keeps_all=True)
 
 
 @scenario()

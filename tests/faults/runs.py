@@ -4,12 +4,14 @@
 import dataclasses
 import os
 import shutil
-import subprocess
 import tempfile
 import time
 import traceback
 
-from support.lab_cluster import PROGRAM, RATE, REPOSITORY, WRITER_IP, LabError, environment, lab
+import pytest
+
+from support import shared_lab
+from support.lab_cluster import REPOSITORY, WRITER_IP, LabError
 from support.waiting import patient
 
 from faults import evidence, invariants, watched
@@ -49,32 +51,20 @@ class Run:
 
 
 class Lane:
-    """A lab, and what is run in it one after the other."""
+    """Runs scenarios in the lab that LAB names, one after the other."""
 
-    def __init__(self, name, rate=RATE):
-        self.name = name
+    def __init__(self, rate):
+        self.name = os.environ["LAB"]
         self._rate = rate
-        self._up = None
-
-    def close(self):
-        if self._up is not None:
-            lab("down", name=self.name)
-            self._up = None
-
-    def _prepare(self, server, arguments):
-        if self._up != (server, arguments):
-            self.close()
-            self._up = (server, arguments)
-            lab("up", "--server", server, *arguments, within=900, name=self.name)
 
     def run(self, scenario, server, seed):
         run = Run(scenario.name, server, seed, time.strftime("%Y-%m-%dT%H:%M:%SZ", time.gmtime()))
         folder = tempfile.mkdtemp(prefix="mmm-faults-")
         began = time.monotonic()
         try:
-            self._prepare(server, scenario.lab)
+            shared_lab.ensure(("--server", server, *scenario.lab))
             self._play(scenario, Scene(self.name, server, folder, seed, scenario.nodes), run)
-        except (AssertionError, subprocess.SubprocessError, OSError, ValueError, KeyError) as error:
+        except (Exception, pytest.fail.Exception) as error:  # the second is the time-out of the test
             run.broken.append(f"{type(error).__name__}: {error}")
             with open(os.path.join(folder, "traceback"), "w", encoding="utf-8") as file:
                 traceback.print_exc(file=file)
@@ -82,7 +72,7 @@ class Lane:
         if run.broken:
             self._keep(run, folder)
         if run.broken or scenario.spoils:
-            self.close()
+            shared_lab.spoil()
         shutil.rmtree(folder)
         return run
 
@@ -116,10 +106,7 @@ class Lane:
         kept = os.path.join(KEPT, f"{run.name}.{run.server}.{run.seed}")
         shutil.rmtree(kept, ignore_errors=True)
         shutil.copytree(folder, kept)
-        with open(os.path.join(kept, "nodes.log"), "w", encoding="utf-8") as file:
-            for argument in ("status", "logs"):
-                subprocess.run([PROGRAM, argument], stdout=file, stderr=file, stdin=subprocess.DEVNULL, check=False,
-                               env=environment(self.name), timeout=120)
+        shared_lab.save_logs(os.path.join(kept, "nodes.log"))
 
 
 def judge_watch(scene, scenario, run):
@@ -154,7 +141,7 @@ def judge(scene, scenario, run, before):
     moved = sum(old != new for old, new in moves.values())  # the same writer may open again
     run.interruption, run.moves = verdict.interruption, moved
     reported = invariants.reported_loss(before.history, after.history)
-    run.broken += invariants.check_counts(verdict, reported, "available" not in scenario.lab)
+    run.broken += invariants.check_counts(verdict, reported, scenario.keeps_all or "available" not in scenario.lab)
     with open(scene.run.log, encoding="utf-8") as file:
         switches = invariants.server_switches(file)
     if switches > moved:

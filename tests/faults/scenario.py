@@ -30,7 +30,8 @@ class Scenario:
     two_by_hand: bool           # a second server is opened by hand: only whom clients reach counts
     timeouts: bool              # an action may meet its time-out: something is frozen
     spoils: bool                # the cluster is of no use afterwards: what other scenarios need is gone
-    quick: bool                 # part of the usual test run
+    quick: bool                 # chosen by `tests/run faults --quick`
+    keeps_all: bool = False     # no write may be lost, even with durability=available
 
     @property
     def about(self):
@@ -55,11 +56,11 @@ def area_of(module):
 
 
 def scenario(moves=0, servers=(MARIADB,), lab=LOSSLESS, longest=60.0, two_by_hand=False, timeouts=False, spoils=False,
-             quick=False):
+             quick=False, keeps_all=False):
     """Enters a function into the catalogue, named as it is, with dashes."""
     def enter(act):
         _entered.append(Scenario(act.__name__.replace("_", "-"), act, area_of(act.__module__), moves, servers, lab, longest,
-                                  two_by_hand, timeouts, spoils, quick))
+                                  two_by_hand, timeouts, spoils, quick, keeps_all))
         return act
     return enter
 

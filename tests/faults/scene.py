@@ -9,7 +9,6 @@ import time
 
 from support.lab_cluster import ADDRESSES, NODES, PROGRAM, RATE, LabCluster, LabError, Writes, environment
 
-from faults.lab_queries import LabQueries
 from faults.new_words import as_taken_by
 from faults.watched import Watch
 
@@ -29,13 +28,6 @@ class Scene(LabCluster):
         self.kept_apart = []
         self.notes = []
         self.works = []
-        self._queries = LabQueries(name)
-
-    def wait(self, condition, within=60):
-        self._queries.wait(condition, within)
-
-    def run_on(self, node, *argv, within=120):
-        return self._queries.exec(node, argv, within)
 
     def begin(self, rate=RATE):
         self.writer_, self.other = self.masters()
@@ -130,7 +122,7 @@ class Scene(LabCluster):
         return self.run_on(node, "sh", "-c", text, within=within)
 
     def sql(self, node, statement):
-        return self._queries.sql(node, as_taken_by(self.server, statement)).strip()
+        return super().sql(node, as_taken_by(self.server, statement))
 
     def replica_sql(self, node, statement):
         self.sql(node, self.in_dialect(statement))

@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 # Parsers of what operators and other programs write, fed with whatever clang's libFuzzer comes up with.
-# Built by the preset "asan" only: the sanitizers are in its flags.
+# Built by the presets "asan" and "fuzz" only: the sanitizers are in their flags.
 if(NOT MMM_FUZZ)
     return()
 endif()
@@ -8,12 +8,13 @@ add_custom_target(fuzzers)
 add_dependencies(checks fuzzers)
 
 # name_fuzz.cpp is the target, corpus/name what it begins with (and what CORPUS names besides), test fuzz.name a
-# run of MMM_FUZZ_SECONDS.
+# call of ./run.
 function(mmm_fuzz_target name)
     cmake_parse_arguments(FUZZ "" "" "LIBRARIES;CORPUS" ${ARGN})
     add_executable(${name}_fuzz ${name}_fuzz.cpp)
     target_link_libraries(${name}_fuzz PRIVATE mmm_build_flags ${FUZZ_LIBRARIES})
     target_link_options(${name}_fuzz PRIVATE -fsanitize=fuzzer)
+    mmm_use_common_headers(${name}_fuzz)
     add_dependencies(fuzzers ${name}_fuzz)
     add_test(NAME fuzz.${name}
         COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/run $<TARGET_FILE:${name}_fuzz>

@@ -12,6 +12,7 @@ import packages
 import root
 from mmmlab import debian_tree
 from root import REPOSITORY, run
+from support.restores import in_the_long_run
 
 # The tree becomes the root, which the lab's namespaces need. Whatever runs there ends with the command. The clone has the
 # place of this repository, and this machine's ccache, so that the compiler need not repeat what it has done here.
@@ -34,7 +35,7 @@ def block_behind(words):
     return [line.removeprefix("# ") for line in block.splitlines()]
 
 
-@unittest.skipUnless(os.environ.get("MMM_EVERYTHING") and os.geteuid() == 0, "compiles twice for each release: root, MMM_EVERYTHING=1")
+@in_the_long_run
 class OnACleanDebian12(unittest.TestCase):
     codename = "bookworm"
 

@@ -15,6 +15,7 @@ from faults.released import RELEASE, released_stage
 from root import run
 from support import lab_cluster
 from support.lab_cluster import NODES, LabCluster, Writes
+from support.restores import in_the_long_run
 
 APT = ("apt-get -y -q -o Dir::Etc::SourceList=/etc/apt/mmm-ha.list -o Dir::Etc::SourceParts=- -o Dir::Cache=/run/apt "
        "-o Dir::Log=/run/apt")
@@ -30,7 +31,7 @@ def released_packages(checkout):
     return folder
 
 
-@unittest.skipUnless(os.environ.get("MMM_EVERYTHING"), "compiles a release: MMM_EVERYTHING=1")
+@in_the_long_run
 class AClusterOfTheLastRelease(LabCluster, unittest.TestCase):
     release, version = RELEASE, "0.2.0"
     has_archive = has_description = True

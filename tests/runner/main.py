@@ -1,109 +1,110 @@
 # SPDX-FileCopyrightText: mmm-ha contributors
 # SPDX-License-Identifier: GPL-2.0-or-later
-"""Runs the kinds of tests it is told to, and counts. Called by tests/run, which has built all."""
+"""Runs the steps of a list one after the other, and counts. tests/run calls it, and describes the options."""
 import argparse
+import math
 import os
-import signal
-import subprocess
+import re
 import sys
+import time
 
-REPOSITORY = os.path.dirname(os.path.dirname(os.path.dirname(os.path.realpath(__file__))))
-sys.path.append(os.path.join(REPOSITORY, "tests"))
-# pylint: disable=wrong-import-position
-from support import machine  # noqa: E402  (needs the path above)
+from runner import lists
+from runner.record import Record, digest_of_files
+from runner.results import FAILED, NOT_RUN, RED, UNFINISHED, counts, exit_status, say, summary
+from runner.steps import LANES, BuildFailed, Scope, interrupt_on_signals
+from support.waiting import PATIENCE
 
-START_MS = machine.program_start_ms()
-os.environ.setdefault("MMM_PATIENCE", str(machine.patience(START_MS)))  # before anybody reads it
-
-import ctests  # noqa: E402
-import gtests  # noqa: E402
-import kinds  # noqa: E402
-import modules  # noqa: E402
-import sanitizer  # noqa: E402
-from budget import Budget  # noqa: E402
-from lanes import LAB, Lanes  # noqa: E402
-from results import SKIPPED, Result, say, summarise  # noqa: E402
-from support.waiting import PATIENCE  # noqa: E402
-
-LANES = 2  # a cluster keeps half a processor busy, and waits a lot
-LEFT_OUT = os.path.join("build", "left-out")
-KINDS = ("unit", "fuzz", "simulation", "sources", "component", "cluster", "faults", "all-faults", "packages", "packages-quick", "sanitize")
-ENDING = (signal.SIGINT, signal.SIGTERM, signal.SIGHUP)
+WORDS = {**lists.LISTS, **lists.KINDS}
 
 
-def quick(words, only, budget, results):
-    """What takes seconds, uses all processors, and matters most."""
-    if "unit" in words:
-        ctests.run("build/release", ["lint"], only, os.cpu_count(), results)
-        for path in modules.find("selftest"):
-            kinds.run_module(path, budget, LAB, only, results)
-        with sanitizer.reports(results):
-            gtests.run("build/asan", only, results)
-    if "fuzz" in words:
-        with sanitizer.reports(results):
-            ctests.run("build/asan", ["fuzz"], only, os.cpu_count(), results)
+def shard(text):
+    match = re.fullmatch(r"(\d+)/(\d+)", text)
+    if not match or not 1 <= int(match[1]) <= int(match[2]):
+        raise argparse.ArgumentTypeError(f"'{text}' is not I/N with I from 1 to N")
+    return text
 
 
-def jobs_for(words, budget):
-    """What takes minutes, each part to be run beside others."""
-    jobs = []
-    if "sources" in words:
-        jobs += kinds.of_sources(budget)
-    if "simulation" in words:
-        jobs += kinds.of_simulation(commit(), budget)
-    if "component" in words:
-        jobs += kinds.of_modules("component", "component", budget)
-    if "cluster" in words:
-        jobs += kinds.of_modules("cluster", "cluster", budget)
-        jobs += kinds.of_modules("systems", "systems", budget)
-    if "faults" in words or "all-faults" in words:
-        jobs += kinds.of_faults("all-faults" in words, budget)
-    if "packages" in words or "packages-quick" in words:
-        jobs += kinds.of_packages("packages" in words, budget)
-    if "sanitize" in words:
-        jobs += kinds.of_sanitized_programs(budget)
-    return jobs
+def parse(argv):
+    parser = argparse.ArgumentParser(prog="tests/run", usage="see tests/run --help", add_help=False)
+    parser.add_argument("words", nargs="*")
+    parser.add_argument("--only", default="")
+    parser.add_argument("--within", type=float, default=math.inf)
+    parser.add_argument("--shard", type=shard, default="1/1")
+    parser.add_argument("--labs", type=int, default=LANES, choices=range(1, 17), metavar="N")
+    parser.add_argument("--resume", action="store_true")
+    parser.add_argument("--no-build", action="store_true")
+    options = parser.parse_intermixed_args(argv)
+    if unknown := [word for word in options.words if word not in WORDS]:
+        parser.error(f"'{unknown[0]}' is no list and no kind of tests; there are {', '.join(WORDS)}")
+    if not options.words and not options.only:
+        options.words = ["usual"]
+    return options
 
 
-def commit():
-    """The commit that is tested; nothing in an unpacked source package."""
-    done = subprocess.run(["git", "rev-parse", "HEAD"], capture_output=True, text=True, check=False)
-    return done.stdout.strip()
+def steps_of(options):
+    """Each step once. Those that are not split are dealt out to the shards."""
+    named = [step for word in options.words for step in WORDS[word]] or lists.SEARCHED
+    steps = list({step.name: step for step in named}.values())
+    number, shards = map(int, options.shard.split("/"))
+    own = [step for step in steps if not step.is_split][number - 1::shards]
+    return [step for step in steps if step.is_split or step in own]
 
 
-def interrupted(number, _frame):
-    for other in ENDING:
-        signal.signal(other, signal.SIG_IGN)  # cleaning up takes seconds and is worth them
-    raise SystemExit(128 + number)
+def record_of(options):
+    """Each choice of tests has its own, so that a look at one red test leaves a stopped run as it is."""
+    part = "" if options.shard == "1/1" else options.shard.replace("/", "-of-")
+    name = "-".join(filter(None, [*options.words, part, options.only and f"only-{options.only}"]))
+    record, digest = Record(os.path.join("build", "results", re.sub(r"[^\w.-]", "_", name)[:200])), digest_of_files()
+    if not options.resume or record.digest() is None:
+        record.begin(digest)
+    elif record.digest() != digest:
+        sys.exit(f"tests/run: files have changed since the run in {record.folder} began; leave out --resume")
+    return record
 
 
-def run(words, only, budget, results):
-    quick(words, only, budget, results)
-    jobs = jobs_for(words, budget)
-    possible = [job for job in jobs if os.geteuid() == 0 or not job.needs_root]
-    results += [Result(job.name, SKIPPED, 0, "needs root, for namespaces of its own") for job in jobs if job not in possible]
-    if possible:
-        Lanes(possible, LANES, only, budget, commit(), LEFT_OUT).run(results)
+def run(steps, scope, record):
+    for step in steps:
+        if record.is_finished(step) or time.time() >= scope.deadline:
+            continue
+        say(f"== {step.name}")
+        began, journal = time.monotonic(), record.journal(step)
+        step.run(scope, journal)
+        results = journal.read()
+        say(f"   {counts(results)} in {time.monotonic() - began:.0f} s")
+        if not any(result.outcome == NOT_RUN for result in results):
+            record.finish(step)
 
 
-def main():
-    parser = argparse.ArgumentParser()
-    parser.add_argument("--only")
-    parser.add_argument("--within", type=float, metavar="MINUTES")
-    parser.add_argument("kinds", nargs="+", choices=KINDS)
-    arguments = parser.parse_args()
-    for number in ENDING:
-        signal.signal(number, interrupted)
-    os.chdir(REPOSITORY)
-    say(f"starting a program costs {START_MS:.1f} ms here: time limits are those of a quick machine times {PATIENCE:g}")
-    results = []
+def conclude(steps, record):
+    """Prints the closing lines, and returns the exit status."""
+    results = [result for step in steps for result in record.journal(step).read()]
+    unfinished = [step.name for step in steps if not record.is_finished(step)]
+    if unfinished:
+        say(f"NOT FINISHED: {', '.join(unfinished)}. The same command with --resume goes on from here.")
+    say(summary(results))
+    if unfinished:
+        return RED if any(result.outcome == FAILED for result in results) else UNFINISHED
+    return exit_status(results)
+
+
+def main(argv):
+    options = parse(argv)
+    began = float(os.environ.get("MMM_RUN_BEGAN") or time.time())
+    if "all" in options.words:
+        os.environ["MMM_EVERYTHING"] = "1"
+    steps, record = steps_of(options), record_of(options)
+    scope = Scope(options.only, options.shard, options.labs, began + 60 * options.within, not options.no_build)
+    interrupt_on_signals()
+    say(f"Time limits are those of a quick machine times {PATIENCE:g}.")
     try:
-        run(arguments.kinds, arguments.only, Budget(arguments.within), results)
-    except SystemExit:
+        run(steps, scope, record)
+    except KeyboardInterrupt:
         say("interrupted")
-        summarise(results)
-        raise
-    return summarise(results)
+    except BuildFailed:
+        pass  # it is among the results, and later steps would test old programs
+    say(f"== {(time.time() - began) / 60:.1f} minutes; each test's result and seconds are in {record.folder}")
+    return conclude(steps, record)
 
 
-sys.exit(main())
+if __name__ == "__main__":
+    sys.exit(main(sys.argv[1:]))

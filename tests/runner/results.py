@@ -1,61 +1,76 @@
 # SPDX-FileCopyrightText: mmm-ha contributors
 # SPDX-License-Identifier: GPL-2.0-or-later
-"""What tests come to, and how that is told."""
+"""The results of a run, kept in a file as they come, so that a stopped run can go on."""
 import collections
 import dataclasses
-import sys
+import json
+import os
 
-PASSED, FAILED, SKIPPED = "passed", "failed", "skipped"
+PASSED, FAILED, SKIPPED, NOT_RUN = "passed", "failed", "skipped", "not run"
+GREEN, RED, UNFINISHED = 0, 1, 3  # exit statuses; 2 is a wrong command line
 
 
 @dataclasses.dataclass(frozen=True)
 class Result:
-    """One test case. The text is why it failed (at first, when it is unsteady) or was skipped."""
+    """One test case. The text says why it failed or was skipped."""
     name: str
     outcome: str
     seconds: float = 0.0
     text: str = ""
-    unsteady: bool = False  # it passed, but not at first
-    find: bool = False  # a search that found something; that is no failure of what was tested
+
+
+class Journal:
+    """A file with one line of JSON for each result."""
+
+    def __init__(self, path):
+        self.path = path
+
+    def add(self, *results):
+        with open(self.path, "a", encoding="utf-8") as file:
+            file.write("".join(json.dumps(dataclasses.asdict(result)) + "\n" for result in results))
+
+    def read(self):
+        """The last result of each test, but nothing replaces a failure."""
+        if not os.path.exists(self.path):
+            return []
+        latest = {}
+        with open(self.path, encoding="utf-8") as file:
+            for line in file:
+                result = Result(**json.loads(line))
+                if result.name not in latest or latest[result.name].outcome != FAILED:
+                    latest[result.name] = result
+        return list(latest.values())
 
 
 def say(line):
-    print(line + "\n", end="", flush=True)  # in one piece: several may speak at once
+    print(line, flush=True)
 
 
-def tell(result):
-    """One line for a test, and what there is to know of a failure."""
-    reason = f": {first_line(result.text)}" if result.outcome == SKIPPED else ""
-    say(f"{result.outcome:8} {result.seconds:6.1f} s  {result.name}{reason}")
-    if result.outcome == FAILED:
-        say("    " + result.text.rstrip().replace("\n", "\n    "))
+def show_failure(result):
+    say(f"FAILED {result.name}\n    " + result.text.rstrip().replace("\n", "\n    "))
 
 
-def first_line(text):
-    return next((line.strip() for line in text.splitlines() if line.strip()), "no reason given")
-
-
-def last_line(text):
-    return next((line.strip() for line in reversed(text.splitlines()) if line.strip()), "no reason given")
-
-
-def summarise(results):
-    """Print the skips with their reasons, the failures, and the count; return the exit status."""
-    for result in results:
-        if result.outcome == SKIPPED:
-            say(f"skipped: {result.name}: {first_line(result.text)}")
-    for result in results:
-        if result.unsteady:
-            say(f"unsteady: {result.name} passed at the second try; at first: {last_line(result.text)}")
-    for result in results:
-        if result.find:
-            say(f"found: {result.name}: {last_line(result.text)}; its stories are above")
-    for result in results:
-        if result.outcome == FAILED:
-            say(f"failed: {result.name}: {last_line(result.text)}")
+def counts(results):
     count = collections.Counter(result.outcome for result in results)
-    if not count[PASSED] + count[FAILED]:
-        say("no test ran")
-    say(f"{count[PASSED]} passed, {count[FAILED]} failed, {count[SKIPPED]} skipped")
-    sys.stdout.flush()
-    return 0 if count[PASSED] and not count[FAILED] else 1
+    return f"{count[PASSED]} passed, {count[FAILED]} failed, {count[SKIPPED]} skipped"
+
+
+def exit_status(results):
+    outcomes = {result.outcome for result in results}
+    if FAILED in outcomes:
+        return RED
+    if NOT_RUN in outcomes:
+        return UNFINISHED
+    return GREEN if PASSED in outcomes else RED
+
+
+def summary(results):
+    """The closing lines of a run. Skips and tests that did not run are counted by module."""
+    left_out = collections.Counter((result.outcome, result.name.partition(".")[0], result.text)
+                                   for result in results if result.outcome in (SKIPPED, NOT_RUN))
+    lines = [f"{outcome}: {number} of {module}" + (f": {reason}" if reason else "")
+             for (outcome, module, reason), number in left_out.items()]
+    lines += [f"failed: {result.name}" for result in results if result.outcome == FAILED]
+    if not any(result.outcome in (PASSED, FAILED) for result in results):
+        lines.append("no test ran")
+    return "\n".join([*lines, counts(results)])

@@ -114,7 +114,7 @@ class ASession(unittest.TestCase):
         self.assertEqual(list(self.plan("--random", "--server", MYSQL)[0]), [])
 
     def test_without_time_begins_no_run(self):
-        self.assertEqual(main.Session([job("a")], 0, self.fail).run(1, "f"), [])
+        self.assertEqual(main.run([job("a")], main.parse(["--for", "0"]), "now"), [])
 
 
 class TheSummary(unittest.TestCase):

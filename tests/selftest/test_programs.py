@@ -9,7 +9,7 @@ import unittest
 
 REPOSITORY = os.path.dirname(os.path.dirname(os.path.dirname(os.path.realpath(__file__))))
 PLAIN = {"PATH": "/usr/sbin:/usr/bin:/sbin:/bin", "HOME": "/root"}
-# As the runner does: the module's own folder comes first.
+# As pytest does: the module's own folder comes first.
 LOADING = """
 import importlib, os, sys, unittest
 sys.path.insert(0, sys.argv[1])
@@ -36,7 +36,7 @@ class Everything(unittest.TestCase):
         self.assertIn("tests/packages", modules)
         for folder, names in modules.items():
             with self.subTest(folder):
-                self.assertEqual(said_by("-c", LOADING, folder, *names, PYTHONPATH="tests:tests/lab:tests/runner"), (0, ""))
+                self.assertEqual(said_by("-c", LOADING, folder, *names, PYTHONPATH="tests:tests/lab"), (0, ""))
 
     def test_that_is_a_program_finds_its_parts_by_itself(self):
         for program in ("tests/lab/lab", "tests/packages/build", "tests/bench/run", "tests/lab/get-server"):

@@ -68,3 +68,28 @@ target_link_libraries(simulation PRIVATE
 
 mmm_unit_test(simulation_test
     SOURCES binary_log.cpp binary_log_test.cpp gtid_set.cpp log_bytes.cpp mysql_log.cpp mysql_log_test.cpp LIBRARIES mmm_db)
+
+# Off unless a preset asks for it: packages need not spend minutes on it.
+option(MMM_SIMULATION "Build the simulation with everything else, and give its fixed histories to ctest" OFF)
+if(NOT MMM_SIMULATION)
+    return()
+endif()
+set_target_properties(simulation PROPERTIES EXCLUDE_FROM_ALL OFF)
+
+function(mmm_simulation_test name)
+    add_test(NAME simulation/${name} COMMAND ${ARGN})
+    set_tests_properties(simulation/${name} PROPERTIES
+        LABELS simulation TIMEOUT 1800 ENVIRONMENT MMM_SIMULATION=$<TARGET_FILE:simulation>)
+endfunction()
+
+foreach(server mariadb mysql)
+    mmm_simulation_test(seeds.${server} simulation --server ${server} --first 1 --seeds 3000)
+    mmm_simulation_test(seeds.${server}-continue simulation --server ${server} --continue yes --first 1 --seeds 1000)
+endforeach()
+mmm_simulation_test(real ${CMAKE_CURRENT_SOURCE_DIR}/compare)
+mmm_simulation_test(repeatable ${CMAKE_CURRENT_SOURCE_DIR}/repeatable)
+file(GLOB histories CONFIGURE_DEPENDS found/*)
+foreach(history ${histories})
+    get_filename_component(name ${history} NAME)
+    mmm_simulation_test(found.${name} simulation --history ${history} --times 100)
+endforeach()

@@ -2,32 +2,37 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 """What the cluster tests share: a lab for each class of tests."""
 import contextlib
+import functools
 import os
 import shutil
-import subprocess
 import tempfile
-import time
 import unittest
 
 from mmmlab import servers
+from support import shared_lab
 from support.lab_cluster import ADDRESSES, NODES, PROGRAM, RATE, REPOSITORY, WRITER_IP, LabCluster, LabError, Writes, lab  # noqa: F401
+from support.shared_lab import LOGS
 
-LOGS = os.path.join(REPOSITORY, "build", "logs")
 os.environ.setdefault("LAB", f"c{os.getpid()}")  # nobody else's: tests take it down
 
 
 class ClusterTest(LabCluster, unittest.TestCase):
     """A class of tests with a lab of its own, that every test finds healthy: M1 and M2 are masters,
-    slave1 is a slave. After a test that failed, or broke things for good, the next gets a new one."""
+    slave1 is a slave. After a test that failed, or broke things for good, the next gets a new one.
+
+    Classes with the same `@pytest.mark.lab(NAME)` and the same arguments share one lab. Their tests cope with
+    either master as the writer, and with earlier moves in the history."""
 
     lab_arguments = ()
 
     def __init__(self, name="runTest"):
         super().__init__(name)
-        setattr(self, name, self.watched(getattr(self, name)))
+        if hasattr(self, name):  # pytest 8 also makes an instance without a test
+            setattr(self, name, self.watched(getattr(self, name)))
 
     def watched(self, test):
         """The test, with the nodes' logs saved when it fails: before anything is taken down."""
+        @functools.wraps(test)
         def run():
             try:
                 test()
@@ -41,30 +46,34 @@ class ClusterTest(LabCluster, unittest.TestCase):
 
     @classmethod
     def setUpClass(cls):
-        cls.addClassCleanup(lab, "down")
+        if not cls.shares_its_lab():
+            cls.addClassCleanup(shared_lab.remove)
         cls.folder = tempfile.mkdtemp(prefix="mmm-cluster-")
         cls.addClassCleanup(shutil.rmtree, cls.folder)
-        cls.broken = True
+        cls.broken = not cls.shares_its_lab()
+
+    @classmethod
+    def shares_its_lab(cls):
+        return any(mark.name == "lab" for mark in getattr(cls, "pytestmark", ()))
 
     def setUp(self):
         for option, value in zip(self.lab_arguments, self.lab_arguments[1:]):
             if option == "--server" and (why := servers.why_unavailable(value)):
                 self.skipTest(why)
         if type(self).broken:
-            lab("down")
-            lab("up", *self.lab_arguments)
-            type(self).broken = False
-        self._began = time.monotonic()
+            shared_lab.spoil()
+        shared_lab.ensure(self.lab_arguments)
+        type(self).broken = False
+        if self.shares_its_lab():
+            self.watched(self.wait_until_whole)()
 
-    def tearDown(self):
-        self.say(f"took {time.monotonic() - self._began:.1f} s")
+    @classmethod
+    def tearDownClass(cls):
+        if cls.broken:
+            shared_lab.spoil()
 
     def save_logs(self):
-        os.makedirs(LOGS, exist_ok=True)
-        path = os.path.join(LOGS, f"{self.id()}.nodes.log")
-        with open(path, "w", encoding="utf-8") as file:
-            for argument in ("status", "logs"):
-                subprocess.run([PROGRAM, argument], stdout=file, stderr=file, stdin=subprocess.DEVNULL, check=False)
+        path = shared_lab.save_logs(os.path.join(LOGS, f"{self.id()}.nodes.log"))
         self.say(f"what the nodes logged: {path}")
 
     def say(self, text):

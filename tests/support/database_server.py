@@ -1,6 +1,7 @@
 # SPDX-FileCopyrightText: mmm-ha contributors
 # SPDX-License-Identifier: GPL-2.0-or-later
 """Real servers of every kind, on loopback, with the accounts that mmm_config makes."""
+import contextlib
 import ctypes
 import os
 import shutil
@@ -131,8 +132,20 @@ class Server:
                 **self.kind.site_settings(), **self._changes}
 
     def create(self):
-        words = self.kind.install_input()
-        done = subprocess.run(self.kind.install_argv(self.datadir, f"{self.folder}/tmp"), input=words, text=True,
+        """From the empty data directory that the labs keep, too: MySQL takes ten seconds to make one."""
+        if not self.kind.origin:  # the machine's own server changes with its package
+            self._initialise(self.datadir)
+            return
+        empty = fetch.obtain(f"{self.kind.name}.data", (), lambda work: self._initialise(os.path.join(work, "prefix")))
+        subprocess.run(["cp", "-a", "--reflink=auto", "--sparse=always", f"{empty}/.", self.datadir], check=True)
+        with contextlib.suppress(FileNotFoundError):
+            os.unlink(os.path.join(self.datadir, "auto.cnf"))  # each server makes up an identity of its own
+
+    def _initialise(self, datadir):
+        os.makedirs(datadir, mode=0o700, exist_ok=True)
+        for path in (os.path.dirname(datadir), datadir):
+            shutil.chown(path, "mysql", "mysql")
+        done = subprocess.run(self.kind.install_argv(datadir, f"{self.folder}/tmp"), input=self.kind.install_input(), text=True,
                               capture_output=True, check=False, env=stage.CLEAN_ENV, timeout=patient(LIMIT))
         assert done.returncode == 0, done.stdout + done.stderr
 

@@ -13,7 +13,7 @@ VERDICT = re.compile(r"acknowledged (\d+), lost (\d+), duplicated (\d+), longest
 
 
 def rounds(usual):
-    """How often a test repeats its scenario: MMM_ROUNDS, or what fits into a usual test run."""
+    """How often a test repeats its scenario: MMM_ROUNDS, or the usual number."""
     return int(os.environ.get("MMM_ROUNDS", usual))
 
 

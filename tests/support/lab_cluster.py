@@ -7,6 +7,7 @@ import re
 import subprocess
 import tempfile
 
+from support.lab_queries import LabError, LabQueries
 from support.waiting import patient, wait_until
 
 REPOSITORY = os.path.dirname(os.path.dirname(os.path.dirname(os.path.realpath(__file__))))
@@ -16,10 +17,6 @@ ADDRESSES = {"M1": "192.168.0.65", "M2": "192.168.0.66", "slave1": "192.168.0.67
 WRITER_IP = "192.168.0.70"
 RATE = 300  # writes a second, unless somebody says something else
 HOST_LINE = re.compile(r"  (\S+)\((\S+)\) (\w+)/(\w+)\. Roles: (.*)")
-
-
-class LabError(AssertionError):
-    """A command of the lab did not succeed, or something did not come about: the test has failed."""
 
 
 def environment(name=None):
@@ -80,7 +77,7 @@ class LabCluster:
         return lab(*arguments, within=within, name=self.lab_name)
 
     def wait(self, condition, within=60):
-        self.lab("wait", condition, "--within", str(within), within=within + 60)
+        LabQueries(self.lab_name).wait(condition, within)
 
     def wait_until_whole(self):
         """Every server runs, every host is ONLINE, and nothing is under way."""
@@ -94,10 +91,10 @@ class LabCluster:
         return wait_until(check, what, within, interval=0.1, error=LabError)
 
     def run_on(self, node, *argv, within=120):
-        return self.lab("exec", node, "--", *argv, within=within)
+        return LabQueries(self.lab_name).exec(node, argv, within)
 
     def sql(self, node, statement):
-        return self.lab("sql", node, statement).strip()
+        return LabQueries(self.lab_name).sql(node, statement).strip()
 
     def told_by_a_member(self, *argv):
         """What a command prints on the first node where it works: where the cluster does not run it does not."""

@@ -51,7 +51,8 @@ class MondTest(MysqlTest):
                 cursor.execute("SHOW GLOBAL STATUS LIKE 'Com_admin_commands'")
                 return int(cursor.fetchone()["Value"])
             wanted = asked() + count
-            wait_until(lambda: asked() >= wanted, f"{count} probes more", count * PERIOD + LIMIT)
+            wait_until(lambda: asked() >= wanted, lambda: f"{wanted} probes; the server has counted {asked()}. The daemons are "
+                       f"{self.daemons()}, and the log says:\n{self.log()}", count * PERIOD + LIMIT)
 
     def kill_probe(self):
         def only_one():

@@ -8,12 +8,14 @@ import shutil
 import subprocess
 import unittest
 
+import pytest
+
 from support.copied_server import (LIMIT, PASSWORDS, REPLICATION, Pair, environment, run_step, step_argv, wait_until)
 from support.every_statement import state_of
 from support.waiting import patient
 
 EVERYTHING = bool(os.environ.get("MMM_EVERYTHING"))
-in_the_long_run = unittest.skipUnless(EVERYTHING, 'part of "tests/run all", or of a run with MMM_EVERYTHING=1')
+in_the_long_run = pytest.mark.long
 
 
 def options(**values):

@@ -4,9 +4,10 @@
 `tests/build debian-13` a short test runs those of this machine there."""
 import os
 import subprocess
-import tempfile
 import time
 import unittest
+
+import pytest
 
 from support.cluster import NODES, REPOSITORY, ClusterTest, lab
 from support.stage import STAGE
@@ -17,15 +18,18 @@ IS_BUILT = os.path.isdir(f"{STAGE.rstrip('/')}-{SYSTEM}")
 MOVES = 10 if IS_BUILT else 2
 
 
-def setUpModule():
+@pytest.fixture(scope="module", autouse=True)
+def system_and_stage(tmp_path_factory):
     """The system is got first, which takes longer than a lab may. The lab looks for its stage by its name; our programs find
     libraries of the same names there."""
     subprocess.run([os.path.join(REPOSITORY, "tests", "lab", "in-system"), SYSTEM, "true"], check=True)
-    if not IS_BUILT:
-        folder = unittest.enterModuleContext(tempfile.TemporaryDirectory())
-        for name in ("stage", f"stage-{SYSTEM}"):
-            os.symlink(os.path.abspath(STAGE), os.path.join(folder, name))
-        os.environ["MMM_STAGE"] = os.path.join(folder, "stage")
+    with pytest.MonkeyPatch.context() as patch:
+        if not IS_BUILT:
+            folder = tmp_path_factory.mktemp("stages")
+            for name in ("stage", f"stage-{SYSTEM}"):
+                os.symlink(os.path.abspath(STAGE), folder / name)
+            patch.setenv("MMM_STAGE", str(folder / "stage"))
+        yield
 
 
 class SystemTest(ClusterTest):

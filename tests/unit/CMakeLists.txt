@@ -1,10 +1,15 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 # The tree mirrors the sources: lib/model/host/host_state.cpp is tested by unit/model/host_state_test.cpp.
 
+# The tests run for seconds and compile for minutes, so a preset may optimise them less than the libraries that they test.
+set(MMM_TEST_FLAGS "" CACHE STRING "Compiler options for the unit tests, which follow those of the build type")
+
 # GoogleTest's headers take longer to read than most tests: they are compiled once, for all.
 add_library(mmm_test_headers STATIC test_headers.cpp)
 target_link_libraries(mmm_test_headers PRIVATE mmm_build_flags GTest::gmock)
-target_precompile_headers(mmm_test_headers PRIVATE <gmock/gmock.h> <gtest/gtest.h> <map> <optional> <string> <vector>)
+target_compile_options(mmm_test_headers PRIVATE ${MMM_TEST_FLAGS})
+target_precompile_headers(mmm_test_headers PRIVATE <gmock/gmock.h> <gtest/gtest.h>
+    <chrono> <filesystem> <fstream> <map> <optional> <random> <span> <string> <thread> <vector>)
 
 # ALONE: sources whose helpers have names that others use, too, so they are compiled for themselves.
 function(mmm_unit_test name)
@@ -12,6 +17,7 @@ function(mmm_unit_test name)
     add_executable(${name} ${TEST_SOURCES} ${TEST_ALONE})
     set_source_files_properties(${TEST_ALONE} PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
     target_link_libraries(${name} PRIVATE mmm_build_flags ${TEST_LIBRARIES} GTest::gmock_main)
+    target_compile_options(${name} PRIVATE ${MMM_TEST_FLAGS})
     target_precompile_headers(${name} REUSE_FROM mmm_test_headers)
     set_target_properties(${name} PROPERTIES UNITY_BUILD_BATCH_SIZE 8)
     add_dependencies(checks ${name})

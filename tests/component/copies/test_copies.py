@@ -47,11 +47,6 @@ class Copies(unittest.TestCase):
     kind = "mariadb-10.11"
     settings = {}
 
-    @classmethod
-    def setUpClass(cls):
-        if cls is Copies:
-            raise unittest.SkipTest("the classes below say of which server")
-
     def setUp(self):
         self.pair = Pair(self.kind, **self.settings)
         self.addCleanup(self.pair.close)
@@ -248,6 +243,8 @@ class OfMysql(Copies):
         self.follow(self.replica, self.writer)
         self.assert_same(self.replica)
 
+
+del Copies  # its tests run in the classes that name a server
 
 if __name__ == "__main__":
     unittest.main()

@@ -21,8 +21,6 @@ class AHistory(TwoServers):
 
     @classmethod
     def setUpClass(cls):
-        if cls is AHistory:
-            raise unittest.SkipTest("the classes below say of which server")
         super().setUpClass()
         cls.store, cls.moments = os.path.join(cls.folder, "store"), []
         cls.work = Workload(SEED, cls.kind)
@@ -168,6 +166,8 @@ class OfMysql84(OfMariadb):
 class OfMysql97(AHistory):
     kind = "mysql-9.7"
 
+
+del AHistory  # its tests run in the classes that name a server
 
 if __name__ == "__main__":
     unittest.main()

@@ -9,6 +9,7 @@ import unittest
 
 from mmmlab import fetch, fetch_debian, servers
 from mmmlab.dialect import servers_directory
+from support.restores import in_the_long_run
 from support.stage import REPOSITORY
 
 SUITE = "sid"  # Debian's only one with MySQL
@@ -32,6 +33,7 @@ def unpack_library(work):
         file.write(text)
 
 
+@in_the_long_run
 class MySQLsClientLibrary(unittest.TestCase):
     def run_program(self, *argv, **environment):
         done = subprocess.run(argv, stdin=subprocess.DEVNULL, stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True,

@@ -25,7 +25,7 @@ def project_version():
 
 
 class TheMetadata:
-    """The tests of one agent; load_tests makes a test class of it for each agent there is."""
+    """The tests of one agent."""
 
     agent = None
 
@@ -150,17 +150,21 @@ class TheMetadata:
             self.assertEqual(stage.run(argv, env={}).returncode, 3, argv)
 
 
+class OfMysql(TheMetadata, unittest.TestCase):
+    agent = "mysql"
+
+
+class OfTransfer(TheMetadata, unittest.TestCase):
+    agent = "transfer"
+
+
+class OfVip(TheMetadata, unittest.TestCase):
+    agent = "vip"
+
+
 class TheStage(unittest.TestCase):
-    def test_has_both_agents(self):
-        self.assertLessEqual({"mysql", "vip"}, set(stage.agents()), f"in {stage.STAGE}; tests/build fills it")
-
-
-def load_tests(loader, _standard, _pattern):
-    suite = loader.loadTestsFromTestCase(TheStage)
-    for agent in stage.agents():
-        case = type(f"TheMetadataOf_{agent}", (TheMetadata, unittest.TestCase), {"agent": agent})
-        suite.addTests(loader.loadTestsFromTestCase(case))
-    return suite
+    def test_has_the_agents_that_are_tested_here(self):
+        self.assertEqual(stage.agents(), [tested.agent for tested in TheMetadata.__subclasses__()], f"in {stage.STAGE}")
 
 
 if __name__ == "__main__":

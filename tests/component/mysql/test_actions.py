@@ -84,6 +84,15 @@ class AStart(OneHost):
         row = self.host.replication()
         self.assertEqual((row["Slave_IO_Running"], row["Slave_SQL_Running"]), ("No", "No"))
 
+    def test_is_read_only_before_any_client_can_connect(self):
+        """The agent also closes a server that it finds open, but by then a client may have written."""
+        seen = self.host.path("tmp/read-only")
+        self.host.write("init.sql", f"SELECT @@global.read_only + 0 INTO OUTFILE '{seen}';\n")
+        self.host.configure(read_only=0, init_file=self.host.path("init.sql"))
+        self.do(self.host, "start")
+        with open(seen, encoding="ascii") as file:
+            self.assertEqual(file.read(), "1\n")
+
     def test_passes_the_parameters_to_the_server(self):
         self.do(self.host, "start", additional_parameters="--max-connections=77", log=self.host.path("data/other.log"),
                 pid="/run/elsewhere/pid", socket="/run/elsewhere/socket")

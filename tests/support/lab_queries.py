@@ -1,20 +1,21 @@
 # SPDX-FileCopyrightText: mmm-ha contributors
 # SPDX-License-Identifier: GPL-2.0-or-later
-"""The lab's commands that a scenario types hundreds of times, done by the lab's modules in this process. Starting the lab's
+"""The lab's commands that a test types hundreds of times, done by the lab's modules in this process. Starting the lab's
 program for each of them takes a quarter of the machine on which the cluster is to be judged."""
 import subprocess
 
-from support.lab_cluster import LabError
-from support.waiting import patient
-
-from faults import lab_modules  # noqa: F401  pylint: disable=unused-import
 from mmmlab import base, conditions, database
 from mmmlab.lab import Lab
 from mmmlab.node import NODE_ENV, Node
+from support.waiting import patient
+
+
+class LabError(AssertionError):
+    """A command of the lab did not succeed, or something did not come about: the test has failed."""
 
 
 class LabQueries:
-    """Each fails like the command of its name."""
+    """Each fails like the command of its name. Without a name it is the lab that LAB names."""
 
     def __init__(self, name):
         self._name = name
@@ -36,7 +37,8 @@ class LabQueries:
 
     def _lab(self):
         """A new one each time, since a Lab keeps its topology and an upgrade changes the topology."""
-        return Lab(self._name, Lab.from_environment().base)
+        named = Lab.from_environment()
+        return Lab(self._name, named.base) if self._name else named
 
     def _node(self, name):
         lab = self._lab()

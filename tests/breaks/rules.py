@@ -1,0 +1,88 @@
+# SPDX-FileCopyrightText: mmm-ha contributors
+# SPDX-License-Identifier: GPL-2.0-or-later
+"""Rules of safety, each with a change of the sources that breaks it, and the tests of the usual list that notice."""
+import dataclasses
+
+
+@dataclasses.dataclass(frozen=True)
+class Break:
+    name: str
+    rule: str
+    noticed_by: str  # for `tests/run usual --only`
+    changes: tuple  # of (file, text, what stands there instead)
+
+
+def never(path, condition):
+    """The change by which an `if` is never taken."""
+    return path, f"if ({condition})", f"if (false && ({condition}))"
+
+
+AGENT = "ocf-agent/mysql/"
+PROMOTION = "lib/model/promotion/"
+SIMULATION = "simulation/seeds.mariadb"
+
+BREAKS = (
+    Break("silent-host", "The proof fails while a host that may have acknowledged more is silent.",
+          "model_promotion_test.",
+          ((PROMOTION + "proof.cpp", "return matters ?", "return false && matters ?"),)),
+    Break("unproven-replica", "A replica that has lost its relay log proves nothing.",
+          "model_promotion_test.",
+          ((PROMOTION + "witnesses.cpp", "if (unproven == view.rules.unproven.end())", "if (!host.empty())"),)),
+    Break("second-writer", "No host is promoted while another one is writable.",
+          "model_promotion_test.",
+          ((PROMOTION + "obstacles.cpp", "return peer.facts && !peer.facts->read_only;", "return false;"),)),
+    Break("quarantined-candidate", "A quarantined host is not promoted.",
+          "model_promotion_test.",
+          ((PROMOTION + "obstacles.cpp", "if (!self.quarantined)", "if (true)"),)),
+    Break("relay-log", "A candidate applies its relay log before it opens.",
+          "model_promotion_test.",
+          ((PROMOTION + "catch_up_by_gtid.cpp", "plan_.steps.emplace_back(DrainRelayLog{});", ""),)),
+    Break("demotion", "A demotion makes the server read-only.",
+          "model_writer_test.",
+          (("lib/model/writer/writer_plans.cpp", "plan.steps.emplace_back(CloseForWrites{});", ""),)),
+    Break("lease-without-quorum", "The writer's lease ends without quorum.",
+          "model_writer_test.",
+          (("lib/model/writer/writer_lease.cpp", "if (quorate || !rules_.needs_quorum)", "if (true)"),)),
+    Break("lease-is-kept", "mmm_mond closes the writer when its lease has ended.",
+          SIMULATION,
+          (never("ocf-agent/mond/lease_keeper.cpp", "verdict.close && !closing_.running()"),)),
+    Break("record-before-opening", "The new writer is on record before its server opens.",
+          SIMULATION,
+          ((AGENT + "promote.cpp", "run_before<model::OpenForWrites>", "run_before<model::TakeOverEvents>"),)),
+    Break("record-before-going-alone", "The writer records that it is alone before it commits alone.",
+          SIMULATION,
+          ((AGENT + "replication/going_alone.cpp", "term.is_alone() ? term.alone_since : wall_clock();", "{};"),
+           (AGENT + "replication/going_alone.cpp", "(recorded);\n    return check_alone_is_known(call, settings);",
+            "(recorded);\n    return {};"))),
+    Break("quarantine", "A host with transactions that the writer lacks stays quarantined.",
+          SIMULATION,
+          ((AGENT + "replication/follow.cpp", "log::failure(set_quarantine(resource, reason));", ""),)),
+    Break("rollback", "A crashed writer rolls back what no replica has acknowledged.",
+          SIMULATION,
+          ((AGENT + "recovery/launch.cpp", "(settings, *recovery)", "(settings, Recovery::commit)"),)),
+    Break("read-only-at-the-start", "A server is read-only from its first moment.",
+          "component/mysql/test_actions.AStart.",
+          ((AGENT + "server/server_process.cpp", '"--read-only=1",', ""),
+           (AGENT + "server/first_statements.cpp", "SET GLOBAL read_only=ON ", "SET @nothing=1 "))),
+    Break("wait-point", "A commit waits for a replica before other clients can see it.",
+          "component/dialects/test_dialects.MariaDB1011.",
+          (("lib/db/mariadb_server.cpp", "wait_point='AFTER_SYNC'", "wait_point='AFTER_COMMIT'"),)),
+    Break("duplicate-address", "An address that another machine has is not taken.",
+          "component/vip/test_duplicates.",
+          (never("ocf-agent/vip/start.cpp", "*duplicate"),)),
+    Break("address-before-opening", "The writer's address comes up only after the server has opened.",
+          "component/vip/test_writer_of.",
+          (("ocf-agent/vip/waiting.cpp", "while (!ocf::is_server_open(database))", "while (database.empty())"),)),
+    Break("fencing", "fence_mmm reports success only when the host is gone.",
+          "component/fence/test_fence_mmm.Off.",
+          (("stonith/fence_actions.cpp", "return gone ? Exit::done", "return ended ? Exit::done"),)),
+    Break("restore-checksum", "A restore refuses a file whose checksum differs.",
+          "component/copies/test_restores.OfMariadb.",
+          (never("lib/tools/copies/stored_stream.cpp", "!file.sha256.empty() && passed.sha256 != file.sha256"),)),
+    Break("restore-of-another-cluster", "A restore refuses the backup of another cluster.",
+          "model_copies_test.",
+          (("lib/tools/model/copies/cluster_restore_plan.cpp", "mark.empty() || contains(marks, mark)", "true"),)),
+    Break("clone-over-the-writer", "A clone does not replace the writer's data.",
+          "mmm_clone_test.",
+          (never("mmm-compat/mmm_clone/clone_plan.cpp", "host->promoted"),)),
+)

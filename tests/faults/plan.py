@@ -1,0 +1,80 @@
+# SPDX-FileCopyrightText: mmm-ha contributors
+# SPDX-License-Identifier: GPL-2.0-or-later
+"""Which scenarios run on which servers, and how `tests/run faults` hands its choice to pytest."""
+import dataclasses
+import json
+import os
+
+from faults import ledger
+from faults.catalogue import CATALOGUE
+from faults.everyday.versions import a_new_release_host_by_host
+from faults.scenario import MYSQL, NEXT_MYSQL
+from faults.turns import IN_ONE_LAB
+from mmmlab import servers as kinds, systems, topology
+from mmmlab.lab import Lab
+
+SYSTEM = os.environ.get("MMM_LAB_SYSTEM") or topology.HOST
+SEED = 1
+# MySQL 8.4 differs from 8.0 in its words for replication, its semi-synchronous plugins and its logins. These scenarios
+# reach those differences; `tests/run faults` repeats all others on 8.4, too.
+ON_NEXT_MYSQL = (
+    "a-replica-outside-acknowledges",
+    "a-second-channel",
+    "a-slave-that-filters",
+    "accounts-come-and-go",
+    "certificates-are-renewed",
+    "cut-replication-to-all-then-kill",
+    "kill-the-old-writer-while-it-recovers",
+    "passwords-are-changed",
+    "read-only-is-persisted",
+    "replication-is-stopped-by-hand",
+    "semi-synchronous-replication-is-switched-off",
+    "the-candidate-gets-the-rest-from-the-slave",
+    "the-candidate-is-killed-with-an-unapplied-relay-log",
+    "the-only-replica-has-a-group-of-waiting-commits",
+    "the-writers-log-is-reset",
+)
+
+
+@dataclasses.dataclass(frozen=True)
+class Plan:
+    runs: list  # of (name of a scenario, server, seed)
+    rate: int = 50  # writes a second
+    in_one_lab: int = IN_ONE_LAB  # runs at most, so that the lanes get equal shares
+    ledger: str = ""  # the file in which the runs are entered, if any
+    state: str = ""  # of the stage when the plan was made
+
+    def save(self, path):
+        with open(path, "w", encoding="utf-8") as file:
+            json.dump(dataclasses.asdict(self), file)
+
+    @classmethod
+    def load(cls, path):
+        with open(path, encoding="utf-8") as file:
+            return cls(**json.load(file))
+
+
+def fixed_plan():
+    """That of tests/run's lists, with the runs of one kind of lab behind each other."""
+    runs = [(scenario, server) for scenario in CATALOGUE
+            for server in servers_of(scenario, repeats_mysql=scenario.name in ON_NEXT_MYSQL)]
+    runs.sort(key=lambda run: (run[1], run[0].lab))
+    return Plan([(scenario.name, server, SEED) for scenario, server in runs])
+
+
+def servers_of(scenario, repeats_mysql=True):
+    """On hosts with another system its own server stands for that of this machine. What depends on the server can be
+    repeated on the next series of MySQL, but for the upgrade from the one to the other."""
+    own = kinds.default(topology.HOST)
+    named = [kinds.default(SYSTEM) if server == own else server for server in scenario.servers]
+    can_repeat = MYSQL in named and NEXT_MYSQL not in named and scenario.act is not a_new_release_host_by_host
+    return [*named, NEXT_MYSQL] if repeats_mysql and can_repeat else named
+
+
+def ledger_name(server):
+    """What a server does on another system proves nothing for this one."""
+    return server if SYSTEM == topology.HOST else f"{server}@{SYSTEM}"
+
+
+def stage_state():
+    return ledger.source_state(Lab.stage(systems.system(SYSTEM)))

@@ -1,0 +1,46 @@
+# SPDX-FileCopyrightText: mmm-ha contributors
+# SPDX-License-Identifier: GPL-2.0-or-later
+"""Each run of a scenario as a test of pytest."""
+import itertools
+
+import pytest
+
+from faults import ledger
+from faults.catalogue import CATALOGUE
+from faults.plan import Plan, fixed_plan, ledger_name, stage_state
+from faults.random_mix import RANDOM
+from faults.runs import Lane
+from mmmlab import servers
+
+SCENARIOS = {scenario.name: scenario for scenario in (*CATALOGUE, RANDOM)}
+
+
+def pytest_generate_tests(metafunc):
+    path = metafunc.config.option.fault_plan
+    plan = Plan.load(path) if path else fixed_plan()
+    cases = []
+    for number, (_, runs) in enumerate(itertools.groupby(plan.runs, lambda run: (run[1], SCENARIOS[run[0]].lab))):
+        lab = pytest.mark.lab(f"faults-{number}", most=plan.in_one_lab)
+        cases += [pytest.param(plan, SCENARIOS[name], server, seed, marks=lab,
+                               id=f"{name}.{server}.{seed}" if path else f"{name}.{server}")
+                  for name, server, seed in runs]
+    metafunc.parametrize(("plan", "scenario", "server", "seed"), cases)
+
+
+def work_text(work):
+    """What the cluster did during a piece of everyday work."""
+    moved = ["the writer moved"] if work["moved"] else []
+    return f"{work['what']}: " + "; ".join([f"{work['interruption']} ms", *moved, *work["troubled"]])
+
+
+def test_scenario(plan, scenario, server, seed):
+    if reason := servers.why_unavailable(server):
+        pytest.skip(reason)
+    run = Lane(plan.rate).run(scenario, server, seed)
+    print(f"{run.name} {server} seed {seed}: {run.told}", *run.notes, *map(work_text, run.works), sep="\n      ")
+    if plan.ledger:
+        # A build meanwhile changes the stage under the labs.
+        state = plan.state if stage_state() == plan.state else ledger.UNKNOWN
+        ledger.add(plan.ledger, ledger.entry_of(run, ledger_name(server), state))
+    if run.broken:
+        pytest.fail("\n".join(run.broken), pytrace=False)

@@ -1,0 +1,94 @@
+# SPDX-FileCopyrightText: mmm-ha contributors
+# SPDX-License-Identifier: GPL-2.0-or-later
+"""What each word of tests/run stands for. The same commit runs the same tests, with the same seeds."""
+import dataclasses
+import os
+
+from runner.steps import CTest, PyTest
+
+CONFIGURED = ("tests/build --configure",)
+PROGRAMS = ("tests/build --probes",)
+ONE_BUILD = ("tests/build --all",)
+SANITIZED_CHECKS = ("tests/build --checks asan",)
+SANITIZED_STAGE = {"MMM_STAGE": os.path.abspath("build/stage-asan"), "MMM_SANITIZED": "1"}
+COMPILE_SECONDS = 3 * 3600
+
+# One test of each part of the product, as it is installed, through a real cluster.
+PARTS = (
+    "cluster/test_installation.*",  # pcs and crmsh, as the manual says
+    "cluster/test_monitoring.*",  # SNMP, alerts, metrics
+    "cluster/test_backup.MariaDB1011.test_bring_an_empty_cluster_back_to_before_a_mistake",
+    "cluster/test_clone.MariaDB1011.test_rebuilds_a_host_under_writes",
+    "cluster/test_fencing.FenceMmm.test_a_lost_writer_is_killed_and_followed",
+    "cluster/test_readers.Readers.test_leave_a_replica_that_does_not_apply",  # addresses
+    "cluster/test_walk.TheWalk.*",  # mmm_control
+)
+FAILOVERS = (
+    "faults/a-planned-move.mariadb-10.11",
+    "faults/kill-the-writers-server.mariadb-10.11",
+    "faults/power-off-the-writers-host.mariadb-10.11",
+    "faults/cut-off-the-writer.mariadb-10.11",
+    "faults/a-planned-move.mysql-8.0",
+    "faults/kill-the-writers-server.mysql-8.0",
+)
+# The rules of safety that neither a unit test nor the simulation can reach (tests/breaks).
+GUARDS = (
+    "component/copies/test_restores.OfMariadb.test_names_*",
+    "component/mysql/test_actions.AStart.*",
+    "component/dialects/test_dialects.MariaDB1011.*",
+    "component/fence/test_fence_mmm.Off.test_is_*",
+    "component/vip/test_duplicates.*",
+    "component/vip/test_writer_of.*",
+)
+
+UNIT = CTest(name="unit", label="unit", builds=("tests/build --checks",))
+LINT = CTest(name="lint", label="lint", builds=CONFIGURED)
+SELFTEST = PyTest(name="selftest", tests=("selftest/*",))
+SIMULATION = CTest(name="simulation", label="simulation", builds=("tests/build --simulation",))
+COMPONENT = PyTest(name="component", tests=("component/*",), builds=PROGRAMS, is_split=True)
+CLUSTER = PyTest(name="cluster", tests=("cluster/*",), builds=PROGRAMS, is_split=True)
+FAULTS = PyTest(name="faults", tests=("faults/*",), builds=PROGRAMS, is_split=True)
+SYSTEMS = PyTest(name="systems", tests=("systems/*",), builds=PROGRAMS)
+NEW_FILES = CTest(name="new-files", label="new-files", builds=CONFIGURED)
+SOURCES = PyTest(name="sources", tests=("sources/*",), is_split=True, builds=("cmake --preset dev",))
+BUILDS = PyTest(name="builds", tests=("builds/*",), most_lanes=1, case_seconds=COMPILE_SECONDS)
+PACKAGES = PyTest(name="packages", tests=("packages/*",), builds=(*PROGRAMS, "tests/packages/build"), most_lanes=1,
+                  case_seconds=COMPILE_SECONDS)
+STAGED_PACKAGES = dataclasses.replace(PACKAGES, builds=(*PROGRAMS, "tests/packages/build --stage"))
+
+SANITIZED_UNIT = CTest(name="sanitized-unit", label="(unit|fuzz)", folder="build/asan", builds=SANITIZED_CHECKS,
+                       sanitized=True)
+FUZZ_SEARCH = CTest(name="fuzz", label="fuzz", folder="build/fuzz", sanitized=True,
+                    builds=("tests/build --configure fuzz", "cmake --build --preset fuzz"),
+                    environment={"MMM_FUZZ_SECONDS": os.environ.get("MMM_FUZZ_SECONDS", "3")})
+SANITIZED_COMPONENT = PyTest(name="sanitized-component", tests=COMPONENT.tests, environment=SANITIZED_STAGE,
+                             builds=(*PROGRAMS, "tests/build asan"), sanitized=True)
+SANITIZED_CLUSTER = dataclasses.replace(SANITIZED_COMPONENT, name="sanitized-cluster",
+                                        tests=("cluster/test_failures.*", *FAILOVERS))
+SANITIZE = (SANITIZED_UNIT, SANITIZED_COMPONENT, SANITIZED_CLUSTER)
+
+WITHOUT_SERVERS = (dataclasses.replace(UNIT, builds=ONE_BUILD), LINT, SELFTEST, SIMULATION)
+SHORT_CLUSTER = dataclasses.replace(CLUSTER, name="parts-and-failovers", tests=(*PARTS, *FAILOVERS))
+
+LISTS = {
+    "usual": (*WITHOUT_SERVERS, dataclasses.replace(COMPONENT, name="guards", tests=GUARDS), SHORT_CLUSTER),
+    "ci": (*WITHOUT_SERVERS, NEW_FILES, SANITIZED_UNIT, COMPONENT, SHORT_CLUSTER),
+    "all": (*WITHOUT_SERVERS, NEW_FILES, COMPONENT, CLUSTER, FAULTS, SOURCES, BUILDS, *SANITIZE, PACKAGES,
+            dataclasses.replace(SYSTEMS, builds=(*PROGRAMS, "tests/build debian-13"))),
+}
+KINDS = {
+    "unit": (UNIT, LINT, SELFTEST),
+    "lint": (LINT, NEW_FILES),
+    "fuzz": (FUZZ_SEARCH,),
+    "sources": (SOURCES,),
+    "simulation": (SIMULATION,),
+    "component": (COMPONENT,),
+    "cluster": (CLUSTER, SYSTEMS),
+    "failovers": (dataclasses.replace(FAULTS, name="failovers", tests=FAILOVERS),),
+    "builds": (BUILDS,),
+    "packages": (PACKAGES,),
+    "packages-quick": (STAGED_PACKAGES,),
+    "sanitize": SANITIZE,
+}
+# Where --only looks when no list or kind is named.
+SEARCHED = (*WITHOUT_SERVERS, COMPONENT, CLUSTER, SYSTEMS, FAULTS, STAGED_PACKAGES)

@@ -1,0 +1,165 @@
+# SPDX-FileCopyrightText: mmm-ha contributors
+# SPDX-License-Identifier: GPL-2.0-or-later
+"""No false green: made-up tests go through the real pytest and ctest."""
+import dataclasses
+import pathlib
+import shutil
+import subprocess
+import textwrap
+from unittest import mock
+
+import pytest
+
+from faults.catalogue import CATALOGUE
+from faults.plan import ON_NEXT_MYSQL, fixed_plan
+from runner import lists, main
+from runner.record import Record
+from runner.results import FAILED, GREEN, NOT_RUN, PASSED, RED, SKIPPED, UNFINISHED, Journal, Result
+from runner.steps import BuildFailed, CTest, PyTest, Scope
+from support import shared_lab
+from support.lab_cluster import LabError
+
+TESTS = pathlib.Path(__file__).resolve().parents[1]
+ONE_LANE = Scope(lanes=1)
+
+
+@pytest.fixture
+def record(tmp_path):
+    made = Record(tmp_path / "results")
+    made.begin("digest")
+    return made
+
+
+@pytest.fixture
+def step_with(tmp_path):
+    def write(source):
+        (tmp_path / "made").mkdir()
+        (tmp_path / "made/test_up.py").write_text(textwrap.dedent(source))
+        for name in ("pytest.ini", "conftest.py"):
+            shutil.copy(TESTS / name, tmp_path)
+        return PyTest(name="made", tests=("made/*",), root=str(tmp_path), is_split=True,
+                      environment={"PYTHONPATH": str(TESTS)})
+    return write
+
+
+def run(step, record, scope=ONE_LANE):
+    """Returns the exit status, and the outcomes by the last part of the tests' names."""
+    main.run([step], scope, record)
+    outcomes = {result.name.rpartition(".")[2]: result.outcome for result in record.journal(step).read()}
+    return main.conclude([step], record), outcomes
+
+
+def test_each_kind_of_failure_is_red_and_skips_count_by_case(step_with, record):
+    step = step_with("""
+        import unittest
+        class Cases(unittest.TestCase):
+            def test_good(self): pass
+            def test_clean_up(self): self.addCleanup(self.fail)
+            def test_part(self):
+                with self.subTest(): self.fail()
+        class WithoutAServer(unittest.TestCase):
+            @classmethod
+            def setUpClass(cls): raise unittest.SkipTest("no server")
+            def test_one(self): pass
+            def test_two(self): pass
+        """)
+    assert run(step, record) == (RED, {"test_good": PASSED, "test_clean_up": FAILED, "test_part": FAILED,
+                                       "test_one": SKIPPED, "test_two": SKIPPED})
+
+
+def test_a_run_goes_on_after_a_crash_and_tries_no_failure_again(step_with, record):
+    step = step_with("""
+        import os, pathlib
+        def test_first():
+            tried = pathlib.Path(__file__ + ".tried")
+            if not tried.exists():
+                tried.touch()
+                os._exit(0)
+        def test_second(): pass
+        """)
+    assert run(step, record) == (RED, {"test_first": FAILED, "test_second": NOT_RUN})
+    assert run(step, record) == (RED, {"test_first": FAILED, "test_second": PASSED})
+
+
+def test_a_run_without_time_is_not_green_until_it_has_gone_on(step_with, record):
+    step = step_with("def test_late(): pass")
+    step.run(Scope(lanes=1, deadline=1), record.journal(step))
+    assert main.conclude([step], record) == UNFINISHED
+    assert run(step, record) == (GREEN, {"test_late": PASSED})
+
+
+@pytest.mark.parametrize("source", ["import missing_module", "def test_renamed(): pass"], ids=["broken", "renamed"])
+def test_a_listed_test_that_is_not_found_is_red(step_with, record, source):
+    step = dataclasses.replace(step_with(source), tests=("made/test_up.test_listed",))
+    assert run(step, record) == (RED, {"made": FAILED})
+
+
+def test_the_shards_together_have_each_test_once(step_with, record):
+    step = step_with("def test_a(): pass\ndef test_b(): pass\ndef test_c(): pass")
+    names = []
+    for shard in ("1/2", "2/2"):
+        record.begin("digest")
+        names.append(sorted(run(step, record, Scope(lanes=1, shard=shard))[1]))
+    assert names == [["test_a", "test_c"], ["test_b"]]
+
+
+def test_the_shards_together_have_each_step():
+    names = [step.name for number in (1, 2, 3) for step in main.steps_of(main.parse(["all", f"--shard={number}/3"]))]
+    assert sorted(names) == sorted(step.name for step in lists.LISTS["all"] for _ in range(3 if step.is_split else 1))
+
+
+def test_a_build_that_fails_is_red(record, monkeypatch):
+    monkeypatch.chdir(TESTS.parent)
+    step = CTest(name="made-up", label="unit", builds=("false",))
+    with pytest.raises(BuildFailed):
+        main.run([step], ONE_LANE, record)
+    assert main.conclude([step], record) == RED
+
+
+def test_ctest_is_red_for_a_missing_program_and_for_a_label_without_tests(tmp_path, record):
+    (tmp_path / "CTestTestfile.cmake").write_text("""
+        add_test(good true)
+        add_test(bad false)
+        add_test(missing not-built)
+        set_tests_properties(good bad missing PROPERTIES LABELS unit)""")
+    step = CTest(name="unit", label="unit", folder=str(tmp_path))
+    assert run(step, record) == (RED, {"good": PASSED, "bad": FAILED, "missing": FAILED})
+    assert run(dataclasses.replace(step, name="none", label="none"), record) == (RED, {"none": FAILED})
+
+
+def test_a_later_pass_does_not_replace_a_failure(tmp_path):
+    journal = Journal(tmp_path / "journal")
+    journal.add(Result("a", FAILED), Result("a", PASSED))
+    assert journal.read() == [Result("a", FAILED)]
+
+
+def test_a_run_does_not_go_on_with_other_files(tmp_path, monkeypatch):
+    monkeypatch.chdir(tmp_path)
+    options = main.parse(["all", "--resume"])
+    assert main.record_of(options).digest() == main.record_of(options).digest()
+    (tmp_path / "new.cpp").touch()
+    with pytest.raises(SystemExit, match="files have changed"):
+        main.record_of(options)
+
+
+def test_a_lab_is_started_twice_at_most_and_then_shared():
+    def starts(*errors):
+        left = list(errors)
+
+        def lab(command, *_, **__):
+            if command == "up" and (error := left.pop(0)):
+                raise error
+        return mock.patch.multiple(shared_lab, lab=lab, save_logs=str)
+    with starts(LabError("one"), LabError("two")), pytest.warns(shared_lab.SecondStart):
+        with pytest.raises(LabError, match="two"):
+            shared_lab.ensure(())
+    with starts(subprocess.TimeoutExpired("lab", 1), None), pytest.warns(shared_lab.SecondStart):
+        shared_lab.ensure(())
+        shared_lab.ensure(())  # a third start would find the list empty
+    shared_lab.spoil()
+
+
+def test_the_fixed_plan_has_each_scenario():
+    runs = fixed_plan().runs
+    assert {name for name, _, _ in runs} == {scenario.name for scenario in CATALOGUE}
+    assert {name for name, server, _ in runs if server == "mysql-8.4"} >= set(ON_NEXT_MYSQL)
