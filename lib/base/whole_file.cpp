@@ -10,7 +10,14 @@ namespace mmm {
 std::string read_whole_file(const std::string& path)
 {
     std::ifstream file(path);
-    return {std::istreambuf_iterator<char>(file), {}};
+    try {
+        return {std::istreambuf_iterator<char>(file), {}};
+    } catch (const std::ios_base::failure&) {
+        if (path.starts_with("/proc/")) {
+            return {}; // the process has ended since its file was opened
+        }
+        throw;
+    }
 }
 
 } // namespace mmm

@@ -7,7 +7,8 @@
 
 namespace mmm {
 
-/// Empty when the file cannot be read.
+/// Empty when the file cannot be opened, or belongs to a process that has ended. A read error of a
+/// disk throws std::ios_base::failure, so that nobody takes the file for an empty one.
 std::string read_whole_file(const std::string& path);
 
 } // namespace mmm

@@ -20,6 +20,7 @@
 #include <csignal>
 #include <cstdio>
 #include <cstdlib>
+#include <exception>
 #include <filesystem>
 #include <utility>
 
@@ -308,7 +309,12 @@ int run_daemon()
         log::info(cat("not started: ", lock.error().message));
         return lock.error().code == Errc::conflict ? EXIT_SUCCESS : EXIT_FAILURE;
     }
-    return Daemon(std::move(*call), std::move(*lock)).run();
+    try {
+        return Daemon(std::move(*call), std::move(*lock)).run();
+    } catch (const std::exception& failure) { // from before the event loop, which logs its own
+        log::error(cat("internal error: ", failure.what()));
+        return EXIT_FAILURE;
+    }
 }
 
 } // namespace mmm::mond
