@@ -38,7 +38,7 @@ BREAKS = (
           "model_promotion_test.",
           ((PROMOTION + "catch_up_by_gtid.cpp", "plan_.steps.emplace_back(DrainRelayLog{});", ""),)),
     Break("demotion", "A demotion makes the server read-only.",
-          "model_writer_test.",
+          "model_promotion_test.",
           (("lib/model/writer/writer_plans.cpp", "plan.steps.emplace_back(CloseForWrites{});", ""),)),
     Break("lease-without-quorum", "The writer's lease ends without quorum.",
           "model_writer_test.",

@@ -1,5 +1,6 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
+#include "lib/tools/model/copies/cluster_restore_plan.h"
 #include "lib/tools/model/copies/data_files.h"
 #include "lib/tools/model/copies/log_sorter.h"
 #include "lib/tools/model/copies/replay_course.h"
@@ -250,6 +251,21 @@ TEST(ACopyOfTables, MayHaveMoreAndNotLess)
     EXPECT_THAT(
         compare_tables({"a/t.MYD", "a/t.MYI", "b/db.opt"}, {}).error().message,
         HasSubstr("has: a.t, b;"));
+}
+
+TEST(ABackupOfAnotherCluster, IsRefusedWithTheCommandThatAdoptsIt)
+{
+    const auto checked = check_backup_mark("theirs", {"ours"}, false, "the command");
+    ASSERT_FALSE(checked);
+    EXPECT_THAT(checked.error().message, HasSubstr("belongs to another cluster"));
+    EXPECT_THAT(checked.error().message, HasSubstr("type: the command"));
+    EXPECT_TRUE(check_backup_mark("theirs", {"ours", "theirs"}, true, ""));
+}
+
+TEST(ABackupOfAnotherCluster, MayFillANewClusterButNotFollowItsWriter)
+{
+    EXPECT_TRUE(check_backup_mark("theirs", {}, false, ""));
+    EXPECT_FALSE(check_backup_mark("theirs", {}, true, ""));
 }
 
 } // namespace archive_test
