@@ -35,7 +35,7 @@ FAILOVERS = (
 GUARDS = (
     "component/copies/test_restores.OfMariadb.test_names_*",
     "component/mysql/test_actions.AStart.*",
-    "component/dialects/test_dialects.MariaDB1011.*",
+    "component/dialects/test_dialects.MariaDB1011.test_a_commit_waits_for_a_replica",
     "component/fence/test_fence_mmm.Off.test_is_*",
     "component/vip/test_duplicates.*",
     "component/vip/test_writer_of.*",
@@ -45,7 +45,7 @@ UNIT = CTest(name="unit", label="unit", builds=("tests/build --checks",))
 LINT = CTest(name="lint", label="lint", builds=CONFIGURED)
 SELFTEST = PyTest(name="selftest", tests=("selftest/*",))
 SIMULATION = CTest(name="simulation", label="simulation", builds=("tests/build --simulation",))
-COMPONENT = PyTest(name="component", tests=("component/*",), builds=PROGRAMS, is_split=True)
+COMPONENT = PyTest(name="component", tests=("component/*",), builds=PROGRAMS, is_split=True, extra_lanes=1)
 CLUSTER = PyTest(name="cluster", tests=("cluster/*",), builds=PROGRAMS, is_split=True)
 FAULTS = PyTest(name="faults", tests=("faults/*",), builds=PROGRAMS, is_split=True)
 SYSTEMS = PyTest(name="systems", tests=("systems/*",), builds=PROGRAMS)

@@ -143,6 +143,7 @@ def ctest_result(case):
 class PyTest(Step):
     tests: tuple  # patterns of names, as selection.name_of() gives them
     options: tuple = ()
+    extra_lanes: int = 0  # for tests that need less of the machine than a lab does
     most_lanes: float = math.inf
     case_seconds: int = 1800  # after which a case counts as hung, on a quick machine
     root: str = "tests"
@@ -164,7 +165,7 @@ class PyTest(Step):
     def test(self, scope, journal):
         status = call([*self.command(scope, journal), "--no-summary", "-o", "console_output_style=classic",
                        f"--deadline={scope.deadline}", f"--timeout={patient(self.case_seconds)}",
-                       f"--numprocesses={min(scope.lanes, self.most_lanes)}", "--dist=loadgroup",
+                       f"--numprocesses={min(scope.lanes + self.extra_lanes, self.most_lanes)}", "--dist=loadgroup",
                        "--max-worker-restart=0"], self.environment)
         if status and not any(result.outcome == FAILED for result in journal.read()):
             add_failure(journal, self.name, f"pytest has ended with status {status}")

@@ -21,7 +21,8 @@ function(mmm_unit_test name)
     target_precompile_headers(${name} REUSE_FROM mmm_test_headers)
     set_target_properties(${name} PROPERTIES UNITY_BUILD_BATCH_SIZE 8)
     add_dependencies(checks ${name})
-    gtest_discover_tests(${name} TEST_PREFIX ${name}. DISCOVERY_TIMEOUT 60
+    # A printed value may have addresses, and then the name of its test would change from build to build.
+    gtest_discover_tests(${name} TEST_PREFIX ${name}. NO_PRETTY_VALUES DISCOVERY_TIMEOUT 60
         PROPERTIES LABELS unit TIMEOUT 240)
 endfunction()
 add_subdirectory(cluster)
