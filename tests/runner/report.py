@@ -50,6 +50,14 @@ class Report:
         self._under_way = {}
         self._last_progress = time.monotonic()
 
+    @pytest.hookimpl(tryfirst=True)
+    def pytest_sessionstart(self, session):
+        """Silences xdist's "bringing up nodes", which is not about the nodes of a cluster."""
+        plugins = session.config.pluginmanager
+        if distribution := plugins.get_plugin("dsession"):
+            distribution.terminal = None
+            plugins.set_blocked("terminaldistreporter")
+
     def pytest_xdist_node_collection_finished(self, ids):
         """Until a test has ended it counts as not run, whatever becomes of this process."""
         if not self._planned:
