@@ -48,7 +48,7 @@ def plan(options, entries, state, why_unavailable):
 
 
 def run(jobs, options, state):
-    """Returns the results of the jobs."""
+    """Returns the results of the jobs that --for has left time for."""
     if options.random:
         jobs = itertools.islice(jobs, options.labs * math.ceil(options.seconds / SHORTEST_MIX_SECONDS))
     runs = [(scenario.name, server, seed) for scenario, server, seed in jobs]
@@ -60,7 +60,7 @@ def run(jobs, options, state):
         journal = Journal(f"{folder}/results")
         step = PyTest(name="faults", tests=("faults/*",), options=(f"--fault-plan={folder}/plan",))
         step.run(Scope(lanes=options.labs, deadline=time.time() + (options.seconds or math.inf)), journal)
-        return journal.read()
+        return [result for result in journal.read() if result.outcome != NOT_RUN]
 
 
 def list_scenarios():
@@ -136,7 +136,7 @@ def main(argv):
     if options.record:
         write_documents(entries)
     tell_progress(entries, state)
-    print(summary([result for result in results if result.outcome != NOT_RUN]))  # the lines above count the others
+    print(summary(results))
     return 0 if (results or options.seconds == 0) and all(result.outcome != FAILED for result in results) else 1
 
 
