@@ -14,6 +14,7 @@
 #include "lib/tools/copies/packed_clone.h"
 #include "lib/tools/copies/secret_options.h"
 #include "lib/tools/copies/steps.h"
+#include "lib/tools/model/copies/data_files.h"
 
 #include <chrono>
 #include <filesystem>
@@ -41,6 +42,23 @@ Result<bool> can_note_its_source(const LocalServer& server, CopyWay way)
                                         "@@global.slave_parallel_threads = 0 AS can");
     RETURN_IF_ERROR(rows);
     return rows->text(0, "can") == "1";
+}
+
+/// A server before 10.6 writes no ddl.log, and its tool copies such tables under the lock.
+Result<> check_ddl_during_copy(const LocalServer& server)
+{
+    const auto replaced =
+        model::tables_replaced_during_copy(read_guarded(cat(server.datadir, "/ddl.log")));
+    if (replaced.empty()) {
+        return {};
+    }
+    return Error{
+        Errc::conflict,
+        cat("tables were renamed or created again during the copy (",
+            replaced.front(),
+            replaced.size() > 1 ? cat(" and ", replaced.size() - 1, " more") : "",
+            "), and mariadb-backup can lose their files unless they are InnoDB; try again at a "
+            "time without such statements")};
 }
 
 /// The tools log in by the socket, and read from the option file where the server's files are.
@@ -74,8 +92,9 @@ Result<> take_by_tool(
     if (!wishes.notes.empty()) {
         argv.push_back(cat("--extra-lsndir=", wishes.notes));
     }
-    return run_to_end(
-        {.argv = std::move(argv), .output = output, .options = options->get()}, stopped);
+    RETURN_IF_ERROR(run_to_end(
+        {.argv = std::move(argv), .output = output, .options = options->get()}, stopped));
+    return way == CopyWay::mariadb_backup ? check_ddl_during_copy(server) : Result<>();
 }
 
 /// What makes a server this very one, and what is of its process, stays behind.

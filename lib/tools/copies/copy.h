@@ -56,7 +56,8 @@ struct TakeOptions {
 /// unpack_copy() reads. A reader that is slow slows it down, and the server does not wait for it
 /// but for a moment at the end. Needs a running server, with CopyWay::files a stopped one.
 /// mysql_clone needs room for the data beside it: the server itself writes the copy there, and it
-/// is checked before it is sent. Errors: tool_failed with what the tool said.
+/// is checked before it is sent. Errors: tool_failed with what the tool said; conflict if DDL has
+/// spoilt the copy, so that another try may succeed.
 Result<> take_copy(
     const LocalServer& server,
     model::CopyWay way,

@@ -24,6 +24,7 @@ using model::Backup;
 using model::size_text;
 
 constexpr std::chrono::milliseconds observe_limit{60000};
+constexpr int most_backup_tries = 3;
 
 Result<> check_room(const Store& store, const BackupPlan& plan, const BackupWish& wish)
 {
@@ -141,6 +142,11 @@ Result<Backup> take_backup(
     backup.cluster = wish.cluster;
     backup.is_apart = wish.is_apart;
     auto written = write_backup(server, store, plan, backup);
+    for (int tries = 1;
+         !written && written.error().code == Errc::conflict && tries < most_backup_tries;
+         ++tries) {
+        written = write_backup(server, store, plan, backup);
+    }
     if (!written) {
         static_cast<void>(
             remove_backup(Store(store.settings()), *name)); // also when it was stopped

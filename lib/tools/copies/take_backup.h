@@ -35,7 +35,7 @@ struct BackupPlan {
 Result<BackupPlan>
 plan_backup(const LocalServer& server, const Store& store, const BackupWish& wish);
 
-/// A backup that fails leaves nothing behind.
+/// A backup that fails leaves nothing behind. One that DDL has spoilt is taken again.
 Result<model::Backup> take_backup(
     const LocalServer& server, const Store& store, const BackupWish& wish, const BackupPlan& plan);
 

@@ -113,4 +113,37 @@ Result<> compare_tables(const TableFiles& source, const TableFiles& copy)
             "; check whether an option file makes the backup tool exclude tables")};
 }
 
+std::vector<std::string> tables_replaced_during_copy(std::string_view ddl_log)
+{
+    // Each line has the time and the statement; then engine, partitioning, schema, name and id of
+    // the table before, and the same afterwards.
+    constexpr std::size_t before = 2;
+    constexpr std::size_t after = 7;
+    std::set<std::string> replaced;
+    std::set<std::string> removed;
+    for (const auto& line : split(ddl_log, "\n")) {
+        std::vector<std::string> fields(1);
+        for (const char letter : line) {
+            letter == '\t' ? fields.resize(fields.size() + 1) : fields.back().push_back(letter);
+        }
+        fields.resize(2 * after - before);
+        const auto name = [&](std::size_t at) {
+            return cat(fields[at + 2], ".", fields[at] == "DATABASE" ? "*" : fields[at + 3]);
+        };
+        const auto is_safe = [&](std::size_t at) {
+            return fields[at] == "InnoDB" || fields[at] == "MEMORY" || fields[at] == "VIEW";
+        };
+        const bool is_changed = !fields[after + 3].empty();
+        if (removed.contains(name(before)) || (is_changed && removed.contains(name(after))) ||
+            (is_changed && name(before) != name(after) && !(is_safe(before) && is_safe(after)))) {
+            replaced.insert(name(before));
+        }
+        if (!is_safe(before) &&
+            (fields[1] == "DROP" || (is_changed && fields[before] != fields[after]))) {
+            removed.insert(name(before));
+        }
+    }
+    return {replaced.begin(), replaced.end()};
+}
+
 } // namespace mmm::model

@@ -8,6 +8,7 @@
 #include <set>
 #include <string>
 #include <string_view>
+#include <vector>
 
 namespace mmm::model {
 
@@ -38,5 +39,10 @@ std::string tables_text(const TableFiles& files);
 
 /// Errors: tool_failed, with the tables of the source that the copy lacks.
 Result<> compare_tables(const TableFiles& source, const TableFiles& copy);
+
+/// Returns the tables ("app.log") that mariadb-backup may have copied wrongly, by the file ddl.log
+/// in which the server lists the DDL during the copy. The tool repeats the rename or
+/// removal of a table that is not InnoDB on its copy, even if the files there are newer ones.
+std::vector<std::string> tables_replaced_during_copy(std::string_view ddl_log);
 
 } // namespace mmm::model

@@ -1,0 +1,80 @@
+# SPDX-FileCopyrightText: mmm-ha contributors
+# SPDX-License-Identifier: GPL-2.0-or-later
+"""Whatever DDL runs beside mariadb-backup, a backup is whole, or is taken again, or fails."""
+import concurrent.futures
+import contextlib
+import itertools
+import os
+import threading
+
+from support.copied_server import run_step
+from support.restores import TwoServers, in_the_long_run
+
+ROTATION = "RENAME TABLE t TO old{n}; CREATE TABLE t LIKE old{n}; INSERT INTO t (id) VALUES ({n})"
+OTHER_DDL = ("TRUNCATE t; INSERT INTO t (id) VALUES ({n}); CREATE TABLE new{n} LIKE t; "
+             "INSERT INTO new{n} SELECT * FROM t; ALTER TABLE new{n} ADD KEY (id); OPTIMIZE TABLE t")
+REPLACEMENT = "DROP TABLE t; CREATE TABLE t LIKE first; INSERT INTO t (id) VALUES ({n})"
+
+
+class ABackup(TwoServers):
+    @contextlib.contextmanager
+    def ddl(self, engine, statements, goes_on=lambda: True):
+        """Notes the tables' rows after each statement, by GTID."""
+        self.writer.sql("CREATE OR REPLACE DATABASE logs", "USE logs", f"CREATE TABLE t (id INT) ENGINE={engine}",
+                        "CREATE TABLE first LIKE t")
+        self.states, stop = {}, threading.Event()
+
+        def work():
+            for number in itertools.count():
+                for statement in statements.format(n=number).split("; ") + [
+                        f"DROP TABLE IF EXISTS old{number - 3}, new{number - 3}"] * (number >= 3):
+                    self.writer.sql("USE logs", statement)
+                    self.states[self.position(self.writer)] = self.rows(self.writer)
+                if stop.is_set() or not goes_on():
+                    return
+        with concurrent.futures.ThreadPoolExecutor() as pool:
+            worker = pool.submit(work)
+            try:
+                yield
+            finally:
+                stop.set()
+                worker.result()
+
+    @staticmethod
+    def rows(server):
+        names = [row["Tables_in_logs"] for row in server.sql("SHOW TABLES FROM logs")]
+        return {name: server.sql(f"SELECT id FROM logs.{name}") for name in names}
+
+    def assert_is_whole(self, engine, statements, **options):
+        store = self.new_folder()
+        with self.ddl(engine, statements, **options):
+            run_step(self.writer, "back-up", store)
+        self.restore(store)
+        self.assertEqual(self.rows(self.replica), self.states[self.position(self.replica)])
+
+    def assert_fails(self, engine, statements):
+        store = self.new_folder()
+        with self.ddl(engine, statements):
+            self.assertIn("created again during the copy (logs.t", self.refusal(self.writer, "back-up", store))
+        self.assertEqual(os.listdir(store), [".lock"])
+
+    def test_fails_while_myisam_tables_are_rotated_all_the_time(self):
+        self.assert_fails("MyISAM", ROTATION)
+
+    @in_the_long_run
+    def test_fails_while_tables_are_replaced_in_other_ways(self):
+        self.assert_fails("Aria", REPLACEMENT)
+        self.assert_fails("MyISAM", "ALTER TABLE t ENGINE=InnoDB; ALTER TABLE t ENGINE=MyISAM")
+
+    def test_is_taken_again_after_a_rotation(self):
+        log = os.path.join(self.writer.datadir, "ddl.log")
+        with contextlib.suppress(FileNotFoundError):
+            os.unlink(log)
+        self.assert_is_whole("MyISAM", ROTATION, goes_on=lambda: not os.path.exists(log) or os.path.getsize(log) < 800)
+
+    @in_the_long_run
+    def test_is_whole_beside_other_ddl(self):
+        for engine, statements in (("InnoDB", ROTATION), ("InnoDB", REPLACEMENT), ("InnoDB", OTHER_DDL),
+                                   ("MyISAM", OTHER_DDL), ("Aria", OTHER_DDL)):
+            with self.subTest(engine=engine, statements=statements):
+                self.assert_is_whole(engine, statements)
