@@ -186,11 +186,13 @@ Result<std::optional<std::string>> Store::read_text(const std::string& path) con
     }
     // Some commands print nothing for a file that is not there, and call that a success.
     const auto there = has(path);
-    if (!there || (*there && !got)) {
-        RETURN_IF_ERROR(there);
-        return got.error();
+    RETURN_IF_ERROR(there);
+    if (!*there) {
+        return std::optional<std::string>();
     }
-    return *there ? std::optional(std::move(text)) : std::nullopt;
+    text.clear(); // another host may have written the file only just now
+    RETURN_IF_ERROR(get(path, gather_into(text, stopped_)));
+    return std::optional(std::move(text));
 }
 
 Result<> Store::write_text(const std::string& path, std::string_view text) const
