@@ -107,25 +107,25 @@ std::optional<Duplicate> listen(const Search& search, Deadline until)
     for (const auto& socket : search.sockets) {
         polled.push_back(pollfd{socket.get(), POLLIN, 0});
     }
-    while (!until.passed()) {
+    // Answers are read after the deadline too: this process may not have run meanwhile.
+    do {
         ::poll(polled.data(), polled.size(), static_cast<int>(until.remaining().count()) + 1);
         for (std::size_t i = 0; i < search.sockets.size(); ++i) {
             if (auto found = read_answers(search.sockets[i], search.enquiries[i], search.own)) {
                 return found;
             }
         }
-    }
+    } while (!until.passed());
     return std::nullopt;
 }
 
-Result<std::optional<Duplicate>> run(const Search& search, Deadline deadline)
+Result<std::optional<Duplicate>> run(const Search& search, std::chrono::milliseconds time)
 {
-    const auto window = deadline.remaining() / probes;
     for (int probe = 1; probe <= probes; ++probe) {
         for (std::size_t i = 0; i < search.sockets.size(); ++i) {
             RETURN_IF_ERROR(ask(search.sockets[i], search.enquiries[i]));
         }
-        if (auto duplicate = listen(search, probe == probes ? deadline : deadline.within(window))) {
+        if (auto duplicate = listen(search, Deadline::after(time / probes))) {
             return duplicate;
         }
     }
@@ -156,7 +156,7 @@ std::optional<MacAddress> holder_by(Octets frame, const IpAddress& address)
 Result<std::optional<Duplicate>> find_duplicate(
     const std::vector<AddressOnLink>& wanted,
     const std::vector<MacAddress>& own,
-    Deadline deadline,
+    std::chrono::milliseconds time,
     std::vector<PacketSocket>& sockets)
 {
     const auto enquiries = group_by_link(wanted);
@@ -169,7 +169,7 @@ Result<std::optional<Duplicate>> find_duplicate(
         RETURN_IF_ERROR(socket);
         sockets.push_back(std::move(*socket));
     }
-    return run(Search{enquiries, own, std::span(sockets).subspan(first)}, deadline);
+    return run(Search{enquiries, own, std::span(sockets).subspan(first)}, time);
 }
 
 } // namespace mmm::net

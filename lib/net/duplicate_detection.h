@@ -33,14 +33,15 @@ bool can_be_resolved(const IpAddress& address, const Link& link);
 /// Returns the MAC that claims to have the address in this frame. Empty for a mere probe.
 std::optional<MacAddress> holder_by(Octets frame, const IpAddress& address);
 
-/// Sends three ARP probes or neighbour solicitations for each address, spread over the time until
-/// the deadline, and listens until then. Returns at the first answer from a MAC that is not in
-/// `own`. All addresses are probed at the same time. The probes update no neighbour's cache.
-/// The sockets are left open in `sockets`, because closing one takes about 15 ms (see announcer.h).
+/// Sends three ARP probes or neighbour solicitations for each address, spread over `time`, and
+/// listens all that time: only then does silence mean anything. Returns at the first answer from a
+/// MAC that is not in `own`. All addresses are probed at the same time. The probes update no
+/// neighbour's cache. The sockets are left open in `sockets`, because closing one takes about 15 ms
+/// (see announcer.h).
 Result<std::optional<Duplicate>> find_duplicate(
     const std::vector<AddressOnLink>& wanted,
     const std::vector<MacAddress>& own,
-    Deadline deadline,
+    std::chrono::milliseconds time,
     std::vector<PacketSocket>& sockets);
 
 } // namespace mmm::net

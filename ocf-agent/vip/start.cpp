@@ -66,7 +66,7 @@ Error duplicate_error(const net::Duplicate& duplicate)
 Result<> refuse_duplicates(
     net::Netlink& netlink,
     const StartPlan& plan,
-    Deadline deadline,
+    std::chrono::milliseconds time,
     std::vector<net::PacketSocket>& sockets)
 {
     std::vector<net::AddressOnLink> wanted;
@@ -84,7 +84,7 @@ Result<> refuse_duplicates(
     for (const auto& link : *links) {
         own.push_back(link.mac);
     }
-    const auto duplicate = net::find_duplicate(wanted, own, deadline, sockets);
+    const auto duplicate = net::find_duplicate(wanted, own, time, sockets);
     RETURN_IF_ERROR(duplicate);
     if (*duplicate) {
         return duplicate_error(**duplicate);
@@ -279,8 +279,7 @@ Result<> wait_until_free(
     Deadline deadline)
 {
     for (;;) {
-        const auto until = deadline.within(settings.detection_time);
-        auto free = refuse_duplicates(netlink, plan, until, sockets);
+        auto free = refuse_duplicates(netlink, plan, settings.detection_time, sockets);
         if (free || deadline.passed()) {
             return free;
         }
@@ -341,8 +340,12 @@ take(const ocf::Call& call, net::Netlink& netlink, const StartPlan& plan, const 
     const bool waits = has_to_wait(settings);
     bool are_free = true;
     if (settings.detects_duplicates) {
-        const auto until = call.deadline.within(settings.detection_time);
-        auto free = refuse_duplicates(netlink, plan, until, *sockets);
+        auto free = refuse_duplicates(
+            netlink,
+            plan,
+            std::min<std::chrono::milliseconds>(
+                settings.detection_time, call.environment.timeout / 2),
+            *sockets);
         are_free = free.has_value();
         if (!free && !(waits && free.error().code == Errc::conflict)) {
             return free;

@@ -62,6 +62,14 @@ class TheWritersAddress(VipTest):
         self.peer.ip("addr", "del", f"{V4}/24", "dev", "eth0")
         wait_until(self.is_there, "the address")
 
+    def test_does_not_come_up_while_another_host_answers_for_it(self):
+        self.peer.ip("addr", "add", f"{V4}/24", "dev", "eth0")
+        self.do("start", **{**self.parameters, "nodad": "false"})
+        with open(NOTES / f"vip-{self.resource}.waiting", "r+b") as lock:
+            self.open.touch()
+            wait_until(lambda: is_free(lock), "the end of the process that waited", 30)
+        self.assertFalse(self.is_there())
+
     def test_does_not_come_up_after_a_stop(self):
         self.do("start", **self.parameters)
         with open(NOTES / f"vip-{self.resource}.waiting", "r+b") as lock:
