@@ -169,6 +169,13 @@ void look_by_network(const Settings& settings, Deadline deadline, Look& look)
     if (knock) {
         look.host.push_back(knock->finding(cat("port ", settings.port), soon));
     }
+    if (deadline.passed()) {
+        for (auto& evidence : look.host) {
+            if (evidence.finding == Finding::silent) {
+                evidence = unknown(evidence.way, "no time was left to wait for an answer");
+            }
+        }
+    }
 }
 
 /// Until one answers. The host itself may be in the list: it is no witness of its own silence.

@@ -162,6 +162,9 @@ class Silence(FenceTest):
                      "the host did not answer before fencing either, so its silence proves nothing; set the option witness")
         self.assertEqual(self.fence("off", kill_program=self.program("ok", "exit 0"), witness=WITNESS), DONE, self.errors)
 
+    def test_that_was_not_waited_out_proves_nothing(self):
+        self.refused(self.fence("off", timeout=2, probe_timeout=5, confirmations=1), "no time was left")
+
     def test_of_the_witnesses_too_proves_nothing(self):
         self.refused(self.fence("off", witness="192.0.2.250,192.0.2.251", timeout="9"),
                      "no address in the option witness answers either")
