@@ -17,7 +17,7 @@ privilege. A report that is missing, or older than three seconds, fails every ch
 With a _CHECK_ it prints one line of JSON and ends. With *--listen* it serves each check at its path, for GET, HEAD and
 OPTIONS: 200 for a yes, 503 for a no. The unit _mmm-health.service_ does so at port 8008; it is off until you enable it.
 
-The listener keeps 256 connections; a new one then closes the oldest. A client has 5 seconds for its request, and 8 KiB of
+The listener keeps 256 connections; a new one then closes the oldest. A client has 5 seconds for its request, and 64 KiB of
 memory for its line and headers and those of the answer. Cookies count twice, and a body is never read.
 
 # CHECKS

@@ -21,8 +21,9 @@ namespace mmm::http {
 /// One more connection closes the oldest, so lingering clients cannot lock out a new one.
 constexpr std::size_t most_connections = 256;
 
-/// Memory for the request line, the request headers and the response headers together.
-constexpr std::size_t request_bytes = 8192;
+/// Memory for the request line, the request headers and the response headers together. Browsers
+/// send the cookies of localhost to all of its ports.
+constexpr std::size_t request_bytes = 65536;
 
 /// A client has this long to send its request, and as long again to read the response.
 constexpr std::chrono::seconds client_patience{5};

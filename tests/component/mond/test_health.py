@@ -119,8 +119,8 @@ class TheService(HealthTest):
             self.assertEqual(answer[0], status, path)
             self.assertTrue(json.loads(answer[1])["reason"], path)
         self.assertEqual(self.ask("/primary", "POST")[0], 405)
-        self.assertEqual(self.send(b"GET /health HTTP/1.0\r\nX-Long: " + b"a" * 4000 + b"\r\n\r\n")[0], 503)
-        self.assertIn(self.send(b"GET /health HTTP/1.0\r\nX-Long: " + b"a" * 9000 + b"\r\n\r\n")[0], (431, None))
+        self.assertEqual(self.send(b"GET /health HTTP/1.0\r\nX-Long: " + b"a" * 16000 + b"\r\n\r\n")[0], 503)
+        self.assertIn(self.send(b"GET /health HTTP/1.0\r\nX-Long: " + b"a" * 70000 + b"\r\n\r\n")[0], (431, None))
         self.assertIn(self.send(b"\x16\x03\x01\x00\xff\r\n\r\n")[0], (400, None))
         self.assertEqual(self.ask("/health")[0], 503)
 
