@@ -99,6 +99,28 @@ class TheHostsData(ChoreTest):
         self.assert_equal()
         self.wait_for("the usual score", lambda: int(self.attribute(self.spare, "master-mysql")) > 400)
 
+    def test_differs_by_an_sql_mode_and_by_an_events_time(self):
+        self.sql(self.main, "CREATE PROCEDURE app.p() DO 1; CREATE EVENT app.e ON SCHEDULE AT '2037-01-01' DISABLE DO DO 1")
+        self.assert_equal()
+        self.behind_the_back("slave1", "DROP PROCEDURE app.p; CREATE PROCEDURE app.p() DO 1; ALTER EVENT app.e ON SCHEDULE AT '2037-01-02'")
+        self.assertEqual(self.differences(self.compare(), "slave1"),
+                         [("e", "has another definition (time)"), ("p", "has another definition (sql_mode)")])
+        self.sql(self.main, "DROP PROCEDURE app.p; DROP EVENT app.e")
+
+    def test_with_a_key_that_begins_with_an_enum_is_read_by_ranges(self):
+        def rows_read():
+            return sum(map(int, self.sql("slave1", "SHOW GLOBAL STATUS LIKE 'Handler_read%next'").split()[1::2]))
+        self.sql(self.main, "CREATE TABLE app.sorts (k ENUM('z', 'a,b', 'm'), id INT, v INT, PRIMARY KEY (k, id)); "
+                            "INSERT INTO app.sorts VALUES (1, 0, 0), (2, 0, 0), (3, 0, 0); " +
+                 "".join(f"INSERT INTO app.sorts SELECT k, id + {2 ** n}, 0 FROM app.sorts; " for n in range(15)))
+        self.assert_equal()
+        self.behind_the_back("slave1", "UPDATE app.sorts SET v = 1 WHERE k = 'm' AND id = 7")
+        before = rows_read()
+        self.assertEqual(self.differences(self.compare("--tables", "app.sorts"), "slave1"),
+                         [("sorts", [("changed", "k=3,id=7", "k=3,id=7", 1)])])
+        self.assertLess(rows_read() - before, 5 * 3 * 2 ** 15)
+        self.sql(self.main, "DROP TABLE app.sorts")
+
     def test_that_was_not_read_is_not_equal(self):
         self.write_login("slave1")
         self.assertRegex(self.control("slave1", "compare", "--login", LOGIN), "(?s)not compared: whatever the account cannot see.*\nUNKNOWN: ")

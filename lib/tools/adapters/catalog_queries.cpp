@@ -118,6 +118,27 @@ constexpr std::array part_queries{
         "'body, definer or interval'",
         "INTERVAL_VALUE, INTERVAL_FIELD, DEFINER, EVENT_DEFINITION",
         "EVENTS WHERE EVENT_SCHEMA = ?"},
+    PartQuery{
+        "'event'",
+        "EVENT_NAME",
+        "'time'",
+        "CONVERT_TZ(IFNULL(EXECUTE_AT, STARTS), TIME_ZONE, '+00:00'), CONVERT_TZ(ENDS, TIME_ZONE, "
+        "'+00:00'), ON_COMPLETION",
+        "EVENTS WHERE EVENT_SCHEMA = ?"},
+    PartQuery{
+        "LOWER(ROUTINE_TYPE)",
+        "ROUTINE_NAME",
+        "'sql_mode'",
+        "SQL_MODE",
+        "ROUTINES WHERE ROUTINE_SCHEMA = ?",
+        true},
+    PartQuery{
+        "'trigger'",
+        "TRIGGER_NAME",
+        "'sql_mode'",
+        "SQL_MODE",
+        "TRIGGERS WHERE EVENT_OBJECT_SCHEMA = ?",
+        true},
 };
 
 class CatalogReader {

@@ -91,6 +91,25 @@ std::string checksum_part(const TableColumn& column, JsonChecksum json)
     return column.is_nullable ? cat("IFNULL(CONCAT(", part, "), 'N')") : part;
 }
 
+/// MariaDB uses no index for < and > on an ENUM, so the numbers of its values are listed.
+std::string
+compared_with(const TableColumn& column, std::string_view sign, const std::string& value)
+{
+    const auto number = parse_number<std::int64_t>(value);
+    if (column.type != "enum" || !number || column.full_type.empty()) {
+        return cat(sql_name(column.name), sign, value);
+    }
+    // A comma in a value adds a number that no row has.
+    const std::int64_t highest = std::ranges::count(column.full_type, ',') + 1;
+    const auto first = sign == " > " ? *number + 1 : 0;
+    const auto last = sign == " > " ? highest : *number - (sign == " < " ? 1 : 0);
+    std::vector<std::string> numbers;
+    for (auto each = first; each <= last; ++each) {
+        numbers.push_back(cat(each));
+    }
+    return numbers.empty() ? "FALSE" : cat(sql_name(column.name), " IN (", join(numbers, ","), ")");
+}
+
 /// Spelled out, because servers use no index for (a, b) > (1, 2).
 std::string beyond_key(
     const StoredTable& table, const RowKey& key, std::string_view sign, std::string_view last_sign)
@@ -99,7 +118,9 @@ std::string beyond_key(
     std::string equal_so_far;
     for (std::size_t i = 0; i < key.size(); ++i) {
         const auto name = sql_name(table.key.at(i).name);
-        cases.push_back(cat(equal_so_far, name, i + 1 == key.size() ? last_sign : sign, key[i]));
+        cases.push_back(
+            cat(equal_so_far,
+                compared_with(table.key[i], i + 1 == key.size() ? last_sign : sign, key[i])));
         equal_so_far += cat(name, " = ", key[i], " AND ");
     }
     return key.empty() ? "TRUE" : cat("(", join(cases, " OR "), ")");
