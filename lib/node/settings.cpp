@@ -121,6 +121,12 @@ db::Endpoint endpoint_at(const Settings& settings, const std::string& address)
         .tls_key = settings.tls.key};
 }
 
+db::Endpoint encrypted_if_offered(db::Endpoint endpoint)
+{
+    endpoint.tls = endpoint.tls == db::Tls::if_demanded ? db::Tls::preferred : endpoint.tls;
+    return endpoint;
+}
+
 unsigned port_of(const Settings& settings, const std::string& host)
 {
     return model::is_outside(host) ? model::parse_outside_source(host).value_or({}).port

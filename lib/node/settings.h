@@ -96,6 +96,9 @@ Settings settings_of(const ocf::Parameters& parameters);
 /// Returns the endpoint of the server at that address, with the TLS settings of the parameters.
 db::Endpoint endpoint_at(const Settings& settings, const std::string& address);
 
+/// For connections that carry rows or password hashes: they use TLS wherever the server offers it.
+db::Endpoint encrypted_if_offered(db::Endpoint endpoint);
+
 /// Returns the port of a host's server, or of an external source.
 unsigned port_of(const Settings& settings, const std::string& host);
 

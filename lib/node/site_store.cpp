@@ -14,7 +14,7 @@ Result<db::Connection> log_in(const Settings& settings, const std::string& host,
                                        : endpoint_of(settings, host);
     RETURN_IF_ERROR(accounts);
     RETURN_IF_ERROR(endpoint);
-    return db::Connection::open(*endpoint, accounts->agent, deadline);
+    return db::Connection::open(encrypted_if_offered(*endpoint), accounts->agent, deadline);
 }
 
 Result<model::SiteTerm>

@@ -26,7 +26,8 @@ Result<ComparedServer> open_compared_server(
     RETURN_IF_ERROR(endpoint);
     auto replication = mysql::connect_host(settings, name, Deadline::after(status_answer_limit));
     RETURN_IF_ERROR(replication);
-    auto rows = db::Connection::open(*endpoint, account, Deadline::after(checksum_answer_limit));
+    auto rows = db::Connection::open(
+        mysql::encrypted_if_offered(*endpoint), account, Deadline::after(checksum_answer_limit));
     RETURN_IF_ERROR(rows);
     RETURN_IF_ERROR(rows->execute(cat(model::exact_session, ", innodb_lock_wait_timeout = 1")));
     RETURN_IF_ERROR(rows->execute(std::string(patient_session)));

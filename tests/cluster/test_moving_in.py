@@ -166,6 +166,9 @@ class EveryTypeOfMariadb(OntoNewHosts):
         self.assertIn(reason, told)
         self.source(remedy or told.split("type on the source: ")[1])
 
+    def assert_spares_a_long_statement(self):
+        """MariaDB's snapshot needs no lock."""
+
     def test_arrives_bit_for_bit(self):
         self.start_old_servers()
         create_every_type(self.source)
@@ -176,6 +179,7 @@ class EveryTypeOfMariadb(OntoNewHosts):
         fill = [getattr(step, "text", "") for step in before].index("mmm_site fill")
         self.type_steps(before[:fill])
         self.assert_refuses_early(*self.obstacle)
+        self.assert_spares_a_long_statement()
         self.assert_refuses_early("CREATE TABLE app.gone (id INT); CREATE VIEW app.broken AS SELECT id FROM app.gone; DROP TABLE app.gone",
                                   "broken", "DROP VIEW app.broken")
         run = self.write_to(self.first, SOURCE)
@@ -206,6 +210,14 @@ class EveryTypeOfMysql(EveryTypeOfMariadb):
                 "app.own has JSON values in the column document", None)
     more = "CREATE ROLE reading; GRANT SELECT ON app.* TO reading; GRANT reading TO owner@'%'; SET DEFAULT ROLE reading TO owner@'%'"
     questions = ("SELECT id, HEX(place), hidden, document FROM app.own ORDER BY id",)
+
+    def assert_spares_a_long_statement(self):
+        self.source("CREATE EVENT app.report ON SCHEDULE AT NOW() DO SELECT SLEEP(600) FROM app.own")
+        session = self.wait_for("the report", lambda: self.source(
+            "SELECT ID FROM information_schema.PROCESSLIST WHERE INFO LIKE 'SELECT SLEEP%' AND TIME >= 2"))
+        accepts = self.source("SHOW GLOBAL STATUS LIKE 'Ssl_accepts'")
+        self.assert_refuses_early("DO 1", "has run a statement for", f"SELECT COUNT(*) FROM app.own; KILL {session}")
+        self.assertNotEqual(self.source("SHOW GLOBAL STATUS LIKE 'Ssl_accepts'"), accepts, "fill takes the TLS on offer")
 
 
 if __name__ == "__main__":

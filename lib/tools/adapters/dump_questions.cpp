@@ -4,6 +4,7 @@
 
 #include "lib/base/cat.h"
 #include "lib/base/text.h"
+#include "lib/base/wait.h"
 #include "lib/model/server/privileges.h"
 
 namespace mmm::db {
@@ -49,6 +50,36 @@ Result<SnapshotPosition> read_mariadb_snapshot(Connection& connection)
                 "source, and type the command again")};
     }
     return SnapshotPosition{place, *gtids};
+}
+
+/// Even after its time-out, FLUSH TABLES blocks the tables of a running statement until that
+/// statement ends. So it must not be tried behind a long one.
+Result<> outlast_long_statements(Connection& connection)
+{
+    const auto running = ask_until(
+        Deadline::after(std::chrono::seconds(10)),
+        std::chrono::milliseconds(200),
+        [&] {
+            return connection.query(
+                "SELECT ID, USER, TIME FROM information_schema.PROCESSLIST WHERE TIME >= 2 AND "
+                "COMMAND IN ('Query', 'Execute', 'Connect') AND INFO IS NOT NULL AND USER <> "
+                "'system user' AND IFNULL(STATE, '') <> 'User lock' ORDER BY TIME DESC");
+        },
+        [](const Result<Rows>& rows) { return !rows || rows->empty(); });
+    RETURN_IF_ERROR(running);
+    if (running->empty()) {
+        return {};
+    }
+    return Error{
+        Errc::refused,
+        cat("could not lock the source for its snapshot: session ",
+            running->text(0, "ID"),
+            " of ",
+            running->text(0, "USER"),
+            " has run a statement for ",
+            running->text(0, "TIME"),
+            " s, and the lock would block other clients until it ends; wait for that statement or "
+            "kill it, then type the command again")};
 }
 
 /// Needs the global read lock.
@@ -167,6 +198,7 @@ Result<SnapshotPosition> begin_snapshot(Connection& connection, bool keeps_lock)
     // Clients queue up behind a lock that waits for a long statement.
     RETURN_IF_ERROR(connection.execute("SET SESSION lock_wait_timeout = 10"));
     if (keeps_lock || !is_mariadb) {
+        RETURN_IF_ERROR(outlast_long_statements(connection));
         if (auto locked = connection.execute("FLUSH TABLES WITH READ LOCK"); !locked) {
             return std::move(locked).error().during(
                 "could not lock the source for its snapshot (does a long statement run there?)");
