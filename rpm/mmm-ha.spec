@@ -60,6 +60,7 @@ This package installs all of its parts.
 %package resource-agents
 Summary:        MySQL and MariaDB master-master high availability - resource agents
 Requires:       mariadb-connector-c
+Requires:       nftables
 Requires:       pacemaker
 Requires:       pacemaker-cli
 Recommends:     logrotate
@@ -188,6 +189,7 @@ install -p -m 644 docs/*.md docs/*.png %{buildroot}%{_docdir}/%{name}/docs
 %systemd_postun_with_restart mmm-archive-logs.timer mmm-archive-logs.service
 
 %post metrics
+%sysusers_create mmm-ha-metrics.conf
 %systemd_post mmm-metrics.timer mmm-metrics.service mmm-metrics-listener.service
 %tmpfiles_create mmm-ha-metrics.conf
 
@@ -282,6 +284,7 @@ install -p -m 644 docs/*.md docs/*.png %{buildroot}%{_docdir}/%{name}/docs
 %{_unitdir}/mmm-metrics.service
 %{_unitdir}/mmm-metrics.timer
 %{_unitdir}/mmm-metrics-listener.service
+%{_sysusersdir}/mmm-ha-metrics.conf
 %{_tmpfilesdir}/mmm-ha-metrics.conf
 
 %files health

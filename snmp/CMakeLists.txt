@@ -40,4 +40,5 @@ install(PROGRAMS hooks/mail hooks/webhook DESTINATION ${CMAKE_INSTALL_DATADIR}/m
 install(FILES mmm-agentx.service mmm-metrics.service mmm-metrics.timer mmm-metrics-listener.service
     DESTINATION ${MMM_SYSTEMD_DIR})
 install(FILES mmm-ha-metrics.conf mmm-ha-alert.conf DESTINATION /usr/lib/tmpfiles.d)
+install(FILES mmm-ha-metrics.sysusers DESTINATION /usr/lib/sysusers.d RENAME mmm-ha-metrics.conf)
 install(FILES MMM-HA-MIB.txt DESTINATION ${CMAKE_INSTALL_DATADIR}/snmp/mibs)
