@@ -2,12 +2,14 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 """The command line: parse, dispatch, one line on stderr and exit 1 or 2 when it cannot be done."""
 import argparse
+import functools
 import importlib
 import os
 import subprocess
 import sys
 
 from . import topology
+from .application import Application
 from .base import LabError, UsageError
 from .lab import Lab
 from .node import Node
@@ -80,6 +82,8 @@ def _add_workload(commands):
     write.add_argument("--workers", type=int, default=4, metavar="N", choices=range(1, 65))
     write.add_argument("--timeout", type=_positive, default=250, metavar="MS",
                        help="how long one statement may take before its connection is given up")
+    write.add_argument("--cancel-after", type=_positive, metavar="MS",
+                       help="behave like an application: transactions, reads, KILL QUERY after MS, retries")
     write.add_argument("--to", metavar="ADDRESS", help="another one than the writer address, such as a load balancer's")
     write.add_argument("--log", required=True, metavar="FILE")
     verify = commands.add_parser("verify", help="acknowledged writes against every server")
@@ -227,8 +231,11 @@ def _wait(lab, options):
 
 
 def _write(lab, options):
+    worker = workload.Worker
+    if options.cancel_after:
+        worker = functools.partial(Application, cancel_after=options.cancel_after / 1000)
     print(workload.write(lab, options.log, options.rate, options.seconds, options.workers,
-                         options.timeout / 1000, options.to))
+                         options.timeout / 1000, options.to, worker))
 
 
 def _verify(lab, options):

@@ -17,6 +17,7 @@ from .dialect import DATADIR, SMALL, SOCKET, option_file
 PROGRAM = re.compile(r"maria(db|backup)|mbstream|mysql|my_print_defaults")
 SERVER_PROGRAM = re.compile(r"mariadbd$|mysqld$|maria(db-)?backup|mbstream")
 UNITS = "/usr/lib/systemd/system"
+SERVER_ZONE = "+08:00"  # not that of the hosts, as at many sites
 # No package at hand has option files of MySQL. These have the settings of Debian's and Ubuntu's mysql-server.
 MYSQL_INCLUDES = "!includedir /etc/mysql/conf.d/\n!includedir /etc/mysql/mysql.conf.d/\n"
 MYSQL_SETTINGS = {"user": "mysql", "pid-file": "/run/mysqld/mysqld.pid", "socket": SOCKET, "datadir": DATADIR,
@@ -83,4 +84,5 @@ def remove_programs(node):
 def install(node, kind):
     """In place of the server that the node has. Its data and the option files of others stay."""
     (_install_mariadb if kind.unit == "mariadb" else _install_mysql)(node, kind)
-    write_file(node.root(f"{kind.folder}/y-lab.cnf"), option_file({**kind.places(), **SMALL, **kind.small_settings()}))
+    settings = {**kind.places(), **SMALL, **kind.small_settings(), "default_time_zone": SERVER_ZONE}
+    write_file(node.root(f"{kind.folder}/y-lab.cnf"), option_file(settings))

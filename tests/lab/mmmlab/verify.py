@@ -71,7 +71,7 @@ def report(log, tables, behind, writer=None):
     writer to ask, what no server has. A replica that lacks rows (because it is in quarantine,
     say) is a server that differs.
     """
-    lines, lost, duplicated = [], set(log.acknowledged), set()
+    lines, lost, duplicated = [], log.confirmed(), set()
     for name, rows in tables.items():
         found = writelog.compare(log, [row["seq"] for row in rows if row["run"] == log.run])
         lost &= found.lost if writer in (None, name) else lost

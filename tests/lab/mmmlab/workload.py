@@ -37,6 +37,7 @@ class Log:
         self._last_trouble = None
         self.acknowledged = 0
         self.unknown = 0
+        self._confirmed = set()
         self._lock = threading.Lock()
         os.write(self._fd, f"# mmm-lab write run={run} rate={rate:g}\n".encode())
 
@@ -47,6 +48,13 @@ class Log:
             os.write(self._fd, f"{kind} {seq} {mono} {epoch} {server} {text}\n".encode())
             self.acknowledged += kind == "ack"
             self.unknown += kind == "unknown"
+            if kind in ("ack", "read"):
+                self._confirmed.add(seq)
+
+    def seen(self, seq, server):
+        """A client has read the row, or was told that it exists."""
+        if seq not in self._confirmed:
+            self.write("read", seq, server)
 
     def trouble(self, text):
         """A failed connection; said once until it changes."""
@@ -114,14 +122,16 @@ class Worker(threading.Thread):
             with self._connection.cursor() as cursor:
                 cursor.execute("SELECT @@server_id")
                 self._server = cursor.fetchone()[0]
-                cursor.execute("SHOW TABLES LIKE 'writes'")
-                if not cursor.fetchone():
-                    _create_table(cursor)
+                self._prepare(cursor)
         except (pymysql.err.Error, OSError) as error:
             self._log.trouble(str(error))
             self._disconnect()
             return False
         return True
+
+    def _prepare(self, cursor):
+        if not cursor.execute("SHOW TABLES LIKE 'writes'"):
+            _create_table(cursor)
 
     def _insert(self):
         seq = self._pace.number()
@@ -168,21 +178,25 @@ def _enter_client(lab):
             raise LabError(f"entering the client host: {os.strerror(ctypes.get_errno())}")
 
 
-def write(lab, path, rate, seconds, workers, timeout, address=None):
+def write(lab, path, rate, seconds, workers, timeout, address=None, make_worker=Worker):
     """Write until the time is over or SIGTERM/SIGINT comes; returns the summary line."""
     account = {"host": address or lab.topology.writer_ip, "user": "app", "database": "app",
                "password": passwords.of(lab)["app"]}
     run = random.randrange(1, 2**31)
     log = Log(path, run, rate)
     stop = threading.Event()
-    for sig in (signal.SIGTERM, signal.SIGINT):
-        signal.signal(sig, lambda *_: stop.set())
+    # A handler would not wake this thread when the kernel gives the signal to another one.
+    endings = {signal.SIGTERM, signal.SIGINT}
+    signal.pthread_sigmask(signal.SIG_BLOCK, endings)
     _enter_client(lab)
     pace = Pace(rate)
-    crew = [Worker(account, run, pace, log, stop, timeout) for _ in range(workers)]
+    crew = [make_worker(account, run, pace, log, stop, timeout) for _ in range(workers)]
     for worker in crew:
         worker.start()
-    stop.wait(seconds)
+    if seconds is None:
+        signal.sigwait(endings)
+    else:
+        signal.sigtimedwait(endings, seconds)
     stop.set()
     for worker in crew:
         worker.join(timeout=10 * timeout + 5)

@@ -4,6 +4,7 @@
 
 First line: `# mmm-lab write run=RUN rate=N`. Then one line per event, blank separated:
   ack SEQ MONO EPOCH SERVER MICROSECONDS   the server SERVER acknowledged write SEQ, which took so long
+  read SEQ MONO EPOCH SERVER -             a client has seen the row, which confirms it too
   unknown SEQ MONO EPOCH SERVER TEXT       sent, outcome unknown (connection lost in flight)
   failed SEQ MONO EPOCH SERVER TEXT        the server refused it
   down - MONO EPOCH - TEXT                 no connection (written when the text changes)
@@ -17,7 +18,7 @@ import re
 from .base import LabError
 
 HEADER = re.compile(r"# mmm-lab write run=(\d+) rate=(\S+)")
-KINDS = ("ack", "unknown", "failed", "down", "end")
+KINDS = ("ack", "read", "unknown", "failed", "down", "end")
 
 
 @dataclasses.dataclass
@@ -27,6 +28,10 @@ class WriteLog:
     unknown: set = dataclasses.field(default_factory=set)
     failed: set = dataclasses.field(default_factory=set)
     ended: int = 0
+    read: set = dataclasses.field(default_factory=set)
+
+    def confirmed(self):
+        return set(self.acknowledged) | self.read
 
     def interruption(self):
         """(ms, seq before, seq after) of the longest time between two acknowledgements."""
@@ -59,7 +64,7 @@ def parse(lines):
         kind, seq, mono = words[0], words[1], int(words[2])
         if kind == "ack":
             log.acknowledged[int(seq)] = mono
-        elif kind in ("unknown", "failed"):
+        elif kind in ("read", "unknown", "failed"):
             getattr(log, kind).add(int(seq))
         elif kind == "end":
             log.ended = mono
@@ -83,6 +88,6 @@ def compare(log, seqs):
     """
     counted = collections.Counter(seqs)
     present = set(counted)
-    return Findings(rows=len(seqs), lost=set(log.acknowledged) - present,
+    return Findings(rows=len(seqs), lost=log.confirmed() - present,
                     duplicated={seq for seq, times in counted.items() if times > 1},
                     unexpected=present - set(log.acknowledged) - log.unknown)
