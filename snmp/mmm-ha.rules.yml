@@ -70,6 +70,14 @@ groups:
           summary: "A crash may have changed MyISAM or Aria tables on {{ $labels.host }}"
           description: "mmm_control compare checks these tables."
 
+      - alert: MmmWriteOnReadOnlyMaster
+        expr: max by (resource, host) (mmm_host_unchecked_write_timestamp_seconds)
+        labels:
+          severity: warning
+        annotations:
+          summary: "A write on the read-only master {{ $labels.host }} may have undone commits on the writer"
+          description: "mmm_control why names the tables, and mmm_control compare checks them."
+
       - alert: MmmOneCopyOnly
         expr: max by (resource) (mmm_cluster_has_one_copy) == 1
         for: 1m

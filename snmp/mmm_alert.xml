@@ -8,6 +8,10 @@
       <attribute id="mmm-alert-state" name="mmm-state-mysql"/>
       <attribute id="mmm-alert-reason" name="mmm-reason-mysql"/>
       <attribute id="mmm-alert-checks" name="mmm-checks-mysql"/>
+      <attribute id="mmm-alert-refusal" name="mmm-refusal-mysql"/>
+      <attribute id="mmm-alert-waiting" name="mmm-waiting-mysql"/>
+      <attribute id="mmm-alert-alone" name="mmm-alone-mysql"/>
+      <attribute id="mmm-alert-doubts" name="mmm-doubts-mysql"/>
     </select_attributes>
   </select>
 </alert>

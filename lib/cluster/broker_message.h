@@ -19,6 +19,8 @@ struct BrokerRequest {
         write_configuration, ///< a permanent node attribute of `node`
         read_status,         ///< a transient attribute as the scheduler sees it, for all nodes
         read_document,       ///< the whole configuration as XML, the answer's only value
+        read_elements,       ///< the same for the elements at the XPath `name`, without children
+        modify_document,     ///< merges the XML `value` into the CIB
         read_controller,     ///< the controller's state on `node`, by default on the coordinator
         prefer_role,         ///< prefers to promote resource `name` on `node`, for `value` seconds
         forget_role          ///< removes that preference

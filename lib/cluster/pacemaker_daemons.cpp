@@ -131,13 +131,13 @@ private:
 class Configuration {
 public:
     /// "configuration", a part of it ("nodes"), or "status"; not set when that cannot be read.
-    Node read(const char* section)
+    Node read(const char* section, int options = 0)
     {
         if (!cib_ && !connect()) {
             return {};
         }
         xmlNode* found = nullptr;
-        const auto code = cib_->cmds->query(cib_.get(), section, &found, cib_sync_call);
+        const auto code = cib_->cmds->query(cib_.get(), section, &found, cib_sync_call | options);
         if (code < 0) {
             cib_.reset();
         }
@@ -430,6 +430,17 @@ std::optional<BrokerAnswer> PacemakerDaemons::answer(const BrokerRequest& reques
     case BrokerRequest::Kind::read_document: {
         const auto root = connections_->configuration.read("configuration");
         return root ? std::optional(whole_text(root)) : std::nullopt;
+    }
+    case BrokerRequest::Kind::read_elements: {
+        const auto found =
+            connections_->configuration.read(request.name.c_str(), cib_xpath | cib_no_children);
+        return found ? std::optional(whole_text(found)) : std::nullopt;
+    }
+    case BrokerRequest::Kind::modify_document: {
+        const auto change = parsed(request.value.value_or(""));
+        return change && connections_->configuration.modify(nullptr, change)
+                   ? std::optional(BrokerAnswer())
+                   : std::nullopt;
     }
     case BrokerRequest::Kind::read_controller:
         return connections_->controller.ask(request.node);

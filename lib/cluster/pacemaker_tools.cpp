@@ -671,6 +671,43 @@ Result<> PacemakerTools::delete_meta_attribute(
                : tool_error(call.purpose, call.tool, *output);
 }
 
+Result<model::RecordEpoch> PacemakerTools::read_epoch(Deadline deadline) const
+{
+    const std::string path = "/cib|/cib/configuration/crm_config/*/nvpair[@id='mmm-epoch']";
+    const auto known = ask_first({.kind = Kind::read_elements, .name = path}, deadline);
+    const Call call{
+        .tool = "cibadmin",
+        .options = {"--query", "--no-children", cat("--xpath=", path)},
+        .purpose = "read the configuration's admin_epoch"};
+    const auto xml = known ? value_of(*known, "") : run(call, deadline);
+    RETURN_IF_ERROR(xml);
+    const auto number = parse_number<std::int64_t>(quoted_value(*xml, " admin_epoch"));
+    if (!number) {
+        return Error{Errc::tool_failed, "the cluster's configuration has no admin_epoch"};
+    }
+    // The stamp stays escaped, as write_epoch() needs it. Resource names have nothing to escape.
+    return model::RecordEpoch{*number, quoted_value(*xml, " value")};
+}
+
+Result<> PacemakerTools::write_epoch(const model::RecordEpoch& epoch, Deadline deadline) const
+{
+    const auto xml =
+        cat("<cib admin_epoch=\"",
+            epoch.admin_epoch,
+            R"("><configuration><crm_config><cluster_property_set id="mmm-records">)"
+            R"(<nvpair id="mmm-epoch" name="mmm-epoch" value=")",
+            epoch.stamp,
+            "\"/></cluster_property_set></crm_config></configuration></cib>");
+    if (!ask_first({.kind = Kind::modify_document, .value = xml}, deadline)) {
+        const Call call{
+            .tool = "cibadmin",
+            .options = {"--modify", cat("--xml-text=", xml)},
+            .purpose = "raise the configuration's admin_epoch"};
+        RETURN_IF_ERROR(run(call, deadline));
+    }
+    return {};
+}
+
 Result<> PacemakerTools::put_constraint(std::string_view xml, Deadline deadline) const
 {
     Call call{

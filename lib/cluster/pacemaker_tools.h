@@ -8,6 +8,7 @@
 #include "lib/base/result.h"
 #include "lib/base/subprocess.h"
 #include "lib/cluster/broker_message.h"
+#include "lib/model/term/record_epoch.h"
 
 #include <chrono>
 #include <map>
@@ -191,6 +192,10 @@ public:
     /// It is no error if the attribute is not set.
     [[nodiscard]] Result<> delete_meta_attribute(
         std::string_view resource, std::string_view name, Deadline deadline) const;
+
+    /// The CIB's admin_epoch and the cluster property mmm-epoch, both in one step.
+    [[nodiscard]] Result<model::RecordEpoch> read_epoch(Deadline deadline) const;
+    [[nodiscard]] Result<> write_epoch(const model::RecordEpoch& epoch, Deadline deadline) const;
 
     /// Creates a constraint, or replaces the one with the same id, in one step.
     [[nodiscard]] Result<> put_constraint(std::string_view xml, Deadline deadline) const;

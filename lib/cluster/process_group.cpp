@@ -6,6 +6,7 @@
 #include "lib/cluster/corosync_error.h"
 
 #include <corosync/cpg.h>
+#include <poll.h>
 #include <sys/uio.h>
 
 #include <algorithm>
@@ -18,6 +19,7 @@ struct ProcessGroup::Member {
     cpg_handle_t handle = 0;
     std::uint32_t own_node = 0;
     int fd = -1;
+    int on_their_way = 0; ///< own messages that have not come back
     std::vector<Message> received;
     std::vector<Change> changes;
 
@@ -65,6 +67,8 @@ Result<ProcessGroup> ProcessGroup::join(const std::string& name)
                 if (node != told.own_node) {
                     told.received.push_back(
                         {node, std::string(static_cast<const char*>(text), size)});
+                } else {
+                    --told.on_their_way;
                 }
             },
         .cpg_confchg_fn =
@@ -122,6 +126,7 @@ Result<bool> ProcessGroup::send(std::string text)
     if (code != CS_OK && code != CS_ERR_TRY_AGAIN) {
         return corosync_error("send a message", code);
     }
+    member_->on_their_way += code == CS_OK ? 1 : 0;
     return code == CS_OK;
 }
 
@@ -137,6 +142,26 @@ Result<std::vector<ProcessGroup::Message>> ProcessGroup::receive()
 std::vector<ProcessGroup::Change> ProcessGroup::changes()
 {
     return std::exchange(member_->changes, {});
+}
+
+Result<bool> ProcessGroup::passes_messages(Deadline deadline)
+{
+    // A node that happens to hold the token delivers one message to itself without the others.
+    for (int to_send = 2;;) {
+        RETURN_IF_ERROR(receive());
+        if (member_->on_their_way <= 0) {
+            if (to_send-- == 0) {
+                return true;
+            }
+            if (auto sent = send("?"); !sent || !*sent) {
+                return sent;
+            }
+        }
+        pollfd arrival{fd(), POLLIN, 0};
+        if (::poll(&arrival, 1, static_cast<int>(deadline.remaining().count())) == 0) {
+            return false;
+        }
+    }
 }
 
 } // namespace mmm::cluster

@@ -4,6 +4,7 @@
 // All members get them in the same order. They are as well protected as corosync's own messages.
 #pragma once
 
+#include "lib/base/deadline.h"
 #include "lib/base/result.h"
 
 #include <cstdint>
@@ -47,6 +48,11 @@ public:
     /// Returns the messages from other hosts, without waiting.
     /// Errors: unreachable when corosync has ended.
     Result<std::vector<Message>> receive();
+
+    /// True if Corosync passes messages around all of its members by the deadline. It does not from
+    /// the moment that a member is cut off until there is a new membership. Only for a group in
+    /// which this process sends nothing else.
+    Result<bool> passes_messages(Deadline deadline);
 
     /// Returns the membership changes that receive() has seen since the last call of changes().
     std::vector<Change> changes();

@@ -7,9 +7,11 @@
 #include "lib/db/held_commits.h"
 #include "lib/db/hold_ups.h"
 #include "lib/db/log_events.h"
+#include "lib/db/named_connections.h"
 #include "lib/db/scheduled_events.h"
 #include "lib/db/server.h"
 #include "lib/db/sessions.h"
+#include "lib/db/site_statements.h"
 
 #include <string>
 #include <utility>
@@ -39,6 +41,21 @@ public:
     Result<std::vector<std::string>> read_log_readers() override
     {
         return db::read_log_readers(connection_);
+    }
+
+    Result<std::vector<std::uint32_t>> read_replica_ids() override
+    {
+        return db::read_replica_ids(connection_);
+    }
+
+    Result<std::vector<std::string>> read_named_appliers() override
+    {
+        return db::read_named_appliers(connection_);
+    }
+
+    Result<> start_named_applier(const std::string& name) override
+    {
+        return db::start_named_applier(connection_, name);
     }
 
     Result<bool> has_unfinished_dump() override { return db::has_unfinished_dump(connection_); }

@@ -33,11 +33,11 @@ constexpr unsigned client_tls_failed = 2026;
 constexpr std::string_view replication_version_hack = "5.5.5-";
 
 /// A site may give its sessions any defaults. MariaDB alone executes what is behind /*M!, and MySQL
-/// from 5.7.8 on what is behind /*!50708.
+/// from 5.7.8 on what is behind /*!50708. InnoDB gives its times in the system's zone.
 constexpr const char* session_settings =
     "SET SESSION autocommit=1, completion_type=NO_CHAIN, sql_mode='NO_ENGINE_SUBSTITUTION',"
     " sql_select_limit=18446744073709551615, sql_big_selects=1, sql_safe_updates=0,"
-    " sql_quote_show_create=1, wait_timeout=28800"
+    " sql_quote_show_create=1, wait_timeout=28800, time_zone='SYSTEM'"
     " /*M! , max_statement_time=0, idle_transaction_timeout=0, idle_readonly_transaction_timeout=0,"
     " idle_write_transaction_timeout=0 */ /*!50708 , max_execution_time=0 */";
 
@@ -50,6 +50,14 @@ std::string message_of_error(MYSQL* mysql)
     return number == 1062 || number == 1064 || number == 1470
                ? model::error_without_values(number, message)
                : std::string(message);
+}
+
+/// MariaDB's library reports every failed read of an encrypted connection as an error of TLS, even
+/// a time-out. Only in the handshake is that a refusal.
+unsigned error_after_login(MYSQL* mysql)
+{
+    const unsigned number = client_library().number_of_error(mysql);
+    return number == client_tls_failed ? client_server_lost : number;
 }
 
 unsigned whole_seconds(Deadline deadline)
@@ -205,17 +213,20 @@ Result<Connection> Connection::connect(
         client_library().options(mysql, MYSQL_OPT_SSL_CERT, endpoint.tls_certificate.c_str());
         client_library().options(mysql, MYSQL_OPT_SSL_KEY, endpoint.tls_key.c_str());
     }
-    if (client_library().real_connect(
-            mysql,
-            local ? "localhost" : endpoint.address.c_str(),
-            account.user.c_str(),
-            account.password.c_str(),
-            nullptr,
-            local ? 0 : endpoint.port,
-            local ? endpoint.socket.c_str() : nullptr,
-            0) == nullptr ||
+    const auto patience = Deadline::after(std::chrono::seconds(to_connect));
+    const bool is_logged_in = client_library().real_connect(
+                                  mysql,
+                                  local ? "localhost" : endpoint.address.c_str(),
+                                  account.user.c_str(),
+                                  account.password.c_str(),
+                                  nullptr,
+                                  local ? 0 : endpoint.port,
+                                  local ? endpoint.socket.c_str() : nullptr,
+                                  0) != nullptr;
+    if (!is_logged_in ||
         client_library().real_query(mysql, session_settings, std::strlen(session_settings)) != 0) {
-        error_number = client_library().number_of_error(mysql);
+        error_number = is_logged_in || patience.passed() ? error_after_login(mysql)
+                                                         : client_library().number_of_error(mysql);
         return Error{
             kind_of(error_number),
             cat("could not connect to ",
@@ -288,8 +299,7 @@ Result<Rows> Connection::query(const std::string& sql)
     if (result == nullptr) {
         if (client_library().number_of_error(mysql) != 0) {
             return Error{
-                kind_of(client_library().number_of_error(mysql)),
-                cat("no answer: ", client_library().error(mysql))};
+                kind_of(last_error_number()), cat("no answer: ", client_library().error(mysql))};
         }
         return Rows{};
     }
@@ -333,7 +343,7 @@ Error Connection::failure() const
 
 unsigned Connection::last_error_number() const
 {
-    return client_library().number_of_error(&handle_->mysql);
+    return error_after_login(&handle_->mysql);
 }
 
 std::string Connection::quoted(std::string_view text) const

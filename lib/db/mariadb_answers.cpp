@@ -152,6 +152,7 @@ model::SemiSync parse_semi_sync(const Rows& variables)
 {
     model::SemiSync semi_sync;
     semi_sync.available = true; // built in since 10.3
+    semi_sync.must_wait_alone = true;
     semi_sync.source_enabled = variables.text(0, "semi_sync_source") == "1";
     semi_sync.replica_enabled = variables.text(0, "semi_sync_replica") == "1";
     semi_sync.after_sync = variables.text(0, "semi_sync_wait_point") == "AFTER_SYNC";

@@ -42,6 +42,8 @@ public:
     Result<model::ServerSettings> read_settings() override;
     Result<model::ServerSettings> read_variables() override;
 
+    Result<> set_offline(bool /*is_offline*/) override { return {}; }
+
     Result<> open_for_writes() override;
     Result<> close_for_writes(std::chrono::seconds lock_wait) override;
 
@@ -241,7 +243,7 @@ Result<> MariadbServer::require_acknowledgement(
     for (const auto& setting :
          {std::string("rpl_semi_sync_master_wait_point='AFTER_SYNC'"),
           cat("rpl_semi_sync_master_timeout=", lossless ? never_ms : timeout.count()),
-          cat("rpl_semi_sync_master_wait_no_slave=", lossless ? "ON" : "OFF"),
+          std::string("rpl_semi_sync_master_wait_no_slave=ON"), // SemiSync::must_wait_alone
           std::string("rpl_semi_sync_master_enabled=ON")}) {
         if (auto set = connection().execute(cat("SET GLOBAL ", setting)); !set) {
             return std::move(set).error().during("enabling semi-synchronous replication");

@@ -39,6 +39,14 @@ public:
     Result<model::ServerSettings> read_settings() override;
     Result<model::ServerSettings> read_variables() override;
 
+    Result<> set_offline(bool is_offline) override
+    {
+        return dialect_.has_super_read_only
+                   ? connection().execute(
+                         cat("SET GLOBAL offline_mode=", is_offline ? "ON" : "OFF"))
+                   : Result<>();
+    }
+
     Result<> open_for_writes() override;
     Result<> close_for_writes(std::chrono::seconds lock_wait) override;
 
@@ -278,7 +286,7 @@ Result<> MysqlServer::open_for_writes()
     if (dialect_.has_super_read_only) {
         const auto mode = connection().query("SELECT @@global.offline_mode AS offline_mode");
         const bool is_offline = mode && mode->text(0, "offline_mode") == "1";
-        auto let_in = is_offline ? connection().execute("SET GLOBAL offline_mode=OFF") : Result<>();
+        auto let_in = is_offline ? set_offline(false) : Result<>();
         if (!let_in) {
             return std::move(let_in).error().during("turning offline_mode off");
         }

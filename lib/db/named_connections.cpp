@@ -107,4 +107,22 @@ Result<> set_receipts(Connection& connection, bool is_on)
     return connection.execute(cat("SET GLOBAL ", variable, is_on ? "=ON" : "=OFF"));
 }
 
+Result<std::vector<std::string>> read_named_appliers(Connection& connection)
+{
+    const auto named = list_named(connection);
+    RETURN_IF_ERROR(named);
+    std::vector<std::string> names;
+    for (const auto& link : *named) {
+        if (link.applies) {
+            names.push_back(link.name);
+        }
+    }
+    return names;
+}
+
+Result<> start_named_applier(Connection& connection, const std::string& name)
+{
+    return connection.execute(cat("START SLAVE ", connection.quoted(name), " SQL_THREAD"));
+}
+
 } // namespace mmm::db

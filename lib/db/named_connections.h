@@ -24,4 +24,8 @@ Result<> pass_over_copies_of_feeds(Connection& connection);
 /// next event.
 Result<> set_receipts(Connection& connection, bool is_on);
 
+/// Server::read_named_appliers() and Server::start_named_applier().
+Result<std::vector<std::string>> read_named_appliers(Connection& connection);
+Result<> start_named_applier(Connection& connection, const std::string& name);
+
 } // namespace mmm::db

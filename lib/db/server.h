@@ -90,6 +90,8 @@ public:
 
     /// The hosts, without ports, of the connections that read the binary log.
     virtual Result<std::vector<std::string>> read_log_readers() = 0;
+    /// The server_ids of those that have registered as replicas.
+    virtual Result<std::vector<std::uint32_t>> read_replica_ids() = 0;
     /// True if a session that sent the binary log has ended, and is still waiting to leave.
     virtual Result<bool> has_unfinished_dump() = 0;
 
@@ -98,6 +100,9 @@ public:
     /// Asks where the binary log ends, only to see whether the server answers. It does not while a
     /// write to the log is blocked (log_end_statement()). Errors: timeout.
     virtual Result<> ask_for_log_end() = 0;
+
+    /// While offline, MySQL from 5.7 on admits only administrators. Does nothing on other servers.
+    virtual Result<> set_offline(bool is_offline) = 0;
 
     virtual Result<> open_for_writes() = 0;
 
@@ -188,6 +193,10 @@ public:
     /// begins at that position; conflict when there is no such file.
     virtual Result<std::vector<model::LogEvent>>
     read_log_events(model::LogKind kind, const model::LogPlace& from, std::size_t limit) = 0;
+
+    /// MariaDB: the named connections whose SQL threads run, and the start of such a thread.
+    virtual Result<std::vector<std::string>> read_named_appliers() = 0;
+    virtual Result<> start_named_applier(const std::string& name) = 0;
 
     virtual Result<> start_applier() = 0;
     /// Starts the applier of a stopped link at a relay log file and position. The link then uses

@@ -8,6 +8,8 @@
 #include "lib/db/scheduled_events.h"
 #include "lib/model/server/privileges.h"
 
+#include <algorithm>
+
 namespace mmm::db {
 
 namespace {
@@ -96,6 +98,7 @@ Result<std::vector<std::uint32_t>> read_replica_ids(Connection& connection)
             parse_number<std::uint32_t>(rows->text(row, has_new_names ? "Server_Id" : "Server_id"))
                 .value_or(0));
     }
+    std::ranges::sort(ids);
     return ids;
 }
 

@@ -11,11 +11,11 @@ mmm_library(mmm_model
     host/host_verdict.cpp host/operator_request.cpp host/unreached_server.cpp host/version_standing.cpp
     log/event_groups.cpp log/log_relocation.cpp log/own_writes.cpp log/placed_events.cpp
     binlog/binlog_event.cpp binlog/binlog_file.cpp
-    term/site_terms.cpp term/terms.cpp term/writer_record.cpp
+    term/record_epoch.cpp term/site_terms.cpp term/terms.cpp term/writer_record.cpp
     notes/host_notes.cpp notes/power_loss.cpp
     recovery/crashed_start.cpp
     writer/alone.cpp writer/backlog.cpp writer/host_facts.cpp writer/plan.cpp writer/survey.cpp writer/writer_lease.cpp
-    writer/writer_plans.cpp
+    writer/writer_plans.cpp writer/killed_commits.cpp
     following/chores.cpp following/follow_by_gtid.cpp following/follow_source.cpp following/following.cpp following/hold_up.cpp
     following/place_links.cpp following/place_plans.cpp
     promotion/catch_up_by_gtid.cpp promotion/catch_up_by_place.cpp promotion/decide.cpp promotion/late_records.cpp

@@ -116,11 +116,12 @@ std::optional<TcpConnection> parse_tcp_connection(nlmsghdr* message)
 
 /// The older of the kernel's two requests: it answers for both families while it goes through its
 /// table once. That costs a millisecond, however few connections there are.
-Message tcp_connections_request(std::uint16_t port)
+Message tcp_connections_request(std::uint16_t port, bool with_unsent)
 {
+    constexpr std::uint32_t sending = 1U << TCP_FIN_WAIT1 | 1U << TCP_CLOSING | 1U << TCP_LAST_ACK;
     inet_diag_req header{};
     header.idiag_ext = details;
-    header.idiag_states = open_states;
+    header.idiag_states = open_states | (with_unsent ? sending : 0U);
     auto message = make_request(TCPDIAG_GETSOCK, NLM_F_DUMP, header);
     const auto filter = only_port(port);
     must(nla_put(message.get(), INET_DIAG_REQ_BYTECODE, sizeof(filter), filter.data()) == 0);

@@ -44,8 +44,8 @@ struct TcpConnection {
 std::optional<TcpConnection> parse_tcp_connection(nlmsghdr* message);
 
 /// Requests all IPv4 and IPv6 connections to a local port that this side has not closed. Port 0
-/// stands for every port.
-Message tcp_connections_request(std::uint16_t port);
+/// stands for every port. `with_unsent` adds the closed ones that may still have data to send.
+Message tcp_connections_request(std::uint16_t port, bool with_unsent = false);
 /// Requests this side's connection attempts that have not been answered.
 Message tcp_attempts_request(Family family);
 /// Requests that a connection be killed, as `ss --kill` does.

@@ -24,10 +24,10 @@ Result<TcpConnections> TcpConnections::open()
     return TcpConnections(std::move(*socket));
 }
 
-Result<std::vector<TcpConnection>> TcpConnections::to_port(std::uint16_t port)
+Result<std::vector<TcpConnection>> TcpConnections::to_port(std::uint16_t port, bool with_unsent)
 {
     auto [connections, failure] = socket_.dump<TcpConnection>(
-        [port] { return tcp_connections_request(port); }, parse_tcp_connection);
+        [=] { return tcp_connections_request(port, with_unsent); }, parse_tcp_connection);
     if (failure) {
         return failure->during("list the TCP connections");
     }

@@ -15,8 +15,9 @@ class TcpConnections {
 public:
     static Result<TcpConnections> open();
 
-    /// Returns the connections to this local port that this side has not closed.
-    Result<std::vector<TcpConnection>> to_port(std::uint16_t port);
+    /// Returns the connections to this local port that this side has not closed, or with
+    /// `with_unsent` has not finished sending on.
+    Result<std::vector<TcpConnection>> to_port(std::uint16_t port, bool with_unsent = false);
 
     /// Returns the connections whose local address is one of these.
     Result<std::vector<TcpConnection>> at(const std::vector<IpAddress>& addresses);

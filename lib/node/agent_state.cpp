@@ -85,6 +85,10 @@ void list_watch_fields(auto& table, auto& state)
 {
     table.field("survey.executed", state.writer_watch.executed);
     table.field("survey.reset", state.writer_watch.was_log_reset);
+    table.field("survey.before_reset", state.writer_watch.before_reset);
+    table.field("survey.log_file", state.writer_watch.log_file);
+    table.field("survey.log_mark", state.writer_watch.log_mark);
+    table.fields_with_prefix("survey.id.", state.writer_watch.server_ids);
     table.field("survey.of", state.writer_watch.surveyed);
     table.field("survey.listed_at_ms", state.writer_watch.listed_at_ms);
     table.field("survey.known_hosts", state.writer_watch.known_hosts);
@@ -100,6 +104,7 @@ void list_watch_fields(auto& table, auto& state)
     table.field("commits.stalled_since_ms", state.commits.stalled_since_ms);
     table.field("alone.confirmed_at_ms", state.alone.confirmed_at_ms);
     table.field("alone.obstacle", state.alone.obstacle);
+    table.field("alone.settled_commits", state.alone.settled_commits);
     table.field("chance.move", state.writers_chance.move);
     table.field("chance.until_ms", state.writers_chance.until_ms);
     table.field("promise.variables_at_ms", state.promise.variables_at_ms);
@@ -152,7 +157,6 @@ void list_state_fields(auto& table, auto& state)
     table.field("asks_for_move_until_ms", state.asks_for_move_until_ms);
     table.field("ring_tried_at_ms", state.ring_tried_at_ms);
     table.field("writer_sought_at_ms", state.writer_sought_at_ms);
-    table.field("configuration_requested_at_ms", state.configuration_requested_at_ms);
     table.field("quarantine_compared_at_ms", state.quarantine_compared_at_ms);
     table.field("login_renewed_at_ms", state.login_renewed_at_ms);
     if (table.has("told_events", state.told_events)) {
@@ -230,6 +234,11 @@ change_agent_state(const std::string& resource, const std::function<void(AgentSt
 Result<FileLock> lock_replication(const std::string& resource, Deadline deadline)
 {
     return FileLock::take(run_file(resource, ".replication-lock"), deadline);
+}
+
+Result<FileLock> lock_term(const std::string& resource, Deadline deadline)
+{
+    return FileLock::take(run_file(resource, ".term-lock"), deadline);
 }
 
 Result<FileLock> lock_telling(const std::string& resource, Deadline deadline)

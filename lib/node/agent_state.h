@@ -101,11 +101,18 @@ struct WriterWatch {
     /// The writer's GTID set at the last check. A smaller set means that the binary log was reset.
     std::string executed = {};
     bool was_log_reset = false; ///< during this term
+    /// model::WriterSurvey::before_reset as text; empty once the hosts have been judged.
+    std::string before_reset = {};
+    /// A file of the binary log, and its model::mark_of_log().
+    std::string log_file = {};
+    std::string log_mark = {};
     /// At the last survey: how many replicas acknowledged, who read the log, and what was purged.
     std::string surveyed = {};
     std::int64_t listed_at_ms = 0; ///< of uptime
     /// Every host name and address seen so far, separated by blanks.
     std::string known_hosts = {};
+    /// The server_id of each other host that has ever answered.
+    Values server_ids = {};
     /// True if the last survey left a warning or a finding that the next survey must check again.
     bool is_unsettled = false;
     bool is_suspicious = false;
@@ -141,13 +148,15 @@ struct LoginWatch {
     bool operator==(const LoginWatch&) const = default;
 };
 
-/// The state for without_replica=continue.
+/// The state for commits without a replica.
 struct AloneWatch {
     /// When this host last checked that the cluster has its confirmation of the parameter, in
     /// milliseconds of uptime; 0 if it has not confirmed.
     std::int64_t confirmed_at_ms = 0;
     /// Why the writer could not commit without a replica, as last logged.
     std::string obstacle = {};
+    /// model::KilledCommits::settled()
+    std::uint64_t settled_commits = 0;
 
     bool operator==(const AloneWatch&) const = default;
 };
@@ -205,7 +214,6 @@ struct AgentState {
     /// When each task that puts load on another host was last tried, in milliseconds of uptime.
     std::int64_t ring_tried_at_ms = 0;
     std::int64_t writer_sought_at_ms = 0;
-    std::int64_t configuration_requested_at_ms = 0;
     std::int64_t quarantine_compared_at_ms = 0;
     std::int64_t login_renewed_at_ms = 0;
 
@@ -249,6 +257,9 @@ void forget_followed(const std::string& resource);
 
 /// Held while changing the replication source of the local server.
 Result<FileLock> lock_replication(const std::string& resource, Deadline deadline);
+
+/// Held while changing this host's record of its term.
+Result<FileLock> lock_term(const std::string& resource, Deadline deadline);
 
 /// Held while reporting a move to the other hosts.
 Result<FileLock> lock_telling(const std::string& resource, Deadline deadline);

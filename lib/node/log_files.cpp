@@ -204,7 +204,7 @@ void look_into(const fs::path& path, const std::function<void(const model::LogBy
 
 std::string beginning_of(const fs::path& path)
 {
-    std::string bytes(64, '\0');
+    std::string bytes(128, '\0');
     const auto got = ::read(open_guarded(path, O_RDONLY).get(), bytes.data(), bytes.size());
     bytes.resize(got < 0 ? 0 : static_cast<std::size_t>(got));
     return bytes;

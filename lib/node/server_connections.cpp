@@ -20,14 +20,14 @@ constexpr std::chrono::milliseconds attempt_limit{50};
 
 /// Ends those that are chosen among the connections to the port, and tells of each that was.
 template<class Choose, class Tell>
-void end_some(unsigned port, const Choose& choose, const Tell& tell)
+void end_some(unsigned port, bool with_unsent, const Choose& choose, const Tell& tell)
 {
     auto connections = net::TcpConnections::open();
     if (!connections) {
         log::warning(connections.error().message);
         return;
     }
-    const auto present = connections->to_port(static_cast<std::uint16_t>(port));
+    const auto present = connections->to_port(static_cast<std::uint16_t>(port), with_unsent);
     if (!present) {
         log::warning(present.error().message);
         return;
@@ -45,7 +45,7 @@ void end_some(unsigned port, const Choose& choose, const Tell& tell)
 
 void end_connections_left_behind(unsigned port)
 {
-    end_some(port, net::left_behind, [](const net::TcpConnection& connection) {
+    end_some(port, false, net::left_behind, [](const net::TcpConnection& connection) {
         log::warning(cat("closed a stale connection from ", to_text(connection.remote)));
     });
 }
@@ -54,6 +54,7 @@ void end_all_connections(unsigned port)
 {
     end_some(
         port,
+        true,
         [](const std::vector<net::TcpConnection>& present) { return present; },
         [](const net::TcpConnection&) {});
 }

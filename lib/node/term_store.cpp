@@ -8,6 +8,8 @@
 #include "lib/base/wait.h"
 #include "lib/config/history_file.h"
 #include "lib/model/host/attribute_names.h"
+#include "lib/node/agent_state.h"
+#include "lib/node/epoch_store.h"
 
 #include <algorithm>
 
@@ -104,13 +106,17 @@ TermStore::read_record(const std::string& host, Deadline deadline) const
             "=) and clean up the resource's failures")};
 }
 
-Result<> TermStore::record(const model::WriterRecord& term, Deadline deadline) const
+Result<>
+TermStore::record(const model::WriterRecord& term, Deadline deadline, model::EpochStep step) const
 {
     constexpr std::chrono::milliseconds pause{100};
     constexpr int most_tries = 5;
     const auto name = model::attribute_name("writer", resource_);
     for (int tries = 1;; ++tries) {
         auto written = tools_.set_permanent_attribute(name, term.to_text(), term.writer, deadline);
+        if (written) {
+            raise_epoch(resource_, step, deadline);
+        }
         if (written || tries == most_tries || deadline.passed()) {
             return written;
         }
@@ -121,8 +127,10 @@ Result<> TermStore::record(const model::WriterRecord& term, Deadline deadline) c
 Result<> TermStore::record_source(
     const model::WriterRecord& term, const std::string& master, Deadline deadline) const
 {
-    return tools_.set_permanent_attribute(
-        model::attribute_name("standby", resource_), term.to_text(), master, deadline);
+    RETURN_IF_ERROR(tools_.set_permanent_attribute(
+        model::attribute_name("standby", resource_), term.to_text(), master, deadline));
+    raise_epoch(resource_, model::EpochStep::promotion, deadline);
+    return {};
 }
 
 Result<> TermStore::amend(
@@ -130,6 +138,8 @@ Result<> TermStore::amend(
     const std::function<void(model::WriterRecord&)>& change,
     Deadline deadline) const
 {
+    const auto lock = lock_term(resource_, deadline);
+    RETURN_IF_ERROR(lock);
     const auto before = read_record(host, deadline);
     if (!before || !*before) {
         RETURN_IF_ERROR(before);

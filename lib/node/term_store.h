@@ -5,6 +5,7 @@
 
 #include "lib/base/deadline.h"
 #include "lib/cluster/pacemaker_tools.h"
+#include "lib/model/term/record_epoch.h"
 #include "lib/model/term/terms.h"
 #include "lib/node/settings.h"
 
@@ -33,7 +34,10 @@ public:
     read_record(const std::string& host, Deadline deadline) const;
 
     /// Puts the record into the configuration, which aborts the cluster's transition.
-    [[nodiscard]] Result<> record(const model::WriterRecord& term, Deadline deadline) const;
+    [[nodiscard]] Result<> record(
+        const model::WriterRecord& term,
+        Deadline deadline,
+        model::EpochStep step = model::EpochStep::amendment) const;
 
     /// Puts the term of an external source into the configuration, at the node of `master`.
     [[nodiscard]] Result<> record_source(

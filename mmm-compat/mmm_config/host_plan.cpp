@@ -114,6 +114,7 @@ PlaceInCluster place_of(const model::MmmConfig& config, const HostSituation& sit
 {
     PlaceInCluster place;
     place.masters = 0;
+    place.has_source = !config.top.text("source").empty();
     place.uses_gtid = config.top.text("gtid_mode") != "off";
     const auto first_id =
         parse_number<std::uint64_t>(config.top.text("first_server_id")).value_or(1);

@@ -26,9 +26,11 @@ std::string mariadb_settings(const ServerSeries& series, const PlaceInCluster& p
         "slave_net_timeout = 4\n"
         "slave_parallel_threads = 4\n"
         "skip_slave_start\n",
-        keeps_log ? "# Nobody replicates from a slave: its binary log would never expire.\n"
-                    "slave_connections_needed_for_purge = 0\n"
-                  : "");
+        keeps_log
+            ? cat("# Nobody replicates from a ",
+                  place.master ? "spare master" : "slave",
+                  ": its binary log would never expire.\nslave_connections_needed_for_purge = 0\n")
+            : "");
 }
 
 /// A server takes what follows a dot for an ending, and leaves it out.
@@ -88,7 +90,8 @@ std::string keys_of_masters(const PlaceInCluster& place)
 
 bool would_keep_log_for_ever(const ServerSeries& series, const PlaceInCluster& place)
 {
-    return !place.master && series.family == ServerFamily::mariadb &&
+    return (!place.master || place.masters > 2 || place.has_source) &&
+           series.family == ServerFamily::mariadb &&
            series >= ServerSeries{ServerFamily::mariadb, 11, 4};
 }
 

@@ -21,6 +21,7 @@ struct PlaceInCluster {
     bool syncs_relay_log = false;
     bool uses_gtid = true; ///< MariaDB always does
     bool skips_name_resolve = true;
+    bool has_source = false; ///< the cluster is a standby, or can become one
 };
 
 /// The files of a server's logs without their numbers, as its options name them.
@@ -43,7 +44,8 @@ struct PresentLogs {
 /// name that all hosts have.
 LogNames log_names(const PresentLogs& present, bool may_use_relay_log);
 
-/// By default such a server keeps its binary log until a replica has read it, and a slave has none.
+/// By default such a server keeps its binary log until a replica has read it, and nobody
+/// replicates from a slave, a third master or a standby's masters.
 bool would_keep_log_for_ever(const model::ServerSeries& series, const PlaceInCluster& place);
 
 /// An option file of settings_text() has sync_relay_log = 1.

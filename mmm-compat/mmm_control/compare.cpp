@@ -141,6 +141,15 @@ void record_results(
             write(model::crash_attribute(now.database), "", host.name);
         }
     };
+    // The two masters are equal, whichever of them is the writer by now.
+    const auto end_ring_write = [&](const std::string& name) {
+        const auto* host = now.find_host(name);
+        const auto* earlier = before.find_host(name);
+        if (host != nullptr && earlier != nullptr && host->ring_write &&
+            host->ring_write == earlier->ring_write) {
+            write(model::ring_write_attribute(now.database), "", name);
+        }
+    };
     for (const auto& found : report.hosts) {
         const auto* host = now.find_host(found.host);
         if (host == nullptr) {
@@ -149,6 +158,10 @@ void record_results(
         if (const auto last = model::comparison_to_record(host->comparison, report, found);
             last && last != host->comparison) {
             write(model::comparison_attribute(now.database), last->to_text(), host->name);
+            if (last->result == model::DataResult::equal && host->mode == model::HostMode::master) {
+                end_ring_write(host->name);
+                end_ring_write(report.reference);
+            }
         }
         if (found.covers_crash && !found.is_apart) {
             end_crash(*host);

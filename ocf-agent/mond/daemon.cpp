@@ -7,10 +7,12 @@
 #include "lib/base/process_handle.h"
 #include "lib/base/text.h"
 #include "lib/node/agent_state.h"
+#include "ocf-agent/mond/commit_guard.h"
 #include "ocf-agent/mond/daemon_call.h"
 #include "ocf-agent/mysql/host/judge.h"
 #include "ocf-agent/mysql/mond_process.h"
 #include "ocf-agent/mysql/monitor_helper.h"
+#include "ocf-agent/mysql/replication/going_alone.h"
 #include "ocf-agent/mysql/server/hung_server.h"
 #include "ocf-agent/mysql/server/server_process.h"
 
@@ -105,6 +107,7 @@ Daemon::Daemon(ocf::Call call, ProcessLock lock)
           policy_,
           {[this] { return life_.server().has_value(); }, [this] { server_.kill(); }})
     , alone_(loop_, call_, settings_)
+    , commit_guard_(loop_, call_, settings_)
     , health_(loop_, call_, settings_, life_, lease_)
     , clients_(loop_, call_, settings_)
     , broker_(loop_, "mmm_broker", [](int) { become_broker(); })
@@ -241,7 +244,12 @@ void Daemon::watch_executor()
     if (const auto pid = parse_number<pid_t>(text == nullptr ? "" : text)) {
         watch_executor(*pid);
         lease_.start();
-        alone_.start();
+        if (settings_.continues_alone) {
+            alone_.start("mmm-alone", mysql::watch_acknowledgements);
+        }
+        if (model::commits_need_replica(settings_.durability)) {
+            commit_guard_.start("mmm-commits", guard_commits);
+        }
         clients_.start();
         broker_.start();
     }

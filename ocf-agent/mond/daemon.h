@@ -6,7 +6,6 @@
 #include "lib/base/fd.h"
 #include "lib/base/process_lock.h"
 #include "lib/node/settings.h"
-#include "ocf-agent/mond/alone_watch.h"
 #include "ocf-agent/mond/child_keeper.h"
 #include "ocf-agent/mond/client_share.h"
 #include "ocf-agent/mond/cluster_policy.h"
@@ -20,6 +19,7 @@
 #include "ocf-agent/mond/server_life.h"
 #include "ocf-agent/mond/server_ping.h"
 #include "ocf-agent/mond/server_watch.h"
+#include "ocf-agent/mond/writer_task.h"
 #include "ocf-agent/runtime/agent.h"
 
 #include <sys/types.h>
@@ -67,7 +67,8 @@ private:
     Judging judging_;
     ClusterPolicy policy_;
     LeaseKeeper lease_;
-    AloneWatch alone_;
+    WriterTask alone_;
+    WriterTask commit_guard_;
     HealthReporter health_;
     ClientShare clients_;
     ChildKeeper broker_;

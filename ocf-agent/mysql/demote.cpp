@@ -76,7 +76,7 @@ Outcome end_instead(const ocf::Call& call, const Settings& settings, pid_t pid, 
                  : Outcome::failure(std::move(ended).error().during("could not demote"));
 }
 
-/// A MySQL server that somebody shuts down tells its clients that their waiting commits are done.
+/// A server that somebody shuts down can tell its clients that their waiting commits are done.
 /// So the next writer must have the log's last transaction. A log that does not name that
 /// transaction leaves the term as unsure as one whose commits never waited.
 void record_shutdown(const ocf::Call& call, const Settings& settings, bool has_seen_it)
@@ -84,8 +84,8 @@ void record_shutdown(const ocf::Call& call, const Settings& settings, bool has_s
     const auto own = read_host_notes(settings.resource).value_or({}).term;
     const auto files = files_of(own.log);
     if (!read_agent_state(settings.resource).role.is_closing || !own.record ||
-        own.record->identity.uuid.empty() || !model::needs_proof(settings.durability) ||
-        files.empty() || (!has_seen_it && !model::was_closed(beginning_of(files.back())))) {
+        !model::needs_proof(settings.durability) || files.empty() ||
+        (!has_seen_it && !model::was_closed(beginning_of(files.back())))) {
         return;
     }
     model::Transactions last;
@@ -93,8 +93,7 @@ void record_shutdown(const ocf::Call& call, const Settings& settings, bool has_s
     look_into(files.back(), [&](const model::LogBytes& bytes) {
         const auto found = model::last_transaction(bytes);
         last = found.value_or({});
-        tells =
-            found && (!last.empty() || (model::is_of_mysql(bytes) && !own.record->opened.empty()));
+        tells = found && (!last.empty() || !own.record->opened.empty());
     });
     log::warning("the writer's server was shut down outside the cluster; next time let the cluster "
                  "stop it (pcs node standby)");

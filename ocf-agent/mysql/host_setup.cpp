@@ -85,7 +85,8 @@ Result<PreflightReport> look_at_setup(const ocf::Call& call, const Settings& set
         settings.is_master(call.environment.node),
         std::move(*facts),
         std::move(*read),
-        address ? why_unreachable(call, settings) : ""};
+        address ? why_unreachable(call, settings) : "",
+        !settings.source.empty() || settings.masters.size() > 2};
     const auto peers = observe_for_preflight(
         settings, known_peers(call, settings), call.deadline.within(peer_budget));
     PreflightReport report;

@@ -82,6 +82,13 @@ make_sure_it_is_closed(const Settings& settings, db::Server& server, std::option
                   : std::move(closed).error().during("could not make the running server read-only");
 }
 
+/// The server has started offline, and somebody may have opened it since it was last looked at.
+Result<> let_applications_in(const Settings& settings, db::Server& server)
+{
+    RETURN_IF_ERROR(make_sure_it_is_closed(settings, server, std::nullopt));
+    return server.set_offline(false);
+}
+
 /// With the server that lets the agent in: tells what its recovery did, and that this host is back.
 /// `writer`: the host that this one is to keep in mind as the writer. Gives the last term.
 Result<std::optional<model::WriterRecord>> welcome(
@@ -98,6 +105,7 @@ Result<std::optional<model::WriterRecord>> welcome(
     }
     done = done ? begin_new_life(call.environment.resource, writer) : std::move(done);
     done = done ? look_for_power_loss(call, settings, server) : std::move(done);
+    done = done ? let_applications_in(settings, server) : std::move(done);
     if (!done || !call.environment.promotable) {
         RETURN_IF_ERROR(done);
         return Result<std::optional<model::WriterRecord>>();

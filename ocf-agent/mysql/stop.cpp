@@ -87,6 +87,12 @@ Result<> end_in_time(const ocf::Call& call, const Settings& settings, pid_t pid)
             "could not make the server read-only, killing it instead: ", closed.error().message));
         return kill_server(settings, pid, call.deadline);
     }
+    if (word != LastWord::nothing) {
+        // Somebody may still open the server, which would confirm commits while it shuts down.
+        const auto server =
+            connect_local(settings, time_to_kill(call).within(settings.check_timeout), {});
+        log::failure(server ? (*server)->set_offline(true) : server.error());
+    }
     return end_server(settings, pid, time_to_kill(call), call.deadline);
 }
 

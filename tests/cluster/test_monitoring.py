@@ -136,11 +136,21 @@ class Monitoring(ClusterTest):
         self.wait(f"state={writer}:ONLINE")
         self.wait_for_one("mmmHostStateChanged", f"mmmEventHost.0 = STRING: {writer}", "mmmEventState.0 = INTEGER: online(1)")
         self.wait_for_value(other, f'mmmLinkReceiver."{writer}"', "INTEGER: running(3)")
+        self.assert_tells_of_a_killed_commit(other, (writer, "slave1"))
         lab("power", "slave1", "off")
         self.wait_for_one("mmmHostStateChanged", "mmmEventHost.0 = STRING: slave1",
                           "mmmEventState.0 = INTEGER: hardOffline(3)")
         self.assertIn('mmm_host_state{resource="mysql",host="slave1",state="HARD_OFFLINE"} 1\n', self.metrics(other))
         self.assert_no_secret_in_the_logs()
+
+    def assert_tells_of_a_killed_commit(self, writer, replicas):
+        self.cut_replication(writer, *replicas)
+        self.daemon("client", "exec", writer, "--", "mysql", "-e", "CREATE TABLE app.killed (id INT)")
+        waiting = "SELECT id FROM information_schema.processlist WHERE state LIKE 'Waiting for semi-sync%'"
+        self.sql(writer, f"KILL QUERY {self.wait_for('a waiting commit', lambda: self.sql(writer, waiting))}")
+        self.wait_for_one("mmmWriterAlone")
+        self.heal_replication(writer)
+        self.wait_for_one("mmmWriterNotAlone")
 
     def assert_shows(self, node, writer, replica):
         walked = self.ask("snmpwalk", node, "MMM-HA-MIB::mmmHaMIB")

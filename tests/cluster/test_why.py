@@ -38,7 +38,7 @@ class Why(ClusterTest):
             try:
                 self.wait_for("a transaction of more than 3 s", lambda: self.sql(
                     writer, "SELECT COUNT(*) FROM information_schema.INNODB_TRX "
-                    "WHERE trx_rows_modified > 0 AND trx_started < NOW() - INTERVAL 3 SECOND") != "0")
+                    "WHERE trx_rows_modified > 0 AND trx_started < CONVERT_TZ(NOW(), @@time_zone, 'SYSTEM') - INTERVAL 3 SECOND") != "0")
                 yield
             finally:
                 client.terminate()

@@ -15,7 +15,7 @@ mmm_simulated(simulated_agent ocf-agent/mysql
     server/check_settings.cpp
     server/link_tls.cpp server/waiting_commits.cpp
     memory/cluster_memory.cpp memory/homecoming.cpp memory/lease_notes.cpp memory/lost_hosts.cpp memory/openings.cpp memory/record_safety.cpp
-    memory/first_commit.cpp memory/outdated_configuration.cpp memory/recorder.cpp
+    memory/first_commit.cpp memory/recorder.cpp
     host/failed_server.cpp host/judge.cpp host/neighbours.cpp host/power_notes.cpp host/progress.cpp
     host/reach.cpp host/report.cpp host/report_check.cpp host/versions.cpp
     recovery/launch.cpp recovery/roll_back.cpp recovery/slow_start.cpp
@@ -29,7 +29,7 @@ set_target_properties(simulated_agent PROPERTIES UNITY_BUILD_BATCH_SIZE 6)
 
 mmm_simulated(simulated_node lib/node
     agent_state.cpp agent_state_changes.cpp binlog_archive.cpp catch_up_watch.cpp host_address.cpp host_memory.cpp log_reader.cpp note_store.cpp
-    observe.cpp parameter_table.cpp parameters.cpp settings.cpp site_store.cpp term_store.cpp look_file.cpp)
+    observe.cpp parameter_table.cpp parameters.cpp settings.cpp site_store.cpp term_store.cpp look_file.cpp epoch_store.cpp)
 target_compile_definitions(simulated_node PRIVATE MMM_DEFAULT_MYSQLD="/usr/sbin/mysqld")
 # The simulation has quicker ones of some functions, which call these (files.cpp, configuration.cpp).
 set_source_files_properties(${PROJECT_SOURCE_DIR}/lib/node/agent_state.cpp PROPERTIES
@@ -37,7 +37,7 @@ set_source_files_properties(${PROJECT_SOURCE_DIR}/lib/node/agent_state.cpp PROPE
 set_source_files_properties(${PROJECT_SOURCE_DIR}/lib/node/settings.cpp PROPERTIES
     COMPILE_DEFINITIONS "settings_of=settings_from_parameters;read_accounts=accounts_from_file")
 
-mmm_simulated(simulated_mond ocf-agent/mond alone_watch.cpp daemon_call.cpp failure_report.cpp judging.cpp lease_keeper.cpp server_life.cpp)
+mmm_simulated(simulated_mond ocf-agent/mond writer_task.cpp daemon_call.cpp failure_report.cpp judging.cpp lease_keeper.cpp server_life.cpp)
 
 mmm_simulated(simulated_runtime ocf-agent/runtime environment.cpp metadata.cpp run_agent.cpp)
 target_compile_definitions(simulated_runtime PRIVATE MMM_VERSION="${PROJECT_VERSION}")

@@ -44,6 +44,9 @@ public:
     void set_permanent(const std::string& node, const std::string& name, const std::string& value);
     [[nodiscard]] std::string permanent(const std::string& node, const std::string& name) const;
 
+    /// What the agents last wrote. Nobody pushes an old configuration here.
+    std::string epoch_xml = "<cib admin_epoch=\"0\"/>";
+
     /// Rises with each change of the configuration.
     [[nodiscard]] unsigned configuration() const { return configuration_; }
 

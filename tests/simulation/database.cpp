@@ -137,7 +137,8 @@ void Database::commit(const Transaction& transaction, Answer answer)
     const bool is_clients = transaction.gtid.server_id() == host_.server_id;
     waiting_.push_back({end, session, is_clients, false, std::move(answer)});
     tell_replicas();
-    if (semi_sync.enabled && semi_sync.active && !semi_sync.waits_alone) {
+    constexpr std::uint64_t beyond_any_run_ms = 86'400'000;
+    if (semi_sync.enabled && semi_sync.active && semi_sync.timeout_ms < beyond_any_run_ms) {
         const auto limit = static_cast<Time>(semi_sync.timeout_ms) * millisecond;
         world().scheduler.after(limit, [this, session, life = life_] {
             const auto late = std::ranges::find(waiting_, session, &Commit::session);

@@ -108,20 +108,6 @@ bool have_diverged(const Host& one, const Host& other)
     return has_more(one, other) && has_more(other, one);
 }
 
-/// Of a lost host. On MySQL nobody can tell a FLUSH that no other host has got from a write.
-bool has_taken_own_along(const Host& lost)
-{
-    const auto is_only_there = [&](const Transaction& transaction) {
-        return transaction.kind == Transaction::Kind::maintenance &&
-               std::ranges::none_of(world().hosts, [&](const auto& host) {
-                   return host.get() != &lost && has_logged(*host, transaction.gtid);
-               });
-    };
-    return lost.database.has_administrators_writes() ||
-           (world().rules.server == mmm::model::ServerFamily::mysql && lost.name != "slave1" &&
-            std::ranges::any_of(lost.database.log.transactions(), is_only_there));
-}
-
 /// Among those that are left.
 bool has_any_diverged()
 {
@@ -446,8 +432,8 @@ bool Judge::may_wait_for_operator()
     const bool is_somebody_lost = lost != now.hosts.end();
     const bool may_lack =
         now.rules.is_lossless &&
-        (now.blows > 1 ||
-         (is_somebody_lost && (has_taken_own_along(**lost) || writer_alone() == lost->get())));
+        (now.blows > 1 || (is_somebody_lost && ((*lost)->database.has_administrators_writes() ||
+                                                writer_alone() == lost->get())));
     // MySQL does not tell what an administrator wrote from a writer's last words, so that such a
     // master is not promoted either.
     const bool tells_apart = now.rules.server == mmm::model::ServerFamily::mariadb;

@@ -7,6 +7,7 @@
 #include "lib/base/log.h"
 #include "ocf-agent/mysql/host/judge.h"
 #include "ocf-agent/mysql/mond_process.h"
+#include "ocf-agent/mysql/replication/going_alone.h"
 #include "tests/simulation/world.h"
 
 #include <chrono>
@@ -56,7 +57,9 @@ Mond::Mond(Host& host, const mmm::ocf::Call& call)
 void Mond::begin()
 {
     lease_.start();
-    alone_.start();
+    if (settings_.continues_alone) {
+        alone_.start("mmm-alone", mmm::mysql::watch_acknowledgements);
+    }
     mmm::log::failure(mmm::mysql::note_lost_hosts(call_.environment.resource, lost_));
     look_for_server();
     if (!host_.runs_cluster) {

@@ -4,13 +4,13 @@
 // are the real ones, joined as ocf-agent/mond/daemon.cpp joins them.
 #pragma once
 
-#include "ocf-agent/mond/alone_watch.h"
 #include "ocf-agent/mond/cluster_policy.h"
 #include "ocf-agent/mond/event_loop.h"
 #include "ocf-agent/mond/failure_report.h"
 #include "ocf-agent/mond/judging.h"
 #include "ocf-agent/mond/lease_keeper.h"
 #include "ocf-agent/mond/server_life.h"
+#include "ocf-agent/mond/writer_task.h"
 #include "ocf-agent/mysql/memory/lost_hosts.h"
 #include "ocf-agent/runtime/agent.h"
 
@@ -53,7 +53,7 @@ private:
     mmm::mond::FailureReport report_;
     mmm::mond::Judging judging_;
     mmm::mond::LeaseKeeper lease_;
-    mmm::mond::AloneWatch alone_;
+    mmm::mond::WriterTask alone_;
     mmm::mond::Timer server_look_;
     mmm::mond::Timer executor_look_;
     mmm::mond::Timer configuration_look_;

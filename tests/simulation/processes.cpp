@@ -195,6 +195,12 @@ CachedDifference ask_for_difference(
     return known;
 }
 
+// Simulated transactions change no rows of each other.
+Result<> note_ring_write(const ocf::Call& /*call*/, const std::vector<std::string>& /*tables*/)
+{
+    return {};
+}
+
 // Nobody resets a simulated server's binary log.
 Result<> note_reused_gtids(const ocf::Call& /*call*/, const std::vector<std::string>& hosts)
 {

@@ -170,6 +170,14 @@ ProgramOutput run_tool(const std::vector<std::string>& argv, const Host& here)
     if (program.ends_with("/crm_attribute")) {
         return crm_attribute(options);
     }
+    if (program.ends_with("/cibadmin") &&
+        options.value("xpath").value_or("").starts_with("/cib|")) {
+        return answer(world().attributes.epoch_xml);
+    }
+    if (program.ends_with("/cibadmin") && options.has("--modify")) {
+        world().attributes.epoch_xml = options.value("xml-text").value();
+        return {};
+    }
     if (program.ends_with("/crmadmin")) {
         return crmadmin(options, here);
     }

@@ -36,13 +36,15 @@ ADDRESSES = {"m1": "192.0.2.1", "m2": "192.0.2.2", "s1": "192.0.2.3"}
 PASSWORDS = {"mmm_agent": "agent-S3cret", "mmm_replication": "repl-S3cret", "app": "app-S3cret"}
 RIGHTS = ["BINLOG MONITOR", "SLAVE MONITOR", "PROCESS", "RELOAD", "EVENT", "REPLICATION SLAVE ADMIN",
           "REPLICATION MASTER ADMIN", "READ_ONLY ADMIN", "CONNECTION ADMIN", "BINLOG ADMIN", "SUPER"]
-CLUSTER_TOOLS = ("/usr/sbin/attrd_updater", "/usr/sbin/crm_attribute", "/usr/sbin/crm_node", "/usr/sbin/crm_resource")
+CLUSTER_TOOLS = ("/usr/sbin/attrd_updater", "/usr/sbin/crm_attribute", "/usr/sbin/crm_node", "/usr/sbin/crm_resource",
+                 "/usr/sbin/cibadmin")
 # Only what an operator says is known to these tools, see Host.order(), a record that a test writes, and to followers
 # that a new writer has opened.
 NOTE_CALL = """#!/bin/sh
 echo "${0##*/} $*" >>/run/cluster-calls
 case "$*" in
 --quorum) echo 1 ;;
+*mmm-epoch*) echo '<cib admin_epoch="0"/>' ;;
 *--name=mmm-admin-mysql*--query*) cat /run/admin-order 2>/dev/null ;;
 *--node=m1*--name=mmm-writer-mysql*--query*) ! test -e /run/slow-record || sleep 6; cat /run/writer-record 2>/dev/null ;;
 *--name=mmm-unproven-mysql*--query*) cat /run/unproven 2>/dev/null ;;

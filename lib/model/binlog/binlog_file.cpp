@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "lib/model/binlog/binlog_file.h"
 
+#include "lib/base/text.h"
 #include "lib/model/binlog/binlog_event.h"
 #include "lib/model/gtid/closed_domain.h"
 #include "lib/model/log/own_writes.h"
@@ -304,6 +305,14 @@ transactions_of(const LogBytes& binlog, const ServerIdentity& server)
     });
     RETURN_IF_ERROR(read);
     return offsets;
+}
+
+std::string mark_of_log(std::string_view beginning)
+{
+    // The first event begins with its time. MySQL's header of an encrypted file has a random key.
+    const auto bytes =
+        has_first_header(beginning) ? beginning.substr(log_magic.size(), 4) : beginning;
+    return percent_encode(bytes, [](char /*letter*/) { return true; });
 }
 
 } // namespace mmm::model

@@ -105,4 +105,7 @@ std::optional<std::size_t> end_to_roll_back(const LogBytes& binlog, const Transa
 Result<std::vector<std::uint64_t>>
 transactions_of(const LogBytes& binlog, const ServerIdentity& server);
 
+/// Tells a file from a later one with the same name, by its first bytes. Empty if there are none.
+std::string mark_of_log(std::string_view beginning);
+
 } // namespace mmm::model

@@ -69,7 +69,9 @@ private:
         host.order = parse_admin_order(read_permanent(node, admin_attribute(database_.id)));
         host.comparison =
             LastComparison::parse(read_permanent(node, comparison_attribute(database_.id)));
-        host.crash = UncheckedCrash::parse(read_permanent(node, crash_attribute(database_.id)));
+        host.crash = UncheckedTables::parse(read_permanent(node, crash_attribute(database_.id)));
+        host.ring_write =
+            UncheckedTables::parse(read_permanent(node, ring_write_attribute(database_.id)));
         host.offline_reported = parse_host_state(value_of(node.attributes, attributes_.state)) ==
                                 HostState::admin_offline;
         host.state_since = parse_number<std::int64_t>(value_of(node.attributes, attributes_.since));

@@ -69,7 +69,8 @@ struct Host {
     /// Empty if the host's data was not compared since the host got that data.
     std::optional<LastComparison> comparison = std::nullopt;
     /// Set until the host's MyISAM and Aria tables have been compared.
-    std::optional<UncheckedCrash> crash = std::nullopt;
+    std::optional<UncheckedTables> crash = std::nullopt;
+    std::optional<UncheckedTables> ring_write = std::nullopt;
 
     /// The category of `reason`.
     [[nodiscard]] HostReason why() const { return parse_reason(state, reason); }

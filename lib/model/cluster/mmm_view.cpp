@@ -393,6 +393,10 @@ std::vector<std::string> list_warnings(const ClusterView& view, const MmmView& r
             warnings.push_back(
                 cat("host ", host.name, ": ", describe_difference(*host.comparison)));
         }
+        if (host.ring_write) {
+            warnings.push_back(
+                cat("host ", host.name, ": ", describe_ring_write(*host.ring_write)));
+        }
         if (host.crash) {
             warnings.push_back(cat("host ", host.name, ": ", describe_crash(*host.crash)));
         }

@@ -70,7 +70,7 @@ bool would_wait_for_ever(const HostFacts& writer, const HostFacts& replica)
     const auto& semi_sync = writer.facts->semi_sync;
     const unsigned connected = replica.facts->link->running() ? 1 : 0;
     return writer.facts->family == ServerFamily::mariadb && semi_sync.waits_alone &&
-           semi_sync.replicas <= connected &&
+           !semi_sync.gives_up() && semi_sync.replicas <= connected &&
            replica.facts->executed.count_beyond(writer.facts->executed) > 1;
 }
 
@@ -224,17 +224,27 @@ Plan behind_known(Plan plan, const Transactions& known)
     return plan;
 }
 
+Transactions skipped_as_own(
+    const ServerFacts& self, const Transactions& theirs, const std::optional<WriterRecord>& own)
+{
+    if (self.family != ServerFamily::mysql) {
+        return {};
+    }
+    auto written = theirs.written_by(self.identity);
+    if (own && own->identity.server_id == self.identity.server_id) {
+        written = written.merged_with(theirs.written_by(own->identity));
+    }
+    return written.ahead_of(self.held().merged_with(self.committing));
+}
+
 std::optional<std::string> lacks_own_writes(
     const HostFacts& self, const HostFacts& writer, const std::optional<WriterRecord>& own)
 {
     const auto& facts = *self.facts;
-    const bool has_new_uuid = own && facts.family == ServerFamily::mysql &&
-                              own->identity.server_id == facts.identity.server_id &&
-                              own->identity.uuid != facts.identity.uuid;
-    if (!has_new_uuid || !facts.read_only || !writer.can_be_followed()) {
+    if (!facts.read_only || !writer.can_be_followed()) {
         return std::nullopt;
     }
-    const auto lost = writer.facts->executed.written_by(own->identity).beyond(facts.held());
+    const auto lost = skipped_as_own(facts, writer.facts->executed, own).to_text();
     if (lost.empty()) {
         return std::nullopt;
     }

@@ -32,10 +32,12 @@ Transactions known_own(const ServerFacts& self, const ServerFacts& source);
 /// Returns `plan` with `known` as the `known_own` of its ReplicateFrom steps.
 Plan behind_known(Plan plan, const Transactions& known);
 
-/// Returns why replication can never give `self` the data of the writable `writer`: `self` has lost
-/// transactions that it wrote in its `own` last term, and the writer has them. MySQL skips all
-/// events with its own server_id. A server that has lost transactions has been given a new UUID
-/// since.
+/// Returns those of `theirs` that `self` has written, has lost, and cannot fetch: MySQL skips all
+/// events with its own server_id. `own` is a term in which the server may have had another UUID.
+Transactions skipped_as_own(
+    const ServerFacts& self, const Transactions& theirs, const std::optional<WriterRecord>& own);
+
+/// Returns why `self` needs new data, if the writer has transactions that are skipped_as_own().
 std::optional<std::string> lacks_own_writes(
     const HostFacts& self, const HostFacts& writer, const std::optional<WriterRecord>& own);
 

@@ -8,6 +8,8 @@
 
 #include <algorithm>
 #include <array>
+#include <functional>
+#include <map>
 
 namespace mmm::model {
 
@@ -164,6 +166,7 @@ std::string print(const LossEntry& loss)
     line.field("time", cat(loss.time_ms)).field("host", loss.host);
     line.field("transactions", loss.transactions).field("count", cat(loss.count));
     line.field("fate", to_text(loss.fate)).field("archive", loss.archive);
+    line.field("term", loss.term == 0 ? "" : cat(loss.term));
     return std::move(line.fields(loss.unknown)).take();
 }
 
@@ -207,6 +210,7 @@ Result<HistoryEntry> parse_loss(LineReader line)
     loss.transactions = line.take("transactions");
     loss.count = line.take_number<std::uint64_t>("count").value_or(0);
     loss.archive = line.take("archive");
+    loss.term = line.take_number<std::uint64_t>("term").value_or(0);
     loss.unknown = std::move(line).rest();
     return HistoryEntry{std::move(loss)};
 }
@@ -259,6 +263,55 @@ bool replaces(const HistoryEntry& entry, const std::string& line)
     const bool was_finished =
         move != nullptr && other != nullptr && move->is_unfinished && !other->is_unfinished;
     return move != nullptr && !was_settled && !was_finished;
+}
+
+/// Committed transactions may have been confirmed, whatever was known at the failover.
+void correct_by_loss(MoveEntry& move, const LossEntry& loss)
+{
+    if (loss.fate == LossEntry::Fate::quarantined && move.possible_loss.empty() &&
+        move.overrides.empty() && move.settled.empty()) {
+        move.possible_loss.push_back(
+            cat(loss.host,
+                " came back with committed transactions that ",
+                move.to,
+                " lacks, and clients may have been told of them: ",
+                loss.transactions));
+    }
+}
+
+/// A returning host finds its loss before it hears of the failover, and the others may have seen
+/// further moves by then. Only the latest run of numbers counts: a restored cluster begins anew.
+void attach_losses(std::vector<std::string>& lines)
+{
+    std::map<std::uint64_t, std::size_t> line_of_move;
+    std::vector<std::pair<std::size_t, LossEntry>> losses;
+    for (std::size_t i = 0; i < lines.size(); ++i) {
+        const auto entry = parse_entry(lines[i]);
+        if (const auto* move = entry ? std::get_if<MoveEntry>(&*entry) : nullptr) {
+            if (line_of_move.lower_bound(move->number) != line_of_move.end()) {
+                line_of_move.clear();
+                losses.clear();
+            }
+            line_of_move[move->number] = i;
+        } else if (entry && std::get<LossEntry>(*entry).term != 0) {
+            losses.emplace_back(i, std::get<LossEntry>(*entry));
+        }
+    }
+    std::vector<std::string> attached(lines.size());
+    for (const auto& [at, loss] : losses) {
+        const auto next = line_of_move.upper_bound(loss.term);
+        if (next == line_of_move.end()) {
+            continue;
+        }
+        if (auto move = std::get<MoveEntry>(*parse_entry(lines[next->second]));
+            move.from == loss.host) {
+            correct_by_loss(move, loss);
+            lines[next->second] = print(move);
+            attached[next->second] += cat("\n", std::exchange(lines[at], {}));
+        }
+    }
+    std::ranges::transform(lines, attached, lines.begin(), std::plus());
+    lines = split(join(lines, "\n"), "\n");
 }
 
 /// Whole lines; the last one counts without its line break if it can be read.
@@ -330,6 +383,7 @@ std::string add_to_history(std::string_view text, const HistoryEntry& entry, std
     } else if (replaces(entry, *same)) {
         *same = print_entry(entry);
     }
+    attach_losses(lines);
     if (lines.size() > limit) {
         lines.erase(lines.begin(), lines.end() - static_cast<std::ptrdiff_t>(limit));
     }

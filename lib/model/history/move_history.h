@@ -60,6 +60,8 @@ struct LossEntry {
     std::uint64_t count = 0;  ///< 0 if not counted
     Fate fate = Fate::quarantined;
     std::string archive; ///< file on that host that keeps them; empty for none
+    /// The term in which the host wrote them as the writer; 0 if it did not, or if that is unknown.
+    std::uint64_t term = 0;
     UnknownFields unknown;
 
     bool operator==(const LossEntry&) const = default;
@@ -79,7 +81,9 @@ Result<HistoryEntry> parse_entry(std::string_view line);
 
 /// Returns the text of a history file with one entry added, cut to at most `limit` lines. An entry
 /// for the same move (number, writer, time) is replaced. The same loss (host, transactions, fate)
-/// is kept only once. An incomplete last line is dropped, and lines of unknown kinds are kept.
+/// is kept only once. A former writer's loss stands behind the move that ended its term, and
+/// corrects that move's claim that nothing was lost. An incomplete last line is dropped, and lines
+/// of unknown kinds are kept.
 std::string add_to_history(std::string_view text, const HistoryEntry& entry, std::size_t limit);
 
 /// Returns the move that ended the term `own` of `host`, with its possible loss marked as settled.

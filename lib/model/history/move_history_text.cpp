@@ -151,12 +151,20 @@ std::string render_history(
         }
     }
     std::string text = layout(heading, widths, "By");
+    std::uint64_t above = 0;
     for (const auto& entry : entries) {
         if (const auto* move = std::get_if<MoveEntry>(&entry)) {
             text += layout(row_of(*move, local_time), widths, move->who.empty() ? "-" : move->who);
             text += details(*move);
+            above = move->number;
         } else {
-            text += cat(indent, describe(std::get<LossEntry>(entry), local_time), "\n");
+            const auto& loss = std::get<LossEntry>(entry);
+            // A host that was away for several moves hears only of the last one.
+            const auto cause =
+                loss.term != 0 && above <= loss.term
+                    ? cat(" (after move ", loss.term + 1, ", which this host has missed)")
+                    : "";
+            text += cat(indent, describe(loss, local_time), cause, "\n");
         }
     }
     return text;

@@ -23,7 +23,7 @@
 //     restart                              how far mmm_control restart has got with the host
 //     gone back                            a host's GTIDs when it left, and since when it is back
 //     continue                             the host's agent honours without_replica=continue
-//     resync                               for a moment, to get an outdated configuration replaced
+//     compared crashed written             what is known of the host's rows (data_standing.h)
 // Private, known to the cluster's attribute daemon alone:
 //     closed opened move loss              what hosts report to each other about a move
 //     unreached                            the masters whose servers a host does not reach

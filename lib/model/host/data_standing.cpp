@@ -76,16 +76,16 @@ std::optional<LastComparison> LastComparison::parse(std::string_view text)
     return reader.damaged().empty() ? std::optional(comparison) : std::nullopt;
 }
 
-std::string UncheckedCrash::to_text() const
+std::string UncheckedTables::to_text() const
 {
     FieldWriter writer;
     list_crash_fields(writer, *this);
     return writer.line();
 }
 
-std::optional<UncheckedCrash> UncheckedCrash::parse(std::string_view text)
+std::optional<UncheckedTables> UncheckedTables::parse(std::string_view text)
 {
-    UncheckedCrash crash;
+    UncheckedTables crash;
     FieldReader reader(text);
     list_crash_fields(reader, crash);
     return reader.damaged().empty() ? std::optional(crash) : std::nullopt;
@@ -116,12 +116,25 @@ std::string describe_difference(const LastComparison& comparison)
     return cat("its data differs from ", comparison.reference, " in ", join(names, ", "));
 }
 
-std::string describe_crash(const UncheckedCrash& crash)
+std::string describe_crash(const UncheckedTables& crash)
 {
     return cat(
         "its server has crashed, so its MyISAM and Aria tables (",
         join(crash.tables, ", "),
         ") may differ from those of the other hosts");
+}
+
+std::string ring_write_attribute(std::string_view resource)
+{
+    return cat("mmm-written-", resource);
+}
+
+std::string describe_ring_write(const UncheckedTables& write)
+{
+    return cat(
+        "somebody has written on this host while it was read-only (",
+        join(write.tables, ", "),
+        "); the writer has replicated that, which can undo the application's commits");
 }
 
 } // namespace mmm::model

@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
 // What is known about a host's rows, beyond its GTID set: the result of the last comparison, and a
-// crash that may have changed rows. Both are permanent node attributes. Pure.
+// crash or a write that may have changed rows. All are permanent node attributes. Pure.
 #pragma once
 
 #include <cstdint>
@@ -39,24 +39,31 @@ struct LastComparison {
     bool operator==(const LastComparison&) const = default;
 };
 
-/// A crash of a server that has MyISAM or Aria tables. A statement that was under way has changed
-/// some rows of such a table, and is in no binary log.
-struct UncheckedCrash {
-    std::int64_t at = 0;             ///< seconds since the epoch, when the server started again
+/// Tables that may differ between hosts whose GTIDs are equal, until they are compared:
+/// - MyISAM and Aria tables after a crash. A statement that was under way has changed some rows,
+///   and is in no binary log.
+/// - Tables that somebody has written on the read-only master. Over the ring such a row replaces
+/// the
+///   writer's, while the writer's replaces it.
+struct UncheckedTables {
+    std::int64_t at = 0;             ///< seconds since the epoch, when the agent noticed it
     std::vector<std::string> tables; ///< the first few
 
     [[nodiscard]] std::string to_text() const;
-    static std::optional<UncheckedCrash> parse(std::string_view text);
-    bool operator==(const UncheckedCrash&) const = default;
+    static std::optional<UncheckedTables> parse(std::string_view text);
+    bool operator==(const UncheckedTables&) const = default;
 };
 
 /// "mmm-compared-mysql"
 std::string comparison_attribute(std::string_view resource);
 /// "mmm-crashed-mysql"
 std::string crash_attribute(std::string_view resource);
+/// "mmm-written-mysql"
+std::string ring_write_attribute(std::string_view resource);
 
 /// "its data differs from M1 in shop.orders", for a comparison with that result.
 std::string describe_difference(const LastComparison& comparison);
-std::string describe_crash(const UncheckedCrash& crash);
+std::string describe_crash(const UncheckedTables& crash);
+std::string describe_ring_write(const UncheckedTables& write);
 
 } // namespace mmm::model

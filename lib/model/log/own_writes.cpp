@@ -248,7 +248,11 @@ void OwnWriteScan::add(const LogEvent& event)
         const auto name = std::min(event.info.find('('), event.info.size());
         const auto table = trim(std::string_view(event.info).substr(name));
         found_.back().statements.push_back(cat("rows of ", table));
-        found_.back().changes_data = watch_.is_data(table) || found_.back().changes_data;
+        if (watch_.is_data(table)) {
+            found_.back().changes_data = true;
+            found_.back().changed.emplace_back(
+                table.size() > 2 ? table.substr(1, table.size() - 2) : table);
+        }
     }
 }
 
@@ -258,8 +262,11 @@ void OwnWriteScan::add_statement(std::string_view statement)
         return;
     }
     auto& write = found_.back();
-    write.changes_data = watch_.changes_data(statement) || write.changes_data;
     const auto text = statement_only(statement);
+    if (watch_.changes_data(statement)) {
+        write.changes_data = true;
+        write.changed.push_back(statement_without_values(text));
+    }
     if (text != "BEGIN" && !text.starts_with("COMMIT")) {
         write.statements.push_back(statement_without_values(text));
     }

@@ -20,6 +20,8 @@ struct OwnWrite {
     /// The statements, one line each; for row events, the table.
     std::vector<std::string> statements;
     bool changes_data = false;
+    /// "app.orders" for changed rows; the statement where the log has no rows.
+    std::vector<std::string> changed = {};
 };
 
 /// Whether changes to a server's accounts, time zones and other system tables matter to other

@@ -104,9 +104,13 @@ bool HostNotes::has_lost_end(const std::string& boot) const
     return wrote_unsynced && has_lost_power(boot);
 }
 
-bool HostNotes::has_all_written_in(std::uint64_t move, const std::string& data) const
+bool HostNotes::has_all_written_in(const WriterRecord& own, const std::string& data) const
 {
-    return !data.empty() && term.whole_data == data && term.move == move;
+    // Notes of an earlier term could not be written at the promotion. Nothing is rolled back before
+    // a
+    // later term has begun, so the record is still true.
+    const auto& mark = term.move < own.move ? own.whole_data : term.whole_data;
+    return !data.empty() && mark == data && term.move <= own.move;
 }
 
 std::uint64_t HostNotes::term_without_loss(const std::string& data) const

@@ -387,6 +387,16 @@ private:
         if (goal.empty() || verdict_.refusal) {
             return;
         }
+        if (const auto own = skipped_as_own(*self_.facts, goal, rules_.record); !own.empty()) {
+            verdict_.refuse(
+                cat(self_.name,
+                    " has lost transactions of its own that another host has: ",
+                    own.to_text(),
+                    "; replication does not bring them back; let the other master take over, then "
+                    "mmm_clone ",
+                    self_.name));
+            return;
+        }
         const auto* source = best_source(goal);
         if (!can_give(*source).covers(goal)) {
             const auto& holder = holder_of(goal);

@@ -37,6 +37,8 @@ struct PromotionRules {
     /// In a two-node cluster, the other node if `record` may be outdated; otherwise empty. That
     /// node may have recorded more while `self` was out of the cluster (lib/model/writer/alone.h).
     std::string unheard_node;
+    /// True if a saved configuration has been pushed, so that `record` and `departed` may be old.
+    bool has_old_records = false;
     /// The last writer's GTID set when it was made read-only. Empty if it was not demoted cleanly,
     /// or has been restarted since.
     std::optional<Transactions> closed;

@@ -218,6 +218,12 @@ std::vector<Gap> gaps_of_set_up(const PromotionView& view)
 {
     std::vector<Gap> gaps;
     const auto& term = view.rules.record;
+    if (term && view.rules.has_old_records) {
+        gaps.push_back(
+            {"somebody has pushed a saved configuration, so the cluster's record of the last "
+             "writer may be outdated",
+             "bring all masters back"});
+    }
     if (!term || term->writer == view.self.name) {
         return gaps;
     }

@@ -93,7 +93,8 @@ void check_variables(Findings& findings, const PreflightHost& self, Rules rules)
                 is_there ? std::string_view(found->second) : "",
                 all,
                 series_of(self),
-                self.is_master};
+                self.is_master,
+                self.may_lack_replica};
             if (rule.is_bad(seen) && rule.treatment == Treatment::refused) {
                 findings.add(describe_bad_value(rule, seen));
             } else if (rule.is_bad(seen)) {

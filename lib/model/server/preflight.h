@@ -42,6 +42,8 @@ struct PreflightHost {
     /// Why the server cannot be reached at `address`, which clients and replicas use; empty if it
     /// can.
     std::string unreachable = {};
+    /// True in a standby, and with more than two masters: nobody replicates from some masters.
+    bool may_lack_replica = false;
 };
 
 /// What a preflight has to know besides the servers.

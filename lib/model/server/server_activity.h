@@ -94,10 +94,20 @@ struct StalledWrites {
     bool operator==(const StalledWrites&) const = default;
 };
 
+/// MariaDB's counters Rpl_semi_sync_master_*.
+struct CommitCounters {
+    /// wait_sessions. In 11.8 it stays too low after a FLUSH GLOBAL STATUS while a commit waited.
+    std::int64_t waiting = 0;
+    /// yes_tx. Older releases, such as all of 10.5, also count killed commits here.
+    std::uint64_t acknowledged = 0;
+    std::uint64_t unacknowledged = 0; ///< no_tx
+    std::uint64_t replies = 0;        ///< get_ack: the acknowledgements that replicas have sent
+};
+
 /// True if clients' commits wait, and no replica is connected that could acknowledge them.
 constexpr bool nobody_acknowledges(const SemiSync& semi_sync)
 {
-    return semi_sync.waiting > 0 && semi_sync.replicas == 0;
+    return semi_sync.waiting > 0 && semi_sync.replicas == 0 && !semi_sync.gives_up();
 }
 
 /// An event of the event scheduler.

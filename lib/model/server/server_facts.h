@@ -106,6 +106,9 @@ struct ReplicationLink {
     [[nodiscard]] bool running() const { return receiver == Receiver::running && applier_running; }
 };
 
+/// Longer than any writer lives: "for ever" where a server wants a number of milliseconds.
+constexpr std::uint64_t acknowledgement_forever_ms = 4294967295;
+
 /// Semi-synchronous replication: a commit waits until a replica has the transaction in its relay
 /// log.
 struct SemiSync {
@@ -123,6 +126,15 @@ struct SemiSync {
     /// MySQL: true if a named channel is receiving. The plugin keeps one state for all channels, so
     /// the channels break each other unless none of them acknowledges.
     bool has_other_receivers = false;
+    /// True on MariaDB, which without `waits_alone` can hang (MDEV-36934) or crash (MDEV-36359)
+    /// when its last replica leaves.
+    bool must_wait_alone = false;
+
+    /// True if a waiting commit goes on by itself after a while.
+    [[nodiscard]] constexpr bool gives_up() const
+    {
+        return timeout_ms > 0 && timeout_ms < acknowledgement_forever_ms;
+    }
 
     bool operator==(const SemiSync&) const = default;
 };

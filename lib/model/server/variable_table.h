@@ -34,6 +34,7 @@ struct SeenVariable {
     const ServerVariables& all;
     std::optional<ServerSeries> series;
     bool is_master = false;
+    bool may_lack_replica = false; ///< PreflightHost::may_lack_replica
 };
 
 struct VariableRule {

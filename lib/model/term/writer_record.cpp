@@ -89,6 +89,7 @@ void list_record_fields(auto& table, auto& record, auto& durability)
     table.field_if_set("unreplicated", record.unreplicated);
     table.field_if_set("site", record.site);
     table.field_if_set("alone", record.alone_since);
+    table.field_if_set("data", record.whole_data);
 }
 
 } // namespace

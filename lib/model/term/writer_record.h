@@ -56,8 +56,11 @@ struct WriterRecord {
     /// The site term (site_terms.h); 0 in a cluster that has never taken over from a source.
     std::uint64_t site = 0;
     /// Since when the writer may have transactions that no replica has acknowledged
-    /// (without_replica=continue), in seconds since the epoch; 0 when a replica has them all.
+    /// (without_replica=continue, or a killed commit), in seconds since the epoch; 0 when a replica
+    /// has them all.
     std::int64_t alone_since = 0;
+    /// OwnTerm::whole_data, for a writer that cannot write its notes.
+    std::string whole_data;
 
     [[nodiscard]] bool is_alone() const { return alone_since != 0; }
 

@@ -12,40 +12,58 @@ namespace mmm::model {
 
 namespace {
 
-/// A server counts the replicas that acknowledge, and does not say which they are. The connection
-/// of a lost member lingers for minutes, so each connection from a member's address that no member
-/// owns up to may be one of those counted.
-std::string find_strangers(const WriterSurvey& survey)
+/// What reads the log from outside the cluster: by address where that tells, else by server_id.
+std::vector<std::string> name_outsiders(const WriterSurvey& survey)
 {
-    const auto foreign = foreign_readers(survey.readers, survey.known_hosts);
-    std::ptrdiff_t connected = 0;
-    std::ptrdiff_t acknowledging = 0;
-    for (const auto& member : survey.members) {
-        if (is_connected(member, survey.self)) {
-            ++connected;
-            acknowledging += member.facts->semi_sync.replica_enabled ? 1 : 0;
+    auto names = foreign_readers(survey.readers, survey.known_hosts);
+    if (names.empty()) {
+        for (const auto id : survey.replica_ids) {
+            if (std::ranges::count(survey.host_ids, id) == 0) {
+                names.push_back(cat("server_id ", id));
+            }
         }
     }
-    const auto lingering =
-        std::max<std::ptrdiff_t>(std::ssize(survey.readers) - std::ssize(foreign) - connected, 0);
-    const auto counted =
-        std::min(survey.self.facts->semi_sync.replicas, survey.after.semi_sync.replicas);
-    if (foreign.empty() || std::cmp_less_equal(counted, acknowledging + lingering)) {
-        return {};
-    }
-    return cat("a replica outside the cluster (", join(foreign, " or "), ") acknowledges commits");
+    return names;
 }
 
-/// find_strangers() may have credited a stranger's acknowledgements to a member: to one that did
-/// not answer in time, or that has not yet noticed the end of its connection.
-bool may_hide_stranger(const WriterSurvey& survey)
+/// How many of the writer's connections are of the cluster's hosts.
+struct OwnReplicas {
+    unsigned acknowledging = 0;
+    /// The host does not confirm the connection. That of a lost host lingers for minutes.
+    unsigned unconfirmed = 0;
+};
+
+OwnReplicas count_own_replicas(const WriterSurvey& survey)
 {
-    const auto foreign = foreign_readers(survey.readers, survey.known_hosts);
-    const auto reads_log = [&](const HostFacts& host) { return is_connected(host, survey.self); };
-    const auto connected = std::ranges::count_if(survey.members, reads_log);
-    const bool adds_up = std::ssize(survey.readers) - std::ssize(foreign) == connected &&
-                         survey.self.facts->semi_sync.replicas == survey.after.semi_sync.replicas;
-    return !foreign.empty() && !adds_up;
+    OwnReplicas own;
+    for (const auto id : survey.replica_ids) {
+        const auto member = std::ranges::find_if(survey.members, [&](const HostFacts& host) {
+            return is_connected(host, survey.self) && host.facts->identity.server_id == id;
+        });
+        if (member != survey.members.end()) {
+            own.acknowledging += member->facts->semi_sync.replica_enabled ? 1U : 0U;
+        } else if (std::ranges::count(survey.host_ids, id) > 0) {
+            ++own.unconfirmed;
+        }
+    }
+    return own;
+}
+
+/// A server counts the replicas that acknowledge, and lists all replicas with their server_ids.
+void find_strangers(const WriterSurvey& survey, WriterFindings& findings)
+{
+    const auto outsiders = name_outsiders(survey);
+    if (outsiders.empty()) {
+        return;
+    }
+    const auto own = count_own_replicas(survey);
+    const auto before = survey.self.facts->semi_sync.replicas;
+    const auto after = survey.after.semi_sync.replicas;
+    if (std::min(before, after) > own.acknowledging + own.unconfirmed) {
+        findings.strangers = cat(
+            "a replica outside the cluster (", join(outsiders, " or "), ") acknowledges commits");
+    }
+    findings.is_inconclusive = own.unconfirmed > 0 || before != after;
 }
 
 bool is_ahead_of_log(const HostFacts& member, const ServerFacts& writer)
@@ -62,31 +80,29 @@ std::string describe_reset(const std::string& host)
         "MASTER?)");
 }
 
-/// Once the writer's new GTIDs have passed those of a host, the host looks like a healthy replica,
-/// so the finding must go on record before. A reset of all hosts while nobody writes reuses
-/// nothing.
-std::vector<std::string> find_reused_gtids(const WriterSurvey& survey)
+/// A host whose log was reset too is safe. That shows only while the host answers, and until the
+/// writer's new GTIDs have passed the old ones: from then on every host looks healthy.
+void find_reused_gtids(const WriterSurvey& survey, WriterFindings& findings)
 {
-    const auto& writer = survey.after;
-    std::vector<std::string> hosts;
-    if (!survey.was_log_reset || !writer.executed.beyond_has_writes_of(writer.identity, {})) {
-        return hosts;
+    if (survey.before_reset.empty()) {
+        return;
     }
-    auto unseen = survey.other_masters;
+    const auto& writer = survey.after;
+    auto hosts = survey.other_hosts;
     for (const auto& member : survey.members) {
-        std::erase(unseen, member.name);
-        if (!member.facts) {
-            unseen.push_back(member.name);
-        } else if (
-            is_ahead_of_log(member, writer) && !contains(survey.with_reused_gtids, member.name)) {
-            hosts.push_back(member.name);
+        if (member.facts && !is_ahead_of_log(member, writer) &&
+            survey.before_reset.beyond_has_writes_of(writer.identity, writer.logged())) {
+            std::erase(hosts, member.name);
         }
     }
-    // Only with the first finding: later a host may be down because it is being cloned.
-    if (!hosts.empty() && survey.with_reused_gtids.empty()) {
-        hosts.insert(hosts.end(), unseen.begin(), unseen.end());
+    findings.is_reset_judged =
+        hosts.empty() || writer.logged().beyond_has_writes_of(writer.identity, {});
+    if (findings.is_reset_judged) {
+        std::erase_if(hosts, [&](const std::string& host) {
+            return contains(survey.with_reused_gtids, host);
+        });
+        findings.newly_with_reused_gtids = std::move(hosts);
     }
-    return hosts;
 }
 
 /// Empty when the writer's log continues what the member has.
@@ -152,8 +168,7 @@ bool is_connected(const HostFacts& member, const HostFacts& writer)
 WriterFindings judge_survey(const WriterSurvey& survey)
 {
     WriterFindings findings;
-    findings.strangers = find_strangers(survey);
-    findings.is_inconclusive = may_hide_stranger(survey);
+    find_strangers(survey, findings);
     bool is_any_continued = false;
     for (const auto& member : survey.members) {
         if (!member.facts) {
@@ -172,7 +187,7 @@ WriterFindings judge_survey(const WriterSurvey& survey)
     if (is_any_continued) {
         findings.broken_log = "";
     }
-    findings.newly_with_reused_gtids = find_reused_gtids(survey);
+    find_reused_gtids(survey, findings);
     // No healthy slave can help such a master, which would not ask for what it seems to have.
     for (const auto& master : survey.other_masters) {
         if (contains(survey.with_reused_gtids, master) ||

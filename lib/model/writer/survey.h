@@ -22,10 +22,16 @@ struct WriterSurvey {
     std::vector<std::string> readers;
     /// The names and addresses of all hosts of the cluster.
     std::vector<std::string> known_hosts;
+    /// The server_ids of the replicas that are connected, as the writer lists them.
+    std::vector<std::uint32_t> replica_ids = {};
+    /// The server_ids of the cluster's other hosts, also of those that do not answer now.
+    std::vector<std::uint32_t> host_ids = {};
+    /// The cluster's other database hosts, including those that are not members now.
+    std::vector<std::string> other_hosts = {};
     /// The other masters, including those that are not members now.
     std::vector<std::string> other_masters = {};
-    /// True if the writer's GTID set has shrunk during this term.
-    bool was_log_reset = false;
+    /// The writer's GTID set before a reset of its binary log whose effect is not yet on record.
+    Transactions before_reset = {};
     /// The hosts that are on record as having GTIDs that the writer has reused
     /// (LastComparison::has_reused_gtids).
     std::vector<std::string> with_reused_gtids = {};
@@ -38,6 +44,8 @@ struct WriterFindings {
     std::vector<std::string> cut_off;
     /// The hosts to add to WriterSurvey::with_reused_gtids.
     std::vector<std::string> newly_with_reused_gtids;
+    /// True if those are all the hosts that the reset concerns.
+    bool is_reset_judged = false;
     /// WriterRecord::broken_log: no member can continue from the writer's binlog, or the other
     /// master has reused GTIDs. No value if that is unknown, because no member has answered.
     std::optional<std::string> broken_log;

@@ -61,7 +61,8 @@ bool acknowledgement_is_as_wanted(
     const auto wanted =
         lossless ? acknowledgement_forever_ms : static_cast<std::uint64_t>(timeout.count());
     return semi_sync.source_enabled && (semi_sync.after_sync || semi_sync.only_after_commit) &&
-           semi_sync.waits_alone == lossless && semi_sync.timeout_ms == wanted;
+           semi_sync.waits_alone == (lossless || semi_sync.must_wait_alone) &&
+           semi_sync.timeout_ms == wanted;
 }
 
 InTheWay judge_blocked_closing(const ServerFacts& first, const ServerFacts& second)

@@ -52,9 +52,6 @@ enum class InTheWay {
 /// replica are no obstacle, and under load there are always some.
 InTheWay judge_blocked_closing(const ServerFacts& first, const ServerFacts& second);
 
-/// Longer than any writer lives: "for ever" where a server wants a number of milliseconds.
-constexpr std::uint64_t acknowledgement_forever_ms = 4294967295;
-
 /// True if the writer's semi-sync settings match `durability`, or the server has no semi-sync. Also
 /// true while commits wait: the settings are then left as they are.
 bool acknowledgement_is_as_wanted(

@@ -75,7 +75,9 @@ Result<> DataReplacement::exchange_and_finish(const Action& exchange) const
     RETURN_IF_ERROR(exchange());
     // These were about the old data. One that stays only warns, until the next comparison.
     for (const auto& name :
-         {model::comparison_attribute(database), model::crash_attribute(database)}) {
+         {model::comparison_attribute(database),
+          model::crash_attribute(database),
+          model::ring_write_attribute(database)}) {
         log::failure(cluster::PacemakerTools().delete_permanent_attribute(
             name, order_.host, Deadline::after(std::chrono::seconds(30))));
     }

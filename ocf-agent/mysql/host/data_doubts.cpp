@@ -5,6 +5,7 @@
 #include "lib/base/cat.h"
 #include "lib/base/clock.h"
 #include "lib/base/log.h"
+#include "lib/base/text.h"
 #include "lib/cluster/pacemaker_tools.h"
 #include "lib/model/host/data_standing.h"
 #include "lib/node/note_store.h"
@@ -29,7 +30,7 @@ void note_unchecked_crash(const ocf::Call& call, const Settings& settings)
     if (!tables || tables->empty()) {
         return; // the monitor reports a data directory that cannot be read
     }
-    const model::UncheckedCrash crash{wall_clock(), *tables};
+    const model::UncheckedTables crash{wall_clock(), *tables};
     log::warning(
         cat(environment.node, ": ", model::describe_crash(crash), ". Next: mmm_control compare"));
     log::failure(cluster::PacemakerTools().set_permanent_attribute(
@@ -92,6 +93,33 @@ read_reused_gtids(const ocf::Call& call, const std::vector<std::string>& hosts)
         }
     }
     return found;
+}
+
+Result<> note_ring_write(const ocf::Call& call, const std::vector<std::string>& tables)
+{
+    constexpr std::size_t most_named = 5;
+    // Each change of the attribute disturbs the cluster, and the writes may go on all day.
+    constexpr std::int64_t least_interval_s = 10;
+    const cluster::PacemakerTools tools;
+    const auto& node = call.environment.node;
+    const auto name = model::ring_write_attribute(call.environment.resource);
+    const auto deadline = call.deadline.within(tool_budget);
+    const auto text = tools.read_permanent_attribute(name, node, deadline);
+    RETURN_IF_ERROR(text);
+    const auto before = model::UncheckedTables::parse(*text).value_or(model::UncheckedTables{});
+    model::UncheckedTables write{wall_clock(), before.tables};
+    for (const auto& table : tables) {
+        if (!contains(write.tables, table) && write.tables.size() <= most_named) {
+            write.tables.push_back(write.tables.size() < most_named ? table : "further tables");
+        }
+    }
+    if (write.tables != before.tables) {
+        log::warning(
+            cat(node, ": ", model::describe_ring_write(write), ". Next: mmm_control compare"));
+    } else if (write.at - before.at < least_interval_s) {
+        return {};
+    }
+    return tools.set_permanent_attribute(name, write.to_text(), node, deadline);
 }
 
 } // namespace mmm::mysql

@@ -29,4 +29,7 @@ Result<> note_reused_gtids(const ocf::Call& call, const std::vector<std::string>
 Result<std::vector<std::string>>
 read_reused_gtids(const ocf::Call& call, const std::vector<std::string>& hosts);
 
+/// Records that the writer has replicated what somebody wrote to these tables on this host.
+Result<> note_ring_write(const ocf::Call& call, const std::vector<std::string>& tables);
+
 } // namespace mmm::mysql

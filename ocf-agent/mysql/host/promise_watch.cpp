@@ -12,6 +12,7 @@
 #include "lib/model/writer/writer_lease.h"
 #include "lib/node/agent_state.h"
 #include "lib/node/binlog_archive.h"
+#include "lib/node/client_hold.h"
 #include "ocf-agent/mysql/host/login_watch.h"
 #include "ocf-agent/mysql/host/option_watch.h"
 #include "ocf-agent/mysql/host/report.h"
@@ -82,7 +83,7 @@ void look_at_variables(
     });
 }
 
-void look_at_host(const ocf::Call& call, const Settings& settings)
+void look_at_host(const ocf::Call& call, const Settings& settings, model::ServerFamily family)
 {
     std::vector<model::Doubt> doubts;
     const auto tables = find_tables_without_transactions(settings.datadir);
@@ -96,6 +97,19 @@ void look_at_host(const ocf::Call& call, const Settings& settings)
                            : Result<std::optional<std::string>>();
     if (!lease || *lease) {
         doubts.push_back({lease ? **lease : cat("not checked: lease: ", lease.error().message)});
+    }
+    const bool needs_hold = family == model::ServerFamily::mariadb &&
+                            settings.is_master(call.environment.node) &&
+                            model::commits_need_replica(settings.durability);
+    if (const auto held = needs_hold
+                              ? check_client_hold(settings.port, Deadline::after(tool_budget))
+                              : Result<>();
+        !held) {
+        doubts.push_back({cat(
+            "if this host is cut off as the writer, it cannot hold back its clients, and commits "
+            "that they cancel can be lost (",
+            held.error().message,
+            "); install nftables")});
     }
     const auto& resource = call.environment.resource;
     update_agent_state(resource, [&](AgentState& state) {
@@ -127,8 +141,8 @@ void look_at_promise(
     if (call.environment.promotable && is_time_for(last.host_at_ms, interval_ms)) {
         update_agent_state(
             resource, [](AgentState& state) { state.promise.host_at_ms = uptime_ms(); });
-        log::failure(run_in_background("mmm-judge", {}, [=] {
-            look_at_host(call, settings);
+        log::failure(run_in_background("mmm-judge", {}, [=, family = self.facts->family] {
+            look_at_host(call, settings, family);
             expire_copies(settings.resource);
         }));
     }

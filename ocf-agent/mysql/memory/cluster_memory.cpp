@@ -5,6 +5,7 @@
 #include "lib/base/cat.h"
 #include "lib/base/text.h"
 #include "lib/model/host/attribute_names.h"
+#include "lib/node/epoch_store.h"
 
 #include <utility>
 
@@ -72,8 +73,11 @@ Result<> ClusterMemory::forget_departure(const std::string& host, Deadline deadl
 {
     auto there = tools_.read_permanent_attribute(name("gone"), host, deadline);
     RETURN_IF_ERROR(there);
-    return there->empty() ? Result<>()
-                          : tools_.delete_permanent_attribute(name("gone"), host, deadline);
+    if (!there->empty()) {
+        RETURN_IF_ERROR(tools_.delete_permanent_attribute(name("gone"), host, deadline));
+        raise_epoch(resource_, model::EpochStep::amendment, deadline);
+    }
+    return {};
 }
 
 Result<std::uint64_t> ClusterMemory::read_return(const std::string& host, Deadline deadline) const
@@ -86,7 +90,9 @@ Result<std::uint64_t> ClusterMemory::read_return(const std::string& host, Deadli
 Result<>
 ClusterMemory::write_return(const std::string& host, std::uint64_t move, Deadline deadline) const
 {
-    return tools_.set_permanent_attribute(name("back"), std::to_string(move), host, deadline);
+    RETURN_IF_ERROR(tools_.set_permanent_attribute(name("back"), cat(move), host, deadline));
+    raise_epoch(resource_, model::EpochStep::amendment, deadline);
+    return {};
 }
 
 Result<Closing> Closing::parse(std::string_view text)

@@ -4,6 +4,7 @@
 
 #include "lib/base/text.h"
 #include "lib/node/agent_state.h"
+#include "lib/node/epoch_store.h"
 #include "lib/node/note_store.h"
 #include "lib/node/term_store.h"
 #include "ocf-agent/mysql/memory/cluster_memory.h"
@@ -33,7 +34,10 @@ Result<> restore_own_record(const Settings& settings, const model::Terms& terms,
     const bool is_missing = known->writer == own.writer && known->move == own.move
                                 ? kept == terms.recorded.end() || kept->move < own.move
                                 : model::follows_directly(own, *known);
-    return is_missing ? TermStore(settings).record(own, deadline) : Result<>();
+    const auto is_current =
+        own.move > known->move ? are_records_current(settings.resource, deadline) : true;
+    RETURN_IF_ERROR(is_current);
+    return is_missing || !*is_current ? TermStore(settings).record(own, deadline) : Result<>();
 }
 
 } // namespace
@@ -62,10 +66,17 @@ Result<> forget_outdated_departure(const ocf::Call& call)
 {
     const auto& resource = call.environment.resource;
     const auto role = read_agent_state(resource).role;
-    return role.has_told_bound || !role.bystander.empty()
-               ? Result<>()
-               : ClusterMemory(resource).forget_departure(
-                     call.environment.node, call.deadline.within(tool_budget));
+    const ClusterMemory memory(resource);
+    const auto deadline = call.deadline.within(tool_budget);
+    if (!role.has_told_bound) {
+        return role.bystander.empty() ? memory.forget_departure(call.environment.node, deadline)
+                                      : Result<>();
+    }
+    // A bystander reports again what the writer has removed with the other old records.
+    const auto told = memory.read_departure(call.environment.node, deadline);
+    RETURN_IF_ERROR(told);
+    return *told ? Result<>()
+                 : change_role(resource, [](model::Role& now) { now.has_told_bound = false; });
 }
 
 } // namespace mmm::mysql

@@ -65,6 +65,7 @@ void keep_rolled_back(
     loss.count = count;
     loss.fate = model::LossEntry::Fate::rolled_back;
     loss.archive = log.copy;
+    loss.term = read_host_notes(call.environment.resource).value_or({}).term.move;
     keep_loss(call.environment.resource, loss);
 }
 

@@ -108,6 +108,7 @@ public:
                     ", and a client's lock keeps that host from switching its replication source"));
         }
         if (!std::exchange(has_interrupted_, true)) {
+            named_appliers_ = (*server)->read_named_appliers().value_or({});
             log::warning(
                 cat(cause,
                     ", whose replication SQL thread does not stop: rolling back the transaction "
@@ -120,12 +121,25 @@ public:
         return (*server)->end_sessions(threads);
     }
 
+    /// MariaDB does not tell for which connection a worker applies, so a named one may have been
+    /// hit.
+    Result<> restart_named_appliers() const
+    {
+        for (const auto& name : named_appliers_) {
+            const auto server = connect_local(settings_, call_.deadline);
+            RETURN_IF_ERROR(server);
+            RETURN_IF_ERROR((*server)->start_named_applier(name));
+        }
+        return {};
+    }
+
 private:
     const ocf::Call& call_;
     const Settings& settings_;
     const std::string& writer_;
     bool has_ended_clients_ = false;
     bool has_interrupted_ = false;
+    std::vector<std::string> named_appliers_;
 };
 
 } // namespace
@@ -186,6 +200,7 @@ void turn_despite_hold_ups(
             }
             pause_for(turn_look);
         }
+        log::failure(reliever.restart_named_appliers());
     };
     std::vector<std::function<void()>> tasks{
         [&] {

@@ -11,6 +11,7 @@
 #include "lib/node/binlog_archive.h"
 #include "lib/node/log_files.h"
 #include "lib/node/observe.h"
+#include "lib/node/term_store.h"
 #include "ocf-agent/mysql/host/power_notes.h"
 #include "ocf-agent/mysql/memory/recorder.h"
 #include "ocf-agent/mysql/replication/decisions.h"
@@ -28,8 +29,20 @@ namespace {
 
 using std::chrono::milliseconds;
 
+/// The term of this host's commits that the next writer lacks; 0 if it has no such commits.
+std::uint64_t term_of_stranded(
+    const std::string& resource, const model::ServerFacts& self, const model::ServerFacts& writer)
+{
+    const auto own = read_host_notes(resource).value_or({}).term;
+    const bool has_some = own.is_last && own.record &&
+                          (!self.uses_gtid || self.executed.beyond_has_writes_of(
+                                                  own.record->identity, writer.logged()));
+    return has_some ? own.move : 0;
+}
+
 /// Keeps the binary log's end, which the server may purge in time.
-std::string keep_evidence(const ocf::Call& call, db::Server& server, const model::Refusal& refusal)
+std::string keep_evidence(
+    const ocf::Call& call, db::Server& server, const model::Refusal& refusal, std::uint64_t term)
 {
     auto log = server.read_binary_log();
     auto kept = log ? keep_binlog_tail(log->base) : Result<std::string>(std::move(log).error());
@@ -38,6 +51,7 @@ std::string keep_evidence(const ocf::Call& call, db::Server& server, const model
     loss.host = call.environment.node;
     loss.transactions = refusal.extra;
     loss.count = refusal.extra_count;
+    loss.term = term;
     loss.fate = model::LossEntry::Fate::quarantined;
     if (kept) {
         loss.archive = *kept;
@@ -192,6 +206,33 @@ void leave_alone(const ocf::Call& call, const model::Refusal& refusal)
     }));
 }
 
+/// By the cluster's record too: the host's notes may be as old as its data.
+Result<std::optional<std::string>> find_lost_own_writes(
+    const ocf::Call& call,
+    const Settings& settings,
+    db::Server& server,
+    model::HostFacts self,
+    const model::HostFacts& writer)
+{
+    if (self.facts->family != model::ServerFamily::mysql || !self.facts->uses_gtid) {
+        return std::optional<std::string>();
+    }
+    auto term = read_host_notes(settings.resource).value_or({}).term.record;
+    if (self.is_master && !model::lacks_own_writes(self, writer, term)) {
+        const auto recorded =
+            TermStore(settings).read_record(self.name, call.deadline.within(tool_budget));
+        RETURN_IF_ERROR(recorded);
+        term = *recorded;
+    }
+    if (model::lacks_own_writes(self, writer, term)) {
+        // The writer was asked later, and may have got this host's latest FLUSH over the ring.
+        const auto now = server.read_facts();
+        RETURN_IF_ERROR(now);
+        self.facts->executed = now->executed;
+    }
+    return model::lacks_own_writes(self, writer, term);
+}
+
 /// A link that has lost its place is forgotten, so that no restart can take the link up again.
 Result<> check_source(
     const ocf::Call& call,
@@ -263,15 +304,21 @@ Result<> follow_writer(
         }
         add_own_writes(*refusal, self.name, own_writes);
         stand_still(call, server);
-        return quarantine(call, cat(refusal->reason, keep_evidence(call, server, *refusal)));
+        const auto term = term_of_stranded(
+            settings.resource, *self.facts, writers.front().facts.value_or(*self.facts));
+        return quarantine(
+            call,
+            cat(refusal->reason,
+                keep_evidence(call, server, *refusal, term),
+                term == 0 ? ""
+                          : "; it committed them as the writer, so confirmed writes may be lost"));
     }
-    if (const auto lack = model::lacks_own_writes(
-            self,
-            writers.front(),
-            read_host_notes(call.environment.resource).value_or({}).term.record)) {
-        leave_alone(call, {.reason = *lack, .quarantine = true});
+    const auto lack = find_lost_own_writes(call, settings, server, self, writers.front());
+    RETURN_IF_ERROR(lack);
+    if (*lack) {
+        leave_alone(call, {.reason = **lack, .quarantine = true});
         stand_still(call, server);
-        return quarantine(call, *lack);
+        return quarantine(call, **lack);
     }
     auto plan = model::behind_known(
         model::as_a_replica(std::get<model::Plan>(std::move(*decision)), *self.facts), known);

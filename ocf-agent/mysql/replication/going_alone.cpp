@@ -184,7 +184,7 @@ model::HostFacts tend_alone(
         return observe_local(settings, host, server);
     }
     const milliseconds waited(state.commits.unacknowledged_ms(*self.facts, uptime_ms()));
-    if (waited < model::usual_acknowledgement) {
+    if (!settings.continues_alone || waited < model::usual_acknowledgement) {
         return self;
     }
     if (const auto done = go_alone(call, settings, server, self, waited); !done) {
@@ -265,6 +265,45 @@ Result<> prepare_opening_alone(
     }
     tell_obstacle(settings.resource, released.error());
     return server.require_acknowledgement(settings.durability, settings.acknowledgement_timeout);
+}
+
+bool has_replica_with_all(const ocf::Call& call, const Settings& settings)
+{
+    const auto server = connect_local(settings, call.deadline);
+    const auto self =
+        server ? observe_local(settings, call.environment.node, **server) : model::HostFacts{};
+    if (!self.facts) {
+        return false;
+    }
+    std::vector<std::string> hosts;
+    for (const auto& [host, id] : read_agent_state(settings.resource).writer_watch.server_ids) {
+        hosts.push_back(host);
+    }
+    return model::has_member_caught_up(
+        with_own_address(settings, self),
+        observe_hosts(settings, hosts, call.deadline.within(replica_answer_budget)),
+        self.facts->executed.of_writers());
+}
+
+Result<bool> record_killed_commits(const ocf::Call& call, const Settings& settings)
+{
+    const auto& resource = settings.resource;
+    const auto lock = lock_replication(resource, Deadline::after({}));
+    const auto term = TermStore(settings).read_record(call.environment.node, call.deadline);
+    RETURN_IF_ERROR(term);
+    if (!*term) {
+        return true; // an operator has removed the records, and with them every verification
+    }
+    if (!(*term)->is_alone()) {
+        RETURN_IF_ERROR(record_alone(call, settings));
+        log::warning("a commit was killed while it waited for a replica, and MariaDB has confirmed "
+                     "it: no other host is promoted until a replica has that commit");
+        update_agent_state(resource, [&](AgentState& state) {
+            want_if_any(model::attribute_name("alone", resource), cat(wall_clock()), state);
+        });
+    }
+    RETURN_IF_ERROR(note_record_to_lift(resource));
+    return lock.has_value();
 }
 
 } // namespace mmm::mysql

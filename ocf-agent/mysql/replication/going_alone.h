@@ -36,4 +36,12 @@ Result<> prepare_opening_alone(
     db::Server& server,
     const model::ServerFacts& facts);
 
+/// True if a semi-sync replica of the cluster has all that this writer had at the call.
+bool has_replica_with_all(const ocf::Call& call, const Settings& settings);
+
+/// Marks the term as "alone" after the fact, whatever without_replica is. Commits go on waiting,
+/// and the survey lifts the mark. False if this must be repeated, because a survey may be under way
+/// that began before the commit. Errors: the cluster does not have the mark.
+Result<bool> record_killed_commits(const ocf::Call& call, const Settings& settings);
+
 } // namespace mmm::mysql

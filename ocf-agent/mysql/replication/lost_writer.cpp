@@ -91,7 +91,7 @@ wait_for(const ocf::Call& call, const Settings& settings, const std::string& wri
             ", which may still be writable: waiting until it has made itself read-only, at most ",
             wait.count() / 1000,
             " s; configure fencing"));
-    const auto until = call.deadline.within(wait);
+    const auto until = Deadline::after(wait);
     for (;;) {
         const auto open = is_open(call, settings, writer);
         if (open == false) {
@@ -100,6 +100,15 @@ wait_for(const ocf::Call& call, const Settings& settings, const std::string& wri
         if (until.passed()) {
             return open ? Result<std::optional<std::string>>(still_open(writer))
                         : std::optional<std::string>();
+        }
+        if (call.deadline.passed()) {
+            return open ? still_open(writer)
+                        : Error{
+                              Errc::timeout,
+                              cat("the lease of ",
+                                  writer,
+                                  " outlasts the time-out of promote; raise that time-out, or "
+                                  "configure fencing")};
         }
         pause_for(lost_writer_pause);
     }

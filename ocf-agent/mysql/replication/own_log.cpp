@@ -6,10 +6,12 @@
 #include "lib/base/log.h"
 #include "lib/base/text.h"
 #include "lib/model/binlog/binlog_file.h"
+#include "lib/node/agent_state.h"
 #include "lib/node/host_address.h"
 #include "lib/node/log_files.h"
 #include "lib/node/note_store.h"
 #include "lib/node/observe.h"
+#include "ocf-agent/mysql/host/data_doubts.h"
 
 #include <algorithm>
 #include <cstdint>
@@ -241,6 +243,47 @@ Result<std::vector<model::OwnWrite>> read_writes_of(
         .read(self.facts->executed.written_by(identity).count_beyond(known));
 }
 
+/// For this host's writes since the last look, which the writer has or is about to get. False if
+/// they have to be looked at again.
+bool warn_of_ring_writes(
+    const ocf::Call& call,
+    db::Server& server,
+    const model::HostFacts& self,
+    const model::HostNotes& notes)
+{
+    const auto& facts = *self.facts;
+    const auto seen = model::Transactions::parse(notes.harmless.compared)
+                          .value_or({})
+                          .merged_with(notes.rolled_back);
+    const auto count = facts.executed.written_by(facts.identity).count_beyond(seen);
+    const bool was_following = !read_agent_state(call.environment.resource).role.followed.empty();
+    // MySQL's GTIDs do not tell what a host wrote as the writer, perhaps before there was a
+    // cluster.
+    if (!self.is_master || count == 0 || notes.term.is_last ||
+        (facts.family == model::ServerFamily::mysql && !was_following)) {
+        return true;
+    }
+    const auto deadline =
+        call.deadline.within(std::min(own_log_reading_limit, call.environment.timeout / 3));
+    const auto writes =
+        OwnLog(server, facts.identity, seen, model::SystemTables::are_its_own_affair, deadline)
+            .read(count);
+    if (!writes && writes.error().code == Errc::timeout && !deadline.passed()) {
+        return false;
+    }
+    std::vector<std::string> tables;
+    for (const auto& write : writes.value_or({})) {
+        tables.insert(tables.end(), write.changed.begin(), write.changed.end());
+    }
+    // The log of a clone lacks them for a good reason.
+    if (!writes && was_following) {
+        tables.push_back(cat("unknown tables: ", writes.error().message));
+    }
+    const auto noted = tables.empty() ? Result<>() : note_ring_write(call, tables);
+    log::failure(noted);
+    return noted.has_value();
+}
+
 /// Such writes set the host apart all the same. The writer itself will use the numbers again of
 /// what it has lost. A writer of MariaDB that knows a part of a closed domain refuses a replica
 /// that is further in it.
@@ -312,14 +355,18 @@ Result<std::vector<model::OwnWrite>> settle_own_writes(
     }
     const auto& resource = call.environment.resource;
     const auto own = self.facts->executed.written_by(self.facts->identity);
-    auto now = read_host_notes(resource).value_or({}).harmless;
+    const auto notes = read_host_notes(resource).value_or({});
+    auto now = notes.harmless;
     now.compared = own.to_text();
     auto known = writer.facts->executed;
     if (known.covers(own)) {
-        remember_writes(resource, now);
+        if (warn_of_ring_writes(call, server, self, notes)) {
+            remember_writes(resource, now);
+        }
         return Writes();
     }
     if (is_source_of(settings, self.name, writer)) {
+        static_cast<void>(warn_of_ring_writes(call, server, self, notes));
         // They are on their way. The next monitor looks whether they have got there.
         writer.facts->executed = writer.facts->executed.merged_with(own);
         return Writes();
@@ -389,6 +436,35 @@ void settle_fetched_writes(
         now.fetched = harmless;
         remember_writes(resource, now);
     }
+}
+
+model::Transactions unshared_harmless_writes(
+    const ocf::Call& call,
+    const Settings& settings,
+    db::Server& server,
+    const model::PromotionInputs& inputs)
+{
+    // More are hardly FLUSHes, and clients wait while the log is read.
+    constexpr std::uint64_t most_read = 100;
+    const auto& facts = *inputs.self.facts;
+    if (facts.family != model::ServerFamily::mysql || !inputs.rules.record) {
+        return {};
+    }
+    auto known = inputs.rules.record->opened;
+    for (const auto& peer : inputs.peers) {
+        known = peer.facts ? known.merged_with(peer.facts->executed) : known;
+    }
+    const auto own = facts.executed.written_by(facts.identity);
+    const auto count = own.count_beyond(known);
+    if (count == 0 || count > most_read) {
+        return {};
+    }
+    const auto writes = read_writes_of(facts.identity, call, settings, server, inputs.self, known);
+    model::Transactions harmless;
+    for (const auto& write : writes.value_or({})) {
+        harmless = write.changes_data ? harmless : harmless.merged_with(write.transaction);
+    }
+    return harmless;
 }
 
 } // namespace mmm::mysql

@@ -8,6 +8,7 @@
 #include "lib/db/server.h"
 #include "lib/model/log/own_writes.h"
 #include "lib/model/notes/host_notes.h"
+#include "lib/model/promotion/decide.h"
 #include "lib/model/writer/host_facts.h"
 #include "lib/node/settings.h"
 #include "ocf-agent/runtime/agent.h"
@@ -46,5 +47,13 @@ bool pass_over_harmless_writes(
     db::Server& server,
     const model::HostFacts& self,
     std::vector<model::HostFacts>& peers);
+
+/// MySQL: returns what the candidate wrote by itself and no other host has, if it changed no data.
+/// No later promotion has to wait for that.
+model::Transactions unshared_harmless_writes(
+    const ocf::Call& call,
+    const Settings& settings,
+    db::Server& server,
+    const model::PromotionInputs& inputs);
 
 } // namespace mmm::mysql

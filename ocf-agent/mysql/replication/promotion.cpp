@@ -18,6 +18,7 @@
 #include "ocf-agent/mysql/replication/other_site.h"
 #include "ocf-agent/mysql/replication/own_log.h"
 #include "ocf-agent/mysql/replication/promotion_inputs.h"
+#include "ocf-agent/mysql/replication/writers_survey.h"
 #include "ocf-agent/mysql/server/budgets.h"
 
 #include <algorithm>
@@ -104,20 +105,24 @@ model::PromotionChoice choose_by_proof(
     model::PromotionInputs& inputs,
     Deadline patience)
 {
-    const auto decide = [&] {
+    const auto decide = [&](const model::PromotionInputs& given) {
         return model::decide_promotion(
-            inputs, transition_of(call), !patience.passed(), wall_clock());
+            given, transition_of(call), !patience.passed(), wall_clock());
     };
-    auto choice = decide();
+    auto choice = decide(inputs);
     if (choice.next != Next::ask_more) {
         return choice;
     }
     gather_more(call, inputs);
-    choice = decide();
-    const bool has_more_facts =
-        choice.next != Next::open &&
-        pass_over_harmless_writes(call, settings, server, inputs.self, inputs.peers);
-    return has_more_facts ? decide() : choice;
+    choice = decide(inputs);
+    if (choice.next == Next::open) {
+        return choice;
+    }
+    // On a copy: the term's record goes by what the hosts really have.
+    auto lenient = inputs;
+    return pass_over_harmless_writes(call, settings, server, lenient.self, lenient.peers)
+               ? decide(lenient)
+               : choice;
 }
 
 model::PromotionChoice choose(
@@ -235,7 +240,11 @@ Result<model::WriterRecord> begin_term(
     RETURN_IF_ERROR(site);
     auto record = record_of(call, settings, promotion, facts);
     record.site = *site;
-    if (auto recorded = TermStore(settings).record(record, call.deadline.within(2 * tool_budget));
+    record.opened =
+        record.opened.without(unshared_harmless_writes(call, settings, server, promotion.inputs));
+    record.whole_data = log->synced ? mark_of_data(settings.datadir) : "";
+    if (auto recorded = TermStore(settings).record(
+            record, call.deadline.within(2 * tool_budget), model::EpochStep::promotion);
         !recorded) {
         return std::move(recorded).error().during("recording the writer change");
     }
@@ -252,7 +261,7 @@ Result<model::WriterRecord> begin_term(
              .boot = this_boot(),
              .log = log->base,
              .can_roll_back = log->can_roll_back,
-             .whole_data = log->synced ? mark_of_data(settings.datadir) : "",
+             .whole_data = record.whole_data,
              .has_left_gap = has_left_gap});
         notes.quarantine.reset();
     }));
@@ -260,8 +269,7 @@ Result<model::WriterRecord> begin_term(
     auto known = change_agent_state(resource, [&](AgentState& state) {
         state.role.opens(record.writer);
         state.refusal.clear();
-        state.writer_watch = {
-            .known_hosts = state.writer_watch.known_hosts, .doubts = state.writer_watch.doubts};
+        state.writer_watch = first_watch(state.writer_watch, promotion.inputs);
     });
     if (known && record.is_alone()) {
         known = prepare_opening_alone(call, settings, server, facts);

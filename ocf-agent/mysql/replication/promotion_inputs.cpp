@@ -15,6 +15,7 @@
 #include "lib/model/host/host_report.h"
 #include "lib/model/host/voters.h"
 #include "lib/node/agent_state.h"
+#include "lib/node/epoch_store.h"
 #include "lib/node/log_files.h"
 #include "lib/node/note_store.h"
 #include "lib/node/observe.h"
@@ -205,7 +206,7 @@ void add_last_term(
     const auto own = host_address(settings, last.writer).value_or(std::string());
     rules.last_writer_address = is_loopback(own) ? "" : own;
     rules.writer_lost_end = notes.has_lost_own;
-    rules.has_all_it_wrote = notes.has_all_written_in(last.move, mark_of_data(settings.datadir));
+    rules.has_all_it_wrote = notes.has_all_written_in(last, mark_of_data(settings.datadir));
 }
 
 /// The source of a standby cluster is its last writer, and is asked like a host.
@@ -267,9 +268,11 @@ Result<PromotionInputs> gather_promotion_inputs(
     Result<Values> unproven;
     Result<Values> bystanders;
     Result<std::string> unheard;
+    Result<bool> is_current;
     std::vector<std::function<void()>> tasks{
         [&] { inputs.peers = ask(call, settings, peers); },
         [&] { terms = TermStore(settings).read(call.deadline, call.environment.lists.all); },
+        [&] { is_current = are_records_current(resource, call.deadline.within(tool_budget)); },
         [&] { unproven = read_of_all(model::unproven_attribute(resource)); },
         [&] { bystanders = read_of_all(model::attribute_name("bystander", resource)); }};
     if (call.environment.lists.all.size() == 2) {
@@ -294,6 +297,9 @@ Result<PromotionInputs> gather_promotion_inputs(
         settings.masters,
         call.environment.lists.active);
     inputs.rules.has_lost_own = notes->must_leave_gap(inputs.self.facts->executed);
+    if (!is_current) {
+        terms = is_current.error();
+    }
     if (!terms || !bystanders || !unproven || !unheard) {
         inputs.unread_memory = (!terms      ? terms.error()
                                 : !unproven ? unproven.error()
@@ -312,6 +318,12 @@ Result<PromotionInputs> gather_promotion_inputs(
     }
     inputs.rules.unproven = model::parse_unproven(*unproven);
     add_last_term(call, settings, *terms, *notes, inputs);
+    // Each master's start has put its own last term back on record.
+    const auto answers = [&](const std::string& master) {
+        return master == inputs.self.name || answer_of(inputs, master) != nullptr;
+    };
+    inputs.rules.has_old_records =
+        !*is_current && (terms->unrecorded() || !std::ranges::all_of(settings.masters, answers));
     note_closing(call, inputs);
     add_source(call, settings, inputs);
     return inputs;

@@ -18,7 +18,6 @@
 #include "ocf-agent/mysql/host/report.h"
 #include "ocf-agent/mysql/memory/cluster_memory.h"
 #include "ocf-agent/mysql/memory/homecoming.h"
-#include "ocf-agent/mysql/memory/outdated_configuration.h"
 #include "ocf-agent/mysql/memory/recorder.h"
 #include "ocf-agent/mysql/replication/admission.h"
 #include "ocf-agent/mysql/replication/client_locks.h"
@@ -95,10 +94,6 @@ bool find_writer(const ocf::Call& call, const Settings& settings)
     const auto& resource = call.environment.resource;
     const auto terms = TermStore(settings).read(call.deadline);
     if (!terms) {
-        return false;
-    }
-    if (is_configuration_outdated(call, settings, *terms)) {
-        log::failure(request_current_configuration(call));
         return false;
     }
     const auto term = terms->last();
@@ -269,7 +264,8 @@ bool is_writer_stuck(
         return model::judge_blocked_closing(*writer.facts, now) == model::InTheWay::end_server;
     };
     if (!writer.facts || !writer.facts->semi_sync.waits_alone ||
-        writer.facts->semi_sync.replicas == 0 || !is_stuck(*writer.facts)) {
+        writer.facts->semi_sync.gives_up() || writer.facts->semi_sync.replicas == 0 ||
+        !is_stuck(*writer.facts)) {
         return false;
     }
     const auto until = call.deadline.within(patience);

@@ -8,9 +8,11 @@
 #include "lib/base/text.h"
 #include "lib/model/writer/writer_plans.h"
 #include "lib/node/agent_state.h"
+#include "lib/node/epoch_store.h"
 #include "lib/node/note_store.h"
 #include "lib/node/observe.h"
 #include "lib/node/term_store.h"
+#include "ocf-agent/mysql/memory/cluster_memory.h"
 #include "ocf-agent/mysql/memory/homecoming.h"
 #include "ocf-agent/mysql/replication/admission.h"
 #include "ocf-agent/mysql/replication/decisions.h"
@@ -30,6 +32,7 @@ namespace {
 
 constexpr std::chrono::milliseconds ring_budget{1000};
 constexpr std::int64_t ring_interval_ms = 10000;
+constexpr std::int64_t term_check_interval_ms = 30000;
 
 /// A configuration that was pushed, or that a node has brought along, may be of the time before
 /// this host opened. The other master would then take itself for the last writer, and follow
@@ -62,15 +65,50 @@ Result<> restore_term(const ocf::Call& call, const Settings& settings)
     return store.record(*again, call.deadline.within(tool_budget));
 }
 
+/// After an old push nobody knows which of the records are still true. The survey gives the term
+/// its durability back.
+Result<> renew_old_records(const ocf::Call& call, const Settings& settings)
+{
+    const auto deadline = call.deadline.within(tool_budget);
+    const auto is_current = are_records_current(settings.resource, deadline);
+    if (!is_current || *is_current) {
+        RETURN_IF_ERROR(is_current);
+        return {};
+    }
+    log::warning("somebody has pushed a saved configuration, or changed admin_epoch: renewing the "
+                 "cluster's records of the writer");
+    const auto nodes = cluster::PacemakerTools().read_nodes(deadline);
+    RETURN_IF_ERROR(nodes);
+    update_agent_state(
+        settings.resource, [](AgentState& state) { state.writer_watch.surveyed.clear(); });
+    RETURN_IF_ERROR(TermStore(settings).amend(
+        call.environment.node,
+        [](model::WriterRecord& term) {
+            term.durability = model::Durability::available;
+            term.absent.clear();
+        },
+        deadline));
+    for (const auto& node : *nodes) {
+        RETURN_IF_ERROR(ClusterMemory(settings.resource).forget_departure(node.name, deadline));
+    }
+    raise_epoch(settings.resource, model::EpochStep::renewal, deadline);
+    return {};
+}
+
 void keep_term(const ocf::Call& call, const Settings& settings)
 {
     const auto state = read_agent_state(settings.resource);
-    if (!call.environment.promotable || !state.order || state.order->configuration.empty() ||
-        state.order->configuration == state.compared_configuration) {
+    const auto configuration = state.order ? state.order->configuration : "";
+    // Pacemaker does not write its file for a change of admin_epoch alone.
+    const bool is_due = uptime_ms() - state.writer_sought_at_ms >= term_check_interval_ms ||
+                        (!configuration.empty() && configuration != state.compared_configuration);
+    if (!call.environment.promotable || !is_due) {
         return;
     }
-    const auto restored = restore_term(call, settings);
-    if (const auto kept = restored ? forget_outdated_departure(call) : restored; !kept) {
+    auto kept = restore_term(call, settings);
+    kept = kept ? forget_outdated_departure(call) : std::move(kept);
+    kept = kept ? renew_old_records(call, settings) : std::move(kept);
+    if (!kept) {
         log::info(
             cat("could not check the cluster's record of the current writer: ",
                 kept.error().message,
@@ -78,7 +116,8 @@ void keep_term(const ocf::Call& call, const Settings& settings)
         return;
     }
     update_agent_state(settings.resource, [&](AgentState& now) {
-        now.compared_configuration = state.order->configuration;
+        now.compared_configuration = configuration;
+        now.writer_sought_at_ms = uptime_ms();
     });
 }
 
@@ -246,9 +285,10 @@ void do_writers_chores(
     const model::HostFacts& seen)
 {
     keep_term(call, settings);
-    // mmm_mond may have let the commits go between the monitor's look and its lock.
+    // Commits may have returned without a replica between the monitor's look and its lock.
+    const auto state = read_agent_state(settings.resource);
     const bool may_be_alone =
-        settings.continues_alone || read_agent_state(settings.resource).role.commits_alone;
+        settings.continues_alone || state.role.commits_alone || state.writer_watch.is_alone;
     const auto self = may_be_alone ? tend_alone(call, settings, server, seen.name) : seen;
     if (!self.facts || self.facts->read_only) {
         return;

@@ -6,10 +6,12 @@
 #include "lib/base/clock.h"
 #include "lib/base/log.h"
 #include "lib/base/text.h"
+#include "lib/model/binlog/binlog_file.h"
 #include "lib/model/host/attribute_names.h"
 #include "lib/model/writer/survey.h"
 #include "lib/model/writer/writer_plans.h"
 #include "lib/node/agent_state.h"
+#include "lib/node/log_files.h"
 #include "lib/node/observe.h"
 #include "lib/node/server_connections.h"
 #include "lib/node/term_store.h"
@@ -36,6 +38,67 @@ model::Durability durability_in_force(const Settings& settings, const model::Sem
                semi_sync, settings.durability, settings.acknowledgement_timeout)
                ? settings.durability
                : model::Durability::available;
+}
+
+void learn_server_ids(WriterWatch& watch, const std::vector<model::HostFacts>& hosts)
+{
+    for (const auto& host : hosts) {
+        if (host.facts && !model::is_outside(host.name)) {
+            watch.server_ids[host.name] = cat(host.facts->identity.server_id);
+        }
+    }
+}
+
+/// A reset begins the files anew, so it shows even when the new GTIDs have passed the old ones.
+bool was_log_replaced(db::Server& server, WriterWatch& watch)
+{
+    const auto mark = model::mark_of_log(beginning_of(watch.log_file));
+    if (!mark.empty() && mark == watch.log_mark) {
+        return false;
+    }
+    const auto log = server.read_binary_log();
+    const auto files = log ? files_of(log->base) : std::vector<std::filesystem::path>();
+    if (files.empty()) {
+        return false;
+    }
+    const auto place = [](const std::filesystem::path& file) {
+        return model::LogPlace{file.filename(), 0};
+    };
+    // A purge leaves later files.
+    const bool is_replaced =
+        !watch.log_mark.empty() && (!mark.empty() || place(files.back()) < place(watch.log_file));
+    watch.log_file = files.back();
+    watch.log_mark = model::mark_of_log(beginning_of(files.back()));
+    return is_replaced;
+}
+
+/// Also those that are down. A host that was removed from the cluster is a stranger.
+Result<> add_other_hosts(
+    const ocf::Call& call,
+    const Settings& settings,
+    WriterWatch& watch,
+    model::WriterSurvey& survey)
+{
+    const bool is_any_away = std::ranges::any_of(watch.server_ids, [&](const auto& known) {
+        return std::ranges::count(survey.members, known.first, &model::HostFacts::name) == 0;
+    });
+    if (is_any_away || !survey.before_reset.empty()) {
+        const auto nodes = cluster::PacemakerTools().read_nodes(call.deadline.within(tool_budget));
+        RETURN_IF_ERROR(nodes);
+        for (const auto& node : *nodes) {
+            if (node.name != survey.self.name &&
+                (!contains(settings.voters, node.name) || watch.server_ids.contains(node.name))) {
+                survey.other_hosts.push_back(node.name);
+            }
+        }
+        std::erase_if(watch.server_ids, [&](const auto& known) {
+            return !contains(survey.other_hosts, known.first);
+        });
+    }
+    for (const auto& [host, id] : watch.server_ids) {
+        survey.host_ids.push_back(parse_number<std::uint32_t>(id).value_or(0));
+    }
+    return {};
 }
 
 /// Asks the hosts that report to the cluster. `watch` learns their names and addresses.
@@ -74,9 +137,9 @@ Result<model::WriterSurvey> ask_members(
     watch.known_hosts = join(survey.known_hosts, " ");
     survey.other_masters = settings.masters;
     std::erase(survey.other_masters, self.name);
-    survey.was_log_reset = watch.was_log_reset;
+    survey.before_reset = model::Transactions::parse(watch.before_reset).value_or({});
     auto suspects = survey.other_masters; // only a master's record decides a failover
-    if (survey.was_log_reset) {
+    if (watch.was_log_reset) {
         std::ranges::copy_if(members, std::back_inserter(suspects), [&](const auto& host) {
             return !settings.is_master(host);
         });
@@ -85,6 +148,8 @@ Result<model::WriterSurvey> ask_members(
     RETURN_IF_ERROR(recorded);
     survey.with_reused_gtids = *std::move(recorded);
     survey.members = observe_hosts(settings, members, call.deadline.within(members_budget));
+    learn_server_ids(watch, survey.members);
+    RETURN_IF_ERROR(add_other_hosts(call, settings, watch, survey));
     auto after = server.read_facts();
     RETURN_IF_ERROR(after);
     survey.after = *std::move(after);
@@ -124,7 +189,11 @@ Result<std::optional<std::vector<model::Doubt>>> judge_and_record(
     const auto findings = model::judge_survey(survey);
     // At once: by the next survey the writer's GTIDs may have passed those of the hosts.
     RETURN_IF_ERROR(note_reused_gtids(call, findings.newly_with_reused_gtids));
-    const bool has_found = !findings.strangers.empty() || !findings.cut_off.empty();
+    if (findings.is_reset_judged) {
+        watch.before_reset.clear();
+    }
+    const bool has_found = !findings.strangers.empty() || !findings.cut_off.empty() ||
+                           !findings.newly_with_reused_gtids.empty();
     watch.is_suspicious =
         has_found && !watch.is_suspicious && (watch.doubts.empty() || watch.has_failed);
     const auto waits = durability_in_force(settings, survey.self.facts->semi_sync);
@@ -175,8 +244,13 @@ void survey_replicas(
     const auto& facts = *self.facts;
     const auto& resource = settings.resource;
     auto watch = read_agent_state(resource).writer_watch;
+    const bool was_alone = watch.is_alone;
     const auto written = facts.executed.of_writers();
-    const bool went_back = !written.covers(model::Transactions::parse(watch.executed).value_or({}));
+    const auto before = model::Transactions::parse(watch.executed).value_or({});
+    const bool went_back = was_log_replaced(server, watch) || !written.covers(before);
+    if (went_back && before.beyond_has_writes_of(facts.identity, {})) {
+        watch.before_reset = watch.executed;
+    }
     watch.executed = written.to_text();
     watch.was_log_reset = watch.was_log_reset || went_back;
     const auto seen =
@@ -190,8 +264,8 @@ void survey_replicas(
             " read by ");
     const bool may_lift_alone =
         watch.is_alone && facts.semi_sync.source_enabled && facts.semi_sync.replicas > 0;
-    const bool is_urgent =
-        went_back || may_lift_alone || watch.is_suspicious || !watch.surveyed.starts_with(seen);
+    const bool is_urgent = went_back || !watch.before_reset.empty() || may_lift_alone ||
+                           watch.is_suspicious || !watch.surveyed.starts_with(seen);
     std::optional<std::vector<model::Doubt>> doubts;
     if (call.environment.promotable &&
         (is_urgent || uptime_ms() - watch.listed_at_ms >= listing_interval_ms)) {
@@ -201,12 +275,16 @@ void survey_replicas(
         if (readers && std::set(readers->begin(), readers->end()).size() < readers->size()) {
             end_connections_left_behind(settings.port);
         }
-        const auto now = readers ? seen + join(*readers, " ") : "";
+        const auto ids = readers ? server.read_replica_ids() : readers.error();
+        auto now = ids ? seen + join(*readers, " ") : "";
+        for (const auto id : ids.value_or({})) {
+            now += cat(" ", id);
+        }
         if (is_urgent || watch.is_unsettled || now != watch.surveyed) {
-            auto survey =
-                readers ? ask_members(call, settings, server, self, watch) : readers.error();
+            auto survey = ids ? ask_members(call, settings, server, self, watch) : ids.error();
             if (survey) {
                 survey->readers = *readers;
+                survey->replica_ids = *ids;
             }
             const auto judged =
                 survey ? judge_and_record(call, settings, *survey, watch) : survey.error();
@@ -216,6 +294,8 @@ void survey_replicas(
         }
     }
     update_agent_state(resource, [&](AgentState& state) {
+        // mmm_mond may have recorded a killed commit meanwhile.
+        watch.is_alone = watch.is_alone || (state.writer_watch.is_alone && !was_alone);
         state.writer_watch = watch;
         if (!watch.is_alone) {
             want_if_any(model::attribute_name("alone", resource), "", state);
@@ -224,6 +304,26 @@ void survey_replicas(
             want_doubts(resource, state.writer_watch.doubts, *doubts, state);
         }
     });
+}
+
+WriterWatch first_watch(const WriterWatch& last, const model::PromotionInputs& inputs)
+{
+    WriterWatch watch{.server_ids = last.server_ids, .doubts = last.doubts};
+    auto known = split(last.known_hosts);
+    for (const auto& peer : inputs.peers) {
+        if (!peer.address.empty() && !model::is_outside(peer.name) &&
+            !contains(known, peer.address)) {
+            known.push_back(peer.address);
+        }
+    }
+    watch.known_hosts = join(known, " ");
+    // A lost writer's connection from the time of the ring lingers.
+    if (const auto& term = inputs.rules.record;
+        term && term->writer != inputs.self.name && !model::is_outside(term->writer)) {
+        watch.server_ids[term->writer] = cat(term->identity.server_id);
+    }
+    learn_server_ids(watch, inputs.peers);
+    return watch;
 }
 
 } // namespace mmm::mysql

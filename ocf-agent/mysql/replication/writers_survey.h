@@ -4,7 +4,9 @@
 #pragma once
 
 #include "lib/db/server.h"
+#include "lib/model/promotion/decide.h"
 #include "lib/model/writer/host_facts.h"
+#include "lib/node/agent_state.h"
 #include "lib/node/settings.h"
 #include "ocf-agent/runtime/agent.h"
 
@@ -17,5 +19,8 @@ void survey_replicas(
     const Settings& settings,
     db::Server& server,
     const model::HostFacts& self);
+
+/// What a new term begins with: only what is known about the other hosts, and the warnings.
+WriterWatch first_watch(const WriterWatch& last, const model::PromotionInputs& inputs);
 
 } // namespace mmm::mysql

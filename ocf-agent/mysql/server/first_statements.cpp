@@ -52,9 +52,11 @@ constexpr std::string_view first_statements =
     "IF(@@global.skip_name_resolve, @@global.max_connect_errors, 4294967295) AS UNSIGNED);\n";
 
 /// MySQL sets what SET PERSIST has stored after its command line, and before these statements.
-/// MariaDB does not execute what is behind /*!80000.
+/// offline_mode keeps applications out until the start has ended, whoever changes read_only.
+/// MariaDB does not execute what is in these comments.
 constexpr std::string_view closing_statement =
-    "SET GLOBAL read_only=ON /*!80000 , GLOBAL event_scheduler=OFF */;\n";
+    "SET GLOBAL read_only=ON /*!50705 , GLOBAL offline_mode=ON */"
+    " /*!80000 , GLOBAL event_scheduler=OFF */;\n";
 
 /// A server without an init file of the agent's must not take what was persisted.
 constexpr std::string_view without_persisted = "--loose-persisted-globals-load=OFF";

@@ -8,7 +8,7 @@ import unittest
 
 from support.database_server import AGENT, PASSWORDS, REPLICATION, Pair, Probe, wait_until
 
-ACCESS_DENIED, REFUSED = "7", "12"  # lib/base/result.h, Errc
+TIMEOUT, ACCESS_DENIED, REFUSED = "6", "7", "12"  # lib/base/result.h, Errc
 
 
 def openssl(folder, *arguments):
@@ -74,6 +74,13 @@ class Tls(unittest.TestCase):
         self.only_with_tls()
         self.assertEqual(self.over_network("off")["code"], ACCESS_DENIED)
         self.assertIsNone(self.over_network("required"))
+
+    def test_does_not_make_a_lost_connection_a_refusal(self):
+        self.use("mariadb-11.8")
+        probe = Probe(f"127.0.0.1:{self.pair.writer.port}", AGENT, None, "required")
+        self.addCleanup(probe.close)
+        self.pair.writer.kill()
+        self.assertEqual(probe.ask("facts")["code"], TIMEOUT)
 
     def test_is_used_with_servers_that_let_nobody_in_without(self):
         for kind in ("mysql-9.7", "mariadb-11.8"):

@@ -362,6 +362,14 @@ TEST_P(SettingsOf, HaveTheNamesOfTheSeries)
     }
 }
 
+TEST(AMastersLog, HasToExpireByItselfWhereNobodyReplicatesFromIt)
+{
+    const auto series = *model::parse_series("mariadb-11.8");
+    EXPECT_FALSE(would_keep_log_for_ever(series, {.master = 1}));
+    EXPECT_TRUE(would_keep_log_for_ever(series, {.master = 1, .masters = 3}));
+    EXPECT_TRUE(would_keep_log_for_ever(series, {.master = 1, .has_source = true}));
+}
+
 INSTANTIATE_TEST_SUITE_P(
     Series,
     SettingsOf,

@@ -27,14 +27,14 @@ mmm_unit_test(model_binlog_test
     SOURCES binlog/binlog_file_test.cpp
     LIBRARIES mmm_model)
 mmm_unit_test(model_term_test
-    SOURCES term/terms_test.cpp term/writer_record_test.cpp
+    SOURCES term/record_epoch_test.cpp term/terms_test.cpp term/writer_record_test.cpp
     ALONE term/site_terms_test.cpp
     LIBRARIES mmm_model)
 mmm_unit_test(model_notes_test
     SOURCES notes/host_notes_test.cpp notes/power_loss_test.cpp
     LIBRARIES mmm_model)
 mmm_unit_test(model_writer_test
-    SOURCES writer/backlog_test.cpp writer/survey_test.cpp writer/writer_lease_test.cpp writer/writer_plans_test.cpp
+    SOURCES writer/backlog_test.cpp writer/killed_commits_test.cpp writer/survey_test.cpp writer/writer_lease_test.cpp writer/writer_plans_test.cpp
         writer/alone_test.cpp
     LIBRARIES mmm_model)
 mmm_unit_test(model_following_test

@@ -76,6 +76,10 @@ std::vector<Finding> explain_data(const MmmView& roles, std::int64_t now)
 {
     std::vector<Finding> findings;
     for (const auto& host : roles.hosts) {
+        if (host.ring_write) {
+            findings.push_back(
+                {host.name, describe_ring_write(*host.ring_write), "mmm_control compare"});
+        }
         if (host.crash) {
             findings.push_back(
                 {host.name,

@@ -359,6 +359,19 @@ const std::array host_metrics{
             }
         }},
     Metric{
+        "mmm_host_unchecked_write_timestamp_seconds",
+        "gauge",
+        "host",
+        "When a write on this read-only master reached the writer, until the hosts have been found "
+        "equal.",
+        [](const Snapshot& seen, Samples& out) {
+            for (const auto& each : seen.hosts) {
+                if (each.host.ring_write) {
+                    out.add({{"host", each.host.name}}, each.host.ring_write->at);
+                }
+            }
+        }},
+    Metric{
         "mmm_host_is_bystander",
         "gauge",
         "host",

@@ -60,6 +60,36 @@ std::string a_time(std::int64_t seconds)
     return cat("T", seconds);
 }
 
+std::vector<HistoryEntry> history_told_as(const std::vector<HistoryEntry>& entries)
+{
+    std::string text;
+    for (const auto& entry : entries) {
+        text = add_to_history(text, entry, 100);
+    }
+    return parse_history(text);
+}
+
+TEST(AFormerWritersLoss, StandsBehindItsFailoverInWhateverOrderTheyAreTold)
+{
+    auto loss = a_loss();
+    loss.term = 2;
+    loss.fate = LossEntry::Fate::rolled_back;
+    const std::vector<HistoryEntry> right{a_move(2), a_move(3), loss, a_move(4)};
+    EXPECT_EQ(history_told_as({a_move(2), loss, a_move(3), a_move(4)}), right);
+    EXPECT_EQ(history_told_as({a_move(2), a_move(3), a_move(4), loss}), right);
+}
+
+TEST(AFormerWritersLoss, OfCommitsCorrectsItsFailoverForGood)
+{
+    auto loss = a_loss();
+    loss.term = 2;
+    loss.fate = LossEntry::Fate::quarantined;
+    const auto history = history_told_as({a_move(3), a_move(4), loss, a_move(3)});
+    EXPECT_THAT(
+        std::get<MoveEntry>(history.front()).possible_loss, ElementsAre(HasSubstr("0-1-501")));
+    EXPECT_THAT(std::get<MoveEntry>(history.back()).possible_loss, IsEmpty());
+}
+
 TEST(AMoveThatMayHaveLostSomething, StaysSettledWhenItIsToldOnceMore)
 {
     auto settled = a_costly_move();

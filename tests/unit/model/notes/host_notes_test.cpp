@@ -22,20 +22,39 @@ HostNotes of_a_writer()
     return notes;
 }
 
+model::WriterRecord term_numbered(std::uint64_t move)
+{
+    model::WriterRecord record;
+    record.move = move;
+    return record;
+}
+
 TEST(TheNotesOfAWriter, VouchForOneTermAndOneDataDirectory)
 {
     const auto notes = of_a_writer();
-    EXPECT_TRUE(notes.has_all_written_in(4, "mark"));
-    EXPECT_FALSE(notes.has_all_written_in(5, "mark"));
-    EXPECT_FALSE(notes.has_all_written_in(4, "another"));
-    EXPECT_FALSE(HostNotes{}.has_all_written_in(0, ""));
+    EXPECT_TRUE(notes.has_all_written_in(term_numbered(4), "mark"));
+    EXPECT_FALSE(notes.has_all_written_in(term_numbered(5), "mark"));
+    EXPECT_FALSE(notes.has_all_written_in(term_numbered(4), "another"));
+    EXPECT_FALSE(HostNotes{}.has_all_written_in(term_numbered(0), ""));
+}
+
+TEST(TheNotesOfAWriter, ThatCouldNotBeWrittenLeaveItToTheRecord)
+{
+    auto record = term_numbered(5);
+    record.whole_data = "mark";
+    auto notes = of_a_writer();
+    EXPECT_TRUE(notes.has_all_written_in(record, "mark"));
+    EXPECT_FALSE(notes.has_all_written_in(record, "another"));
+    record.move = 4;
+    notes.begins_roll_back();
+    EXPECT_FALSE(notes.has_all_written_in(record, "mark"));
 }
 
 TEST(TheNotesOfAWriter, VouchForNothingOnceTheHostFollowsOrItsDataIsReplaced)
 {
     auto follower = of_a_writer();
     follower.followed();
-    EXPECT_FALSE(follower.has_all_written_in(4, "mark"));
+    EXPECT_FALSE(follower.has_all_written_in(term_numbered(4), "mark"));
     EXPECT_EQ(follower.term.move, 4U);
 
     auto clone = of_a_writer();

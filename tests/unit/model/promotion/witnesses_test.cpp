@@ -167,6 +167,13 @@ TEST_F(AWitness, ProvesNothingByALogThatDoesNotBringTheData)
     EXPECT_THAT(decision(), refuses("GTID_PURGED"));
 }
 
+TEST_F(AWitness, ProvesNothingByRecordsThatMayBeOld)
+{
+    EXPECT_THAT(decision(), opens());
+    rules_.has_old_records = true;
+    EXPECT_THAT(decision(), refuses("pushed a saved configuration"));
+}
+
 TEST_F(AWitness, CannotVouchForCommitsThatAShutdownReleased)
 {
     rules_.record->unreplicated = *Transactions::parse("0-1-100");

@@ -329,6 +329,8 @@ TEST(ASlave, HasToLetItsLogExpireByItself)
         host->settings->variables["slave_connections_needed_for_purge"] = "1";
     }
     EXPECT_EQ(set.faults_of_m1(), std::vector<std::string>{});
+    set.m1.may_lack_replica = true;
+    EXPECT_EQ(set.faults_of_m1().size(), 1U) << "so has a standby's master";
     ASSERT_EQ(preflight_faults(set.s1, {set.m1, set.m2}).size(), 1U);
 
     set.s1.settings->variables["slave_connections_needed_for_purge"] = "0";

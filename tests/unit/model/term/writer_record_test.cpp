@@ -29,6 +29,7 @@ WriterRecord full()
     record.strangers = "a replica outside the cluster (10.0.0.9) acknowledges commits";
     record.broken_log = "binlog_ignore_db=app";
     record.unreplicated = *Transactions::parse("0-1-104");
+    record.whole_data = "2049:1311";
     return record;
 }
 

@@ -19,7 +19,10 @@ protected:
         for (const auto* name : {"m2", "s1"}) {
             survey_.members.push_back(Host(name).has("0-1-100").follows("m1"));
             survey_.members.back().facts->semi_sync.replica_enabled = true;
+            survey_.host_ids.push_back(survey_.members.back().facts->identity.server_id);
         }
+        survey_.replica_ids = survey_.host_ids;
+        survey_.other_hosts = {"m2", "s1"};
         survey_.readers = {"addr-m2", "S1.example.org"};
         survey_.known_hosts = {"m1", "m2", "s1", "addr-m1", "addr-m2", "addr-s1"};
     }
@@ -62,11 +65,25 @@ TEST_F(ASurvey, IsInconclusiveWhileASilentMemberMayHideAStranger)
     EXPECT_THAT(findings().strangers, testing::HasSubstr("10.0.0.9"));
 }
 
-TEST_F(ASurvey, IsInconclusiveWhileAMemberHasNotNoticedTheEndOfItsConnection)
+TEST_F(ASurvey, BelievesNoMemberThatHasNotNoticedTheEndOfItsConnection)
 {
     survey_.readers = {"addr-m2", "10.0.0.9"};
-    EXPECT_EQ(findings().strangers, "");
-    EXPECT_TRUE(findings().is_inconclusive);
+    survey_.replica_ids.back() = 50;
+    EXPECT_THAT(findings().strangers, testing::HasSubstr("10.0.0.9"));
+}
+
+TEST_F(ASurvey, FindsAStrangerWithTheAddressOfAMember)
+{
+    survey_.readers.emplace_back("addr-m2");
+    survey_.replica_ids.push_back(50);
+    EXPECT_EQ(findings(2).strangers, "") << "gh-ost";
+    EXPECT_THAT(findings(3).strangers, testing::HasSubstr("server_id 50"));
+}
+
+TEST_F(ASurvey, FindsAStrangerWhileAProgramOfAMemberReadsTheLog)
+{
+    survey_.readers.insert(survey_.readers.end(), {"addr-m2", "10.0.0.9"});
+    EXPECT_THAT(findings(3).strangers, testing::HasSubstr("10.0.0.9"));
 }
 
 TEST_F(ASurvey, IsInconclusiveWhenAReplicaLeavesMeanwhile)
@@ -93,7 +110,7 @@ protected:
     ASurveyAfterAReset()
     {
         survey_.other_masters = {"m2"};
-        survey_.was_log_reset = true;
+        survey_.before_reset = *Transactions::parse("0-1-100");
         survey_.self = Host("m1").has("0-1-3").open();
     }
 };
@@ -111,16 +128,24 @@ TEST_F(ASurveyAfterAReset, RecordsNothingBeforeTheWriterHasWritten)
     EXPECT_THAT(findings().newly_with_reused_gtids, testing::IsEmpty());
 }
 
-TEST_F(ASurveyAfterAReset, RecordsAMasterThatIsDownOnlyWithTheFirstFinding)
+TEST_F(ASurveyAfterAReset, RecordsHostsThatAreDown)
 {
-    survey_.members.erase(survey_.members.begin());
-    EXPECT_THAT(findings().newly_with_reused_gtids, testing::ElementsAre("s1", "m2"));
-    survey_.with_reused_gtids = {"s2"};
+    survey_.members.clear();
+    EXPECT_THAT(findings().newly_with_reused_gtids, testing::ElementsAre("m2", "s1"));
+    EXPECT_TRUE(findings().is_reset_judged);
+}
+
+TEST_F(ASurveyAfterAReset, SparesAHostThatWasResetTooOnlyWhileThatShows)
+{
+    survey_.members[0] = Host("m2").has("0-1-2").follows("m1");
     EXPECT_THAT(findings().newly_with_reused_gtids, testing::ElementsAre("s1"));
+    survey_.self = Host("m1").has("0-1-101").open();
+    EXPECT_THAT(findings().newly_with_reused_gtids, testing::ElementsAre("m2", "s1"));
 }
 
 TEST_F(ASurveyAfterAReset, KeepsTheLogBrokenUntilTheOtherMasterHasNewData)
 {
+    survey_.before_reset = {};
     survey_.self = Host("m1").has("0-1-101").open();
     survey_.with_reused_gtids = {"m2"};
     EXPECT_THAT(findings().cut_off, testing::ElementsAre(testing::EndsWith("mmm_clone m2")));

@@ -491,6 +491,9 @@ TEST(AFormerWriterOfMysql, NeverGetsBackWhatItHasLostOfItsOwn)
     EXPECT_FALSE(lacks_own_writes(with_up_to("m1", "51"), with_up_to("m2", "52"), own))
         << "not open";
     EXPECT_FALSE(lacks_own_writes(with_up_to("m1", "51"), writer, std::nullopt));
+    HostFacts reverted = with_up_to("m1", "51");
+    reverted.facts->identity.uuid = former;
+    EXPECT_TRUE(lacks_own_writes(reverted, writer, std::nullopt)) << "a snapshot has the same UUID";
 }
 
 TEST(AReplicaThatConnects, IsCutOffOnceItHasAppliedAll)

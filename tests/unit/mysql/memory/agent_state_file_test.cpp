@@ -38,11 +38,23 @@ AgentState a_state()
     state.role.has_told_bound = true;
     state.role.has_emptied_relay_log = true;
     state.writer_watch = {
-        "0-1-7", true, "2 10.0.0.2", 5000010, "db1 db2", true, true, true, "a doubt"};
+        "0-1-7",
+        true,
+        "0-1-9",
+        "/data/binlog.000002",
+        "%01%FE",
+        "2 10.0.0.2",
+        5000010,
+        "db1 db2",
+        {{"db2", "2"}},
+        true,
+        true,
+        true,
+        "a doubt"};
     state.promise = {5000011, "one doubt", "sql_log_bin is off", true, 5000012, "another"};
     state.ring_tried_at_ms = 5000013;
     state.writer_sought_at_ms = 5000014;
-    state.configuration_requested_at_ms = 5000114;
+    state.alone.settled_commits = 14;
     state.quarantine_compared_at_ms = 5000015;
     state.login_renewed_at_ms = 5000016;
     return state;

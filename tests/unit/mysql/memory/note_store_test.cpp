@@ -12,6 +12,13 @@ model::Transactions noted(std::string_view position)
     return *model::Transactions::parse(position);
 }
 
+model::WriterRecord term_numbered(std::uint64_t move)
+{
+    model::WriterRecord record;
+    record.move = move;
+    return record;
+}
+
 TEST(TheNotesOfAHost, AreReadAsTheyWereWritten)
 {
     model::HostNotes notes;
@@ -38,7 +45,7 @@ TEST(TheNotesOfTheFirstRelease, TellOfAWriterWhoseLogCanBeRolledBack)
     const auto notes = parse_notes({{{"log_base", "/var/lib/mysql/binlog"}}, {}, {}, {}});
     EXPECT_TRUE(notes.term.is_last && notes.term.can_roll_back);
     EXPECT_EQ(notes.term.log, "/var/lib/mysql/binlog");
-    EXPECT_FALSE(notes.has_all_written_in(0, "mark"));
+    EXPECT_FALSE(notes.has_all_written_in(term_numbered(0), "mark"));
 }
 
 TEST(TheNotesOfTheSecondRelease, AreWrittenAgainAsTheyWereRead)
@@ -49,7 +56,7 @@ TEST(TheNotesOfTheSecondRelease, AreWrittenAgainAsTheyWereRead)
         {{"compared", "7-2-1"}, {"harmless", "7-2-1"}},
         {}};
     const auto notes = parse_notes(files);
-    EXPECT_TRUE(notes.has_all_written_in(3, "mark"));
+    EXPECT_TRUE(notes.has_all_written_in(term_numbered(3), "mark"));
     EXPECT_TRUE(notes.has_lost_power("second"));
     const auto again = print_notes(notes);
     EXPECT_EQ(again.binlog, files.binlog);

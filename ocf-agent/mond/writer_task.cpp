@@ -1,13 +1,13 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
-#include "ocf-agent/mond/alone_watch.h"
+#include "ocf-agent/mond/writer_task.h"
 
 #include "lib/base/log.h"
 #include "lib/node/agent_state.h"
 #include "ocf-agent/mond/daemon_call.h"
-#include "ocf-agent/mysql/replication/going_alone.h"
 
 #include <chrono>
+#include <utility>
 
 namespace mmm::mond {
 
@@ -19,7 +19,7 @@ constexpr std::chrono::minutes life_of_child{10};
 
 } // namespace
 
-AloneWatch::AloneWatch(EventLoop& loop, const ocf::Call& call, const mysql::Settings& settings)
+WriterTask::WriterTask(EventLoop& loop, const ocf::Call& call, const mysql::Settings& settings)
     : call_(call)
     , settings_(settings)
     , task_(loop)
@@ -27,14 +27,14 @@ AloneWatch::AloneWatch(EventLoop& loop, const ocf::Call& call, const mysql::Sett
 {
 }
 
-void AloneWatch::start()
+void WriterTask::start(std::string name, Work work)
 {
-    if (settings_.continues_alone) {
-        look();
-    }
+    name_ = std::move(name);
+    work_ = work;
+    look();
 }
 
-void AloneWatch::look()
+void WriterTask::look()
 {
     next_.set_next(role_interval, [this] { look(); });
     if (task_.running() ||
@@ -42,8 +42,8 @@ void AloneWatch::look()
         return;
     }
     log::failure(task_.begin(
-        "mmm-alone",
-        [this](int) { mysql::watch_acknowledgements(within(call_, life_of_child), settings_); },
+        name_,
+        [this](int) { work_(within(call_, life_of_child), settings_); },
         [](const Message&) {}));
 }
 

@@ -1,0 +1,34 @@
+// SPDX-FileCopyrightText: mmm-ha contributors
+// SPDX-License-Identifier: GPL-2.0-or-later
+#include "lib/db/commit_counters.h"
+
+#include "lib/base/text.h"
+
+namespace mmm::db {
+
+Result<model::CommitCounters> read_commit_counters(Connection& connection)
+{
+    if (connection.server_version().find("MariaDB") == std::string::npos) {
+        return Error{Errc::unsupported, "only MariaDB counts its replicas' acknowledgements"};
+    }
+    // With GLOBAL the server would add up the status of all sessions, for the same answer.
+    const auto status = connection.query("SHOW STATUS LIKE 'Rpl_semi_sync_master%'");
+    RETURN_IF_ERROR(status);
+    model::CommitCounters counters;
+    for (std::size_t row = 0; row < status->size(); ++row) {
+        const auto& name = status->text(row, "Variable_name");
+        const auto value = parse_number<std::uint64_t>(status->text(row, "Value")).value_or(0);
+        if (name.ends_with("_wait_sessions")) {
+            counters.waiting = static_cast<std::int64_t>(value); // -1 is printed as 2^64 - 1
+        } else if (name.ends_with("_yes_tx")) {
+            counters.acknowledged = value;
+        } else if (name.ends_with("_no_tx")) {
+            counters.unacknowledged = value;
+        } else if (name.ends_with("_get_ack")) {
+            counters.replies = value;
+        }
+    }
+    return counters;
+}
+
+} // namespace mmm::db

@@ -1,0 +1,21 @@
+// SPDX-FileCopyrightText: mmm-ha contributors
+// SPDX-License-Identifier: GPL-2.0-or-later
+// Reads and raises the epoch of the cluster's records (lib/model/term/record_epoch.h).
+#pragma once
+
+#include "lib/base/deadline.h"
+#include "lib/base/result.h"
+#include "lib/model/term/record_epoch.h"
+
+#include <string>
+
+namespace mmm::mysql {
+
+/// Errors: those of Pacemaker's tools.
+Result<bool> are_records_current(const std::string& resource, Deadline deadline);
+
+/// Call this after each change that a promotion must not miss. A failure is logged: the change
+/// itself is in force, and the next one raises the epoch.
+void raise_epoch(const std::string& resource, model::EpochStep step, Deadline deadline);
+
+} // namespace mmm::mysql

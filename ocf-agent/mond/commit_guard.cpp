@@ -1,0 +1,235 @@
+// SPDX-FileCopyrightText: mmm-ha contributors
+// SPDX-License-Identifier: GPL-2.0-or-later
+#include "ocf-agent/mond/commit_guard.h"
+
+#include "lib/base/cat.h"
+#include "lib/base/log.h"
+#include "lib/base/text.h"
+#include "lib/base/wait.h"
+#include "lib/cluster/process_group.h"
+#include "lib/cluster/quorum.h"
+#include "lib/db/commit_counters.h"
+#include "lib/model/writer/killed_commits.h"
+#include "lib/node/agent_state.h"
+#include "lib/node/client_hold.h"
+#include "lib/node/observe.h"
+#include "lib/node/server_connections.h"
+#include "lib/node/site_store.h"
+#include "ocf-agent/mond/daemon_call.h"
+#include "ocf-agent/mysql/memory/record_safety.h"
+#include "ocf-agent/mysql/replication/going_alone.h"
+#include "ocf-agent/mysql/server/server_process.h"
+
+#include <chrono>
+#include <optional>
+#include <utility>
+
+namespace mmm::mond {
+
+namespace {
+
+using model::Unreplicated;
+
+// Clients are held back after two looks and one wait for Corosync.
+constexpr std::chrono::milliseconds commit_look_interval{100};
+constexpr std::chrono::milliseconds corosync_patience{150};
+
+constexpr std::chrono::seconds guard_step_budget{2};
+constexpr std::chrono::seconds hold_renewal{2};
+constexpr std::chrono::seconds pause_after_failed_login{5};
+static_assert(hold_renewal + 3 * guard_step_budget < mysql::hold_lifetime);
+
+/// Whether this node can change the cluster's configuration, as far as Corosync tells.
+class ClusterContact {
+public:
+    explicit ClusterContact(std::string group_name)
+        : group_name_(std::move(group_name))
+    {
+    }
+
+    bool is_there()
+    {
+        const auto answer = ask();
+        if (!answer) {
+            group_.reset();
+            quorum_.reset();
+        }
+        return answer.value_or(false);
+    }
+
+private:
+    Result<bool> ask()
+    {
+        if (!group_ || !quorum_) {
+            auto group = cluster::ProcessGroup::join(group_name_);
+            RETURN_IF_ERROR(group);
+            auto quorum = cluster::Quorum::connect();
+            RETURN_IF_ERROR(quorum);
+            group_.emplace(*std::move(group));
+            quorum_.emplace(*std::move(quorum));
+        }
+        const auto passes = group_->passes_messages(Deadline::after(corosync_patience));
+        return passes && *passes ? quorum_->is_quorate() : passes;
+    }
+
+    std::string group_name_;
+    std::optional<cluster::ProcessGroup> group_;
+    std::optional<cluster::Quorum> quorum_;
+};
+
+class CommitGuard {
+public:
+    CommitGuard(const ocf::Call& call, const mysql::Settings& settings)
+        : call_(call)
+        , settings_(settings)
+        , commits_(mysql::read_agent_state(settings.resource).alone.settled_commits)
+        , contact_(cat("mmm-commits-", call.environment.node, "-", settings.resource))
+    {
+    }
+
+    void run()
+    {
+        while (is_writer() && look_at_server()) {
+            const auto next_look = Deadline::after(commit_look_interval);
+            // By counters that are younger than the finding: the commit may have gone through.
+            is_cut_off_ = is_cut_off_ && commits_.is_at_risk();
+            is_cut_off_ ? hold() : release();
+            compare_with_replicas();
+            is_cut_off_ = commits_.is_at_risk() && !can_record();
+            pause_for(next_look.remaining());
+        }
+        if (renew_hold_at_) {
+            // The kernel may still have answers to send.
+            mysql::end_all_connections(settings_.port);
+            release();
+        }
+        // Else the daemon would start this again and again.
+        while (is_writer() && is_needless_) {
+            pause_for(std::chrono::minutes(1));
+        }
+    }
+
+private:
+    [[nodiscard]] bool is_writer() const
+    {
+        return mysql::read_agent_state(settings_.resource).role.has_lease(call_.environment.node);
+    }
+
+    /// False if there is nothing to guard. Without an answer the last finding stays.
+    bool look_at_server()
+    {
+        if (!server_ && log_in_at_.passed()) {
+            if (auto connection =
+                    mysql::log_in(settings_, {}, Deadline::after(guard_step_budget))) {
+                server_.emplace(*std::move(connection));
+            } else if (mysql::keeps_agent_out(connection.error().code)) {
+                log_in_at_ = Deadline::after(pause_after_failed_login);
+            }
+        }
+        if (!server_) {
+            return mysql::find_server(settings_).has_value();
+        }
+        const auto counters = db::read_commit_counters(*server_);
+        if (!counters) {
+            server_.reset();
+            is_needless_ = counters.error().code == Errc::unsupported;
+            return !is_needless_;
+        }
+        const auto settled = commits_.settled();
+        commits_.look(*counters);
+        if (commits_.settled() != settled) {
+            mysql::update_agent_state(settings_.resource, [this](mysql::AgentState& state) {
+                state.alone.settled_commits = commits_.settled();
+            });
+        }
+        return true;
+    }
+
+    void compare_with_replicas()
+    {
+        if (commits_.unreplicated() == Unreplicated::possibly) {
+            const bool has_copy =
+                contact_.is_there() &&
+                mysql::has_replica_with_all(within(call_, guard_step_budget), settings_);
+            commits_.conclude(has_copy ? Unreplicated::no : Unreplicated::yes);
+        }
+    }
+
+    /// Also makes the record, if one is due.
+    bool can_record()
+    {
+        if (!contact_.is_there()) {
+            return false;
+        }
+        const auto call = within(call_, guard_step_budget);
+        if (commits_.unreplicated() != Unreplicated::yes) {
+            // Each half of a pair can have quorum until one of them is fenced.
+            return !is_cut_off_ || mysql::check_nodes_answer(call).has_value();
+        }
+        const auto is_final = mysql::record_killed_commits(call, settings_);
+        if (is_final && *is_final) {
+            commits_.conclude(Unreplicated::no);
+        }
+        return is_final.has_value();
+    }
+
+    /// Their replicas must get through. From memory: no name service may answer now.
+    [[nodiscard]] std::vector<net::IpAddress> addresses_of_hosts() const
+    {
+        std::vector<net::IpAddress> addresses;
+        const auto& watch = mysql::read_agent_state(settings_.resource).writer_watch;
+        for (const auto& host : split(watch.known_hosts)) {
+            if (const auto address = net::parse_ip_address(host)) {
+                addresses.push_back(*address);
+            }
+        }
+        return addresses;
+    }
+
+    void hold()
+    {
+        if (renew_hold_at_ && !renew_hold_at_->passed()) {
+            return;
+        }
+        const auto held = mysql::hold_clients(
+            settings_.port, addresses_of_hosts(), Deadline::after(guard_step_budget));
+        if (!held) {
+            log::error(
+                cat("could not hold back the clients, so commits that they cancel can be lost: ",
+                    held.error().message));
+        } else if (!renew_hold_at_) {
+            log::warning(
+                "commits wait for a replica, and the cluster does not answer: holding back the "
+                "clients, because MariaDB would confirm a commit that they cancel");
+        }
+        renew_hold_at_ = Deadline::after(hold_renewal);
+    }
+
+    void release()
+    {
+        if (std::exchange(renew_hold_at_, std::nullopt)) {
+            log::failure(
+                mysql::release_clients(settings_.port, Deadline::after(guard_step_budget)));
+            log::notice("the clients are no longer held back");
+        }
+    }
+
+    const ocf::Call& call_;
+    const mysql::Settings& settings_;
+    model::KilledCommits commits_;
+    ClusterContact contact_;
+    std::optional<db::Connection> server_;
+    Deadline log_in_at_ = Deadline::after({});
+    std::optional<Deadline> renew_hold_at_; ///< set during a hold
+    bool is_cut_off_ = false;
+    bool is_needless_ = false; ///< MySQL goes on waiting in spite of a kill
+};
+
+} // namespace
+
+void guard_commits(const ocf::Call& call, const mysql::Settings& settings)
+{
+    CommitGuard(call, settings).run();
+}
+
+} // namespace mmm::mond
