@@ -7,7 +7,7 @@ import re
 import time
 
 from faults.host import switch_on
-from faults.outsider import password
+from faults.outsider import outsider, password
 from faults.scenario import AVAILABLE, BOTH, MYSQL, scenario
 from support.lab_cluster import PROGRAM, LabError
 from support.waiting import patient
@@ -112,6 +112,31 @@ def the_slave_applies_a_long_statement_at_a_failover(scene):
     commits_are_back_in_time(scene, scene.other, "a long statement")
     switch_on(scene, scene.writer_)
     scene.wait_for("the slave to apply the statement", lambda: scene.sql("slave1", "SELECT v FROM app.held") == "1", 90)
+
+
+@scenario(moves=1, longest=30, spoils=True)
+def a_named_channel_outlasts_an_interrupted_applier(scene):
+    """Both the slave's own link and a named one wait for a client's lock at a failover. The agent kills the workers of both, and starts
+    the named one again."""
+    def applier_runs():
+        return "Slave_SQL_Running: Yes" in scene.sql("slave1", "SHOW SLAVE 'erp' STATUS\\G")
+
+    with outsider(scene) as source:
+        source.sql("CREATE USER feed IDENTIFIED BY 'feed'; GRANT replication SLAVE ON *.* TO feed")
+        source.sql("RESET MASTER; CREATE DATABASE erp; CREATE TABLE erp.orders (id INT PRIMARY KEY)")
+        scene.sql("slave1", f"CHANGE MASTER 'erp' TO MASTER_HOST='{source.address()}', MASTER_USER='feed', MASTER_PASSWORD='feed', "
+                            "MASTER_USE_GTID=no; START SLAVE 'erp'")
+        scene.wait_for("the feed", lambda: scene.sql("slave1", "SELECT 1 FROM information_schema.TABLES WHERE TABLE_SCHEMA = 'erp'"))
+        with lock(scene, "slave1", "LOCK TABLES app.writes READ, erp.orders READ"):
+            source.sql("INSERT INTO erp.orders VALUES (1)")
+            scene.writes_for(3)
+            before = scene.lab("logs", "slave1").count("rolling back the transaction being applied")
+            scene.power(scene.writer_, "off")
+            scene.logs("slave1", "rolling back the transaction being applied", before=before)
+        scene.wait_for("the fed row", lambda: scene.sql("slave1", "SELECT id FROM erp.orders") and applier_runs())
+        scene.sql("slave1", "STOP SLAVE 'erp'; RESET SLAVE 'erp' ALL")
+    switch_on(scene, scene.writer_)
+    scene.kept_apart.append("slave1")  # with the feed that no other host has
 
 
 @scenario(moves=1, servers=BOTH, longest=30)

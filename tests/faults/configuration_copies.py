@@ -4,11 +4,8 @@
 import os
 import re
 
+from faults.host import switch_on
 from faults.scenario import BOTH, scenario
-
-REFUSED = "current num_updates is greater than the replacement"
-HEAD_START = 40  # more status updates than a node gets by itself while it joins
-TICKET = "<ticket_state id='padding-{}'/>"
 
 
 def version(scene, node, name):
@@ -25,38 +22,57 @@ def set_epoch_on_disk(scene, node, epoch):
     os.unlink(f"{path}.sig")
 
 
-def add_tickets(tickets):
-    """A shell command. A ticket is one status update on a node that lacks the ticket, and none on the other nodes."""
-    return f'cibadmin --modify --scope status --xml-text "<status><tickets>{tickets}</tickets></status>"'
+def record_of(scene, node):
+    return scene.run_on("slave1", "crm_attribute", "--node", node, "--name", "mmm-writer-mysql", "--query", "--quiet", "--default", "")
 
 
-def add_tickets_singly(scene, node, count):
-    """With priority: Pacemaker bears a frozen daemon for 30 s only."""
-    scene.run_on(node, "nice", "-n", "-15", "sh", "-c", f"for n in $(seq {count}); do {add_tickets(TICKET.format('$n'))}; done")
-
-
-@scenario(moves=1, servers=BOTH, longest=20, timeouts=True, spoils=True)
-def a_former_writer_refuses_the_configuration(scene):
-    """The former writer boots with its own configuration under the cluster's epoch, as after a change in a partition, and counts more
-    status updates than the DC before it has joined. Pacemaker refuses the DC's copy; the agent gets the copy replaced, and follows."""
+@scenario(moves=1, servers=BOTH, longest=20)
+def a_former_writer_brings_an_old_configuration(scene):
+    """The former writer boots with its own configuration under a higher epoch, as after changes in a partition. The cluster's copy wins."""
     former = scene.writer_
     scene.power(former, "off")
     scene.wait(f"writer={scene.other}")
     scene.wait("settled")
-    set_epoch_on_disk(scene, former, version(scene, "slave1", "epoch"))
-    add_tickets_singly(scene, "slave1", HEAD_START)  # so that the DC's copy is the one that counts
-    tickets = version(scene, "slave1", "num_updates") + HEAD_START
-    scene.shell("slave1", add_tickets("".join(TICKET.format(n + 1) for n in range(tickets))))
-    coordinator = scene.run_on("slave1", "crmadmin", "--dc_lookup", "--quiet").split()[0]
-    refusals = scene.lab("logs", former).count(REFUSED)
-    scene.signal(coordinator, "STOP", "pacemaker-based")  # the DC sends its copy only after the tickets
-    try:
-        scene.power(former, "on")
-        scene.wait_for("the DC's offer to join", lambda: coordinator in scene.shell(former, "crmadmin --dc_lookup --timeout 1000 || true"))
-        add_tickets_singly(scene, former, tickets)
-    finally:
-        scene.signal(coordinator, "CONT", "pacemaker-based")
-    scene.logs(former, REFUSED, within=20, before=refusals)
-    scene.wait(f"replicates={former}:{scene.other}", 40)
-    scene.run_on("slave1", "cibadmin", "--delete", "--xpath", "/cib/status/tickets")
+    higher = version(scene, "slave1", "epoch") + 500
+    set_epoch_on_disk(scene, former, higher)
+    scene.power(former, "on")
+    scene.wait(f"replicates={former}:{scene.other}")
     scene.wait_back(former)
+    assert all(version(scene, node, "epoch") < higher for node in scene.nodes)
+
+
+@scenario(moves=range(1, 3), servers=BOTH, longest=120)
+def an_old_configuration_is_pushed_as_the_writer_is_lost(scene):
+    """A whole saved CIB is refused. Its section "configuration" is taken, when the writer can no longer correct it: nobody is promoted
+    on the old records."""
+    scene.shell("slave1", "pcs cluster cib /run/old.xml && sed -i 's/ epoch=\"/ epoch=\"99/' /run/old.xml")
+    scene.move_to(scene.other)
+    assert "older than existing" in scene.shell("slave1", "pcs cluster cib-push /run/old.xml 2>&1 || true")
+    scene.lab("fencing", "8")
+    scene.power(scene.other, "off")
+    scene.run_on("slave1", "pcs", "cluster", "cib-push", "/run/old.xml", "--config")
+    scene.why_says("its promotion is refused", "pushed a saved configuration")
+    scene.lab("fencing", "0")
+    switch_on(scene, scene.other)
+    scene.writes_go_on(120)
+
+
+@scenario(moves=2, longest=20)
+def administrators_edit_the_configuration_across_a_move(scene):
+    """pcs and crmsh push their changes of a copy from before a move, and somebody raises admin_epoch: a failover works afterwards."""
+    scene.shell("slave1", "pcs cluster cib /run/old.xml && cp /run/old.xml /run/new.xml && pcs -f /run/new.xml property set batch-limit=30")
+    scene.move_to(scene.other)
+    scene.run_on("slave1", "pcs", "cluster", "cib-push", "/run/new.xml", "diff-against=/run/old.xml")
+    scene.run_on("slave1", "crm", "configure", "property", "batch-limit=31")
+    scene.run_on("slave1", "crm", "configure", "filter", "sed s/batch-limit=31/batch-limit=32/")
+    assert "batch-limit: 32" in scene.run_on("slave1", "pcs", "property", "config").replace("=", ": ")
+    assert "mmm-epoch" not in scene.shell("slave1", "crm configure verify 2>&1 || true")
+    scene.shell("slave1", "pcs cluster cib /run/new.xml && pcs -f /run/new.xml property unset batch-limit && pcs cluster cib-push /run/new.xml")
+    renewals = scene.lab("logs", scene.other).count("renewing the cluster's records")
+    scene.run_on("slave1", "cibadmin", "--modify", "--xml-text", f'<cib admin_epoch="{version(scene, "slave1", "admin_epoch") + 1}"/>')
+    scene.logs(scene.other, "renewing the cluster's records", before=renewals)
+    scene.writes_for(3)
+    scene.wait_for("the term, with its promise", lambda: "durability=lossless" in record_of(scene, scene.other))
+    scene.power(scene.other, "off")
+    scene.wait(f"writer={scene.writer_}")
+    switch_on(scene, scene.other)

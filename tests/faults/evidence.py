@@ -16,7 +16,7 @@ TIMED_OUT = re.compile(r"Result of \w+ operation for \S+ on \S+: Timed Out")
 CRASHED = re.compile(r"(?:mysql|writer|reader(?::\d+)?)_[a-z]+_\d+\b.*signal (?:4|6|8|11)\b")
 SECTIONS = ("constraints", "resources", "crm_config", "nodes")
 # Records, not settings. mmm-settings rightly stays after a scenario has put back the option file of a running server.
-CHANGING = ("mmm-writer", "mmm-back", "mmm-reason", "mmm-settings", "last-lrm-refresh", "cib-last-written")
+CHANGING = ("mmm-writer", "mmm-back", "mmm-epoch", "mmm-reason", "mmm-settings", "last-lrm-refresh", "cib-last-written")
 
 
 @dataclasses.dataclass
@@ -60,7 +60,7 @@ def elements(root):
     return {(element.tag, *sorted(element.attrib.items())) for element in root.iter()
             if not any(word in element.get("name", "") for word in CHANGING)
             and not element.get("value", "").startswith("online-")
-            and element.tag not in ("nodes", "instance_attributes", "meta_attributes")}
+            and element.tag not in ("nodes", "instance_attributes", "meta_attributes", "cluster_property_set")}
 
 
 def transient_attributes(cluster, member):

@@ -56,7 +56,7 @@ def run(jobs, options, state):
         return []
     in_one_lab = min(turns.IN_ONE_LAB, math.ceil(len(runs) / options.labs))
     with tempfile.TemporaryDirectory(prefix="mmm-faults-") as folder:
-        Plan(runs, options.rate, in_one_lab, options.ledger, state).save(f"{folder}/plan")
+        Plan(runs, options.rate, in_one_lab, options.ledger, state, options.cancel_after).save(f"{folder}/plan")
         journal = Journal(f"{folder}/results")
         step = PyTest(name="faults", tests=("faults/*",), options=(f"--fault-plan={folder}/plan",))
         step.run(Scope(lanes=options.labs, deadline=time.time() + (options.seconds or math.inf)), journal)
@@ -80,6 +80,8 @@ def parse(argv):
     parser.add_argument("--labs", type=int, default=LANES, choices=(1, 2, 3, 4), help="clusters at once (2)")
     parser.add_argument("--rate", type=int, default=RATE, metavar="N",
                         help=f"writes a second ({RATE}); with fewer a small machine has room for more labs")
+    parser.add_argument("--cancel-after", type=int, default=0, metavar="MS",
+                        help="the client behaves like an application with this query time-out (tests/lab/README.md)")
     parser.add_argument("--quick", action="store_true", help="a dozen runs of the most important scenarios")
     parser.add_argument("--record", action="store_true", help="write tests/faults/results.md, and the tables in docs/reliability.md and README.md")
     parser.add_argument("--ledger", default=ledger.PATH, metavar="FILE", help="another one than tests/faults/ledger.tsv, for trials")

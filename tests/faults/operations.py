@@ -202,6 +202,16 @@ def an_old_configuration_is_pushed(scene):
     scene.wait(f"replicates={scene.writer_}:{scene.other}")
 
 
+@scenario(moves=1, servers=BOTH, longest=4)
+def a_move_beside_short_transactions(scene):
+    """A transaction of 50 ms is always open, on servers whose time zone is not that of their hosts: the writer moves."""
+    assert scene.sql(scene.writer_, "SELECT NOW() <> CONVERT_TZ(NOW(), @@time_zone, 'SYSTEM')") == "1"
+    short = "BEGIN; INSERT INTO app.writes (run, seq, server) VALUES (0, 0, 0); DO SLEEP(0.05); COMMIT; " * 600
+    with scene.session(scene.writer_, short), scene.session(scene.writer_, short):
+        scene.writes_for(2)
+        scene.move_to(scene.other)
+
+
 @scenario(moves=0, longest=4)
 def a_move_that_is_refused(scene):
     """A transaction with changes is open for seconds: the move is refused and the writer goes on."""
@@ -209,7 +219,7 @@ def a_move_that_is_refused(scene):
                                       "SELECT SLEEP(30); ROLLBACK"):
         scene.wait_for("a transaction of more than 3 s", lambda: scene.sql(
             scene.writer_, "SELECT COUNT(*) FROM information_schema.INNODB_TRX "
-            "WHERE trx_rows_modified > 0 AND trx_started < NOW() - INTERVAL 3 SECOND") != "0")
+            "WHERE trx_rows_modified > 0 AND trx_started < CONVERT_TZ(NOW(), @@time_zone, 'SYSTEM') - INTERVAL 3 SECOND") != "0")
         told = scene.control("move_role", "writer", scene.other)
         if not told.startswith("ERROR: Can't move role"):
             raise LabError(f"the move was not refused: {told}")

@@ -451,13 +451,13 @@ def start_slave_while_the_writer_is_lost(scene):
     scene.writes_go_on(120)
 
 
-@scenario(moves=range(0, 2), servers=(MYSQL,), longest=120)
+@scenario(moves=range(0, 2), servers=BOTH, longest=120)
 def the_writer_is_shut_down_while_commits_wait(scene):
     """No replica receives, and somebody shuts the writer's server down, which tells the waiting clients that their commits are
     done: the next writer has them."""
     scene.cut_replication(scene.writer_, scene.other, "slave1")
     commits_wait(scene)
-    scene.signal(scene.writer_, "TERM", "mysqld")
+    scene.signal(scene.writer_, "TERM", "mysqld", "mariadbd")
     scene.logs(scene.other, "was shut down outside the cluster", 90)
     scene.heal_replication(scene.writer_)
     scene.wait_back(scene.writer_)

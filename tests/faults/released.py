@@ -9,7 +9,7 @@ from faults.host import switch_on
 from faults.scenario import BOTH, scenario
 from support.stage import REPOSITORY, STAGE
 
-RELEASE = "9624d3a"
+RELEASE = "49ad09e"
 AGENT = "usr/lib/ocf/resource.d/mmm/mysql"
 PROGRAMS = ("usr/sbin", "usr/lib/mmm-ha", "usr/lib/ocf/resource.d/mmm")
 

@@ -53,9 +53,10 @@ class Run:
 class Lane:
     """Runs scenarios in the lab that LAB names, one after the other."""
 
-    def __init__(self, rate):
+    def __init__(self, rate, cancel_ms=0):
         self.name = os.environ["LAB"]
         self._rate = rate
+        self._cancel_ms = cancel_ms
 
     def run(self, scenario, server, seed):
         run = Run(scenario.name, server, seed, time.strftime("%Y-%m-%dT%H:%M:%SZ", time.gmtime()))
@@ -80,7 +81,7 @@ class Lane:
         scene.wait_until_whole()
         before = evidence.state_of(scene)
         try:
-            scene.begin(self._rate)
+            scene.begin(self._rate, self._cancel_ms or scenario.cancel_ms)
             scenario.act(scene)
             self._converge(scene)
         finally:

@@ -32,6 +32,7 @@ class Scenario:
     spoils: bool                # the cluster is of no use afterwards: what other scenarios need is gone
     quick: bool                 # chosen by `tests/run faults --quick`
     keeps_all: bool = False     # no write may be lost, even with durability=available
+    cancel_ms: int = 0          # the client is an application that cancels after so long (`lab write --cancel-after`)
 
     @property
     def about(self):
@@ -56,11 +57,11 @@ def area_of(module):
 
 
 def scenario(moves=0, servers=(MARIADB,), lab=LOSSLESS, longest=60.0, two_by_hand=False, timeouts=False, spoils=False,
-             quick=False, keeps_all=False):
+             quick=False, keeps_all=False, cancel_ms=0):
     """Enters a function into the catalogue, named as it is, with dashes."""
     def enter(act):
         _entered.append(Scenario(act.__name__.replace("_", "-"), act, area_of(act.__module__), moves, servers, lab, longest,
-                                  two_by_hand, timeouts, spoils, quick, keeps_all))
+                                  two_by_hand, timeouts, spoils, quick, keeps_all, cancel_ms))
         return act
     return enter
 

@@ -29,10 +29,10 @@ class Scene(LabCluster):
         self.notes = []
         self.works = []
 
-    def begin(self, rate=RATE):
+    def begin(self, rate=RATE, cancel_ms=0):
         self.writer_, self.other = self.masters()
         self.watch = Watch(f"{self.folder}/watch.jsonl", self.environment())
-        self.run = Writes(self.folder, rate, self.lab_name)
+        self.run = Writes(self.folder, rate, self.lab_name, cancel_ms=cancel_ms)
         self.wait_for("a first acknowledged write", self.run.acknowledged)
 
     def stop(self):

@@ -60,7 +60,7 @@ def autocommit_is_off(scene):
         switch_and_fail_over(scene, "autocommit")
     for node in scene.nodes:
         assert scene.sql(node, "SELECT COUNT(*) FROM information_schema.innodb_trx t JOIN information_schema.processlist p ON p.id = "
-                               "t.trx_mysql_thread_id WHERE p.user LIKE 'mmm%' AND t.trx_started < NOW() - INTERVAL 5 SECOND") == "0", node
+                               "t.trx_mysql_thread_id WHERE p.user LIKE 'mmm%' AND t.trx_started < CONVERT_TZ(NOW(), @@time_zone, 'SYSTEM') - INTERVAL 5 SECOND") == "0", node
 
 
 @scenario(moves=2, servers=BOTH, longest=15)

@@ -1,0 +1,139 @@
+# SPDX-FileCopyrightText: mmm-ha contributors
+# SPDX-License-Identifier: GPL-2.0-or-later
+"""Clients cancel their commits that wait for a replica, and MariaDB answers OK."""
+import contextlib
+import json
+import pathlib
+import subprocess
+
+from faults.host import switch_on
+from faults.outsider import password
+from faults.promise import commits_wait, stays_closed
+from faults.scenario import BOTH, LOSSLESS, MARIADB, scenario
+from faults.scene import FOLDER
+from support.lab_cluster import WRITER_IP
+
+
+@contextlib.contextmanager
+def only_clients_reach(scene, node):
+    """In one step: while one replica is left, no commit waits."""
+    own = scene.address(node)
+    others = ", ".join(scene.address(other) for other in scene.nodes if other != node)
+    scene.on_switch(f"""table bridge island {{ chain cut {{ type filter hook forward priority 0;
+                        ip saddr {own} ip daddr {{ {others} }} drop
+                        ip daddr {own} ip saddr {{ {others} }} drop; }}; }}""")
+    try:
+        yield
+    finally:
+        scene.on_switch("delete table bridge island")
+
+
+def cut_until_fenced(scene):
+    """Fencing takes its time, so that clients have time to cancel."""
+    scene.lab("fencing", "4")
+    with only_clients_reach(scene, scene.writer_):
+        scene.wait(f"writer={scene.other}")
+    scene.lab("fencing", "0")
+    scene.writes_go_on()
+    scene.wait_back(scene.writer_)
+
+
+def histories(scene, *options):
+    return [scene.run_on(node, "mmm_control", "history", "--last", "1", *options) for node in scene.nodes]
+
+
+@scenario(moves=1, servers=BOTH, longest=30, cancel_ms=1000)
+def the_writer_is_cut_off_under_a_cancelling_client(scene):
+    """Only its clients reach the writer, and cancel after a second: they get no OK."""
+    cut_until_fenced(scene)
+
+
+@scenario(moves=1, longest=30)
+def the_writer_is_cut_off_under_a_jdbc_client(scene):
+    """The same with Statement.cancel() of MariaDB's JDBC driver."""
+    scene.sql(scene.writer_, "CREATE OR REPLACE TABLE app.by_jdbc (id INT PRIMARY KEY)")
+    told = pathlib.Path(scene.folder, "confirmed")
+    argv = ["nsenter", f"--net=/run/netns/mmm-lab.{scene.lab_name}.client", "java", "-XX:TieredStopAtLevel=1",
+            "-cp", "/usr/share/java/mariadb-java-client.jar", f"{FOLDER}/Orders.java",
+            f"jdbc:mariadb://{WRITER_IP}/app?connectTimeout=1000&socketTimeout=5000"]
+    environment = {**scene.environment(), "PASSWORD": password(scene, "app")}
+    with told.open("w") as output, \
+            subprocess.Popen(argv, stdout=output, stderr=subprocess.DEVNULL, env=environment) as java:
+        try:
+            scene.wait_for("a commit by JDBC", told.read_text, 60)
+            cut_until_fenced(scene)
+        finally:
+            java.kill()
+    confirmed = set(told.read_text().split())
+    lost = confirmed - set(scene.sql(scene.other, "SELECT id FROM app.by_jdbc").split())
+    scene.note(f"JDBC: {len(confirmed)} confirmed, {len(lost)} lost")
+    assert not lost, lost
+
+
+@scenario(longest=15, lab=(*LOSSLESS, "--param", "lease=21"), cancel_ms=1000, spoils=True)
+def a_short_break_only_holds_the_clients_back(scene):
+    """The writer is cut off for less than Corosync's token: no failover, and the firewall is as it was."""
+    for node in scene.nodes:
+        scene.shell(node, r"sed -i -E 's/^( *token:).*/\1 8000/' /etc/corosync/corosync.conf")
+    scene.run_on("slave1", "corosync-cfgtool", "-R")
+    scene.writes_for(1)
+    with only_clients_reach(scene, scene.writer_):
+        scene.wait_for("the hold", lambda: "mmm_hold" in scene.shell(scene.writer_, "nft list tables"), 3)
+    scene.writes_go_on()
+    assert "mmm_hold" not in scene.shell(scene.writer_, "nft list tables")
+
+
+@scenario(moves=range(0, 2), servers=(MARIADB, "mariadb-10.5"), longest=150, cancel_ms=1000)
+def a_killed_commit_is_confirmed(scene):
+    """No replica hears the writer, and clients cancel. The cluster warns until a replica is back. The second time the
+    writer's host is lost instead: nobody is promoted before it returns."""
+    scene.cut_replication(scene.writer_, scene.other, "slave1")
+    scene.why_says("only one copy")
+    scene.heal_replication(scene.writer_)
+    scene.why_is_silent_on("only one copy")
+    scene.cut_replication(scene.writer_, scene.other, "slave1")
+    scene.why_says("only one copy")
+    scene.power(scene.writer_, "off")
+    scene.why_says("its promotion is refused", "has committed without a replica")
+    stays_closed(scene, scene.other)
+    switch_on(scene, scene.writer_)
+    scene.writes_go_on(120)
+
+
+@scenario(longest=10, cancel_ms=2)
+def cancels_on_a_healthy_cluster(scene):
+    """An impatient client cancels most of its writes while the replicas work: that is no trouble."""
+    scene.writes_for(10)
+    scene.note(scene.sql(scene.writer_, "SHOW STATUS LIKE 'Rpl_semi_sync_master_no_tx'"))
+    scene.note(f"{scene.lab('logs', scene.writer_).count('a commit was killed')} records in this lab")
+    scene.why_is_silent_on("only one copy", 10)
+
+
+@scenario(moves=1, longest=40)
+def a_former_writer_returns_with_a_killed_commit(scene):
+    """A DBA on the cut-off writer kills the waiting commits, over the socket. When the host is back, no history says
+    any more that the failover has lost nothing."""
+    scene.lab("fencing", "6")
+    waiting = "SELECT id FROM information_schema.processlist WHERE state LIKE 'Waiting for semi-sync%'"
+    with only_clients_reach(scene, scene.writer_):
+        session = scene.wait_for("a waiting commit", lambda: scene.sql(scene.writer_, waiting))
+        scene.wait_for("the hold", lambda: "mmm_hold" in scene.shell(scene.writer_, "nft list tables"), 3)
+        scene.sql(scene.writer_, f"KILL QUERY {session}")
+        scene.wait(f"writer={scene.other}")
+    scene.lab("fencing", "0")
+    scene.wait_back(scene.writer_)
+    scene.why_says("is quarantined", "confirmed writes may be lost")
+    scene.wait_for(lambda: f"the corrected history: {histories(scene)}", lambda: all(
+        "came back with committed" in str(json.loads(told)["moves"]) for told in histories(scene, "--json")))
+
+
+@scenario(moves=1, servers=BOTH, longest=30)
+def a_rollback_stands_under_its_failover(scene):
+    """The writer's host is lost with a commit that no replica has, and rolls it back when it returns."""
+    scene.cut_replication(scene.writer_, scene.other, "slave1")
+    commits_wait(scene)
+    scene.power(scene.writer_, "off")
+    scene.wait(f"writer={scene.other}")
+    switch_on(scene, scene.writer_)
+    scene.wait_for(lambda: f"the rollback under the failover: {histories(scene)}", lambda: all(
+        f"-> {scene.other}" in told and f"{scene.writer_} rolled back" in told for told in histories(scene)))
