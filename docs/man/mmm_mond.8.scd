@@ -36,6 +36,10 @@ While the server is writable, *mmm_mond* enforces the writer's lease. Corosync m
 If either is missing for _lease_ seconds, the server is read-only or killed by then. This does not apply in maintenance, to an
 unmanaged resource, or to lost quorum with _no-quorum-policy_ ignore or freeze.
 
+With _durability_ lossless it guards a MariaDB writer, which confirms a waiting commit when its session is killed. It records such
+a commit in the cluster, so that no other host is promoted without it. While commits wait and the cluster does not answer, it holds
+the clients back with the *nft*(8) table _mmm\_hold\_PORT_.
+
 It starts *mmm_broker*, which stays connected to Pacemaker's daemons and answers the agents' questions about node
 attributes. Without *mmm_broker* the agents run Pacemaker's tools.
 
@@ -45,7 +49,8 @@ resets these clients' connections (*ocf_mmm_vip*(7)).
 Twice a second it writes the report from which *mmm_health*(8) answers load balancers. If no monitor operation has checked the
 server for twelve seconds, as in maintenance, *mmm_mond* checks the server itself.
 
-Without *mmm_mond* the cluster still works, but only the next monitor operation finds a failure. Health checks fail after
+Without *mmm_mond* the cluster still works, but only the next monitor operation finds a failure, and nothing guards against
+killed commits. Health checks fail after
 three seconds.
 
 *mmm_mond* exits when its lock file is removed or replaced, and when pacemaker-execd has ended. On the writer it first waits until
