@@ -433,3 +433,15 @@ tests:
             exp_annotations:
               summary: "The newest writes of mysql are on one host only"
               description: "There is no failover until a replica has caught up. mmm_control why says what the replicas lack."
+  - name: somebody has written on the read-only master
+    input_series:
+      - series: 'mmm_host_unchecked_write_timestamp_seconds{resource="mysql",host="m2",instance="m1"}'
+        values: "1700000000"
+    alert_rule_test:
+      - eval_time: 1m
+        alertname: MmmWriteOnReadOnlyMaster
+        exp_alerts:
+          - exp_labels: {severity: warning, resource: mysql, host: m2}
+            exp_annotations:
+              summary: "A write on the read-only master m2 may have undone commits on the writer"
+              description: "mmm_control why names the tables, and mmm_control compare checks them."
