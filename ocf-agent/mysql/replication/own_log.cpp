@@ -447,10 +447,10 @@ model::Transactions unshared_harmless_writes(
     // More are hardly FLUSHes, and clients wait while the log is read.
     constexpr std::uint64_t most_read = 100;
     const auto& facts = *inputs.self.facts;
-    if (facts.family != model::ServerFamily::mysql || !inputs.rules.record) {
+    if (facts.family != model::ServerFamily::mysql) {
         return {};
     }
-    auto known = inputs.rules.record->opened;
+    auto known = inputs.rules.record ? inputs.rules.record->opened : model::Transactions();
     for (const auto& peer : inputs.peers) {
         known = peer.facts ? known.merged_with(peer.facts->executed) : known;
     }
