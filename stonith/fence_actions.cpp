@@ -72,7 +72,7 @@ Result<> wait_until_gone(const Settings& settings, bool was_silent_before, Deadl
         if (in_a_row >= settings.confirmations) {
             return {};
         }
-        if (deadline.remaining() <= between_looks) {
+        if (deadline.remaining() <= between_looks + settings.shortest_probe()) {
             return Error{
                 Errc::timeout,
                 cat("timed out: ",

@@ -57,6 +57,9 @@ struct Settings {
     std::chrono::milliseconds probe_timeout{1000};
     std::int64_t confirmations = 2;           ///< looks in a row that must find the host gone
     std::chrono::milliseconds timeout{50000}; ///< for the whole action
+
+    /// A silence of less than this proves nothing.
+    [[nodiscard]] std::chrono::milliseconds shortest_probe() const { return probe_timeout / 2; }
 };
 
 /// Values with their defaults as settings. Errors: bad_parameter, naming the option and the remedy.

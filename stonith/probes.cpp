@@ -162,6 +162,7 @@ void look_by_network(const Settings& settings, Deadline deadline, Look& look)
     if (by_port) {
         knock.emplace(*address, settings.port);
     }
+    const bool is_cut_short = deadline.remaining() < settings.shortest_probe();
     const auto soon = deadline.within(settings.probe_timeout);
     if (verifies(settings, Way::ping)) {
         look.host.push_back(ping("ping", *address, soon));
@@ -169,7 +170,7 @@ void look_by_network(const Settings& settings, Deadline deadline, Look& look)
     if (knock) {
         look.host.push_back(knock->finding(cat("port ", settings.port), soon));
     }
-    if (deadline.passed()) {
+    if (is_cut_short) {
         for (auto& evidence : look.host) {
             if (evidence.finding == Finding::silent) {
                 evidence = unknown(evidence.way, "no time was left to wait for an answer");

@@ -100,7 +100,7 @@ ask_ping(const ocf::Call& call, const Settings& settings, const AgentState& stat
             log::warning(answered.error().message); // nothing follows from that, so say it
         }
     }
-    return asked && !call.deadline.passed() ? std::optional(false) : std::nullopt;
+    return asked && call.deadline.remaining().count() > 0 ? std::optional(false) : std::nullopt;
 }
 
 CachedNeighbours ask_neighbours(const ocf::Call& call, const AgentState& state)
