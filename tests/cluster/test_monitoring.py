@@ -19,6 +19,8 @@ SNMPD = ("master agentx\nagentXSocket /run/agentx/master\nagentXPerms 0660 0755 
 
 
 class Monitoring(ClusterTest):
+    lab_arguments = ("--durability", "lossless")
+
     def daemon(self, name, *argv):
         """A program in a node or in the client, as long as the test lasts. Its output goes into a file."""
         path = os.path.join(self.folder, f"{name}.log")
