@@ -7,6 +7,7 @@
 #include "lib/model/following/follow_source.h"
 #include "lib/node/site_store.h"
 #include "lib/tools/adapters/catalog_queries.h"
+#include "lib/tools/adapters/dump_questions.h"
 #include "lib/tools/copies/child_program.h"
 #include "lib/tools/copies/program_signals.h"
 #include "mmm-compat/mmm_site/dump_transfer.h"
@@ -226,6 +227,10 @@ Result<> fill_this_host(
             ")"));
     if (wish.dry_run) {
         return {};
+    }
+    // The snapshot checks that too, but only after this host has got the schemas.
+    if (order->locks_tables || seen.source.facts->family == model::ServerFamily::mysql) {
+        RETURN_IF_ERROR(db::outlast_long_statements(*source));
     }
     // A host whose position is empty passes for one without data.
     const auto& theirs = *seen.source.facts;

@@ -52,36 +52,6 @@ Result<SnapshotPosition> read_mariadb_snapshot(Connection& connection)
     return SnapshotPosition{place, *gtids};
 }
 
-/// Even after its time-out, FLUSH TABLES blocks the tables of a running statement until that
-/// statement ends. So it must not be tried behind a long one.
-Result<> outlast_long_statements(Connection& connection)
-{
-    const auto running = ask_until(
-        Deadline::after(std::chrono::seconds(10)),
-        std::chrono::milliseconds(200),
-        [&] {
-            return connection.query(
-                "SELECT ID, USER, TIME FROM information_schema.PROCESSLIST WHERE TIME >= 2 AND "
-                "COMMAND IN ('Query', 'Execute', 'Connect') AND INFO IS NOT NULL AND USER <> "
-                "'system user' AND IFNULL(STATE, '') <> 'User lock' ORDER BY TIME DESC");
-        },
-        [](const Result<Rows>& rows) { return !rows || rows->empty(); });
-    RETURN_IF_ERROR(running);
-    if (running->empty()) {
-        return {};
-    }
-    return Error{
-        Errc::refused,
-        cat("could not lock the source for its snapshot: session ",
-            running->text(0, "ID"),
-            " of ",
-            running->text(0, "USER"),
-            " has run a statement for ",
-            running->text(0, "TIME"),
-            " s, and the lock would block other clients until it ends; wait for that statement or "
-            "kill it, then type the command again")};
-}
-
 /// Needs the global read lock.
 Result<SnapshotPosition>
 read_mysql_snapshot(Connection& connection, const model::ServerSeries& series)
@@ -187,6 +157,34 @@ Result<std::multimap<std::string, std::string>> read_function_definers(Connectio
         schemas.emplace(rows->text(row, "definer"), rows->text(row, "name"));
     }
     return schemas;
+}
+
+Result<> outlast_long_statements(Connection& connection)
+{
+    const auto running = ask_until(
+        Deadline::after(std::chrono::seconds(10)),
+        std::chrono::milliseconds(200),
+        [&] {
+            return connection.query(
+                "SELECT ID, USER, TIME FROM information_schema.PROCESSLIST WHERE TIME >= 2 AND "
+                "COMMAND IN ('Query', 'Execute', 'Connect') AND INFO IS NOT NULL AND USER <> "
+                "'system user' AND IFNULL(STATE, '') <> 'User lock' ORDER BY TIME DESC");
+        },
+        [](const Result<Rows>& rows) { return !rows || rows->empty(); });
+    RETURN_IF_ERROR(running);
+    if (running->empty()) {
+        return {};
+    }
+    return Error{
+        Errc::refused,
+        cat("could not lock the source for its snapshot: session ",
+            running->text(0, "ID"),
+            " of ",
+            running->text(0, "USER"),
+            " has run a statement for ",
+            running->text(0, "TIME"),
+            " s, and the lock would block other clients until it ends; wait for that statement or "
+            "kill it")};
 }
 
 Result<SnapshotPosition> begin_snapshot(Connection& connection, bool keeps_lock)

@@ -40,6 +40,11 @@ struct SnapshotPosition {
     std::string gtids; ///< empty without GTID
 };
 
+/// Even after its time-out, FLUSH TABLES blocks the tables of a running statement until that
+/// statement ends. So it must not be tried behind a long one.
+/// Errors: refused, if such a statement still runs after ten seconds.
+Result<> outlast_long_statements(Connection& connection);
+
 /// Begins a transaction that sees the InnoDB tables as they are at one position. On MySQL writes
 /// wait for that moment. With `keeps_lock` they wait until the connection ends.
 /// Errors: those of a query, also when a long statement is in the way.
