@@ -16,8 +16,10 @@ SNAPSHOT_PARTS = ("own/var/lib", "overlay/var-lib/upper/mmm-ha")
 ADMINISTRATORS_WRITE = "SET @unused = 0 /*!50708 , GLOBAL super_read_only = {} */"
 
 
-def forget_comparisons(scene):
-    """The result "equal" would count as left behind."""
+def compare_after_ring_writes(scene):
+    """That ends the warning. The result "equal" would count as left behind."""
+    scene.control("--strict", "compare")
+    scene.why_is_silent_on("while it was read-only", 10)
     for node in scene.nodes:
         scene.run_on(node, "crm_attribute", "--node", node, "--name", "mmm-compared-mysql", "--delete")
 
@@ -42,9 +44,7 @@ def a_write_on_the_other_master_undoes_a_commit(scene):
     assert "account" in scene.control("compare")
     scene.why_says(scene.other, "while it was read-only", within=1)
     scene.sql(scene.writer_, "UPDATE app.account SET balance = 250, note = 'both'")
-    scene.control("--strict", "compare")
-    scene.why_is_silent_on("while it was read-only", 10)
-    forget_comparisons(scene)
+    compare_after_ring_writes(scene)
 
 
 def copy_disk(scene, node, source, target):

@@ -3,6 +3,7 @@
 """What a closed server writes into its own log: maintenance, temporary tables, the MEMORY tables that a restart emptied.
 It never costs the cluster its writer, nor the host its place."""
 from faults.scenario import AVAILABLE, BOTH, LOSSLESS, scenario
+from faults.silent_losses import compare_after_ring_writes
 
 MIXED = (*LOSSLESS, "--my-cnf", "binlog_format=MIXED")
 FLUSHES = ("FLUSH PRIVILEGES", "FLUSH TABLES", "FLUSH STATUS")
@@ -53,6 +54,8 @@ def rows_of_the_other_master_reach_the_writer_late(scene):
     scene.wait_for("the row on the writer",
                    lambda: scene.sql(scene.writer_, "SELECT COUNT(*) FROM app.imported") == "1")
     assert not scene.notes, "a host was kept apart"
+    scene.why_says("while it was read-only", "app.imported")
+    compare_after_ring_writes(scene)
 
 
 @scenario(moves=1, servers=BOTH, longest=4)

@@ -6,6 +6,7 @@ import contextlib
 from support.lab_cluster import PROGRAM, LabError
 
 from faults.scenario import BOTH, scenario
+from faults.silent_losses import compare_after_ring_writes
 
 
 @contextlib.contextmanager
@@ -26,6 +27,7 @@ def both_are_back(scene):
     scene.wait_back(scene.writer_)
     scene.wait_back(scene.other)
     scene.sql(scene.writer(), "DROP TABLE app.by_hand")
+    compare_after_ring_writes(scene)
 
 
 @scenario(moves=range(0, 3), servers=BOTH, longest=30, two_by_hand=True)
