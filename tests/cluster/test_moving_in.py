@@ -217,6 +217,7 @@ class EveryTypeOfMysql(EveryTypeOfMariadb):
             "SELECT ID FROM information_schema.PROCESSLIST WHERE INFO LIKE 'SELECT SLEEP%' AND TIME >= 2"))
         accepts = self.source("SHOW GLOBAL STATUS LIKE 'Ssl_accepts'")
         self.assert_refuses_early("DO 1", "has run a statement for", f"SELECT COUNT(*) FROM app.own; KILL {session}")
+        self.source("DROP EVENT IF EXISTS app.report")
         self.assertNotEqual(self.source("SHOW GLOBAL STATUS LIKE 'Ssl_accepts'"), accepts, "fill takes the TLS on offer")
 
 

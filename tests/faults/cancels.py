@@ -33,9 +33,9 @@ def cut_until_fenced(scene):
     scene.lab("fencing", "4")
     with only_clients_reach(scene, scene.writer_):
         scene.wait(f"writer={scene.other}")
-    scene.lab("fencing", "0")
     scene.writes_go_on()
     scene.wait_back(scene.writer_)
+    scene.lab("fencing", "0")
 
 
 def histories(scene, *options):
@@ -120,8 +120,8 @@ def a_former_writer_returns_with_a_killed_commit(scene):
         scene.wait_for("the hold", lambda: "mmm_hold" in scene.shell(scene.writer_, "nft list tables"), 3)
         scene.sql(scene.writer_, f"KILL QUERY {session}")
         scene.wait(f"writer={scene.other}")
-    scene.lab("fencing", "0")
     scene.wait_back(scene.writer_)
+    scene.lab("fencing", "0")
     scene.why_says("is quarantined", "confirmed writes may be lost")
     scene.wait_for(lambda: f"the corrected history: {histories(scene)}", lambda: all(
         "came back with committed" in str(json.loads(told)["moves"]) for told in histories(scene, "--json")))

@@ -54,7 +54,8 @@ def rows_of_the_other_master_reach_the_writer_late(scene):
     scene.wait_for("the row on the writer",
                    lambda: scene.sql(scene.writer_, "SELECT COUNT(*) FROM app.imported") == "1")
     assert not scene.notes, "a host was kept apart"
-    scene.why_says("while it was read-only", "app.imported")
+    # The monitor that sees the row arrive renews the warning, so a comparison has to come after that monitor.
+    scene.stays(MONITORS / 2, "the warning", lambda: "app.imported" in scene.control("why"))
     compare_after_ring_writes(scene)
 
 
