@@ -47,7 +47,9 @@ def set_online(lab, deadline):
 
 
 def slow_down_fencing(lab, seconds):
-    node = next((node for name in lab.topology.names if (node := Node(lab, name)).init_pid() is not None), None)
+    running = [node for name in lab.topology.names if (node := Node(lab, name)).init_pid() is not None]
+    # The cluster discards what is changed on a node that is cut off.
+    node = max(running, key=lambda one: one.run(["crm_node", "--quorum"], check=False).stdout.strip() == "1", default=None)
     if node is None or seconds < 0:
         raise LabError("no node runs" if node is None else "the time cannot be negative")
     change = ["--set-parameter", "takes", "--parameter-value", str(seconds)] if seconds else ["--delete-parameter", "takes"]
