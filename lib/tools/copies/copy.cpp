@@ -3,6 +3,7 @@
 #include "lib/tools/copies/copy.h"
 
 #include "lib/base/cat.h"
+#include "lib/base/errno_text.h"
 #include "lib/base/guarded_path.h"
 #include "lib/base/text.h"
 #include "lib/tools/copies/backup_tool.h"
@@ -16,6 +17,9 @@
 #include "lib/tools/copies/steps.h"
 #include "lib/tools/model/copies/data_files.h"
 
+#include <fcntl.h>
+
+#include <cerrno>
 #include <chrono>
 #include <filesystem>
 
@@ -47,8 +51,18 @@ Result<bool> can_note_its_source(const LocalServer& server, CopyWay way)
 /// A server before 10.6 writes no ddl.log, and its tool copies such tables under the lock.
 Result<> check_ddl_during_copy(const LocalServer& server)
 {
-    const auto replaced =
-        model::tables_replaced_during_copy(read_guarded(cat(server.datadir, "/ddl.log")));
+    const auto log = cat(server.datadir, "/ddl.log");
+    if (!open_guarded(log, O_RDONLY).valid() && errno != ENOENT) {
+        const auto cause = errno_text(errno);
+        return Error{
+            Errc::tool_failed,
+            cat("could not read ",
+                log,
+                " to check the copy: ",
+                cause,
+                "; fix that, then try again")};
+    }
+    const auto replaced = model::tables_replaced_during_copy(read_guarded(log));
     if (replaced.empty()) {
         return {};
     }
