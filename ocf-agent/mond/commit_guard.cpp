@@ -17,8 +17,8 @@
 #include "lib/node/site_store.h"
 #include "ocf-agent/mond/daemon_call.h"
 #include "ocf-agent/mysql/memory/record_safety.h"
-#include "ocf-agent/mysql/replication/going_alone.h"
 #include "ocf-agent/mysql/server/server_process.h"
+#include "ocf-agent/mysql/writer/going_alone.h"
 
 #include <chrono>
 #include <optional>

@@ -12,9 +12,9 @@
 #include "ocf-agent/mysql/host/judge.h"
 #include "ocf-agent/mysql/mond_process.h"
 #include "ocf-agent/mysql/monitor_helper.h"
-#include "ocf-agent/mysql/replication/going_alone.h"
 #include "ocf-agent/mysql/server/hung_server.h"
 #include "ocf-agent/mysql/server/server_process.h"
+#include "ocf-agent/mysql/writer/going_alone.h"
 
 #include <sys/stat.h>
 #include <unistd.h>

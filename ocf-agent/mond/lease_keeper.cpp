@@ -9,7 +9,7 @@
 #include "lib/node/observe.h"
 #include "ocf-agent/mond/daemon_call.h"
 #include "ocf-agent/mysql/memory/lease_notes.h"
-#include "ocf-agent/mysql/replication/closing.h"
+#include "ocf-agent/mysql/steps/closing.h"
 
 #include <algorithm>
 #include <string_view>

@@ -10,12 +10,13 @@ mmm_agent(mysql
         host/failed_server.cpp host/judge.cpp host/neighbours.cpp host/power_notes.cpp host/progress.cpp host/promise_watch.cpp
         host/data_doubts.cpp host/login_watch.cpp host/option_watch.cpp host/reach.cpp host/report.cpp host/report_check.cpp host/versions.cpp
         recovery/launch.cpp recovery/roll_back.cpp recovery/slow_start.cpp
-        replication/admission.cpp replication/going_alone.cpp replication/client_locks.cpp replication/closing.cpp replication/decisions.cpp
-        replication/early_turn.cpp replication/fault_point.cpp replication/follow.cpp replication/handover.cpp replication/lost_writer.cpp
-        replication/next_writer.cpp replication/other_site.cpp replication/own_log.cpp replication/plan_runner.cpp replication/promotion.cpp
-        replication/promotion_inputs.cpp replication/put_off.cpp replication/reconcile.cpp replication/ring_pause.cpp
-        replication/salvage.cpp replication/stop_replication.cpp replication/unopened.cpp replication/writers_chores.cpp
-        replication/writers_survey.cpp replication/refusal.cpp
+        steps/client_locks.cpp steps/closing.cpp steps/fault_point.cpp steps/handover.cpp steps/plan_runner.cpp
+        steps/stop_replication.cpp
+        following/admission.cpp following/decisions.cpp following/early_turn.cpp following/follow.cpp following/next_writer.cpp
+        following/other_site.cpp following/own_log.cpp following/reconcile.cpp following/salvage.cpp
+        writer/going_alone.cpp writer/ring_pause.cpp writer/writers_chores.cpp writer/writers_survey.cpp
+        promotion/lost_writer.cpp promotion/promotion.cpp promotion/promotion_inputs.cpp promotion/put_off.cpp promotion/refusal.cpp
+        promotion/unopened.cpp
     LIBRARIES mmm_node)
 file(RELATIVE_PATH MMM_MOND_FROM_AGENT ${MMM_OCF_AGENT_DIR} ${MMM_LIBEXEC_DIR}/mmm_mond)
 target_compile_definitions(ocf_mysql_actions PRIVATE MMM_MOND_FROM_AGENT="${MMM_MOND_FROM_AGENT}")

@@ -13,9 +13,9 @@
 #include "ocf-agent/mysql/actions.h"
 #include "ocf-agent/mysql/host/report.h"
 #include "ocf-agent/mysql/memory/cluster_memory.h"
-#include "ocf-agent/mysql/replication/closing.h"
 #include "ocf-agent/mysql/server/hung_server.h"
 #include "ocf-agent/mysql/server/server_process.h"
+#include "ocf-agent/mysql/steps/closing.h"
 #include "ocf-agent/runtime/open_server.h"
 
 namespace mmm::mysql {

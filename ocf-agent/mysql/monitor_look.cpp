@@ -9,6 +9,9 @@
 #include "lib/node/note_store.h"
 #include "lib/node/observe.h"
 #include "ocf-agent/mysql/actions.h"
+#include "ocf-agent/mysql/following/other_site.h"
+#include "ocf-agent/mysql/following/reconcile.h"
+#include "ocf-agent/mysql/following/salvage.h"
 #include "ocf-agent/mysql/host/judge.h"
 #include "ocf-agent/mysql/host/power_notes.h"
 #include "ocf-agent/mysql/host/promise_watch.h"
@@ -17,11 +20,8 @@
 #include "ocf-agent/mysql/memory/lease_notes.h"
 #include "ocf-agent/mysql/memory/record_safety.h"
 #include "ocf-agent/mysql/memory/recorder.h"
-#include "ocf-agent/mysql/replication/other_site.h"
-#include "ocf-agent/mysql/replication/reconcile.h"
-#include "ocf-agent/mysql/replication/refusal.h"
-#include "ocf-agent/mysql/replication/salvage.h"
-#include "ocf-agent/mysql/replication/writers_chores.h"
+#include "ocf-agent/mysql/promotion/refusal.h"
+#include "ocf-agent/mysql/writer/writers_chores.h"
 #include "ocf-agent/runtime/open_server.h"
 
 #include <chrono>

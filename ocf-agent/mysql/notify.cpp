@@ -11,14 +11,14 @@
 #include "lib/node/server_connections.h"
 #include "lib/node/term_store.h"
 #include "ocf-agent/mysql/actions.h"
+#include "ocf-agent/mysql/following/next_writer.h"
 #include "ocf-agent/mysql/host/power_notes.h"
 #include "ocf-agent/mysql/host/report.h"
 #include "ocf-agent/mysql/memory/cluster_memory.h"
 #include "ocf-agent/mysql/memory/recorder.h"
-#include "ocf-agent/mysql/replication/next_writer.h"
-#include "ocf-agent/mysql/replication/ring_pause.h"
 #include "ocf-agent/mysql/server/budgets.h"
 #include "ocf-agent/mysql/server/server_process.h"
+#include "ocf-agent/mysql/writer/ring_pause.h"
 
 #include <algorithm>
 #include <chrono>

@@ -5,6 +5,8 @@
 #include "lib/model/host/attribute_names.h"
 #include "lib/node/note_store.h"
 #include "ocf-agent/mysql/actions.h"
+#include "ocf-agent/mysql/following/reconcile.h"
+#include "ocf-agent/mysql/following/salvage.h"
 #include "ocf-agent/mysql/host/judge.h"
 #include "ocf-agent/mysql/host/power_notes.h"
 #include "ocf-agent/mysql/host/versions.h"
@@ -14,8 +16,6 @@
 #include "ocf-agent/mysql/recovery/launch.h"
 #include "ocf-agent/mysql/recovery/roll_back.h"
 #include "ocf-agent/mysql/recovery/slow_start.h"
-#include "ocf-agent/mysql/replication/reconcile.h"
-#include "ocf-agent/mysql/replication/salvage.h"
 #include "ocf-agent/mysql/server/check_settings.h"
 #include "ocf-agent/mysql/server/server_process.h"
 

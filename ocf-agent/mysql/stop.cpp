@@ -6,15 +6,15 @@
 #include "lib/node/note_store.h"
 #include "lib/node/observe.h"
 #include "ocf-agent/mysql/actions.h"
+#include "ocf-agent/mysql/following/salvage.h"
 #include "ocf-agent/mysql/host/judge.h"
 #include "ocf-agent/mysql/host/power_notes.h"
 #include "ocf-agent/mysql/memory/cluster_memory.h"
 #include "ocf-agent/mysql/mond_process.h"
-#include "ocf-agent/mysql/replication/closing.h"
-#include "ocf-agent/mysql/replication/salvage.h"
 #include "ocf-agent/mysql/server/budgets.h"
 #include "ocf-agent/mysql/server/hung_server.h"
 #include "ocf-agent/mysql/server/server_process.h"
+#include "ocf-agent/mysql/steps/closing.h"
 #include "ocf-agent/runtime/open_server.h"
 
 #include <algorithm>

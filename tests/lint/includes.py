@@ -70,7 +70,10 @@ ROOMS = {
         "memory": {"server"},
         "host": {"memory", "server"},
         "recovery": {"host", "memory", "server"},
-        "replication": {"host", "memory", "server"},
+        "steps": {"host", "memory", "server"},
+        "following": {"host", "memory", "server", "steps"},
+        "writer": {"following", "host", "memory", "server", "steps"},
+        "promotion": {"following", "host", "memory", "server", "steps", "writer"},
     },
 }
 # C library by the prefix of its headers: the files that may see it.

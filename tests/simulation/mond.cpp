@@ -7,7 +7,7 @@
 #include "lib/base/log.h"
 #include "ocf-agent/mysql/host/judge.h"
 #include "ocf-agent/mysql/mond_process.h"
-#include "ocf-agent/mysql/replication/going_alone.h"
+#include "ocf-agent/mysql/writer/going_alone.h"
 #include "tests/simulation/world.h"
 
 #include <chrono>

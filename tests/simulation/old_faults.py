@@ -15,13 +15,13 @@ PLAN = "lib/model/promotion/catch_up_by_gtid.cpp"
 PROOF = "lib/model/promotion/proof.cpp"
 DECIDE = "lib/model/promotion/decide.cpp"
 PROMOTE = "ocf-agent/mysql/promote.cpp"
-REPLICATION = "ocf-agent/mysql/replication/"
+AGENT = "ocf-agent/mysql/"
 
 OLD_FAULTS = (
     OldFault(
         "failed-promotion-is-followed",
         "the notification after a refused promotion is believed, replicas set themselves apart, and the next try leaves them out",
-        ((REPLICATION + "next_writer.cpp", "if (wait_for_opening(call, writer, Deadline::after(opening_budget))) {",
+        ((AGENT + "following/next_writer.cpp", "if (wait_for_opening(call, writer, Deadline::after(opening_budget))) {",
           "if (!writer.empty()) {"),
          (PLAN, "return record &&\n", "return record && record->writer.empty() &&\n"),
          (PROMOTE, "if (read_agent_state(resource).role.writer != call.environment.node) {", "if (resource.empty()) {"),
@@ -54,7 +54,7 @@ OLD_FAULTS = (
         "opens-before-commits-wait",
         "the first commits of a new writer wait for nobody",
         (("lib/model/promotion/verdict.cpp", "if (view_.self.facts->semi_sync.available) {", "if (view_.self.name.empty()) {"),
-         (REPLICATION + "writers_chores.cpp", "if (model::acknowledgement_is_as_wanted(",
+         (AGENT + "writer/writers_chores.cpp", "if (model::acknowledgement_is_as_wanted(",
           "if (!facts.read_only || model::acknowledgement_is_as_wanted("),
          ("lib/model/writer/writer_plans.cpp", "if (semi_sync.available && !semi_sync.source_enabled) {",
           "if (semi_sync.available && semi_sync.source_enabled && self.name.empty()) {"))),
@@ -78,7 +78,7 @@ OLD_FAULTS = (
     OldFault(
         "missed-notification",
         "a replica that nobody told of the new writer does not ask",
-        ((REPLICATION + "reconcile.cpp", "if (!has_to_look_for_writer(self, state)) {",
+        ((AGENT + "following/reconcile.cpp", "if (!has_to_look_for_writer(self, state)) {",
           "if (has_to_look_for_writer(self, state) || !state.role.writer.empty()) {"),)),
     OldFault(
         "masters-take-turns",
@@ -97,7 +97,7 @@ OLD_FAULTS = (
     OldFault(
         "unread-memory-counts-as-empty",
         "a doubt that the promotion could not read from the cluster is taken for no doubt",
-        ((REPLICATION + "promotion.cpp", "        doubt_those_with_less(most_held, *inputs);",
+        ((AGENT + "promotion/promotion.cpp", "        doubt_those_with_less(most_held, *inputs);",
           "        inputs->unread_memory.clear();\n        doubt_those_with_less(most_held, *inputs);"),)),
     OldFault(
         "nobody-to-ask",

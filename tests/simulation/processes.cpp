@@ -9,11 +9,11 @@
 #include "lib/node/server_connections.h"
 #include "ocf-agent/mysql/host/data_doubts.h"
 #include "ocf-agent/mysql/host/promise_watch.h"
-#include "ocf-agent/mysql/replication/fault_point.h"
 #include "ocf-agent/mysql/server/disk_room.h"
 #include "ocf-agent/mysql/server/hung_server.h"
 #include "ocf-agent/mysql/server/server_log.h"
 #include "ocf-agent/mysql/server/server_process.h"
+#include "ocf-agent/mysql/steps/fault_point.h"
 #include "tests/simulation/world.h"
 
 #include <poll.h>

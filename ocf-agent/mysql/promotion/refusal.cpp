@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
-#include "ocf-agent/mysql/replication/refusal.h"
+#include "ocf-agent/mysql/promotion/refusal.h"
 
 #include "lib/base/cat.h"
 #include "lib/base/log.h"
@@ -8,7 +8,7 @@
 #include "lib/cluster/pacemaker_tools.h"
 #include "lib/model/host/attribute_names.h"
 #include "lib/node/agent_state.h"
-#include "ocf-agent/mysql/replication/promotion.h"
+#include "ocf-agent/mysql/promotion/promotion.h"
 #include "ocf-agent/mysql/server/budgets.h"
 
 #include <algorithm>

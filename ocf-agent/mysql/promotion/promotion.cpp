@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
-#include "ocf-agent/mysql/replication/promotion.h"
+#include "ocf-agent/mysql/promotion/promotion.h"
 
 #include "lib/base/cat.h"
 #include "lib/base/clock.h"
@@ -12,14 +12,14 @@
 #include "lib/node/log_files.h"
 #include "lib/node/note_store.h"
 #include "lib/node/term_store.h"
-#include "ocf-agent/mysql/replication/decisions.h"
-#include "ocf-agent/mysql/replication/going_alone.h"
-#include "ocf-agent/mysql/replication/lost_writer.h"
-#include "ocf-agent/mysql/replication/other_site.h"
-#include "ocf-agent/mysql/replication/own_log.h"
-#include "ocf-agent/mysql/replication/promotion_inputs.h"
-#include "ocf-agent/mysql/replication/writers_survey.h"
+#include "ocf-agent/mysql/following/decisions.h"
+#include "ocf-agent/mysql/following/other_site.h"
+#include "ocf-agent/mysql/following/own_log.h"
+#include "ocf-agent/mysql/promotion/lost_writer.h"
+#include "ocf-agent/mysql/promotion/promotion_inputs.h"
 #include "ocf-agent/mysql/server/budgets.h"
+#include "ocf-agent/mysql/writer/going_alone.h"
+#include "ocf-agent/mysql/writer/writers_survey.h"
 
 #include <algorithm>
 #include <map>

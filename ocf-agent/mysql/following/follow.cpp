@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
-#include "ocf-agent/mysql/replication/follow.h"
+#include "ocf-agent/mysql/following/follow.h"
 
 #include "lib/base/cat.h"
 #include "lib/base/clock.h"
@@ -12,13 +12,13 @@
 #include "lib/node/log_files.h"
 #include "lib/node/observe.h"
 #include "lib/node/term_store.h"
+#include "ocf-agent/mysql/following/decisions.h"
+#include "ocf-agent/mysql/following/own_log.h"
+#include "ocf-agent/mysql/following/salvage.h"
 #include "ocf-agent/mysql/host/power_notes.h"
 #include "ocf-agent/mysql/memory/recorder.h"
-#include "ocf-agent/mysql/replication/decisions.h"
-#include "ocf-agent/mysql/replication/own_log.h"
-#include "ocf-agent/mysql/replication/plan_runner.h"
-#include "ocf-agent/mysql/replication/salvage.h"
 #include "ocf-agent/mysql/server/budgets.h"
+#include "ocf-agent/mysql/steps/plan_runner.h"
 
 #include <algorithm>
 #include <variant>

@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
-#include "ocf-agent/mysql/replication/ring_pause.h"
+#include "ocf-agent/mysql/writer/ring_pause.h"
 
 #include "lib/base/log.h"
 #include "lib/node/agent_state.h"

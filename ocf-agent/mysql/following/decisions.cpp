@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
-#include "ocf-agent/mysql/replication/decisions.h"
+#include "ocf-agent/mysql/following/decisions.h"
 
 #include "lib/base/cat.h"
 #include "lib/base/log.h"
@@ -11,8 +11,8 @@
 #include "lib/node/note_store.h"
 #include "lib/node/observe.h"
 #include "lib/node/term_store.h"
-#include "ocf-agent/mysql/replication/plan_runner.h"
 #include "ocf-agent/mysql/server/budgets.h"
+#include "ocf-agent/mysql/steps/plan_runner.h"
 
 #include <algorithm>
 #include <map>
@@ -229,7 +229,10 @@ Result<model::Decision> decide_follow(
 }
 
 Result<> complete_inputs(
-    const ocf::Call& call, const Settings& settings, db::Server& server, PromotionInputs& inputs)
+    const ocf::Call& call,
+    const Settings& settings,
+    db::Server& server,
+    model::PromotionInputs& inputs)
 {
     if (inputs.self.facts->uses_gtid) {
         return {};
@@ -298,7 +301,7 @@ void add_opening_places(
     model::WriterRecord& record,
     const model::ServerFacts& opened,
     const model::Plan& plan,
-    const PromotionInputs& inputs)
+    const model::PromotionInputs& inputs)
 {
     if (opened.uses_gtid) {
         return;

@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
-#include "ocf-agent/mysql/replication/admission.h"
+#include "ocf-agent/mysql/following/admission.h"
 
 #include "lib/base/cat.h"
 #include "lib/base/wait.h"

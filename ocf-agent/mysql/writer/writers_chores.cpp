@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
-#include "ocf-agent/mysql/replication/writers_chores.h"
+#include "ocf-agent/mysql/writer/writers_chores.h"
 
 #include "lib/base/cat.h"
 #include "lib/base/clock.h"
@@ -12,16 +12,16 @@
 #include "lib/node/note_store.h"
 #include "lib/node/observe.h"
 #include "lib/node/term_store.h"
+#include "ocf-agent/mysql/following/admission.h"
+#include "ocf-agent/mysql/following/decisions.h"
 #include "ocf-agent/mysql/memory/cluster_memory.h"
 #include "ocf-agent/mysql/memory/homecoming.h"
-#include "ocf-agent/mysql/replication/admission.h"
-#include "ocf-agent/mysql/replication/decisions.h"
-#include "ocf-agent/mysql/replication/going_alone.h"
-#include "ocf-agent/mysql/replication/plan_runner.h"
-#include "ocf-agent/mysql/replication/writers_survey.h"
 #include "ocf-agent/mysql/server/budgets.h"
 #include "ocf-agent/mysql/server/link_tls.h"
 #include "ocf-agent/mysql/server/waiting_commits.h"
+#include "ocf-agent/mysql/steps/plan_runner.h"
+#include "ocf-agent/mysql/writer/going_alone.h"
+#include "ocf-agent/mysql/writer/writers_survey.h"
 
 #include <algorithm>
 #include <chrono>

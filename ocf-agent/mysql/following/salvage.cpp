@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
-#include "ocf-agent/mysql/replication/salvage.h"
+#include "ocf-agent/mysql/following/salvage.h"
 
 #include "lib/base/background.h"
 #include "lib/base/cat.h"
@@ -14,9 +14,9 @@
 #include "lib/node/observe.h"
 #include "lib/node/term_store.h"
 #include "ocf-agent/mysql/host/judge.h"
-#include "ocf-agent/mysql/replication/plan_runner.h"
-#include "ocf-agent/mysql/replication/stop_replication.h"
 #include "ocf-agent/mysql/server/budgets.h"
+#include "ocf-agent/mysql/steps/plan_runner.h"
+#include "ocf-agent/mysql/steps/stop_replication.h"
 
 #include <algorithm>
 #include <chrono>

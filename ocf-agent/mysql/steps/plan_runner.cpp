@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
-#include "ocf-agent/mysql/replication/plan_runner.h"
+#include "ocf-agent/mysql/steps/plan_runner.h"
 
 #include "lib/base/cat.h"
 #include "lib/base/log.h"
@@ -10,12 +10,12 @@
 #include "lib/node/log_reader.h"
 #include "lib/node/note_store.h"
 #include "lib/node/observe.h"
-#include "ocf-agent/mysql/replication/client_locks.h"
-#include "ocf-agent/mysql/replication/fault_point.h"
-#include "ocf-agent/mysql/replication/handover.h"
-#include "ocf-agent/mysql/replication/stop_replication.h"
 #include "ocf-agent/mysql/server/link_tls.h"
 #include "ocf-agent/mysql/server/waiting_commits.h"
+#include "ocf-agent/mysql/steps/client_locks.h"
+#include "ocf-agent/mysql/steps/fault_point.h"
+#include "ocf-agent/mysql/steps/handover.h"
+#include "ocf-agent/mysql/steps/stop_replication.h"
 #include "ocf-agent/runtime/open_server.h"
 
 #include <algorithm>

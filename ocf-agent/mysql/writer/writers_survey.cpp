@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
-#include "ocf-agent/mysql/replication/writers_survey.h"
+#include "ocf-agent/mysql/writer/writers_survey.h"
 
 #include "lib/base/cat.h"
 #include "lib/base/clock.h"

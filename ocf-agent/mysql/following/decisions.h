@@ -7,10 +7,10 @@
 
 #include "lib/base/result.h"
 #include "lib/db/server.h"
+#include "lib/model/promotion/decide.h"
 #include "lib/model/writer/host_facts.h"
 #include "lib/model/writer/plan.h"
 #include "lib/node/settings.h"
-#include "ocf-agent/mysql/replication/promotion_inputs.h"
 #include "ocf-agent/runtime/agent.h"
 
 #include <vector>
@@ -30,7 +30,10 @@ Result<model::Decision> decide_follow(
 /// Without GTID, if another host received more than this one: stops this host's replication, and
 /// finds the position in the other host's binary log at which it continues.
 Result<> complete_inputs(
-    const ocf::Call& call, const Settings& settings, db::Server& server, PromotionInputs& inputs);
+    const ocf::Call& call,
+    const Settings& settings,
+    db::Server& server,
+    model::PromotionInputs& inputs);
 
 /// Returns the writer's plan to replicate from the other master.
 model::Plan decide_ring(
@@ -44,6 +47,6 @@ void add_opening_places(
     model::WriterRecord& record,
     const model::ServerFacts& opened,
     const model::Plan& plan,
-    const PromotionInputs& inputs);
+    const model::PromotionInputs& inputs);
 
 } // namespace mmm::mysql

@@ -7,7 +7,7 @@
 #include "lib/model/host/host_progress.h"
 #include "lib/model/writer/plan.h"
 #include "lib/node/settings.h"
-#include "ocf-agent/mysql/replication/put_off.h"
+#include "ocf-agent/mysql/promotion/put_off.h"
 #include "ocf-agent/runtime/agent.h"
 
 #include <string_view>

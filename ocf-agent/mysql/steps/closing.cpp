@@ -1,11 +1,11 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
-#include "ocf-agent/mysql/replication/closing.h"
+#include "ocf-agent/mysql/steps/closing.h"
 
 #include "lib/base/cat.h"
 #include "lib/base/log.h"
 #include "lib/model/writer/writer_plans.h"
-#include "ocf-agent/mysql/replication/plan_runner.h"
+#include "ocf-agent/mysql/steps/plan_runner.h"
 
 #include <utility>
 

@@ -1,13 +1,13 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
-#include "ocf-agent/mysql/replication/unopened.h"
+#include "ocf-agent/mysql/promotion/unopened.h"
 
 #include "lib/base/cat.h"
 #include "lib/base/clock.h"
 #include "lib/base/log.h"
-#include "ocf-agent/mysql/replication/closing.h"
-#include "ocf-agent/mysql/replication/put_off.h"
-#include "ocf-agent/mysql/replication/salvage.h"
+#include "ocf-agent/mysql/following/salvage.h"
+#include "ocf-agent/mysql/promotion/put_off.h"
+#include "ocf-agent/mysql/steps/closing.h"
 
 #include <algorithm>
 

@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
-#include "ocf-agent/mysql/replication/client_locks.h"
+#include "ocf-agent/mysql/steps/client_locks.h"
 
 #include "lib/base/cat.h"
 #include "lib/base/in_parallel.h"

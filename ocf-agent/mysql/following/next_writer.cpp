@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
-#include "ocf-agent/mysql/replication/next_writer.h"
+#include "ocf-agent/mysql/following/next_writer.h"
 
 #include "lib/base/background.h"
 #include "lib/base/cat.h"
@@ -10,14 +10,14 @@
 #include "lib/node/agent_state.h"
 #include "lib/node/observe.h"
 #include "lib/node/term_store.h"
+#include "ocf-agent/mysql/following/early_turn.h"
+#include "ocf-agent/mysql/following/reconcile.h"
+#include "ocf-agent/mysql/following/salvage.h"
 #include "ocf-agent/mysql/host/judge.h"
 #include "ocf-agent/mysql/memory/openings.h"
 #include "ocf-agent/mysql/memory/recorder.h"
-#include "ocf-agent/mysql/replication/early_turn.h"
-#include "ocf-agent/mysql/replication/reconcile.h"
-#include "ocf-agent/mysql/replication/salvage.h"
-#include "ocf-agent/mysql/replication/stop_replication.h"
 #include "ocf-agent/mysql/server/server_process.h"
+#include "ocf-agent/mysql/steps/stop_replication.h"
 
 #include <chrono>
 

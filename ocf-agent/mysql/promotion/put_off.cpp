@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
-#include "ocf-agent/mysql/replication/put_off.h"
+#include "ocf-agent/mysql/promotion/put_off.h"
 
 #include "lib/base/cat.h"
 #include "lib/base/clock.h"
@@ -11,8 +11,8 @@
 #include "lib/model/host/promotion_score.h"
 #include "lib/node/agent_state.h"
 #include "ocf-agent/mysql/host/judge.h"
-#include "ocf-agent/mysql/replication/client_locks.h"
 #include "ocf-agent/mysql/server/budgets.h"
+#include "ocf-agent/mysql/steps/client_locks.h"
 
 #include <algorithm>
 #include <chrono>

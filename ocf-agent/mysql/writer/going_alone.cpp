@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
-#include "ocf-agent/mysql/replication/going_alone.h"
+#include "ocf-agent/mysql/writer/going_alone.h"
 
 #include "lib/base/cat.h"
 #include "lib/base/clock.h"
@@ -13,8 +13,8 @@
 #include "lib/node/term_store.h"
 #include "ocf-agent/mysql/host/report.h"
 #include "ocf-agent/mysql/memory/record_safety.h"
-#include "ocf-agent/mysql/replication/fault_point.h"
 #include "ocf-agent/mysql/server/budgets.h"
+#include "ocf-agent/mysql/steps/fault_point.h"
 
 #include <poll.h>
 

@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
-#include "ocf-agent/mysql/replication/other_site.h"
+#include "ocf-agent/mysql/following/other_site.h"
 
 #include "lib/base/background.h"
 #include "lib/base/cat.h"
@@ -15,8 +15,8 @@
 #include "lib/node/site_store.h"
 #include "lib/node/term_store.h"
 #include "ocf-agent/mysql/host/report.h"
-#include "ocf-agent/mysql/replication/closing.h"
 #include "ocf-agent/mysql/server/budgets.h"
+#include "ocf-agent/mysql/steps/closing.h"
 
 #include <algorithm>
 

@@ -1,12 +1,12 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
-#include "ocf-agent/mysql/replication/early_turn.h"
+#include "ocf-agent/mysql/following/early_turn.h"
 
 #include "lib/base/log.h"
 #include "lib/model/following/follow_by_gtid.h"
 #include "lib/node/observe.h"
-#include "ocf-agent/mysql/replication/client_locks.h"
-#include "ocf-agent/mysql/replication/plan_runner.h"
+#include "ocf-agent/mysql/steps/client_locks.h"
+#include "ocf-agent/mysql/steps/plan_runner.h"
 
 #include <chrono>
 

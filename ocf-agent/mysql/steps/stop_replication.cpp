@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
-#include "ocf-agent/mysql/replication/stop_replication.h"
+#include "ocf-agent/mysql/steps/stop_replication.h"
 
 #include "lib/node/server_connections.h"
 

@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
-#include "ocf-agent/mysql/replication/reconcile.h"
+#include "ocf-agent/mysql/following/reconcile.h"
 
 #include "lib/base/cat.h"
 #include "lib/base/clock.h"
@@ -13,22 +13,22 @@
 #include "lib/node/note_store.h"
 #include "lib/node/observe.h"
 #include "lib/node/term_store.h"
+#include "ocf-agent/mysql/following/admission.h"
+#include "ocf-agent/mysql/following/follow.h"
+#include "ocf-agent/mysql/following/other_site.h"
+#include "ocf-agent/mysql/following/own_log.h"
 #include "ocf-agent/mysql/host/judge.h"
 #include "ocf-agent/mysql/host/power_notes.h"
 #include "ocf-agent/mysql/host/report.h"
 #include "ocf-agent/mysql/memory/cluster_memory.h"
 #include "ocf-agent/mysql/memory/homecoming.h"
 #include "ocf-agent/mysql/memory/recorder.h"
-#include "ocf-agent/mysql/replication/admission.h"
-#include "ocf-agent/mysql/replication/client_locks.h"
-#include "ocf-agent/mysql/replication/follow.h"
-#include "ocf-agent/mysql/replication/other_site.h"
-#include "ocf-agent/mysql/replication/own_log.h"
-#include "ocf-agent/mysql/replication/plan_runner.h"
-#include "ocf-agent/mysql/replication/stop_replication.h"
 #include "ocf-agent/mysql/server/budgets.h"
 #include "ocf-agent/mysql/server/link_tls.h"
 #include "ocf-agent/mysql/server/waiting_commits.h"
+#include "ocf-agent/mysql/steps/client_locks.h"
+#include "ocf-agent/mysql/steps/plan_runner.h"
+#include "ocf-agent/mysql/steps/stop_replication.h"
 
 #include <chrono>
 

@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
-#include "ocf-agent/mysql/replication/lost_writer.h"
+#include "ocf-agent/mysql/promotion/lost_writer.h"
 
 #include "lib/base/cat.h"
 #include "lib/base/log.h"

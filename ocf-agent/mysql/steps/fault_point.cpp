@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
-#include "ocf-agent/mysql/replication/fault_point.h"
+#include "ocf-agent/mysql/steps/fault_point.h"
 
 #include "lib/base/cat.h"
 #include "lib/base/fd.h"
