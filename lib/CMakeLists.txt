@@ -35,9 +35,6 @@ mmm_library(mmm_net
     net/tcp_connection.cpp net/tcp_connections.cpp net/tcp_counters.cpp net/tcp_link.cpp)
 target_link_libraries(mmm_net PUBLIC mmm_icmp PRIVATE PkgConfig::NL)
 
-mmm_library(mmm_tls tls/digest.cpp tls/identity.cpp tls/openssl_error.cpp tls/stream.cpp)
-target_link_libraries(mmm_tls PUBLIC mmm_base PRIVATE PkgConfig::OPENSSL)
-
 mmm_library(mmm_http http/http_server.cpp)
 target_link_libraries(mmm_http PUBLIC mmm_base PRIVATE PkgConfig::MICROHTTPD)
 

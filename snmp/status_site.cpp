@@ -6,7 +6,7 @@
 #include "lib/base/clock.h"
 #include "lib/base/json.h"
 #include "lib/base/text.h"
-#include "lib/cluster/cib_tools.h"
+#include "lib/tools/adapters/cib_tools.h"
 #include "lib/tools/adapters/corosync_tools.h"
 #include "snmp/status_page_files.h"
 #include "snmp/writer_forecast.h"

@@ -6,7 +6,7 @@
 #include "lib/base/clock.h"
 #include "lib/base/replace_file.h"
 #include "lib/base/whole_file.h"
-#include "lib/cluster/cib_tools.h"
+#include "lib/tools/adapters/cib_tools.h"
 #include "lib/tools/adapters/corosync_tools.h"
 #include "lib/tools/adapters/scheduler.h"
 

@@ -4,9 +4,7 @@ mmm_library(mmm_cluster_tools broker_client.cpp broker_message.cpp pacemaker_too
 target_link_libraries(mmm_cluster_tools PUBLIC mmm_base)
 
 mmm_library(mmm_cluster_view
-    cib_change.cpp cib_description.cpp cib_tools.cpp
-    constraint_xml.cpp crm_mon_xml.cpp read_cluster_view.cpp role_preference.cpp
-    temporary_resources.cpp tool_time.cpp xml_document.cpp)
+    cib_description.cpp constraint_xml.cpp crm_mon_xml.cpp read_cluster_view.cpp role_preference.cpp tool_time.cpp xml_document.cpp)
 target_link_libraries(mmm_cluster_view PUBLIC mmm_cluster_tools mmm_model PRIVATE LibXml2::LibXml2)
 
 # For mmm_mond alone.

@@ -1,12 +1,11 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
-// Parses the CIB into a ClusterDescription, and applies changes to a CIB.
+// Parses the CIB into a ClusterDescription.
 #pragma once
 
 #include "lib/base/result.h"
 #include "lib/model/cluster/cluster_view.h"
 #include "lib/model/configuration/cluster_description.h"
-#include "lib/model/configuration/cluster_difference.h"
 
 #include <string>
 #include <string_view>
@@ -20,9 +19,5 @@ Result<model::ClusterDescription> describe_cib(std::string_view xml);
 
 /// Like describe_cib(), but returns the effective configuration (model::in_effect()).
 Result<model::ClusterConfiguration> parse_cib(std::string_view xml);
-
-/// Returns the whole CIB with the difference applied, and nothing else changed.
-/// Errors: malformed_input, conflict when a needed id is already in use.
-Result<std::string> change_cib(std::string_view xml, const model::ClusterDifference& difference);
 
 } // namespace mmm::cluster

@@ -22,6 +22,5 @@ mmm_library(mmm_model
     promotion/obstacles.cpp promotion/proof.cpp promotion/verdict.cpp promotion/witnesses.cpp
     cluster/cluster_fencing.cpp cluster/host_list.cpp cluster/mmm_view.cpp cluster/setting_advice.cpp cluster/watchdog.cpp
     cluster/without_replica.cpp
-    configuration/cluster_commands.cpp configuration/cluster_description.cpp configuration/cluster_difference.cpp
-    configuration/cluster_elements.cpp configuration/configuration_in_effect.cpp)
+    configuration/cluster_description.cpp configuration/configuration_in_effect.cpp)
 target_link_libraries(mmm_model PUBLIC mmm_base)

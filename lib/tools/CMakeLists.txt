@@ -7,7 +7,8 @@ mmm_library(mmm_tools_model
     model/copies/archive_index.cpp model/copies/archive_line.cpp model/copies/backup_set.cpp model/copies/cluster_restore_plan.cpp
     model/copies/copy_position.cpp model/copies/copy_way.cpp model/copies/data_files.cpp model/copies/log_sorter.cpp
     model/copies/logged_transaction.cpp model/copies/replay_course.cpp model/copies/restore_plan.cpp
-    model/copies/transfer_look.cpp model/copies/transfer_state.cpp
+    model/copies/transfer_look.cpp model/copies/transfer_state.cpp model/copies/clone_plan.cpp
+    model/configuration/cluster_commands.cpp model/configuration/cluster_difference.cpp model/configuration/cluster_elements.cpp
     model/control/admin_plan.cpp model/control/cluster_findings.cpp model/control/cut_over.cpp model/control/data_findings.cpp
     model/control/explanation.cpp model/control/forced_promotion.cpp model/control/left_behind.cpp model/control/mode_plan.cpp
     model/control/move_plan.cpp model/control/move_preview.cpp model/control/promise_findings.cpp model/control/prospects.cpp
@@ -30,8 +31,20 @@ target_link_libraries(mmm_tools_model PUBLIC mmm_model)
 
 mmm_library(mmm_tool_adapters
     adapters/backup_times_file.cpp adapters/catalog_queries.cpp adapters/corosync_tools.cpp adapters/dump_questions.cpp
-    adapters/mmm_config_file.cpp adapters/mmm_config_grammar.cpp adapters/scheduler.cpp)
-target_link_libraries(mmm_tool_adapters PUBLIC mmm_tools_model mmm_cluster_view mmm_config mmm_db)
+    adapters/mmm_config_file.cpp adapters/mmm_config_grammar.cpp adapters/scheduler.cpp
+    adapters/cib_change.cpp adapters/cib_tools.cpp adapters/temporary_resources.cpp)
+target_link_libraries(mmm_tool_adapters PUBLIC mmm_tools_model mmm_cluster_view mmm_config mmm_db PRIVATE LibXml2::LibXml2)
+
+mmm_library(mmm_tls adapters/tls/digest.cpp adapters/tls/identity.cpp adapters/tls/openssl_error.cpp adapters/tls/stream.cpp)
+target_link_libraries(mmm_tls PUBLIC mmm_base PRIVATE PkgConfig::OPENSSL)
+
+mmm_library(mmm_setup
+    setup/account_change.cpp setup/application_effects.cpp setup/credentials_file.cpp setup/host_plan.cpp setup/machine_look.cpp
+    setup/server_settings.cpp setup/this_host.cpp)
+target_link_libraries(mmm_setup PUBLIC mmm_tool_adapters)
+
+mmm_library(mmm_compare compare/compared_server.cpp compare/schema_comparison.cpp compare/table_comparison.cpp)
+target_link_libraries(mmm_compare PUBLIC mmm_node mmm_tool_adapters)
 
 mmm_library(mmm_copies
     copies/archive_files.cpp copies/archive_logs.cpp copies/backup_folder.cpp copies/backup_mount.cpp copies/backup_settings.cpp

@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
-mmm_library(mmm_clone_commands clone_command_line.cpp clone_plan.cpp mmm_arguments.cpp run_clone.cpp)
-target_link_libraries(mmm_clone_commands PUBLIC mmm_command mmm_tools_model mmm_cluster_view)
+mmm_library(mmm_clone_commands clone_command_line.cpp mmm_arguments.cpp run_clone.cpp)
+target_link_libraries(mmm_clone_commands PUBLIC mmm_command mmm_tool_adapters)
 
 mmm_program(mmm_clone main.cpp running_cluster.cpp)
 target_link_libraries(mmm_clone PRIVATE mmm_clone_commands)

@@ -4,8 +4,8 @@
 #pragma once
 
 #include "lib/base/result.h"
-#include "lib/cluster/temporary_resources.h"
 #include "lib/model/cluster/cluster_view.h"
+#include "lib/tools/adapters/temporary_resources.h"
 
 #include <chrono>
 #include <map>

@@ -5,7 +5,7 @@
 
 #include "lib/base/result.h"
 #include "lib/command/declaration.h"
-#include "mmm-compat/mmm_clone/clone_plan.h"
+#include "lib/tools/model/copies/clone_plan.h"
 
 #include <string>
 #include <vector>

@@ -3,8 +3,8 @@
 // The cluster that this node belongs to, and the terminal.
 #pragma once
 
-#include "lib/cluster/cib_tools.h"
 #include "lib/cluster/pacemaker_tools.h"
+#include "lib/tools/adapters/cib_tools.h"
 #include "mmm-compat/mmm_clone/clone_cluster.h"
 
 namespace mmm::clone {

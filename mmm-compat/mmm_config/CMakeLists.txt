@@ -1,10 +1,8 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 mmm_library(mmm_config_commands
-    account_change.cpp application_effects.cpp apply.cpp config_command_line.cpp create_description.cpp credentials_file.cpp fencing_devices.cpp
-    host_changes.cpp host_plan.cpp make_cluster.cpp mmm_files.cpp new_description.cpp prepare_host.cpp privilege_table.cpp
-    run_command.cpp server_places.cpp server_settings.cpp this_host.cpp machine_look.cpp prepare_third_vote.cpp time_out_look.cpp)
-target_link_libraries(mmm_config_commands
-    PUBLIC mmm_command mmm_tool_adapters)
+    apply.cpp config_command_line.cpp create_description.cpp fencing_devices.cpp host_changes.cpp make_cluster.cpp mmm_files.cpp
+    new_description.cpp prepare_host.cpp prepare_third_vote.cpp privilege_table.cpp run_command.cpp server_places.cpp time_out_look.cpp)
+target_link_libraries(mmm_config_commands PUBLIC mmm_command mmm_setup)
 
 # The target mmm_config is the library of configuration files.
 mmm_program(mmm_config_program agent_preflight.cpp main.cpp)

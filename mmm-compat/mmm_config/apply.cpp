@@ -7,11 +7,12 @@
 #include "lib/base/text.h"
 #include "lib/cluster/cib_description.h"
 #include "lib/model/server/outside_source.h"
+#include "lib/tools/adapters/cib_tools.h"
 #include "lib/tools/model/mmm_files/mmm_cluster_plan.h"
 #include "lib/tools/model/mmm_files/votes_and_fencing.h"
+#include "lib/tools/setup/machine_look.h"
 #include "mmm-compat/mmm_config/fencing_devices.h"
 #include "mmm-compat/mmm_config/host_changes.h"
-#include "mmm-compat/mmm_config/machine_look.h"
 #include "mmm-compat/mmm_config/time_out_look.h"
 
 #include <algorithm>

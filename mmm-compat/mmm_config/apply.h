@@ -5,10 +5,10 @@
 
 #include "lib/command/command_frame.h"
 #include "lib/model/configuration/cluster_description.h"
+#include "lib/tools/setup/this_host.h"
 #include "mmm-compat/mmm_config/config_cluster.h"
 #include "mmm-compat/mmm_config/mmm_files.h"
 #include "mmm-compat/mmm_config/preflight_look.h"
-#include "mmm-compat/mmm_config/this_host.h"
 
 #include <functional>
 #include <string>

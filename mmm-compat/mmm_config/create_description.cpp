@@ -8,7 +8,7 @@
 #include "lib/tools/adapters/mmm_config_file.h"
 #include "lib/tools/model/mmm_files/mmm_accounts.h"
 #include "lib/tools/model/mmm_files/votes_and_fencing.h"
-#include "mmm-compat/mmm_config/machine_look.h"
+#include "lib/tools/setup/machine_look.h"
 #include "mmm-compat/mmm_config/server_places.h"
 
 namespace mmm::config_tool {

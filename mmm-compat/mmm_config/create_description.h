@@ -3,9 +3,9 @@
 // The command "mmm_config new".
 #pragma once
 
+#include "lib/tools/setup/this_host.h"
 #include "mmm-compat/mmm_config/apply.h"
 #include "mmm-compat/mmm_config/mmm_files.h"
-#include "mmm-compat/mmm_config/this_host.h"
 
 namespace mmm::config_tool {
 

@@ -4,9 +4,10 @@
 
 #include "lib/base/cat.h"
 #include "lib/base/text.h"
+#include "lib/tools/model/configuration/cluster_commands.h"
 #include "lib/tools/model/mmm_files/mmm_cluster_plan.h"
+#include "lib/tools/setup/machine_look.h"
 #include "mmm-compat/mmm_config/fencing_devices.h"
-#include "mmm-compat/mmm_config/machine_look.h"
 
 #include <algorithm>
 

@@ -4,11 +4,11 @@
 #include "lib/base/cat.h"
 #include "lib/base/subprocess.h"
 #include "lib/base/text.h"
-#include "lib/cluster/cib_tools.h"
 #include "lib/cluster/crm_mon_xml.h"
 #include "lib/cluster/pacemaker_tools.h"
 #include "lib/command/command_frame.h"
 #include "lib/net/name_service.h"
+#include "lib/tools/adapters/cib_tools.h"
 #include "mmm-compat/mmm_config/agent_preflight.h"
 #include "mmm-compat/mmm_config/run_command.h"
 

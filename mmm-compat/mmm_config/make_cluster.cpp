@@ -7,8 +7,8 @@
 #include "lib/cluster/cib_description.h"
 #include "lib/model/cluster/watchdog.h"
 #include "lib/tools/model/mmm_files/votes_and_fencing.h"
+#include "lib/tools/setup/machine_look.h"
 #include "mmm-compat/mmm_config/fencing_devices.h"
-#include "mmm-compat/mmm_config/machine_look.h"
 
 #include <algorithm>
 

@@ -6,8 +6,8 @@
 #include "lib/base/text.h"
 #include "lib/model/server/local_changes.h"
 #include "lib/tools/model/mmm_files/votes_and_fencing.h"
-#include "mmm-compat/mmm_config/host_plan.h"
-#include "mmm-compat/mmm_config/machine_look.h"
+#include "lib/tools/setup/host_plan.h"
+#include "lib/tools/setup/machine_look.h"
 #include "mmm-compat/mmm_config/server_places.h"
 
 #include <algorithm>

@@ -3,9 +3,9 @@
 // Makes the host on which it runs ready for the cluster of a description.
 #pragma once
 
+#include "lib/tools/setup/this_host.h"
 #include "mmm-compat/mmm_config/apply.h"
 #include "mmm-compat/mmm_config/preflight_look.h"
-#include "mmm-compat/mmm_config/this_host.h"
 
 namespace mmm::config_tool {
 

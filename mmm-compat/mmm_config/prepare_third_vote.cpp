@@ -4,8 +4,8 @@
 
 #include "lib/base/cat.h"
 #include "lib/tools/model/mmm_files/votes_and_fencing.h"
-#include "mmm-compat/mmm_config/host_plan.h"
-#include "mmm-compat/mmm_config/machine_look.h"
+#include "lib/tools/setup/host_plan.h"
+#include "lib/tools/setup/machine_look.h"
 
 #include <string>
 #include <vector>

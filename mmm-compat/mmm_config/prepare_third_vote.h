@@ -4,9 +4,9 @@
 #pragma once
 
 #include "lib/tools/model/mmm_files/mmm_config.h"
+#include "lib/tools/setup/this_host.h"
 #include "mmm-compat/mmm_config/apply.h"
 #include "mmm-compat/mmm_config/prepare_host.h"
-#include "mmm-compat/mmm_config/this_host.h"
 
 namespace mmm::config_tool {
 

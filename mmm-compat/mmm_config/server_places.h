@@ -4,7 +4,7 @@
 #pragma once
 
 #include "lib/tools/model/mmm_files/mmm_config.h"
-#include "mmm-compat/mmm_config/this_host.h"
+#include "lib/tools/setup/this_host.h"
 
 #include <string>
 #include <string_view>

@@ -5,7 +5,7 @@
 
 #include "lib/model/configuration/cluster_description.h"
 #include "lib/tools/model/mmm_files/mmm_config.h"
-#include "mmm-compat/mmm_config/this_host.h"
+#include "lib/tools/setup/this_host.h"
 
 #include <string>
 #include <vector>

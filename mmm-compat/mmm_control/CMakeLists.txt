@@ -9,9 +9,7 @@ target_link_libraries(mmm_control_commands PUBLIC mmm_command mmm_tool_adapters)
 mmm_program(mmm_control main.cpp agent_servers.cpp live_rehearsal.cpp status.cpp table_probe.cpp)
 target_link_libraries(mmm_control PRIVATE mmm_control_commands mmm_node)
 # What works on this host's own files, or on the servers' rows.
-target_sources(mmm_control PRIVATE
-    bug_report.cpp compare.cpp compared_server.cpp quarantine.cpp report_sources.cpp schema_comparison.cpp stranded_log.cpp
-    table_comparison.cpp table_queries.cpp)
-target_link_libraries(mmm_control PRIVATE mmm_copies)
+target_sources(mmm_control PRIVATE bug_report.cpp compare.cpp quarantine.cpp report_sources.cpp stranded_log.cpp table_queries.cpp)
+target_link_libraries(mmm_control PRIVATE mmm_compare mmm_copies)
 install(TARGETS mmm_control DESTINATION ${CMAKE_INSTALL_SBINDIR})
 mmm_install_completion(mmm_control)

@@ -7,8 +7,8 @@
 #include "lib/base/text.h"
 #include "lib/model/server/outside_source.h"
 #include "lib/node/configured_settings.h"
+#include "lib/tools/compare/schema_comparison.h"
 #include "mmm-compat/mmm_control/login_file.h"
-#include "mmm-compat/mmm_control/schema_comparison.h"
 #include "mmm-compat/mmm_control/watch.h"
 
 #include <algorithm>

@@ -3,10 +3,10 @@
 #include "mmm-compat/mmm_control/status.h"
 
 #include "lib/base/cat.h"
-#include "lib/cluster/cib_tools.h"
 #include "lib/node/configured_settings.h"
 #include "lib/node/observe.h"
 #include "lib/tools/adapters/backup_times_file.h"
+#include "lib/tools/adapters/cib_tools.h"
 #include "lib/tools/adapters/corosync_tools.h"
 #include "lib/tools/adapters/scheduler.h"
 #include "lib/tools/model/monitoring/status_text.h"

@@ -9,7 +9,7 @@
 #include "lib/base/text.h"
 #include "lib/cluster/constraint_xml.h"
 #include "lib/cluster/pacemaker_tools.h"
-#include "lib/cluster/temporary_resources.h"
+#include "lib/tools/adapters/temporary_resources.h"
 #include "lib/tools/copies/cluster_marks.h"
 #include "lib/tools/copies/steps.h"
 #include "lib/tools/model/copies/cluster_restore_plan.h"

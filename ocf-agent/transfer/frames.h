@@ -6,7 +6,7 @@
 
 #include "lib/base/result.h"
 #include "lib/base/state_file.h"
-#include "lib/tls/stream.h"
+#include "lib/tools/adapters/tls/stream.h"
 
 #include <array>
 #include <cstddef>

@@ -4,7 +4,7 @@
 #pragma once
 
 #include "lib/base/result.h"
-#include "lib/tls/stream.h"
+#include "lib/tools/adapters/tls/stream.h"
 #include "lib/tools/copies/local_server.h"
 
 #include <chrono>

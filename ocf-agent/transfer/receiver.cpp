@@ -8,7 +8,7 @@
 #include "lib/net/tcp_link.h"
 #include "lib/node/host_address.h"
 #include "lib/node/observe.h"
-#include "lib/tls/stream.h"
+#include "lib/tools/adapters/tls/stream.h"
 #include "lib/tools/copies/backup_tool.h"
 #include "lib/tools/copies/copy.h"
 #include "lib/tools/copies/data_places.h"

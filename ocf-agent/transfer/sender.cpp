@@ -10,7 +10,7 @@
 #include "lib/node/agent_state.h"
 #include "lib/node/note_store.h"
 #include "lib/node/observe.h"
-#include "lib/tls/stream.h"
+#include "lib/tools/adapters/tls/stream.h"
 #include "lib/tools/copies/copy.h"
 #include "lib/tools/copies/table_inventory.h"
 #include "lib/tools/model/copies/copy_way.h"

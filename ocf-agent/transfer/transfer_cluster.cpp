@@ -7,9 +7,9 @@
 #include "lib/base/log.h"
 #include "lib/base/text.h"
 #include "lib/base/wait.h"
-#include "lib/cluster/cib_tools.h"
-#include "lib/cluster/temporary_resources.h"
 #include "lib/model/host/admin_order.h"
+#include "lib/tools/adapters/cib_tools.h"
+#include "lib/tools/adapters/temporary_resources.h"
 
 #include <chrono>
 #include <utility>

@@ -93,5 +93,5 @@ BREAKS = (
           (("lib/tools/model/copies/cluster_restore_plan.cpp", "mark.empty() || contains(marks, mark)", "true"),)),
     Break("clone-over-the-writer", "A clone does not replace the writer's data.",
           "mmm_clone_test.",
-          (never("mmm-compat/mmm_clone/clone_plan.cpp", "host->promoted"),)),
+          (never("lib/tools/model/copies/clone_plan.cpp", "host->promoted"),)),
 )

@@ -6,9 +6,10 @@
 #include "lib/cluster/crm_mon_xml.h"
 #include "lib/cluster/tool_time.h"
 #include "lib/model/cluster/host_list.h"
-#include "lib/model/configuration/cluster_difference.h"
+#include "lib/tools/adapters/cib_tools.h"
 #include "lib/tools/adapters/corosync_tools.h"
 #include "lib/tools/adapters/scheduler.h"
+#include "lib/tools/model/configuration/cluster_difference.h"
 #include "tests/fuzz/fuzz_input.h"
 
 namespace {

@@ -4,6 +4,7 @@
 // printable line, and what nobody objects to becomes a cluster without odd characters in it.
 #include "lib/base/cat.h"
 #include "lib/tools/adapters/mmm_config_file.h"
+#include "lib/tools/model/configuration/cluster_commands.h"
 #include "lib/tools/model/mmm_files/mmm_accounts.h"
 #include "lib/tools/model/mmm_files/mmm_cluster_plan.h"
 #include "tests/fuzz/fuzz_input.h"

@@ -6,9 +6,9 @@ This keeps the decisions free of I/O, the core free of the tools, and each C lib
 """
 import re
 
-ADAPTERS = {f"lib/{name}/" for name in ("config", "db", "cluster", "net", "tls", "http")}
+ADAPTERS = {f"lib/{name}/" for name in ("config", "db", "cluster", "net", "http")}
 CORE = {"lib/base/", "lib/model/", *ADAPTERS, "lib/node/"}
-TOOLS = {f"lib/tools/{name}/" for name in ("model", "adapters", "copies", "replace")}
+TOOLS = {f"lib/tools/{name}/" for name in ("model", "adapters", "compare", "copies", "replace", "setup")}
 AGENT = {*CORE, "lib/command/", "ocf-agent/runtime/"}
 COMMAND = {*CORE, *TOOLS, "lib/command/"}
 # Each folder, and the other folders that it may include.
@@ -20,7 +20,7 @@ FOLDERS = {
     "lib/node/": CORE,
     "lib/tools/model/": {"lib/base/", "lib/model/"},
     "lib/tools/adapters/": {"lib/base/", "lib/model/", *ADAPTERS, "lib/tools/model/"},
-    "lib/tools/copies/": {*CORE, "lib/tools/model/", "lib/tools/adapters/"},
+    **{f"lib/tools/{name}/": {*CORE, "lib/tools/model/", "lib/tools/adapters/"} for name in ("compare", "copies", "setup")},
     "lib/tools/replace/": {*CORE, *TOOLS},
     **{f"ocf-agent/{name}/": AGENT for name in ("runtime", "mysql", "vip", "health", "broker")},
     "ocf-agent/mond/": {*AGENT, "ocf-agent/mysql/"},
@@ -56,6 +56,7 @@ ROOMS = {
     },
     "lib/tools/model/": {
         "copies": set(),
+        "configuration": set(),
         "mmm_files": set(),
         "report": set(),
         "stranded": set(),
@@ -81,12 +82,12 @@ LIBRARIES = {
     r"qb/": r"ocf-agent/mond/event_loop\.cpp",
     r"mysql": r"lib/db/(.*\.cpp|client_library\.h)",
     r"errmsg\.h|mysqld_error\.h": r"lib/db/.*\.cpp",
-    r"libxml/": r"lib/cluster/.*\.cpp",
+    r"libxml/": r"lib/(cluster/.*|tools/adapters/(cib_change|temporary_resources))\.cpp",
     r"crm/": r"lib/cluster/pacemaker_daemons\.cpp",
     r"corosync/": r"lib/cluster/(process_group|quorum)\.cpp",
     r"netlink/": r"lib/net/(.*\.cpp|netlink_parts\.h)",
     r"net-snmp/": r"snmp/.*\.cpp",
-    r"openssl/": r"lib/tls/.*\.cpp",
+    r"openssl/": r"lib/tools/adapters/tls/.*\.cpp",
     r"microhttpd\.h": r"lib/http/.*\.cpp",
     r"CLI/": r"lib/command/parser\.cpp",
 }

@@ -1,7 +1,6 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
-// A cluster's configuration as plain values: resources, constraints, properties. It can be written
-// as pcs commands, as crmsh commands, or as CIB XML. Pure.
+// A cluster's configuration as plain values: resources, constraints, properties. Pure.
 #pragma once
 
 #include <string>
@@ -124,23 +123,5 @@ const std::string& constrained_resource(const ConstraintSpec& constraint);
 /// What the constraint says, in one line and without its id, so that two constraints of the same
 /// meaning have the same text.
 std::string describe(const ConstraintSpec& constraint);
-
-/// The command syntax of pcs. 0.12 accepts the syntax of 0.11 with warnings; 0.11 rejects that of
-/// 0.12.
-enum class PcsForms { of_0_11, of_0_12 };
-
-/// Chooses the syntax from the output of `pcs --version`. Defaults to that of 0.11.
-PcsForms pcs_forms(std::string_view version);
-
-/// Returns shell commands, one per line, that configure a cluster that lacks these resources.
-std::string pcs_commands(const ClusterDescription& description, PcsForms forms = PcsForms::of_0_11);
-
-/// Lines for "crm configure".
-std::string crmsh_commands(const ClusterDescription& description);
-
-/// Return the CIB XML of one resource, of one constraint, and of the whole configuration section.
-std::string cib_element(const ResourceSpec& resource);
-std::string cib_element(const ConstraintSpec& constraint);
-std::string cib_configuration(const ClusterDescription& description);
 
 } // namespace mmm::model

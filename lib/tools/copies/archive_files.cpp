@@ -5,7 +5,7 @@
 #include "lib/base/cat.h"
 #include "lib/base/random_word.h"
 #include "lib/base/text.h"
-#include "lib/tls/digest.h"
+#include "lib/tools/adapters/tls/digest.h"
 #include "lib/tools/copies/steps.h"
 #include "lib/tools/copies/stored_stream.h"
 

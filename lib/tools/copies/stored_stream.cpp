@@ -3,7 +3,7 @@
 #include "lib/tools/copies/stored_stream.h"
 
 #include "lib/base/cat.h"
-#include "lib/tls/digest.h"
+#include "lib/tools/adapters/tls/digest.h"
 #include "lib/tools/copies/file_moves.h"
 
 #include <unistd.h>

@@ -2,6 +2,8 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "lib/base/cat.h"
 #include "lib/cluster/cib_description.h"
+#include "lib/tools/adapters/cib_tools.h"
+#include "lib/tools/model/configuration/cluster_commands.h"
 #include "tests/unit/cluster/captured.h"
 
 #include <gmock/gmock.h>

@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
-#include "mmm-compat/mmm_clone/clone_plan.h"
+#include "lib/tools/model/copies/clone_plan.h"
 #include "tests/unit/mmm_clone/looks.h"
 #include "tests/unit/model/cluster/a_cluster.h"
 

@@ -3,7 +3,7 @@
 // What the hosts of the example cluster say before a transfer.
 #pragma once
 
-#include "mmm-compat/mmm_clone/clone_plan.h"
+#include "lib/tools/model/copies/clone_plan.h"
 
 namespace mmm::clone {
 

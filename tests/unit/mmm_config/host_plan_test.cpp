@@ -1,8 +1,8 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "lib/base/text.h"
-#include "mmm-compat/mmm_config/host_plan.h"
-#include "mmm-compat/mmm_config/server_settings.h"
+#include "lib/tools/setup/host_plan.h"
+#include "lib/tools/setup/server_settings.h"
 #include "tests/unit/mmm_config/a_description.h"
 
 #include <gmock/gmock.h>

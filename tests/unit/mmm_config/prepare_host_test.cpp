@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
-#include "mmm-compat/mmm_config/host_plan.h"
+#include "lib/tools/setup/host_plan.h"
 #include "mmm-compat/mmm_config/prepare_host.h"
 #include "mmm-compat/mmm_config/server_places.h"
 #include "tests/unit/mmm_config/a_description.h"

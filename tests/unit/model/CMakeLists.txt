@@ -49,6 +49,3 @@ mmm_unit_test(model_promotion_test
 mmm_unit_test(model_cluster_test
     SOURCES cluster/host_list_test.cpp cluster/mmm_view_test.cpp cluster/setting_advice_test.cpp
     LIBRARIES mmm_model)
-mmm_unit_test(model_configuration_test
-    SOURCES configuration/cluster_description_test.cpp configuration/cluster_difference_test.cpp
-    LIBRARIES mmm_tools_model)

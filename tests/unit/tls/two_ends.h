@@ -3,7 +3,7 @@
 // Both ends of one TLS connection within a test.
 #pragma once
 
-#include "lib/tls/stream.h"
+#include "lib/tools/adapters/tls/stream.h"
 
 #include <sys/socket.h>
 

@@ -3,6 +3,9 @@ mmm_unit_test(model_mmm_files_test
     SOURCES model/mmm_files/mmm_cluster_plan_test.cpp
     ALONE model/mmm_files/mmm_config_test.cpp
     LIBRARIES mmm_tools_model)
+mmm_unit_test(model_configuration_test
+    SOURCES model/configuration/cluster_description_test.cpp model/configuration/cluster_difference_test.cpp
+    LIBRARIES mmm_tools_model)
 mmm_unit_test(model_control_test
     SOURCES model/control/admin_plan_test.cpp model/control/explanation_test.cpp model/control/forced_move_test.cpp
         model/control/forced_promotion_test.cpp model/control/mode_plan_test.cpp model/control/move_preview_test.cpp
@@ -27,8 +30,9 @@ mmm_unit_test(model_monitoring_test
     ALONE model/monitoring/cluster_snapshot_test.cpp model/monitoring/mib_values_test.cpp model/monitoring/status_view_test.cpp
     LIBRARIES mmm_tools_model)
 mmm_unit_test(tool_adapters_test
-    SOURCES adapters/mmm_config_file_test.cpp adapters/scheduler_test.cpp
-    LIBRARIES mmm_tool_adapters)
+    SOURCES adapters/mmm_config_file_test.cpp adapters/scheduler_test.cpp adapters/cib_tools_test.cpp
+        adapters/temporary_resources_test.cpp adapters/tls/stream_test.cpp
+    LIBRARIES mmm_tool_adapters mmm_tls Threads::Threads)
 target_compile_definitions(tool_adapters_test PRIVATE MMM_TEST_DATA="${PROJECT_SOURCE_DIR}/tests/data")
 mmm_unit_test(copies_test
     SOURCES copies/backup_settings_test.cpp copies/half_exchange_test.cpp copies/mmm_arguments_test.cpp copies/server_files_test.cpp

@@ -1,0 +1,271 @@
+// SPDX-FileCopyrightText: mmm-ha contributors
+// SPDX-License-Identifier: GPL-2.0-or-later
+#include "lib/tools/compare/schema_comparison.h"
+
+#include "lib/base/cat.h"
+#include "lib/model/server/privileges.h"
+#include "lib/tools/adapters/catalog_queries.h"
+#include "lib/tools/adapters/dump_questions.h"
+#include "lib/tools/compare/table_comparison.h"
+
+#include <algorithm>
+#include <map>
+#include <set>
+
+namespace mmm::control {
+namespace {
+
+using model::SchemaObject;
+
+class SchemaComparison {
+public:
+    SchemaComparison(
+        ComparedServer& reference,
+        std::vector<ComparedHost>& hosts,
+        const std::vector<std::string>& patterns,
+        const CompareMonitor& monitor)
+        : reference_(reference)
+        , hosts_(hosts)
+        , patterns_(patterns)
+        , unused_patterns_(patterns)
+        , monitor_(monitor)
+    {
+        const bool is_uniform = std::ranges::all_of(
+            hosts, [&](const ComparedHost& host) { return has_same_version(host); });
+        json_ = is_uniform && db::has_json_sizes(reference.rows) ? model::JsonChecksum::typed
+                                                                 : model::JsonChecksum::text;
+    }
+
+    Result<> run()
+    {
+        const auto own = db::read_schemas(reference_.rows);
+        RETURN_IF_ERROR(own);
+        std::set<std::string> schemas(own->begin(), own->end());
+        for (auto& host : hosts_) {
+            const auto theirs = db::read_schemas(host.server.rows);
+            if (theirs) {
+                schemas.insert(theirs->begin(), theirs->end());
+            } else {
+                give_up(host, theirs.error());
+            }
+        }
+        for (const auto& schema : schemas) {
+            const bool is_wanted = patterns_.empty() ||
+                                   std::ranges::any_of(patterns_, [&](const std::string& pattern) {
+                                       return cat(pattern, ".").starts_with(cat(schema, "."));
+                                   });
+            if (is_wanted) {
+                compare_schema(schema);
+            } else {
+                std::ranges::for_each(
+                    hosts_, [](ComparedHost& host) { host.found.covers_crash = false; });
+            }
+        }
+        if (!unused_patterns_.empty() && std::ranges::none_of(hosts_, &ComparedHost::has_ended)) {
+            return Error{
+                Errc::bad_parameter,
+                cat("the account sees no schema or table ",
+                    join(unused_patterns_, ", "),
+                    "; check the spelling, and the account's privileges")};
+        }
+        return {};
+    }
+
+private:
+    [[nodiscard]] bool has_same_version(const ComparedHost& host) const
+    {
+        return model::series_of_version(host.server.rows.server_version()) ==
+               model::series_of_version(reference_.rows.server_version());
+    }
+
+    static void give_up(ComparedHost& host, const Error& error)
+    {
+        host.has_ended = true;
+        host.found.covers_crash = false;
+        host.found.omissions.push_back(
+            {std::nullopt,
+             cat(host.found.equal.empty() ? "" : "the remaining tables: ", error.message)});
+    }
+
+    bool selects(const SchemaObject& object)
+    {
+        std::erase_if(unused_patterns_, [&](const std::string& pattern) {
+            return model::is_selected({pattern}, object.name);
+        });
+        return model::is_selected(patterns_, object.name);
+    }
+
+    void compare_schema(const std::string& schema)
+    {
+        monitor_.tell(cat(schema, ": definitions"));
+        const auto catalog = db::read_catalog(reference_.rows, schema);
+        // For each table, the hosts that have the same columns.
+        std::map<model::TableName, std::vector<ComparedHost*>> readers;
+        for (auto& host : hosts_) {
+            if (host.has_ended) {
+                continue;
+            }
+            const auto tables =
+                catalog ? compare_catalogs(host, schema, *catalog) : catalog.error();
+            if (!tables) {
+                give_up(host, tables.error());
+            }
+            for (const auto& name : tables.value_or({})) {
+                readers[name].push_back(&host);
+            }
+        }
+        for (const auto& [name, hosts] : readers) {
+            compare_rows(catalog->tables.at(name), hosts);
+        }
+    }
+
+    /// A definition counts as different if the reference had the same one before the host caught
+    /// up and afterwards. Returns the tables whose rows can be compared.
+    Result<std::vector<model::TableName>>
+    compare_catalogs(ComparedHost& host, const std::string& schema, const model::Catalog& wanted)
+    {
+        RETURN_IF_ERROR(let_catch_up(reference_, host.server, monitor_));
+        const auto own = db::read_catalog(host.server.rows, schema);
+        RETURN_IF_ERROR(own);
+        const auto differences = model::compare_definitions(wanted, *own, has_same_version(host));
+        const auto again =
+            differences.empty() ? Result(wanted) : db::read_catalog(reference_.rows, schema);
+        RETURN_IF_ERROR(again);
+        const auto changed = model::compare_definitions(wanted, *again, true);
+
+        for (const auto& [object, what] : differences) {
+            const bool is_on_both =
+                wanted.objects.contains(object) && own->objects.contains(object);
+            if (!selects(object)) {
+                continue;
+            }
+            if (changed.contains(object) || (!is_on_both && !stays_one_sided(host, object))) {
+                host.found.omissions.push_back(
+                    {object, "its definition was changed during the comparison"});
+            } else if (reference_.missing_privileges != host.server.missing_privileges) {
+                host.found.omissions.push_back(
+                    {object, "the account sees other parts of it on the two servers"});
+            } else {
+                host.found.differences.push_back({object, what});
+            }
+        }
+        return sort_tables(host.found, wanted, *own, differences);
+    }
+
+    /// An application may create a table and drop it again at any time, even between two looks.
+    bool stays_one_sided(ComparedHost& host, const SchemaObject& object)
+    {
+        if (object.kind != "table" || host.server.is_apart) {
+            return true;
+        }
+        const auto has_table = [&](ComparedServer& server) {
+            return server.rows.query(cat("SHOW CREATE TABLE ", model::sql_name(object.name)))
+                .has_value();
+        };
+        constexpr int looks = 3;
+        for (int look = 0; look < looks; ++look) {
+            const bool before = has_table(reference_);
+            if (!let_catch_up(reference_, host.server, monitor_) ||
+                has_table(host.server) == before || has_table(reference_) != before) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    std::vector<model::TableName> sort_tables(
+        model::HostComparison& found,
+        const model::Catalog& wanted,
+        const model::Catalog& own,
+        const std::map<SchemaObject, std::string>& differences)
+    {
+        std::vector<model::TableName> readable;
+        for (const auto& [object, definition] : wanted.objects) {
+            const auto table =
+                object.kind == "table" ? wanted.tables.find(object.name) : wanted.tables.end();
+            const bool has_rows = table != wanted.tables.end() && table->second.has_own_rows();
+            const auto theirs = own.tables.find(object.name);
+            if (!selects(object)) {
+                found.covers_crash =
+                    found.covers_crash && !(has_rows && table->second.lacks_transactions());
+            } else if (
+                has_rows && theirs != own.tables.end() &&
+                theirs->second.columns == table->second.columns &&
+                (!differences.contains(object) || theirs->second.key == table->second.key)) {
+                readable.push_back(object.name);
+            } else if (!differences.contains(object) && has_rows) {
+                found.omissions.push_back(
+                    {object, "its columns are generated differently on the two servers"});
+            } else if (!differences.contains(object)) {
+                found.equal.insert(object.to_text());
+            }
+        }
+        return readable;
+    }
+
+    void compare_rows(const model::StoredTable& table, std::vector<ComparedHost*> hosts)
+    {
+        std::vector<TableOutcome> outcomes;
+        for (auto* host : hosts) {
+            if (!host->has_ended && monitor_.is_interrupted()) {
+                give_up(*host, Error{Errc::refused, "the comparison was interrupted"});
+            }
+        }
+        std::erase_if(hosts, [](const ComparedHost* host) { return host->has_ended; });
+        outcomes.reserve(hosts.size());
+        for (auto* host : hosts) {
+            outcomes.push_back({&host->server});
+        }
+        compare_table(reference_, table, json_, monitor_, outcomes);
+        for (std::size_t i = 0; i < hosts.size(); ++i) {
+            note_outcome(*hosts[i], table, outcomes[i]);
+        }
+    }
+
+    static void
+    note_outcome(ComparedHost& host, const model::StoredTable& table, TableOutcome& outcome)
+    {
+        const SchemaObject object{table.name};
+        auto& found = host.found;
+        if (outcome.omission.empty() && table.versioning == model::Versioning::by_transaction) {
+            outcome.omission = "its history has transaction ids, which are each server's own";
+        }
+        if (!outcome.runs.empty() || !outcome.difference.empty()) {
+            found.differences.push_back({object, outcome.difference, std::move(outcome.runs)});
+        }
+        if (!outcome.omission.empty()) {
+            found.omissions.push_back({object, outcome.omission});
+            found.covers_crash = found.covers_crash && !table.lacks_transactions();
+        }
+        found.rows += outcome.rows;
+        if (outcome.end) {
+            give_up(host, *outcome.end);
+        } else if (outcome.omission.empty()) {
+            ++found.tables;
+            if (std::ranges::count(found.differences, object, &model::DataDifference::object) ==
+                0) {
+                found.equal.insert(object.to_text());
+            }
+        }
+    }
+
+    ComparedServer& reference_;
+    std::vector<ComparedHost>& hosts_;
+    const std::vector<std::string>& patterns_;
+    std::vector<std::string> unused_patterns_;
+    const CompareMonitor& monitor_;
+    model::JsonChecksum json_ = model::JsonChecksum::text;
+};
+
+} // namespace
+
+Result<> compare_schemas(
+    ComparedServer& reference,
+    std::vector<ComparedHost>& hosts,
+    const std::vector<std::string>& patterns,
+    const CompareMonitor& monitor)
+{
+    return SchemaComparison(reference, hosts, patterns, monitor).run();
+}
+
+} // namespace mmm::control

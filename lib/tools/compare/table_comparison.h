@@ -1,0 +1,41 @@
+// SPDX-FileCopyrightText: mmm-ha contributors
+// SPDX-License-Identifier: GPL-2.0-or-later
+// Compares the rows of one table, while clients write. It writes nothing.
+//
+// All servers compute the checksum of a range of keys at the same time. A range with different
+// checksums is divided until single rows are left. Such a row may just be on its way to the
+// replica. So the row is locked on the reference, for a second at most, until the replica has
+// caught up. Only a row that still differs then is reported.
+#pragma once
+
+#include "lib/base/result.h"
+#include "lib/tools/compare/compared_server.h"
+#include "lib/tools/model/compare/row_differences.h"
+
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <vector>
+
+namespace mmm::control {
+
+/// One host's side of a table.
+struct TableOutcome {
+    ComparedServer* host = nullptr;
+    std::vector<model::RowRun> runs = {};
+    std::string difference = {}; ///< what the runs do not show
+    std::string omission = {};   ///< why rows were not compared
+    /// Set if nothing more can be compared on this host.
+    std::optional<Error> end = std::nullopt;
+    std::uint64_t rows = 0;
+};
+
+/// Fills in the outcomes, whose hosts all have the reference's columns.
+void compare_table(
+    ComparedServer& reference,
+    const model::StoredTable& table,
+    model::JsonChecksum json,
+    const CompareMonitor& monitor,
+    std::vector<TableOutcome>& outcomes);
+
+} // namespace mmm::control

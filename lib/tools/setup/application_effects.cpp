@@ -1,0 +1,104 @@
+// SPDX-FileCopyrightText: mmm-ha contributors
+// SPDX-License-Identifier: GPL-2.0-or-later
+#include "lib/tools/setup/application_effects.h"
+
+#include "lib/base/cat.h"
+#include "lib/base/text.h"
+
+#include <algorithm>
+#include <array>
+
+namespace mmm::config_tool {
+
+namespace {
+
+struct SettingEffect {
+    std::string_view variable;
+    std::string_view effect;
+};
+
+/// The other settings concern replication alone.
+constexpr auto setting_effects = std::to_array<SettingEffect>({
+    {"read_only", "the application cannot write until the cluster has promoted this host"},
+    {"bind_address",
+     "the server accepts connections on all addresses of the host, unless a firewall blocks them"},
+    {"log_bin",
+     "the binary log needs disk space, and CREATE FUNCTION and CREATE TRIGGER need SUPER unless "
+     "log_bin_trust_function_creators is set"},
+    {"binlog_format",
+     "a replica is slow with tables that have no primary key, and tools that read the binary log "
+     "get rows"},
+    {"sync_binlog", "each commit waits for the disk"},
+    {"innodb_flush_log_at_trx_commit", "each commit waits for the disk"},
+    {"gtid_mode", "a source or replica without GTIDs cannot replicate with this server"},
+    {"enforce_gtid_consistency",
+     "the server refuses transactions that change InnoDB and MyISAM tables, and before 8.0.21 "
+     "CREATE TABLE ... SELECT"},
+    {"gtid_strict_mode", "replication from a source whose GTIDs are out of order stops"},
+    {"skip_slave_start", "the server's present replication does not start by itself"},
+    {"skip_replica_start", "the server's present replication does not start by itself"},
+    {"auto_increment_increment",
+     "generated keys leave gaps, and a column's range is used up sooner"},
+});
+
+std::string_view value_in(const ServerInUse& server, std::string_view name)
+{
+    const auto found = server.variables.find(name);
+    return found == server.variables.end() ? std::string_view() : found->second;
+}
+
+/// An address or a pattern of addresses has digits and signs only, or a colon.
+bool is_host_name(std::string_view host)
+{
+    return host != "localhost" && host.find(':') == std::string_view::npos &&
+           host.find_first_not_of("0123456789.%_/") != std::string_view::npos;
+}
+
+bool changes_value(std::string_view variable, std::string_view now, std::string_view wanted)
+{
+    if (variable == "bind_address") {
+        return !now.empty() && now != "*" && now != "0.0.0.0" && now != "::";
+    }
+    if (variable == "log_bin" || wanted.empty() ||
+        ((now == "ON" || now == "OFF") && parse_boolean(wanted))) {
+        return now == "OFF" ? parse_boolean(wanted).value_or(true)
+                            : !parse_boolean(wanted).value_or(true);
+    }
+    return now != wanted;
+}
+
+} // namespace
+
+std::vector<std::string> accounts_with_host_names(const ServerInUse& server)
+{
+    const auto own = to_lower(value_in(server, "hostname"));
+    auto accounts = server.accounts;
+    std::erase_if(accounts, [&](const std::string& account) {
+        const auto at = account.rfind("'@'");
+        const auto host =
+            at == std::string::npos ? "" : to_lower(trim(account.substr(at + 3), "'"));
+        const bool is_of_installation =
+            host == own && (account.starts_with("'root'@") || account.starts_with("''@"));
+        return !is_host_name(host) || is_of_installation;
+    });
+    return value_in(server, "skip_name_resolve") == "ON" ? std::vector<std::string>() : accounts;
+}
+
+std::vector<std::string>
+effects_on_application(const ServerInUse& server, std::string_view settings)
+{
+    std::vector<std::string> lines;
+    for (const auto& line : split(server.has_own_schemas ? settings : "", "\n")) {
+        const auto words = split(line, " =");
+        const auto* const found =
+            words.empty() ? setting_effects.end()
+                          : std::ranges::find(setting_effects, words[0], &SettingEffect::variable);
+        if (found != setting_effects.end() && server.variables.contains(words[0]) &&
+            changes_value(words[0], value_in(server, words[0]), words.size() > 1 ? words[1] : "")) {
+            lines.push_back(cat(line, ": ", found->effect));
+        }
+    }
+    return lines;
+}
+
+} // namespace mmm::config_tool

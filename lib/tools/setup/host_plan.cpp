@@ -1,0 +1,349 @@
+// SPDX-FileCopyrightText: mmm-ha contributors
+// SPDX-License-Identifier: GPL-2.0-or-later
+#include "lib/tools/setup/host_plan.h"
+
+#include "lib/base/cat.h"
+#include "lib/base/text.h"
+#include "lib/config/option_file.h"
+#include "lib/model/server/account_statements.h"
+#include "lib/model/server/local_changes.h"
+#include "lib/tools/setup/credentials_file.h"
+
+#include <algorithm>
+#include <iterator>
+
+namespace mmm::config_tool {
+
+namespace {
+
+using model::MmmAccount;
+
+struct HostAccounts {
+    MmmAccount agent;
+    MmmAccount replication;
+};
+
+Result<HostAccounts> accounts_of(const model::MmmConfig& config)
+{
+    const auto found = model::mmm_accounts(config);
+    if (!found.errors.empty()) {
+        return Error{Errc::bad_parameter, join(found.errors, "; ")};
+    }
+    if (found.accounts.size() != 2) {
+        return Error{
+            Errc::bad_parameter,
+            "agent_user and replication_user are the same account; replicas need fewer privileges "
+            "than the agent, so use two different accounts"};
+    }
+    return HostAccounts{found.accounts[0], found.accounts[1]};
+}
+
+/// As the file of passwords has it now.
+std::optional<std::string> present_password(const HostSituation& situation, const std::string& user)
+{
+    const auto groups = config::parse_option_file(situation.credentials).value_or({});
+    const auto group = groups.find(user);
+    return group == groups.end() || !group->second.contains("password")
+               ? std::nullopt
+               : std::optional(group->second.at("password"));
+}
+
+/// Accounts that let their users in only get privileges: MySQL 5.7 may not know the plugin that
+/// would come with a password, and its hosts still log in here.
+Result<std::optional<HostStep>> step_for_accounts(
+    const model::MmmConfig& config, const HostAccounts& accounts, const HostSituation& situation)
+{
+    const std::vector<std::string> users{accounts.agent.user, accounts.replication.user};
+    const model::AccountNames names{
+        .agent = users[0], .replication = users[1], .network = network_of(config)};
+    RETURN_IF_ERROR(model::account_statements(situation.series, names));
+    std::vector<WantedAccount> wanted;
+    for (const auto& name : wanted_accounts(config).value_or({})) {
+        const bool is_agent = name.starts_with(cat("'", users[0], "'@"));
+        const auto& account = is_agent ? accounts.agent : accounts.replication;
+        const auto old = present_password(situation, account.user);
+        const bool is_right = old == account.password && (situation.lets_agent_in || !is_agent) &&
+                              !situation.has_outdated_login;
+        wanted.push_back(
+            {name, account.password, contains(situation.accounts, name), is_right, old});
+    }
+    const auto grants = model::privilege_statements(situation.series, names);
+    if (!std::ranges::all_of(
+            wanted, [](const WantedAccount& one) { return one.exists && one.is_right; })) {
+        return std::optional<HostStep>(
+            MakeAccounts{users, plan_account_change(situation.series, wanted, grants)});
+    }
+    if (!situation.lacks_privileges) {
+        return std::optional<HostStep>();
+    }
+    return std::optional<HostStep>(
+        GrantPrivileges{users, model::on_this_server_only(situation.series, grants)});
+}
+
+/// All hosts must agree, since each may become the writer. So the description decides, not the
+/// accounts of one host.
+Result<bool> skips_name_resolve(const model::MmmConfig& config, const HostSituation& situation)
+{
+    if (config.top.given("skip_name_resolve")) {
+        return parse_boolean(config.top.text("skip_name_resolve")).value_or(true);
+    }
+    constexpr std::size_t shown = 10;
+    auto accounts = accounts_with_host_names(situation.server);
+    const auto count = accounts.size();
+    if (count == 0 || situation.settings.find("\nskip_name_resolve\n") != std::string::npos) {
+        return true;
+    }
+    accounts.resize(std::min(count, shown));
+    return Error{
+        Errc::refused,
+        cat("with skip_name_resolve these accounts could not log in any more: ",
+            join(accounts, ", "),
+            count > shown ? cat(" and ", count - shown, " more") : "",
+            ". Nothing was changed. To keep the accounts, add the line \"skip_name_resolve off\" "
+            "at the top of cluster.conf "
+            "on all hosts; to do without them, \"skip_name_resolve on\"")};
+}
+
+/// A number that somebody has given to the server stays; a new server has 1, or 0.
+std::uint64_t server_id_of(const HostSituation& situation, std::size_t place)
+{
+    return situation.server_id > 1 ? situation.server_id : place;
+}
+
+PlaceInCluster place_of(const model::MmmConfig& config, const HostSituation& situation)
+{
+    PlaceInCluster place;
+    place.masters = 0;
+    place.has_source = !config.top.text("source").empty();
+    place.uses_gtid = config.top.text("gtid_mode") != "off";
+    const auto first_id =
+        parse_number<std::uint64_t>(config.top.text("first_server_id")).value_or(1);
+    for (std::size_t i = 0; i < config.hosts.size(); ++i) {
+        const auto& host = config.hosts[i];
+        const bool is_master = host.text("mode") == "master";
+        place.masters += is_master ? 1 : 0;
+        if (host.name() == situation.name) {
+            place.server_id = server_id_of(situation, first_id + i);
+            place.master = is_master ? std::optional(place.masters) : std::nullopt;
+        }
+    }
+    place.syncs_relay_log = config.top.given("sync_relay_log")
+                                ? parse_boolean(config.top.text("sync_relay_log")).value_or(false)
+                                : syncs_relay_log(situation.settings);
+    return place;
+}
+
+std::string password_of_replica(const model::ServerSeries& series, const std::string& password)
+{
+    const bool says_source = series.family == model::ServerFamily::mysql && series.major >= 8;
+    return says_source
+               ? cat("STOP REPLICA IO_THREAD;\nCHANGE REPLICATION SOURCE TO SOURCE_PASSWORD = ",
+                     model::sql_string(password),
+                     ";\nSTART REPLICA IO_THREAD;\n")
+               : cat("STOP SLAVE;\nCHANGE MASTER TO MASTER_PASSWORD = ",
+                     model::sql_string(password),
+                     ";\nSTART SLAVE;\n");
+}
+
+struct Description {
+    std::string operator()(const MakeAccounts& step) const
+    {
+        return cat("make the accounts ", join(step.users, " and "), ", without binary logging");
+    }
+
+    std::string operator()(const EndExpiry& step) const
+    {
+        return cat("exempt ", join(step.accounts, ", "), " from default_password_lifetime");
+    }
+
+    std::string operator()(const GrantPrivileges& step) const
+    {
+        return cat(
+            "grant ",
+            join(step.users, " and "),
+            " the privileges they lack, without binary logging");
+    }
+
+    std::string operator()(const LoadClone&) const
+    {
+        return "load the plugin clone, which mmm_clone and mmm_backup need";
+    }
+
+    std::string operator()(const LetLogExpire&) const
+    {
+        return "let the binary log expire from now on, though nobody replicates from this slave";
+    }
+
+    std::string operator()(const WriteSettings& step) const
+    {
+        return cat(
+            "write the server's settings into ",
+            step.path,
+            step.restarted_by_cluster ? "; they take effect when the cluster has restarted the "
+                                        "server (mmm_control restart)"
+                                      : "");
+    }
+
+    std::string operator()(const WritePasswords& step) const
+    {
+        return cat("write the accounts' passwords into ", step.path, ", for root only");
+    }
+
+    std::string operator()(const RestartServer& step) const
+    {
+        return cat("restart ", step.unit, ", so that the settings take effect");
+    }
+
+    std::string operator()(const TellReplica&) const
+    {
+        return "make replication log in with the new password";
+    }
+
+    std::string operator()(const DisableUnits& step) const
+    {
+        return cat("leave the server's start to the cluster: disable ", join(step.units, " "));
+    }
+
+    std::string operator()(const MaskUnit& step) const
+    {
+        return cat(
+            "mask ",
+            step.unit,
+            " if the setup check passes, so that systemctl starts no server outside the cluster");
+    }
+
+    std::string operator()(const MachineStep& step) const { return step.what; }
+
+    std::string operator()(const LeaveSampleCluster&) const
+    {
+        return "remove the distribution's example cluster";
+    }
+
+    std::string operator()(const SetClusterPassword&) const
+    {
+        return "set the password of the user hacluster, with which pcs logs in to this host";
+    }
+};
+
+} // namespace
+
+std::string describe(const HostStep& step)
+{
+    return std::visit(Description{}, step);
+}
+
+std::string network_of(const model::MmmConfig& config)
+{
+    std::vector<std::string> common;
+    for (const auto& host : config.hosts) {
+        auto parts = split(host.text("ip"), ".");
+        if (parts.size() != 4) {
+            return "%";
+        }
+        parts.pop_back();
+        if (common.empty()) {
+            common = parts;
+        }
+        const auto differ = std::ranges::mismatch(common, parts).in1;
+        common.erase(differ, common.end());
+        if (common.empty()) {
+            return "%";
+        }
+    }
+    return common.empty() ? "%" : cat(join(common, "."), ".%");
+}
+
+Result<std::vector<std::string>> wanted_accounts(const model::MmmConfig& config)
+{
+    const auto accounts = accounts_of(config);
+    RETURN_IF_ERROR(accounts);
+    const auto network = network_of(config);
+    return std::vector<std::string>{
+        cat("'", accounts->agent.user, "'@'localhost'"),
+        cat("'", accounts->agent.user, "'@'", network, "'"),
+        cat("'", accounts->replication.user, "'@'", network, "'")};
+}
+
+Result<std::string> agent_login(const model::MmmConfig& config)
+{
+    const auto accounts = accounts_of(config);
+    RETURN_IF_ERROR(accounts);
+    auto text = credentials_text({accounts->agent});
+    text.replace(0, text.find('\n'), cat("[client]\nuser = ", accounts->agent.user));
+    return text;
+}
+
+Result<std::vector<HostStep>>
+plan_host(const model::MmmConfig& config, const HostSituation& situation)
+{
+    const auto accounts = accounts_of(config);
+    RETURN_IF_ERROR(accounts);
+    std::vector<HostStep> steps;
+    const auto passwords = credentials_text({accounts->agent, accounts->replication});
+    auto for_accounts = step_for_accounts(config, *accounts, situation);
+    RETURN_IF_ERROR(for_accounts);
+    if (*for_accounts) {
+        steps.push_back(std::move(**for_accounts));
+    }
+    if (situation.credentials != passwords) {
+        // At once: the agent is locked out until the file has the account's password.
+        steps.emplace_back(WritePasswords{passwords_path, passwords});
+        if (situation.replicates) {
+            steps.emplace_back(TellReplica{
+                cat("SET autocommit = 1;\nSET sql_mode = '';\n",
+                    password_of_replica(situation.series, accounts->replication.password))});
+        }
+    }
+    if (const auto& expiring = situation.expiring_accounts; !expiring.empty()) {
+        steps.emplace_back(EndExpiry{
+            expiring,
+            model::on_this_server_only(
+                situation.series,
+                cat("ALTER USER ", join(expiring, ", "), " PASSWORD EXPIRE NEVER;\n"))});
+    }
+    const auto skips_names = skips_name_resolve(config, situation);
+    RETURN_IF_ERROR(skips_names);
+    const auto logs = log_names(situation.logs, situation.replicates || situation.unit.empty());
+    auto place = place_of(config, situation);
+    place.skips_name_resolve = *skips_names;
+    const auto settings = settings_text(situation.series, place, logs);
+    const auto& option_file = situation.option_file_without_settings;
+    const bool restarts =
+        (situation.settings != settings || !option_file.empty()) && !situation.unit.empty();
+    if (situation.settings != settings) {
+        steps.emplace_back(WriteSettings{situation.settings_path, settings, !restarts});
+        if (!restarts && would_keep_log_for_ever(situation.series, place)) {
+            steps.emplace_back(LetLogExpire{});
+        }
+    }
+    if (!option_file.empty()) {
+        // Appended, so that the file keeps its mode and label. Not the whole folder: other files
+        // may lie there unread.
+        steps.emplace_back(MachineStep{
+            cat("include ", situation.settings_path, " at the end of ", option_file),
+            {"tee", "--append", option_file},
+            cat("\n!include ", situation.settings_path, "\n")});
+    }
+    if (restarts) {
+        steps.emplace_back(RestartServer{situation.unit});
+    } else if (situation.lacks_clone) {
+        steps.emplace_back(LoadClone{model::load_clone_statements(situation.series)});
+    }
+    if (!situation.enabled_units.empty()) {
+        steps.emplace_back(DisableUnits{situation.enabled_units});
+    }
+    if (situation.has_sample_cluster) {
+        steps.emplace_back(LeaveSampleCluster{});
+    }
+    steps.insert(steps.end(), situation.machine_steps.begin(), situation.machine_steps.end());
+    if (config.top.given("cluster_password") &&
+        (!situation.has_cluster || situation.is_hacluster_locked)) {
+        steps.emplace_back(SetClusterPassword{config.top.text("cluster_password")});
+    }
+    if (!situation.unit_to_mask.empty()) {
+        steps.emplace_back(MaskUnit{situation.unit_to_mask});
+    }
+    return steps;
+}
+
+} // namespace mmm::config_tool

@@ -1,0 +1,160 @@
+// SPDX-FileCopyrightText: mmm-ha contributors
+// SPDX-License-Identifier: GPL-2.0-or-later
+// What has to be done on a host before its database server can be one of the cluster. Pure.
+#pragma once
+
+#include "lib/base/result.h"
+#include "lib/model/server/privileges.h"
+#include "lib/tools/model/mmm_files/mmm_accounts.h"
+#include "lib/tools/model/mmm_files/mmm_config.h"
+#include "lib/tools/setup/account_change.h"
+#include "lib/tools/setup/application_effects.h"
+#include "lib/tools/setup/machine_look.h"
+#include "lib/tools/setup/server_settings.h"
+
+#include <cstdint>
+#include <string>
+#include <variant>
+#include <vector>
+
+namespace mmm::config_tool {
+
+/// Where the agent reads its passwords.
+constexpr const char* passwords_path = "/etc/mmm-ha/credentials.cnf";
+
+/// What is there already.
+struct HostSituation {
+    std::string name; ///< in the description
+    model::ServerSeries series;
+    std::uint64_t server_id = 0;
+    /// systemd's unit of the server; empty when somebody else runs it.
+    std::string unit;
+    std::vector<std::string> enabled_units; ///< that start the server by themselves
+    std::string settings_path;
+    std::string settings;
+    std::string credentials;
+    /// "'slave'@'192.168.0.%'" of those that the cluster needs.
+    std::vector<std::string> accounts;
+    bool lets_agent_in = false; ///< with the password of the description
+    /// One of these accounts lacks a privilege, as after an upgrade of the server.
+    bool lacks_privileges = false;
+    /// One of these accounts logs in by a plugin that this series does not load by itself.
+    bool has_outdated_login = false;
+    bool lacks_clone = false; ///< the server offers the plugin, and has not loaded it
+    PresentLogs logs = {};
+    bool replicates = false;
+    /// The distribution's example of a cluster, of this host alone, is configured.
+    bool has_sample_cluster = false;
+    /// The host is in a cluster already, so pcs got to it.
+    bool has_cluster = false;
+    /// The option file, if it does not include `settings_path`; else empty.
+    std::string option_file_without_settings = {};
+    /// The server's unit, unless that is masked or the site's own; else empty.
+    std::string unit_to_mask = {};
+    std::vector<MachineStep> machine_steps = {};
+    ServerInUse server = {};
+    /// Those of `accounts` whose passwords expire by the server's default.
+    std::vector<std::string> expiring_accounts = {};
+    /// Nobody has given the user hacluster a password, as on a cluster that pcs has not made.
+    bool is_hacluster_locked = false;
+    /// A host of the description on which the cluster runs already; asked on a host outside a
+    /// cluster.
+    std::string running_member = {};
+};
+
+struct MakeAccounts {
+    std::vector<std::string> users;
+    AccountChange change;
+};
+
+struct EndExpiry {
+    std::vector<std::string> accounts;
+    std::string statements;
+};
+
+struct GrantPrivileges {
+    std::vector<std::string> users;
+    std::string statements;
+};
+
+struct LoadClone {
+    std::string statements;
+};
+
+/// For a server that is not restarted with its new settings.
+struct LetLogExpire {
+    std::string statements = "SET GLOBAL slave_connections_needed_for_purge = 0;\n";
+};
+
+struct WriteSettings {
+    std::string path;
+    std::string text;
+    bool restarted_by_cluster = false; ///< nobody restarts the server now
+};
+
+struct WritePasswords {
+    std::string path;
+    std::string text;
+};
+
+struct RestartServer {
+    std::string unit;
+};
+
+/// Replicas log in with the password that they were told with their source.
+struct TellReplica {
+    std::string statements;
+};
+
+struct DisableUnits {
+    std::vector<std::string> units;
+};
+
+/// Comes after the preflight: until that passes, the operator may have to restart the server.
+struct MaskUnit {
+    std::string unit;
+};
+
+struct LeaveSampleCluster {};
+
+struct SetClusterPassword {
+    std::string password;
+};
+
+using HostStep = std::variant<
+    MakeAccounts,
+    EndExpiry,
+    GrantPrivileges,
+    LoadClone,
+    LetLogExpire,
+    WriteSettings,
+    WritePasswords,
+    RestartServer,
+    TellReplica,
+    DisableUnits,
+    MaskUnit,
+    MachineStep,
+    LeaveSampleCluster,
+    SetClusterPassword>;
+
+/// The step as an operator reads it, without secrets.
+std::string describe(const HostStep& step);
+
+/// From where the hosts log in, as accounts have it: "192.168.0.%"; "%" for hosts that have nothing
+/// in common.
+std::string network_of(const model::MmmConfig& config);
+
+/// The accounts that the cluster needs on each host, as the server writes them: the agent's two,
+/// then the replicas'.
+Result<std::vector<std::string>> wanted_accounts(const model::MmmConfig& config);
+
+/// An option file with which a client logs in as the agent.
+Result<std::string> agent_login(const model::MmmConfig& config);
+
+/// In the order in which the steps have to be done; none when the host is ready. Errors: the
+/// description has no passwords, or names that no account can have; or the settings would lock
+/// accounts out.
+Result<std::vector<HostStep>>
+plan_host(const model::MmmConfig& config, const HostSituation& situation);
+
+} // namespace mmm::config_tool

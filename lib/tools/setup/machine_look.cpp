@@ -1,0 +1,159 @@
+// SPDX-FileCopyrightText: mmm-ha contributors
+// SPDX-License-Identifier: GPL-2.0-or-later
+#include "lib/tools/setup/machine_look.h"
+
+#include "lib/base/cat.h"
+#include "lib/base/text.h"
+#include "lib/tools/model/mmm_files/votes_and_fencing.h"
+
+#include <cstddef>
+#include <vector>
+
+namespace mmm::config_tool {
+
+namespace {
+
+/// Empty when that is unknown, or no module.
+std::string watchdog_driver(ThisHost& host, const std::string& device)
+{
+    auto name = device.substr(device.rfind('/') + 1);
+    name = name == "watchdog" ? "watchdog0" : name;
+    if (const auto link = cat("/sys/class/watchdog/", name, "/device/driver/module");
+        host.exists(link)) {
+        const auto target = host.run({"readlink", link}).value_or("");
+        return std::string(trim(std::string_view(target).substr(target.rfind('/') + 1)));
+    }
+    for (const auto* module : {"ipmi_watchdog", "softdog"}) { // these have no device of their own
+        if (host.exists(cat("/sys/module/", module, "/initstate"))) {
+            return module;
+        }
+    }
+    return {};
+}
+
+} // namespace
+
+bool is_called(std::string_view own, std::string_view name)
+{
+    return to_lower(name) == to_lower(own) ||
+           to_lower(name) == to_lower(own.substr(0, own.find('.')));
+}
+
+Result<> check_own_address(ThisHost& host, const std::string& name, const std::string& address)
+{
+    const auto shown = host.run({"ip", "-oneline", "address", "show"});
+    RETURN_IF_ERROR(shown);
+    std::vector<std::string> own;
+    for (const auto& line : split(*shown, "\n")) {
+        const auto words = split(line); // "2: eth0 inet 192.168.0.65/24 brd ..."
+        constexpr std::size_t place = 3;
+        if (words.size() > place && words[1] != "lo") {
+            own.push_back(words[place].substr(0, words[place].find('/')));
+        }
+    }
+    if (contains(own, address)) {
+        return {};
+    }
+    return Error{
+        Errc::bad_on_this_host,
+        cat("the configuration file gives ",
+            name,
+            " the address ",
+            address,
+            ", which this host does not have (it has ",
+            join(own, ", "),
+            "); correct its \"ip\" in the file of every host")};
+}
+
+Result<> check_cluster_programs(const model::MmmConfig& config, ThisHost& host)
+{
+    const auto vote = model::third_vote_of(config);
+    const bool has_device = vote && vote->kind == model::ThirdVote::Kind::quorum_device;
+    if (has_device && !host.exists("/usr/sbin/corosync-qdevice")) {
+        return Error{
+            Errc::missing_software,
+            "cluster.conf has a quorum device; install corosync-qdevice on this host"};
+    }
+    const auto watchdog = model::watchdog_of(config);
+    if (watchdog && !host.exists("/usr/sbin/sbd")) {
+        return Error{
+            Errc::missing_software, "cluster.conf has a watchdog; install sbd on this host"};
+    }
+    if (watchdog && !host.exists(watchdog->device)) {
+        return Error{
+            Errc::bad_on_this_host,
+            cat("this host has no ",
+                watchdog->device,
+                "; load the driver of its watchdog, or give the virtual machine one")};
+    }
+    return {};
+}
+
+PresentCluster present_cluster(ThisHost& host)
+{
+    const auto text = host.read(corosync_path).value_or("");
+    if (text.empty()) {
+        return PresentCluster::none;
+    }
+    return text.find("cluster_name: debian") == std::string::npos ? PresentCluster::real
+                                                                  : PresentCluster::sample;
+}
+
+void add_pcsd_step(ThisHost& host, std::vector<MachineStep>& steps)
+{
+    if (!host.run({"systemctl", "is-enabled", "--quiet", "pcsd"}) ||
+        !host.run({"systemctl", "is-active", "--quiet", "pcsd"})) {
+        steps.push_back(
+            {"start pcsd, now and at each boot", {"systemctl", "enable", "--now", "pcsd"}});
+    }
+}
+
+void add_watchdog_step(
+    const model::MmmConfig& config, ThisHost& host, std::vector<MachineStep>& steps)
+{
+    // Not modules-load.d, which leaves out a module that the distribution has blacklisted.
+    constexpr const char* path = "/etc/systemd/system/sbd.service.d/mmm-ha-watchdog.conf";
+    const auto watchdog = model::watchdog_of(config);
+    const auto driver = watchdog ? watchdog_driver(host, watchdog->device) : "";
+    const auto text = cat("[Service]\nExecStartPre=-/sbin/modprobe ", driver, "\n");
+    if (!driver.empty() && host.read(path) != text) {
+        steps.push_back(
+            {cat("have sbd load the watchdog's driver ", driver, " at each boot"),
+             {"install", "-D", "-m", "644", "/dev/stdin", path},
+             text});
+    }
+}
+
+std::vector<std::string>
+firewall_warnings(const model::MmmConfig& config, ThisHost& host, MachineKind kind)
+{
+    if (!host.exists("/usr/bin/firewall-cmd") || !host.run({"firewall-cmd", "--state"})) {
+        return {};
+    }
+    std::vector<std::string> closed;
+    const auto is_open = [&](const std::string& what) {
+        return host.run({"firewall-cmd", cat("--query-", what)}).has_value();
+    };
+    if (!is_open("service=high-availability")) {
+        closed.emplace_back("--add-service=high-availability");
+    }
+    if (kind == MachineKind::database) {
+        const auto port = config.hosts.front().text("mysql_port");
+        if (!is_open(cat("port=", port, "/tcp")) && !(port == "3306" && is_open("service=mysql"))) {
+            closed.push_back(cat("--add-port=", port, "/tcp"));
+        }
+        if (!is_open("port=9989/tcp")) {
+            closed.emplace_back("--add-port=9989/tcp");
+        }
+    }
+    if (closed.empty()) {
+        return {};
+    }
+    return {
+        cat("warning: the default zone of firewalld keeps ports of the cluster closed; to open "
+            "them: firewall-cmd --permanent ",
+            join(closed, " && firewall-cmd --permanent "),
+            " && firewall-cmd --reload")};
+}
+
+} // namespace mmm::config_tool

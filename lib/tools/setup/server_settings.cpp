@@ -1,0 +1,144 @@
+// SPDX-FileCopyrightText: mmm-ha contributors
+// SPDX-License-Identifier: GPL-2.0-or-later
+#include "lib/tools/setup/server_settings.h"
+
+#include "lib/base/cat.h"
+
+namespace mmm::config_tool {
+
+namespace {
+
+using model::ServerFamily;
+using model::ServerSeries;
+
+bool is_mysql_from(const ServerSeries& series, int major, int minor)
+{
+    return series >= ServerSeries{ServerFamily::mysql, major, minor} &&
+           series.family == ServerFamily::mysql;
+}
+
+std::string mariadb_settings(const ServerSeries& series, const PlaceInCluster& place)
+{
+    const bool keeps_log = would_keep_log_for_ever(series, place);
+    return cat(
+        "log_slave_updates\n"
+        "gtid_strict_mode = 1\n"
+        "slave_net_timeout = 4\n"
+        "slave_parallel_threads = 4\n"
+        "skip_slave_start\n",
+        keeps_log
+            ? cat("# Nobody replicates from a ",
+                  place.master ? "spare master" : "slave",
+                  ": its binary log would never expire.\nslave_connections_needed_for_purge = 0\n")
+            : "");
+}
+
+/// A server takes what follows a dot for an ending, and leaves it out.
+std::string as_option(std::string_view base, std::string_view datadir)
+{
+    if (!datadir.empty() && base.starts_with(datadir) &&
+        base.find('/', datadir.size()) == std::string_view::npos) {
+        base.remove_prefix(datadir.size());
+    }
+    const bool has_dot = base.find('.', base.rfind('/') + 1) != std::string_view::npos;
+    const auto name = cat(base, has_dot ? ".log" : "");
+    return name.find_first_of("# \t") == std::string::npos ? name : cat("\"", name, "\"");
+}
+
+std::string mysql_settings(const ServerSeries& series, const LogNames& logs, bool uses_gtid)
+{
+    // 8.4 has the new names only; 8.0 has them since 8.0.26, and still knows the old ones.
+    const bool has_new_names = is_mysql_from(series, 8, 4);
+    return cat(
+        uses_gtid ? "gtid_mode = ON\n"
+                    "enforce_gtid_consistency = ON\n"
+                  : "gtid_mode = OFF\nrelay_log_recovery = 1\n",
+        has_new_names ? "log_replica_updates\n"
+                        "replica_net_timeout = 4\n"
+                        "skip_replica_start\n"
+                      : "log_slave_updates\n"
+                        "slave_net_timeout = 4\n"
+                        "skip_slave_start\n",
+        is_mysql_from(series, 5, 7) ? "super_read_only = 1\n" : "",
+        has_new_names ? "plugin_load_add = semisync_source.so;semisync_replica.so\n"
+                      : "plugin_load_add = semisync_master.so;semisync_slave.so\n",
+        is_mysql_from(series, 8, 0)
+            ? "# mmm_clone and mmm_backup copy the data with it.\n"
+              "plugin_load_add = mysql_clone.so\n"
+            : "# A replica's place outlasts a crash. \"loose\": 8.4 knows no other way.\n"
+              "loose_master_info_repository = TABLE\n"
+              "loose_relay_log_info_repository = TABLE\n",
+        is_mysql_from(series, 5, 7)
+            ? cat("# Else it is named after the host, and lost with that name.\nrelay_log = ",
+                  logs.relay,
+                  "\n")
+            : "");
+}
+
+std::string keys_of_masters(const PlaceInCluster& place)
+{
+    return place.master ? cat("# Keys that two masters generate never collide.\n"
+                              "auto_increment_increment = ",
+                              place.masters,
+                              "\nauto_increment_offset = ",
+                              *place.master,
+                              "\n")
+                        : "";
+}
+
+} // namespace
+
+bool would_keep_log_for_ever(const ServerSeries& series, const PlaceInCluster& place)
+{
+    return (!place.master || place.masters > 2 || place.has_source) &&
+           series.family == ServerFamily::mariadb &&
+           series >= ServerSeries{ServerFamily::mariadb, 11, 4};
+}
+
+bool syncs_relay_log(std::string_view settings)
+{
+    return settings.find("\nsync_relay_log = 1\n") != std::string_view::npos;
+}
+
+LogNames log_names(const PresentLogs& present, bool may_use_relay_log)
+{
+    LogNames names;
+    if (!present.binary.empty()) {
+        names.binary = as_option(present.binary, present.datadir);
+    }
+    if (!present.relay.empty() && (present.is_relay_log_named || may_use_relay_log)) {
+        names.relay = as_option(present.relay, present.datadir);
+    }
+    return names;
+}
+
+std::string
+settings_text(const ServerSeries& series, const PlaceInCluster& place, const LogNames& logs)
+{
+    return cat(
+        "# Made by \"mmm_config host\", which replaces it when it is run again.\n"
+        "[mysqld]\n"
+        "server_id = ",
+        place.server_id,
+        "\nbind_address = *\n",
+        place.skips_name_resolve ? "skip_name_resolve\n" : "",
+        "log_bin = ",
+        logs.binary,
+        "\nbinlog_format = ROW\n"
+        "# After a failover the new writer reads its last file for each replica, and commits "
+        "wait.\n"
+        "max_binlog_size = 100M\n"
+        "sync_binlog = 1\n"
+        "innodb_flush_log_at_trx_commit = 1\n",
+        series.family == ServerFamily::mariadb ? mariadb_settings(series, place)
+                                               : mysql_settings(series, logs, place.uses_gtid),
+        "# The cluster alone opens a server for writes.\n"
+        "read_only = 1\n",
+        place.syncs_relay_log
+            ? "# A commit counts when it is in a replica's relay log, after a power cut as well.\n"
+              "sync_relay_log = 1\n"
+            : "",
+        keys_of_masters(place));
+}
+
+} // namespace mmm::config_tool
