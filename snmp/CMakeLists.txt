@@ -6,7 +6,7 @@ mmm_library(mmm_snapshots snapshot_reader.cpp writer_forecast.cpp)
 target_link_libraries(mmm_snapshots PUBLIC mmm_command mmm_tool_adapters Threads::Threads)
 
 # The status page is part of the program, so a package has no files for it, and page and JSON are of one version.
-set(page_folder ${CMAKE_CURRENT_SOURCE_DIR}/status_page)
+set(page_folder ${CMAKE_CURRENT_SOURCE_DIR}/metrics/status_page)
 file(READ ${page_folder}/index.html page_html)
 file(READ ${page_folder}/status.css page_css)
 file(READ ${page_folder}/status.js page_js)
@@ -14,31 +14,31 @@ set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS
     ${page_folder}/index.html ${page_folder}/status.css ${page_folder}/status.js)
 configure_file(${page_folder}/files.cpp.in ${CMAKE_CURRENT_BINARY_DIR}/status_page_files.cpp @ONLY)
 
-mmm_library(mmm_metrics_parts loss_outlook.cpp metrics_command_line.cpp status_site.cpp
+mmm_library(mmm_metrics_parts metrics/loss_outlook.cpp metrics/metrics_command_line.cpp metrics/status_site.cpp
     ${CMAKE_CURRENT_BINARY_DIR}/status_page_files.cpp)
 target_link_libraries(mmm_metrics_parts PUBLIC mmm_snapshots mmm_http)
-mmm_program(mmm_metrics mmm_metrics.cpp)
+mmm_program(mmm_metrics metrics/mmm_metrics.cpp)
 target_link_libraries(mmm_metrics PRIVATE mmm_metrics_parts)
 install(TARGETS mmm_metrics DESTINATION ${CMAKE_INSTALL_SBINDIR})
-install(FILES mmm_alert.xml DESTINATION ${CMAKE_INSTALL_DATADIR}/mmm-ha)
-install(FILES mmm-ha.rules.yml DESTINATION ${CMAKE_INSTALL_DATADIR}/mmm-ha/prometheus)
-install(FILES grafana.json DESTINATION ${CMAKE_INSTALL_DATADIR}/mmm-ha/grafana RENAME mmm-ha.json)
+install(FILES alert/mmm_alert.xml DESTINATION ${CMAKE_INSTALL_DATADIR}/mmm-ha)
+install(FILES metrics/mmm-ha.rules.yml DESTINATION ${CMAKE_INSTALL_DATADIR}/mmm-ha/prometheus)
+install(FILES metrics/grafana.json DESTINATION ${CMAKE_INSTALL_DATADIR}/mmm-ha/grafana RENAME mmm-ha.json)
 
-mmm_library(mmm_agentx_parts agentx_agent.cpp agentx_command_line.cpp)
+mmm_library(mmm_agentx_parts agentx/agentx_agent.cpp agentx/agentx_command_line.cpp)
 target_link_libraries(mmm_agentx_parts PUBLIC mmm_snapshots PRIVATE mmm_netsnmp_agent)
-mmm_program(mmm_agentx mmm_agentx.cpp)
+mmm_program(mmm_agentx agentx/mmm_agentx.cpp)
 target_link_libraries(mmm_agentx PRIVATE mmm_agentx_parts)
 install(TARGETS mmm_agentx DESTINATION ${CMAKE_INSTALL_SBINDIR})
 
-mmm_library(mmm_alert_parts alert_hook.cpp alert_run.cpp alert_settings.cpp trap_sender.cpp)
+mmm_library(mmm_alert_parts alert/alert_hook.cpp alert/alert_run.cpp alert/alert_settings.cpp alert/trap_sender.cpp)
 target_link_libraries(mmm_alert_parts PUBLIC mmm_command mmm_tool_adapters PRIVATE PkgConfig::NETSNMP)
-mmm_program(mmm_alert mmm_alert.cpp)
+mmm_program(mmm_alert alert/mmm_alert.cpp)
 target_link_libraries(mmm_alert PRIVATE mmm_alert_parts)
 install(TARGETS mmm_alert DESTINATION ${MMM_LIBEXEC_DIR})
-install(PROGRAMS hooks/mail hooks/webhook DESTINATION ${CMAKE_INSTALL_DATADIR}/mmm-ha/hooks)
+install(PROGRAMS alert/hooks/mail alert/hooks/webhook DESTINATION ${CMAKE_INSTALL_DATADIR}/mmm-ha/hooks)
 
-install(FILES mmm-agentx.service mmm-metrics.service mmm-metrics.timer mmm-metrics-listener.service
+install(FILES agentx/mmm-agentx.service metrics/mmm-metrics.service metrics/mmm-metrics.timer metrics/mmm-metrics-listener.service
     DESTINATION ${MMM_SYSTEMD_DIR})
-install(FILES mmm-ha-metrics.conf mmm-ha-alert.conf DESTINATION /usr/lib/tmpfiles.d)
-install(FILES mmm-ha-metrics.sysusers DESTINATION /usr/lib/sysusers.d RENAME mmm-ha-metrics.conf)
+install(FILES metrics/mmm-ha-metrics.conf alert/mmm-ha-alert.conf DESTINATION /usr/lib/tmpfiles.d)
+install(FILES metrics/mmm-ha-metrics.sysusers DESTINATION /usr/lib/sysusers.d RENAME mmm-ha-metrics.conf)
 install(FILES MMM-HA-MIB.txt DESTINATION ${CMAKE_INSTALL_DATADIR}/snmp/mibs)

@@ -61,7 +61,7 @@ class TheStatusSite(unittest.TestCase):
         for path, (name, kind) in FILES.items():
             status, headers, text = self.ask(path)
             self.assertEqual((status, headers["Content-Type"]), (200, f"{kind}; charset=utf-8"), path)
-            with open(os.path.join(stage.REPOSITORY, "snmp", "status_page", name), encoding="utf-8") as file:
+            with open(os.path.join(stage.REPOSITORY, "snmp", "metrics", "status_page", name), encoding="utf-8") as file:
                 self.assertEqual(text, file.read())
         self.assertEqual(self.cluster.looks(), 0)
 

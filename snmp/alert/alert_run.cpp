@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
-#include "snmp/alert_run.h"
+#include "snmp/alert/alert_run.h"
 
 #include "lib/base/cat.h"
 #include "lib/base/deadline.h"

@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
-// The files of snmp/status_page, which the build puts into the program.
+// The files of snmp/metrics/status_page, which the build puts into the program.
 #pragma once
 
 #include <string_view>

@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
-#include "snmp/trap_sender.h"
+#include "snmp/alert/trap_sender.h"
 
 #include "lib/base/cat.h"
 #include "lib/base/text.h"

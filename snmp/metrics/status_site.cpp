@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
-#include "snmp/status_site.h"
+#include "snmp/metrics/status_site.h"
 
 #include "lib/base/cat.h"
 #include "lib/base/clock.h"
@@ -8,7 +8,7 @@
 #include "lib/base/text.h"
 #include "lib/tools/adapters/cib_tools.h"
 #include "lib/tools/adapters/corosync_tools.h"
-#include "snmp/status_page_files.h"
+#include "snmp/metrics/status_page_files.h"
 #include "snmp/writer_forecast.h"
 
 #include <unistd.h>

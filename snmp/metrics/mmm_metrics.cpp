@@ -7,9 +7,9 @@
 #include "lib/command/command_frame.h"
 #include "lib/http/http_server.h"
 #include "lib/tools/model/monitoring/metric_text.h"
-#include "snmp/metrics_command_line.h"
+#include "snmp/metrics/metrics_command_line.h"
+#include "snmp/metrics/status_site.h"
 #include "snmp/snapshot_reader.h"
-#include "snmp/status_site.h"
 
 namespace {
 

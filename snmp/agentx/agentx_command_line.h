@@ -4,7 +4,7 @@
 #pragma once
 
 #include "lib/base/result.h"
-#include "snmp/agentx_agent.h"
+#include "snmp/agentx/agentx_agent.h"
 
 #include <chrono>
 #include <string>

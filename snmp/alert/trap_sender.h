@@ -5,7 +5,7 @@
 
 #include "lib/base/result.h"
 #include "lib/tools/model/monitoring/alert_event.h"
-#include "snmp/alert_settings.h"
+#include "snmp/alert/alert_settings.h"
 
 #include <string>
 

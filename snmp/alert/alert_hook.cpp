@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
-#include "snmp/alert_hook.h"
+#include "snmp/alert/alert_hook.h"
 
 #include "lib/base/cat.h"
 #include "lib/base/clock.h"

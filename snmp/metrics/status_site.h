@@ -5,7 +5,7 @@
 
 #include "lib/http/http_server.h"
 #include "lib/tools/model/monitoring/status_view.h"
-#include "snmp/loss_outlook.h"
+#include "snmp/metrics/loss_outlook.h"
 #include "snmp/snapshot_reader.h"
 
 #include <optional>

@@ -7,10 +7,10 @@
 #include "lib/base/text.h"
 #include "lib/command/command_frame.h"
 #include "lib/config/option_file.h"
-#include "snmp/alert_hook.h"
-#include "snmp/alert_run.h"
-#include "snmp/alert_settings.h"
-#include "snmp/trap_sender.h"
+#include "snmp/alert/alert_hook.h"
+#include "snmp/alert/alert_run.h"
+#include "snmp/alert/alert_settings.h"
+#include "snmp/alert/trap_sender.h"
 
 #include <sys/utsname.h>
 

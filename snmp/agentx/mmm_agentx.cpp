@@ -3,8 +3,8 @@
 // mmm_agentx: MMM-HA-MIB for the snmpd of this node.
 #include "lib/base/log.h"
 #include "lib/command/command_frame.h"
-#include "snmp/agentx_agent.h"
-#include "snmp/agentx_command_line.h"
+#include "snmp/agentx/agentx_agent.h"
+#include "snmp/agentx/agentx_command_line.h"
 #include "snmp/snapshot_reader.h"
 
 namespace {

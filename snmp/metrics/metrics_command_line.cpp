@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
-#include "snmp/metrics_command_line.h"
+#include "snmp/metrics/metrics_command_line.h"
 
 #include "lib/base/cat.h"
 #include "lib/command/command_frame.h"

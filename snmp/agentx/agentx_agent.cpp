@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
-#include "snmp/agentx_agent.h"
+#include "snmp/agentx/agentx_agent.h"
 
 // They want to be included in this order.
 // clang-format off

@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
-#include "snmp/loss_outlook.h"
+#include "snmp/metrics/loss_outlook.h"
 
 #include "lib/base/cat.h"
 #include "lib/base/clock.h"
