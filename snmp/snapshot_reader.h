@@ -4,6 +4,7 @@
 #pragma once
 
 #include "lib/db/connection.h"
+#include "lib/model/stored/stored_state.h"
 #include "lib/tools/model/monitoring/cluster_snapshot.h"
 #include "snmp/writer_forecast.h"
 
@@ -18,7 +19,7 @@ namespace mmm::monitoring {
 struct SnapshotSources {
     std::string resource; ///< database, or its clone; empty for the only one
     std::string tools = "/usr/sbin";
-    std::string history_directory = "/var/lib/mmm-ha";
+    std::string history_directory = model::lasting_directory;
     /// The account that asks the servers: one group [NAME] with a password.
     std::string monitor_file = "/etc/mmm-ha/monitor.cnf";
     /// Also the forecast for the loss of the writer, which may take 2 s more.

@@ -7,6 +7,7 @@
 #include "lib/base/fd.h"
 #include "lib/base/file_lock.h"
 #include "lib/base/replace_file.h"
+#include "lib/model/stored/stored_state.h"
 
 #include <fcntl.h>
 #include <sys/stat.h>
@@ -51,7 +52,7 @@ Result<std::string> read_text(const std::string& path)
 } // namespace
 
 HistoryFile::HistoryFile(const std::string& resource, const std::string& directory)
-    : path_(cat(directory, "/", prefix, resource, history_suffix))
+    : path_(model::stored_path("mysql-R.history", resource, directory))
 {
 }
 

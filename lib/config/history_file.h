@@ -7,6 +7,7 @@
 #include "lib/base/deadline.h"
 #include "lib/base/result.h"
 #include "lib/model/history/move_history.h"
+#include "lib/model/stored/stored_state.h"
 
 #include <string>
 #include <vector>
@@ -21,7 +22,7 @@ class HistoryFile {
 public:
     /// Only tests pass a directory other than /var/lib/mmm-ha.
     explicit HistoryFile(
-        const std::string& resource, const std::string& directory = "/var/lib/mmm-ha");
+        const std::string& resource, const std::string& directory = model::lasting_directory);
 
     [[nodiscard]] const std::string& path() const { return path_; }
 
@@ -38,6 +39,7 @@ private:
 };
 
 /// The resources that have a history on this node, sorted bytewise.
-std::vector<std::string> resources_with_history(const std::string& directory = "/var/lib/mmm-ha");
+std::vector<std::string>
+resources_with_history(const std::string& directory = model::lasting_directory);
 
 } // namespace mmm::config

@@ -5,6 +5,7 @@
 #include "lib/base/cat.h"
 #include "lib/base/state_file.h"
 #include "lib/base/text.h"
+#include "lib/model/stored/stored_state.h"
 
 #include <algorithm>
 #include <filesystem>
@@ -15,7 +16,7 @@ namespace mmm::net {
 
 namespace {
 
-constexpr std::string_view directory = "/run/mmm-ha";
+constexpr std::string_view directory = model::runtime_directory;
 constexpr std::string_view file_prefix = "clients-";
 constexpr const char* list_name = "clients";
 

@@ -8,6 +8,7 @@
 #include "lib/base/field_table.h"
 #include "lib/base/log.h"
 #include "lib/base/text.h"
+#include "lib/model/stored/stored_state.h"
 #include "lib/node/agent_state_file.h"
 #include "lib/node/host_memory.h"
 
@@ -21,11 +22,6 @@ namespace {
 
 /// Nobody holds the state for longer than it takes to read and write a small file.
 constexpr std::chrono::milliseconds state_lock_budget{500};
-
-std::string run_file(const std::string& resource, std::string_view suffix)
-{
-    return cat("/run/mmm-ha/mysql-", resource, suffix);
-}
 
 void list_role_fields(auto& table, auto& role)
 {
@@ -216,8 +212,8 @@ StateValues print_agent_state(const AgentState& state)
 Result<>
 change_agent_state(const std::string& resource, const std::function<void(AgentState&)>& change)
 {
-    const auto lock =
-        FileLock::take(run_file(resource, ".state-lock"), Deadline::after(state_lock_budget));
+    const auto lock = FileLock::take(
+        model::lock_or_socket(resource, ".state-lock"), Deadline::after(state_lock_budget));
     const auto& before = read_agent_state(resource);
     auto state = before;
     change(state);
@@ -233,42 +229,42 @@ change_agent_state(const std::string& resource, const std::function<void(AgentSt
 
 Result<FileLock> lock_replication(const std::string& resource, Deadline deadline)
 {
-    return FileLock::take(run_file(resource, ".replication-lock"), deadline);
+    return FileLock::take(model::lock_or_socket(resource, ".replication-lock"), deadline);
 }
 
 Result<FileLock> lock_term(const std::string& resource, Deadline deadline)
 {
-    return FileLock::take(run_file(resource, ".term-lock"), deadline);
+    return FileLock::take(model::lock_or_socket(resource, ".term-lock"), deadline);
 }
 
 Result<FileLock> lock_telling(const std::string& resource, Deadline deadline)
 {
-    return FileLock::take(run_file(resource, ".telling-lock"), deadline);
+    return FileLock::take(model::lock_or_socket(resource, ".telling-lock"), deadline);
 }
 
 Result<FileLock> lock_record(const std::string& resource, Deadline deadline)
 {
-    return FileLock::take(run_file(resource, ".record-lock"), deadline);
+    return FileLock::take(model::lock_or_socket(resource, ".record-lock"), deadline);
 }
 
 Result<FileLock> lock_logins(const std::string& resource, Deadline deadline)
 {
-    return FileLock::take(run_file(resource, ".login-lock"), deadline);
+    return FileLock::take(model::lock_or_socket(resource, ".login-lock"), deadline);
 }
 
 Result<FileLock> lock_site(const std::string& resource, Deadline deadline)
 {
-    return FileLock::take(run_file(resource, ".site-lock"), deadline);
+    return FileLock::take(model::lock_or_socket(resource, ".site-lock"), deadline);
 }
 
 Result<FileLock> lock_publication(const std::string& resource, Deadline deadline)
 {
-    return FileLock::take(run_file(resource, ".publication-lock"), deadline);
+    return FileLock::take(model::lock_or_socket(resource, ".publication-lock"), deadline);
 }
 
 Result<FileLock> lock_notes(const std::string& resource, Deadline deadline)
 {
-    return FileLock::take(run_file(resource, ".power-lock"), deadline);
+    return FileLock::take(model::lock_or_socket(resource, ".power-lock"), deadline);
 }
 
 } // namespace mmm::mysql

@@ -3,26 +3,18 @@
 #include "lib/node/agent_state_file.h"
 
 #include "lib/base/cat.h"
+#include "lib/model/stored/stored_state.h"
 
 #include <optional>
 
 namespace mmm::mysql {
-
-namespace {
-
-std::string state_path(const std::string& resource)
-{
-    return cat("/run/mmm-ha/mysql-", resource, ".state");
-}
-
-} // namespace
 
 const AgentState& read_agent_state(const std::string& resource)
 {
     // A monitor that finds nothing new asks for the state eight times.
     thread_local std::optional<FileVersion> known;
     thread_local AgentState last;
-    const auto path = state_path(resource);
+    const auto path = model::stored_path("mysql-R.state", resource);
     const auto version = version_of(path);
     if (!version || version != known) {
         last = parse_agent_state(resource, read_state_file(path));
@@ -33,7 +25,8 @@ const AgentState& read_agent_state(const std::string& resource)
 
 Result<> save_agent_state(const std::string& resource, const AgentState& state)
 {
-    return write_state_file(state_path(resource), print_agent_state(state));
+    return write_state_file(
+        model::stored_path("mysql-R.state", resource), print_agent_state(state));
 }
 
 } // namespace mmm::mysql

@@ -5,6 +5,7 @@
 #include "lib/base/cat.h"
 #include "lib/base/field_table.h"
 #include "lib/base/state_file.h"
+#include "lib/model/stored/stored_state.h"
 
 #include <algorithm>
 #include <array>
@@ -17,8 +18,6 @@
 namespace mmm::mysql {
 
 namespace {
-
-constexpr std::string_view health_folder = "/run/mmm-ha/health";
 
 // In the order of the enumerations. Words, because mmm_health runs on when mmm_mond is upgraded.
 constexpr std::array<std::string_view, 3> server_words{"stopped", "silent", "answers"};
@@ -44,7 +43,7 @@ void list_report_fields(auto& table, auto& report)
 Result<> make_health_folder()
 {
     namespace fs = std::filesystem;
-    const fs::path folder(health_folder);
+    const fs::path folder(model::stored_path("health"));
     std::error_code failed;
     fs::create_directories(folder, failed);
     for (const auto& each : {folder.parent_path(), folder}) {
@@ -58,7 +57,8 @@ Result<> make_health_folder()
     }
     if (failed) {
         return Error{
-            Errc::internal, cat("could not make \"", health_folder, "\": ", failed.message())};
+            Errc::internal,
+            cat("could not make \"", model::stored_path("health"), "\": ", failed.message())};
     }
     return {};
 }
@@ -67,12 +67,13 @@ Result<> write_health_report(const std::string& resource, const model::HealthRep
 {
     FieldWriter writer;
     list_report_fields(writer, report);
-    return write_public_state_file(cat(health_folder, "/", resource), writer.values());
+    return write_public_state_file(
+        cat(model::stored_path("health"), "/", resource), writer.values());
 }
 
 Result<model::HealthReport> read_health_report(const std::string& resource)
 {
-    const auto values = load_state_file(cat(health_folder, "/", resource));
+    const auto values = load_state_file(cat(model::stored_path("health"), "/", resource));
     RETURN_IF_ERROR(values);
     if (values->empty()) {
         return Error{

@@ -5,6 +5,7 @@
 #include "lib/base/cat.h"
 #include "lib/base/field_table.h"
 #include "lib/base/text.h"
+#include "lib/model/stored/stored_state.h"
 
 #include <string_view>
 
@@ -41,11 +42,6 @@ void list_memory_fields(auto& table, auto& memory)
     list_flap_fields(table, memory.flaps);
 }
 
-std::string flap_path(const std::string& resource)
-{
-    return cat("/var/lib/mmm-ha/mysql-", resource, ".flaps");
-}
-
 } // namespace
 
 void print_host_memory(const model::HostMemory& memory, StateValues& values)
@@ -66,7 +62,7 @@ model::HostMemory parse_host_memory(const StateValues& values)
 model::FlapWindow read_flap_window(const std::string& resource)
 {
     model::FlapWindow window;
-    const auto values = read_state_file(flap_path(resource));
+    const auto values = read_state_file(model::stored_path("mysql-R.flaps", resource));
     FieldReader reader(values);
     list_flap_fields(reader, window);
     return window;
@@ -76,7 +72,8 @@ Result<> write_flap_window(const std::string& resource, const model::FlapWindow&
 {
     FieldWriter writer;
     list_flap_fields(writer, window);
-    return write_state_file(flap_path(resource), writer.values(), Lasting::durable);
+    return write_state_file(
+        model::stored_path("mysql-R.flaps", resource), writer.values(), Lasting::durable);
 }
 
 } // namespace mmm::mysql

@@ -7,6 +7,7 @@
 #include "lib/base/fd.h"
 #include "lib/base/guarded_path.h"
 #include "lib/base/text.h"
+#include "lib/model/stored/stored_state.h"
 
 #include <fcntl.h>
 #include <sys/mman.h>
@@ -219,14 +220,14 @@ std::optional<std::uintmax_t> size_of(const fs::path& file)
 
 Result<fs::path> make_archive(const std::string& name)
 {
-    const auto directory = fs::path(archive_root) / name;
+    const auto directory = fs::path(model::stored_path("archive")) / name;
     std::error_code failed;
     fs::create_directories(directory, failed);
     if (failed) {
         return file_error("make the directory", directory, failed);
     }
     // Rows of users are in there.
-    fs::permissions(archive_root, fs::perms::owner_all, failed);
+    fs::permissions(model::stored_path("archive"), fs::perms::owner_all, failed);
     return directory;
 }
 
@@ -327,7 +328,8 @@ std::vector<std::string> remove_archives_older_than(std::chrono::hours age)
 {
     std::vector<std::string> old;
     std::error_code failed;
-    for (fs::directory_iterator entry(archive_root, failed), end; !failed && entry != end;
+    for (fs::directory_iterator entry(model::stored_path("archive"), failed), end;
+         !failed && entry != end;
          entry.increment(failed)) {
         const auto name = entry->path().filename().string();
         std::error_code unseen;

@@ -53,9 +53,6 @@ std::string beginning_of(const std::filesystem::path& file);
 void look_into(
     const std::filesystem::path& path, const std::function<void(const model::LogBytes&)>& look);
 
-/// Has a directory for each copy of a binary log.
-constexpr std::string_view archive_root = "/var/lib/mmm-ha/archive";
-
 /// Creates a directory for copies, which only root can read. Errors: the system's.
 Result<std::filesystem::path> make_archive(const std::string& name);
 void remove_archive(const std::filesystem::path& directory);

@@ -5,17 +5,9 @@
 #include "lib/base/cat.h"
 #include "lib/base/clock.h"
 #include "lib/base/state_file.h"
+#include "lib/model/stored/stored_state.h"
 
 namespace mmm::mysql {
-
-namespace {
-
-std::string look_path(const std::string& resource)
-{
-    return cat("/run/mmm-ha/mysql-", resource, ".look");
-}
-
-} // namespace
 
 void note_look(const std::string& resource, const model::ServerFacts& facts)
 {
@@ -23,12 +15,12 @@ void note_look(const std::string& resource, const model::ServerFacts& facts)
     if (facts.link && facts.link->running() && facts.link->lag_seconds) {
         values["lag"] = cat(*facts.link->lag_seconds);
     }
-    static_cast<void>(write_state_file(look_path(resource), values));
+    static_cast<void>(write_state_file(model::stored_path("mysql-R.look", resource), values));
 }
 
 std::optional<model::ServerLook> last_look(const std::string& resource)
 {
-    const auto values = read_state_file(look_path(resource));
+    const auto values = read_state_file(model::stored_path("mysql-R.look", resource));
     const auto at_ms = known_number_of(values, "at_ms");
     const auto read_only = known_number_of(values, "read_only");
     if (!at_ms || !read_only) {

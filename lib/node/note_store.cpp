@@ -6,6 +6,7 @@
 #include "lib/base/field_table.h"
 #include "lib/base/text.h"
 #include "lib/base/whole_file.h"
+#include "lib/model/stored/stored_state.h"
 #include "lib/node/agent_state.h"
 
 #include <array>
@@ -18,20 +19,15 @@ constexpr std::chrono::milliseconds notes_lock_budget{10000};
 constexpr std::string_view no_transactions_yet = "none";
 
 struct NoteFile {
-    std::string_view suffix;
+    model::Stored name;
     StateValues NoteFiles::*values;
 };
 
 constexpr std::array note_files{
-    NoteFile{".binlog", &NoteFiles::binlog},
-    NoteFile{".power", &NoteFiles::power},
-    NoteFile{".own", &NoteFiles::own},
-    NoteFile{".host", &NoteFiles::host}};
-
-std::string path_of_notes(const std::string& resource, const NoteFile& file)
-{
-    return cat("/var/lib/mmm-ha/mysql-", resource, file.suffix);
-}
+    NoteFile{"mysql-R.binlog", &NoteFiles::binlog},
+    NoteFile{"mysql-R.power", &NoteFiles::power},
+    NoteFile{"mysql-R.own", &NoteFiles::own},
+    NoteFile{"mysql-R.host", &NoteFiles::host}};
 
 // Released versions take any text for a flag that is set. So all fields here are left out unless
 // set.
@@ -151,7 +147,7 @@ Result<model::HostNotes> read_host_notes(const std::string& resource)
 {
     NoteFiles files;
     for (const auto& file : note_files) {
-        auto values = load_state_file(path_of_notes(resource, file));
+        auto values = load_state_file(model::stored_path(file.name, resource));
         RETURN_IF_ERROR(values);
         files.*file.values = *std::move(values);
     }
@@ -171,8 +167,8 @@ change_notes(const std::string& resource, const std::function<void(model::HostNo
     for (const auto& file : note_files) {
         const auto& values = after.*file.values;
         if (values != before.*file.values) {
-            RETURN_IF_ERROR(
-                write_state_file(path_of_notes(resource, file), values, Lasting::durable));
+            RETURN_IF_ERROR(write_state_file(
+                model::stored_path(file.name, resource), values, Lasting::durable));
         }
     }
     return {};

@@ -7,7 +7,7 @@
 #include "lib/base/text.h"
 #include "lib/base/wait.h"
 #include "lib/config/history_file.h"
-#include "lib/model/host/attribute_names.h"
+#include "lib/model/stored/stored_state.h"
 #include "lib/node/agent_state.h"
 #include "lib/node/epoch_store.h"
 

@@ -5,6 +5,7 @@
 #include "lib/base/file_lock.h"
 #include "lib/base/json.h"
 #include "lib/base/text.h"
+#include "lib/model/stored/stored_state.h"
 #include "lib/tools/copies/archive_files.h"
 #include "lib/tools/copies/archive_logs.h"
 #include "lib/tools/copies/backup_folder.h"
@@ -122,7 +123,7 @@ Outcome run_archiving(const BackupContext& context)
         return outcome_of(context, {});
     }
     const auto lock = FileLock::take(
-        cat("/run/mmm-ha/mysql-", host.roles.database, ".archiving"),
+        model::lock_or_socket(host.roles.database, ".archiving"),
         Deadline::after(std::chrono::minutes(1)));
     if (!lock) {
         return failed(lock.error());

@@ -6,6 +6,7 @@
 #include "lib/base/clock.h"
 #include "lib/base/json.h"
 #include "lib/base/text.h"
+#include "lib/model/stored/stored_state.h"
 #include "lib/tools/copies/archive_files.h"
 #include "lib/tools/copies/backup_folder.h"
 #include "lib/tools/copies/cluster_marks.h"
@@ -211,7 +212,7 @@ Outcome verify(const BackupContext& context)
     const auto directory =
         cat(place, "/.mmm-verify-", context.host.roles.database, "-", context.host.name);
     const auto lock = FileLock::take(
-        cat("/run/mmm-ha/mysql-", context.host.roles.database, ".verifying"),
+        model::lock_or_socket(context.host.roles.database, ".verifying"),
         Deadline::after(std::chrono::seconds(1)));
     const auto proof =
         lock ? copies::prove_backup(server, *restoration, directory, context.store.stopped())

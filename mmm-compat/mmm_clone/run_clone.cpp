@@ -5,6 +5,7 @@
 #include "lib/base/cat.h"
 #include "lib/base/growing_pause.h"
 #include "lib/base/json.h"
+#include "lib/model/stored/stored_state.h"
 #include "lib/tools/model/copies/copy_way.h"
 #include "lib/tools/model/copies/transfer_state.h"
 
@@ -183,7 +184,7 @@ private:
         auto dropped = is_looking_ ? cluster_.drop({names_.look}) : Result<>();
         is_looking_ = false;
         for (const auto& host : std::exchange(asked_, {})) {
-            cluster_.forget_attribute(model::look_attribute(wish_.to), host);
+            cluster_.forget_attribute(model::attribute_name("look", wish_.to), host);
         }
         return dropped;
     }
@@ -197,7 +198,7 @@ private:
                 return Error{Errc::conflict, "interrupted; nothing was changed"};
             }
             cluster_.pause(pause.next());
-            const auto values = cluster_.read_attribute(model::look_attribute(wish_.to));
+            const auto values = cluster_.read_attribute(model::attribute_name("look", wish_.to));
             for (const auto& [host, text] : values.value_or({})) {
                 auto look = model::TransferLook::parse(text);
                 if (look && look->transfer == transfer_) {
@@ -290,7 +291,7 @@ private:
 
     Result<std::optional<TransferState>> read_state(const std::string& transfer)
     {
-        const auto values = cluster_.read_attribute(model::transfer_attribute(wish_.to));
+        const auto values = cluster_.read_attribute(model::attribute_name("transfer", wish_.to));
         RETURN_IF_ERROR(values);
         const auto found = values->find(wish_.to);
         auto state = found == values->end() ? Result<TransferState>(Error{})

@@ -4,6 +4,7 @@
 
 #include "lib/base/cat.h"
 #include "lib/base/text.h"
+#include "lib/model/stored/stored_state.h"
 #include "lib/tools/model/configuration/cluster_commands.h"
 #include "lib/tools/model/mmm_files/mmm_cluster_plan.h"
 #include "lib/tools/setup/machine_look.h"
@@ -14,9 +15,6 @@
 namespace mmm::config_tool {
 
 namespace {
-
-/// A permanent attribute of a node that has joined and has no data yet.
-constexpr const char* joining_attribute = "mmm-joining";
 
 class HostChangePlanner {
 public:
@@ -100,7 +98,10 @@ private:
         return vote && vote->kind == model::ThirdVote::Kind::voter && vote->name == name;
     }
 
-    static std::string ban_of(const std::string& name) { return cat(joining_attribute, "-", name); }
+    static std::string ban_of(const std::string& name)
+    {
+        return cat(model::attribute_name("mmm-joining"), "-", name);
+    }
 
     [[nodiscard]] bool is_kept_off(const std::string& name) const
     {
@@ -113,7 +114,7 @@ private:
     {
         return std::ranges::any_of(cluster_.configuration.node_attributes, [&](const auto& each) {
             return each.first == name &&
-                   model::find_pair(each.second, joining_attribute) != nullptr;
+                   model::find_pair(each.second, model::attribute_name("mmm-joining")) != nullptr;
         });
     }
 
@@ -189,7 +190,12 @@ private:
         }
         change_.after.push_back(
             {cat("record that ", name, " has joined"),
-             {{"crm_attribute", "--node", name, "--name", joining_attribute, "--delete"}}});
+             {{"crm_attribute",
+               "--node",
+               name,
+               "--name",
+               model::attribute_name("mmm-joining"),
+               "--delete"}}});
     }
 
     /// Only a node can be in standby. Until then a constraint keeps the database off the host.
@@ -226,7 +232,13 @@ private:
             {"crm_attribute", "--node", name, "--name", "standby", "--update", "on"});
         before(
             cat("record that ", name, " has no data"),
-            {"crm_attribute", "--node", name, "--name", joining_attribute, "--update", "1"});
+            {"crm_attribute",
+             "--node",
+             name,
+             "--name",
+             model::attribute_name("mmm-joining"),
+             "--update",
+             "1"});
         before(
             cat("allow the database to run on ", name),
             {"cibadmin", "--delete", "--scope", "constraints", "--xml-pipe"},

@@ -4,6 +4,7 @@
 
 #include "lib/base/cat.h"
 #include "lib/base/json.h"
+#include "lib/model/stored/stored_state.h"
 #include "lib/tools/model/control/forced_promotion.h"
 
 #include <algorithm>
@@ -144,9 +145,9 @@ private:
                 "' has been promoted. To see what may have been lost: mmm_control history")};
     }
 
-    [[nodiscard]] std::string attribute(std::string_view what) const
+    [[nodiscard]] std::string attribute(model::Stored what) const
     {
-        return cat("mmm-", what, "-", look_.roles.database);
+        return model::attribute_name(what, look_.roles.database);
     }
 
     /// The word first: the cluster tries again as soon as the failure is forgotten.
@@ -169,7 +170,7 @@ private:
     /// What was not used must not be found by a later promotion.
     void take_back()
     {
-        for (const std::string_view what : {"accept-loss", "request"}) {
+        for (const auto what : std::to_array<model::Stored>({"accept-loss", "request"})) {
             static_cast<void>(
                 cluster_.delete_attribute(attribute(what), host_, Deadline::after(limits_.read)));
         }

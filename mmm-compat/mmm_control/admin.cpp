@@ -3,6 +3,7 @@
 #include "mmm-compat/mmm_control/admin.h"
 
 #include "lib/base/cat.h"
+#include "lib/model/stored/stored_state.h"
 #include "lib/tools/model/control/admin_plan.h"
 #include "mmm-compat/mmm_control/watch.h"
 
@@ -31,7 +32,7 @@ std::string give(
         }
     }
     const auto written = cluster.set_permanent_attribute(
-        model::admin_attribute(roles.database),
+        model::attribute_name("admin", roles.database),
         to_text(plan.order),
         plan.host,
         Deadline::after(limits.read));

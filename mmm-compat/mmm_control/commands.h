@@ -3,6 +3,7 @@
 // Runs a command: looks at the cluster and answers.
 #pragma once
 
+#include "lib/model/stored/stored_state.h"
 #include "mmm-compat/mmm_control/command_line.h"
 #include "mmm-compat/mmm_control/control_cluster.h"
 #include "mmm-compat/mmm_control/control_servers.h"
@@ -34,7 +35,7 @@ class Rehearsal;
 struct CommandContext {
     ControlCluster& cluster;
     ControlServers& servers;
-    std::string history_directory = "/var/lib/mmm-ha";
+    std::string history_directory = model::lasting_directory;
     bool terminal = false;          ///< an operator looks on, so that a picture may be drawn anew
     Rehearsal* rehearsal = nullptr; ///< "plan lose" and "drill" need one
     /// Until the operator has typed a line. False when none will come, and after a signal.

@@ -6,6 +6,7 @@
 #include "lib/base/json.h"
 #include "lib/base/text.h"
 #include "lib/model/server/outside_source.h"
+#include "lib/model/stored/stored_state.h"
 #include "lib/node/configured_settings.h"
 #include "lib/tools/compare/schema_comparison.h"
 #include "mmm-compat/mmm_control/login_file.h"
@@ -138,7 +139,7 @@ void record_results(
     const auto end_crash = [&](const model::Host& host) {
         if (const auto* earlier = before.find_host(host.name);
             host.crash && earlier != nullptr && host.crash == earlier->crash) {
-            write(model::crash_attribute(now.database), "", host.name);
+            write(model::attribute_name("crashed", now.database), "", host.name);
         }
     };
     // The two masters are equal, whichever of them is the writer by now.
@@ -147,7 +148,7 @@ void record_results(
         const auto* earlier = before.find_host(name);
         if (host != nullptr && earlier != nullptr && host->ring_write &&
             host->ring_write == earlier->ring_write) {
-            write(model::ring_write_attribute(now.database), "", name);
+            write(model::attribute_name("written", now.database), "", name);
         }
     };
     for (const auto& found : report.hosts) {
@@ -157,7 +158,7 @@ void record_results(
         }
         if (const auto last = model::comparison_to_record(host->comparison, report, found);
             last && last != host->comparison) {
-            write(model::comparison_attribute(now.database), last->to_text(), host->name);
+            write(model::attribute_name("compared", now.database), last->to_text(), host->name);
             if (last->result == model::DataResult::equal && host->mode == model::HostMode::master) {
                 end_ring_write(host->name);
                 end_ring_write(report.reference);
@@ -175,7 +176,7 @@ void record_results(
         end_crash(*writer);
     }
     if (covers_all && writer->comparison && !report.is_limited) {
-        write(model::comparison_attribute(now.database), "", writer->name);
+        write(model::attribute_name("compared", now.database), "", writer->name);
     }
 }
 

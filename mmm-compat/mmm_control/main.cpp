@@ -4,6 +4,7 @@
 #include "lib/base/cat.h"
 #include "lib/base/text.h"
 #include "lib/command/command_frame.h"
+#include "lib/model/stored/stored_state.h"
 #include "mmm-compat/mmm_control/agent_servers.h"
 #include "mmm-compat/mmm_control/bug_report.h"
 #include "mmm-compat/mmm_control/commands.h"
@@ -150,7 +151,7 @@ int main(int argc, char** argv)
     const mmm::control::CommandContext context{
         .cluster = cluster,
         .servers = servers,
-        .history_directory = environment("MMM_HISTORY_DIRECTORY", "/var/lib/mmm-ha"),
+        .history_directory = environment("MMM_HISTORY_DIRECTORY", mmm::model::lasting_directory),
         .terminal = ::isatty(STDOUT_FILENO) == 1,
         .rehearsal = &rehearsal,
         .wait_for_operator = [&] { return wait_for_line(cluster); },

@@ -4,6 +4,7 @@
 
 #include "lib/base/cat.h"
 #include "lib/model/host/admin_order.h"
+#include "lib/model/stored/stored_state.h"
 #include "lib/tools/model/control/mode_plan.h"
 #include "mmm-compat/mmm_control/move_role.h"
 #include "mmm-compat/mmm_control/watch.h"
@@ -85,7 +86,7 @@ private:
         for (const auto& order : plan.orders) {
             done =
                 done ? cluster_.set_permanent_attribute(
-                           model::admin_attribute(roles.database),
+                           model::attribute_name("admin", roles.database),
                            to_text(model::AdminOrder{model::AdminOrder::Kind::online, order.since}),
                            order.host,
                            soon())

@@ -6,6 +6,7 @@
 #include "lib/base/clock.h"
 #include "lib/cluster/constraint_xml.h"
 #include "lib/cluster/read_cluster_view.h"
+#include "lib/model/stored/stored_state.h"
 #include "lib/tools/model/control/transfer_findings.h"
 #include "lib/tools/model/copies/transfer_state.h"
 
@@ -107,7 +108,7 @@ Result<model::ClusterStatus> PacemakerCluster::read_status(Deadline deadline)
 void PacemakerCluster::add_transfers(model::ClusterStatus& status, Deadline deadline) const
 {
     for (const auto& host : model::hosts_in_transfer(status)) {
-        const auto name = model::transfer_attribute(host);
+        const auto name = model::attribute_name("transfer", host);
         const auto told = tools_.read_node_attribute(name, host, deadline);
         const auto node = std::ranges::find(status.nodes, host, &model::ClusterNode::name);
         if (told && !told->empty() && node != status.nodes.end()) {

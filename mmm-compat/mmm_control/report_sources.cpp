@@ -11,11 +11,13 @@
 #include "lib/config/option_file.h"
 #include "lib/model/server/error_log.h"
 #include "lib/model/server/waiting_settings.h"
+#include "lib/model/stored/stored_state.h"
 #include "lib/node/configured_settings.h"
 #include "lib/node/observe.h"
 #include "lib/tools/model/report/log_hours.h"
 
 #include <fcntl.h>
+#include <fnmatch.h>
 #include <sys/stat.h>
 #include <unistd.h>
 
@@ -294,11 +296,15 @@ private:
     /// By name: the same folders have statements for the server, and copies of its log.
     void add_notes()
     {
-        const std::vector<std::string> kinds{
-            ".state", ".binlog", ".power", ".own", ".host", ".flaps", ".history"};
-        for (const auto* folder : {"/run/mmm-ha", "/var/lib/mmm-ha"}) {
+        for (const auto* folder : {model::runtime_directory, model::lasting_directory}) {
             for (const auto& path : files_in(folder)) {
-                if (contains(kinds, path.extension().string())) {
+                if (std::ranges::any_of(model::stored::table, [&](const auto& value) {
+                        return value.use == model::stored::reported &&
+                               ::fnmatch(
+                                   model::whole_name(value, "*").c_str(),
+                                   path.filename().c_str(),
+                                   0) == 0;
+                    })) {
                     add(cat("notes-", path.filename().string()), end_of_file(path));
                 }
             }

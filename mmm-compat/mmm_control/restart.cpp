@@ -5,6 +5,7 @@
 #include "lib/base/cat.h"
 #include "lib/base/json.h"
 #include "lib/base/text.h"
+#include "lib/model/stored/stored_state.h"
 #include "lib/tools/model/control/explanation.h"
 #include "lib/tools/model/control/restart_plan.h"
 #include "lib/tools/model/control/transfer_findings.h"
@@ -308,7 +309,8 @@ private:
         }
         if (comeback.state == needs_order) {
             const model::AdminOrder order{model::AdminOrder::Kind::online, *host().state_since};
-            RETURN_IF_ERROR(write(model::admin_attribute(look_.roles.database), to_text(order)));
+            RETURN_IF_ERROR(
+                write(model::attribute_name("admin", look_.roles.database), to_text(order)));
         }
         if (comeback.state != online || host().promoted) {
             return std::move(comeback.reason);
@@ -377,7 +379,7 @@ private:
     Result<> mark(std::optional<RestartPhase> phase)
     {
         return write(
-            model::restart_attribute(look_.roles.database),
+            model::attribute_name("restart", look_.roles.database),
             phase ? to_text(model::RestartMark{*phase, scene().now}) : "");
     }
 

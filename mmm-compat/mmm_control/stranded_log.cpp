@@ -4,6 +4,7 @@
 
 #include "lib/base/cat.h"
 #include "lib/base/guarded_path.h"
+#include "lib/model/stored/stored_state.h"
 #include "lib/node/log_files.h"
 #include "lib/tools/copies/transaction_reader.h"
 
@@ -88,7 +89,7 @@ private:
                     cat("the binary log no longer has ",
                         earlier,
                         ". These transactions are listed only if ",
-                        mysql::archive_root,
+                        model::stored_path("archive"),
                         " has a copy of them. \"mmm_control compare HOST\" finds the rows that "
                         "differ"));
             }
@@ -104,7 +105,7 @@ private:
         namespace fs = std::filesystem;
         std::vector<std::pair<fs::file_time_type, std::string>> files;
         std::error_code failed;
-        for (fs::recursive_directory_iterator file(mysql::archive_root, failed);
+        for (fs::recursive_directory_iterator file(model::stored_path("archive"), failed);
              !failed && file != fs::end(file);
              file.increment(failed)) {
             if (std::error_code ignored; file->is_regular_file(ignored)) {
@@ -112,7 +113,8 @@ private:
             }
         }
         if (failed && failed != std::errc::no_such_file_or_directory) {
-            gaps_.push_back(cat("could not read ", mysql::archive_root, ": ", failed.message()));
+            gaps_.push_back(
+                cat("could not read ", model::stored_path("archive"), ": ", failed.message()));
         }
         std::ranges::sort(files);
         std::vector<std::string> paths;

@@ -5,6 +5,7 @@
 #include "lib/base/cat.h"
 #include "lib/base/file_lock.h"
 #include "lib/base/json.h"
+#include "lib/model/stored/stored_state.h"
 #include "lib/node/half_exchange.h"
 #include "lib/tools/copies/backup_folder.h"
 #include "lib/tools/copies/data_mounts.h"
@@ -158,7 +159,7 @@ Outcome carry_out(const RestoreContext& context)
         return command.served.empty() ? restore_directory(context) : serve(context);
     }
     const auto lock = FileLock::take(
-        cat("/run/mmm-ha/mysql-", context.host.roles.database, ".restoring"),
+        model::lock_or_socket(context.host.roles.database, ".restoring"),
         Deadline::after(std::chrono::seconds(1)));
     if (!lock) {
         return failed(

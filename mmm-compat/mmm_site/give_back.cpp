@@ -4,6 +4,7 @@
 #include "lib/base/clock.h"
 #include "lib/cluster/pacemaker_tools.h"
 #include "lib/db/site_statements.h"
+#include "lib/model/stored/stored_state.h"
 #include "lib/model/term/site_terms.h"
 #include "lib/node/observe.h"
 #include "lib/node/site_store.h"
@@ -221,7 +222,7 @@ Result<> hand_back(const ThisSite& site, const SiteWish& wish)
          [&] { return apply_all_of(site, writer, source, Deadline::after(last_writes_limit)); },
          [&] {
              return cluster::PacemakerTools().set_permanent_attribute(
-                 model::hand_back_attribute(site.settings.resource), "1", writer, soon());
+                 model::attribute_name("hand-back", site.settings.resource), "1", writer, soon());
          }});
     if (!done) {
         return refusal(

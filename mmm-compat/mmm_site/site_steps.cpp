@@ -7,6 +7,7 @@
 #include "lib/cluster/pacemaker_tools.h"
 #include "lib/cluster/read_cluster_view.h"
 #include "lib/db/site_statements.h"
+#include "lib/model/stored/stored_state.h"
 #include "lib/node/observe.h"
 #include "lib/node/site_store.h"
 #include "lib/tools/copies/steps.h"
@@ -167,7 +168,7 @@ Result<> forget_hand_back(const ThisSite& site)
 {
     return copies::for_each_step(site.host.roles.hosts, [&](const model::Host& host) {
         return cluster::PacemakerTools().delete_permanent_attribute(
-            model::hand_back_attribute(site.settings.resource), host.name, soon());
+            model::attribute_name("hand-back", site.settings.resource), host.name, soon());
     });
 }
 

@@ -6,8 +6,8 @@
 #include "lib/base/text.h"
 #include "lib/cluster/pacemaker_tools.h"
 #include "lib/db/site_statements.h"
-#include "lib/model/host/attribute_names.h"
 #include "lib/model/host/operator_request.h"
+#include "lib/model/stored/stored_state.h"
 #include "lib/node/host_address.h"
 #include "lib/node/observe.h"
 #include "lib/node/site_store.h"
@@ -62,7 +62,7 @@ Result<> close_by_statement(const ThisSite& site)
 Result<> tell_masters(
     const ThisSite& site,
     const model::CutOverPlan& plan,
-    std::string_view what,
+    model::Stored what,
     const std::string& text)
 {
     return copies::for_each_step(plan.masters, [&](const std::string& master) {

@@ -8,6 +8,7 @@
 #include "lib/base/whole_file.h"
 #include "lib/cluster/cib_description.h"
 #include "lib/model/host/admin_order.h"
+#include "lib/model/stored/stored_state.h"
 #include "ocf-agent/mond/configuration_watch.h"
 #include "ocf-agent/mysql/host/judge.h"
 
@@ -51,7 +52,7 @@ std::string read_policy(const ocf::Call& call)
     if (is(configuration->properties, "maintenance-mode", true) || is(own, "maintenance", true)) {
         said += said_maintenance;
     }
-    const auto order = model::value_of(own, model::admin_attribute(environment.resource));
+    const auto order = model::value_of(own, model::attribute_name("admin", environment.resource));
     if (mysql::note_order(call, stamp, order)) {
         said += said_ordered;
     }

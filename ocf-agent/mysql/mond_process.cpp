@@ -9,6 +9,7 @@
 #include "lib/base/process_lock.h"
 #include "lib/base/subprocess.h"
 #include "lib/base/wait.h"
+#include "lib/model/stored/stored_state.h"
 
 #include <fcntl.h>
 #include <sys/stat.h>
@@ -100,7 +101,7 @@ void wait_until_it_runs(const std::string& resource)
 
 std::string mond_lock_path(const std::string& resource)
 {
-    return cat("/run/mmm-ha/mysql-", resource, ".mond");
+    return model::lock_or_socket(resource, ".mond");
 }
 
 void start_mond(const ocf::Call& call, bool tell_missing)

@@ -9,6 +9,7 @@
 #include "lib/base/log.h"
 #include "lib/base/text.h"
 #include "lib/db/connection.h"
+#include "lib/model/stored/stored_state.h"
 #include "ocf-agent/mysql/actions.h"
 #include "ocf-agent/mysql/mond_process.h"
 #include "ocf-agent/runtime/environment.h"
@@ -39,7 +40,7 @@ constexpr std::chrono::hours until_somebody_comes{1};
 
 std::string socket_path(const std::string& resource)
 {
-    return cat("/run/mmm-ha/mysql-", resource, ".monitor");
+    return model::lock_or_socket(resource, ".monitor");
 }
 
 /// As execve(2) has it: each variable ends with a zero byte.

@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "lib/base/cat.h"
 #include "lib/base/log.h"
-#include "lib/model/host/attribute_names.h"
+#include "lib/model/stored/stored_state.h"
 #include "lib/node/note_store.h"
 #include "ocf-agent/mysql/actions.h"
 #include "ocf-agent/mysql/following/reconcile.h"
@@ -49,15 +49,15 @@ Result<> begin_new_life(const std::string& resource, const std::string& writer)
         begun.difference = state.difference;
         begun.host.checks.fresh = true;
         begun.host.checks.failing_since.clear();
-        for (const std::string_view what :
-             {"progress",
-              "doubts",
-              "bystander",
-              "source",
-              "waiting",
-              "alone",
-              "refusal",
-              "expires"}) {
+        for (const auto what : std::to_array<model::Stored>(
+                 {"progress",
+                  "doubts",
+                  "bystander",
+                  "source",
+                  "waiting",
+                  "alone",
+                  "refusal",
+                  "expires"})) {
             if (const auto told = state.published.find(model::attribute_name(what, resource));
                 told != state.published.end()) {
                 begun.published.insert(*told);

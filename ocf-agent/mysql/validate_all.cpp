@@ -3,7 +3,7 @@
 #include "lib/base/cat.h"
 #include "lib/base/log.h"
 #include "lib/base/process_lock.h"
-#include "lib/model/host/attribute_names.h"
+#include "lib/model/stored/stored_state.h"
 #include "lib/node/agent_state.h"
 #include "ocf-agent/mysql/actions.h"
 #include "ocf-agent/mysql/host_setup.h"

@@ -5,6 +5,7 @@
 #include "lib/base/cat.h"
 #include "lib/base/fd.h"
 #include "lib/base/log.h"
+#include "lib/model/stored/stored_state.h"
 
 #include <fcntl.h>
 #include <unistd.h>
@@ -15,24 +16,16 @@ namespace mmm::ocf {
 
 namespace {
 
-std::string path_of(const std::string& resource, std::string_view suffix)
-{
-    return cat("/run/mmm-ha/mysql-", resource, suffix);
-}
-
 bool exists(const std::string& path)
 {
     return ::access(path.c_str(), F_OK) == 0;
 }
 
-constexpr std::string_view open_mark = ".open";
-constexpr std::string_view agents_memory = ".state";
-
 } // namespace
 
 void note_open_server(const std::string& resource)
 {
-    const auto path = path_of(resource, open_mark);
+    const auto path = model::stored_path("mysql-R.open", resource);
     const Fd mark(::open(path.c_str(), O_WRONLY | O_CREAT | O_CLOEXEC | O_NOFOLLOW, 0600));
     if (!mark.valid()) {
         log::warning(
@@ -45,22 +38,22 @@ void note_open_server(const std::string& resource)
 
 void note_closed_server(const std::string& resource)
 {
-    ::unlink(path_of(resource, open_mark).c_str());
+    ::unlink(model::stored_path("mysql-R.open", resource).c_str());
 }
 
 bool is_server_open(const std::string& resource)
 {
-    return exists(path_of(resource, open_mark));
+    return exists(model::stored_path("mysql-R.open", resource));
 }
 
 std::string open_mark_path(const std::string& resource)
 {
-    return path_of(resource, open_mark);
+    return model::stored_path("mysql-R.open", resource);
 }
 
 bool is_server_known(const std::string& resource)
 {
-    return exists(path_of(resource, agents_memory));
+    return exists(model::stored_path("mysql-R.state", resource));
 }
 
 } // namespace mmm::ocf

@@ -5,6 +5,7 @@
 #include "lib/base/cat.h"
 #include "lib/base/log.h"
 #include "lib/cluster/pacemaker_tools.h"
+#include "lib/model/stored/stored_state.h"
 #include "lib/tools/model/copies/transfer_look.h"
 #include "lib/tools/replace/journal.h"
 #include "ocf-agent/transfer/host_data.h"
@@ -24,7 +25,7 @@ Outcome tell_look(const Order& order, Deadline deadline)
 {
     const auto look = look_at_host(order);
     const auto told = cluster::PacemakerTools().set_private_attribute(
-        model::look_attribute(order.to), look.to_text(), deadline);
+        model::attribute_name("look", order.to), look.to_text(), deadline);
     mark_done(order.resource);
     return told ? Outcome::success() : Outcome::failure(told.error());
 }

@@ -8,6 +8,7 @@
 #include "lib/base/text.h"
 #include "lib/base/wait.h"
 #include "lib/model/host/admin_order.h"
+#include "lib/model/stored/stored_state.h"
 #include "lib/tools/adapters/cib_tools.h"
 #include "lib/tools/adapters/temporary_resources.h"
 
@@ -35,7 +36,9 @@ void TransferCluster::tell(model::TransferState state) const
     state.transfer = order_.transfer;
     state.from = order_.from;
     auto told = tools_.set_private_attribute(
-        model::transfer_attribute(order_.to), state.to_text(), Deadline::after(tool_budget));
+        model::attribute_name("transfer", order_.to),
+        state.to_text(),
+        Deadline::after(tool_budget));
     if (!told) {
         log::warning(told.error().message);
     }
@@ -44,7 +47,7 @@ void TransferCluster::tell(model::TransferState state) const
 void TransferCluster::forget() const
 {
     auto forgotten = tools_.delete_node_attribute(
-        model::transfer_attribute(order_.to), Deadline::after(tool_budget));
+        model::attribute_name("transfer", order_.to), Deadline::after(tool_budget));
     if (!forgotten) {
         log::warning(forgotten.error().message);
     }
@@ -59,7 +62,7 @@ Result<model::TransferState> TransferCluster::wait_for_other(
             return Error{Errc::conflict, cat("stopped while waiting for ", host)};
         }
         const auto text = tools_.read_node_attribute(
-            model::transfer_attribute(order_.to), host, deadline.within(tool_budget));
+            model::attribute_name("transfer", order_.to), host, deadline.within(tool_budget));
         const auto state =
             text ? model::TransferState::parse(*text) : Result<model::TransferState>(text.error());
         if (state && state->transfer == order_.transfer) {
@@ -95,7 +98,7 @@ Result<> TransferCluster::put_into_standby(Deadline deadline) const
 Result<> TransferCluster::set_online(std::int64_t since, Deadline deadline) const
 {
     return tools_.set_permanent_attribute(
-        model::admin_attribute(order_.database.resource),
+        model::attribute_name("admin", order_.database.resource),
         model::to_text({.kind = model::AdminOrder::Kind::online, .since = since}),
         order_.self,
         deadline);

@@ -8,6 +8,7 @@
 #include "lib/base/process_handle.h"
 #include "lib/base/process_lock.h"
 #include "lib/base/wait.h"
+#include "lib/model/stored/stored_state.h"
 #include "lib/tools/replace/journal.h"
 #include "ocf-agent/transfer/receiver.h"
 #include "ocf-agent/transfer/restoring.h"
@@ -40,12 +41,7 @@ bool is_told_to_end()
 
 std::string lock_path(const std::string& resource)
 {
-    return cat("/run/mmm-ha/transfer-", resource, ".worker");
-}
-
-std::string done_path(const std::string& resource)
-{
-    return cat("/run/mmm-ha/transfer-", resource, ".done");
+    return cat(model::runtime_directory, "/transfer-", resource, ".worker");
 }
 
 void catch_signals()
@@ -93,21 +89,22 @@ std::optional<pid_t> find_worker(const std::string& resource)
 void mark_done(const std::string& resource)
 {
     std::error_code ignored; // the next monitor would find it stopped, nothing more
-    std::filesystem::create_directories("/run/mmm-ha", ignored);
-    std::ofstream(done_path(resource)).put('\n');
+    std::filesystem::create_directories(model::runtime_directory, ignored);
+    std::ofstream(model::stored_path("transfer-R.done", resource)).put('\n');
 }
 
 void forget_worker(const std::string& resource)
 {
     std::error_code ignored; // they may not be there
-    std::filesystem::remove(done_path(resource), ignored);
+    std::filesystem::remove(model::stored_path("transfer-R.done", resource), ignored);
     std::filesystem::remove(lock_path(resource), ignored);
 }
 
 bool is_active(const std::string& resource)
 {
     std::error_code failed;
-    return find_worker(resource) || std::filesystem::exists(done_path(resource), failed);
+    return find_worker(resource) ||
+           std::filesystem::exists(model::stored_path("transfer-R.done", resource), failed);
 }
 
 Result<> start_worker(const Order& order)

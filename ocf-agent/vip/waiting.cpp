@@ -6,6 +6,7 @@
 #include "lib/base/cat.h"
 #include "lib/base/haste.h"
 #include "lib/base/log.h"
+#include "lib/model/stored/stored_state.h"
 #include "ocf-agent/runtime/open_server.h"
 
 #include <unistd.h>
@@ -26,7 +27,7 @@ constexpr milliseconds longest_pause{100};
 
 std::string lock_path(const std::string& resource)
 {
-    return cat("/run/mmm-ha/vip-", resource, ".waiting");
+    return cat(model::runtime_directory, "/vip-", resource, ".waiting");
 }
 
 /// False when the address was stopped before. Clients wait in the first seconds; a promotion that

@@ -62,20 +62,8 @@ public:
         switch (subject_.topic) {
         case AlertTopic::nothing:
             return {};
-        case AlertTopic::state:
-            return state();
-        case AlertTopic::reason:
-            return reason();
-        case AlertTopic::checks:
-            return checks();
-        case AlertTopic::refusal:
-            return refusal();
-        case AlertTopic::waiting:
-            return waiting();
-        case AlertTopic::alone:
-            return alone();
-        case AlertTopic::doubts:
-            return doubts();
+        case AlertTopic::attribute:
+            return changed_attribute();
         case AlertTopic::lost:
             return lost();
         case AlertTopic::opened:
@@ -87,6 +75,22 @@ public:
     }
 
 private:
+    [[nodiscard]] Notifications changed_attribute() const
+    {
+        // Only the last four also tell something when they are deleted.
+        const bool is_set = !told_value().empty();
+        const std::map<std::string_view, Notifications (AlertRun::*)() const> handlers{
+            {"state", is_set ? &AlertRun::state : nullptr},
+            {"reason", is_set ? &AlertRun::reason : nullptr},
+            {"checks", is_set ? &AlertRun::checks : nullptr},
+            {"refusal", &AlertRun::refusal},
+            {"waiting", &AlertRun::waiting},
+            {"alone", &AlertRun::alone},
+            {"doubts", &AlertRun::doubts}};
+        const auto handler = handlers.at(subject_.attribute);
+        return handler == nullptr ? Notifications() : (this->*handler)();
+    }
+
     [[nodiscard]] std::optional<model::ClusterStatus> status() const
     {
         auto seen = cluster::read_cluster_status(

@@ -3,6 +3,7 @@
 // One call of the alert agent: what happened, completed by a look at the cluster.
 #pragma once
 
+#include "lib/model/stored/stored_state.h"
 #include "lib/tools/model/monitoring/alert_event.h"
 
 #include <string>
@@ -13,7 +14,7 @@ namespace mmm::monitoring {
 /// Where the agent looks, and keeps what it has told.
 struct AlertPlaces {
     std::string tools = "/usr/sbin";
-    std::string history_directory = "/var/lib/mmm-ha";
+    std::string history_directory = model::lasting_directory;
     std::string memory_directory = "/run/mmm-ha-alert"; ///< a file a recipient and host
     std::string recipient;
     std::string node; ///< this one

@@ -7,6 +7,7 @@
 #include "lib/base/text.h"
 #include "lib/command/command_frame.h"
 #include "lib/config/option_file.h"
+#include "lib/model/stored/stored_state.h"
 #include "snmp/alert/alert_hook.h"
 #include "snmp/alert/alert_run.h"
 #include "snmp/alert/alert_settings.h"
@@ -84,7 +85,7 @@ int run()
     }
     const mmm::monitoring::AlertPlaces places{
         .tools = environment("MMM_PACEMAKER_TOOLS", "/usr/sbin"),
-        .history_directory = environment("MMM_HISTORY_DIRECTORY", "/var/lib/mmm-ha"),
+        .history_directory = environment("MMM_HISTORY_DIRECTORY", mmm::model::lasting_directory),
         .memory_directory = environment("MMM_ALERT_MEMORY", "/run/mmm-ha-alert"),
         .recipient = environment("CRM_alert_recipient"),
         .node = node_name()};

@@ -40,18 +40,19 @@ IMPURE_STANDARD = {"iostream", "fstream", "filesystem", "thread", "mutex", "futu
 ROOMS = {
     "lib/model/": {
         "gtid": set(),
-        "server": {"gtid"},
+        "stored": set(),
+        "server": {"gtid", "stored"},
         "history": set(),
-        "host": {"server"},
+        "host": {"server", "stored"},
         "log": {"gtid", "server"},
         "binlog": {"gtid", "log"},
         "term": {"history", "server"},
-        "notes": {"host", "server", "term"},
+        "notes": {"host", "server", "stored", "term"},
         "recovery": {"server", "term"},
         "writer": {"server", "term"},
         "following": {"log", "notes", "server", "term", "writer"},
         "promotion": {"following", "host", "notes", "term", "writer"},
-        "cluster": {"host", "server", "term"},
+        "cluster": {"host", "server", "stored", "term"},
         "configuration": {"cluster", "server"},
     },
     "lib/tools/model/": {

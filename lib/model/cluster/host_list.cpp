@@ -6,8 +6,8 @@
 #include "lib/base/encoded_field.h"
 #include "lib/base/text.h"
 #include "lib/model/cluster/waiting_promotion.h"
-#include "lib/model/host/attribute_names.h"
 #include "lib/model/host/promotion_score.h"
+#include "lib/model/stored/stored_state.h"
 
 #include <algorithm>
 #include <utility>
@@ -66,12 +66,13 @@ private:
         host.reason = value_of(node.attributes, attributes_.reason);
         host.maintenance = node.maintenance;
         host.standby = node.standby;
-        host.order = parse_admin_order(read_permanent(node, admin_attribute(database_.id)));
+        host.order = parse_admin_order(read_permanent(node, attribute_name("admin", database_.id)));
         host.comparison =
-            LastComparison::parse(read_permanent(node, comparison_attribute(database_.id)));
-        host.crash = UncheckedTables::parse(read_permanent(node, crash_attribute(database_.id)));
+            LastComparison::parse(read_permanent(node, attribute_name("compared", database_.id)));
+        host.crash =
+            UncheckedTables::parse(read_permanent(node, attribute_name("crashed", database_.id)));
         host.ring_write =
-            UncheckedTables::parse(read_permanent(node, ring_write_attribute(database_.id)));
+            UncheckedTables::parse(read_permanent(node, attribute_name("written", database_.id)));
         host.offline_reported = parse_host_state(value_of(node.attributes, attributes_.state)) ==
                                 HostState::admin_offline;
         host.state_since = parse_number<std::int64_t>(value_of(node.attributes, attributes_.since));
@@ -100,8 +101,8 @@ private:
             host.commit_wait = CommitWait::parse(
                 value_of(node.attributes, attribute_name("waiting", database_.id)));
         }
-        if (auto progress =
-                HostProgress::parse(value_of(node.attributes, progress_attribute(database_.id)))) {
+        if (auto progress = HostProgress::parse(
+                value_of(node.attributes, attribute_name("progress", database_.id)))) {
             host.progress = std::move(*progress);
         }
         host.reported = parse_checks(value_of(node.attributes, attributes_.checks));

@@ -7,6 +7,7 @@
 #include "lib/model/cluster/waiting_promotion.h"
 #include "lib/model/host/admin_order.h"
 #include "lib/model/host/host_state.h"
+#include "lib/model/stored/stored_state.h"
 
 #include <algorithm>
 #include <array>
@@ -156,7 +157,7 @@ bool is_tied(
     const ResourceDefinition& database)
 {
     const ReportAttributes reported(database.id);
-    const std::array names{reported.state, reported.checks, admin_attribute(database.id)};
+    const std::array names{reported.state, reported.checks, attribute_name("admin", database.id)};
     const auto is_role = [&role](std::string_view resource) {
         return role.is_named(resource) || (!role.group.empty() && role.group == resource);
     };

@@ -4,7 +4,7 @@
 
 #include "lib/base/cat.h"
 #include "lib/base/text.h"
-#include "lib/model/host/attribute_names.h"
+#include "lib/model/stored/stored_state.h"
 #include "lib/model/term/terms.h"
 
 namespace mmm::model {
@@ -14,7 +14,7 @@ WithoutReplicaView view_without_replica(const ClusterView& view, const ResourceD
     const auto parameter = [&](std::string_view name) {
         return value_of(database.parameters, name);
     };
-    const auto permanent = [&](std::string_view what, const std::string& node) {
+    const auto permanent = [&](Stored what, const std::string& node) {
         const auto& all = view.configuration.permanent_attributes;
         const auto found = all.find(node);
         return found == all.end() ? std::string()

@@ -4,7 +4,6 @@
 
 #include "lib/base/cat.h"
 #include "lib/base/text.h"
-#include "lib/model/host/attribute_names.h"
 
 namespace mmm::model {
 
@@ -14,11 +13,6 @@ constexpr std::string_view offline_word = "offline";
 constexpr std::string_view online_word = "online-";
 
 } // namespace
-
-std::string admin_attribute(std::string_view resource)
-{
-    return attribute_name("admin", resource);
-}
 
 std::string to_text(const AdminOrder& order)
 {

@@ -27,10 +27,6 @@ struct AdminOrder {
     bool operator==(const AdminOrder&) const = default;
 };
 
-/// Name of the attribute: "mmm-admin-RESOURCE". The documented location rules test it for
-/// "offline".
-std::string admin_attribute(std::string_view resource);
-
 /// "", "offline", "online-1763760000"
 std::string to_text(const AdminOrder& order);
 

@@ -91,16 +91,6 @@ std::optional<UncheckedTables> UncheckedTables::parse(std::string_view text)
     return reader.damaged().empty() ? std::optional(crash) : std::nullopt;
 }
 
-std::string comparison_attribute(std::string_view resource)
-{
-    return cat("mmm-compared-", resource);
-}
-
-std::string crash_attribute(std::string_view resource)
-{
-    return cat("mmm-crashed-", resource);
-}
-
 std::string describe_difference(const LastComparison& comparison)
 {
     if (comparison.has_reused_gtids) {
@@ -122,11 +112,6 @@ std::string describe_crash(const UncheckedTables& crash)
         "its server has crashed, so its MyISAM and Aria tables (",
         join(crash.tables, ", "),
         ") may differ from those of the other hosts");
-}
-
-std::string ring_write_attribute(std::string_view resource)
-{
-    return cat("mmm-written-", resource);
 }
 
 std::string describe_ring_write(const UncheckedTables& write)

@@ -54,13 +54,6 @@ struct UncheckedTables {
     bool operator==(const UncheckedTables&) const = default;
 };
 
-/// "mmm-compared-mysql"
-std::string comparison_attribute(std::string_view resource);
-/// "mmm-crashed-mysql"
-std::string crash_attribute(std::string_view resource);
-/// "mmm-written-mysql"
-std::string ring_write_attribute(std::string_view resource);
-
 /// "its data differs from M1 in shop.orders", for a comparison with that result.
 std::string describe_difference(const LastComparison& comparison);
 std::string describe_crash(const UncheckedTables& crash);

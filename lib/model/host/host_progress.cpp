@@ -5,7 +5,6 @@
 #include "lib/base/cat.h"
 #include "lib/base/text.h"
 #include "lib/base/text_fields.h"
-#include "lib/model/host/attribute_names.h"
 
 namespace mmm::model {
 
@@ -68,11 +67,6 @@ Result<HostProgress> HostProgress::parse(std::string_view text)
     progress.left = parse_number<std::uint64_t>(field(fields, "left")).value_or(0);
     progress.counted_at = parse_number<std::int64_t>(field(fields, "counted_at")).value_or(0);
     return progress;
-}
-
-std::string progress_attribute(std::string_view resource)
-{
-    return attribute_name("progress", resource);
 }
 
 std::optional<HostProgress> find_unapplied(const ServerFacts& facts, std::int64_t now)

@@ -38,10 +38,6 @@ struct HostProgress {
     bool operator==(const HostProgress&) const = default;
 };
 
-/// Returns the name of the transient node attribute with a host's progress: "mmm-progress-mysql"
-/// for the resource "mysql". The attribute is not set while there is no such work.
-std::string progress_attribute(std::string_view resource);
-
 /// Returns what a server still has to apply. Empty if it has applied all it received, or makes no
 /// progress: its applier is stopped, has failed, or waits because of a configured delay.
 std::optional<HostProgress> find_unapplied(const ServerFacts& facts, std::int64_t now);

@@ -5,7 +5,7 @@
 #include "lib/base/cat.h"
 #include "lib/base/percent_text.h"
 #include "lib/base/text.h"
-#include "lib/model/host/attribute_names.h"
+#include "lib/model/stored/stored_state.h"
 
 #include <algorithm>
 #include <vector>

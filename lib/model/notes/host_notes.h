@@ -52,7 +52,7 @@ struct Unproven {
     /// With these transactions the host is proven again; nothing until the host follows a writer.
     std::optional<Transactions> goal = std::nullopt;
 
-    /// The value of the attribute unproven_attribute().
+    /// The value of the attribute "unproven".
     [[nodiscard]] std::string to_text() const { return had ? had->to_text() : "unknown"; }
 
     bool operator==(const Unproven&) const = default;

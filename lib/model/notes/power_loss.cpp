@@ -2,8 +2,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "lib/model/notes/power_loss.h"
 
-#include "lib/model/host/attribute_names.h"
-
 #include <algorithm>
 
 namespace mmm::model {
@@ -21,11 +19,6 @@ ReceivedDoubt doubt_after_restart(const std::optional<ServerFacts>& facts, const
     }
     return restart.lost_power && facts->link && !restart.relay_synced ? ReceivedDoubt::lost_power
                                                                       : ReceivedDoubt::none;
-}
-
-std::string unproven_attribute(std::string_view resource)
-{
-    return attribute_name("unproven", resource);
 }
 
 UnprovenHosts parse_unproven(const std::map<std::string, std::string, std::less<>>& values)

@@ -33,13 +33,10 @@ enum class ReceivedDoubt {
 /// `facts` is empty if the server could not be queried.
 ReceivedDoubt doubt_after_restart(const std::optional<ServerFacts>& facts, const Restart& restart);
 
-/// The transient node attribute of such a host: "mmm-unproven-mysql".
-std::string unproven_attribute(std::string_view resource);
-
 /// Such hosts, each with the most it can have had when it was lost, if the writer recorded that.
 using UnprovenHosts = std::map<std::string, std::optional<Transactions>, std::less<>>;
 
-/// Parses the values of unproven_attribute(), given by host.
+/// Parses the values of the attribute "unproven", given by host.
 UnprovenHosts parse_unproven(const std::map<std::string, std::string, std::less<>>& values);
 
 } // namespace mmm::model

@@ -5,6 +5,7 @@
 #include "lib/base/cat.h"
 #include "lib/base/file_lock.h"
 #include "lib/base/state_file.h"
+#include "lib/model/stored/stored_state.h"
 
 #include <array>
 #include <utility>
@@ -22,16 +23,11 @@ constexpr std::array<std::pair<const char*, BackupTime>, 4> backup_time_names{{
     {"chain_checked_at", &model::BackupTimes::chain_checked_at},
 }};
 
-std::string backup_times_path(const std::string& resource, const std::string& directory)
-{
-    return cat(directory, "/mysql-", resource, ".backups");
-}
-
 } // namespace
 
 model::BackupTimes read_backup_times(const std::string& resource, const std::string& directory)
 {
-    const auto values = read_state_file(backup_times_path(resource, directory));
+    const auto values = read_state_file(model::stored_path("mysql-R.backups", resource, directory));
     model::BackupTimes times;
     for (const auto& [name, time] : backup_time_names) {
         times.*time = known_number_of(values, name);
@@ -44,7 +40,7 @@ Result<> change_backup_times(
     const std::function<void(model::BackupTimes&)>& change,
     const std::string& directory)
 {
-    const auto path = backup_times_path(resource, directory);
+    const auto path = model::stored_path("mysql-R.backups", resource, directory);
     const auto lock = FileLock::take(cat(path, ".lock"), Deadline::after(std::chrono::seconds(10)));
     RETURN_IF_ERROR(lock);
     auto times = read_backup_times(resource, directory);

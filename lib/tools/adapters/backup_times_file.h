@@ -5,6 +5,7 @@
 #pragma once
 
 #include "lib/base/result.h"
+#include "lib/model/stored/stored_state.h"
 #include "lib/tools/model/monitoring/backup_times.h"
 
 #include <functional>
@@ -13,13 +14,13 @@
 namespace mmm::config {
 
 /// Nothing is known when there is no such file. Another directory is for tests.
-model::BackupTimes
-read_backup_times(const std::string& resource, const std::string& directory = "/var/lib/mmm-ha");
+model::BackupTimes read_backup_times(
+    const std::string& resource, const std::string& directory = model::lasting_directory);
 
 /// Under a lock: a backup and the archiving of logs come together. Errors: what the system says.
 Result<> change_backup_times(
     const std::string& resource,
     const std::function<void(model::BackupTimes&)>& change,
-    const std::string& directory = "/var/lib/mmm-ha");
+    const std::string& directory = model::lasting_directory);
 
 } // namespace mmm::config

@@ -5,6 +5,7 @@
 #include "lib/base/cat.h"
 #include "lib/base/clock.h"
 #include "lib/base/state_file.h"
+#include "lib/model/stored/stored_state.h"
 #include "lib/tools/copies/steps.h"
 
 #include <algorithm>
@@ -173,7 +174,8 @@ Result<FileLock> lock_backups(const Store& store)
 {
     const auto& directory = store.settings().directory;
     auto lock = FileLock::take(
-        directory.empty() ? "/run/mmm-ha/backup.lock" : cat(directory, "/.lock"),
+        directory.empty() ? cat(model::runtime_directory, "/backup.lock")
+                          : cat(directory, "/.lock"),
         Deadline::after(lock_patience));
     return lock || lock.error().code != Errc::timeout
                ? std::move(lock)

@@ -7,6 +7,7 @@
 #include "lib/base/log.h"
 #include "lib/base/state_file.h"
 #include "lib/base/text.h"
+#include "lib/model/stored/stored_state.h"
 
 #include <mntent.h>
 #include <sys/stat.h>
@@ -16,8 +17,6 @@
 
 namespace mmm::copies {
 namespace {
-
-constexpr const char* remembered_mounts = "/var/lib/mmm-ha/backup-mounts";
 
 std::string resolved_path(const std::string& path)
 {
@@ -65,7 +64,7 @@ Result<> check_backup_mount(const std::string& directory)
         configured.insert(
             cat(directory, "/").starts_with(cat(plain, "/")) ? resolved_path(plain) : plain);
     }
-    auto remembered = read_state_file(remembered_mounts);
+    auto remembered = read_state_file(model::stored_path("backup-mounts"));
     const auto key = encode_field(resolved.string());
     const auto former = decode_field(value_of(remembered, key));
 
@@ -88,12 +87,13 @@ Result<> check_backup_mount(const std::string& directory)
                     " was mounted at earlier backups, and is not mounted now. Next: mount it; if ",
                     directory,
                     " shall be on this host's own disk, remove ",
-                    remembered_mounts)};
+                    model::stored_path("backup-mounts"))};
         }
     }
     if (present != former) {
         remembered[key] = encode_field(present);
-        log::failure(write_state_file(remembered_mounts, remembered, Lasting::durable));
+        log::failure(
+            write_state_file(model::stored_path("backup-mounts"), remembered, Lasting::durable));
     }
     return {};
 }

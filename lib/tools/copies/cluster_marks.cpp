@@ -5,7 +5,7 @@
 #include "lib/base/cat.h"
 #include "lib/base/random_word.h"
 #include "lib/cluster/pacemaker_tools.h"
-#include "lib/model/host/attribute_names.h"
+#include "lib/model/stored/stored_state.h"
 #include "lib/node/term_store.h"
 #include "lib/tools/copies/steps.h"
 
@@ -21,7 +21,7 @@ Deadline for_a_tool()
     return Deadline::after(std::chrono::seconds(30));
 }
 
-std::vector<std::string> values_on_nodes(const ThisHost& host, std::string_view what)
+std::vector<std::string> values_on_nodes(const ThisHost& host, model::Stored what)
 {
     std::set<std::string> values;
     for (const auto& [node, attributes] : host.view.configuration.permanent_attributes) {
@@ -33,7 +33,7 @@ std::vector<std::string> values_on_nodes(const ThisHost& host, std::string_view 
 }
 
 /// On each, so that it outlasts the removal of any.
-Result<> set_on_nodes(const ThisHost& host, std::string_view what, const std::string& value)
+Result<> set_on_nodes(const ThisHost& host, model::Stored what, const std::string& value)
 {
     return for_each_step(host.roles.hosts, [&](const model::Host& each) {
         return cluster::PacemakerTools().set_permanent_attribute(
@@ -93,7 +93,7 @@ Result<> note_restore(const ThisHost& host, const model::RestoreNote& note)
 Result<> forget_writers(const ThisHost& host)
 {
     const cluster::PacemakerTools tools;
-    const auto name = [&](std::string_view what) {
+    const auto name = [&](model::Stored what) {
         return model::attribute_name(what, host.roles.database);
     };
     mysql::Settings settings;
@@ -103,13 +103,14 @@ Result<> forget_writers(const ThisHost& host)
             !terms) {
             return terms;
         }
-        auto lasting = for_each_step(std::array{"gone", "back"}, [&](const char* what) {
-            return tools.delete_permanent_attribute(name(what), each.name, for_a_tool());
-        });
+        auto lasting =
+            for_each_step(std::to_array<model::Stored>({"gone", "back"}), [&](auto what) {
+                return tools.delete_permanent_attribute(name(what), each.name, for_a_tool());
+            });
         if (!lasting || !each.reachable) {
             return lasting;
         }
-        return for_each_step(std::array{"closed", "move"}, [&](const char* what) {
+        return for_each_step(std::to_array<model::Stored>({"closed", "move"}), [&](auto what) {
             return tools.set_private_attribute(name(what), "", for_a_tool(), each.name);
         });
     });

@@ -5,6 +5,7 @@
 #include "lib/base/cat.h"
 #include "lib/base/clock.h"
 #include "lib/base/random_word.h"
+#include "lib/model/stored/stored_state.h"
 #include "lib/node/log_files.h"
 #include "lib/tools/copies/backup_folder.h"
 #include "lib/tools/copies/copy.h"
@@ -50,7 +51,7 @@ Result<> check_room(const Store& store, const BackupPlan& plan, const BackupWish
 Result<>
 write_data(const LocalServer& server, const Store& store, const BackupPlan& plan, Backup& backup)
 {
-    const auto folder = cat("/run/mmm-ha/backup-notes-", random_word(8));
+    const auto folder = cat(model::runtime_directory, "/backup-notes-", random_word(8));
     RETURN_IF_ERROR(make_directory(folder));
     auto data =
         write_stored(store, cat(backup.name, "/data"), backup.data.compression, [&](int output) {

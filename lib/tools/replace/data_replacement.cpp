@@ -6,6 +6,7 @@
 #include "lib/base/log.h"
 #include "lib/cluster/pacemaker_tools.h"
 #include "lib/model/host/data_standing.h"
+#include "lib/model/stored/stored_state.h"
 #include "lib/node/agent_state.h"
 #include "lib/node/binlog_archive.h"
 #include "lib/tools/copies/server_files.h"
@@ -75,9 +76,9 @@ Result<> DataReplacement::exchange_and_finish(const Action& exchange) const
     RETURN_IF_ERROR(exchange());
     // These were about the old data. One that stays only warns, until the next comparison.
     for (const auto& name :
-         {model::comparison_attribute(database),
-          model::crash_attribute(database),
-          model::ring_write_attribute(database)}) {
+         {model::attribute_name("compared", database),
+          model::attribute_name("crashed", database),
+          model::attribute_name("written", database)}) {
         log::failure(cluster::PacemakerTools().delete_permanent_attribute(
             name, order_.host, Deadline::after(std::chrono::seconds(30))));
     }

@@ -5,6 +5,7 @@
 #include "lib/base/cat.h"
 #include "lib/base/field_table.h"
 #include "lib/base/state_file.h"
+#include "lib/model/stored/stored_state.h"
 
 #include <array>
 #include <string_view>
@@ -25,17 +26,12 @@ void list_journal_fields(auto& table, auto& journal)
         as_words<bool>(std::array<std::string_view, 2>{"false", "true"}));
 }
 
-std::string journal_path(const std::string& name)
-{
-    return cat("/var/lib/mmm-ha/mysql-", name, ".transfer");
-}
-
 } // namespace
 
 Journal read_journal(const std::string& name)
 {
     Journal journal;
-    const auto values = read_state_file(journal_path(name));
+    const auto values = read_state_file(model::stored_path("mysql-R.transfer", name));
     FieldReader reader(values);
     list_journal_fields(reader, journal);
     return journal;
@@ -45,7 +41,8 @@ Result<> write_journal(const std::string& name, const Journal& journal)
 {
     FieldWriter writer;
     list_journal_fields(writer, journal);
-    return write_state_file(journal_path(name), writer.values(), Lasting::durable);
+    return write_state_file(
+        model::stored_path("mysql-R.transfer", name), writer.values(), Lasting::durable);
 }
 
 } // namespace mmm::replace

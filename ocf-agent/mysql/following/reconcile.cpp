@@ -7,7 +7,7 @@
 #include "lib/base/encoded_field.h"
 #include "lib/base/log.h"
 #include "lib/model/following/chores.h"
-#include "lib/model/host/attribute_names.h"
+#include "lib/model/stored/stored_state.h"
 #include "lib/model/writer/writer_plans.h"
 #include "lib/node/agent_state.h"
 #include "lib/node/note_store.h"

@@ -8,6 +8,7 @@
 #include "lib/base/text.h"
 #include "lib/cluster/pacemaker_tools.h"
 #include "lib/model/host/data_standing.h"
+#include "lib/model/stored/stored_state.h"
 #include "lib/node/note_store.h"
 #include "ocf-agent/mysql/host/promise_watch.h"
 #include "ocf-agent/mysql/server/budgets.h"
@@ -34,7 +35,7 @@ void note_unchecked_crash(const ocf::Call& call, const Settings& settings)
     log::warning(
         cat(environment.node, ": ", model::describe_crash(crash), ". Next: mmm_control compare"));
     log::failure(cluster::PacemakerTools().set_permanent_attribute(
-        model::crash_attribute(environment.resource),
+        model::attribute_name("crashed", environment.resource),
         crash.to_text(),
         environment.node,
         call.deadline.within(tool_budget)));
@@ -48,7 +49,7 @@ CachedDifference ask_for_difference(
         return known;
     }
     const auto text = cluster::PacemakerTools().read_permanent_attribute(
-        model::comparison_attribute(environment.resource),
+        model::attribute_name("compared", environment.resource),
         environment.node,
         call.deadline.within(tool_budget));
     if (!text) {
@@ -69,7 +70,7 @@ Result<> note_reused_gtids(const ocf::Call& call, const std::vector<std::string>
     for (const auto& host : hosts) {
         log::warning(cat(host, ": ", model::describe_difference(finding), "; mmm_clone ", host));
         RETURN_IF_ERROR(cluster::PacemakerTools().set_permanent_attribute(
-            model::comparison_attribute(call.environment.resource),
+            model::attribute_name("compared", call.environment.resource),
             finding.to_text(),
             host,
             call.deadline.within(tool_budget)));
@@ -83,7 +84,7 @@ read_reused_gtids(const ocf::Call& call, const std::vector<std::string>& hosts)
     std::vector<std::string> found;
     for (const auto& host : hosts) {
         const auto text = cluster::PacemakerTools().read_permanent_attribute(
-            model::comparison_attribute(call.environment.resource),
+            model::attribute_name("compared", call.environment.resource),
             host,
             call.deadline.within(tool_budget));
         RETURN_IF_ERROR(text);
@@ -102,7 +103,7 @@ Result<> note_ring_write(const ocf::Call& call, const std::vector<std::string>& 
     constexpr std::int64_t least_interval_s = 10;
     const cluster::PacemakerTools tools;
     const auto& node = call.environment.node;
-    const auto name = model::ring_write_attribute(call.environment.resource);
+    const auto name = model::attribute_name("written", call.environment.resource);
     const auto deadline = call.deadline.within(tool_budget);
     const auto text = tools.read_permanent_attribute(name, node, deadline);
     RETURN_IF_ERROR(text);

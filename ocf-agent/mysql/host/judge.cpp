@@ -9,7 +9,7 @@
 #include "lib/base/log.h"
 #include "lib/base/wait.h"
 #include "lib/cluster/pacemaker_tools.h"
-#include "lib/model/host/attribute_names.h"
+#include "lib/model/stored/stored_state.h"
 #include "lib/node/look_file.h"
 #include "lib/node/observe.h"
 #include "ocf-agent/mysql/host/data_doubts.h"
@@ -153,7 +153,7 @@ struct Look {
 void want_troubles(
     const std::string& resource, const model::HostObservation& seen, AgentState& state)
 {
-    const auto want_told = [&](std::string_view what, const std::string& value) {
+    const auto want_told = [&](model::Stored what, const std::string& value) {
         want_if_any(model::attribute_name(what, resource), value, state);
     };
     want_told("waiting", seen.commit_wait ? seen.commit_wait->to_text() : "");
@@ -359,7 +359,9 @@ model::AdminOrder current_order(const ocf::Call& call)
     const auto known = last_known_order(state);
     const cluster::PacemakerTools tools;
     auto text = tools.read_permanent_attribute(
-        model::admin_attribute(resource), call.environment.node, call.deadline.within(tool_budget));
+        model::attribute_name("admin", resource),
+        call.environment.node,
+        call.deadline.within(tool_budget));
     if (!text) {
         log::warning(text.error().message);
         return known;

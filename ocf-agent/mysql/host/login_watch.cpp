@@ -11,10 +11,10 @@
 #include "lib/cluster/pacemaker_tools.h"
 #include "lib/db/account_expiry.h"
 #include "lib/db/grants.h"
-#include "lib/model/host/attribute_names.h"
 #include "lib/model/host/failed_logins.h"
 #include "lib/model/host/host_report.h"
 #include "lib/model/server/privileges.h"
+#include "lib/model/stored/stored_state.h"
 #include "lib/node/agent_state.h"
 #include "lib/node/observe.h"
 #include "ocf-agent/mysql/host/report.h"
@@ -87,7 +87,7 @@ public:
     }
 
 private:
-    [[nodiscard]] Result<Values> read_of_all(std::string_view what) const
+    [[nodiscard]] Result<Values> read_of_all(model::Stored what) const
     {
         return tools_.read_attribute_of_all(
             model::attribute_name(what, settings_.resource), Deadline::after(tool_budget));

@@ -12,8 +12,8 @@
 #include "lib/base/text.h"
 #include "lib/base/whole_file.h"
 #include "lib/cluster/pacemaker_tools.h"
-#include "lib/model/host/attribute_names.h"
 #include "lib/model/server/waiting_settings.h"
+#include "lib/model/stored/stored_state.h"
 #include "ocf-agent/mysql/server/budgets.h"
 #include "ocf-agent/mysql/server/server_process.h"
 
@@ -30,13 +30,6 @@ namespace {
 constexpr std::int64_t option_look_interval_ms = 10000;
 constexpr std::chrono::seconds option_reading_limit{5};
 constexpr std::string_view started_option_prefix = "option.";
-
-/// Its values: `server` and "option.NAME", what that server has started with; `files`, the time of
-/// their last change when they were last read; `told`, what the cluster knows.
-std::string option_memory_path(const std::string& resource)
-{
-    return cat("/run/mmm-ha/mysql-", resource, ".options");
-}
 
 /// In milliseconds since the epoch. Not the time of the content, which `cp -p` keeps.
 std::int64_t last_change_of(const std::string& path)
@@ -147,7 +140,8 @@ void read_and_tell_options(
                                                : tools.delete_node_attribute(name, deadline, node);
     if (told) {
         memory["told"] = waiting;
-        log::failure(write_state_file(option_memory_path(settings.resource), memory));
+        log::failure(
+            write_state_file(model::stored_path("mysql-R.options", settings.resource), memory));
     }
 }
 
@@ -155,7 +149,7 @@ void read_and_tell_options(
 
 void look_at_option_files(const ocf::Call& call, const Settings& settings)
 {
-    const auto path = option_memory_path(settings.resource);
+    const auto path = model::stored_path("mysql-R.options", settings.resource);
     // A new pid file is that of a new server, whose options should be seen before they change.
     const auto looked_ms = last_change_of(path);
     const auto age_ms = wall_clock_ms() - looked_ms;

@@ -7,6 +7,7 @@
 #include "lib/base/log.h"
 #include "lib/model/following/chores.h"
 #include "lib/model/notes/power_loss.h"
+#include "lib/model/stored/stored_state.h"
 #include "lib/node/agent_state.h"
 #include "lib/node/log_files.h"
 #include "lib/node/note_store.h"
@@ -53,9 +54,10 @@ Result<> note_and_tell(
         change(notes);
         doubt = notes.unproven ? notes.unproven->to_text() : "";
     });
-    auto told = had_doubt || !doubt.empty()
-                    ? publish_for_sure(call, settings, model::unproven_attribute(resource), doubt)
-                    : Result<>();
+    auto told =
+        had_doubt || !doubt.empty()
+            ? publish_for_sure(call, settings, model::attribute_name("unproven", resource), doubt)
+            : Result<>();
     RETURN_IF_ERROR(noted);
     return told;
 }
@@ -211,7 +213,7 @@ void settle_power_loss(const ocf::Call& call, const model::ServerFacts& facts)
 {
     const auto& resource = call.environment.resource;
     const auto& state = read_agent_state(resource);
-    const auto told = state.wanted.find(model::unproven_attribute(resource));
+    const auto told = state.wanted.find(model::attribute_name("unproven", resource));
     if (told == state.wanted.end() || told->second.empty()) {
         return;
     }
@@ -231,7 +233,7 @@ void forget_unproven(const std::string& resource)
     log::failure(noted);
     if (noted) {
         update_agent_state(resource, [&](AgentState& state) {
-            want_if_any(model::unproven_attribute(resource), "", state);
+            want_if_any(model::attribute_name("unproven", resource), "", state);
         });
     }
 }

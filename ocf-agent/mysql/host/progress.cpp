@@ -3,6 +3,7 @@
 #include "ocf-agent/mysql/host/progress.h"
 
 #include "lib/base/clock.h"
+#include "lib/model/stored/stored_state.h"
 
 namespace mmm::mysql {
 
@@ -16,7 +17,7 @@ constexpr std::int64_t seconds_between_reports = 10;
 std::optional<model::HostProgress>
 follow_progress(const std::string& resource, const model::ServerFacts& facts, AgentState& state)
 {
-    const auto name = model::progress_attribute(resource);
+    const auto name = model::attribute_name("progress", resource);
     if (!state.progress) {
         // Work can also be given up before it is through.
         if (const auto told = state.wanted.find(name); told != state.wanted.end()) {

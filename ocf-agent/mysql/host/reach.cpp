@@ -8,9 +8,9 @@
 #include "lib/base/log.h"
 #include "lib/base/text.h"
 #include "lib/cluster/pacemaker_tools.h"
-#include "lib/model/host/attribute_names.h"
 #include "lib/model/host/host_report.h"
 #include "lib/model/host/unreached_server.h"
+#include "lib/model/stored/stored_state.h"
 #include "lib/node/observe.h"
 
 #include <algorithm>

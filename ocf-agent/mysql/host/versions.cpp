@@ -7,7 +7,7 @@
 #include "lib/base/log.h"
 #include "lib/base/text.h"
 #include "lib/cluster/pacemaker_tools.h"
-#include "lib/model/host/attribute_names.h"
+#include "lib/model/stored/stored_state.h"
 #include "lib/node/term_store.h"
 #include "ocf-agent/mysql/server/budgets.h"
 #include "ocf-agent/mysql/server/server_process.h"
@@ -28,7 +28,7 @@ bool has_rivals(const ocf::Call& call, const Settings& settings)
            settings.is_master(call.environment.node);
 }
 
-Result<model::HostVersions> read_versions(const ocf::Call& call, std::string_view what)
+Result<model::HostVersions> read_versions(const ocf::Call& call, model::Stored what)
 {
     auto found = cluster::PacemakerTools().read_attribute_of_all(
         model::attribute_name(what, call.environment.resource),

@@ -4,7 +4,7 @@
 
 #include "lib/base/cat.h"
 #include "lib/base/text.h"
-#include "lib/model/host/attribute_names.h"
+#include "lib/model/stored/stored_state.h"
 #include "lib/node/epoch_store.h"
 
 #include <utility>
@@ -52,7 +52,7 @@ ClusterMemory::ClusterMemory(std::string resource)
 {
 }
 
-std::string ClusterMemory::name(std::string_view what) const
+std::string ClusterMemory::name(model::Stored what) const
 {
     return model::attribute_name(what, resource_);
 }
@@ -179,7 +179,7 @@ ClusterMemory::read_request(const std::string& host, Deadline deadline) const
 
 void ClusterMemory::forget_wishes(const std::string& host, Deadline deadline) const
 {
-    for (const std::string_view wish : {"accept-loss", "request"}) {
+    for (const auto wish : std::to_array<model::Stored>({"accept-loss", "request"})) {
         // What is left over is too old to count at the next move.
         static_cast<void>(tools_.set_private_attribute(name(wish), "", deadline, host));
     }

@@ -9,6 +9,7 @@
 #include "lib/cluster/pacemaker_tools.h"
 #include "lib/model/gtid/transactions.h"
 #include "lib/model/host/operator_request.h"
+#include "lib/model/stored/stored_state.h"
 
 #include <cstdint>
 #include <optional>
@@ -73,7 +74,7 @@ public:
     void forget_wishes(const std::string& host, Deadline deadline) const;
 
 private:
-    [[nodiscard]] std::string name(std::string_view what) const;
+    [[nodiscard]] std::string name(model::Stored what) const;
 
     cluster::PacemakerTools tools_;
     std::string resource_;

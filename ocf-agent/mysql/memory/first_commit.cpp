@@ -5,7 +5,7 @@
 #include "lib/base/clock.h"
 #include "lib/base/wait.h"
 #include "lib/cluster/pacemaker_tools.h"
-#include "lib/model/host/attribute_names.h"
+#include "lib/model/stored/stored_state.h"
 #include "lib/model/writer/alone.h"
 #include "lib/node/agent_state.h"
 #include "lib/node/host_address.h"

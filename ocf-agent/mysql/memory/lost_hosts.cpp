@@ -5,17 +5,13 @@
 #include "lib/base/cat.h"
 #include "lib/base/clock.h"
 #include "lib/base/state_file.h"
+#include "lib/model/stored/stored_state.h"
 
 namespace mmm::mysql {
 
 namespace {
 
 constexpr std::int64_t lasts_ms = 60000;
-
-std::string lost_path(const std::string& resource)
-{
-    return cat("/run/mmm-ha/mysql-", resource, ".lost");
-}
 
 } // namespace
 
@@ -25,13 +21,13 @@ Result<> note_lost_hosts(const std::string& resource, const LostHosts& hosts)
     for (const auto& [host, at_ms] : hosts) {
         values[host] = std::to_string(at_ms);
     }
-    return write_state_file(lost_path(resource), values);
+    return write_state_file(model::stored_path("mysql-R.lost", resource), values);
 }
 
 LostHosts lost_hosts(const std::string& resource)
 {
     LostHosts hosts;
-    const auto values = read_state_file(lost_path(resource));
+    const auto values = read_state_file(model::stored_path("mysql-R.lost", resource));
     for (const auto& [host, _] : values) {
         const auto at_ms = known_number_of(values, host);
         if (at_ms && uptime_ms() - *at_ms < lasts_ms) {

@@ -10,10 +10,10 @@
 #include "lib/base/text.h"
 #include "lib/cluster/pacemaker_tools.h"
 #include "lib/config/history_file.h"
-#include "lib/model/host/attribute_names.h"
 #include "lib/model/host/host_reason.h"
 #include "lib/model/host/host_report.h"
 #include "lib/model/host/voters.h"
+#include "lib/model/stored/stored_state.h"
 #include "lib/node/agent_state.h"
 #include "lib/node/epoch_store.h"
 #include "lib/node/log_files.h"
@@ -273,7 +273,7 @@ Result<PromotionInputs> gather_promotion_inputs(
         [&] { inputs.peers = ask(call, settings, peers); },
         [&] { terms = TermStore(settings).read(call.deadline, call.environment.lists.all); },
         [&] { is_current = are_records_current(resource, call.deadline.within(tool_budget)); },
-        [&] { unproven = read_of_all(model::unproven_attribute(resource)); },
+        [&] { unproven = read_of_all(model::attribute_name("unproven", resource)); },
         [&] { bystanders = read_of_all(model::attribute_name("bystander", resource)); }};
     if (call.environment.lists.all.size() == 2) {
         tasks.emplace_back([&] { unheard = find_unheard_node(call, settings); });

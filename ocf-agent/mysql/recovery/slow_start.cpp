@@ -11,6 +11,7 @@
 #include "lib/base/wait.h"
 #include "lib/base/whole_file.h"
 #include "lib/model/host/host_progress.h"
+#include "lib/model/stored/stored_state.h"
 #include "lib/node/agent_state.h"
 #include "lib/node/observe.h"
 #include "ocf-agent/mysql/host/report.h"
@@ -40,7 +41,7 @@ constexpr std::chrono::milliseconds begin_interval{2};
 
 std::string lock_path(const std::string& resource)
 {
-    return cat("/run/mmm-ha/mysql-", resource, ".starting");
+    return model::lock_or_socket(resource, ".starting");
 }
 
 std::uint64_t work_of(pid_t process)
@@ -67,7 +68,8 @@ void tell(const ocf::Call& call, const Settings& settings)
     progress.since = wall_clock();
     update_agent_state(call.environment.resource, [&](AgentState& state) {
         state.progress = progress;
-        state.wanted[model::progress_attribute(call.environment.resource)] = progress.to_text();
+        state.wanted[model::attribute_name("progress", call.environment.resource)] =
+            progress.to_text();
     });
     publish(call, settings);
 }

@@ -6,6 +6,7 @@
 #include "lib/base/fd.h"
 #include "lib/base/state_file.h"
 #include "lib/base/text.h"
+#include "lib/model/stored/stored_state.h"
 #include "lib/node/observe.h"
 
 #include <poll.h>
@@ -36,11 +37,6 @@ constexpr milliseconds look_interval{20};
 constexpr std::string_view stalled_word = "stalled";
 constexpr std::string_view mute_word = "mute";
 
-std::string note_path(const std::string& resource)
-{
-    return cat("/run/mmm-ha/mysql-", resource, ".hung");
-}
-
 /// The server speaks first.
 bool greets(const std::string& socket, Deadline deadline)
 {
@@ -61,7 +57,7 @@ bool greets(const std::string& socket, Deadline deadline)
 
 std::optional<Hang> noted_hang(const std::string& resource, pid_t server)
 {
-    const auto note = read_state_file(note_path(resource));
+    const auto note = read_state_file(model::stored_path("mysql-R.hung", resource));
     const auto noted = note.find("server");
     if (noted == note.end() || parse_number<pid_t>(noted->second) != server) {
         return std::nullopt;
@@ -76,7 +72,7 @@ Result<>
 note_hung_server(const std::string& resource, pid_t server, Hang hang, const std::string& why)
 {
     return write_state_file(
-        note_path(resource),
+        model::stored_path("mysql-R.hung", resource),
         {{"server", std::to_string(server)},
          {"hang", std::string(hang == Hang::stalled ? stalled_word : mute_word)},
          {"reason", why}});
@@ -84,7 +80,7 @@ note_hung_server(const std::string& resource, pid_t server, Hang hang, const std
 
 void forget_hung_server(const std::string& resource)
 {
-    ::unlink(note_path(resource).c_str());
+    ::unlink(model::stored_path("mysql-R.hung", resource).c_str());
 }
 
 bool is_known_to_hang(const std::string& resource, const Settings& settings, pid_t server)

@@ -9,6 +9,7 @@
 #include "lib/base/file_lock.h"
 #include "lib/base/subprocess.h"
 #include "lib/model/server/error_log.h"
+#include "lib/model/stored/stored_state.h"
 
 #include <climits>
 
@@ -110,7 +111,7 @@ LogEnd end_of_log(const std::string& file)
 /// Held while output of the server may be on its way to the file.
 std::string relay_lock(const Settings& settings)
 {
-    return cat("/run/mmm-ha/mysql-", settings.resource, ".output.lock");
+    return model::lock_or_socket(settings.resource, ".output.lock");
 }
 
 /// A failed write is passed over: the server must be able to write on.

@@ -6,6 +6,7 @@
 #include "lib/base/fd.h"
 #include "lib/base/log.h"
 #include "lib/base/text.h"
+#include "lib/model/stored/stored_state.h"
 
 #include <fcntl.h>
 #include <unistd.h>
@@ -17,7 +18,7 @@ namespace mmm::mysql {
 
 void fault_point(const std::string& resource, const std::string& action, std::size_t step)
 {
-    const auto path = cat("/run/mmm-ha/mysql-", resource, ".fault");
+    const auto path = model::stored_path("mysql-R.fault", resource);
     const Fd file(::open(path.c_str(), O_RDONLY | O_CLOEXEC | O_NOFOLLOW));
     if (!file.valid()) {
         return;

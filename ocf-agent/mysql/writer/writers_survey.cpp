@@ -7,7 +7,7 @@
 #include "lib/base/log.h"
 #include "lib/base/text.h"
 #include "lib/model/binlog/binlog_file.h"
-#include "lib/model/host/attribute_names.h"
+#include "lib/model/stored/stored_state.h"
 #include "lib/model/writer/survey.h"
 #include "lib/model/writer/writer_plans.h"
 #include "lib/node/agent_state.h"

@@ -1,5 +1,6 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
+#include "lib/model/stored/stored_state.h"
 #include "lib/tools/model/copies/transfer_state.h"
 #include "mmm-compat/mmm_clone/run_clone.h"
 #include "tests/unit/mmm_clone/looks.h"
@@ -34,7 +35,7 @@ public:
     Result<HostValues> read_attribute(const std::string& name) override
     {
         HostValues values;
-        if (name == model::look_attribute("slave1") &&
+        if (name == model::attribute_name("look", "slave1") &&
             resources.contains("mmm-clone-slave1-look")) {
             for (const auto& host : resources["mmm-clone-slave1-look"].nodes) {
                 auto look = looks[host];
@@ -43,10 +44,10 @@ public:
             }
         }
         const bool is_of_last = last_has_ended && !resources.contains("mmm-clone-slave1-to");
-        if (name == model::transfer_attribute("slave1") && is_of_last) {
+        if (name == model::attribute_name("transfer", "slave1") && is_of_last) {
             values["slave1"] =
                 model::TransferState{.transfer = "1797-1", .phase = TransferPhase::done}.to_text();
-        } else if (name == model::transfer_attribute("slave1") && !phases.empty()) {
+        } else if (name == model::attribute_name("transfer", "slave1") && !phases.empty()) {
             model::TransferState state{
                 .transfer = transfer, .phase = phases.front(), .from = "M2", .message = "why"};
             values["slave1"] = state.to_text();

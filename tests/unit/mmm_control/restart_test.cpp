@@ -1,5 +1,6 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
+#include "lib/model/stored/stored_state.h"
 #include "lib/tools/model/control/restart_plan.h"
 #include "lib/tools/model/copies/transfer_state.h"
 #include "mmm-compat/mmm_control/commands.h"
@@ -71,7 +72,7 @@ protected:
     {
         cluster.now.add_instance("mmm-clone-slave1-to", std::nullopt, "", "slave1");
         cluster.now.instance("mmm-clone-slave1-to").agent = "ocf:mmm:transfer";
-        cluster.now.node("slave1").attributes[model::transfer_attribute("slave1")] =
+        cluster.now.node("slave1").attributes[model::attribute_name("transfer", "slave1")] =
             model::TransferState{.transfer = "1", .phase = phase, .from = "M2"}.to_text();
         cluster.on_pause = [this](int pause) {
             if (pause == 2) {

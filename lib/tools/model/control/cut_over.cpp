@@ -5,6 +5,7 @@
 #include "lib/base/cat.h"
 #include "lib/base/text.h"
 #include "lib/model/server/version_rule.h"
+#include "lib/model/stored/stored_state.h"
 
 #include <algorithm>
 
@@ -142,15 +143,10 @@ std::string why_no_way_back(const ServerFacts& source, const ServerFacts& host)
                                                          ours ? display_name(*ours) : host.version);
 }
 
-std::string hand_back_attribute(std::string_view resource)
-{
-    return cat("mmm-hand-back-", resource);
-}
-
 std::string host_handing_back(const ClusterConfiguration& configuration, std::string_view resource)
 {
     for (const auto& [host, attributes] : configuration.permanent_attributes) {
-        if (!value_of(attributes, hand_back_attribute(resource)).empty()) {
+        if (!value_of(attributes, attribute_name("hand-back", resource)).empty()) {
             return host;
         }
     }

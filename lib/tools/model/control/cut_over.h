@@ -48,10 +48,6 @@ struct CutOverPlan {
 /// Errors: refused, with the reason and the next step.
 Result<CutOverPlan> plan_cut_over(const CutOverSituation& situation);
 
-/// A permanent attribute of the last writer. It is set from when the source of a hand-back has all
-/// writes until that source, or this cluster, is writable.
-std::string hand_back_attribute(std::string_view resource);
-
 /// The host that has that attribute; empty if none has.
 std::string host_handing_back(const ClusterConfiguration& configuration, std::string_view resource);
 

@@ -4,7 +4,7 @@
 
 #include "lib/base/cat.h"
 #include "lib/base/text.h"
-#include "lib/model/host/attribute_names.h"
+#include "lib/model/stored/stored_state.h"
 #include "lib/model/term/terms.h"
 
 #include <utility>
@@ -34,7 +34,8 @@ public:
         rules.late = late_records(terms, candidate);
         NameValues unproven;
         for (const auto& node : view_.status.nodes) {
-            unproven[node.name] = value_of(node.attributes, unproven_attribute(roles_.database));
+            unproven[node.name] =
+                value_of(node.attributes, attribute_name("unproven", roles_.database));
             if (auto had = departure_of(node.name); had && node.name != candidate) {
                 rules.departed[node.name] = *std::move(had);
             }
@@ -46,7 +47,7 @@ public:
 
 private:
     /// Of the configuration: the status has no attributes of a node that is away.
-    [[nodiscard]] std::string permanent(std::string_view what, const std::string& node) const
+    [[nodiscard]] std::string permanent(Stored what, const std::string& node) const
     {
         const auto& all = view_.configuration.permanent_attributes;
         const auto found = all.find(node);
@@ -55,7 +56,7 @@ private:
     }
 
     template<typename Value>
-    std::optional<Value> parsed(std::string_view what, const std::string& node)
+    std::optional<Value> parsed(Stored what, const std::string& node)
     {
         const auto text = permanent(what, node);
         if (text.empty()) {

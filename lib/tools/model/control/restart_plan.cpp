@@ -4,8 +4,8 @@
 
 #include "lib/base/cat.h"
 #include "lib/base/text.h"
-#include "lib/model/host/attribute_names.h"
 #include "lib/model/server/waiting_settings.h"
+#include "lib/model/stored/stored_state.h"
 #include "lib/tools/model/control/transfer_findings.h"
 
 #include <algorithm>
@@ -24,8 +24,8 @@ bool is_half_way(const std::optional<RestartMark>& mark)
 }
 
 /// One part of a host's report, as the host has written it last.
-std::string reported(
-    const ClusterView& view, const MmmView& roles, std::string_view host, std::string_view what)
+std::string
+reported(const ClusterView& view, const MmmView& roles, std::string_view host, Stored what)
 {
     const auto node = std::ranges::find(view.status.nodes, host, &ClusterNode::name);
     return node == view.status.nodes.end()
@@ -103,11 +103,6 @@ std::optional<std::string> host_against_restart(const RestartScene& scene, const
 
 } // namespace
 
-std::string restart_attribute(std::string_view database)
-{
-    return attribute_name("restart", database);
-}
-
 std::string to_text(const RestartMark& mark)
 {
     return cat(restart_phases.at(static_cast<std::size_t>(mark.phase)), "-", mark.at);
@@ -129,9 +124,9 @@ restart_mark_of(const ClusterView& view, const MmmView& roles, std::string_view 
 {
     const auto& all = view.configuration.permanent_attributes;
     const auto found = all.find(host);
-    return found == all.end()
-               ? std::nullopt
-               : parse_restart_mark(value_of(found->second, restart_attribute(roles.database)));
+    return found == all.end() ? std::nullopt
+                              : parse_restart_mark(value_of(
+                                    found->second, attribute_name("restart", roles.database)));
 }
 
 std::optional<RestartMark> standing_mark(const RestartScene& scene, const Host& host)

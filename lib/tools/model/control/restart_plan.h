@@ -26,9 +26,6 @@ struct RestartMark {
     bool operator==(const RestartMark&) const = default;
 };
 
-/// "mmm-restart-RESOURCE"
-std::string restart_attribute(std::string_view database);
-
 /// "stopping-1763760000"
 std::string to_text(const RestartMark& mark);
 std::optional<RestartMark> parse_restart_mark(std::string_view text);

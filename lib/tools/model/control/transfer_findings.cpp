@@ -3,6 +3,7 @@
 #include "lib/tools/model/control/transfer_findings.h"
 
 #include "lib/base/cat.h"
+#include "lib/model/stored/stored_state.h"
 #include "lib/tools/model/copies/transfer_state.h"
 
 #include <algorithm>
@@ -39,7 +40,7 @@ bool has_transfer_ban(const ClusterStatus& status, const std::string& host)
 std::optional<TransferState> told_by(const ClusterNode& node)
 {
     const auto state =
-        TransferState::parse(value_of(node.attributes, transfer_attribute(node.name)));
+        TransferState::parse(value_of(node.attributes, attribute_name("transfer", node.name)));
     return state ? std::optional(*state) : std::nullopt;
 }
 

@@ -12,7 +12,7 @@
 namespace mmm::model {
 
 /// The hosts that get the data of another one, or whose server a transfer still keeps away. What
-/// such a host tells is in its attribute transfer_attribute(), if somebody has read it.
+/// such a host tells is in its attribute "transfer", if somebody has read it.
 std::vector<std::string> hosts_in_transfer(const ClusterStatus& status);
 
 /// A transfer has told its end, and still removes the old data or its own resources.

@@ -4,6 +4,7 @@
 
 #include "lib/base/cat.h"
 #include "lib/base/text.h"
+#include "lib/model/stored/stored_state.h"
 
 #include <algorithm>
 
@@ -41,7 +42,8 @@ std::string obstacle_to_restore(const ClusterView& view, const MmmView& roles)
 
 std::string restore_resource(RestoreStep step, std::string_view database)
 {
-    return cat("mmm-restore-", database, step == RestoreStep::prepare ? "-prepare" : "-exchange");
+    return step == RestoreStep::prepare ? attribute_name("mmm-restore-R-prepare", database)
+                                        : attribute_name("mmm-restore-R-exchange", database);
 }
 
 const ResourceDefinition*

@@ -73,11 +73,6 @@ Result<TransferLook> TransferLook::parse(std::string_view text)
         .is_lossless = field(fields, "lossless") == "1"};
 }
 
-std::string look_attribute(std::string_view host)
-{
-    return cat("mmm-look-", host);
-}
-
 std::uint64_t room_for_copy(std::uint64_t bytes)
 {
     constexpr std::uint64_t at_least = 64U << 20U;

@@ -35,9 +35,6 @@ struct TransferLook {
     bool operator==(const TransferLook&) const = default;
 };
 
-/// The private node attribute in which a host says it, for the host that shall get the data.
-std::string look_attribute(std::string_view host);
-
 /// Bytes that must be free for a copy of so much data: what is written meanwhile comes with it.
 std::uint64_t room_for_copy(std::uint64_t bytes);
 

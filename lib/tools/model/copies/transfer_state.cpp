@@ -85,11 +85,6 @@ Result<TransferState> TransferState::parse(std::string_view text)
     return state;
 }
 
-std::string transfer_attribute(std::string_view host)
-{
-    return cat("mmm-transfer-", host);
-}
-
 TransferResources::TransferResources(std::string_view host)
     : look(cat("mmm-clone-", host, "-look"))
     , to(cat("mmm-clone-", host, "-to"))

@@ -55,9 +55,6 @@ struct TransferState {
     bool operator==(const TransferState&) const = default;
 };
 
-/// The private node attribute with the state of the transfer to a host, on both hosts of it.
-std::string transfer_attribute(std::string_view host);
-
 /// The resources by which the cluster runs a transfer to the host.
 struct TransferResources {
     std::string look; ///< on all hosts, before it begins: "mmm-clone-HOST-look"

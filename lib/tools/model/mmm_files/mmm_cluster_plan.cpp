@@ -8,8 +8,8 @@
 #include "lib/model/cluster/mmm_view.h"
 #include "lib/model/cluster/setting_advice.h"
 #include "lib/model/cluster/watchdog.h"
-#include "lib/model/host/attribute_names.h"
 #include "lib/model/server/outside_source.h"
+#include "lib/model/stored/stored_state.h"
 #include "lib/tools/model/mmm_files/mmm_cluster_warnings.h"
 #include "lib/tools/model/mmm_files/votes_and_fencing.h"
 

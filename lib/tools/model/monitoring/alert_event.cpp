@@ -3,7 +3,7 @@
 #include "lib/tools/model/monitoring/alert_event.h"
 
 #include "lib/base/cat.h"
-#include "lib/model/host/attribute_names.h"
+#include "lib/model/stored/stored_state.h"
 
 #include <algorithm>
 #include <utility>
@@ -14,35 +14,13 @@ namespace {
 
 constexpr std::int64_t recent_move_ms = 300000;
 
-/// "mmm-state-mysql" is "mysql" after "mmm-state-".
-std::string rest_after(std::string_view text, std::string_view prefix)
-{
-    return text.starts_with(prefix) ? std::string(text.substr(prefix.size())) : std::string{};
-}
-
 AlertSubject subject_of_attribute(const AlertCall& call)
 {
-    // The names of ReportAttributes, the other way round.
-    const ReportAttributes names("");
-    const std::pair<std::string_view, AlertTopic> topics[]{
-        {names.state, AlertTopic::state},
-        {names.reason, AlertTopic::reason},
-        {names.checks, AlertTopic::checks}};
-    for (const auto& [prefix, topic] : topics) {
-        auto resource = rest_after(call.attribute, prefix);
-        if (!resource.empty() && !call.value.empty()) {
-            return {topic, std::move(resource)};
-        }
-    }
-    // These also tell something when they are deleted.
-    for (const auto& [what, topic] :
-         {std::pair{"refusal", AlertTopic::refusal},
-          std::pair{"waiting", AlertTopic::waiting},
-          std::pair{"alone", AlertTopic::alone},
-          std::pair{"doubts", AlertTopic::doubts}}) {
-        if (auto resource = rest_after(call.attribute, attribute_name(what, ""));
-            !resource.empty()) {
-            return {topic, std::move(resource)};
+    for (const auto& value : stored::table) {
+        const auto prefix = whole_name(value, "");
+        if (value.use == stored::alerts && call.attribute.starts_with(prefix) &&
+            call.attribute != prefix) {
+            return {AlertTopic::attribute, call.attribute.substr(prefix.size()), value.name};
         }
     }
     return {};

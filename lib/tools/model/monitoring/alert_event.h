@@ -35,21 +35,16 @@ struct AlertCall {
 
 enum class AlertTopic {
     nothing,
-    state,   ///< the host published a state
-    reason,  ///< the host published why
-    checks,  ///< the host published its checks
-    refusal, ///< the host published why its promotion is refused, or took that back
-    waiting, ///< the same of commits that wait
-    alone,   ///< the same of commits without a replica
-    doubts,  ///< the host published its findings, or has none any more
-    lost,    ///< the node left without a word
-    opened,  ///< a promotion succeeded
-    refused, ///< a promotion did not
+    attribute, ///< the host has written or deleted an attribute
+    lost,      ///< the node left without a word
+    opened,    ///< a promotion succeeded
+    refused,   ///< a promotion did not
 };
 
 struct AlertSubject {
     AlertTopic topic = AlertTopic::nothing;
-    std::string resource; ///< the database; empty when a node is all that is known
+    std::string resource;            ///< the database; empty when a node is all that is known
+    std::string_view attribute = {}; ///< its name in the table of stored state
 };
 
 /// Cheap: most of Pacemaker's alerts are nothing here.

@@ -5,7 +5,7 @@
 #include "lib/base/cat.h"
 #include "lib/base/text.h"
 #include "lib/model/cluster/cluster_fencing.h"
-#include "lib/model/host/attribute_names.h"
+#include "lib/model/stored/stored_state.h"
 #include "lib/tools/model/control/data_findings.h"
 #include "lib/tools/model/control/restart_plan.h"
 #include "lib/tools/model/control/transfer_findings.h"
@@ -148,7 +148,7 @@ private:
         }
     }
 
-    [[nodiscard]] std::string host_attribute(const Host& host, std::string_view what) const
+    [[nodiscard]] std::string host_attribute(const Host& host, Stored what) const
     {
         const auto node = std::ranges::find(view_.status.nodes, host.name, &ClusterNode::name);
         return node == view_.status.nodes.end() || !host.running || !host.reachable

@@ -1,5 +1,6 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
+#include "lib/model/stored/stored_state.h"
 #include "lib/tools/model/control/transfer_findings.h"
 #include "lib/tools/model/copies/transfer_state.h"
 #include "tests/unit/model/cluster/a_cluster.h"
@@ -25,7 +26,7 @@ ACluster in_transfer(TransferPhase phase)
          .absolute = true});
     const TransferState state{
         .transfer = "1", .phase = phase, .from = "M2", .message = "the disk is full"};
-    cluster.node("slave1").attributes[transfer_attribute("slave1")] = state.to_text();
+    cluster.node("slave1").attributes[attribute_name("transfer", "slave1")] = state.to_text();
     return cluster;
 }
 

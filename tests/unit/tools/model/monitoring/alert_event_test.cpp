@@ -39,17 +39,17 @@ AlertCall promotion(int rc, std::string resource = "mysql")
 TEST(AnAlert, OfAReportIsAboutItsDatabase)
 {
     const auto subject = subject_of(attribute("mmm-state-orders-db", "ONLINE"));
-    EXPECT_EQ(subject.topic, AlertTopic::state);
+    EXPECT_EQ(subject.attribute, "state");
     EXPECT_EQ(subject.resource, "orders-db");
-    EXPECT_EQ(subject_of(attribute("mmm-reason-mysql", "x")).topic, AlertTopic::reason);
-    EXPECT_EQ(subject_of(attribute("mmm-checks-mysql", "x")).topic, AlertTopic::checks);
+    EXPECT_EQ(subject_of(attribute("mmm-reason-mysql", "x")).attribute, "reason");
+    EXPECT_EQ(subject_of(attribute("mmm-checks-mysql", "x")).attribute, "checks");
 }
 
 TEST(AnAlert, IsMostlyNothing)
 {
     EXPECT_EQ(subject_of(attribute("master-mysql", "1000")).topic, AlertTopic::nothing);
     EXPECT_EQ(subject_of(attribute("mmm-since-mysql", "1")).topic, AlertTopic::nothing);
-    EXPECT_EQ(subject_of(attribute("mmm-state-mysql", "")).topic, AlertTopic::nothing);
+    EXPECT_EQ(subject_of(attribute("mmm-state-", "ONLINE")).topic, AlertTopic::nothing);
     auto call = promotion(0);
     call.task = "monitor";
     EXPECT_EQ(subject_of(call).topic, AlertTopic::nothing);
@@ -75,7 +75,7 @@ protected:
     static std::vector<Notification>
     told(const std::optional<Checks>& before, const Checks& published)
     {
-        return check_notifications({AlertTopic::checks, "mysql"}, "M2", before, published, now);
+        return check_notifications({AlertTopic::attribute, "mysql"}, "M2", before, published, now);
     }
 };
 

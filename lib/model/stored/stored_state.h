@@ -1,0 +1,169 @@
+// SPDX-FileCopyrightText: mmm-ha contributors
+// SPDX-License-Identifier: GPL-2.0-or-later
+// All state that the programs keep. Names, paths, the alert's selection, the bug report and the
+// table in docs/architecture.md come from here. Hosts with other versions read the same values, so
+// a released name never changes. Pure.
+#pragma once
+
+#include "lib/base/cat.h"
+
+#include <array>
+#include <string>
+#include <string_view>
+
+namespace mmm::model {
+
+constexpr const char* lasting_directory = "/var/lib/mmm-ha";
+constexpr const char* runtime_directory = "/run/mmm-ha";
+
+namespace stored {
+
+enum Kind {
+    transient, ///< a node attribute that lasts while the node is a member
+    unlisted,  ///< the same, but private: it is not in the CIB, and disturbs no transition
+    permanent, ///< a node attribute in the cluster's configuration
+    lasting,   ///< a file in lasting_directory
+    runtime,   ///< a file in runtime_directory, which lasts until a boot
+    elsewhere
+};
+
+enum Use {
+    plain,
+    alerts,  ///< Pacemaker calls mmm_alert when the attribute changes
+    reported ///< the file has neither rows nor secrets, and belongs into a bug report
+};
+
+struct Value {
+    /// An attribute's whole name is "mmm-NAME-R", unless it begins with "mmm-". R is the resource.
+    std::string_view name;
+    Kind kind;
+    std::string_view meaning;
+    Use use = plain;
+};
+
+inline constexpr auto table = std::to_array<Value>({
+    {"state", transient, "the host's state", alerts},
+    {"reason", transient, "why the host is not ONLINE", alerts},
+    {"checks", transient, "the results of its checks", alerts},
+    {"refusal", transient, "why its promotion is refused", alerts},
+    {"waiting", transient, "since when and why its clients' commits wait", alerts},
+    {"alone", transient, "since when it commits without a replica", alerts},
+    {"doubts", transient, "its warnings that a failover could fail or lose writes", alerts},
+    {"since", transient, "when its state last changed, by its own clock"},
+    {"address", transient, "the address from which other hosts replicate"},
+    {"version", transient, "the version of its running server"},
+    {"progress", transient, "what it has to apply before it can be promoted"},
+    {"unproven", transient, "it has lost power, and may lack acknowledged transactions"},
+    {"source", transient, "the external source that it follows as a standby"},
+    {"settings", transient, "which of its options wait for a restart"},
+    {"bystander", transient, "why it does not acknowledge, and is no source"},
+    {"expires", transient, "when its passwords and certificates expire"},
+
+    {"closed", unlisted, "what the old writer had when it became read-only"},
+    {"opened", unlisted, "that the new writer is writable"},
+    {"move", unlisted, "the last move, for the other hosts' history"},
+    {"loss", unlisted, "what the host has rolled back or set aside, for the same"},
+    {"request", unlisted, "who has asked for a move"},
+    {"accept-loss", unlisted, "who accepts that a promotion loses transactions"},
+    {"unreached", unlisted, "the masters whose servers the host does not reach"},
+    {"lag", unlisted, "how far it is behind an external source"},
+    {"starting", unlisted, "the version of a master's server, until it has a score"},
+    {"current", unlisted, "the host has seen a writer since its node joined"},
+    {"accounts", unlisted, "when the cluster's accounts last changed on the host"},
+    {"look", unlisted, "whether the host can take part in a clone; R is the receiving host"},
+    {"transfer", unlisted, "the progress of a clone; R is the receiving host"},
+    {"mmm-restore-R-prepare", unlisted, "the progress of a restore of the cluster"},
+    {"mmm-restore-R-exchange", unlisted, "the same, while the data is exchanged"},
+
+    {"writer", permanent, "a master's last term, which it records before it opens"},
+    {"standby", permanent, "the term of an external source"},
+    {"gone", permanent, "what the host had at most when it left, until it acknowledges again"},
+    {"back", permanent, "since which term an absent host is back"},
+    {"continue", permanent, "that the host keeps to `without_replica=continue`"},
+    {"admin", permanent, "the last `set_offline` or `set_online`; location rules test it"},
+    {"restart", permanent, "how far `mmm_control restart` has got, until it has finished"},
+    {"mmm-joining", permanent, "that a new host has no data, until `mmm_config` has finished"},
+    {"compared", permanent, "the last comparison of the host's data, until it gets new data"},
+    {"crashed", permanent, "a crash with MyISAM tables, until a comparison or new data"},
+    {"written", permanent, "a write on a read-only master, until a comparison or new data"},
+    {"hand-back", permanent, "an unfinished hand-back, until either site is writable"},
+    {"backups", permanent, "the mark of this cluster's backups"},
+    {"restored", permanent, "the cluster's last restore"},
+
+    {"mysql-R.binlog", lasting, "notes: the host's own last term", reported},
+    {"mysql-R.power", lasting, "notes: whether it has lost power", reported},
+    {"mysql-R.own", lasting, "notes: its harmless writes", reported},
+    {"mysql-R.host", lasting, "notes: its quarantine and TLS files", reported},
+    {"mysql-R.history", lasting, "the last 1000 moves and losses", reported},
+    {"mysql-R.flaps", lasting, "when the host has left ONLINE, within `flap_duration`", reported},
+    {"mysql-R.backups", lasting, "the times of its last backups", reported},
+    {"mysql-R.transfer", lasting, "the steps of a transfer, until it ends", reported},
+    {"backup-mounts", lasting, "where backup directories were mounted", reported},
+    {"archive", lasting, "transactions that were rolled back or quarantined, for 30 days"},
+
+    {"mysql-R.state", runtime, "the role, the last judgement, the published values", reported},
+    {"mysql-R.look", runtime, "the last look at the server, for 20 s", reported},
+    {"mysql-R.open", runtime, "that the server is the writer, until the demotion", reported},
+    {"mysql-R.acted", runtime, "when the cluster last ran an action, for the lease", reported},
+    {"mysql-R.closed", runtime, "that the end of the lease has closed the writer", reported},
+    {"mysql-R.lost", runtime, "when other hosts were lost", reported},
+    {"mysql-R.hung", runtime, "that the server was found hung", reported},
+    {"mysql-R.options", runtime, "digests of the options with which the server started"},
+    {"mysql-R.fault", runtime, "the step at which a test kills the agent"},
+    {"transfer-R.done", runtime, "that a transfer's worker has finished"},
+    {"clients-R", runtime, "the clients of another host; R is that host"},
+    {"health", runtime, "the reports for load balancers, for 3 s"},
+
+    {"mmm-epoch", elsewhere, "a cluster property; with `admin_epoch`, how new the terms are"},
+    {"mmm-R", elsewhere, "a ticket: a cluster with a source may write, until all nodes stop"},
+    {"mmm.site_terms", elsewhere, "an SQL table: the site terms of a cluster with a source"},
+    {"/run/mmm-ha-alert", elsewhere, "what `mmm_alert` has told each recipient"},
+});
+
+} // namespace stored
+
+/// A row of the table. A name that the table lacks does not compile.
+struct Stored {
+    consteval Stored(const char* name) // NOLINT(google-explicit-constructor): written as a literal
+    {
+        while (stored::table.at(row).name != name) {
+            ++row;
+        }
+    }
+
+    std::size_t row = 0;
+};
+
+/// The value's whole name; of a file without the directory.
+inline std::string whole_name(const stored::Value& value, std::string_view resource)
+{
+    std::string name(value.name);
+    if (value.kind < stored::lasting && !name.starts_with("mmm-")) {
+        return cat("mmm-", name, "-", resource);
+    }
+    const auto at = name.find('R');
+    return at == std::string::npos ? name : name.replace(at, 1, resource);
+}
+
+/// attribute_name("state", "mysql") is "mmm-state-mysql".
+inline std::string attribute_name(Stored what, std::string_view resource = {})
+{
+    return whole_name(stored::table.at(what.row), resource);
+}
+
+/// Only tests and MMM_HISTORY_DIRECTORY give a `directory`.
+inline std::string
+stored_path(Stored file, std::string_view resource = {}, std::string_view directory = {})
+{
+    const auto& value = stored::table.at(file.row);
+    const auto* usual = value.kind == stored::lasting ? lasting_directory : runtime_directory;
+    return cat(directory.empty() ? usual : directory, "/", whole_name(value, resource));
+}
+
+/// The path of a database's lock or socket. These hold no state.
+inline std::string lock_or_socket(std::string_view resource, std::string_view suffix)
+{
+    return cat(runtime_directory, "/mysql-", resource, suffix);
+}
+
+} // namespace mmm::model
