@@ -5,6 +5,7 @@
 #include "lib/base/cat.h"
 #include "lib/base/in_parallel.h"
 #include "lib/base/log.h"
+#include "lib/base/surroundings.h"
 #include "lib/base/text.h"
 #include "lib/cluster/read_cluster_view.h"
 #include "lib/config/history_file.h"
@@ -31,12 +32,6 @@ constexpr milliseconds cluster_budget{1500};
 /// The client library counts in whole seconds.
 constexpr milliseconds server_budget{1000};
 constexpr unsigned default_port = 3306;
-
-std::string environment(const char* name, const std::string& otherwise)
-{
-    const char* value = std::getenv(name);
-    return value == nullptr ? otherwise : value;
-}
 
 Result<model::ClusterView> read_view(const std::string& tools)
 {
@@ -77,9 +72,10 @@ ask(const db::Endpoint& endpoint, const db::Account& account, Deadline deadline)
 SnapshotSources SnapshotSources::of_environment()
 {
     SnapshotSources sources;
-    sources.tools = environment("MMM_PACEMAKER_TOOLS", sources.tools);
-    sources.history_directory = environment("MMM_HISTORY_DIRECTORY", sources.history_directory);
-    sources.monitor_file = environment("MMM_MONITOR_FILE", sources.monitor_file);
+    sources.tools = environment_value("MMM_PACEMAKER_TOOLS", sources.tools);
+    sources.history_directory =
+        environment_value("MMM_HISTORY_DIRECTORY", sources.history_directory);
+    sources.monitor_file = environment_value("MMM_MONITOR_FILE", sources.monitor_file);
     return sources;
 }
 
@@ -129,7 +125,7 @@ model::ClusterSnapshot SnapshotReader::read()
 model::Outcome SnapshotReader::foresee(
     const model::ClusterView& view, const model::MmmView& roles, const model::ServersSeen& servers)
 {
-    if (model::present_writer(roles).empty()) {
+    if (roles.writer().empty()) {
         return model::Outcome::stops;
     }
     // A site may do without the monitoring account, and shall not pay for an answer that needs it.

@@ -11,7 +11,6 @@
 #include "lib/tools/adapters/scheduler.h"
 
 #include <array>
-#include <ctime>
 #include <utility>
 
 namespace mmm::monitoring {
@@ -43,18 +42,6 @@ facts_of_hosts(const model::MmmView& roles, const model::ServersSeen& servers)
     return all;
 }
 
-std::string node_time_text(std::int64_t seconds)
-{
-    const std::time_t when = seconds;
-    std::tm parts{};
-    std::array<char, 64> text{};
-    if (::localtime_r(&when, &parts) == nullptr ||
-        std::strftime(text.data(), text.size(), "%Y-%m-%d %H:%M:%S %z", &parts) == 0) {
-        return cat("@", seconds);
-    }
-    return text.data();
-}
-
 model::LossForecast WriterForecast::make(
     const model::ClusterView& view, const model::MmmView& roles, const model::ServersSeen& servers)
 {
@@ -65,12 +52,12 @@ model::LossForecast WriterForecast::make(
     now.roles = roles;
     now.votes = cib ? cluster::read_votes(tools_, *cib, deadline) : cib.error();
     now.servers = facts_of_hosts(roles, servers);
-    const std::vector lost{model::present_writer(roles)};
+    const std::vector lost{roles.writer()};
     return model::forecast_loss(
         now,
         lost,
         cib ? schedule(*cib, model::question_of_loss(now, lost), deadline) : cib.error(),
-        node_time_text);
+        local_time_and_zone);
 }
 
 Result<model::Schedule> WriterForecast::schedule(

@@ -15,9 +15,6 @@
 
 namespace mmm::monitoring {
 
-/// Seconds since the epoch as "2026-12-29 17:02:12 +0100", in the node's time zone.
-std::string node_time_text(std::int64_t seconds);
-
 /// The servers as a forecast takes them.
 std::vector<model::HostFacts>
 facts_of_hosts(const model::MmmView& roles, const model::ServersSeen& servers);

@@ -1,10 +1,12 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
-// The current time. Deadlines have their own clock (deadline.h).
+// The current time, and times as text. Deadlines have their own clock (deadline.h).
 #pragma once
 
+#include <array>
 #include <cstdint>
 #include <ctime>
+#include <string>
 
 namespace mmm {
 
@@ -31,6 +33,28 @@ inline std::int64_t wall_clock()
 inline std::int64_t uptime_ms()
 {
     return milliseconds_of(CLOCK_BOOTTIME);
+}
+
+#pragma GCC diagnostic push
+#pragma GCC diagnostic ignored "-Wformat-nonliteral"
+
+/// Seconds since the epoch in a format of strftime(). `split` is gmtime_r for UTC.
+inline std::string
+format_time(std::time_t seconds, const char* format, decltype(&::localtime_r) split = ::localtime_r)
+{
+    std::tm parts{};
+    std::array<char, 64> text{};
+    return split(&seconds, &parts) == nullptr
+               ? "@" + std::to_string(seconds)
+               : std::string(text.data(), std::strftime(text.data(), text.size(), format, &parts));
+}
+
+#pragma GCC diagnostic pop
+
+/// "2025/11/21 11:00:00 +0100"
+inline std::string local_time_and_zone(std::int64_t seconds)
+{
+    return format_time(seconds, "%Y/%m/%d %H:%M:%S %z");
 }
 
 } // namespace mmm

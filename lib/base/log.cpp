@@ -3,6 +3,7 @@
 #include "lib/base/log.h"
 
 #include "lib/base/cat.h"
+#include "lib/base/clock.h"
 #include "lib/base/fd.h"
 
 #include <fcntl.h>
@@ -12,7 +13,6 @@
 #include <algorithm>
 #include <array>
 #include <cstdlib>
-#include <ctime>
 #include <utility>
 
 namespace mmm::log {
@@ -102,16 +102,6 @@ void write_line(int fd, const std::string& line)
     }
 }
 
-std::string timestamp()
-{
-    std::array<char, 32> text{};
-    const std::time_t now = std::time(nullptr);
-    std::tm local{};
-    ::localtime_r(&now, &local);
-    std::strftime(text.data(), text.size(), "%b %d %H:%M:%S ", &local);
-    return text.data();
-}
-
 } // namespace
 
 void open_for_agent(std::string_view tag)
@@ -158,7 +148,7 @@ void write(Level level, const std::string& message)
     }
     line = cat(to.tag, ": ", line, "\n");
     if (to.file.valid()) {
-        write_line(to.file.get(), cat(timestamp(), line));
+        write_line(to.file.get(), cat(format_time(wall_clock(), "%b %d %H:%M:%S "), line));
     }
     if (to.to_stderr) {
         write_line(STDERR_FILENO, line);

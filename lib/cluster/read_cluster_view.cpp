@@ -34,4 +34,13 @@ read_cluster_configuration(const PacemakerTools& tools, Deadline deadline)
     return configuration;
 }
 
+Result<model::ClusterView> read_cluster_view(const PacemakerTools& tools, Deadline deadline)
+{
+    auto status = read_cluster_status(tools, deadline);
+    RETURN_IF_ERROR(status);
+    auto configuration = read_cluster_configuration(tools, deadline);
+    RETURN_IF_ERROR(configuration);
+    return model::ClusterView{*std::move(status), *std::move(configuration)};
+}
+
 } // namespace mmm::cluster

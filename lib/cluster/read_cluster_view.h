@@ -18,4 +18,7 @@ Result<model::ClusterStatus> read_cluster_status(const PacemakerTools& tools, De
 Result<model::ClusterConfiguration>
 read_cluster_configuration(const PacemakerTools& tools, Deadline deadline);
 
+/// Both.
+Result<model::ClusterView> read_cluster_view(const PacemakerTools& tools, Deadline deadline);
+
 } // namespace mmm::cluster

@@ -3,11 +3,11 @@
 #include "lib/cluster/role_preference.h"
 
 #include "lib/base/cat.h"
+#include "lib/base/clock.h"
 #include "lib/cluster/constraint_xml.h"
 
 #include <algorithm>
 #include <array>
-#include <ctime>
 #include <vector>
 
 namespace mmm::cluster {
@@ -16,11 +16,7 @@ namespace {
 
 std::string iso_time(std::int64_t seconds)
 {
-    const std::time_t time = seconds;
-    std::tm parts{};
-    ::gmtime_r(&time, &parts);
-    std::array<char, sizeof "2026-12-31 23:59:59Z"> text{};
-    return {text.data(), std::strftime(text.data(), text.size(), "%Y-%m-%d %H:%M:%SZ", &parts)};
+    return format_time(seconds, "%Y-%m-%d %H:%M:%SZ", ::gmtime_r);
 }
 
 std::vector<XmlElement>

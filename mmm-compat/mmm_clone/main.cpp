@@ -2,14 +2,13 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 // mmm_clone: gives a host of the cluster the data of another one.
 #include "lib/base/cat.h"
+#include "lib/base/surroundings.h"
 #include "lib/cluster/pacemaker_tools.h"
 #include "lib/command/command_frame.h"
 #include "mmm-compat/mmm_clone/clone_command_line.h"
 #include "mmm-compat/mmm_clone/mmm_arguments.h"
 #include "mmm-compat/mmm_clone/run_clone.h"
 #include "mmm-compat/mmm_clone/running_cluster.h"
-
-#include <sys/utsname.h>
 
 #include <optional>
 
@@ -30,17 +29,11 @@ command::Words cluster_nodes()
     return names;
 }
 
-std::string this_node()
-{
-    utsname system{};
-    return ::uname(&system) == 0 ? system.nodename : "";
-}
-
 /// MMM's options still work. A note says what they mean today.
 Result<clone::CloneCommand> read_command(command::Words arguments)
 {
     if (!command::asks_for_completion(arguments)) {
-        auto translated = clone::translate_mmm_arguments(arguments, this_node());
+        auto translated = clone::translate_mmm_arguments(arguments, mmm::host_name());
         RETURN_IF_ERROR(translated);
         if (*translated) {
             for (const auto& note : (*translated)->notes) {

@@ -56,11 +56,7 @@ RunningCluster::RunningCluster()
 
 Result<model::ClusterView> RunningCluster::read_view()
 {
-    auto status = cluster::read_cluster_status(tools_, soon());
-    RETURN_IF_ERROR(status);
-    auto configuration = cluster::read_cluster_configuration(tools_, soon());
-    RETURN_IF_ERROR(configuration);
-    return model::ClusterView{std::move(*status), std::move(*configuration)};
+    return cluster::read_cluster_view(tools_, soon());
 }
 
 Result<HostValues> RunningCluster::read_attribute(const std::string& name)

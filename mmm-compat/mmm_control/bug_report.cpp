@@ -3,6 +3,7 @@
 #include "mmm-compat/mmm_control/bug_report.h"
 
 #include "lib/base/cat.h"
+#include "lib/base/clock.h"
 #include "lib/base/errno_text.h"
 #include "lib/base/json.h"
 #include "lib/base/subprocess.h"
@@ -18,7 +19,6 @@
 #include <array>
 #include <cstdio>
 #include <cstdlib>
-#include <ctime>
 #include <filesystem>
 
 namespace mmm::control {
@@ -27,11 +27,8 @@ namespace {
 
 std::string report_name(ControlCluster& cluster)
 {
-    const std::time_t now = cluster.wall_clock_ms() / 1000;
-    std::tm local{};
-    std::array<char, 32> text{};
-    std::strftime(text.data(), text.size(), "%Y%m%d-%H%M%S", ::localtime_r(&now, &local));
-    return cat("mmm-report-", cluster.requester().node, "-", text.data());
+    const auto now = format_time(cluster.wall_clock_ms() / 1000, "%Y%m%d-%H%M%S");
+    return cat("mmm-report-", cluster.requester().node, "-", now);
 }
 
 /// Fills `work`/`name`, and makes `work`/archive of it.

@@ -9,6 +9,8 @@
 #include "lib/tools/model/control/transfer_findings.h"
 #include "mmm-compat/mmm_control/accept_loss.h"
 #include "mmm-compat/mmm_control/admin.h"
+#include "mmm-compat/mmm_control/bug_report.h"
+#include "mmm-compat/mmm_control/compare.h"
 #include "mmm-compat/mmm_control/drill.h"
 #include "mmm-compat/mmm_control/history.h"
 #include "mmm-compat/mmm_control/json_replies.h"
@@ -16,7 +18,9 @@
 #include "mmm-compat/mmm_control/move_role.h"
 #include "mmm-compat/mmm_control/plan_lose.h"
 #include "mmm-compat/mmm_control/preview.h"
+#include "mmm-compat/mmm_control/quarantine.h"
 #include "mmm-compat/mmm_control/restart.h"
+#include "mmm-compat/mmm_control/status.h"
 #include "mmm-compat/mmm_control/watch.h"
 #include "mmm-compat/mmm_control/why.h"
 
@@ -204,11 +208,13 @@ Reply run_command(const CommandLine& line, const CommandContext& context, const 
         return restart(line, context, limits);
     case Verb::quarantine:
     case Verb::end_quarantine:
+        return quarantine(line, cluster, limits);
     case Verb::report:
+        return write_bug_report(line, cluster, limits);
     case Verb::compare:
-        return context.on_this_host(line, cluster, limits);
+        return compare(line, cluster, limits);
     case Verb::status:
-        return context.status(line, context, limits);
+        return status(line, context, limits);
     case Verb::why:
         return why(line, context, limits);
     case Verb::plan_move_role:

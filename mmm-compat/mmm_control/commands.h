@@ -40,10 +40,6 @@ struct CommandContext {
     Rehearsal* rehearsal = nullptr; ///< "plan lose" and "drill" need one
     /// Until the operator has typed a line. False when none will come, and after a signal.
     std::function<bool()> wait_for_operator = [] { return false; };
-    /// Carries out the commands that read this host's own files, or the servers' rows.
-    std::function<Reply(const CommandLine&, ControlCluster&, const Limits&)> on_this_host = {};
-    /// Carries out "status", which asks the servers with the agent's code.
-    std::function<Reply(const CommandLine&, const CommandContext&, const Limits&)> status = {};
     /// The columns at which long lines are wrapped; 0 when the output is no terminal.
     std::size_t width = 0;
 };

@@ -77,8 +77,7 @@ Result<> fill_report(
 {
     const auto wanted = hosts_to_compare(look.roles, command, report.reference);
     RETURN_IF_ERROR(wanted);
-    const auto settings = mysql::configured_settings(*std::ranges::find(
-        look.cluster.configuration.resources, look.roles.database, &model::ResourceDefinition::id));
+    const auto settings = mysql::configured_settings(look.roles.definition);
     const auto account = comparing_account(settings, command);
     RETURN_IF_ERROR(account);
     auto reference = open_compared_server(settings, report.reference, *account);

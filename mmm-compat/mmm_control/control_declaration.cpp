@@ -58,7 +58,7 @@ void ControlDeclaration::add_help_and_ping()
         "ping",
         "Checks that Pacemaker answers on this node. No database server is asked.",
         {"ping"});
-    add_json(add_of_mmm(Verb::ping, {"ping", "ping monitor"}));
+    add_json(only_reads(add_of_mmm(Verb::ping, {"ping", "ping monitor"})));
 }
 
 void ControlDeclaration::add_show_and_checks()
@@ -68,7 +68,8 @@ void ControlDeclaration::add_show_and_checks()
         "Lists each host with its state and its roles, in the format of MySQL-MMM. For replication "
         "lag and failover readiness use 'status'.",
         {"show", "--strict show --json"});
-    auto& show = add_of_mmm(Verb::show, {"show", "show status"}, [this] { return take_watch(); });
+    auto& show = only_reads(
+        add_of_mmm(Verb::show, {"show", "show status"}, [this] { return take_watch(); }));
     const auto& json = add_json(show);
     add_watch(show).excludes(json);
 
@@ -77,8 +78,8 @@ void ControlDeclaration::add_show_and_checks()
         "Shows the results of the checks ping, mysql, rep_threads and rep_backlog, and when each "
         "result last changed. Without arguments it shows all checks of all hosts.",
         {"checks M2", "checks all rep_backlog"});
-    auto& checks =
-        add_of_mmm(Verb::checks, {"checks [<host>|all [<check>|all]]", "show checks status"});
+    auto& checks = only_reads(
+        add_of_mmm(Verb::checks, {"checks [<host>|all [<check>|all]]", "show checks status"}));
     command::Words check_names{"all"};
     check_names.insert(check_names.end(), model::check_names.begin(), model::check_names.end());
     add_argument(checks, "host", hosts({"all"}));
@@ -113,7 +114,7 @@ void ControlDeclaration::add_states_and_modes()
         "Prints ACTIVE (automatic failover), MANUAL (the writer stays on its host), PASSIVE (the "
         "cluster changes nothing) or WAIT (a master waits for the other master).",
         {"mode"});
-    add_json(add_of_mmm(Verb::mode, {"mode", "print current mode."}));
+    add_json(only_reads(add_of_mmm(Verb::mode, {"mode", "print current mode."})));
     describe(
         "set_active",
         "Turns automatic failover on. This ends the modes MANUAL and PASSIVE.",
@@ -188,7 +189,8 @@ void ControlDeclaration::add_status_and_why()
         "Says whether all is well and whether a failover would work now. Then it lists each host "
         "with its role, state, replication source and lag, and the warnings.",
         {"status", "status --watch 5", "--strict status --json"});
-    auto& status = add(program_, "status", Verb::status, [this] { return take_watch(); });
+    auto& status =
+        only_reads(add(program_, "status", Verb::status, [this] { return take_watch(); }));
     add_json(status);
     add_watch(status);
 
@@ -198,7 +200,7 @@ void ControlDeclaration::add_status_and_why()
         "Lists what is wrong, each problem with its cause and the next step. Then it names the "
         "writer and the failover candidate. With <host> the other hosts are left out.",
         {"why", "why M2", "--strict why --json"});
-    auto& why = add(program_, "why", Verb::why);
+    auto& why = only_reads(add(program_, "why", Verb::why));
     add_json(why);
     add_argument(why, "host", hosts());
 }
@@ -214,16 +216,16 @@ void ControlDeclaration::add_plan()
     auto& plan = program_.add_command("plan", "");
     usages_.push_back(
         {"plan move_role <role> <host>", "dry run: show a move's steps and obstacles"});
-    auto& move = add(plan, "move_role", Verb::plan_move_role);
+    auto& move = only_reads(add(plan, "move_role", Verb::plan_move_role));
     add_json(move);
     add_argument(move, "role", roles()).required();
     add_argument(move, "host", hosts()).required();
 
     usages_.push_back({"plan lose [<host> [<host>]]", "show what would happen if hosts died now"});
     usages_.push_back({"plan lose --json [<host>...]", "the same, as JSON"});
-    auto& lose = add(plan, "lose", Verb::plan_lose, [this] {
+    auto& lose = only_reads(add(plan, "lose", Verb::plan_lose, [this] {
         return arguments_[0].empty() || arguments_[0] != arguments_[1];
-    });
+    }));
     add_json(lose);
     add_argument(lose, "host", hosts());
     add_argument(lose, "second", hosts());
@@ -274,10 +276,10 @@ void ControlDeclaration::add_drill_and_history()
         "Lists the switchovers and failovers that this node has recorded, with the time without "
         "writes and any possible data loss. Needs no cluster.",
         {"history --last 5"});
-    auto& history = add(program_, "history", Verb::history, [this] {
+    auto& history = only_reads(add(program_, "history", Verb::history, [this] {
         parsed_.last = parse_number<std::size_t>(value_);
         return !has("--last") || parsed_.last.value_or(0) > 0;
-    });
+    }));
     add_option(history, {"--last <n>", "list only the newest <n> moves"}, &value_);
     add_json(history);
 }
@@ -294,6 +296,7 @@ void ControlDeclaration::add_promote_and_restart()
         {"promote M2", "promote --accept-loss M2"});
     auto& promote = add(program_, "promote", Verb::promote, [this] {
         parsed_.verb = flag_ ? Verb::promote_accepting_loss : Verb::promote;
+        parsed_.changes_something = flag_;
         return true;
     });
     promote.has_options_first = true;
@@ -344,6 +347,7 @@ void ControlDeclaration::add_quarantine()
         {"quarantine M1", "--strict quarantine --sql --login app.cnf M1"});
     auto& quarantine = add(program_, "quarantine", Verb::quarantine, [this] {
         parsed_.verb = flag_ ? Verb::end_quarantine : Verb::quarantine;
+        parsed_.changes_something = flag_;
         return true;
     });
     const auto& sql = add_option(
@@ -556,6 +560,15 @@ bool ControlDeclaration::takes_any_word(std::string_view name) const
 std::optional<Command> ControlDeclaration::parse(const command::Words& words)
 {
     return command::parse(program_, words) ? std::optional(parsed_) : std::nullopt;
+}
+
+command::Command& ControlDeclaration::only_reads(command::Command& declared)
+{
+    declared.chosen = [this, chosen = declared.chosen] {
+        parsed_.changes_something = false;
+        return chosen();
+    };
+    return declared;
 }
 
 } // namespace mmm::control

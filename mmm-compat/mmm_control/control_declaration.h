@@ -73,6 +73,8 @@ private:
     command::Option& add_json(command::Command& to);
     command::Option& add_watch(command::Command& to);
     bool take_watch();
+    /// Marks a command that a signal may end at any moment.
+    command::Command& only_reads(command::Command& declared);
     void add_help_and_ping();
     void add_show_and_checks();
     void add_states_and_modes();

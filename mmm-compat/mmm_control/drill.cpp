@@ -90,7 +90,7 @@ private:
         const auto node = rehearsal_.node_name(Deadline::after(limits_.read));
         RETURN_IF_ERROR(node);
         now_ = rehearsal_.observe(look_.cluster, look_.roles, Deadline::after(limits_.read));
-        forecast_ = forecast_of(rehearsal_, now_, {model::present_writer(now_.roles)}, limits_);
+        forecast_ = forecast_of(rehearsal_, now_, {now_.roles.writer()}, limits_);
         return model::plan_drill(kind_of_drill(command_.verb), now_, forecast_, *node);
     }
 
@@ -287,7 +287,7 @@ private:
         return true;
     }
 
-    [[nodiscard]] std::string writer() const { return model::present_writer(look_.roles); }
+    [[nodiscard]] std::string writer() const { return look_.roles.writer(); }
 
     void fail(std::string problem) { result_.problems.push_back(std::move(problem)); }
 

@@ -3,6 +3,7 @@
 #include "mmm-compat/mmm_control/history.h"
 
 #include "lib/base/cat.h"
+#include "lib/base/clock.h"
 #include "lib/config/history_file.h"
 
 #include <algorithm>

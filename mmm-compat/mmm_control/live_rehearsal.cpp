@@ -29,17 +29,9 @@ namespace mmm::control {
 
 namespace {
 
-/// view_roles() has found the database in this very configuration.
-mysql::Settings settings_in(const model::LossSituation& now)
-{
-    const auto& all = now.cluster.configuration.resources;
-    return mysql::configured_settings(
-        *std::ranges::find(all, now.roles.database, &model::ResourceDefinition::id));
-}
-
 void measure_catch_up(const mysql::Settings& settings, model::LossSituation& now)
 {
-    const auto writer = model::present_writer(now.roles);
+    const auto writer = now.roles.writer();
     std::vector<std::pair<std::string, std::optional<model::CatchUp>>> masters;
     for (const auto& host : now.servers) {
         if (host.is_master && host.facts && host.name != writer) {
@@ -136,7 +128,7 @@ model::LossSituation LiveRehearsal::observe(
     now.roles = roles;
     cib_ = cluster::CibTools(tools_).read(deadline);
     now.votes = cib_ ? cluster::read_votes(tools_, *cib_, deadline) : cib_.error();
-    const auto settings = settings_in(now);
+    const auto settings = mysql::configured_settings(now.roles.definition);
     now.times.notice = cluster::read_notice_time(tools_, deadline);
     now.times.lease = settings.lease;
     now.times.acknowledgement_timeout = settings.acknowledgement_timeout;
@@ -170,7 +162,8 @@ Result<std::unique_ptr<WriteProbe>> LiveRehearsal::prepare_probe(
     if (writer == now.servers.end() || !writer->facts) {
         return Error{Errc::unreachable, cat("the server of ", plan.writer, " does not answer")};
     }
-    return prepare_table_probe(account_file, plan.address, settings_in(now).port, *writer);
+    return prepare_table_probe(
+        account_file, plan.address, mysql::configured_settings(now.roles.definition).port, *writer);
 }
 
 bool LiveRehearsal::confirm(const std::string& question)
@@ -185,7 +178,7 @@ bool LiveRehearsal::confirm(const std::string& question)
 // The kernel tells which process is behind the socket; a pid file may be stale.
 Result<> LiveRehearsal::kill_server(const model::LossSituation& now, Deadline deadline)
 {
-    const auto settings = settings_in(now);
+    const auto settings = mysql::configured_settings(now.roles.definition);
     const auto accounts = mysql::read_accounts(settings);
     db::Endpoint local;
     local.socket = settings.socket;

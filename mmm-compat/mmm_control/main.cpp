@@ -2,17 +2,14 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 // mmm_control: MySQL-MMM's command on a Pacemaker cluster.
 #include "lib/base/cat.h"
+#include "lib/base/surroundings.h"
 #include "lib/base/text.h"
 #include "lib/command/command_frame.h"
 #include "lib/model/stored/stored_state.h"
 #include "mmm-compat/mmm_control/agent_servers.h"
-#include "mmm-compat/mmm_control/bug_report.h"
 #include "mmm-compat/mmm_control/commands.h"
-#include "mmm-compat/mmm_control/compare.h"
 #include "mmm-compat/mmm_control/live_rehearsal.h"
 #include "mmm-compat/mmm_control/pacemaker_cluster.h"
-#include "mmm-compat/mmm_control/quarantine.h"
-#include "mmm-compat/mmm_control/status.h"
 
 #include <poll.h>
 #include <sys/ioctl.h>
@@ -26,16 +23,11 @@
 namespace {
 
 using mmm::cat;
+using mmm::environment_value;
 
 std::string base_name(const std::string& path)
 {
     return path.substr(path.rfind('/') + 1);
-}
-
-std::string environment(const char* name, const char* otherwise)
-{
-    const char* value = std::getenv(name);
-    return value == nullptr ? otherwise : value;
 }
 
 /// MMM_MOVE_TIMEOUT: seconds that move_role waits for the cluster. MMM_RESTART_TIMEOUT: those that
@@ -43,28 +35,15 @@ std::string environment(const char* name, const char* otherwise)
 mmm::control::Limits read_limits()
 {
     mmm::control::Limits limits;
-    if (const auto seconds = mmm::parse_number<int>(environment("MMM_MOVE_TIMEOUT", ""));
+    if (const auto seconds = mmm::parse_number<int>(environment_value("MMM_MOVE_TIMEOUT"));
         seconds && *seconds > 0) {
         limits.move = std::chrono::seconds(*seconds);
     }
-    if (const auto seconds = mmm::parse_number<int>(environment("MMM_RESTART_TIMEOUT", ""));
+    if (const auto seconds = mmm::parse_number<int>(environment_value("MMM_RESTART_TIMEOUT"));
         seconds && *seconds > 0) {
         limits.restart = std::chrono::seconds(*seconds);
     }
     return limits;
-}
-
-/// A signal must not end these half-way.
-bool changes_something(mmm::control::Verb verb)
-{
-    using enum mmm::control::Verb;
-    if (verb == restart || verb == end_quarantine || verb == report || verb == compare) {
-        return true;
-    }
-    return verb == move_role || verb == move_role_by_force || verb == move_role_now ||
-           verb == set_online || verb == set_offline || verb == set_active || verb == set_manual ||
-           verb == set_passive || verb == set_ip || verb == promote_accepting_loss ||
-           verb == drill || verb == drill_kill || verb == drill_fence;
 }
 
 bool wait_for_line(mmm::control::ControlCluster& cluster)
@@ -82,23 +61,10 @@ bool wait_for_line(mmm::control::ControlCluster& cluster)
     return false;
 }
 
-mmm::control::Reply on_this_host(
-    const mmm::control::CommandLine& line,
-    mmm::control::ControlCluster& cluster,
-    const mmm::control::Limits& limits)
-{
-    if (line.command->verb == mmm::control::Verb::compare) {
-        return mmm::control::compare(line, cluster, limits);
-    }
-    return line.command->verb == mmm::control::Verb::report
-               ? mmm::control::write_bug_report(line, cluster, limits)
-               : mmm::control::quarantine(line, cluster, limits);
-}
-
 mmm::model::MmmView view_within_a_second(const std::string& name)
 {
     mmm::control::PacemakerCluster cluster{
-        mmm::cluster::PacemakerTools(environment("MMM_PACEMAKER_TOOLS", "/usr/sbin"))};
+        mmm::cluster::PacemakerTools(environment_value("MMM_PACEMAKER_TOOLS", "/usr/sbin"))};
     return look_at_cluster(cluster, name, {.read = std::chrono::seconds(1)}).value_or({}).roles;
 }
 
@@ -142,21 +108,21 @@ int main(int argc, char** argv)
         return 255;
     }
     mmm::control::PacemakerCluster cluster{
-        mmm::cluster::PacemakerTools(environment("MMM_PACEMAKER_TOOLS", "/usr/sbin"))};
+        mmm::cluster::PacemakerTools(environment_value("MMM_PACEMAKER_TOOLS", "/usr/sbin"))};
     mmm::control::AgentServers servers;
-    mmm::control::LiveRehearsal rehearsal(environment("MMM_PACEMAKER_TOOLS", "/usr/sbin"));
-    if (line.command && (changes_something(line.command->verb) || line.command->watch)) {
+    mmm::control::LiveRehearsal rehearsal(environment_value("MMM_PACEMAKER_TOOLS", "/usr/sbin"));
+    if (line.command && (line.command->changes_something || line.command->watch)) {
         mmm::control::PacemakerCluster::catch_signals();
     }
     const mmm::control::CommandContext context{
         .cluster = cluster,
         .servers = servers,
-        .history_directory = environment("MMM_HISTORY_DIRECTORY", mmm::model::lasting_directory),
+        .history_directory =
+            environment_value("MMM_HISTORY_DIRECTORY", mmm::model::lasting_directory),
         .terminal = ::isatty(STDOUT_FILENO) == 1,
         .rehearsal = &rehearsal,
         .wait_for_operator = [&] { return wait_for_line(cluster); },
-        .on_this_host = on_this_host,
-        .status = mmm::control::status,
+
         .width = width_of_terminal()};
     const auto reply = mmm::control::run_command(line, context, read_limits());
     if (!reply.silent) {
@@ -165,6 +131,6 @@ int main(int argc, char** argv)
     if (!reply.error.empty()) {
         mmm::command::print_message("mmm_control", reply.error);
     }
-    const bool strict = line.strict || environment("MMM_STRICT", "") == "1";
+    const bool strict = line.strict || environment_value("MMM_STRICT") == "1";
     return strict ? mmm::control::strict_status(reply) : reply.exit_status;
 }

@@ -4,6 +4,7 @@
 
 #include "lib/base/cat.h"
 #include "lib/base/clock.h"
+#include "lib/base/surroundings.h"
 #include "lib/cluster/constraint_xml.h"
 #include "lib/cluster/read_cluster_view.h"
 #include "lib/model/stored/stored_state.h"
@@ -13,7 +14,6 @@
 #include <netdb.h>
 #include <pwd.h>
 #include <sys/socket.h>
-#include <sys/utsname.h>
 #include <syslog.h>
 #include <unistd.h>
 
@@ -72,8 +72,7 @@ std::string user_name()
 {
     const auto* account = ::getpwuid(::getuid());
     const auto name = account == nullptr ? cat(::getuid()) : std::string(account->pw_name);
-    const char* before = std::getenv("SUDO_USER");
-    const auto person = before == nullptr ? std::string{} : tame(before);
+    const auto person = tame(environment_value("SUDO_USER"));
     return person.empty() || person == name ? name : cat(person, " as ", name);
 }
 
@@ -205,8 +204,7 @@ PacemakerCluster::clean_up(const std::string& resource, const std::string& host,
 
 model::Requester PacemakerCluster::requester()
 {
-    utsname system{};
-    return {user_name(), ::uname(&system) == 0 ? std::string(system.nodename) : "this node"};
+    return {user_name(), host_name()};
 }
 
 std::int64_t PacemakerCluster::wall_clock_ms()

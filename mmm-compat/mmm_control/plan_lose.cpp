@@ -3,6 +3,7 @@
 #include "mmm-compat/mmm_control/plan_lose.h"
 
 #include "lib/base/cat.h"
+#include "lib/base/clock.h"
 #include "lib/base/text.h"
 #include "mmm-compat/mmm_control/rehearsal.h"
 #include "mmm-compat/mmm_control/rehearsal_replies.h"
@@ -23,7 +24,7 @@ std::vector<std::string> nodes_to_lose(const ClusterLook& look)
         }
     }
     std::ranges::sort(names);
-    const auto writer = model::present_writer(look.roles);
+    const auto writer = look.roles.writer();
     std::stable_partition(
         names.begin(), names.end(), [&](const std::string& name) { return name == writer; });
     return names;

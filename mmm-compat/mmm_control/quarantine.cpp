@@ -3,7 +3,9 @@
 #include "mmm-compat/mmm_control/quarantine.h"
 
 #include "lib/base/cat.h"
+#include "lib/base/clock.h"
 #include "lib/base/json.h"
+#include "lib/base/surroundings.h"
 #include "lib/node/agent_state.h"
 #include "lib/node/configured_settings.h"
 #include "lib/node/note_store.h"
@@ -29,8 +31,7 @@ constexpr std::chrono::seconds row_answer_limit{60};
 /// As the server's own client logs in.
 Result<db::Account> usual_account()
 {
-    const char* home = std::getenv("HOME");
-    const auto path = cat(home == nullptr ? "/root" : home, "/.my.cnf");
+    const auto path = cat(environment_value("HOME", "/root"), "/.my.cnf");
     std::error_code ignored;
     return std::filesystem::exists(path, ignored) ? account_in(path) : db::Account{"root", ""};
 }
@@ -112,8 +113,7 @@ review_host(const copies::ThisHost& host, const Command& command, const Limits& 
     if (writer.empty()) {
         return Error{Errc::refused, "there is no writer to compare with. Next: mmm_control why"};
     }
-    const auto settings = mysql::configured_settings(*std::ranges::find(
-        host.view.configuration.resources, host.roles.database, &model::ResourceDefinition::id));
+    const auto settings = mysql::configured_settings(host.roles.definition);
     const auto seen =
         mysql::observe_hosts(settings, {host.name, writer}, Deadline::after(limits.servers));
     for (const auto& each : seen) {

@@ -3,6 +3,7 @@
 #include "mmm-compat/mmm_control/rehearsal_replies.h"
 
 #include "lib/base/cat.h"
+#include "lib/base/clock.h"
 #include "lib/base/json.h"
 #include "mmm-compat/mmm_control/replies.h"
 

@@ -3,13 +3,13 @@
 #include "mmm-compat/mmm_control/replies.h"
 
 #include "lib/base/cat.h"
+#include "lib/base/clock.h"
 #include "lib/base/text.h"
 #include "lib/tools/model/control/explanation.h"
 #include "mmm-compat/mmm_control/command_line.h"
 
 #include <algorithm>
 #include <array>
-#include <ctime>
 
 namespace mmm::control {
 
@@ -170,25 +170,7 @@ std::string checks_reply(const model::MmmView& view, std::string_view host, std:
 
 std::string local_time(std::int64_t seconds_since_epoch)
 {
-    const std::time_t when = seconds_since_epoch;
-    std::tm parts{};
-    std::array<char, 64> text{};
-    if (::localtime_r(&when, &parts) == nullptr) {
-        return local_time(0);
-    }
-    std::strftime(text.data(), text.size(), "%Y/%m/%d %H:%M:%S", &parts);
-    return text.data();
-}
-
-std::string local_time_and_zone(std::int64_t seconds_since_epoch)
-{
-    const std::time_t when = seconds_since_epoch;
-    std::tm parts{};
-    std::array<char, 8> zone{};
-    if (::localtime_r(&when, &parts) != nullptr) {
-        std::strftime(zone.data(), zone.size(), " %z", &parts);
-    }
-    return cat(local_time(seconds_since_epoch), zone.data());
+    return format_time(seconds_since_epoch, "%Y/%m/%d %H:%M:%S");
 }
 
 } // namespace mmm::control

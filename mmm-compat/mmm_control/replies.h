@@ -38,7 +38,4 @@ std::string checks_reply(const model::MmmView& view, std::string_view host, std:
 /// "2026/11/20 23:28:25", in the local time zone.
 std::string local_time(std::int64_t seconds_since_epoch);
 
-/// The same with the difference to UTC, "2025/11/21 11:00:00 +0100", for what MMM had not.
-std::string local_time_and_zone(std::int64_t seconds_since_epoch);
-
 } // namespace mmm::control

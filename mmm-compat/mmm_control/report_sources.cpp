@@ -7,6 +7,7 @@
 #include "lib/base/errno_text.h"
 #include "lib/base/guarded_path.h"
 #include "lib/base/subprocess.h"
+#include "lib/base/surroundings.h"
 #include "lib/base/text.h"
 #include "lib/config/option_file.h"
 #include "lib/model/server/error_log.h"
@@ -196,10 +197,7 @@ private:
         model::ResourceDefinition database;
         database.id = "mysql";
         if (const auto look = look_at_cluster(cluster_, line_.cluster, limits_)) {
-            database = *std::ranges::find(
-                look->cluster.configuration.resources,
-                look->roles.database,
-                &model::ResourceDefinition::id);
+            database = look->roles.definition;
             for (const auto& host : look->roles.hosts) {
                 hosts_.push_back(host.name);
             }
@@ -242,10 +240,9 @@ private:
                 }
             }
         }
-        const char* home = std::getenv("HOME");
         for (const auto& path :
              {settings_.credentials,
-              cat(home == nullptr ? "/root" : home, "/.my.cnf"),
+              cat(environment_value("HOME", "/root"), "/.my.cnf"),
               cat("/etc/mysql/debian.cnf")}) {
             learn_secrets(end_of_file(path));
         }

@@ -3,6 +3,7 @@
 #include "mmm-compat/mmm_control/restart.h"
 
 #include "lib/base/cat.h"
+#include "lib/base/clock.h"
 #include "lib/base/json.h"
 #include "lib/base/text.h"
 #include "lib/model/stored/stored_state.h"
@@ -404,8 +405,7 @@ private:
 
     Reply success()
     {
-        const auto found = std::ranges::find_if(look_.roles.hosts, &model::Host::promoted);
-        const auto writer = found == look_.roles.hosts.end() ? "" : found->name;
+        const auto writer = look_.roles.writer();
         if (command_.json) {
             return Reply{
                 Json::object({{"restarted", restarted_},

@@ -3,6 +3,8 @@
 #include "mmm-compat/mmm_control/status.h"
 
 #include "lib/base/cat.h"
+#include "lib/base/clock.h"
+#include "lib/base/surroundings.h"
 #include "lib/node/configured_settings.h"
 #include "lib/node/observe.h"
 #include "lib/tools/adapters/backup_times_file.h"
@@ -30,12 +32,6 @@ namespace {
 constexpr std::chrono::milliseconds status_patience{700};
 /// The forecast wants the writer read before its replicas, but a writer may hang.
 constexpr std::chrono::milliseconds status_head_start{150};
-
-std::string status_variable(const char* name, const char* otherwise)
-{
-    const char* value = std::getenv(name);
-    return value == nullptr ? otherwise : value;
-}
 
 /// A thread that was left behind may still be in the client library, so the exit handlers of the
 /// libraries must not run. The handler that is registered last runs first.
@@ -105,10 +101,7 @@ private:
 std::vector<StatusQuery> begin_status_queries(model::LossSituation& situation, Deadline deadline)
 {
     // view_roles() has found the database in this very configuration.
-    const auto settings = mysql::configured_settings(*std::ranges::find(
-        situation.cluster.configuration.resources,
-        situation.roles.database,
-        &model::ResourceDefinition::id));
+    const auto settings = mysql::configured_settings(situation.roles.definition);
     std::vector<StatusQuery> queries;
     if (const auto accounts = mysql::read_accounts(settings); !accounts) {
         situation.not_asked = accounts.error().message;
@@ -133,11 +126,11 @@ std::vector<StatusQuery> begin_status_queries(model::LossSituation& situation, D
 /// Reads the votes into `situation`, and asks the scheduler about the loss of the writer.
 Result<model::Schedule> schedule_for_status(model::LossSituation& situation, Deadline deadline)
 {
-    const auto tools = status_variable("MMM_PACEMAKER_TOOLS", "/usr/sbin");
+    const auto tools = environment_value("MMM_PACEMAKER_TOOLS", "/usr/sbin");
     const auto cib = cluster::CibTools(tools).read(deadline);
     situation.votes = cib ? cluster::read_votes(tools, *cib, deadline) : cib.error();
     RETURN_IF_ERROR(cib);
-    const auto lost = model::present_writer(situation.roles);
+    const auto lost = situation.roles.writer();
     if (lost.empty()) {
         return model::Schedule{};
     }
@@ -167,7 +160,7 @@ observe_status(const ClusterLook& look, const CommandContext& context, const Lim
     extras.votes = situation.votes;
     extras.not_asked = situation.not_asked;
     extras.way_to_ask = situation.way_to_ask;
-    if (const auto lost = model::present_writer(look.roles); !lost.empty()) {
+    if (const auto lost = look.roles.writer(); !lost.empty()) {
         extras.writer_loss = model::forecast_loss(situation, {lost}, schedule, local_time_and_zone);
     }
     auto snapshot = model::make_snapshot(
@@ -192,8 +185,8 @@ Reply status_once(const CommandLine& line, const CommandContext& context, const 
         look ? observe_status(*look, context, limits) : blind_status(look.error(), context);
     model::StatusStyle style;
     style.width = context.width == 0 ? style.width : context.width;
-    style.colour = context.terminal && status_variable("NO_COLOR", "").empty() &&
-                   status_variable("TERM", "") != "dumb";
+    style.colour = context.terminal && environment_value("NO_COLOR").empty() &&
+                   environment_value("TERM") != "dumb";
     Reply reply{line.command->json ? model::status_json(view) : model::status_text(view, style)};
     reply.exit_status = look ? 0 : 1;
     reply.is_bad_news = view.level != model::StatusLevel::ok;

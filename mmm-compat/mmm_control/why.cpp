@@ -3,6 +3,7 @@
 #include "mmm-compat/mmm_control/why.h"
 
 #include "lib/base/cat.h"
+#include "lib/base/clock.h"
 #include "lib/base/json.h"
 #include "lib/tools/model/control/data_findings.h"
 #include "lib/tools/model/control/explanation.h"

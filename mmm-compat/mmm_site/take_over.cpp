@@ -3,6 +3,7 @@
 #include "lib/base/cat.h"
 #include "lib/base/clock.h"
 #include "lib/base/log.h"
+#include "lib/base/surroundings.h"
 #include "lib/base/text.h"
 #include "lib/cluster/pacemaker_tools.h"
 #include "lib/db/site_statements.h"
@@ -73,8 +74,7 @@ Result<> tell_masters(
 
 Result<std::string> open_in_place_of_source(const ThisSite& site, const model::CutOverPlan& plan)
 {
-    const char* user = std::getenv("SUDO_USER");
-    const model::Requester who{user == nullptr ? "root" : user, site.host.name};
+    const model::Requester who{environment_value("SUDO_USER", "root"), site.host.name};
     const auto request =
         model::MoveRequest{cat(who.user, " by mmm_site on ", who.node), wall_clock_ms()};
     const bool is_forced = plan.closing == Closing::unknown;

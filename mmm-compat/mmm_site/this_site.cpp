@@ -3,6 +3,7 @@
 #include "mmm-compat/mmm_site/this_site.h"
 
 #include "lib/base/cat.h"
+#include "lib/base/surroundings.h"
 #include "lib/base/text.h"
 #include "lib/base/wait.h"
 #include "lib/node/configured_settings.h"
@@ -20,8 +21,7 @@ namespace mmm::site {
 
 std::string ThisSite::promoted() const
 {
-    const auto found = std::ranges::find_if(host.roles.hosts, &model::Host::promoted);
-    return found == host.roles.hosts.end() ? std::string() : found->name;
+    return host.roles.writer();
 }
 
 std::string ThisSite::writer_address() const
@@ -39,8 +39,7 @@ Result<ThisSite> read_this_site(const std::string& database)
 {
     auto host = copies::read_this_host(database, soon());
     RETURN_IF_ERROR(host);
-    auto settings = mysql::configured_settings(*std::ranges::find(
-        host->view.configuration.resources, host->roles.database, &model::ResourceDefinition::id));
+    auto settings = mysql::configured_settings(host->roles.definition);
     auto ticket = model::site_ticket(settings.resource);
     if (settings.source.empty() || !host->view.status.tickets.contains(ticket)) {
         return refusal(
@@ -123,8 +122,7 @@ Result<bool> wait_until(
 
 std::string program_path(std::string_view name)
 {
-    const char* folders = std::getenv("PATH");
-    for (const auto& folder : split(cat(folders == nullptr ? "" : folders, ":/usr/sbin"), ":")) {
+    for (const auto& folder : split(cat(environment_value("PATH"), ":/usr/sbin"), ":")) {
         if (auto path = cat(folder, "/", name);
             path.starts_with('/') && ::access(path.c_str(), X_OK) == 0) {
             return path;

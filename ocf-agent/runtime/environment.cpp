@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "ocf-agent/runtime/environment.h"
 
+#include "lib/base/surroundings.h"
 #include "lib/base/text.h"
 
 #include <climits>
@@ -16,13 +17,6 @@
 namespace mmm::ocf {
 
 namespace {
-
-std::string host_name()
-{
-    std::array<char, HOST_NAME_MAX + 1> buffer{};
-    ::gethostname(buffer.data(), buffer.size() - 1);
-    return buffer.data();
-}
 
 class MetaReader {
 public:

@@ -101,11 +101,7 @@ private:
     [[nodiscard]] std::string attribute(const std::string& name) const
     {
         const auto seen = status();
-        if (!seen) {
-            return {};
-        }
-        const auto node = std::ranges::find(seen->nodes, call_.node, &model::ClusterNode::name);
-        return node == seen->nodes.end() ? std::string{} : model::value_of(node->attributes, name);
+        return seen ? seen->attribute(call_.node, name) : std::string();
     }
 
     [[nodiscard]] Notification of(Notification::Kind kind, std::string reason = {}) const

@@ -4,6 +4,7 @@
 // hook.
 #include "lib/base/cat.h"
 #include "lib/base/log.h"
+#include "lib/base/surroundings.h"
 #include "lib/base/text.h"
 #include "lib/command/command_frame.h"
 #include "lib/config/option_file.h"
@@ -12,8 +13,6 @@
 #include "snmp/alert/alert_run.h"
 #include "snmp/alert/alert_settings.h"
 #include "snmp/alert/trap_sender.h"
-
-#include <sys/utsname.h>
 
 #include <algorithm>
 #include <chrono>
@@ -24,33 +23,22 @@
 namespace {
 
 using mmm::cat;
+using mmm::environment_value;
 
 /// Pacemaker kills an alert agent after 30 s, and a hook would live on.
 constexpr std::chrono::seconds time_for_all{28};
 
-std::string environment(const char* name, const char* otherwise = "")
-{
-    const char* value = std::getenv(name);
-    return value == nullptr ? otherwise : value;
-}
-
-std::string node_name()
-{
-    utsname system{};
-    return ::uname(&system) == 0 ? std::string(system.nodename) : "unknown";
-}
-
 mmm::model::AlertCall read_call()
 {
     return {
-        .kind = environment("CRM_alert_kind"),
-        .node = environment("CRM_alert_node"),
-        .description = environment("CRM_alert_desc"),
-        .resource = environment("CRM_alert_rsc"),
-        .task = environment("CRM_alert_task"),
-        .rc = mmm::parse_number<int>(environment("CRM_alert_rc")),
-        .attribute = environment("CRM_alert_attribute_name"),
-        .value = environment("CRM_alert_attribute_value")};
+        .kind = environment_value("CRM_alert_kind"),
+        .node = environment_value("CRM_alert_node"),
+        .description = environment_value("CRM_alert_desc"),
+        .resource = environment_value("CRM_alert_rsc"),
+        .task = environment_value("CRM_alert_task"),
+        .rc = mmm::parse_number<int>(environment_value("CRM_alert_rc")),
+        .attribute = environment_value("CRM_alert_attribute_name"),
+        .value = environment_value("CRM_alert_attribute_value")};
 }
 
 int fail(const mmm::Error& error)
@@ -84,13 +72,14 @@ int run()
         return EXIT_SUCCESS;
     }
     const mmm::monitoring::AlertPlaces places{
-        .tools = environment("MMM_PACEMAKER_TOOLS", "/usr/sbin"),
-        .history_directory = environment("MMM_HISTORY_DIRECTORY", mmm::model::lasting_directory),
-        .memory_directory = environment("MMM_ALERT_MEMORY", "/run/mmm-ha-alert"),
-        .recipient = environment("CRM_alert_recipient"),
-        .node = node_name()};
+        .tools = environment_value("MMM_PACEMAKER_TOOLS", "/usr/sbin"),
+        .history_directory =
+            environment_value("MMM_HISTORY_DIRECTORY", mmm::model::lasting_directory),
+        .memory_directory = environment_value("MMM_ALERT_MEMORY", "/run/mmm-ha-alert"),
+        .recipient = environment_value("CRM_alert_recipient"),
+        .node = mmm::host_name()};
     const auto groups = mmm::config::read_secret_option_file(
-        environment("settings", "/etc/mmm-ha/alert.cnf"), mmm::config::SecretFor::group);
+        environment_value("settings", "/etc/mmm-ha/alert.cnf"), mmm::config::SecretFor::group);
     if (!groups) {
         return fail(groups.error());
     }
@@ -122,7 +111,7 @@ mmm::Result<AlertCommand> parse_alert_command(const mmm::command::Words& argumen
         MMM_VERSION};
     program.add("--engine-id", &parsed.prints_engine_id, "print the SNMPv3 engine ID of this node");
     program.chosen = [&] {
-        return parsed.prints_engine_id || !environment("CRM_alert_kind").empty()
+        return parsed.prints_engine_id || !environment_value("CRM_alert_kind").empty()
                    ? mmm::Result<>()
                    : mmm::command::wrong_usage("this program is run by Pacemaker, not by hand (see "
                                                "/usr/share/mmm-ha/mmm_alert.xml)");
@@ -138,7 +127,7 @@ int main(int argc, char** argv)
     return run_main(
         "mmm_alert", parse_alert_command(arguments_of(argc, argv)), [](const AlertCommand& parsed) {
             if (parsed.prints_engine_id) {
-                return Outcome{cat("0x", mmm::monitoring::engine_id_of(node_name()), "\n")};
+                return Outcome{cat("0x", mmm::monitoring::engine_id_of(mmm::host_name()), "\n")};
             }
             mmm::log::open_for_agent("mmm_alert");
             return Outcome{.exit_status = run()};

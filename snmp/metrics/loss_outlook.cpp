@@ -30,12 +30,8 @@ constexpr int outlook_niceness = 10;
 std::string shape_of(const OutlookInput& input)
 {
     const auto& now = input.situation;
-    auto shape =
-        cat(model::present_writer(now.roles),
-            " ",
-            static_cast<int>(now.roles.mode),
-            " ",
-            to_text(input.writer_loss));
+    auto shape = cat(
+        now.roles.writer(), " ", static_cast<int>(now.roles.mode), " ", to_text(input.writer_loss));
     for (const auto& node : now.cluster.status.nodes) {
         shape += cat(" ", node.name, node.online ? "+" : "-");
     }
@@ -55,7 +51,7 @@ std::vector<std::string> nodes_that_can_fail(const model::LossSituation& now)
         }
     }
     std::ranges::sort(names);
-    const auto writer = model::present_writer(now.roles);
+    const auto writer = now.roles.writer();
     std::stable_partition(
         names.begin(), names.end(), [&](const std::string& name) { return name == writer; });
     return names;
@@ -129,7 +125,7 @@ LossOutlook::calculate(const std::string& tools, const OutlookInput& input, cons
             input.situation,
             lost,
             schedule(model::question_of_loss(input.situation, lost)),
-            node_time_text));
+            local_time_and_zone));
     }
     return made;
 }

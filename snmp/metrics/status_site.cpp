@@ -5,6 +5,7 @@
 #include "lib/base/cat.h"
 #include "lib/base/clock.h"
 #include "lib/base/json.h"
+#include "lib/base/surroundings.h"
 #include "lib/base/text.h"
 #include "lib/tools/adapters/cib_tools.h"
 #include "lib/tools/adapters/corosync_tools.h"
@@ -52,12 +53,6 @@ bool names_loopback(std::string_view host)
         host.starts_with('[') ? host.substr(1, host.find(']') - 1) : host.substr(0, host.find(':'));
     const auto address = net::parse_ip_address(name);
     return host.empty() || to_lower(name) == "localhost" || (address && net::is_loopback(*address));
-}
-
-std::string name_of_this_node()
-{
-    std::array<char, 256> name{};
-    return ::gethostname(name.data(), name.size() - 1) == 0 ? name.data() : "this node";
 }
 
 Json page_table(const model::StatusView& view)
@@ -193,7 +188,7 @@ void StatusSite::renew(const model::ClusterSnapshot& snapshot)
          .not_asked = now.not_asked,
          .way_to_ask = now.way_to_ask,
          .server_errors = basis.server_errors},
-        node_time_text);
+        local_time_and_zone);
 }
 
 std::string StatusSite::json()
@@ -206,7 +201,7 @@ std::string StatusSite::json()
     // A standby has no writer to lose.
     const bool has_forecast = snapshot.reachable && snapshot.standby_of.empty();
     const auto rest =
-        Json::object({{"node", name_of_this_node()},
+        Json::object({{"node", host_name()},
                       {"version", version_},
                       {"age_seconds", std::max<std::int64_t>(wall_clock() - snapshot.taken_at, 0)},
                       {"table", page_table(view_)},

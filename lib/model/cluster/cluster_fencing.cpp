@@ -90,10 +90,7 @@ ClusterFencing view_fencing(const ClusterView& view)
 bool starts_databases(const ClusterView& view, const MmmView& roles)
 {
     const auto& properties = view.configuration.properties;
-    const auto& all = view.configuration.resources;
-    const auto database = std::ranges::find(all, roles.database, &ResourceDefinition::id);
-    const bool is_stopped =
-        database != all.end() && to_lower(value_of(database->meta, "target-role")) == "stopped";
+    const bool is_stopped = to_lower(value_of(roles.definition.meta, "target-role")) == "stopped";
     const bool may_act =
         view.status.quorate || value_of(properties, "no-quorum-policy") == "ignore";
     const auto fencing = view_fencing(view);

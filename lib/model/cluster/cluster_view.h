@@ -4,6 +4,7 @@
 // this project needs them. Plain data.
 #pragma once
 
+#include <algorithm>
 #include <cstdint>
 #include <functional>
 #include <map>
@@ -115,6 +116,19 @@ struct ClusterStatus {
     std::vector<FencingEvent> fencing; ///< newest first
     /// Whether each ticket is granted, by name. Has all tickets in constraints or in the status.
     std::map<std::string, bool, std::less<>> tickets = {};
+
+    [[nodiscard]] const ClusterNode* find_node(std::string_view name) const
+    {
+        const auto found = std::ranges::find(nodes, name, &ClusterNode::name);
+        return found == nodes.end() ? nullptr : &*found;
+    }
+
+    /// Empty if it is not set, or the node is away.
+    [[nodiscard]] std::string attribute(std::string_view node, std::string_view name) const
+    {
+        const auto* found = find_node(node);
+        return found == nullptr ? std::string() : value_of(found->attributes, name);
+    }
 };
 
 /// A primitive as it is configured.
@@ -174,6 +188,12 @@ struct ClusterConfiguration {
     std::vector<Location> locations;
     /// The attributes in the configuration, by node name. Includes offline nodes.
     std::map<std::string, NameValues, std::less<>> permanent_attributes;
+
+    [[nodiscard]] std::string permanent(std::string_view node, std::string_view name) const
+    {
+        const auto found = permanent_attributes.find(node);
+        return found == permanent_attributes.end() ? std::string() : value_of(found->second, name);
+    }
 };
 
 struct ClusterView {

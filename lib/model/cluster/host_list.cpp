@@ -56,6 +56,12 @@ public:
 private:
     [[nodiscard]] Host read_host(const ClusterNode& node) const
     {
+        const auto reported = [&](Stored what) {
+            return value_of(node.attributes, attribute_name(what, database_.id));
+        };
+        const auto permanent = [&](Stored what) {
+            return view_.configuration.permanent(node.name, attribute_name(what, database_.id));
+        };
         Host host;
         host.name = node.name;
         host.address = value_of(node.attributes, attributes_.address);
@@ -66,13 +72,10 @@ private:
         host.reason = value_of(node.attributes, attributes_.reason);
         host.maintenance = node.maintenance;
         host.standby = node.standby;
-        host.order = parse_admin_order(read_permanent(node, attribute_name("admin", database_.id)));
-        host.comparison =
-            LastComparison::parse(read_permanent(node, attribute_name("compared", database_.id)));
-        host.crash =
-            UncheckedTables::parse(read_permanent(node, attribute_name("crashed", database_.id)));
-        host.ring_write =
-            UncheckedTables::parse(read_permanent(node, attribute_name("written", database_.id)));
+        host.order = parse_admin_order(permanent("admin"));
+        host.comparison = LastComparison::parse(permanent("compared"));
+        host.crash = UncheckedTables::parse(permanent("crashed"));
+        host.ring_write = UncheckedTables::parse(permanent("written"));
         host.offline_reported = parse_host_state(value_of(node.attributes, attributes_.state)) ==
                                 HostState::admin_offline;
         host.state_since = parse_number<std::int64_t>(value_of(node.attributes, attributes_.since));
@@ -81,28 +84,21 @@ private:
         host.promotion_score =
             parse_number<int>(value_of(node.attributes, cat("master-", database_.id)));
         if (host.running) {
-            host.series = series_of_version(
-                value_of(node.attributes, attribute_name("version", database_.id)));
-            host.source = value_of(node.attributes, attribute_name("source", database_.id));
-            host.doubts =
-                parse_doubts(value_of(node.attributes, attribute_name("doubts", database_.id)));
-            host.expiries =
-                parse_expiries(value_of(node.attributes, attribute_name("expires", database_.id)));
-            host.bystander =
-                decode_field(value_of(node.attributes, attribute_name("bystander", database_.id)));
+            host.series = series_of_version(reported("version"));
+            host.source = reported("source");
+            host.doubts = parse_doubts(reported("doubts"));
+            host.expiries = parse_expiries(reported("expires"));
+            host.bystander = decode_field(reported("bystander"));
         }
         if (host.running && host.promotion_score == score::never) {
-            host.refusal =
-                decode_field(value_of(node.attributes, attribute_name("refusal", database_.id)));
+            host.refusal = decode_field(reported("refusal"));
         }
         // Such a promotion succeeds for Pacemaker, which demotes the host next.
         host.promoted = host.promoted && host.refusal.empty();
         if (host.promoted) {
-            host.commit_wait = CommitWait::parse(
-                value_of(node.attributes, attribute_name("waiting", database_.id)));
+            host.commit_wait = CommitWait::parse(reported("waiting"));
         }
-        if (auto progress = HostProgress::parse(
-                value_of(node.attributes, attribute_name("progress", database_.id)))) {
+        if (auto progress = HostProgress::parse(reported("progress"))) {
             host.progress = std::move(*progress);
         }
         host.reported = parse_checks(value_of(node.attributes, attributes_.checks));
@@ -110,14 +106,6 @@ private:
         host.state = judge(node, host, failed);
         host.kept_out = host.running && is_judged(host.state) && has_failed(host.reported, "mysql");
         return host;
-    }
-
-    /// From the configuration, where it also stands when the node is away.
-    [[nodiscard]] std::string read_permanent(const ClusterNode& node, const std::string& name) const
-    {
-        const auto& all = view_.configuration.permanent_attributes;
-        const auto found = all.find(node.name);
-        return found == all.end() ? std::string{} : value_of(found->second, name);
     }
 
     /// Fills in what the database does on that host; true when the cluster holds it for failed.

@@ -471,6 +471,12 @@ std::string ClusterRole::holder() const
     return promoted_on.empty() ? std::string() : promoted_on.front();
 }
 
+std::string MmmView::writer() const
+{
+    const auto found = std::ranges::find_if(hosts, &Host::promoted);
+    return found == hosts.end() ? std::string() : found->name;
+}
+
 std::string MmmView::standby_of() const
 {
     const auto follows =
@@ -504,6 +510,7 @@ Result<MmmView> view_roles(const ClusterView& view, std::string_view name)
     RETURN_IF_ERROR(database);
     MmmView roles;
     roles.database = (*database)->id;
+    roles.definition = **database;
     roles.database_clone = (*database)->clone.empty() ? roles.database : (*database)->clone;
     roles.hosts = list_hosts(view, **database);
     roles.roles = read_roles(view, **database, roles.hosts);

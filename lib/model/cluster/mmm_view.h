@@ -82,6 +82,10 @@ struct MmmView {
     std::vector<Host> hosts;           ///< sorted bytewise by name
     std::vector<ClusterRole> roles;    ///< sorted bytewise by name
     WithoutReplicaView without_replica = {};
+    ResourceDefinition definition = {}; ///< of the database
+
+    /// The host with the promoted database; empty when there is none.
+    [[nodiscard]] std::string writer() const;
 
     /// The external source that a standby cluster replicates from. Empty for other clusters.
     [[nodiscard]] std::string standby_of() const;

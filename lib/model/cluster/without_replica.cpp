@@ -15,10 +15,7 @@ WithoutReplicaView view_without_replica(const ClusterView& view, const ResourceD
         return value_of(database.parameters, name);
     };
     const auto permanent = [&](Stored what, const std::string& node) {
-        const auto& all = view.configuration.permanent_attributes;
-        const auto found = all.find(node);
-        return found == all.end() ? std::string()
-                                  : value_of(found->second, attribute_name(what, database.id));
+        return view.configuration.permanent(node, attribute_name(what, database.id));
     };
     WithoutReplicaView seen;
     seen.is_set = parse_durability(parameter("durability")) == Durability::lossless &&

@@ -10,7 +10,6 @@
 
 #include <algorithm>
 #include <array>
-#include <ctime>
 
 namespace mmm::copies {
 
@@ -222,11 +221,7 @@ Result<> remove_backup(const Store& store, const std::string& name)
 
 std::string backup_name(std::int64_t seconds_since_epoch)
 {
-    const std::time_t time = seconds_since_epoch;
-    std::tm parts{};
-    std::array<char, 32> text{};
-    ::gmtime_r(&time, &parts);
-    return {text.data(), std::strftime(text.data(), text.size(), "%Y%m%dT%H%M%SZ", &parts)};
+    return format_time(seconds_since_epoch, "%Y%m%dT%H%M%SZ", ::gmtime_r);
 }
 
 } // namespace mmm::copies

@@ -4,12 +4,11 @@
 
 #include "lib/base/cat.h"
 #include "lib/base/errno_text.h"
+#include "lib/base/surroundings.h"
 #include "lib/base/text.h"
 #include "lib/cluster/read_cluster_view.h"
 #include "lib/node/configured_settings.h"
 #include "lib/node/observe.h"
-
-#include <sys/utsname.h>
 
 #include <algorithm>
 #include <optional>
@@ -21,17 +20,9 @@ namespace {
 /// Nodes are called as uname(2) says, or as its first part.
 const model::Host* find_self(const model::MmmView& roles)
 {
-    utsname system{};
-    if (::uname(&system) != 0) {
-        return nullptr;
-    }
-    const std::string_view whole = system.nodename;
-    for (const auto name : {whole, whole.substr(0, whole.find('.'))}) {
-        if (const auto* host = roles.find_host(name)) {
-            return host;
-        }
-    }
-    return nullptr;
+    const auto whole = host_name();
+    const auto* host = roles.find_host(whole);
+    return host != nullptr ? host : roles.find_host(whole.substr(0, whole.find('.')));
 }
 
 /// A transfer is a resource for as long as it takes (mmm_clone).
@@ -48,40 +39,21 @@ bool gets_transfer(
     });
 }
 
-const model::ResourceDefinition*
-find_resource(const model::ClusterConfiguration& configuration, const std::string& id)
-{
-    const auto& all = configuration.resources;
-    const auto found = std::ranges::find(all, id, &model::ResourceDefinition::id);
-    return found == all.end() ? nullptr : &*found;
-}
-
-Result<model::ClusterView> read_view(Deadline deadline)
-{
-    const cluster::PacemakerTools tools;
-    auto configuration = cluster::read_cluster_configuration(tools, deadline);
-    auto status = cluster::read_cluster_status(tools, deadline);
-    RETURN_IF_ERROR(configuration);
-    RETURN_IF_ERROR(status);
-    return model::ClusterView{std::move(*status), std::move(*configuration)};
-}
-
 } // namespace
 
 Result<ThisHost> read_this_host(const std::string& database, Deadline deadline)
 {
-    const auto view = read_view(deadline);
+    const auto view = cluster::read_cluster_view(cluster::PacemakerTools(), deadline);
     RETURN_IF_ERROR(view);
     auto roles = model::view_roles(*view, database);
     RETURN_IF_ERROR(roles);
     const auto* self = find_self(*roles);
-    const auto* resource = find_resource(view->configuration, roles->database);
-    if (self == nullptr || resource == nullptr) {
+    if (self == nullptr) {
         return Error{
             Errc::bad_on_this_host,
             cat("this machine is not a host of the database \"", roles->database, "\"")};
     }
-    const auto settings = mysql::configured_settings(*resource);
+    const auto settings = mysql::configured_settings(roles->definition);
     auto accounts = mysql::read_accounts(settings);
     RETURN_IF_ERROR(accounts);
     return ThisHost{
@@ -96,7 +68,7 @@ Result<ThisHost> read_this_host(const std::string& database, Deadline deadline)
          .account = std::move(accounts->agent),
          .address = self->address.empty() ? self->name : self->address,
          .port = settings.port},
-        model::value_of(resource->meta, "target-role") != "Stopped",
+        model::value_of(roles->definition.meta, "target-role") != "Stopped",
         gets_transfer(view->configuration, roles->database, self->name),
         std::move(*roles),
         *view};
@@ -104,13 +76,8 @@ Result<ThisHost> read_this_host(const std::string& database, Deadline deadline)
 
 std::optional<model::Transactions> transactions_of_writer(const ThisHost& host, Deadline deadline)
 {
-    const auto configuration =
-        cluster::read_cluster_configuration(cluster::PacemakerTools(), deadline);
-    const auto* database =
-        configuration ? find_resource(*configuration, host.roles.database) : nullptr;
-    return database == nullptr
-               ? std::nullopt
-               : mysql::transactions_of_writer(mysql::configured_settings(*database), deadline);
+    return mysql::transactions_of_writer(
+        mysql::configured_settings(host.roles.definition), deadline);
 }
 
 bool runs_anywhere(const ThisHost& host)

@@ -5,10 +5,9 @@
 #include "lib/base/cat.h"
 #include "lib/base/replace_file.h"
 #include "lib/base/subprocess.h"
+#include "lib/base/surroundings.h"
 #include "lib/base/text.h"
 #include "lib/base/whole_file.h"
-
-#include <sys/utsname.h>
 
 #include <cstdio>
 #include <filesystem>
@@ -33,8 +32,7 @@ std::string last_line(std::string_view text)
 
 std::string RealHost::name()
 {
-    utsname system{};
-    return ::uname(&system) == 0 ? std::string(system.nodename) : "";
+    return host_name();
 }
 
 bool RealHost::exists(const std::string& path)

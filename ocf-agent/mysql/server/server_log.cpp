@@ -8,6 +8,7 @@
 #include "lib/base/errno_text.h"
 #include "lib/base/file_lock.h"
 #include "lib/base/subprocess.h"
+#include "lib/base/surroundings.h"
 #include "lib/model/server/error_log.h"
 #include "lib/model/stored/stored_state.h"
 
@@ -57,12 +58,6 @@ Result<> make_output_folder()
                 "; set its owner to root and its mode to 755")};
     }
     return {};
-}
-
-std::string host_name()
-{
-    std::array<char, HOST_NAME_MAX + 1> name{};
-    return ::gethostname(name.data(), name.size() - 1) == 0 ? name.data() : "";
 }
 
 /// In the order in which the server takes them: the last one counts.

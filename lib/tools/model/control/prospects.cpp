@@ -64,13 +64,6 @@ public:
     }
 
 private:
-    [[nodiscard]] const ClusterNode* node() const
-    {
-        const auto& nodes = view_.status.nodes;
-        const auto found = std::ranges::find(nodes, host_.name, &ClusterNode::name);
-        return found == nodes.end() ? nullptr : &*found;
-    }
-
     [[nodiscard]] bool is_database(std::string_view resource) const
     {
         return resource == roles_.database || resource == roles_.database_clone;
@@ -86,7 +79,7 @@ private:
         if (host_.reachable) {
             return std::nullopt;
         }
-        const auto* seen = node();
+        const auto* seen = view_.status.find_node(host_.name);
         if (seen != nullptr && seen->unclean) {
             return impossible(
                 "is lost, and not fenced yet", "see the \"cluster:\" lines in mmm_control why");
@@ -121,7 +114,7 @@ private:
             return impossible(
                 "was set offline by an operator", cat("mmm_control set_online ", host_.name));
         }
-        const auto* seen = node();
+        const auto* seen = view_.status.find_node(host_.name);
         if (seen != nullptr && seen->standby) {
             return impossible("is in standby", cat("pcs node unstandby ", host_.name));
         }

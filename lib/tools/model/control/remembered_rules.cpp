@@ -49,10 +49,7 @@ private:
     /// Of the configuration: the status has no attributes of a node that is away.
     [[nodiscard]] std::string permanent(Stored what, const std::string& node) const
     {
-        const auto& all = view_.configuration.permanent_attributes;
-        const auto found = all.find(node);
-        return found == all.end() ? std::string()
-                                  : value_of(found->second, attribute_name(what, roles_.database));
+        return view_.configuration.permanent(node, attribute_name(what, roles_.database));
     }
 
     template<typename Value>

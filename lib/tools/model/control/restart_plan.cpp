@@ -27,10 +27,7 @@ bool is_half_way(const std::optional<RestartMark>& mark)
 std::string
 reported(const ClusterView& view, const MmmView& roles, std::string_view host, Stored what)
 {
-    const auto node = std::ranges::find(view.status.nodes, host, &ClusterNode::name);
-    return node == view.status.nodes.end()
-               ? std::string()
-               : value_of(node->attributes, attribute_name(what, roles.database));
+    return view.status.attribute(host, attribute_name(what, roles.database));
 }
 
 WaitingSettings waiting_on(const ClusterView& view, const MmmView& roles, const Host& host)
@@ -44,13 +41,6 @@ bool is_back(const Host& host)
 {
     return host.state == HostState::online &&
            (host.mode != HostMode::master || host.promotion_score.has_value());
-}
-
-std::string database_parameter(const RestartScene& scene, std::string_view name)
-{
-    const auto& all = scene.view.configuration.resources;
-    const auto found = std::ranges::find(all, scene.roles.database, &ResourceDefinition::id);
-    return found == all.end() ? "" : value_of(found->parameters, name);
 }
 
 std::optional<std::string> cluster_against_restart(const RestartScene& scene)
@@ -122,11 +112,8 @@ std::optional<RestartMark> parse_restart_mark(std::string_view text)
 std::optional<RestartMark>
 restart_mark_of(const ClusterView& view, const MmmView& roles, std::string_view host)
 {
-    const auto& all = view.configuration.permanent_attributes;
-    const auto found = all.find(host);
-    return found == all.end() ? std::nullopt
-                              : parse_restart_mark(value_of(
-                                    found->second, attribute_name("restart", roles.database)));
+    return parse_restart_mark(
+        view.configuration.permanent(host, attribute_name("restart", roles.database)));
 }
 
 std::optional<RestartMark> standing_mark(const RestartScene& scene, const Host& host)
@@ -211,7 +198,7 @@ std::optional<std::string> obstacle_to_restart(const RestartScene& scene, const 
         }
     }
     if (able < 2 && scene.roles.standby_of().empty() &&
-        database_parameter(scene, "durability") == "lossless" &&
+        value_of(scene.roles.definition.parameters, "durability") == "lossless" &&
         !scene.roles.without_replica.continues()) {
         return cat(
             "with durability=lossless commits would block during the restart, because no other "
@@ -257,8 +244,9 @@ judge_comeback(const RestartScene& scene, const Host& host, const std::vector<Fa
         return {failed, state};
     }
     // It was in service before, and the operator has asked for this absence.
-    const bool waits_for_operator = why == HostReason::recovery && host.state_since &&
-                                    database_parameter(scene, "auto_set_online") == "0";
+    const bool waits_for_operator =
+        why == HostReason::recovery && host.state_since &&
+        value_of(scene.roles.definition.parameters, "auto_set_online") == "0";
     const bool is_ordered =
         host.order.kind == AdminOrder::Kind::online && host.order.since == host.state_since;
     return {waits_for_operator && !is_ordered ? needs_order : waiting, state};

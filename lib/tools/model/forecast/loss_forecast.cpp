@@ -15,13 +15,6 @@ namespace mmm::model {
 
 namespace {
 
-std::string parameter_of_database(const LossSituation& now, std::string_view name)
-{
-    const auto& all = now.cluster.configuration.resources;
-    const auto found = std::ranges::find(all, now.roles.database, &ResourceDefinition::id);
-    return found == all.end() ? std::string() : value_of(found->parameters, name);
-}
-
 /// As the agent counts them: a node that is not named as a voter may have acknowledged.
 std::vector<std::string> witnesses_among_nodes(const LossSituation& now)
 {
@@ -39,14 +32,15 @@ std::vector<std::string> witnesses_among_nodes(const LossSituation& now)
     }
     return hosts_without_voters(
         std::move(nodes),
-        split(parameter_of_database(now, "voters"), separators),
-        split(parameter_of_database(now, "masters"), separators),
+        split(value_of(now.roles.definition.parameters, "voters"), separators),
+        split(value_of(now.roles.definition.parameters, "masters"), separators),
         active);
 }
 
 void recall_for_case(LossCase& at)
 {
-    const auto durability = parse_durability(parameter_of_database(at.now, "durability"));
+    const auto durability =
+        parse_durability(value_of(at.now.roles.definition.parameters, "durability"));
     auto remembered = remembered_rules(
         at.now.cluster,
         at.now.roles,
@@ -293,12 +287,6 @@ bool has_received(const ServerFacts& replica, const ServerFacts& writer)
                             : replica.link && replica.link->received_place >= writer.binlog_place;
 }
 
-std::string present_writer(const MmmView& roles)
-{
-    const auto found = std::ranges::find_if(roles.hosts, &Host::promoted);
-    return found == roles.hosts.end() ? std::string() : found->name;
-}
-
 LossQuestion question_of_loss(const LossSituation& now, const std::vector<std::string>& lost)
 {
     LossQuestion question;
@@ -322,7 +310,7 @@ LossForecast forecast_loss(
     LossCase at{now, scheduled, local_time, {}};
     auto& forecast = at.forecast;
     forecast.lost = lost;
-    forecast.writer_before = present_writer(now.roles);
+    forecast.writer_before = now.roles.writer();
     if (!schedule) {
         forecast.proof = ProofForecast::unknown;
         at.object(

@@ -50,9 +50,6 @@ struct LossForecast {
     std::vector<Finding> warnings;
 };
 
-/// The host with the promoted database; empty when there is none.
-std::string present_writer(const MmmView& roles);
-
 /// The replica holds what the writer had.
 bool has_received(const ServerFacts& replica, const ServerFacts& writer);
 
