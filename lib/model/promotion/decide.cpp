@@ -73,6 +73,23 @@ Decision plan_promotion(
     return self.facts->uses_gtid ? plan_promotion_by_gtid(view) : plan_promotion_by_place(view);
 }
 
+void doubt_those_with_less(std::map<std::string, Transactions>& most, PromotionInputs& inputs)
+{
+    const auto look = [&](const HostFacts& host) {
+        if (!host.facts || !host.facts->link || !host.facts->semi_sync.replica_enabled) {
+            return;
+        }
+        const auto held = host.facts->held().of_writers().without(host.facts->fed_in);
+        auto& before = most[host.name];
+        if (!held.covers(before)) {
+            inputs.rules.unproven.try_emplace(host.name, before);
+        }
+        before = before.merged_with(held);
+    };
+    look(inputs.self);
+    std::ranges::for_each(inputs.peers, look);
+}
+
 PromotionChoice decide_promotion(
     const PromotionInputs& inputs,
     const ClusterTransition& transition,
@@ -116,9 +133,22 @@ bool lacks_replica(const PromotionInputs& inputs)
     });
 }
 
-Plan opening_alone(Plan plan)
+Decision decide_opening(const PromotionInputs& inputs, Plan plan, const OpeningFacts& facts)
 {
-    if (std::ranges::find(plan.steps, Step(OpenForWrites{})) != plan.steps.end()) {
+    if (facts.may_last_writer_return && is_last_writer_worth_waiting_for(inputs, plan)) {
+        return Refusal{
+            cat(inputs.self.name,
+                " would lose committed transactions, so the server of ",
+                inputs.rules.record->writer,
+                " has ",
+                last_writers_chance / std::chrono::seconds(1),
+                " s to come back first (",
+                plan.possible_loss.front(),
+                "); to promote now and accept the loss: mmm_control promote --accept-loss ",
+                inputs.self.name)};
+    }
+    if (facts.continues_alone && lacks_replica(inputs) &&
+        std::ranges::find(plan.steps, Step(OpenForWrites{})) != plan.steps.end()) {
         std::erase(plan.steps, Step(RequireAcknowledgement{Durability::lossless}));
         plan.opens_alone = true;
     }

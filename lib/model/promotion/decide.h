@@ -7,6 +7,7 @@
 #include "lib/model/promotion/promotion_view.h"
 #include "lib/model/writer/plan.h"
 
+#include <chrono>
 #include <optional>
 #include <string>
 #include <vector>
@@ -56,6 +57,10 @@ struct PromotionChoice {
     std::optional<HostProgress> work = std::nullopt;
 };
 
+/// A host that holds less than at an earlier look has dropped its relay log while the promotion
+/// waited. `most` has what each host has held at most.
+void doubt_those_with_less(std::map<std::string, Transactions>& most, PromotionInputs& inputs);
+
 /// `may_wait`: the promotion has time left to wait. `now` is in seconds since the epoch.
 PromotionChoice decide_promotion(
     const PromotionInputs& inputs,
@@ -70,8 +75,19 @@ bool is_last_writer_worth_waiting_for(const PromotionInputs& inputs, const Plan&
 /// True if no reachable host could acknowledge the commits of the next writer.
 bool lacks_replica(const PromotionInputs& inputs);
 
-/// Returns `plan` changed for a writer that commits without waiting for a replica.
-Plan opening_alone(Plan plan);
+/// The last writer's server gets this time to come back, once for each term.
+constexpr std::chrono::milliseconds last_writers_chance{60000};
+
+/// Each costs a call of a tool, so the agent reads it only where the two functions above are true.
+struct OpeningFacts {
+    /// The last writer's node is in the cluster, and last_writers_chance has not passed.
+    bool may_last_writer_return = false;
+    bool continues_alone = false; ///< without_replica=continue is in force
+};
+
+/// The last word on a plan, for the agent and the forecast: a refusal while the last writer may
+/// come back with writes that the plan gives up; otherwise the plan, which may now need no replica.
+Decision decide_opening(const PromotionInputs& inputs, Plan plan, const OpeningFacts& facts);
 
 /// The hosts that can acknowledge nothing before the cluster starts them again.
 std::vector<std::string>

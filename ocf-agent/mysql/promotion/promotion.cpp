@@ -38,64 +38,21 @@ model::ClusterTransition transition_of(const ocf::Call& call)
     return {lists.demote, lists.stop, lists.start};
 }
 
-/// A host that holds less than at an earlier look has dropped its relay log while the promotion
-/// waited. `most` has what each host has held at most.
-void doubt_those_with_less(
-    std::map<std::string, model::Transactions>& most, model::PromotionInputs& inputs)
-{
-    const auto look = [&](const model::HostFacts& host) {
-        if (!host.facts || !host.facts->link || !host.facts->semi_sync.replica_enabled) {
-            return;
-        }
-        const auto held = host.facts->held().of_writers().without(host.facts->fed_in);
-        auto& before = most[host.name];
-        if (!held.covers(before)) {
-            inputs.rules.unproven.try_emplace(host.name, before);
-        }
-        before = before.merged_with(held);
-    };
-    look(inputs.self);
-    std::ranges::for_each(inputs.peers, look);
-}
-
-bool is_in_cluster(const ocf::Call& call, const std::string& host)
+/// The first call for a term begins its time.
+bool may_last_writer_return(const ocf::Call& call, const model::WriterRecord& term)
 {
     const auto nodes = cluster::PacemakerTools().read_nodes(call.deadline.within(tool_budget));
-    return !nodes || std::ranges::count(*nodes, cluster::ListedNode{host, true}) > 0;
-}
-
-/// With durability=available: a refusal while the last writer's server may come back with writes
-/// that the plan would give up. Each term gets that time once.
-std::optional<model::Refusal> wait_for_last_writer(
-    const ocf::Call& call, const model::PromotionInputs& inputs, const model::Plan& plan)
-{
-    constexpr std::chrono::seconds chance{60};
-    if (!model::is_last_writer_worth_waiting_for(inputs, plan) ||
-        !is_in_cluster(call, inputs.rules.record->writer)) {
-        return std::nullopt;
+    if (nodes && std::ranges::count(*nodes, cluster::ListedNode{term.writer, true}) == 0) {
+        return false;
     }
-    const auto& term = *inputs.rules.record;
     bool has_time = false;
     update_agent_state(call.environment.resource, [&](AgentState& state) {
         if (state.writers_chance.move != term.move) {
-            state.writers_chance = {
-                term.move, uptime_ms() + std::chrono::milliseconds(chance).count()};
+            state.writers_chance = {term.move, uptime_ms() + model::last_writers_chance.count()};
         }
         has_time = uptime_ms() < state.writers_chance.until_ms;
     });
-    if (!has_time) {
-        return std::nullopt;
-    }
-    return model::Refusal{
-        cat(inputs.self.name,
-            " would lose committed transactions, so the server of ",
-            term.writer,
-            " has ",
-            chance.count(),
-            " s to come back first (",
-            plan.possible_loss.front(),
-            "); to promote now and accept the loss: mmm_control promote --accept-loss ",
-            inputs.self.name)};
+    return has_time;
 }
 
 model::PromotionChoice choose_by_proof(
@@ -125,18 +82,21 @@ model::PromotionChoice choose_by_proof(
                : choice;
 }
 
-model::PromotionChoice choose(
+model::PromotionChoice with_last_word(
     const ocf::Call& call,
-    const Settings& settings,
-    db::Server& server,
-    model::PromotionInputs& inputs,
-    Deadline patience)
+    const model::PromotionInputs& inputs,
+    model::PromotionChoice choice,
+    bool continues_alone)
 {
-    auto choice = choose_by_proof(call, settings, server, inputs, patience);
-    auto refusal = choice.next == Next::open
-                       ? wait_for_last_writer(call, inputs, std::get<model::Plan>(choice.decision))
-                       : std::nullopt;
-    return refusal ? model::PromotionChoice{Next::refuse, *std::move(refusal)} : std::move(choice);
+    if (choice.next != Next::open) {
+        return choice;
+    }
+    const auto& plan = std::get<model::Plan>(choice.decision);
+    const bool may_return = model::is_last_writer_worth_waiting_for(inputs, plan) &&
+                            may_last_writer_return(call, *inputs.rules.record);
+    auto decision = model::decide_opening(inputs, plan, {may_return, continues_alone});
+    const auto next = std::holds_alternative<model::Plan>(decision) ? Next::open : Next::refuse;
+    return {next, std::move(decision)};
 }
 
 Result<model::PromotionInputs> gather_inputs(
@@ -203,10 +163,10 @@ decide_patiently(const ocf::Call& call, const Settings& settings, db::Server& se
         auto inputs = gather_inputs(call, settings, server, peers);
         RETURN_IF_ERROR(inputs);
         doubt_those_with_less(most_held, *inputs);
-        auto choice = choose(call, settings, server, *inputs, patience);
-        if (choice.next == Next::open) {
-            plan_opening_alone(call, settings, *inputs, std::get<model::Plan>(choice.decision));
-        }
+        auto choice = choose_by_proof(call, settings, server, *inputs, patience);
+        const bool continues_alone = choice.next == Next::open && model::lacks_replica(*inputs) &&
+                                     is_continuing_in_force(call, settings);
+        choice = with_last_word(call, *inputs, std::move(choice), continues_alone);
         if (choice.next != Next::wait) {
             return Promotion{*std::move(inputs), std::move(choice)};
         }
@@ -223,7 +183,8 @@ decide_on_trial(const ocf::Call& call, const Settings& settings, db::Server& ser
 {
     auto inputs = gather_inputs(call, settings, server, call.environment.running_peers());
     RETURN_IF_ERROR(inputs);
-    return choose(call, settings, server, *inputs, Deadline::after({}));
+    auto choice = choose_by_proof(call, settings, server, *inputs, Deadline::after({}));
+    return with_last_word(call, *inputs, std::move(choice), false);
 }
 
 Result<model::WriterRecord> begin_term(

@@ -235,20 +235,16 @@ void watch_acknowledgements(const ocf::Call& call, const Settings& settings)
     }
 }
 
-void plan_opening_alone(
-    const ocf::Call& call,
-    const Settings& settings,
-    const model::PromotionInputs& inputs,
-    model::Plan& plan)
+bool is_continuing_in_force(const ocf::Call& call, const Settings& settings)
 {
-    if (!settings.continues_alone || !model::lacks_replica(inputs)) {
-        return;
+    if (!settings.continues_alone) {
+        return false;
     }
-    if (const auto members = members_that_confirm(call, settings); members) {
-        plan = model::opening_alone(std::move(plan));
-    } else {
+    const auto members = members_that_confirm(call, settings);
+    if (!members) {
         tell_obstacle(settings.resource, members.error());
     }
+    return members.has_value();
 }
 
 Result<> prepare_opening_alone(

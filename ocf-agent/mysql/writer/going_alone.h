@@ -20,15 +20,10 @@ model::HostFacts tend_alone(
 /// next monitor. Returns when this host is no longer the writer, or well before the deadline.
 void watch_acknowledgements(const ocf::Call& call, const Settings& settings);
 
-/// Changes a promotion's plan so that the writer starts alone, if there is no replica and the
-/// parameter is in force.
-void plan_opening_alone(
-    const ocf::Call& call,
-    const Settings& settings,
-    const model::PromotionInputs& inputs,
-    model::Plan& plan);
+/// True if the parameter is set, and all hosts have confirmed it. Logs why they have not.
+bool is_continuing_in_force(const ocf::Call& call, const Settings& settings);
 
-/// Call this right before such a writer becomes writable, with its term recorded. If the record is
+/// Call this right before a writer becomes writable alone, with its term recorded. If the record is
 /// not safe yet, commits wait for a replica after all.
 Result<> prepare_opening_alone(
     const ocf::Call& call,

@@ -188,10 +188,15 @@ TimeAway foresee_going_alone(LossCase& at, const std::vector<std::string>& reaso
         cat("would keep accepting writes without a replica, and hold their only copy "
             "(without_replica=continue): ",
             join(reasons, ", ")));
-    if (at.is_takeover() || at.now.roles.without_replica.alone == at.forecast.writer) {
+    if (at.opens_alone || at.now.roles.without_replica.alone == at.forecast.writer) {
         return {};
     }
     TimeAway away{time_to_record, {"1 s until the writer has recorded that it has no replica"}, {}};
+    if (at.is_takeover()) {
+        away.unmeasured.emplace_back(
+            "the seconds that the writer gives a running replica to connect");
+        return away;
+    }
     if (const auto notice = at.now.times.notice) {
         away.about += *notice;
         away.parts.insert(away.parts.begin(), cat(notice->count(), " ms until Corosync notices"));

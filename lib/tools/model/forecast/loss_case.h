@@ -22,6 +22,7 @@ struct LossCase {
     PromotionRules rules = {};
     /// Those of `now`, with what their hosts have reported.
     std::vector<HostFacts> servers = {};
+    bool opens_alone = false; ///< the next writer would wait for no replica from the start
 
     void object(Outcome outcome, std::string_view subject, std::string cause, std::string next)
     {

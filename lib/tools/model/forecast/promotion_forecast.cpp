@@ -123,6 +123,20 @@ doubt_of_refusal(const LossCase& at, const HostFacts& self, const std::vector<Ho
     return {};
 }
 
+void foresee_opening(LossCase& at, const PromotionInputs& inputs, const Plan& plan)
+{
+    const auto& roles = at.now.roles;
+    const auto* last = at.rules.record ? roles.find_host(at.rules.record->writer) : nullptr;
+    const bool may_return = last != nullptr && last->reachable && !at.is_lost(last->name);
+    const auto decision =
+        decide_opening(inputs, plan, {may_return, roles.without_replica.continues()});
+    if (const auto* wait = std::get_if<Refusal>(&decision)) {
+        at.warn("writer", wait->reason);
+    } else {
+        at.opens_alone = std::get<Plan>(decision).opens_alone;
+    }
+}
+
 } // namespace
 
 void foresee_promotion(LossCase& at)
@@ -152,6 +166,7 @@ void foresee_promotion(LossCase& at)
     if (const auto* plan = std::get_if<Plan>(&decision)) {
         forecast.proof = plan->may_lose() ? ProofForecast::has_gaps : ProofForecast::holds;
         forecast.proof_reasons = plan->possible_loss;
+        foresee_opening(at, {self, peers, at.rules}, *plan);
         return;
     }
     const auto doubt = doubt_of_refusal(at, self, peers);

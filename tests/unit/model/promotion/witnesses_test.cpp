@@ -93,8 +93,10 @@ TEST_F(AWitness, OfAKnownLossMakesTheLastWriterWorthWaitingFor)
     rules_.durability = rules_.record->durability = Durability::available;
     const auto is_worth = [&] {
         const PromotionInputs inputs{self_, {writer_, slave_}, rules_};
-        return is_last_writer_worth_waiting_for(
-            inputs, std::get<Plan>(plan_promotion(self_, inputs.peers, rules_)));
+        const auto plan = std::get<Plan>(plan_promotion(self_, inputs.peers, rules_));
+        EXPECT_TRUE(std::holds_alternative<Plan>(decide_opening(inputs, plan, {})));
+        return std::holds_alternative<Refusal>(
+            decide_opening(inputs, plan, {.may_last_writer_return = true}));
     };
     EXPECT_FALSE(is_worth()) << "a loss that is only possible delays no failover";
     rules_.record->broken_log = "RESET MASTER?";
