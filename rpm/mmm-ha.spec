@@ -170,14 +170,15 @@ install -p -m 644 docs/*.md docs/*.png %{buildroot}%{_docdir}/%{name}/docs
 
 # What serves is never restarted by an upgrade, only what watches it, if it runs.
 %post snmp
-%systemd_post mmm-agentx.service
+%sysusers_create mmm-ha-snmp.conf
+%systemd_post mmm-agentx.service mmm-alert.service
 %tmpfiles_create mmm-ha-alert.conf
 
 %preun snmp
-%systemd_preun mmm-agentx.service
+%systemd_preun mmm-agentx.service mmm-alert.service
 
 %postun snmp
-%systemd_postun_with_restart mmm-agentx.service
+%systemd_postun_with_restart mmm-agentx.service mmm-alert.service
 
 %post tools
 %systemd_post mmm-archive-logs.timer mmm-archive-logs.service
@@ -272,6 +273,8 @@ install -p -m 644 docs/*.md docs/*.png %{buildroot}%{_docdir}/%{name}/docs
 %{_datadir}/mmm-ha/hooks
 %{_datadir}/mmm-ha/mmm_alert.xml
 %{_unitdir}/mmm-agentx.service
+%{_unitdir}/mmm-alert.service
+%{_sysusersdir}/mmm-ha-snmp.conf
 %{_tmpfilesdir}/mmm-ha-alert.conf
 
 %files metrics

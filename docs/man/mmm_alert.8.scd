@@ -7,7 +7,7 @@ mmm_alert - reports cluster events by SNMP notifications and hooks
 # SYNOPSIS
 
 */usr/lib/mmm-ha/mmm_alert*++
-*/usr/lib/mmm-ha/mmm_alert* --engine-id
+*/usr/lib/mmm-ha/mmm_alert* --watch|--engine-id
 
 # DESCRIPTION
 
@@ -32,6 +32,8 @@ changed. It sends the notifications of MMM-HA-MIB, as traps or informs of SNMP v
 :  the writer commits without a replica, or does not any more
 |  _mmmFailoverAtRisk_
 :  a login fails that a failover needs, or a password or certificate expires soon
+|  _mmmFindingBegan_, _mmmFindingEnded_
+:  a problem of *mmm_control status* has begun, or ended; needs *--watch*
 
 Pacemaker does not wait for *mmm_alert*. Most calls have nothing to report, and end at once. The others wait up to 10 s for the
 details of the event, and for the answer to an inform.
@@ -42,15 +44,13 @@ values in the variables *MMM_EVENT*, *MMM_TEXT*, *MMM_HOST* and others, which do
 
 # SETTING IT UP
 
-```
-cibadmin --modify --allow-create --scope=alerts --xml-file=/usr/share/mmm-ha/mmm_alert.xml
-pcs alert recipient add mmm value=nms
-```
-
-The file selects the attributes of a database called _mysql_; change their names when yours has another one. The
-recipient is a group of _/etc/mmm-ha/alert.cnf_; a configuration may have several.
+On each node write _/etc/mmm-ha/alert.cnf_, with a group for each recipient, and run *mmm_config alerts*.
 
 # OPTIONS
+
+*--watch*
+	Keeps running, and tells the recipients of Pacemaker's alert when a finding begins or ends. This is _mmm-alert.service_.
+	It asks the servers with the monitoring account, as *mmm_agentx*(8) does.
 
 *--engine-id*
 	Prints the engine ID of this node's traps of version 3, for *createUser -e* of the receiver.
@@ -93,7 +93,7 @@ _/etc/mmm-ha/alert.cnf_
 
 	*events*
 		Some of writer_moved, move_refused, state_changed, quarantined, check_failed, check_recovered, commits_waiting,
-		commits_resumed, writer_alone, writer_not_alone and failover_at_risk. Default: all.
+		commits_resumed, writer_alone, writer_not_alone, failover_at_risk, finding_began and finding_ended. Default: all.
 
 	*timeout*
 		Seconds after which the program is killed with its children, 1 to 20. Default: 10.

@@ -14,6 +14,7 @@ mmm_config - set up a cluster from cluster.conf, or from MySQL-MMM's configurati
 *mmm_config* haproxy [--bind _ADDRESS_] [--writer-port _PORT_] [--reader-port _PORT_] [--health-port _PORT_] [--config-dir _DIRECTORY_] [--cluster _NAME_]++
 *mmm_config* diff [--json] [--config-dir _DIRECTORY_] [--cluster _NAME_]++
 *mmm_config* apply [--yes|--dry-run] [--fencing-later] [--config-dir _DIRECTORY_] [--cluster _NAME_]++
+*mmm_config* alerts [--yes] [--dry-run]++
 *mmm_config* credentials --output _FILE_ [--config-dir _DIRECTORY_] [--cluster _NAME_]++
 *mmm_config* grants --server _SERIES_ [--agent-user _NAME_] [--replication-user _NAME_] [--monitor-user _NAME_] [--from _NETWORK_] [--existing]++
 *mmm_config* grants --table++
@@ -143,6 +144,10 @@ that everybody may read or write are refused.
 
 	*--fencing-later*
 		Applies also without a fencing device. Pacemaker starts nothing before there is one.
+
+*alerts*
+	Registers *mmm_alert*(8) with Pacemaker, for all databases and for each group of /etc/mmm-ha/alert.cnf, and enables
+	mmm-alert.service on this node. Run it on each node. It adds only what is missing, and needs no cluster.conf.
 
 *credentials*
 	Writes the passwords of agent and replication into the option file that every host needs for itself, usually

@@ -34,6 +34,9 @@ With the package bash-completion, Tab completes commands, hosts, roles, addresse
 	state, replication source and lag, and the warnings. *--watch* refreshes the view each second, or
 	each _seconds_.
 
+*status* *--check*
+	Answers as a plugin of Nagios or Icinga: one line, and the exit status 0 (OK), 1 (WARNING), 2 (CRITICAL) or 3 (UNKNOWN).
+
 *ping* [*--json*]
 	Says whether the cluster answers.
 
@@ -160,7 +163,7 @@ Times are seconds since the epoch. An unknown value is null. The keys are:
 	checks (host, check, ok, since, message).
 
 *why*
-	findings (subject, cause, next, is_problem).
+	findings (subject, cause, next, is_problem, code, level, host).
 
 *plan move_role*
 	role, from, to, outcome, steps (host, step), objections, waits_for, possible_loss, not_known and versions.

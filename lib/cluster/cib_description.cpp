@@ -202,6 +202,27 @@ void read_constraints(const XmlElement& constraints, ClusterDescription& into)
     }
 }
 
+model::Alert read_alert(const XmlElement& element)
+{
+    model::Alert alert{element.text("id")};
+    OrderedPairs options;
+    read_pairs(element, "instance_attributes", options);
+    if (const auto* settings = model::find_pair(options, "settings")) {
+        alert.settings = *settings;
+    }
+    for (const auto& recipient : element.children("recipient")) {
+        alert.recipients.push_back(recipient.text("value"));
+    }
+    for (const auto& selection :
+         element.child("select").value_or(element).children("select_attributes")) {
+        for (const auto& attribute : selection.children("attribute")) {
+            alert.attributes.push_back(attribute.text("name"));
+        }
+        alert.has_all_attributes = alert.attributes.empty();
+    }
+    return alert;
+}
+
 } // namespace
 
 Result<model::ClusterDescription> describe_cib(std::string_view xml)
@@ -231,6 +252,12 @@ Result<model::ClusterDescription> describe_cib(std::string_view xml)
     read_resources(resources, {}, description);
     if (const auto constraints = configuration.child("constraints")) {
         read_constraints(*constraints, description);
+    }
+    for (const auto& alert :
+         configuration.child("alerts").value_or(configuration).children("alert")) {
+        if (alert.text("path").ends_with("/mmm_alert")) {
+            description.alerts.push_back(read_alert(alert));
+        }
     }
     return description;
 }

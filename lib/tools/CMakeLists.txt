@@ -9,12 +9,12 @@ mmm_library(mmm_tools_model
     model/copies/logged_transaction.cpp model/copies/replay_course.cpp model/copies/restore_plan.cpp
     model/copies/transfer_look.cpp model/copies/transfer_state.cpp model/copies/clone_plan.cpp
     model/configuration/cluster_commands.cpp model/configuration/cluster_difference.cpp model/configuration/cluster_elements.cpp
-    model/control/admin_plan.cpp model/control/cluster_findings.cpp model/control/cut_over.cpp model/control/data_findings.cpp
-    model/control/explanation.cpp model/control/forced_promotion.cpp model/control/left_behind.cpp model/control/mode_plan.cpp
-    model/control/move_plan.cpp model/control/move_preview.cpp model/control/promise_findings.cpp model/control/prospects.cpp
-    model/control/quarantine_end.cpp model/control/reader_findings.cpp model/control/remembered_rules.cpp
-    model/control/restart_plan.cpp model/control/site_findings.cpp model/control/transfer_findings.cpp
-    model/control/version_findings.cpp model/control/wrapped_text.cpp
+    model/control/admin_plan.cpp model/control/cut_over.cpp model/control/forced_promotion.cpp model/control/left_behind.cpp
+    model/control/mode_plan.cpp model/control/move_plan.cpp model/control/move_preview.cpp model/control/prospects.cpp
+    model/control/quarantine_end.cpp model/control/remembered_rules.cpp model/control/restart_plan.cpp
+    model/control/running_transfers.cpp model/control/wrapped_text.cpp
+    model/findings/address_rules.cpp model/findings/cluster_rules.cpp model/findings/data_rules.cpp model/findings/finding.cpp
+    model/findings/host_rules.cpp model/findings/writer_rules.cpp
     model/forecast/commit_forecast.cpp model/forecast/drill_plan.cpp model/forecast/loss_forecast.cpp
     model/forecast/promotion_forecast.cpp model/forecast/takeover_time.cpp model/forecast/votes.cpp
     model/mmm_files/haproxy_text.cpp model/mmm_files/mmm_accounts.cpp model/mmm_files/mmm_cluster_plan.cpp
@@ -42,6 +42,9 @@ mmm_library(mmm_setup
     setup/account_change.cpp setup/application_effects.cpp setup/credentials_file.cpp setup/host_plan.cpp setup/machine_look.cpp
     setup/server_settings.cpp setup/this_host.cpp)
 target_link_libraries(mmm_setup PUBLIC mmm_tool_adapters)
+
+mmm_library(mmm_observe observe/observer.cpp observe/snapshot_reader.cpp)
+target_link_libraries(mmm_observe PUBLIC mmm_tool_adapters Threads::Threads)
 
 mmm_library(mmm_compare compare/compared_server.cpp compare/schema_comparison.cpp compare/table_comparison.cpp)
 target_link_libraries(mmm_compare PUBLIC mmm_node mmm_tool_adapters)

@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 mmm_library(mmm_config_commands
-    apply.cpp config_command_line.cpp create_description.cpp fencing_devices.cpp host_changes.cpp make_cluster.cpp mmm_files.cpp
+    alert_setup.cpp apply.cpp config_command_line.cpp create_description.cpp fencing_devices.cpp host_changes.cpp make_cluster.cpp mmm_files.cpp
     new_description.cpp prepare_host.cpp prepare_third_vote.cpp privilege_table.cpp run_command.cpp server_places.cpp time_out_look.cpp)
 target_link_libraries(mmm_config_commands PUBLIC mmm_command mmm_setup)
 

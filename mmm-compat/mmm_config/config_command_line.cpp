@@ -46,6 +46,9 @@ public:
         add_printer("cib", "print the cluster's configuration as XML", Format::cib);
         add_haproxy();
         add_appliers();
+        add_yes_and_dry_run(add("alerts", "set up the traps and hooks of alert.cnf", [this] {
+            return Command(SetUpAlerts{yes_, dry_run_});
+        }));
         add_credentials();
         add_grants();
         add("directives", "print what becomes of each directive of MMM's files, in Markdown", [] {

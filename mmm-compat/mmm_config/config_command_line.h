@@ -103,8 +103,15 @@ struct MakeCluster {
     bool dry_run = false;
 };
 
+/// Makes Pacemaker and this node send traps and run hooks.
+struct SetUpAlerts {
+    bool yes = false;
+    bool dry_run = false;
+};
+
 using Command = std::variant<
     ShowText,
+    SetUpAlerts,
     CreateDescription,
     PrepareHost,
     MakeCluster,

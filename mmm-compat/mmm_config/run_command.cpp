@@ -7,6 +7,7 @@
 #include "lib/model/server/variable_table.h"
 #include "lib/tools/model/configuration/cluster_commands.h"
 #include "lib/tools/setup/credentials_file.h"
+#include "mmm-compat/mmm_config/alert_setup.h"
 #include "mmm-compat/mmm_config/create_description.h"
 #include "mmm-compat/mmm_config/make_cluster.h"
 #include "mmm-compat/mmm_config/prepare_third_vote.h"
@@ -79,6 +80,11 @@ struct Runner {
                                            around.cluster,
                                            confirm)
                                      : not_usable(wanted);
+    }
+
+    Outcome operator()(const SetUpAlerts& command) const
+    {
+        return set_up_alerts(command, around.host, around.cluster, confirm);
     }
 
     Outcome operator()(const PrintGrants& command) const

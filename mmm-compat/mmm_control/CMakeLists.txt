@@ -4,7 +4,7 @@ mmm_library(mmm_control_commands
     pacemaker_cluster.cpp preview.cpp replies.cpp watch.cpp why.cpp
     drill.cpp plan_lose.cpp rehearsal_replies.cpp restart.cpp status.cpp
     bug_report.cpp compare.cpp quarantine.cpp report_sources.cpp stranded_log.cpp table_queries.cpp)
-target_link_libraries(mmm_control_commands PUBLIC mmm_command mmm_compare mmm_copies)
+target_link_libraries(mmm_control_commands PUBLIC mmm_command mmm_compare mmm_copies mmm_observe)
 target_compile_definitions(mmm_control_commands PRIVATE MMM_VERSION="${PROJECT_VERSION}")
 
 mmm_program(mmm_control main.cpp agent_servers.cpp live_rehearsal.cpp table_probe.cpp)

@@ -14,14 +14,6 @@ namespace mmm::control {
 
 namespace {
 
-const model::ResourceDefinition*
-find_database(const model::ClusterView& cluster, const model::MmmView& roles)
-{
-    const auto& all = cluster.configuration.resources;
-    const auto found = std::ranges::find(all, roles.database, &model::ResourceDefinition::id);
-    return found == all.end() ? nullptr : &*found;
-}
-
 void read_blockers(
     const mysql::Settings& settings, model::MoveSituation& situation, Deadline deadline)
 {
@@ -80,11 +72,7 @@ Result<model::MoveSituation> AgentServers::observe_move(
     const model::MovePlan& plan,
     Deadline deadline)
 {
-    const auto* database = find_database(cluster, roles);
-    if (database == nullptr) {
-        return Error{Errc::conflict, "the configuration has changed meanwhile"};
-    }
-    const auto settings = mysql::configured_settings(*database);
+    const auto settings = mysql::configured_settings(roles.definition);
     RETURN_IF_ERROR(mysql::read_accounts(settings));
     model::MoveSituation situation;
     situation.rules = model::remembered_rules(cluster, roles, settings.durability, plan.host).rules;

@@ -61,6 +61,7 @@ struct Command {
     int hours = 6;                                            ///< report --hours N
     bool with_kept = false;                                   ///< quarantine --with-kept
     std::vector<std::string> tables = {};                     ///< compare --tables LIST
+    bool check = false;                                       ///< status --check
     bool changes_something = true; ///< then a signal must not end the command half-way
 };
 

@@ -5,8 +5,6 @@
 #include "lib/base/cat.h"
 #include "lib/base/text.h"
 #include "lib/model/stored/stored_state.h"
-#include "lib/tools/model/control/explanation.h"
-#include "lib/tools/model/control/transfer_findings.h"
 #include "mmm-compat/mmm_control/accept_loss.h"
 #include "mmm-compat/mmm_control/admin.h"
 #include "mmm-compat/mmm_control/bug_report.h"
@@ -56,12 +54,13 @@ Reply answer(
 
 std::string show(const ClusterLook& look, const Command& command)
 {
-    return command.json ? show_json(look.roles) : show_reply(look.roles);
+    const auto warnings = model::warnings_of_show(look.cluster, look.roles);
+    return command.json ? show_json(look.roles, warnings) : show_reply(look.roles, warnings);
 }
 
 std::string mode(const ClusterLook& look, const Command& command)
 {
-    return command.json ? mode_json(look.roles) : mode_reply(look.roles);
+    return command.json ? mode_json(look.roles) : std::string(to_text(look.roles.mode));
 }
 
 std::string checks(const ClusterLook& look, const Command& command)
@@ -146,22 +145,11 @@ look_at_cluster(ControlCluster& cluster, const std::string& name, const Limits& 
     auto roles = model::view_roles(look.cluster, name);
     RETURN_IF_ERROR(roles);
     look.roles = std::move(*roles);
-    for (auto& warning : model::urgent_findings(look.cluster, look.roles)) {
-        look.roles.warnings.push_back(std::move(warning));
+    if (!look.roles.standby_of().empty()) {
+        const auto lag = model::attribute_name("lag", look.roles.database);
+        look.roles.add_source_lags(cluster.read_private_attribute(lag, deadline));
     }
-    for (const auto& transfer : model::explain_transfers(look.cluster.status)) {
-        if (transfer.is_problem) {
-            look.roles.warnings.push_back(cat(transfer.subject, " ", transfer.cause));
-        }
-    }
-    const auto lags = look.roles.standby_of().empty()
-                          ? model::NameValues()
-                          : cluster.read_private_attribute(
-                                model::attribute_name("lag", look.roles.database), deadline);
     for (auto& host : look.roles.hosts) {
-        if (!host.source.empty()) {
-            host.source_lag = parse_number<std::int64_t>(model::value_of(lags, host.name));
-        }
         if (host.address.empty()) {
             host.address = cluster.resolve(host.name);
         }
@@ -173,7 +161,10 @@ Reply run_command(const CommandLine& line, const CommandContext& context, const 
 {
     auto& cluster = context.cluster;
     if (!line.command) {
-        return Reply{invalid_command_reply(line.line)};
+        // To a monitoring system 0 would mean that all is well.
+        constexpr int unknown = 3;
+        return Reply{
+            invalid_command_reply(line.line), contains(split(line.line), "--check") ? unknown : 0};
     }
     switch (line.command->verb) {
     case Verb::help:

@@ -40,6 +40,7 @@ struct CommandContext {
     Rehearsal* rehearsal = nullptr; ///< "plan lose" and "drill" need one
     /// Until the operator has typed a line. False when none will come, and after a signal.
     std::function<bool()> wait_for_operator = [] { return false; };
+    std::string tools = {}; ///< the directory of Pacemaker's and Corosync's programs
     /// The columns at which long lines are wrapped; 0 when the output is no terminal.
     std::size_t width = 0;
 };

@@ -191,8 +191,10 @@ void ControlDeclaration::add_status_and_why()
         {"status", "status --watch 5", "--strict status --json"});
     auto& status =
         only_reads(add(program_, "status", Verb::status, [this] { return take_watch(); }));
-    add_json(status);
-    add_watch(status);
+    const auto& json = add_json(status);
+    const auto& watch = add_watch(status);
+    const Usage check{"--check", "answer as a plugin of Nagios or Icinga: one line, exit 0 to 3"};
+    add_option(status, check, &parsed_.check).excludes(json, watch);
 
     usages_.push_back({"why [<host>]", "explain what is wrong, and the next step"});
     describe(

@@ -59,16 +59,16 @@ std::string ping_json()
 
 std::string mode_json(const model::MmmView& view)
 {
-    return Json::object({{"mode", mode_reply(view)}, {"cause", Json::text_or_null(view.cause)}})
+    return Json::object({{"mode", to_text(view.mode)}, {"cause", Json::text_or_null(view.cause)}})
         .spaced();
 }
 
-std::string show_json(const model::MmmView& view)
+std::string show_json(const model::MmmView& view, const std::vector<std::string>& warnings)
 {
     Json::Members members{
-        {"mode", mode_reply(view)},
+        {"mode", to_text(view.mode)},
         {"cause", Json::text_or_null(view.cause)},
-        {"warnings", view.warnings},
+        {"warnings", warnings},
         {"hosts",
          Json::array(view.hosts, [&](const model::Host& host) { return host_object(view, host); })},
         {"roles", Json::array(view.roles, role_object)}};

@@ -14,7 +14,7 @@ std::string ping_json();
 
 std::string mode_json(const model::MmmView& view);
 
-std::string show_json(const model::MmmView& view);
+std::string show_json(const model::MmmView& view, const std::vector<std::string>& warnings);
 
 /// Both may be "all", and must be known.
 std::string checks_json(const model::MmmView& view, std::string_view host, std::string_view check);

@@ -12,9 +12,7 @@
 #include "lib/node/catch_up_watch.h"
 #include "lib/node/configured_settings.h"
 #include "lib/node/observe.h"
-#include "lib/tools/adapters/cib_tools.h"
 #include "lib/tools/adapters/corosync_tools.h"
-#include "lib/tools/adapters/scheduler.h"
 #include "mmm-compat/mmm_control/table_probe.h"
 
 #include <sys/socket.h>
@@ -126,8 +124,7 @@ model::LossSituation LiveRehearsal::observe(
     model::LossSituation now;
     now.cluster = cluster;
     now.roles = roles;
-    cib_ = cluster::CibTools(tools_).read(deadline);
-    now.votes = cib_ ? cluster::read_votes(tools_, *cib_, deadline) : cib_.error();
+    now.votes = observer_.read_votes(deadline);
     const auto settings = mysql::configured_settings(now.roles.definition);
     now.times.notice = cluster::read_notice_time(tools_, deadline);
     now.times.lease = settings.lease;
@@ -144,10 +141,7 @@ model::LossSituation LiveRehearsal::observe(
 Result<model::Schedule>
 LiveRehearsal::schedule(const model::LossQuestion& question, Deadline deadline)
 {
-    RETURN_IF_ERROR(cib_);
-    const auto xml = cluster::simulate_loss(tools_, *cib_, question, deadline);
-    RETURN_IF_ERROR(xml);
-    return cluster::parse_schedule(*xml);
+    return observer_.schedule(question, deadline);
 }
 
 Result<std::string> LiveRehearsal::node_name(Deadline deadline)

@@ -3,6 +3,7 @@
 // Forecasts and drills on the cluster that this node belongs to.
 #pragma once
 
+#include "lib/tools/observe/observer.h"
 #include "mmm-compat/mmm_control/rehearsal.h"
 
 #include <string>
@@ -33,7 +34,7 @@ public:
 
 private:
     std::string tools_;
-    Result<std::string> cib_;
+    monitoring::Observer observer_{tools_};
 };
 
 } // namespace mmm::control

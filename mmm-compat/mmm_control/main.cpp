@@ -107,10 +107,10 @@ int main(int argc, char** argv)
             cat("See '", program, " help' for usage information at ", program, " line 34."));
         return 255;
     }
-    mmm::control::PacemakerCluster cluster{
-        mmm::cluster::PacemakerTools(environment_value("MMM_PACEMAKER_TOOLS", "/usr/sbin"))};
+    const auto tools = environment_value("MMM_PACEMAKER_TOOLS", "/usr/sbin");
+    mmm::control::PacemakerCluster cluster{mmm::cluster::PacemakerTools(tools)};
     mmm::control::AgentServers servers;
-    mmm::control::LiveRehearsal rehearsal(environment_value("MMM_PACEMAKER_TOOLS", "/usr/sbin"));
+    mmm::control::LiveRehearsal rehearsal(tools);
     if (line.command && (line.command->changes_something || line.command->watch)) {
         mmm::control::PacemakerCluster::catch_signals();
     }
@@ -123,6 +123,7 @@ int main(int argc, char** argv)
         .rehearsal = &rehearsal,
         .wait_for_operator = [&] { return wait_for_line(cluster); },
 
+        .tools = tools,
         .width = width_of_terminal()};
     const auto reply = mmm::control::run_command(line, context, read_limits());
     if (!reply.silent) {

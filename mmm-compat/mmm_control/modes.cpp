@@ -46,7 +46,7 @@ public:
             return blind_reply(look.error());
         }
         look_ = std::move(*look);
-        const auto before = mode_reply(look_.roles);
+        const auto before = std::string(to_text(look_.roles.mode));
         auto decision = model::plan_mode(look_.cluster, look_.roles, wanted_);
         if (auto* sentence = std::get_if<std::string>(&decision)) {
             return Reply{std::move(*sentence)};
@@ -124,7 +124,7 @@ private:
             cat("Admin changed mode from '",
                 before,
                 "' to '",
-                mode_reply(look_.roles),
+                std::string(to_text(look_.roles.mode)),
                 "' (",
                 to_text(cluster_.requester()),
                 ")"));

@@ -7,9 +7,7 @@
 #include "lib/base/surroundings.h"
 #include "lib/cluster/constraint_xml.h"
 #include "lib/cluster/read_cluster_view.h"
-#include "lib/model/stored/stored_state.h"
-#include "lib/tools/model/control/transfer_findings.h"
-#include "lib/tools/model/copies/transfer_state.h"
+#include "lib/tools/observe/observer.h"
 
 #include <netdb.h>
 #include <pwd.h>
@@ -96,24 +94,7 @@ void PacemakerCluster::catch_signals()
 
 Result<model::ClusterStatus> PacemakerCluster::read_status(Deadline deadline)
 {
-    auto status = cluster::read_cluster_status(tools_, deadline);
-    if (status) {
-        add_transfers(*status, deadline);
-    }
-    return status;
-}
-
-/// What a host tells of a transfer is no part of the status: it changes each second.
-void PacemakerCluster::add_transfers(model::ClusterStatus& status, Deadline deadline) const
-{
-    for (const auto& host : model::hosts_in_transfer(status)) {
-        const auto name = model::attribute_name("transfer", host);
-        const auto told = tools_.read_node_attribute(name, host, deadline);
-        const auto node = std::ranges::find(status.nodes, host, &model::ClusterNode::name);
-        if (told && !told->empty() && node != status.nodes.end()) {
-            node->attributes[name] = *told;
-        }
-    }
+    return monitoring::read_status_with_transfers(tools_, deadline);
 }
 
 Result<model::ClusterConfiguration> PacemakerCluster::read_configuration(Deadline deadline)

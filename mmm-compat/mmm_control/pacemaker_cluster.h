@@ -55,8 +55,6 @@ public:
     int interrupted() override;
 
 private:
-    void add_transfers(model::ClusterStatus& status, Deadline deadline) const;
-
     cluster::PacemakerTools tools_;
 };
 

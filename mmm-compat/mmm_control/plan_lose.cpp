@@ -12,26 +12,6 @@
 
 namespace mmm::control {
 
-namespace {
-
-/// Also those that only vote: their loss may cost the quorum.
-std::vector<std::string> nodes_to_lose(const ClusterLook& look)
-{
-    std::vector<std::string> names;
-    for (const auto& node : look.cluster.status.nodes) {
-        if (node.member) {
-            names.push_back(node.name);
-        }
-    }
-    std::ranges::sort(names);
-    const auto writer = look.roles.writer();
-    std::stable_partition(
-        names.begin(), names.end(), [&](const std::string& name) { return name == writer; });
-    return names;
-}
-
-} // namespace
-
 model::LossForecast forecast_of(
     Rehearsal& rehearsal,
     const model::LossSituation& now,
@@ -55,7 +35,7 @@ Reply plan_lose(const CommandLine& line, const CommandContext& context, const Li
                 source,
                 ", and has no writer to lose. See: mmm_site promote --dry-run")};
     }
-    const auto nodes = nodes_to_lose(*look);
+    const auto nodes = model::nodes_to_lose(look->cluster, look->roles);
     const auto& named = line.command->arguments;
     for (const auto& name : named) {
         if (!contains(nodes, name)) {

@@ -134,14 +134,6 @@ std::string forecast_in_words(const LossForecast& forecast)
     return text;
 }
 
-Json finding_as_json(const model::Finding& finding)
-{
-    return Json::object(
-        {{"subject", finding.subject},
-         {"cause", finding.cause},
-         {"next", Json::text_or_null(finding.next)}});
-}
-
 Json forecast_as_json(const LossForecast& forecast)
 {
     const auto& votes = forecast.votes;
@@ -158,8 +150,8 @@ Json forecast_as_json(const LossForecast& forecast)
          {"could_be_lost", forecast.at_risk},
          {"without_writes_ms", away ? away->about.count() : Json()},
          {"not_measured", away ? away->unmeasured : std::vector<std::string>()},
-         {"objections", Json::array(forecast.objections, finding_as_json)},
-         {"warnings", Json::array(forecast.warnings, finding_as_json)}});
+         {"objections", Json::array(forecast.objections, model::remark_json)},
+         {"warnings", Json::array(forecast.warnings, model::remark_json)}});
 }
 
 std::string writes_in_words(const std::optional<std::uint64_t>& lost)

@@ -5,7 +5,6 @@
 #include "lib/base/cat.h"
 #include "lib/base/clock.h"
 #include "lib/base/text.h"
-#include "lib/tools/model/control/explanation.h"
 #include "mmm-compat/mmm_control/command_line.h"
 
 #include <algorithm>
@@ -99,22 +98,7 @@ std::string invalid_command_reply(std::string_view line)
     return cat("Invalid command '", line, "'\n\n", help_for_invalid(line));
 }
 
-std::string mode_reply(const model::MmmView& view)
-{
-    switch (view.mode) {
-    case model::MonitorMode::active:
-        return "ACTIVE";
-    case model::MonitorMode::manual:
-        return "MANUAL";
-    case model::MonitorMode::wait:
-        return "WAIT";
-    case model::MonitorMode::passive:
-        return "PASSIVE";
-    }
-    return {};
-}
-
-std::string show_reply(const model::MmmView& view)
+std::string show_reply(const model::MmmView& view, const std::vector<std::string>& warnings)
 {
     std::string text;
     if (view.mode == model::MonitorMode::passive) {
@@ -127,7 +111,7 @@ std::string show_reply(const model::MmmView& view)
         }
         text += cat("# Standby of ", source, ": ", join(lags, ", "), "\n");
     }
-    for (const auto& warning : view.warnings) {
+    for (const auto& warning : warnings) {
         text += cat("# Warning: ", warning, "\n");
     }
     for (const auto& host : view.hosts) {

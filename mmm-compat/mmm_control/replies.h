@@ -29,8 +29,7 @@ bool is_refusal(std::string_view reply);
 /// "Invalid command '<line>'", an empty line and help_for_invalid().
 std::string invalid_command_reply(std::string_view line);
 
-std::string mode_reply(const model::MmmView& view);
-std::string show_reply(const model::MmmView& view);
+std::string show_reply(const model::MmmView& view, const std::vector<std::string>& warnings);
 
 /// checks: both may be "all". Refuses unknown checks, then unknown hosts.
 std::string checks_reply(const model::MmmView& view, std::string_view host, std::string_view check);

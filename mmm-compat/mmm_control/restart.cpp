@@ -7,9 +7,8 @@
 #include "lib/base/json.h"
 #include "lib/base/text.h"
 #include "lib/model/stored/stored_state.h"
-#include "lib/tools/model/control/explanation.h"
 #include "lib/tools/model/control/restart_plan.h"
-#include "lib/tools/model/control/transfer_findings.h"
+#include "lib/tools/model/control/running_transfers.h"
 #include "mmm-compat/mmm_control/move_role.h"
 #include "mmm-compat/mmm_control/watch.h"
 

@@ -1,8 +1,9 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
-// Carries out "status [--json] [--watch [SECONDS]]".
+// Carries out "status [--json] [--watch [SECONDS]]" and "status --check".
 #pragma once
 
+#include "lib/tools/model/findings/finding.h"
 #include "mmm-compat/mmm_control/commands.h"
 
 namespace mmm::control {
@@ -10,5 +11,9 @@ namespace mmm::control {
 /// Changes nothing, and does not wait for a server that hangs. The reply is bad news unless all is
 /// well. Its exit status is 1 when Pacemaker cannot be asked.
 Reply status(const CommandLine& line, const CommandContext& context, const Limits& limits);
+
+/// What "status" and "why" go by. The servers are asked with the agent's account.
+model::Observation
+observe_all(const Result<ClusterLook>& look, const CommandContext& context, const Limits& limits);
 
 } // namespace mmm::control

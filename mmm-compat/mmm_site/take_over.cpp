@@ -13,7 +13,7 @@
 #include "lib/node/observe.h"
 #include "lib/node/site_store.h"
 #include "lib/tools/copies/steps.h"
-#include "lib/tools/model/control/data_findings.h"
+#include "lib/tools/model/findings/finding.h"
 #include "mmm-compat/mmm_site/site_commands.h"
 #include "mmm-compat/mmm_site/site_steps.h"
 
@@ -208,8 +208,11 @@ Result<> finish(const ThisSite& site, const std::string& writer)
 /// A host's GTID set does not prove that its rows are those of the source.
 void tell_last_comparison(const ThisSite& site)
 {
-    for (const auto& finding : model::explain_data(site.host.roles, wall_clock())) {
-        say(cat("# ", model::to_text(finding)));
+    for (const auto& finding :
+         model::assess(site.host.view, site.host.roles, local_time_and_zone).findings) {
+        if (finding.code.starts_with("data_")) {
+            say(cat("# ", model::to_text(finding)));
+        }
     }
     for (const auto& host : site.host.roles.hosts) {
         if (!host.comparison) {

@@ -3,19 +3,16 @@
 // mmm_agentx: MMM-HA-MIB for the snmpd of this node.
 #include "lib/base/log.h"
 #include "lib/command/command_frame.h"
+#include "lib/tools/observe/snapshot_reader.h"
 #include "snmp/agentx/agentx_agent.h"
 #include "snmp/agentx/agentx_command_line.h"
-#include "snmp/snapshot_reader.h"
 
 namespace {
 
 mmm::command::Outcome run(const mmm::monitoring::AgentxCommand& command)
 {
     mmm::log::open_for_agent("mmm_agentx");
-    auto sources = mmm::monitoring::SnapshotSources::of_environment();
-    sources.resource = command.resource;
-    mmm::monitoring::SnapshotCache cache(
-        mmm::monitoring::SnapshotReader(std::move(sources)), command.max_age);
+    mmm::monitoring::SnapshotReader cache(command.resource, command.max_age);
     unsigned rendered = 0;
     mmm::model::MibValues values;
     const auto current = [&]() -> const mmm::model::MibValues& {

@@ -120,7 +120,8 @@ private:
     {
         const model::ReportAttributes names(subject_.resource);
         const auto remembered = [&] { return cat(call_.value, " ", attribute(names.since)); };
-        if (read_memory("state") == remembered()) {
+        const auto before = read_memory("state");
+        if (before == remembered()) {
             return {};
         }
         // When it changed is written beside it, perhaps a moment later.
@@ -128,7 +129,9 @@ private:
             const auto since = parse_number<std::int64_t>(attribute(names.since));
             return since && ::time(nullptr) - *since <= model::news_seconds;
         });
-        if (!remember("state", remembered()) || !is_news) {
+        // That time is of another host's clock, so it decides only when the memory cannot.
+        const bool differs = before && !before->starts_with(call_.value);
+        if (!remember("state", remembered()) || !(is_news || differs)) {
             return {};
         }
         auto one = of(Notification::Kind::state_changed);
@@ -143,7 +146,7 @@ private:
     {
         const auto waiting = model::HostState::awaiting_recovery;
         if (model::parse_reason(waiting, call_.value) != model::HostReason::quarantine ||
-            call_.value.find("transaction") == std::string::npos ||
+
             read_memory("reason") == call_.value) {
             return {};
         }
@@ -279,7 +282,7 @@ private:
     [[nodiscard]] Notifications opened() const
     {
         // A promotion that is refused or put off succeeds too, without opening the server.
-        if (!is_database(subject_.resource) ||
+        if (!contains(databases(), subject_.resource) ||
             attribute(cat("master-", subject_.resource)) == cat(model::score::never)) {
             return {};
         }
@@ -300,7 +303,7 @@ private:
 
     [[nodiscard]] Notifications refused() const
     {
-        if (!is_database(subject_.resource)) {
+        if (!contains(databases(), subject_.resource)) {
             return {};
         }
         const auto told = wait_for([&]() -> std::optional<std::string> {
@@ -322,23 +325,9 @@ private:
 
     [[nodiscard]] std::vector<std::string> databases() const
     {
-        std::vector<std::string> names;
         const auto configuration = cluster::read_cluster_configuration(
             cluster::PacemakerTools(places_.tools), Deadline::after(look_budget));
-        if (configuration) {
-            for (const auto& resource : configuration->resources) {
-                if (resource.agent == "ocf:mmm:mysql") {
-                    names.push_back(resource.id);
-                }
-            }
-        }
-        return names;
-    }
-
-    [[nodiscard]] bool is_database(const std::string& name) const
-    {
-        const auto all = databases();
-        return std::ranges::find(all, name) != all.end();
+        return model::databases_in(configuration.value_or({}));
     }
 
     const model::AlertCall& call_;

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 // mmm_alert: an alert agent of Pacemaker that sends the notifications of MMM-HA-MIB, or runs a
 // hook.
+#include "lib/base/background.h"
 #include "lib/base/cat.h"
 #include "lib/base/log.h"
 #include "lib/base/surroundings.h"
@@ -12,6 +13,7 @@
 #include "snmp/alert/alert_hook.h"
 #include "snmp/alert/alert_run.h"
 #include "snmp/alert/alert_settings.h"
+#include "snmp/alert/finding_watch.h"
 #include "snmp/alert/trap_sender.h"
 
 #include <algorithm>
@@ -47,26 +49,45 @@ int fail(const mmm::Error& error)
     return EXIT_FAILURE;
 }
 
-using Teller = std::function<mmm::Result<>(const mmm::model::Notification&)>;
-
-mmm::Result<Teller> teller_of(
-    const mmm::config::OptionGroups& groups,
-    const mmm::monitoring::AlertPlaces& places,
-    mmm::Deadline deadline)
+/// `find` is called only if the recipient is set up correctly. Returns the exit status.
+int notify(
+    const std::string& settings,
+    const std::string& recipient,
+    const std::function<std::vector<mmm::model::Notification>()>& find)
 {
-    if (mmm::monitoring::is_hook(groups, places.recipient)) {
-        const auto hook = mmm::monitoring::read_hook(groups, places.recipient);
-        RETURN_IF_ERROR(hook);
-        return Teller([=](const auto& one) { return run_hook(*hook, one, deadline); });
+    using namespace mmm::monitoring;
+    const auto deadline = mmm::Deadline::after(time_for_all);
+    const auto groups =
+        mmm::config::read_secret_option_file(settings, mmm::config::SecretFor::group);
+    if (!groups) {
+        return fail(groups.error());
     }
-    const auto target = mmm::monitoring::read_target(groups, places.recipient);
-    RETURN_IF_ERROR(target);
-    return Teller([=](const auto& one) { return send_notification(*target, one, places.node); });
+    const bool has_program = is_hook(*groups, recipient);
+    const auto hook = has_program ? read_hook(*groups, recipient) : Hook();
+    const auto target = has_program ? TrapTarget() : read_target(*groups, recipient);
+    if (!hook || !target) {
+        return fail(hook ? target.error() : hook.error());
+    }
+    int status = EXIT_SUCCESS;
+    for (const auto& one : find()) {
+        const auto sent = has_program ? run_hook(*hook, one, deadline)
+                                      : send_notification(*target, one, mmm::host_name());
+        status = sent ? status : fail(sent.error());
+    }
+    return status;
+}
+
+/// As Pacemaker does it: a process for each recipient, so that a slow one delays no other.
+void notify_all(const mmm::model::Alert& alert, const std::vector<mmm::model::Notification>& news)
+{
+    for (const auto& recipient : alert.recipients) {
+        mmm::log::failure(mmm::run_in_background(
+            "mmm-alert", {}, [=] { notify(alert.settings, recipient, [&] { return news; }); }));
+    }
 }
 
 int run()
 {
-    const auto deadline = mmm::Deadline::after(time_for_all);
     const auto call = read_call();
     if (mmm::model::subject_of(call).topic == mmm::model::AlertTopic::nothing) {
         return EXIT_SUCCESS;
@@ -78,26 +99,15 @@ int run()
         .memory_directory = environment_value("MMM_ALERT_MEMORY", "/run/mmm-ha-alert"),
         .recipient = environment_value("CRM_alert_recipient"),
         .node = mmm::host_name()};
-    const auto groups = mmm::config::read_secret_option_file(
-        environment_value("settings", "/etc/mmm-ha/alert.cnf"), mmm::config::SecretFor::group);
-    if (!groups) {
-        return fail(groups.error());
-    }
-    const auto teller = teller_of(*groups, places, deadline);
-    if (!teller) {
-        return fail(teller.error());
-    }
-    int status = EXIT_SUCCESS;
-    for (const auto& one : mmm::monitoring::find_notifications(call, places)) {
-        if (auto sent = (*teller)(one); !sent) {
-            status = fail(sent.error());
-        }
-    }
-    return status;
+    return notify(
+        environment_value("settings", mmm::model::Alert().settings), places.recipient, [&] {
+            return find_notifications(call, places);
+        });
 }
 
 struct AlertCommand {
     bool prints_engine_id = false;
+    bool watches = false;
     std::string text; ///< help or version: to be printed, and nothing else done
 };
 
@@ -110,11 +120,13 @@ mmm::Result<AlertCommand> parse_alert_command(const mmm::command::Words& argumen
          "mmm_alert(8)."},
         MMM_VERSION};
     program.add("--engine-id", &parsed.prints_engine_id, "print the SNMPv3 engine ID of this node");
+    program.add("--watch", &parsed.watches, "keep running, and tell when a finding begins or ends");
     program.chosen = [&] {
-        return parsed.prints_engine_id || !environment_value("CRM_alert_kind").empty()
+        return parsed.prints_engine_id || parsed.watches ||
+                       !environment_value("CRM_alert_kind").empty()
                    ? mmm::Result<>()
                    : mmm::command::wrong_usage("this program is run by Pacemaker, not by hand (see "
-                                               "/usr/share/mmm-ha/mmm_alert.xml)");
+                                               "mmm_config alerts)");
     };
     return parse_into(parsed, program, arguments);
 }
@@ -130,6 +142,10 @@ int main(int argc, char** argv)
                 return Outcome{cat("0x", mmm::monitoring::engine_id_of(mmm::host_name()), "\n")};
             }
             mmm::log::open_for_agent("mmm_alert");
+            if (parsed.watches) {
+                mmm::monitoring::watch_findings(notify_all);
+                return Outcome();
+            }
             return Outcome{.exit_status = run()};
         });
 }

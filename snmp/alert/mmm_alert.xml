@@ -1,5 +1,5 @@
 <!-- SPDX-License-Identifier: GPL-2.0-or-later -->
-<!-- The alert of mmm_alert, for: cibadmin, see docs/monitoring.md. The names are those of the database resource "mysql". -->
+<!-- The alert for a database named "mysql", for cibadmin. "mmm_config alerts" makes it for any name. -->
 <alert id="mmm" path="/usr/lib/mmm-ha/mmm_alert">
   <select>
     <select_nodes/>

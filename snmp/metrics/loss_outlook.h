@@ -4,26 +4,17 @@
 // of Pacemaker's scheduler, and no request may wait for that.
 #pragma once
 
-#include "lib/base/deadline.h"
-#include "lib/tools/model/forecast/loss_forecast.h"
+#include "lib/tools/model/monitoring/cluster_snapshot.h"
+#include "lib/tools/observe/observer.h"
 
 #include <chrono>
 #include <cstdint>
 #include <future>
-#include <map>
 #include <optional>
 #include <string>
 #include <vector>
 
 namespace mmm::monitoring {
-
-/// The cluster at one moment.
-struct OutlookInput {
-    std::int64_t taken_at = 0; ///< seconds since the epoch
-    model::LossSituation situation = {};
-    Result<std::string> cib = {};
-    model::Outcome writer_loss = model::Outcome::unknown; ///< as the snapshot has it
-};
 
 struct Outlook {
     std::int64_t taken_at = 0;                    ///< of the input
@@ -32,29 +23,21 @@ struct Outlook {
 
 class LossOutlook {
 public:
-    /// `tools` is the directory of Pacemaker's programs.
-    explicit LossOutlook(std::string tools);
-
     /// The last forecasts, at once; begins new ones when they are due. Empty until the first are
     /// ready, and again after the writer or the state of a host has changed: an old forecast would
     /// mislead then.
-    std::optional<Outlook> get(const OutlookInput& input);
+    std::optional<Outlook> get(const model::ClusterSnapshot& input, const Observer& observer);
 
 private:
-    /// The scheduler's answers, by the version of the CIB and the question.
-    using Schedules = std::map<std::string, Result<model::Schedule>>;
-
     struct Round {
         std::string shape = {}; ///< the roles and states for which the forecasts hold
         Deadline::Clock::time_point begun = {};
         Outlook outlook = {};
-        Schedules schedules = {};
+        Observer observer; ///< with the scheduler's answers
     };
 
-    static Round
-    calculate(const std::string& tools, const OutlookInput& input, const Schedules& known);
+    static Round calculate(const model::ClusterSnapshot& input, Observer observer);
 
-    std::string tools_;
     std::optional<Round> last_;
     std::future<Round> running_;
 };

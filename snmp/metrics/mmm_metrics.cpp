@@ -7,9 +7,9 @@
 #include "lib/command/command_frame.h"
 #include "lib/http/http_server.h"
 #include "lib/tools/model/monitoring/metric_text.h"
+#include "lib/tools/observe/snapshot_reader.h"
 #include "snmp/metrics/metrics_command_line.h"
 #include "snmp/metrics/status_site.h"
-#include "snmp/snapshot_reader.h"
 
 namespace {
 
@@ -27,14 +27,9 @@ Outcome told(const mmm::Result<>& done)
 Outcome run(const MetricsCommand& command)
 {
     mmm::log::open_for_agent("mmm_metrics");
-    auto sources = mmm::monitoring::SnapshotSources::of_environment();
-    sources.resource = command.resource;
-    sources.with_forecast = true;
-    if (command.kind == Kind::write_file) {
-        sources.schedule_file = command.file + ".schedule";
-    }
-    mmm::monitoring::SnapshotCache cache(mmm::monitoring::SnapshotReader{sources}, command.max_age);
-    mmm::monitoring::StatusSite site(cache, sources.tools, MMM_VERSION);
+    const auto memo_file = command.kind == Kind::write_file ? command.file + ".schedule" : "";
+    mmm::monitoring::SnapshotReader cache(command.resource, command.max_age, memo_file);
+    mmm::monitoring::StatusSite site(cache, MMM_VERSION);
     const auto page = [&cache] { return mmm::model::render_metrics(cache.get(), MMM_VERSION); };
     switch (command.kind) {
     case Kind::print:

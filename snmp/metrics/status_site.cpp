@@ -7,15 +7,9 @@
 #include "lib/base/json.h"
 #include "lib/base/surroundings.h"
 #include "lib/base/text.h"
-#include "lib/tools/adapters/cib_tools.h"
-#include "lib/tools/adapters/corosync_tools.h"
 #include "snmp/metrics/status_page_files.h"
-#include "snmp/writer_forecast.h"
-
-#include <unistd.h>
 
 #include <algorithm>
-#include <array>
 #include <span>
 #include <utility>
 
@@ -23,8 +17,6 @@ namespace mmm::monitoring {
 
 namespace {
 
-/// Prometheus may be waiting meanwhile.
-constexpr std::chrono::milliseconds votes_budget{1000};
 constexpr std::size_t moves_on_page = 20;
 
 /// The page loads its own three files and nothing else, and the browser refuses to make markup of
@@ -75,14 +67,6 @@ Json page_fact(const model::StatusFact& fact)
         {{"label", fact.label}, {"text", fact.text}, {"level", to_text(fact.level)}});
 }
 
-Json page_finding(const model::Finding& finding)
-{
-    return Json::object(
-        {{"subject", finding.subject},
-         {"cause", finding.cause},
-         {"next", Json::text_or_null(finding.next)}});
-}
-
 /// Without the time that writes would pause: that needs measurements which only "plan lose" takes.
 Json page_loss(const model::LossForecast& loss)
 {
@@ -94,7 +78,7 @@ Json page_loss(const model::LossForecast& loss)
          {"writer_before", Json::text_or_null(loss.writer_before)},
          {"writer", Json::text_or_null(loss.writer)},
          {"could_be_lost", loss.at_risk},
-         {"findings", Json::array(findings, page_finding)}});
+         {"findings", Json::array(findings, model::remark_json)}});
 }
 
 Json page_forecast(const std::optional<Outlook>& outlook)
@@ -132,11 +116,11 @@ Json page_history(const model::ClusterSnapshot& snapshot)
 
 } // namespace
 
-StatusSite::StatusSite(SnapshotCache& cache, std::string tools, std::string version)
+StatusSite::StatusSite(SnapshotReader& cache, std::string version)
     : cache_(cache)
-    , tools_(std::move(tools))
+
     , version_(std::move(version))
-    , outlook_(tools_)
+
 {
 }
 
@@ -160,57 +144,25 @@ http::Response StatusSite::answer(const http::Request& request)
                        : page_response(200, "text/css", status_page_css());
 }
 
-void StatusSite::renew(const model::ClusterSnapshot& snapshot)
-{
-    const auto& basis = cache_.basis();
-    input_ = {.taken_at = snapshot.taken_at, .writer_loss = snapshot.writer_loss};
-    auto& now = input_.situation;
-    if (snapshot.reachable) {
-        const auto deadline = Deadline::after(votes_budget);
-        input_.cib = cluster::CibTools(tools_).read(deadline);
-        now.cluster = basis.cluster;
-        now.roles = basis.roles;
-        now.votes =
-            input_.cib ? cluster::read_votes(tools_, *input_.cib, deadline) : input_.cib.error();
-        now.servers = facts_of_hosts(basis.roles, basis.servers);
-        if (!basis.has_account) {
-            now.not_asked = "mmm_metrics has no monitoring account";
-            now.way_to_ask =
-                "create the account and /etc/mmm-ha/monitor.cnf; see \"man mmm_agentx\"";
-        }
-    }
-    view_ = model::make_status_view(
-        snapshot,
-        now.cluster,
-        now.roles,
-        {.votes = now.votes,
-         .writer_loss = basis.writer_loss,
-         .not_asked = now.not_asked,
-         .way_to_ask = now.way_to_ask,
-         .server_errors = basis.server_errors},
-        local_time_and_zone);
-}
-
 std::string StatusSite::json()
 {
     const auto& snapshot = cache_.get();
-    if (generation_ != cache_.generation()) {
-        renew(snapshot);
-        generation_ = cache_.generation();
-    }
+    const auto view = model::make_status_view(snapshot, local_time_and_zone);
     // A standby has no writer to lose.
-    const bool has_forecast = snapshot.reachable && snapshot.standby_of.empty();
+    const bool has_forecast = snapshot.reachable && snapshot.roles.standby_of().empty();
     const auto rest =
-        Json::object({{"node", host_name()},
-                      {"version", version_},
-                      {"age_seconds", std::max<std::int64_t>(wall_clock() - snapshot.taken_at, 0)},
-                      {"table", page_table(view_)},
-                      {"facts", Json::array(view_.facts, page_fact)},
-                      {"forecast", has_forecast ? page_forecast(outlook_.get(input_)) : Json()},
-                      {"history", page_history(snapshot)}})
+        Json::object(
+            {{"node", host_name()},
+             {"version", version_},
+             {"age_seconds", std::max<std::int64_t>(wall_clock() - snapshot.taken_at, 0)},
+             {"table", page_table(view)},
+             {"facts", Json::array(view.facts, page_fact)},
+             {"forecast",
+              has_forecast ? page_forecast(outlook_.get(snapshot, cache_.observer())) : Json()},
+             {"history", page_history(snapshot)}})
             .line();
     // status_json() is finished text, so it is put in as the first member.
-    return cat("{\"status\":", model::status_json(view_), ",", std::string_view(rest).substr(1));
+    return cat("{\"status\":", model::status_json(view), ",", std::string_view(rest).substr(1));
 }
 
 } // namespace mmm::monitoring

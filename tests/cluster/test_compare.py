@@ -61,7 +61,7 @@ class TheHostsData(ChoreTest):
             for _ in range(3):
                 self.assert_equal()
         self.assert_nothing_lost(run)
-        self.assertRegex(self.control("M1", "why", "slave1"), r"its data was equal to that of M\d at the last comparison, \d+ s ago")
+        self.assertRegex(self.control("M1", "why", "slave1"), r"its data was equal to that of M\d at the last comparison, \d{4}/")
 
     def test_differs_by_each_type(self):
         rows = range(100, 100 + len(TYPES))

@@ -1,25 +1,29 @@
 # SPDX-FileCopyrightText: mmm-ha contributors
 # SPDX-License-Identifier: GPL-2.0-or-later
 """A cluster as SNMP and Prometheus see it, before and after its writer is lost, and what it tells by itself."""
+import json
 import os
 import re
 import secrets
 import subprocess
 
+from support import stage
 from support.cluster import ADDRESSES, PROGRAM, REPOSITORY, ClusterTest, LabError, lab
 
 MIBS = os.path.join(REPOSITORY, "tests", "data", "mibs") + ":/usr/share/snmp/mibs"
 WITH_MIB = ("-M", MIBS, "-m", "MMM-HA-MIB")
 ALERT = "/usr/share/mmm-ha/mmm_alert.xml"
+EVENTS = "/var/log/events"
 CLIENT = "192.168.0.50"
-UNPRIVILEGED = ("setpriv", "--reuid=nobody", "--regid=nogroup", "--groups=haclient", "--bounding-set=-all",
+UNPRIVILEGED = ("setpriv", "--reuid=nobody", "--regid=haclient", "--clear-groups", "--bounding-set=-all",
                 "--inh-caps=-all", "--no-new-privs")
 SNMPD = ("master agentx\nagentXSocket /run/agentx/master\nagentXPerms 0660 0755 Debian-snmp haclient\n"
          "rocommunity watched 192.168.0.50\n")
 
 
-class Monitoring(ClusterTest):
+class Watched(ClusterTest):
     lab_arguments = ("--durability", "lossless")
+    off = ()
 
     def daemon(self, name, *argv):
         """A program in a node or in the client, as long as the test lasts. Its output goes into a file."""
@@ -46,7 +50,6 @@ class Monitoring(ClusterTest):
         return process
 
     def start_agents(self, node):
-        self.write_file(node, "/etc/mmm-ha/monitor.cnf", f"[mmm_monitor]\npassword={self.password}\n")
         self.write_file(node, "/run/snmpd.conf", SNMPD)
         snmpd = self.start_snmpd(node)
         self.wait_for("snmpd's socket", lambda: self.succeeds(node, "test", "-S", "/run/agentx/master"))
@@ -88,11 +91,11 @@ class Monitoring(ClusterTest):
             self.write_file(node, "/etc/mmm-ha/alert.cnf",
                             f"[plain]\naddress={CLIENT}\nversion=2c\ncommunity=told\n"
                             f"[secure]\naddress={CLIENT}\nversion=3\nuser=mmm\nauth_password={self.password}\n"
-                            f"privacy_password={self.password}\n")
-            self.run_on(node, "install", "-d", "-m", "750", "-o", "hacluster", "-g", "haclient", "/run/mmm-ha-alert")
-        self.run_on("M1", "cibadmin", "--modify", "--allow-create", "--scope=alerts", f"--xml-file={ALERT}")
-        for recipient in ("plain", "secure"):
-            self.run_on("M1", "pcs", "alert", "recipient", "add", "mmm", f"value={recipient}")
+                            f"privacy_password={self.password}\n[note]\nprogram=/usr/bin/note-event\n")
+            self.write_file(node, "/etc/mmm-ha/monitor.cnf", f"[mmm_monitor]\npassword={self.password}\n")
+            self.write_file(node, "/usr/bin/note-event", f"#!/bin/sh\ncat >>{EVENTS}\n", "750")
+            self.write_file(node, EVENTS, "", "660")
+            self.run_on(node, "mmm_config", "alerts", "--yes")
 
     def received(self, name, *parts, secure=False):
         """Those of that name that say all of this; each is sent to both recipients."""
@@ -111,12 +114,90 @@ class Monitoring(ClusterTest):
     def metrics(self, node):
         return self.run_on(node, *UNPRIVILEGED, "mmm_metrics")
 
-    def test_a_failover_is_seen_and_told(self):
+    def set_up_monitoring(self, writer):
         self.password = secrets.token_hex(12)
-        writer, other = self.masters()
         self.sql(writer, f"CREATE USER mmm_monitor@'192.168.0.%' IDENTIFIED BY '{self.password}'; "
                  "GRANT SLAVE MONITOR ON *.* TO mmm_monitor@'192.168.0.%'")
         self.receive()
+
+    def hooked(self, event, **values):
+        """What the hook has got of that event, on the nodes that run."""
+        lines = [line for node in self.nodes if node not in self.off for line in self.run_on(node, "cat", EVENTS).splitlines()]
+        return [each for each in map(json.loads, lines) if {"event": event, **values}.items() <= each.items()]
+
+    def expect(self, event, trap, **values):
+        self.wait_for(f"{event} {values} at the hook", lambda: self.hooked(event, **values), 90)
+        self.wait_for(f"{trap} {values}", lambda: self.received(trap, *values.values()))
+
+
+class Alerts(Watched):
+    def test_each_event_reaches_a_hook_and_snmptrapd(self):
+        writer, other = self.masters()
+        with open(stage.path(ALERT), encoding="utf-8") as file:  # as 0.3.0 had it
+            old = re.sub(r".*-(refusal|waiting|alone|doubts)-.*", "", file.read().split("-->")[-1])
+        self.run_on("M1", "cibadmin", "--modify", "--allow-create", "--scope=alerts", f"--xml-text={old}")
+        self.assertRegex(self.run_on("M1", "mmm_control", "why"), "the alert mmm misses .*mmm-waiting-mysql.* Next: mmm_config alerts")
+        self.set_up_monitoring(writer)
+        self.wait_for("all is well", lambda: self.succeeds("M1", "mmm_control", "status", "--check"))
+
+        self.sql("slave1", "STOP SLAVE")
+        self.expect("finding_began", "mmmFindingBegan", code="replication_stopped", host="slave1", level="warning")
+        self.expect("check_failed", "mmmCheckFailed", host="slave1")
+        self.expect("state_changed", "mmmHostStateChanged", host="slave1")
+        self.assert_all_displays_have_one_finding()
+        self.run_on("M1", "systemctl", "stop", "mmm-alert")  # another node has to tell the end
+        self.sql("slave1", "START SLAVE")
+        self.expect("check_recovered", "mmmCheckRecovered", host="slave1")
+        self.expect("finding_ended", "mmmFindingEnded", code="replication_stopped", host="slave1")
+        self.assertEqual(len(self.hooked("finding_began", code="replication_stopped")), 1)
+
+        self.sql(writer, "ALTER USER mmm_replication@'192.168.0.%' PASSWORD EXPIRE INTERVAL 3 DAY")
+        self.run_on("M1", "mmm_control", "move_role", "writer", other)
+        writer, other = other, writer
+        self.expect("writer_moved", "mmmWriterMoved", host=writer)
+        self.expect("failover_at_risk", "mmmFailoverAtRisk")
+
+        self.cut_replication(writer, other, "slave1")
+        self.daemon("client", "exec", writer, "--", "mysql", "-e", "CREATE TABLE app.killed (id INT)")
+        self.expect("commits_waiting", "mmmCommitsWaiting", host=writer)
+        waiting = self.sql(writer, "SELECT id FROM information_schema.processlist WHERE state LIKE 'Waiting for semi-sync%'")
+        self.sql(writer, f"KILL QUERY {waiting}")
+        self.expect("writer_alone", "mmmWriterAlone", host=writer)
+        self.heal_replication(writer)
+        self.expect("commits_resumed", "mmmCommitsResumed", host=writer)
+        self.expect("writer_not_alone", "mmmWriterNotAlone", host=writer)
+
+        self.sql("slave1", "CREATE TABLE app.errant (id INT); INSERT INTO app.errant VALUES (1)")
+        self.expect("quarantined", "mmmHostQuarantinedNow", host="slave1")
+        self.cut_replication(writer, other)
+        self.daemon("client", "exec", writer, "--", "mysql", "-e", "CREATE TABLE app.only_here (id INT)")
+        waiting = "SELECT id FROM information_schema.processlist WHERE state LIKE 'Waiting for semi-sync%'"
+        self.sql(writer, f"KILL QUERY {self.wait_for('a waiting commit', lambda: self.sql(writer, waiting))}")
+        self.expect("finding_began", "mmmFindingBegan", code="quarantined")
+        self.wait_for("the record", lambda: "only one copy" in self.run_on(other, "mmm_control", "show"))
+        type(self).broken, self.off = True, (writer,)
+        lab("power", writer, "off")
+        self.expect("move_refused", "mmmMoveRefused", host=other)
+        self.expect("finding_began", "mmmFindingBegan", code="no_writer", level="critical")
+
+    def assert_all_displays_have_one_finding(self):
+        def problems():
+            return json.loads(self.run_on("M1", "mmm_control", "status", "--json"))["warnings"]
+
+        self.wait_for("one finding", lambda: [each["code"] for each in problems()] == ["replication_stopped"])
+        findings = json.loads(self.run_on("M2", "mmm_control", "why", "--json"))["findings"]
+        self.assertEqual([each for each in findings if each["is_problem"]], problems())
+        self.assertRegex(self.run_on("M1", "sh", "-c", "mmm_control status --check; echo $?"), r"^MMM WARNING - .* problems=1\n1\s*$")
+        self.assertEqual(re.findall(r'(?m)^mmm_finding.*code="(\w+)"', self.metrics("M1")), ["replication_stopped"])
+        self.start_agents("M2")
+        self.assertEqual(self.ask("snmpwalk", "M2", "-Oqv", "MMM-HA-MIB::mmmFindingCode").split(), ["replication_stopped"])
+        self.wait_for_value("M2", "mmmClusterLevel.0", "INTEGER: warning(3)")
+
+
+class Monitoring(Watched):
+    def test_a_failover_is_seen_and_told(self):
+        writer, other = self.masters()
+        self.set_up_monitoring(writer)
         snmpd = self.start_agents(other)
         self.assert_shows(other, writer, replica=other)
         moves = int(re.search(r"Counter32: (\d+)", self.get(other, "mmmMoves.0"))[1])
@@ -138,21 +219,11 @@ class Monitoring(ClusterTest):
         self.wait(f"state={writer}:ONLINE")
         self.wait_for_one("mmmHostStateChanged", f"mmmEventHost.0 = STRING: {writer}", "mmmEventState.0 = INTEGER: online(1)")
         self.wait_for_value(other, f'mmmLinkReceiver."{writer}"', "INTEGER: running(3)")
-        self.assert_tells_of_a_killed_commit(other, (writer, "slave1"))
         lab("power", "slave1", "off")
         self.wait_for_one("mmmHostStateChanged", "mmmEventHost.0 = STRING: slave1",
                           "mmmEventState.0 = INTEGER: hardOffline(3)")
         self.assertIn('mmm_host_state{resource="mysql",host="slave1",state="HARD_OFFLINE"} 1\n', self.metrics(other))
         self.assert_no_secret_in_the_logs()
-
-    def assert_tells_of_a_killed_commit(self, writer, replicas):
-        self.cut_replication(writer, *replicas)
-        self.daemon("client", "exec", writer, "--", "mysql", "-e", "CREATE TABLE app.killed (id INT)")
-        waiting = "SELECT id FROM information_schema.processlist WHERE state LIKE 'Waiting for semi-sync%'"
-        self.sql(writer, f"KILL QUERY {self.wait_for('a waiting commit', lambda: self.sql(writer, waiting))}")
-        self.wait_for_one("mmmWriterAlone")
-        self.heal_replication(writer)
-        self.wait_for_one("mmmWriterNotAlone")
 
     def assert_shows(self, node, writer, replica):
         walked = self.ask("snmpwalk", node, "MMM-HA-MIB::mmmHaMIB")

@@ -188,7 +188,7 @@ class EveryTypeOfMariadb(OntoNewHosts):
                          f"OK: All tables on N1, N2, N3 equal .*\nOK: all hosts replicate from {SOURCE}:3306\n$")
         run.stop()
         self.second.sql("N3", "STOP SLAVE SQL_THREAD")
-        self.wait_for("the cause", lambda: "SHOW SLAVE STATUS" in self.second.run_on("N1", "mmm_control", "why", "N3"), 60)
+        self.wait_for("the cause", lambda: " STATUS on N3 names the cause" in self.second.run_on("N1", "mmm_control", "why", "N3"), 60)
         self.say(self.second.run_on("N1", "mmm_control", "why"))
         self.second.sql("N3", "START SLAVE SQL_THREAD")
         self.second.wait_until_standby_of(SOURCE)

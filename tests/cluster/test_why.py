@@ -115,7 +115,7 @@ class Why(ClusterTest):
         self.wait(f"node={writer}:fenced")
         line = self.assert_says(f"{other}: its promotion is refused: ", f"mmm_control promote --accept-loss {other}")
         self.assertIn("the server of slave1 refuses the agent's login", line)
-        self.assert_says("writer: no host is promoted, and no host can be promoted. Next: see each host's line in mmm_control why")
+        self.assert_says("writer: no host is promoted, and no host can be promoted. Next: ")
         refused = self.wait_for("a refusal", lambda: re.search(
             "refuses the agent's login.*To promote it anyway and accept the loss: mmm_control promote --accept-loss",
             self.control("promote", other)))

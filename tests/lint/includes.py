@@ -8,7 +8,7 @@ import re
 
 ADAPTERS = {f"lib/{name}/" for name in ("config", "db", "cluster", "net", "http")}
 CORE = {"lib/base/", "lib/model/", *ADAPTERS, "lib/node/"}
-TOOLS = {f"lib/tools/{name}/" for name in ("model", "adapters", "compare", "copies", "replace", "setup")}
+TOOLS = {f"lib/tools/{name}/" for name in ("model", "adapters", "compare", "copies", "observe", "replace", "setup")}
 AGENT = {*CORE, "lib/command/", "ocf-agent/runtime/"}
 COMMAND = {*CORE, *TOOLS, "lib/command/"}
 # Each folder, and the other folders that it may include.
@@ -20,13 +20,13 @@ FOLDERS = {
     "lib/node/": CORE,
     "lib/tools/model/": {"lib/base/", "lib/model/"},
     "lib/tools/adapters/": {"lib/base/", "lib/model/", *ADAPTERS, "lib/tools/model/"},
-    **{f"lib/tools/{name}/": {*CORE, "lib/tools/model/", "lib/tools/adapters/"} for name in ("compare", "copies", "setup")},
+    **{f"lib/tools/{name}/": {*CORE, "lib/tools/model/", "lib/tools/adapters/"} for name in ("compare", "copies", "observe", "setup")},
     "lib/tools/replace/": {*CORE, *TOOLS},
     **{f"ocf-agent/{name}/": AGENT for name in ("runtime", "mysql", "vip", "health", "broker")},
     "ocf-agent/mond/": {*AGENT, "ocf-agent/mysql/"},
     "ocf-agent/transfer/": {*AGENT, *TOOLS},
     **{f"mmm-compat/mmm_{name}/": COMMAND for name in ("control", "config", "clone", "backup", "restore", "site")},
-    "snmp/": {*CORE, "lib/command/", "lib/tools/model/", "lib/tools/adapters/"},
+    "snmp/": {*CORE, "lib/command/", "lib/tools/model/", "lib/tools/adapters/", "lib/tools/observe/"},
     "stonith/": {"lib/base/", "lib/net/"},
 }
 PURE = ("lib/model/", "lib/tools/model/")
@@ -64,7 +64,8 @@ ROOMS = {
         "compare": {"stranded"},
         "control": {"copies"},
         "forecast": {"control"},
-        "monitoring": {"control", "forecast"},
+        "findings": {"control", "forecast"},
+        "monitoring": {"control", "findings", "forecast"},
     },
     # The actions themselves stand before the rooms, and know all of them.
     "ocf-agent/mysql/": {

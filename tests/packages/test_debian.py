@@ -141,14 +141,14 @@ class InACleanDebian(Packages):
             host.shell(WITH_SYSTEMD)
             self.assertEqual(self.told_systemd(host, lambda: host.install(self.older)), [])
             self.assertEqual(self.told_systemd(host, lambda: host.install(self.debs.values())),
-                             ["try-restart mmm-agentx.service", "try-restart mmm-archive-logs.service mmm-archive-logs.timer",
+                             ["try-restart mmm-agentx.service mmm-alert.service", "try-restart mmm-archive-logs.service mmm-archive-logs.timer",
                               "try-restart mmm-metrics-listener.service mmm-metrics.service mmm-metrics.timer"])
 
     def test_a_removal_stops_what_watches_and_nothing_else(self):
         with root_over(self.installed) as host:
             host.shell(WITH_SYSTEMD)
             self.assertEqual(self.told_systemd(host, lambda: host.run("dpkg", "--remove", *self.debs)),
-                             ["stop mmm-agentx.service", "stop mmm-archive-logs.timer mmm-archive-logs.service",
+                             ["stop mmm-agentx.service mmm-alert.service", "stop mmm-archive-logs.timer mmm-archive-logs.service",
                               "stop mmm-health.service", "stop mmm-metrics.timer mmm-metrics-listener.service mmm-metrics.service"])
 
     def test_a_removed_package_keeps_passwords_and_state(self):

@@ -180,6 +180,15 @@ struct Location {
     std::vector<std::string> attributes = {};
 };
 
+/// An alert of Pacemaker whose agent is mmm_alert.
+struct Alert {
+    std::string id = "mmm";
+    std::string settings = "/etc/mmm-ha/alert.cnf";
+    std::vector<std::string> recipients = {};
+    std::vector<std::string> attributes = {}; ///< whose changes it gets
+    bool has_all_attributes = false;
+};
+
 struct ClusterConfiguration {
     NameValues properties;
     std::vector<ResourceDefinition> resources; ///< in the order of the CIB
@@ -188,6 +197,7 @@ struct ClusterConfiguration {
     std::vector<Location> locations;
     /// The attributes in the configuration, by node name. Includes offline nodes.
     std::map<std::string, NameValues, std::less<>> permanent_attributes;
+    std::vector<Alert> alerts = {};
 
     [[nodiscard]] std::string permanent(std::string_view node, std::string_view name) const
     {

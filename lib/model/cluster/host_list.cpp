@@ -235,4 +235,9 @@ Checks shown_checks(const Host& host)
     return checks;
 }
 
+std::string lag_behind_source(const Host& host)
+{
+    return host.source_lag ? cat(*host.source_lag, " s behind") : "not replicating";
+}
+
 } // namespace mmm::model

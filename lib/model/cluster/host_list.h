@@ -54,7 +54,7 @@ struct Host {
     std::string bystander;
     /// In a standby cluster: the external source that the host replicates from. Otherwise empty.
     std::string source = {};
-    /// Seconds behind that source; only mmm_control asks for it.
+    /// Seconds behind that source, after add_source_lags().
     std::optional<std::int64_t> source_lag = std::nullopt;
     Checks reported;
     /// When the host was lost, or its database failed or stopped, if the cluster remembers it.
@@ -88,5 +88,8 @@ std::vector<Host> list_hosts(const ClusterView& view, const ResourceDefinition& 
 /// Returns all four checks of a host as mmm_control shows them, even if the host can no longer
 /// report. `since` is 0 if unknown.
 Checks shown_checks(const Host& host);
+
+/// "2 s behind", of a host of a standby cluster.
+std::string lag_behind_source(const Host& host);
 
 } // namespace mmm::model

@@ -50,11 +50,7 @@ choose_database(const ClusterConfiguration& configuration, std::string_view name
                 " in it")};
     }
     if (all.size() > 1) {
-        std::vector<std::string> ids;
-        ids.reserve(all.size());
-        for (const auto* definition : all) {
-            ids.push_back(definition->id);
-        }
+        const auto ids = databases_in(configuration);
         return Error{
             Errc::bad_on_this_host,
             cat("several resources of type ",
@@ -291,7 +287,7 @@ std::vector<ClusterRole> read_roles(
     return roles;
 }
 
-// ------------------------------------------------------------------------------- mode and warnings
+// -------------------------------------------------------------------------------------------- mode
 
 bool is_maintained(const ClusterStatus& status, const ResourceInstance& instance)
 {
@@ -300,41 +296,28 @@ bool is_maintained(const ClusterStatus& status, const ResourceInstance& instance
     });
 }
 
-/// Of our resources: those that the cluster was told to leave alone everywhere, and all.
-struct Unmanaged {
-    std::string first;
-    bool some = false;
-    bool all = true;
-};
-
-Unmanaged find_unmanaged(const ClusterView& view, const MmmView& roles)
+/// A node in maintenance makes no resource unmanaged as a whole.
+void find_unmanaged(const ClusterView& view, MmmView& roles)
 {
-    Unmanaged found;
+    bool is_any_managed = false;
     for (const auto& instance : view.status.instances) {
         if (!roles.has_resource(instance.id) || is_maintained(view.status, instance)) {
             continue;
         }
-        if (instance.managed) {
-            found.all = false;
-        } else if (!found.some) {
-            found.some = true;
-            found.first = instance.collection.empty() ? instance.id : instance.collection;
+        const auto& name = instance.collection.empty() ? instance.id : instance.collection;
+        is_any_managed = is_any_managed || instance.managed;
+        if (!instance.managed && !contains(roles.unmanaged, name)) {
+            roles.unmanaged.push_back(name);
         }
     }
-    return found;
-}
-
-std::string cause_of_passive(const ClusterView& view, const MmmView& roles)
-{
     if (view.status.maintenance_mode) {
-        return "The cluster is in maintenance mode (maintenance-mode=true).";
+        roles.cause = "The cluster is in maintenance mode (maintenance-mode=true).";
+    } else if (!roles.unmanaged.empty()) {
+        roles.cause =
+            is_any_managed
+                ? cat("Resource ", roles.unmanaged.front(), " is unmanaged (is-managed=false).")
+                : std::string(set_passive_cause);
     }
-    const auto unmanaged = find_unmanaged(view, roles);
-    if (!unmanaged.some) {
-        return {};
-    }
-    return unmanaged.all ? std::string(set_passive_cause)
-                         : cat("Resource ", unmanaged.first, " is unmanaged (is-managed=false).");
 }
 
 bool waits_for_other_master(const MmmView& roles)
@@ -352,7 +335,7 @@ void judge_mode(const ClusterView& view, MmmView& roles)
     if (pin != locations.end()) {
         roles.pinned = pin->only_nodes;
     }
-    roles.cause = cause_of_passive(view, roles);
+    find_unmanaged(view, roles);
     if (!roles.cause.empty()) {
         roles.mode = MonitorMode::passive;
     } else if (waits_for_other_master(roles)) {
@@ -360,69 +343,6 @@ void judge_mode(const ClusterView& view, MmmView& roles)
     } else {
         roles.mode = roles.pinned.empty() ? MonitorMode::active : MonitorMode::manual;
     }
-}
-
-std::vector<std::string> list_warnings(const ClusterView& view, const MmmView& roles)
-{
-    std::vector<std::string> warnings;
-    if (!view.status.quorate) {
-        warnings.emplace_back("this part of the cluster has no quorum");
-    }
-    if (!view.status.stonith_enabled) {
-        warnings.emplace_back("fencing is off (stonith-enabled=false)");
-    }
-    for (const auto& host : roles.hosts) {
-        if (host.maintenance && !view.status.maintenance_mode) {
-            warnings.push_back(cat("host ", host.name, " is in maintenance"));
-        }
-    }
-    if (const auto& alone = roles.without_replica.alone; !alone.empty()) {
-        warnings.push_back(describe_only_copy(alone));
-    }
-    for (const auto& host : roles.hosts) {
-        if (host.commit_wait) {
-            warnings.push_back(
-                cat("host ",
-                    host.name,
-                    ": ",
-                    reason_text(HostReason::stuck_commits, describe(host.commit_wait->cause))));
-        }
-        if (host.kept_out) {
-            warnings.push_back(cat("host ", host.name, " ", host.reason));
-        }
-        if (host.is_known_to_differ()) {
-            warnings.push_back(
-                cat("host ", host.name, ": ", describe_difference(*host.comparison)));
-        }
-        if (host.ring_write) {
-            warnings.push_back(
-                cat("host ", host.name, ": ", describe_ring_write(*host.ring_write)));
-        }
-        if (host.crash) {
-            warnings.push_back(cat("host ", host.name, ": ", describe_crash(*host.crash)));
-        }
-        for (const auto& doubt : host.doubts) {
-            if (doubt.is_gap) {
-                warnings.push_back(cat("host ", host.name, ": ", doubt.text));
-            }
-        }
-    }
-    for (const auto& instance : view.status.instances) {
-        if (instance.blocked) {
-            warnings.push_back(
-                cat("resource ",
-                    instance.id,
-                    " is blocked on ",
-                    join(instance.nodes, ", "),
-                    " and needs an operator"));
-        }
-    }
-    for (const auto& host : roles.hosts) {
-        if (!host.reachable) {
-            warnings.push_back(cat("agent on host ", host.name, " is not reachable"));
-        }
-    }
-    return warnings;
 }
 
 /// Where the address is, or in PASSIVE where set_ip has put it.
@@ -434,6 +354,11 @@ bool is_shown_on(
 }
 
 } // namespace
+
+std::string_view to_text(MonitorMode mode)
+{
+    return std::array{"ACTIVE", "MANUAL", "WAIT", "PASSIVE"}.at(static_cast<std::size_t>(mode));
+}
 
 std::string pin_id(std::string_view database)
 {
@@ -485,6 +410,15 @@ std::string MmmView::standby_of() const
                                                                                  : follows->source;
 }
 
+void MmmView::add_source_lags(const NameValues& lags)
+{
+    for (auto& host : hosts) {
+        if (!host.source.empty()) {
+            host.source_lag = parse_number<std::int64_t>(value_of(lags, host.name));
+        }
+    }
+}
+
 const Host* MmmView::find_host(std::string_view name) const
 {
     const auto found = std::ranges::find(hosts, name, &Host::name);
@@ -516,7 +450,6 @@ Result<MmmView> view_roles(const ClusterView& view, std::string_view name)
     roles.roles = read_roles(view, **database, roles.hosts);
     judge_mode(view, roles);
     roles.without_replica = view_without_replica(view, **database);
-    roles.warnings = list_warnings(view, roles);
     return roles;
 }
 
@@ -540,6 +473,17 @@ std::vector<std::string> roles_on(const MmmView& view, std::string_view host)
         texts.push_back(address.empty() ? role : cat(role, "(", address, ")"));
     }
     return texts;
+}
+
+std::vector<std::string> databases_in(const ClusterConfiguration& configuration)
+{
+    std::vector<std::string> names;
+    for (const auto& resource : configuration.resources) {
+        if (resource.agent == database_agent) {
+            names.push_back(resource.id);
+        }
+    }
+    return names;
 }
 
 } // namespace mmm::model

@@ -57,6 +57,9 @@ enum class MonitorMode {
     passive ///< the cluster leaves our resources alone
 };
 
+/// "ACTIVE"
+std::string_view to_text(MonitorMode mode);
+
 /// The id of the constraint of mode MANUAL, "mmm-manual-RESOURCE". Only the hosts that it names can
 /// be promoted.
 std::string pin_id(std::string_view database);
@@ -76,19 +79,21 @@ struct MmmView {
     std::string database;       ///< primitive of type ocf:mmm:mysql
     std::string database_clone; ///< the clone around it, which is what can be moved
     MonitorMode mode = MonitorMode::active;
-    std::string cause;                 ///< why the mode is PASSIVE, in one line
-    std::vector<std::string> pinned;   ///< hosts that MANUAL allows as writer; empty if not pinned
-    std::vector<std::string> warnings; ///< shown to the operator above the hosts
-    std::vector<Host> hosts;           ///< sorted bytewise by name
-    std::vector<ClusterRole> roles;    ///< sorted bytewise by name
+    std::string cause;               ///< why the mode is PASSIVE, in one line
+    std::vector<std::string> pinned; ///< hosts that MANUAL allows as writer; empty if not pinned
+    std::vector<Host> hosts;         ///< sorted bytewise by name
+    std::vector<ClusterRole> roles;  ///< sorted bytewise by name
     WithoutReplicaView without_replica = {};
-    ResourceDefinition definition = {}; ///< of the database
+    ResourceDefinition definition = {};      ///< of the database
+    std::vector<std::string> unmanaged = {}; ///< our resources that the cluster leaves alone
 
     /// The host with the promoted database; empty when there is none.
     [[nodiscard]] std::string writer() const;
 
     /// The external source that a standby cluster replicates from. Empty for other clusters.
     [[nodiscard]] std::string standby_of() const;
+    /// `lags` are the values of the private attribute "lag", by host.
+    void add_source_lags(const NameValues& lags);
     [[nodiscard]] const Host* find_host(std::string_view name) const;
     [[nodiscard]] const ClusterRole* find_role(std::string_view name) const;
 
@@ -105,5 +110,8 @@ Result<MmmView> view_roles(const ClusterView& view, std::string_view name);
 /// address as text. A writer without an address is "writer". In PASSIVE an address is listed under
 /// the host chosen with set_ip.
 std::vector<std::string> roles_on(const MmmView& view, std::string_view host);
+
+/// The names of the resources of type ocf:mmm:mysql.
+std::vector<std::string> databases_in(const ClusterConfiguration& configuration);
 
 } // namespace mmm::model

@@ -4,6 +4,7 @@
 
 #include "lib/base/cat.h"
 #include "lib/base/text.h"
+#include "lib/model/stored/stored_state.h"
 
 #include <algorithm>
 
@@ -157,6 +158,19 @@ std::vector<SettingAdvice> setting_advice(const ClusterConfiguration& configurat
     advise_on_blocked_addresses(configuration, advice);
     advise_on_fencing_delay(configuration, advice);
     return advice;
+}
+
+std::vector<std::string> unselected_attributes(const Alert& alert, std::string_view database)
+{
+    std::vector<std::string> names;
+    for (const auto& value : stored::table) {
+        auto name = whole_name(value, database);
+        if (value.use == stored::alerts && !alert.has_all_attributes &&
+            !contains(alert.attributes, name)) {
+            names.push_back(std::move(name));
+        }
+    }
+    return names;
 }
 
 } // namespace mmm::model

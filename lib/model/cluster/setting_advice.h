@@ -45,4 +45,7 @@ struct SettingAdvice {
 /// operator chose is never reported. Empty when nothing is missing.
 std::vector<SettingAdvice> setting_advice(const ClusterConfiguration& configuration);
 
+/// The attributes of a database that mmm_alert needs, and that Pacemaker keeps from this alert.
+std::vector<std::string> unselected_attributes(const Alert& alert, std::string_view database);
+
 } // namespace mmm::model

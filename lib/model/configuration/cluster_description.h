@@ -3,6 +3,8 @@
 // A cluster's configuration as plain values: resources, constraints, properties. Pure.
 #pragma once
 
+#include "lib/model/cluster/cluster_view.h"
+
 #include <string>
 #include <string_view>
 #include <utility>
@@ -110,6 +112,7 @@ struct ClusterDescription {
     std::vector<ResourceSpec> templates = {};
     OrderedPairs resource_defaults = {};
     std::vector<std::pair<std::string, OrderedPairs>> node_attributes = {}; ///< by name of node
+    std::vector<Alert> alerts = {};
 };
 
 /// nullptr when there is none of that id.

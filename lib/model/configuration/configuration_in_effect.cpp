@@ -99,6 +99,7 @@ Location location_in_effect(const LocationSpec& spec)
 ClusterConfiguration in_effect(const ClusterDescription& description)
 {
     ClusterConfiguration result;
+    result.alerts = description.alerts;
     add(description.properties, result.properties);
     for (const auto& spec : description.resources) {
         result.resources.push_back(resource_in_effect(spec, description));

@@ -55,4 +55,16 @@ const Doubt* find_failed_login(const std::vector<Doubt>& doubts, std::string_vie
     return host.empty() || found == doubts.end() ? nullptr : &*found;
 }
 
+std::pair<std::string, std::string> cause_and_step(const Doubt& doubt)
+{
+    const auto& text = doubt.text;
+    for (auto at = text.find("; "); at != std::string::npos; at = text.find("; ", at + 1)) {
+        const auto cause = text.substr(0, at);
+        if (std::ranges::count(cause, '(') == std::ranges::count(cause, ')')) {
+            return {cause, text.substr(at + 2)};
+        }
+    }
+    return {text, ""};
+}
+
 } // namespace mmm::model

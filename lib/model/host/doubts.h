@@ -10,7 +10,7 @@
 namespace mmm::model {
 
 struct Doubt {
-    /// What is wrong, and what to do.
+    /// What is wrong, and what to do; the first semicolon outside parentheses separates the two.
     std::string text;
     /// True if the problem will cause a gap in the proof of a promotion (promotion/proof.h).
     bool is_gap = false;
@@ -29,5 +29,8 @@ std::vector<Doubt> parse_doubts(std::string_view text);
 
 /// Null when no login to that host has failed.
 const Doubt* find_failed_login(const std::vector<Doubt>& doubts, std::string_view host);
+
+/// The two parts of its text; the second may be empty.
+std::pair<std::string, std::string> cause_and_step(const Doubt& doubt);
 
 } // namespace mmm::model

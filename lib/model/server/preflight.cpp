@@ -434,7 +434,9 @@ std::string engines_fault(const std::vector<std::string>& tables)
     return cat(
         "non-transactional tables may lose committed writes in a crash: ",
         join(tables, ", "),
-        "; ALTER TABLE ... ENGINE=InnoDB");
+        "; ALTER TABLE ",
+        tables.front(),
+        tables.size() == 1 ? " ENGINE=InnoDB" : " ENGINE=InnoDB, and the same for the others");
 }
 
 } // namespace mmm::model

@@ -70,6 +70,7 @@ inline constexpr auto table = std::to_array<Value>({
     {"starting", unlisted, "the version of a master's server, until it has a score"},
     {"current", unlisted, "the host has seen a writer since its node joined"},
     {"accounts", unlisted, "when the cluster's accounts last changed on the host"},
+    {"mmm-told", unlisted, "the findings of which traps and hooks have told"},
     {"look", unlisted, "whether the host can take part in a clone; R is the receiving host"},
     {"transfer", unlisted, "the progress of a clone; R is the receiving host"},
     {"mmm-restore-R-prepare", unlisted, "the progress of a restore of the cluster"},

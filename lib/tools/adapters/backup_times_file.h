@@ -6,7 +6,7 @@
 
 #include "lib/base/result.h"
 #include "lib/model/stored/stored_state.h"
-#include "lib/tools/model/monitoring/backup_times.h"
+#include "lib/tools/model/findings/backup_times.h"
 
 #include <functional>
 #include <string>

@@ -162,7 +162,7 @@ Result<std::vector<std::string>> find_tables_without_transactions(const std::str
         }
         std::error_code no_schema; // a file, or a schema that has just been dropped
         for (fs::directory_iterator file(schema->path(), no_schema);
-             !no_schema && file != fs::directory_iterator() && tables.size() < enough;
+             !no_schema && file != fs::directory_iterator() && tables.size() <= enough;
              file.increment(no_schema)) {
             const auto& path = file->path();
             if ((path.extension() == ".MYI" || path.extension() == ".MAI") &&
@@ -176,6 +176,9 @@ Result<std::vector<std::string>> find_tables_without_transactions(const std::str
             Errc::no_permission, cat("could not read \"", datadir, "\": ", failed.message())};
     }
     std::ranges::sort(tables);
+    if (tables.size() > enough) {
+        tables.back() = "further tables";
+    }
     return tables;
 }
 

@@ -219,7 +219,7 @@ class Usage(MmmControlTest):
                 ("quarantine --w", ["--with-kept"]),
                 ("compare --t", ["--tables"]),
                 ("compare M2 s", ["slave1"]),
-                ("status ", ["--json", "--watch"]),
+                ("status ", ["--json", "--watch", "--check"]),
                 ("help hi", ["history"]),
                 ("foo ", [])):
             words = " ".join(f"'{word}'" for word in [PROGRAM, *line.split(" ")])
@@ -374,26 +374,30 @@ class Explaining(MmmControlTest):
     def test_has_a_line_for_each_finding_and_an_empty_one(self):
         self.write("status", captured("standby.crm_mon.xml"))
         once = "that host never gets the address again automatically (no failure-timeout)"
-        self.check("why",
-                   "slave1: is in standby. Next: pcs node unstandby slave1\n"
-                   "cluster: while a host is under load, Pacemaker runs only one action at a time in the whole cluster, "
-                   "which slows a failover (load-threshold is not set; its default is 80 %). Next: pcs property set "
-                   "load-threshold=0%\n"
-                   "cluster: when a host is lost, the cluster often takes one or two seconds longer than necessary to react (no "
-                   "transition-delay). Next: pcs property set --force transition-delay=20ms\n"
-                   f"cluster: if writer fails to start on a host once (say, while a network switch restarts), {once}. "
-                   "Next: pcs resource meta writer failure-timeout=20s\n"
-                   f"cluster: if reader fails to start on a host once (say, while a network switch restarts), {once}. "
-                   "Next: pcs resource meta reader failure-timeout=60s\n"
-                   "cluster: after each promotion clients wait until Pacemaker has notified all hosts (the constraint "
-                   "order-mysql-clone-writer-mandatory). Next: pcs resource update writer writer_of=mysql && pcs constraint "
-                   "delete order-mysql-clone-writer-mandatory\n"
-                   'cluster: "pcs cluster stop --all" may hang on the writer\'s node (the constraint '
-                   "order-mysql-clone-writer-mandatory-1 is mandatory). Next: cibadmin --modify --xml-text "
-                   ''''<rsc_order id="order-mysql-clone-writer-mandatory-1" kind="Optional"/>'\n'''
-                   "writer: M2 is the writer and has the role writer\n"
-                   "writer: M1 would be promoted if M2 were lost: score 100, it is more than max_backlog behind\n"
-                   "readers: slave1 has no address of the role reader: its state is ADMIN_OFFLINE\n\n")
+        # These tools know neither servers nor votes nor a scheduler.
+        known, unknown = re.subn(r"(?m)^(cluster: the (servers were|votes are)|failover:) .*\n", "", self.run_it("why").stdout)
+        self.assertEqual(unknown, 3)
+        self.assertEqual(
+            known,
+            "slave1: is in standby. Next: pcs node unstandby slave1\n"
+            "cluster: while a host is under load, Pacemaker runs only one action at a time in the whole cluster, "
+            "which slows a failover (load-threshold is not set; its default is 80 %). Next: pcs property set "
+            "load-threshold=0%\n"
+            "cluster: when a host is lost, the cluster often takes one or two seconds longer than necessary to react (no "
+            "transition-delay). Next: pcs property set --force transition-delay=20ms\n"
+            f"cluster: if writer fails to start on a host once (say, while a network switch restarts), {once}. "
+            "Next: pcs resource meta writer failure-timeout=20s\n"
+            f"cluster: if reader fails to start on a host once (say, while a network switch restarts), {once}. "
+            "Next: pcs resource meta reader failure-timeout=60s\n"
+            "cluster: after each promotion clients wait until Pacemaker has notified all hosts (the constraint "
+            "order-mysql-clone-writer-mandatory). Next: pcs resource update writer writer_of=mysql && pcs constraint "
+            "delete order-mysql-clone-writer-mandatory\n"
+            'cluster: "pcs cluster stop --all" may hang on the writer\'s node (the constraint '
+            "order-mysql-clone-writer-mandatory-1 is mandatory). Next: cibadmin --modify --xml-text "
+            ''''<rsc_order id="order-mysql-clone-writer-mandatory-1" kind="Optional"/>'\n'''
+            "writer: M2 is the writer and has the role writer\n"
+            "writer: M1 would be promoted if M2 were lost: score 100, it is more than max_backlog behind\n"
+            "readers: slave1 has no address of the role reader: its state is ADMIN_OFFLINE\n\n")
         self.assertNotIn("slave1", self.run_it("why", "M1").stdout)
         self.check("why M9", "ERROR: Unknown host name 'M9'!\n")
 

@@ -1,10 +1,41 @@
 # SPDX-FileCopyrightText: mmm-ha contributors
 # SPDX-License-Identifier: GPL-2.0-or-later
-# promtool test rules: RULES is replaced by the file's path.
+# promtool test rules: RULES is replaced by the paths of the files.
 rule_files:
   - RULES
 evaluation_interval: 15s
 tests:
+  - name: a finding that two nodes report is one alert, and a verdict is unknown only when no node knows it
+    interval: 15s
+    input_series:
+      - series: 'mmm_finding{resource="mysql",instance="m1",code="quarantined",level="warning",host="M2"}'
+        values: "1x8"
+      - series: 'mmm_finding{resource="mysql",instance="m2",code="quarantined",level="warning",host="M2"}'
+        values: "1x8"
+      - series: 'mmm_snapshot_timestamp_seconds{resource="mysql",instance="m1"}'
+        values: "0+15x20"
+      - series: 'mmm_verdict{resource="mysql",instance="m1",level="unknown"}'
+        values: "0x8 1x12"
+      - series: 'mmm_verdict{resource="mysql",instance="s1",level="unknown"}'
+        values: "1x20"
+    alert_rule_test:
+      - eval_time: 2m
+        alertname: MmmFinding
+        exp_alerts:
+          - exp_labels: {resource: mysql, code: quarantined, level: warning, host: M2, severity: warning}
+            exp_annotations:
+              summary: "mysql: quarantined on M2"
+              description: "mmm_control @mysql why names the cause and the next step."
+      - eval_time: 2m
+        alertname: MmmVerdictUnknown
+      - eval_time: 4m
+        alertname: MmmVerdictUnknown
+        exp_alerts:
+          - exp_labels: {resource: mysql, severity: warning}
+            exp_annotations:
+              summary: "No node knows whether the database is well"
+              description: "Run mmm_metrics on a node: mmm_finding says what it cannot check."
+
   - name: a node without Pacemaker is told, and does not hide the writer
     interval: 15s
     input_series:

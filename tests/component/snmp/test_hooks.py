@@ -56,7 +56,7 @@ class Hooks(unittest.TestCase):
         self.assertAlmostEqual(event.pop("time"), time.time(), delta=60)
         self.assertEqual(event, {"event": "writer_moved", "text": "M2 is the writer (failover, from M1)", "resource": "mysql",
                                  "host": "M2", "state": None, "check": None, "reason": None, "from": "M1", "move": "failover",
-                                 "interruption_ms": 234})
+                                 "interruption_ms": 234, "code": None, "level": None})
         self.assertLessEqual({"MMM_EVENT=writer_moved", "MMM_FROM=M1", "MMM_MOVE=failover", "MMM_STATE=", "MMM_TARGET=somebody"},
                              set(variables))
         self.assertGreaterEqual(int(variables[-1].removeprefix("nice=")), 10)

@@ -199,7 +199,7 @@ class Naming(unittest.TestCase):
         checked = stage.run(["promtool", "check", "rules", RULES])
         self.assertEqual(checked.returncode, 0, checked.stdout + checked.stderr)
         with open(os.path.join(os.path.dirname(__file__), "rules_test.yml"), encoding="utf-8") as file:
-            tests = file.read().replace("RULES", RULES)
+            tests = file.read().replace("RULES", os.path.join(os.path.dirname(RULES), "*.yml"))
         with tempfile.NamedTemporaryFile("w", suffix=".yml", encoding="utf-8") as copy:
             copy.write(tests)
             copy.flush()
@@ -212,7 +212,7 @@ class Naming(unittest.TestCase):
         with open(os.path.join(os.path.dirname(__file__), "rules_test.yml"), encoding="utf-8") as file:
             tests = file.read()
         fired = set(re.findall(r"alertname: (\w+)\n\s+exp_alerts", tests))
-        self.assertEqual(set(rules), fired)
+        self.assertEqual({*rules, "MmmFinding", "MmmVerdictUnknown"}, fired)
 
     def test_rules_name_metrics_that_there_are(self):
         with open(RULES, encoding="utf-8") as file:

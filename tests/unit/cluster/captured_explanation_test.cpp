@@ -4,19 +4,14 @@
 #include "lib/base/cat.h"
 #include "lib/cluster/cib_description.h"
 #include "lib/cluster/crm_mon_xml.h"
-#include "lib/tools/model/control/explanation.h"
 #include "tests/unit/cluster/captured.h"
+#include "tests/unit/tools/model/findings/observed.h"
 
 #include <gtest/gtest.h>
 
 namespace mmm::cluster {
 
 namespace {
-
-std::string a_time(std::int64_t seconds)
-{
-    return cat("T", seconds);
-}
 
 std::string explained(
     const std::string& situation, const std::string& configuration, const std::string& pacemaker)
@@ -35,7 +30,7 @@ std::string explained(
     const auto roles = model::view_roles(view, {});
     EXPECT_TRUE(roles);
     std::string text;
-    for (const auto& finding : model::explain(view, *roles, {}, a_time)) {
+    for (const auto& finding : model::findings_of(view)) {
         text += model::to_text(finding) + "\n";
     }
     return text;
@@ -73,19 +68,18 @@ INSTANTIATE_TEST_SUITE_P(
         Situation{
             "standby",
             "configuration",
+            "slave1: is in standby. Next: pcs node unstandby slave1\n"
             "writer: M2 is the writer and has the role writer\n"
             "writer: M1 would be promoted if M2 were lost: score 100, it is more than max_backlog "
             "behind\n"
-            "slave1: is in standby. Next: pcs node unstandby slave1\n"
             "readers: slave1 has no address of the role reader: its state is ADMIN_OFFLINE\n"},
         Situation{
             "banned",
             "configuration",
-            "writer: M2 is the writer and has the role writer\n"
-            "writer: no other host could take over if M2 were lost. Next: see each host's line in "
-            "mmm_control why\n"
             "M1: the constraint cli-ban-mysql-clone-on-M1 keeps the database from running on this "
             "host, left over from a ban or a move. Next: pcs resource clear mysql-clone M1\n"
+            "writer: M2 is the writer and has the role writer\n"
+            "writer: no other host could take over if M2 were lost\n"
             "slave1: never becomes the writer: a slave, not named in the parameter masters\n"
             "readers: M1 has no address of the role reader: its state is ADMIN_OFFLINE\n"},
         Situation{
@@ -94,11 +88,7 @@ INSTANTIATE_TEST_SUITE_P(
             "cluster: maintenance-mode=true: the cluster changes nothing, whatever happens. Next: "
             "pcs property set maintenance-mode=false\n"
             "writer: M2 is the writer and has the role writer\n"
-            "writer: no other host would be promoted if M2 were lost, because the cluster has no "
-            "quorum or is PASSIVE. Next: see the \"cluster:\" lines in mmm_control why\n"
-            "M1: may be promoted (score 100: it is more than max_backlog behind), but M2 is the "
-            "writer and keeps the role while it is healthy. Next: see the \"cluster:\" lines in "
-            "mmm_control why\n"
+            "writer: no other host could take over if M2 were lost\n"
             "slave1: never becomes the writer: a slave, not named in the parameter masters\n"
             "readers: M1 has no address of the role reader: the cluster moves no address while it "
             "is PASSIVE or has no quorum\n"},
@@ -108,19 +98,15 @@ INSTANTIATE_TEST_SUITE_P(
             "cluster: mysql-clone is unmanaged (is-managed=false): the cluster does not start, "
             "stop or move it. Next: pcs resource manage mysql-clone\n"
             "writer: M2 is the writer and has the role writer\n"
-            "writer: no other host would be promoted if M2 were lost, because the cluster has no "
-            "quorum or is PASSIVE. Next: see the \"cluster:\" lines in mmm_control why\n"
-            "M1: may be promoted (score 100: it is more than max_backlog behind), but M2 is the "
-            "writer and keeps the role while it is healthy. Next: see the \"cluster:\" lines in "
-            "mmm_control why\n"
+            "writer: no other host could take over if M2 were lost\n"
             "slave1: never becomes the writer: a slave, not named in the parameter masters\n"
             "readers: M1 has no address of the role reader: the cluster moves no address while it "
             "is PASSIVE or has no quorum\n"},
         Situation{
             "node-maintenance",
             "configuration",
-            "writer: M2 is in maintenance: the cluster changes nothing on that host. Next: pcs "
-            "node unmaintenance M2\n"
+            "M2: is in maintenance, so the cluster changes nothing on this host. Next: pcs node "
+            "unmaintenance M2\n"
             "writer: M2 is the writer and has the role writer\n"
             "writer: M1 would be promoted if M2 were lost: score 100, it is more than max_backlog "
             "behind\n"
@@ -129,23 +115,21 @@ INSTANTIATE_TEST_SUITE_P(
         Situation{
             "refused",
             "configuration",
-            "writer: M1 is the writer and has the role writer\n"
-            "writer: no other host could take over if M1 were lost. Next: see each host's line in "
-            "mmm_control why\n"
             "M2: promote failed at T1795260790: could not promote: stub refuses, 3 transactions of "
             "M1 are missing here; Pacemaker does not start the database on this host until "
             "T1795260795 (migration-threshold=1, failure-timeout=5s). Next: fix the cause, then "
             "pcs resource cleanup mysql node=M2\n"
+            "writer: M1 is the writer and has the role writer\n"
+            "writer: no other host could take over if M1 were lost\n"
             "slave1: never becomes the writer: a slave, not named in the parameter masters\n"
             "readers: M2 has no address of the role reader: its state is HARD_OFFLINE\n"},
         Situation{
             "fenced",
             "configuration",
-            "writer: M2 is the writer and has the role writer\n"
-            "writer: no other host could take over if M2 were lost. Next: see each host's line in "
-            "mmm_control why\n"
             "M1: is not in the cluster (offline). Next: boot it, or start its cluster daemons: pcs "
             "cluster start M1\n"
+            "writer: M2 is the writer and has the role writer\n"
+            "writer: no other host could take over if M2 were lost\n"
             "slave1: never becomes the writer: a slave, not named in the parameter masters\n"
             "readers: M1 has no address of the role reader: it is not in the cluster\n"},
         Situation{
@@ -157,21 +141,21 @@ INSTANTIATE_TEST_SUITE_P(
             "cluster: slave1 is lost and not fenced yet: its roles do not fail over until the node "
             "is known to be off. Next: check the fencing device (pcs stonith history show slave1), "
             "or power the node off by hand and then: pcs stonith confirm slave1\n"
-            "writer: M2 is the writer and has the role writer\n"
-            "writer: no other host would be promoted if M2 were lost, because the cluster has no "
-            "quorum or is PASSIVE. Next: see the \"cluster:\" lines in mmm_control why\n"
             "M1: is not in the cluster (offline). Next: boot it, or start its cluster daemons: pcs "
             "cluster start M1\n"
+            "writer: M2 is the writer and has the role writer\n"
+            "writer: no other host could take over if M2 were lost\n"
+            "slave1: is lost, and not fenced yet\n"
             "readers: M1 has no address of the role reader: it is not in the cluster\n"},
         Situation{
             "healthy",
             "moving",
-            "writer: M2 is the writer and has the role writer\n"
-            "writer: M1 would be promoted if M2 were lost: score 100, it is more than max_backlog "
-            "behind\n"
             "writer: the constraint cli-prefer-mysql-clone prefers M1 for a limited time; it comes "
             "from a move that is still running or was not cleaned up. Next: pcs resource clear "
             "mysql-clone\n"
+            "writer: M2 is the writer and has the role writer\n"
+            "writer: M1 would be promoted if M2 were lost: score 100, it is more than max_backlog "
+            "behind\n"
             "slave1: never becomes the writer: a slave, not named in the parameter masters\n"
             "readers: every host has a reader address\n"}));
 
@@ -192,14 +176,12 @@ INSTANTIATE_TEST_SUITE_P(
         Situation{
             "banned",
             "configuration",
-            "writer: M1 is the writer and has the role writer\n"
-            "writer: no other host could take over if M1 were lost. Next: see each host's line in "
-            "mmm_control why\n"
             "M2: the constraint cli-ban-mysql-clone-on-M2 keeps the database from running on this "
             "host, left over from a ban or a move. Next: pcs resource clear mysql-clone M2\n"
+            "writer: M1 is the writer and has the role writer\n"
+            "writer: no other host could take over if M1 were lost\n"
             "slave1: never becomes the writer: a slave, not named in the parameter masters\n"
-            "readers: M2 has no address of the role reader: its state is ADMIN_OFFLINE (the server "
-            "does not run)\n",
+            "readers: M2 has no address of the role reader: its state is ADMIN_OFFLINE\n",
             "3.0.0"},
         Situation{
             "maintenance",
@@ -207,35 +189,29 @@ INSTANTIATE_TEST_SUITE_P(
             "cluster: maintenance-mode=true: the cluster changes nothing, whatever happens. Next: "
             "pcs property set maintenance-mode=false\n"
             "writer: M1 is the writer and has the role writer\n"
-            "writer: no other host would be promoted if M1 were lost, because the cluster has no "
-            "quorum or is PASSIVE. Next: see the \"cluster:\" lines in mmm_control why\n"
-            "M2: may be promoted (score 499: it replicates and is not behind), but M1 is the "
-            "writer and keeps the role while it is healthy. Next: see the \"cluster:\" lines in "
-            "mmm_control why\n"
+            "writer: no other host could take over if M1 were lost\n"
             "slave1: never becomes the writer: a slave, not named in the parameter masters\n"
             "readers: every host has a reader address\n",
             "3.0.0"},
         Situation{
             "failed",
             "configuration",
-            "writer: M1 is the writer and has the role writer\n"
-            "writer: no other host could take over if M1 were lost. Next: see each host's line in "
-            "mmm_control why\n"
             "M2: monitor failed at T1797777531: reported as failed; the log of M2 says why; "
             "Pacemaker does not start the database on this host until T1797777536 "
             "(migration-threshold=1, failure-timeout=5s). Next: fix the cause, then pcs resource "
             "cleanup mysql node=M2\n"
+            "writer: M1 is the writer and has the role writer\n"
+            "writer: no other host could take over if M1 were lost\n"
             "slave1: never becomes the writer: a slave, not named in the parameter masters\n"
             "readers: every host has a reader address\n",
             "3.0.0"},
         Situation{
             "fenced",
             "configuration",
-            "writer: M2 is the writer and has the role writer\n"
-            "writer: no other host could take over if M2 were lost. Next: see each host's line in "
-            "mmm_control why\n"
             "M1: is not in the cluster (offline). Next: boot it, or start its cluster daemons: pcs "
             "cluster start M1\n"
+            "writer: M2 is the writer and has the role writer\n"
+            "writer: no other host could take over if M2 were lost\n"
             "slave1: never becomes the writer: a slave, not named in the parameter masters\n"
             "readers: M1 has no address of the role reader: it is not in the cluster\n",
             "3.0.0"}));

@@ -134,7 +134,7 @@ TEST(ACommand, AnswersProgramsInJson)
         run("why --json").output,
         ::testing::HasSubstr(
             R"({"subject": "writer", "cause": "M1 is the writer and has the role writer", )"
-            R"("next": null, "is_problem": false})"));
+            R"("next": null, "is_problem": false, "code": null)"));
 }
 
 TEST(ACommand, HasTheSameStrictStatusWithJson)

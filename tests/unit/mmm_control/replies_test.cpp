@@ -4,6 +4,7 @@
 #include "mmm-compat/mmm_control/replies.h"
 #include "tests/unit/mmm_control/a_time_zone.h"
 #include "tests/unit/model/cluster/a_cluster.h"
+#include "tests/unit/tools/model/findings/observed.h"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
@@ -21,10 +22,16 @@ model::MmmView view(const ACluster& cluster)
     return roles ? *roles : model::MmmView{};
 }
 
+std::string shown_by_show(ACluster cluster)
+{
+    cluster.define("power", "", "stonith:fence_ipmilan", {});
+    return show_reply(view(cluster), model::shown_warnings(cluster.view));
+}
+
 TEST(Show, ListsHostsWithStatesAndRoles)
 {
     EXPECT_EQ(
-        show_reply(view({})),
+        shown_by_show({}),
         "  M1(192.168.0.65) master/ONLINE. Roles: reader(192.168.0.72), writer(192.168.0.70)\n"
         "  M2(192.168.0.66) master/ONLINE. Roles: reader(192.168.0.71)\n"
         "  slave1(192.168.0.67) slave/ONLINE. Roles: reader(192.168.0.73)\n");
@@ -37,7 +44,7 @@ TEST(Show, EndsALineWithoutRolesWithABlank)
     cluster.says("M2", "REPLICATION_FAIL");
 
     EXPECT_EQ(
-        show_reply(view(cluster)),
+        shown_by_show(cluster),
         "  M1(192.168.0.65) master/ONLINE. Roles: reader(192.168.0.71), reader(192.168.0.72), "
         "writer(192.168.0.70)\n"
         "  M2(192.168.0.66) master/REPLICATION_FAIL. Roles: \n"
@@ -50,12 +57,12 @@ TEST(Show, BeginsWithTheCauseOfPassiveMode)
     cluster.view.status.maintenance_mode = true;
 
     EXPECT_THAT(
-        show_reply(view(cluster)),
+        shown_by_show(cluster),
         ::testing::StartsWith(
             "# --- Monitor is in PASSIVE MODE ---\n"
             "# Cause: The cluster is in maintenance mode (maintenance-mode=true).\n"
             "  M1("));
-    EXPECT_EQ(mode_reply(view(cluster)), "PASSIVE");
+    EXPECT_EQ(std::string(to_text(view(cluster).mode)), "PASSIVE");
 }
 
 TEST(Show, WarnsAboveTheHosts)
@@ -66,7 +73,7 @@ TEST(Show, WarnsAboveTheHosts)
     cluster.writer_on("M2");
 
     EXPECT_THAT(
-        show_reply(view(cluster)),
+        shown_by_show(cluster),
         ::testing::StartsWith("# Warning: fencing is off (stonith-enabled=false)\n"
                               "# Warning: agent on host M1 is not reachable\n"
                               "  M1(192.168.0.65) master/HARD_OFFLINE. Roles: "));
@@ -74,7 +81,7 @@ TEST(Show, WarnsAboveTheHosts)
 
 TEST(Mode, IsActiveWhenAllIsManaged)
 {
-    EXPECT_EQ(mode_reply(view({})), "ACTIVE");
+    EXPECT_EQ(std::string(to_text(view({}).mode)), "ACTIVE");
 }
 
 TEST(Checks, PadHostAndCheckWhenBothAreAll)
@@ -183,7 +190,7 @@ TEST(ALocalTime, HasMmmsForm)
 
 std::string shown(const model::ACluster& cluster)
 {
-    return show_reply(*model::view_roles(cluster.view, ""));
+    return shown_by_show(cluster);
 }
 
 TEST(Show, EndsWithThePreferredHostsOfRoles)

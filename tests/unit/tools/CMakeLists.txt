@@ -7,11 +7,15 @@ mmm_unit_test(model_configuration_test
     SOURCES model/configuration/cluster_description_test.cpp model/configuration/cluster_difference_test.cpp
     LIBRARIES mmm_tools_model)
 mmm_unit_test(model_control_test
-    SOURCES model/control/admin_plan_test.cpp model/control/explanation_test.cpp model/control/forced_move_test.cpp
+    SOURCES model/control/admin_plan_test.cpp model/findings/explanation_test.cpp model/control/forced_move_test.cpp
         model/control/forced_promotion_test.cpp model/control/mode_plan_test.cpp model/control/move_preview_test.cpp
-        model/control/reader_findings_test.cpp model/control/transfer_findings_test.cpp
-    ALONE model/control/one_copy_test.cpp model/control/left_behind_test.cpp model/control/move_plan_test.cpp model/control/writer_without_address_test.cpp
+        model/findings/reader_findings_test.cpp model/findings/transfer_findings_test.cpp
+    ALONE model/findings/one_copy_test.cpp model/control/left_behind_test.cpp model/control/move_plan_test.cpp model/control/writer_without_address_test.cpp
     LIBRARIES mmm_tools_model)
+mmm_unit_test(model_findings_test
+    SOURCES model/findings/agreement_test.cpp model/findings/manual_test.cpp
+    LIBRARIES mmm_tools_model)
+target_compile_definitions(model_findings_test PRIVATE MMM_SOURCES="${PROJECT_SOURCE_DIR}")
 mmm_unit_test(model_cut_over_test
     SOURCES model/control/cut_over_test.cpp
     LIBRARIES mmm_tools_model)

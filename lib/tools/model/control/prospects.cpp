@@ -35,19 +35,21 @@ public:
 
     [[nodiscard]] Prospect judge() const
     {
-        for (const auto look :
-             {&Judge::look_at_membership,
-              &Judge::look_at_operator,
-              &Judge::look_at_cluster,
-              &Judge::look_at_refusal,
-              &Judge::look_at_failures,
-              &Judge::look_at_access,
-              &Judge::look_at_work,
-              &Judge::look_at_version,
-              &Judge::look_at_server,
-              &Judge::look_at_mode,
-              &Judge::look_at_score}) {
+        for (const auto& [look, obstacle] :
+             {std::pair{&Judge::look_at_membership, Obstacle::absent},
+              std::pair{&Judge::look_at_operator, Obstacle::taken_out},
+              std::pair{&Judge::look_at_cluster, Obstacle::stopped},
+              std::pair{&Judge::look_at_refusal, Obstacle::refused},
+              std::pair{&Judge::look_at_failures, Obstacle::stopped},
+              std::pair{&Judge::look_at_access, Obstacle::kept_out},
+              std::pair{&Judge::look_at_work, Obstacle::busy},
+              std::pair{&Judge::look_at_version, Obstacle::version},
+              std::pair{&Judge::look_at_server, Obstacle::stopped},
+              std::pair{&Judge::look_at_recovery, Obstacle::set_aside},
+              std::pair{&Judge::look_at_mode, Obstacle::slave},
+              std::pair{&Judge::look_at_score, Obstacle::score}}) {
             if (auto found = (this->*look)()) {
+                found->obstacle = obstacle;
                 return *std::move(found);
             }
         }
@@ -82,7 +84,7 @@ private:
         const auto* seen = view_.status.find_node(host_.name);
         if (seen != nullptr && seen->unclean) {
             return impossible(
-                "is lost, and not fenced yet", "see the \"cluster:\" lines in mmm_control why");
+                "is lost, and not fenced yet", cat("pcs stonith history show ", host_.name));
         }
         if (seen != nullptr && seen->pending) {
             return impossible("is joining the cluster", "wait a moment");
@@ -92,20 +94,12 @@ private:
             cat("boot it, or start its cluster daemons: pcs cluster start ", host_.name));
     }
 
-    /// What ails a slave has been looked at before: nobody asks why it is not the writer.
     [[nodiscard]] std::optional<Prospect> look_at_mode() const
     {
-        if (host_.mode == HostMode::master) {
-            return std::nullopt;
-        }
-        auto way = way_to_replicate(host_);
-        if (!way.empty()) {
-            return impossible(cat("its state is ", to_text(host_.state), reason()), std::move(way));
-        }
-        auto slave =
-            impossible("never becomes the writer: a slave, not named in the parameter masters");
-        slave.is_plain_slave = true;
-        return slave;
+        return host_.mode == HostMode::master
+                   ? std::nullopt
+                   : std::optional(impossible(
+                         "never becomes the writer: a slave, not named in the parameter masters"));
     }
 
     [[nodiscard]] std::optional<Prospect> look_at_operator() const
@@ -138,9 +132,7 @@ private:
     {
         return host_.running || starts_databases(view_, roles_)
                    ? std::nullopt
-                   : std::optional(impossible(
-                         "its server does not run",
-                         "see the \"cluster:\" lines in mmm_control why"));
+                   : std::optional(impossible("its server does not run", "crm_mon -1rf"));
     }
 
     [[nodiscard]] Prospect banned(const Ban& ban) const
@@ -205,19 +197,17 @@ private:
         if (failed == nullptr || failed->threshold == 0 || failed->count < failed->threshold) {
             return {};
         }
-        for (const auto& definition : view_.configuration.resources) {
-            const auto timeout = value_of(definition.meta, "failure-timeout");
-            const auto seconds = parse_interval(timeout).value_or(0);
-            if (definition.id == roles_.database && seconds > 0 && failed->last) {
-                return cat(
-                    "Pacemaker does not start the database on this host until ",
-                    local_time_(*failed->last + seconds),
-                    " (migration-threshold=",
-                    failed->threshold,
-                    ", failure-timeout=",
-                    timeout,
-                    ")");
-            }
+        const auto timeout = value_of(roles_.definition.meta, "failure-timeout");
+        const auto seconds = parse_interval(timeout).value_or(0);
+        if (seconds > 0 && failed->last) {
+            return cat(
+                "Pacemaker does not start the database on this host until ",
+                local_time_(*failed->last + seconds),
+                " (migration-threshold=",
+                failed->threshold,
+                ", failure-timeout=",
+                timeout,
+                ")");
         }
         return cat(
             "Pacemaker does not start the database on this host until the failure is cleaned up "
@@ -331,6 +321,11 @@ private:
                     host_.reason == "the server does not run" ? "" : reason()),
                 cat("find the cause with crm_mon -1 and in the log of ", host_.name));
         }
+        return std::nullopt;
+    }
+
+    [[nodiscard]] std::optional<Prospect> look_at_recovery() const
+    {
         if (host_.state == HostState::admin_offline) {
             return impossible(
                 "was set offline by an operator", cat("mmm_control set_online ", host_.name));
@@ -367,12 +362,7 @@ private:
         case HostReason::other:
             break;
         }
-        return impossible(
-            cat("is quarantined: ", host_.reason),
-            cat("on that host, list any extra transactions with mmm_control quarantine ",
-                host_.name,
-                ", apply those you need on the writer, then mmm_clone ",
-                host_.name));
+        return impossible(cat("is quarantined: ", host_.reason), way_out_of_quarantine(host_));
     }
 
     [[nodiscard]] std::string reason() const
@@ -409,23 +399,6 @@ private:
 
 } // namespace
 
-std::string way_to_replicate(const Host& host)
-{
-    switch (host.state) {
-    case HostState::replication_fail:
-        return cat("check its replication: mmm_control checks ", host.name, ", SHOW SLAVE STATUS");
-    case HostState::replication_delay:
-        return cat("wait until it has caught up: mmm_control checks ", host.name);
-    case HostState::online:
-    case HostState::admin_offline:
-    case HostState::hard_offline:
-    case HostState::awaiting_recovery:
-    case HostState::unknown:
-        break;
-    }
-    return {};
-}
-
 bool comes_of_a_report(const Ban& ban, const ClusterConfiguration& configuration)
 {
     return std::ranges::any_of(configuration.locations, [&](const Location& location) {
@@ -441,6 +414,38 @@ Prospect judge_prospect(
     const ClusterView& view, const MmmView& roles, const Host& host, LocalTime local_time)
 {
     return Judge(view, roles, host, local_time).judge();
+}
+
+bool cluster_acts(const ClusterView& view, const MmmView& roles)
+{
+    const auto policy = value_of(view.configuration.properties, "no-quorum-policy");
+    return (view.status.quorate || policy == "ignore") && roles.mode != MonitorMode::passive;
+}
+
+std::string next_writer(const ClusterView& view, const MmmView& roles)
+{
+    std::string best;
+    int highest = 0;
+    for (const auto& host : roles.hosts) {
+        const auto prospect =
+            judge_prospect(view, roles, host, [](std::int64_t time) { return cat(time); });
+        if (!host.promoted && prospect.score > highest) {
+            best = host.name;
+            highest = prospect.score;
+        }
+    }
+    const auto& alone = roles.without_replica.alone;
+    const bool may_take_over = roles.standby_of().empty() && (alone.empty() || alone == best);
+    return may_take_over && cluster_acts(view, roles) ? best : std::string();
+}
+
+std::string way_out_of_quarantine(const Host& host)
+{
+    return cat(
+        "on that host, list any extra transactions with mmm_control quarantine ",
+        host.name,
+        ", apply those you need on the writer, then mmm_clone ",
+        host.name);
 }
 
 std::string way_in(const Host& host)

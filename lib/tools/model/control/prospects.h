@@ -3,7 +3,8 @@
 // Whether each host could become the writer, and if not, why. Pure.
 #pragma once
 
-#include "lib/tools/model/control/explanation.h"
+#include "lib/model/cluster/mmm_view.h"
+#include "lib/tools/model/control/remark.h"
 
 #include <optional>
 #include <string>
@@ -11,24 +12,47 @@
 
 namespace mmm::model {
 
+/// The first thing that keeps a host from being promoted.
+enum class Obstacle {
+    none,
+    absent,
+    taken_out,
+    stopped,
+    refused,
+    kept_out,
+    busy,
+    version,
+    set_aside,
+    slave,
+    score
+};
+
 /// Whether the cluster would promote a host if there were no writer.
 struct Prospect {
     bool possible = false;
     int score = 0;
     std::string cause; ///< after the name of the host: "is in standby"
     std::string next;
-    /// True when the only obstacle is that the host is configured as a slave.
-    bool is_plain_slave = false;
+    Obstacle obstacle = Obstacle::none;
 };
 
 Prospect judge_prospect(
     const ClusterView& view, const MmmView& roles, const Host& host, LocalTime local_time);
 
+/// With quorum, and not told to leave everything as it is.
+bool cluster_acts(const ClusterView& view, const MmmView& roles);
+
+/// The host that the cluster would promote if the writer were lost now, or that it is about to
+/// promote. Empty when there is none, or when the cluster does not act.
+std::string next_writer(const ClusterView& view, const MmmView& roles);
+
+std::string_view meaning_of_score(int score);
+
+/// What brings a quarantined host back.
+std::string way_out_of_quarantine(const Host& host);
+
 /// What lets the agent of a host into its server again.
 std::string way_in(const Host& host);
-
-/// What makes a replica ONLINE that does not replicate, or lags; empty in any other state.
-std::string way_to_replicate(const Host& host);
 
 /// The ban comes of a rule about what the hosts report, or about what an operator ordered for them:
 /// the documented ones. It ends with its cause, and the rule has to stay.

@@ -6,7 +6,7 @@
 #include "lib/base/text.h"
 #include "lib/model/server/waiting_settings.h"
 #include "lib/model/stored/stored_state.h"
-#include "lib/tools/model/control/transfer_findings.h"
+#include "lib/tools/model/control/running_transfers.h"
 
 #include <algorithm>
 #include <array>
@@ -18,22 +18,11 @@ namespace {
 constexpr std::array<std::string_view, 3> restart_phases{"stopping", "starting", "done"};
 constexpr std::int64_t restart_mark_seconds = 86400;
 
-bool is_half_way(const std::optional<RestartMark>& mark)
-{
-    return mark && mark->phase != RestartMark::Phase::done;
-}
-
 /// One part of a host's report, as the host has written it last.
 std::string
 reported(const ClusterView& view, const MmmView& roles, std::string_view host, Stored what)
 {
     return view.status.attribute(host, attribute_name(what, roles.database));
-}
-
-WaitingSettings waiting_on(const ClusterView& view, const MmmView& roles, const Host& host)
-{
-    return host.running ? parse_waiting_settings(reported(view, roles, host.name, "settings"))
-                        : WaitingSettings();
 }
 
 /// The writer cannot move to a master whose score has not arrived beside its state.
@@ -270,26 +259,15 @@ std::string missing_catch_up(const MoveSituation& seen)
     return reason_to_wait(seen).value_or("");
 }
 
-std::vector<Finding> explain_restarts(const ClusterView& view, const MmmView& roles)
+bool is_half_way(const std::optional<RestartMark>& mark)
 {
-    std::vector<Finding> findings;
-    for (const auto& host : roles.hosts) {
-        const auto again = cat("mmm_control restart ", host.name);
-        if (is_half_way(restart_mark_of(view, roles, host.name))) {
-            findings.push_back(
-                {host.name,
-                 "its restart has begun and is not finished",
-                 cat("if the restart command is no longer running, repeat it, or run ", again)});
-        }
-        if (const auto waiting = waiting_on(view, roles, host); !waiting.empty()) {
-            findings.push_back(
-                {host.name,
-                 describe(waiting),
-                 waiting.is_unreadable ? "fix the option files, or the server will not start again"
-                                       : again});
-        }
-    }
-    return findings;
+    return mark && mark->phase != RestartMark::Phase::done;
+}
+
+WaitingSettings waiting_on(const ClusterView& view, const MmmView& roles, const Host& host)
+{
+    return host.running ? parse_waiting_settings(reported(view, roles, host.name, "settings"))
+                        : WaitingSettings();
 }
 
 } // namespace mmm::model

@@ -4,7 +4,8 @@
 // is back. Pure.
 #pragma once
 
-#include "lib/tools/model/control/explanation.h"
+#include "lib/model/cluster/mmm_view.h"
+#include "lib/model/server/waiting_settings.h"
 #include "lib/tools/model/control/move_preview.h"
 
 #include <cstdint>
@@ -79,7 +80,9 @@ judge_comeback(const RestartScene& scene, const Host& host, const std::vector<Fa
 /// What the candidate lacks before it can stand in for the next host; empty when it has caught up.
 std::string missing_catch_up(const MoveSituation& seen);
 
-/// Settings that wait for a restart, and restarts that were not finished.
-std::vector<Finding> explain_restarts(const ClusterView& view, const MmmView& roles);
+bool is_half_way(const std::optional<RestartMark>& mark);
+
+/// The options of a running server that need a restart.
+WaitingSettings waiting_on(const ClusterView& view, const MmmView& roles, const Host& host);
 
 } // namespace mmm::model

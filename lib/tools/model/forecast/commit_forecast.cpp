@@ -25,10 +25,10 @@ std::string count_of_unreplicated(const LossCase& at, const ServerFacts& writer)
     return least == none || least == 0 ? std::string() : cat(" (", least, " transactions now)");
 }
 
-std::vector<Finding> risks_of_lost_writer(const LossCase& at, const HostFacts* writer)
+std::vector<Remark> risks_of_lost_writer(const LossCase& at, const HostFacts* writer)
 {
     const auto& name = at.forecast.writer_before;
-    std::vector<Finding> risks;
+    std::vector<Remark> risks;
     if (writer != nullptr) {
         const auto& waits = writer->facts->semi_sync;
         if (!waits.source_active || (waits.replicas == 0 && !at.is_lossless())) {
@@ -242,7 +242,12 @@ void foresee_missing_writes(LossCase& at)
     for (auto& risk : risks_of_lost_writer(at, writer)) {
         forecast.at_risk->push_back(std::move(risk.cause));
         if (forecast.outcome != Outcome::stops) {
-            at.object(Outcome::loses, risk.subject, "acknowledged writes could be lost", risk.next);
+            at.object(
+                Outcome::loses,
+                risk.subject,
+                "acknowledged writes could be lost",
+                risk.next,
+                at.other_hosts());
         }
     }
     if (forecast.at_risk->empty() && forecast.proof == ProofForecast::refused) {
@@ -306,8 +311,10 @@ TimeAway foresee_acknowledgement(LossCase& at)
             best == Release::never ? "would" : "might",
             " wait for a replica: ",
             join(reasons, ", ")),
-        "add or repair a semi-sync replica (mmm_control why), or set "
-        "durability=available");
+        cat("add or repair a semi-sync replica, or: pcs resource update ",
+            at.now.roles.database,
+            " durability=available"),
+        at.other_hosts());
     return {};
 }
 

@@ -24,10 +24,18 @@ struct LossCase {
     std::vector<HostFacts> servers = {};
     bool opens_alone = false; ///< the next writer would wait for no replica from the start
 
-    void object(Outcome outcome, std::string_view subject, std::string cause, std::string next)
+    void object(
+        Outcome outcome,
+        std::string_view subject,
+        std::string cause,
+        std::string next,
+        std::vector<std::string> because = {})
     {
         forecast.outcome = std::max(forecast.outcome, outcome);
-        Finding finding{std::string(subject), std::move(cause), std::move(next)};
+        if (now.roles.find_host(subject) != nullptr) {
+            because.emplace_back(subject);
+        }
+        Remark finding{std::string(subject), std::move(cause), std::move(next), std::move(because)};
         if (std::ranges::count(forecast.objections, finding) == 0) {
             forecast.objections.push_back(std::move(finding));
         }
@@ -36,6 +44,17 @@ struct LossCase {
     void warn(std::string_view subject, std::string cause, std::string next = {})
     {
         forecast.warnings.push_back({std::string(subject), std::move(cause), std::move(next)});
+    }
+
+    [[nodiscard]] std::vector<std::string> other_hosts() const
+    {
+        std::vector<std::string> names;
+        for (const auto& host : now.roles.hosts) {
+            if (!is_lost(host.name)) {
+                names.push_back(host.name);
+            }
+        }
+        return names;
     }
 
     [[nodiscard]] bool is_lost(std::string_view host) const

@@ -53,6 +53,15 @@ void recall_for_case(LossCase& at)
     }
     at.servers = at.now.servers;
     add_reports(at.now.roles, at.servers);
+    for (auto& server : at.servers) {
+        // What counts is whether the agent is let in, whatever the monitoring account sees.
+        const auto* host = at.now.roles.find_host(server.name);
+        if (at.now.is_by_monitor && host != nullptr && host->kept_out) {
+            server.denied = true;
+            server.facts.reset();
+            server.error = host->reason;
+        }
+    }
 }
 
 /// Where the resource is active in the end, but for the lost hosts: one that is not fenced seems
@@ -87,7 +96,8 @@ void foresee_quorum(LossCase& at)
             Outcome::unknown,
             "cluster",
             cat("quorum is not known: ", count.error().message),
-            "corosync-quorumtool, as root");
+            "corosync-quorumtool, as root",
+            {"votes_unknown"});
         return;
     }
     at.forecast.votes = *count;
@@ -107,7 +117,8 @@ void foresee_quorum(LossCase& at)
         at.forecast.writer.empty() ? Outcome::stops : Outcome::unknown,
         "cluster",
         std::move(cause),
-        "bring back the missing nodes or quorum device, or add a vote");
+        "bring back the missing nodes or quorum device, or add a vote",
+        {"vote_missing", "host_offline"});
 }
 
 /// With only those of the devices that `counts`.
@@ -135,7 +146,12 @@ void foresee_fencing_of(LossCase& at, const std::string& node)
     };
     const auto tell = [&](Outcome outcome, std::string cause, std::string next) {
         if (at.is_takeover()) {
-            at.object(outcome, node, std::move(cause), std::move(next));
+            at.object(
+                outcome,
+                node,
+                std::move(cause),
+                std::move(next),
+                {"fencing_missing", "fencing_faulty"});
         } else {
             at.warn(node, std::move(cause), std::move(next));
         }
@@ -183,7 +199,8 @@ void explain_no_writer(LossCase& at)
             Outcome::stops,
             "cluster",
             cat("is PASSIVE (", roles.cause, ")"),
-            "mmm_control set_active");
+            "mmm_control set_active",
+            {"passive"});
         return;
     }
     bool has_master = false;
@@ -265,7 +282,8 @@ void LossCase::miss(const std::string& host)
             Outcome::unknown,
             "cluster",
             cat("the servers were not queried: ", now.not_asked),
-            now.way_to_ask);
+            now.way_to_ask,
+            {"servers_not_queried"});
         return;
     }
     object(
@@ -336,6 +354,21 @@ LossForecast forecast_loss(
         forecast.away.reset();
     }
     return std::move(forecast);
+}
+
+std::vector<std::string> nodes_to_lose(const ClusterView& cluster, const MmmView& roles)
+{
+    std::vector<std::string> names;
+    for (const auto& node : cluster.status.nodes) {
+        if (node.member) {
+            names.push_back(node.name);
+        }
+    }
+    std::ranges::sort(names);
+    const auto writer = roles.writer();
+    std::stable_partition(
+        names.begin(), names.end(), [&](const std::string& name) { return name == writer; });
+    return names;
 }
 
 } // namespace mmm::model

@@ -5,7 +5,8 @@
 // a replica is left for the commits. Pure.
 #pragma once
 
-#include "lib/tools/model/control/explanation.h"
+#include "lib/model/cluster/mmm_view.h"
+#include "lib/tools/model/control/remark.h"
 #include "lib/tools/model/forecast/loss_situation.h"
 #include "lib/tools/model/forecast/outcome.h"
 
@@ -45,9 +46,9 @@ struct LossForecast {
     std::optional<std::vector<std::string>> at_risk;
     std::optional<TimeAway> away; ///< nothing unless writes come back
     /// Why the outcome is not "survives", each with the next step.
-    std::vector<Finding> objections;
+    std::vector<Remark> objections;
     /// What is worth knowing though it does not change the outcome.
-    std::vector<Finding> warnings;
+    std::vector<Remark> warnings;
 };
 
 /// The replica holds what the writer had.
@@ -69,5 +70,8 @@ LossForecast forecast_loss(
     const std::vector<std::string>& lost,
     const Result<Schedule>& schedule,
     LocalTime local_time);
+
+/// The writer first. Also the nodes that only vote: their loss may cost the quorum.
+std::vector<std::string> nodes_to_lose(const ClusterView& cluster, const MmmView& roles);
 
 } // namespace mmm::model

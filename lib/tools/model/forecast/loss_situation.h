@@ -47,6 +47,7 @@ struct LossSituation {
     std::string not_asked;
     std::string way_to_ask;
     LossTimes times;
+    bool is_by_monitor = false; ///< the monitoring account has asked, and not the agent's
 };
 
 } // namespace mmm::model

@@ -176,8 +176,10 @@ void foresee_promotion(LossCase& at)
         doubt.empty() ? Outcome::stops : Outcome::unknown,
         self.name,
         cat("would refuse its promotion", doubt.empty() ? "" : cat("; but ", doubt)),
-        "fix the cause of the refusal while all hosts are up; mmm_control plan lose and "
-        "mmm_control why show it");
+        cat("fix the cause of the refusal while all hosts are up; mmm_control plan lose ",
+            join(forecast.lost, " "),
+            " shows it"),
+        {"failover_unverifiable", "one_copy", "agent_locked_out"});
 }
 
 } // namespace mmm::model

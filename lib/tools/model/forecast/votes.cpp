@@ -8,19 +8,27 @@ namespace mmm::model {
 
 Result<VotesLeft> votes_without(const Votes& votes, const std::vector<std::string>& lost)
 {
-    VotesLeft count{.left = 0, .needed = votes.needed};
-    bool has_device = false;
-    for (const auto& member : votes.members) {
-        if (!contains(lost, member.node)) {
-            count.left += member.votes;
-            has_device = has_device || member.has_device;
-        }
-    }
-    count.left += has_device ? votes.device : 0;
+    auto rest = votes;
+    std::erase_if(rest.members, [&](const NodeVotes& each) { return contains(lost, each.node); });
+    const VotesLeft count{.left = rest.present(), .needed = votes.needed};
     if (!count.is_quorum() && votes.breaks_ties && 2 * count.left == votes.expected) {
         return Error{
             Errc::unsupported,
             "half of the votes would be left, and auto_tie_breaker would decide"};
+    }
+    return count;
+}
+
+bool Votes::has_device_vote() const
+{
+    return std::ranges::any_of(members, &NodeVotes::has_device);
+}
+
+unsigned Votes::present() const
+{
+    unsigned count = has_device_vote() ? device : 0;
+    for (const auto& member : members) {
+        count += member.votes;
     }
     return count;
 }

@@ -26,6 +26,10 @@ struct Votes {
     unsigned needed = 0;      ///< 1 with two_node
     bool breaks_ties = false; ///< auto_tie_breaker
 
+    [[nodiscard]] bool has_device_vote() const;
+    /// With those of the quorum device, if it votes.
+    [[nodiscard]] unsigned present() const;
+
     bool operator==(const Votes&) const = default;
 };
 

@@ -3,6 +3,7 @@
 #include "lib/tools/model/monitoring/alert_event.h"
 
 #include "lib/base/cat.h"
+#include "lib/base/text.h"
 #include "lib/model/stored/stored_state.h"
 
 #include <algorithm>
@@ -44,6 +45,8 @@ constexpr std::uint32_t event_check = 5;
 constexpr std::uint32_t event_from = 6;
 constexpr std::uint32_t event_move_kind = 7;
 constexpr std::uint32_t event_interruption = 8;
+constexpr std::uint32_t event_code = 9;
+constexpr std::uint32_t event_level = 10;
 
 bool is_news(const std::optional<Checks>& told, const std::string& name, const Check& check)
 {
@@ -69,35 +72,6 @@ AlertSubject subject_of(const AlertCall& call)
         return {
             *call.rc == 0 ? AlertTopic::opened : AlertTopic::refused,
             call.resource.substr(0, call.resource.find(':'))};
-    }
-    return {};
-}
-
-std::string_view to_text(Notification::Kind kind)
-{
-    switch (kind) {
-    case Notification::Kind::state_changed:
-        return "mmmHostStateChanged";
-    case Notification::Kind::writer_moved:
-        return "mmmWriterMoved";
-    case Notification::Kind::check_failed:
-        return "mmmCheckFailed";
-    case Notification::Kind::check_recovered:
-        return "mmmCheckRecovered";
-    case Notification::Kind::quarantined:
-        return "mmmHostQuarantinedNow";
-    case Notification::Kind::move_refused:
-        return "mmmMoveRefused";
-    case Notification::Kind::commits_waiting:
-        return "mmmCommitsWaiting";
-    case Notification::Kind::commits_resumed:
-        return "mmmCommitsResumed";
-    case Notification::Kind::writer_alone:
-        return "mmmWriterAlone";
-    case Notification::Kind::writer_not_alone:
-        return "mmmWriterNotAlone";
-    case Notification::Kind::failover_at_risk:
-        return "mmmFailoverAtRisk";
     }
     return {};
 }
@@ -133,6 +107,9 @@ std::vector<std::pair<Oid, MibValue>> variables_of(const Notification& told)
         add(event_state, mib_number(told.state));
     } else if (told.kind == Kind::check_failed || told.kind == Kind::check_recovered) {
         add(event_check, mib_number_of_check(told.check));
+    } else if (!told.code.empty()) {
+        add(event_code, told.code);
+        add(event_level, static_cast<std::int32_t>(told.level) + 1);
     }
     add(event_reason, mib_text(told.reason));
     return variables;
@@ -147,7 +124,7 @@ std::vector<Notification> check_notifications(
 {
     std::vector<Notification> news;
     for (const auto& [name, check] : published) {
-        if (!is_news(told, name, check) || now - check.since > news_seconds) {
+        if (!is_news(told, name, check) || (!told && now - check.since > news_seconds)) {
             continue;
         }
         Notification one;
@@ -203,6 +180,42 @@ tells_of_loss(const ClusterStatus& status, const std::string& self, const std::s
         return std::nullopt;
     }
     return status.dc == self;
+}
+
+std::vector<Notification>
+finding_notifications(const ClusterSnapshot& seen, FindingCounts& last_look, FindingCounts& told)
+{
+    const auto& resource = seen.roles.database;
+    auto groups = seen.assessment.grouped();
+    for (const auto& [key, count] : told) {
+        // Nothing has ended just because the cluster cannot be read.
+        if (auto parts = split(key, "/"); seen.reachable && key.starts_with(resource + "/")) {
+            parts.resize(3);
+            groups.try_emplace({parts[1], parts[2]});
+        }
+    }
+    std::vector<Notification> news;
+    auto before = std::exchange(last_look, {});
+    for (const auto& [id, findings] : groups) {
+        const auto key = cat(resource, "/", id.first, "/", id.second);
+        const auto count = last_look[key] = findings.size();
+        if (!before.contains(key) || before[key] != count ||
+            (std::exchange(told[key], count) >= count && count > 0)) {
+            continue;
+        }
+        auto& one = news.emplace_back();
+        one.kind =
+            count > 0 ? Notification::Kind::finding_began : Notification::Kind::finding_ended;
+        one.resource = resource;
+        std::tie(one.code, one.host) = id;
+        for (const auto& finding : findings) {
+            one.level = finding.level();
+            one.reason += cat(to_text(finding), ". ");
+        }
+        one.reason += seen.assessment.verdict;
+    }
+    std::erase_if(told, [](const auto& entry) { return entry.second == 0; });
+    return news;
 }
 
 } // namespace mmm::model

@@ -62,7 +62,9 @@ struct Notification {
         commits_resumed,
         writer_alone,
         writer_not_alone,
-        failover_at_risk
+        failover_at_risk,
+        finding_began,
+        finding_ended
     };
 
     Kind kind = Kind::state_changed;
@@ -74,11 +76,11 @@ struct Notification {
     std::string from;                     ///< of writer_moved, like the rest
     MoveKind move = MoveKind::failover;
     std::optional<std::int64_t> interruption_ms;
+    std::string code; ///< of a finding, like the level
+    StatusLevel level = StatusLevel::ok;
 
     bool operator==(const Notification&) const = default;
 };
-
-std::string_view to_text(Notification::Kind kind);
 
 /// snmpTrapOID of the notification.
 Oid notification_oid(Notification::Kind kind);
@@ -87,7 +89,7 @@ Oid notification_oid(Notification::Kind kind);
 std::vector<std::pair<Oid, MibValue>> variables_of(const Notification& notification);
 
 /// What changed in the checks of a host since it was last told. Without a memory those are told
-/// that failed last. Changes older than a minute are no news.
+/// that have failed in the last minute; only then do the two hosts' clocks matter.
 std::vector<Notification> check_notifications(
     const AlertSubject& subject,
     const std::string& host,
@@ -110,5 +112,13 @@ recent_move_to(const std::vector<HistoryEntry>& history, const std::string& host
 /// there is none.
 std::optional<bool>
 tells_of_loss(const ClusterStatus& status, const std::string& self, const std::string& lost);
+
+/// How many problems there are, by "RESOURCE/CODE/HOST".
+using FindingCounts = std::map<std::string, std::size_t>;
+
+/// A finding begins or ends when two looks in a row agree, so a switchover raises none. It begins
+/// again when a further problem of the same code and host joins it. Updates `told` and `last_look`.
+std::vector<Notification>
+finding_notifications(const ClusterSnapshot& seen, FindingCounts& last_look, FindingCounts& told);
 
 } // namespace mmm::model

@@ -2,9 +2,8 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "lib/tools/model/monitoring/cluster_snapshot.h"
 
-#include "lib/model/cluster/cluster_fencing.h"
 #include "lib/model/host/host_state.h"
-#include "lib/tools/model/control/explanation.h"
+#include "lib/tools/model/control/prospects.h"
 
 #include <algorithm>
 #include <utility>
@@ -19,30 +18,26 @@ std::string name_of_source(const MmmView& roles, const ReplicationLink& link)
     return found == roles.hosts.end() ? link.source_host : found->name;
 }
 
-void add_host(
-    ClusterSnapshot& snapshot, const MmmView& roles, const ServersSeen& servers, const Host& host)
+void add_host(ClusterSnapshot& snapshot, const Host& host)
 {
     SnapshotHost seen{
         .host = host,
         .quarantined = host.why() == HostReason::quarantine,
         .answers = std::nullopt,
         .server = std::nullopt};
-    if (const auto asked = servers.find(host.name); asked != servers.end()) {
-        seen.answers = asked->second.has_value();
-        seen.server = asked->second;
+    if (const auto* asked = snapshot.server(host.name)) {
+        seen.answers = asked->facts.has_value();
+        seen.server = asked->facts;
     }
     if (seen.server && seen.server->link) {
         const auto& link = *seen.server->link;
-        snapshot.links.push_back({host.name, name_of_source(roles, link), link});
+        snapshot.links.push_back({host.name, name_of_source(snapshot.roles, link), link});
     }
     for (const auto& [name, check] : shown_checks(host)) {
         snapshot.checks.push_back({host.name, name, check});
     }
-    if (host.promoted) {
-        snapshot.writer = host.name;
-        if (seen.answers != false && host.why() != HostReason::kept_out) {
-            snapshot.commit_wait_seconds = snapshot.commit_wait_seconds.value_or(0);
-        }
+    if (host.promoted && seen.answers != false && host.why() != HostReason::kept_out) {
+        snapshot.commit_wait_seconds = snapshot.commit_wait_seconds.value_or(0);
     }
     if (host.commit_wait) { // at least one second, whatever the two hosts' clocks say
         snapshot.commit_wait_seconds =
@@ -69,43 +64,17 @@ void add_history(ClusterSnapshot& snapshot, const std::vector<HistoryEntry>& his
 
 } // namespace
 
-ClusterSnapshot make_snapshot(
-    const ClusterView& view,
-    const MmmView& roles,
-    const ServersSeen& servers,
-    const std::vector<HistoryEntry>& history,
-    std::int64_t now)
+ClusterSnapshot
+make_snapshot(Observation seen, const std::vector<HistoryEntry>& history, LocalTime local_time)
 {
     ClusterSnapshot snapshot;
-    snapshot.taken_at = now;
-    snapshot.reachable = true;
-    snapshot.resource = roles.database;
-    snapshot.coordinator = view.status.dc;
-    snapshot.quorate = view.status.quorate;
-    snapshot.mode = roles.mode;
-    snapshot.cause = roles.cause;
-    snapshot.next_writer = next_writer(view, roles);
-    snapshot.standby_of = roles.standby_of();
-    snapshot.fencing_works = view_fencing(view).works();
-    snapshot.roles = roles.roles;
-    snapshot.has_one_copy = !roles.without_replica.alone.empty();
-    for (const auto& host : roles.hosts) {
-        add_host(snapshot, roles, servers, host);
+    static_cast<Observation&>(snapshot) = std::move(seen);
+    snapshot.assessment = assess(snapshot, local_time);
+    snapshot.reachable = snapshot.unread.empty();
+    snapshot.next_writer = next_writer(snapshot.cluster, snapshot.roles);
+    for (const auto& host : snapshot.roles.hosts) {
+        add_host(snapshot, host);
     }
-    add_history(snapshot, history);
-    return snapshot;
-}
-
-ClusterSnapshot unreachable_snapshot(
-    const std::string& resource,
-    const std::string& error,
-    const std::vector<HistoryEntry>& history,
-    std::int64_t now)
-{
-    ClusterSnapshot snapshot;
-    snapshot.taken_at = now;
-    snapshot.resource = resource;
-    snapshot.error = error;
     add_history(snapshot, history);
     return snapshot;
 }

@@ -55,6 +55,11 @@ std::string summary_of(const Notification& told)
         return cat(told.host, " no longer commits without a semi-sync replica");
     case Notification::Kind::failover_at_risk:
         return cat(told.host, " reports a risk for the next failover");
+    case Notification::Kind::finding_began:
+        return cat(
+            to_text(told.level), ": ", told.code, told.host.empty() ? "" : " on ", told.host);
+    case Notification::Kind::finding_ended:
+        return cat("ended: ", told.code, told.host.empty() ? "" : " on ", told.host);
     }
     return {};
 }
@@ -78,6 +83,8 @@ HookEvent hook_event(const Notification& told, std::int64_t now)
         {"MMM_STATE", "state", has_state ? std::string(to_text(told.state)) : ""},
         {"MMM_CHECK", "check", told.check},
         {"MMM_REASON", "reason", told.reason},
+        {"MMM_CODE", "code", told.code},
+        {"MMM_LEVEL", "level", told.code.empty() ? "" : std::string(to_text(told.level))},
         {"MMM_FROM", "from", told.from},
         {"MMM_MOVE", "move", kind_of_move(told)},
         {"MMM_INTERRUPTION_MS",

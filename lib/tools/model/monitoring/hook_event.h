@@ -15,7 +15,7 @@
 namespace mmm::model {
 
 /// In the order of Notification::Kind.
-constexpr std::array<std::string_view, 11> hook_event_names{
+constexpr std::array<std::string_view, 13> hook_event_names{
     "state_changed",
     "writer_moved",
     "check_failed",
@@ -26,7 +26,9 @@ constexpr std::array<std::string_view, 11> hook_event_names{
     "commits_resumed",
     "writer_alone",
     "writer_not_alone",
-    "failover_at_risk"};
+    "failover_at_risk",
+    "finding_began",
+    "finding_ended"};
 
 std::string_view hook_event_name(Notification::Kind kind);
 

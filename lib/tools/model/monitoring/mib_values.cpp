@@ -20,6 +20,7 @@ constexpr std::uint32_t check_node = 4;
 constexpr std::uint32_t link_node = 5;
 constexpr std::uint32_t totals_node = 6;
 constexpr std::uint32_t move_node = 7;
+constexpr std::uint32_t finding_node = 9;
 
 constexpr std::size_t longest_host = 64;
 constexpr std::size_t longest_role = 48;
@@ -124,25 +125,25 @@ void write_cluster(Writer& out, const ClusterSnapshot& seen, std::chrono::second
 {
     constexpr auto node = cluster_node;
     out.scalar(node, 1, truth(seen.reachable));
-    out.scalar(node, 2, mib_text(seen.error));
+    out.scalar(node, 2, mib_text(seen.unread));
     out.scalar(node, 9, date_and_time(seen.taken_at));
     out.scalar(node, 10, gauge_of(max_age.count()));
-    if (!seen.resource.empty()) {
-        out.scalar(node, 3, word(seen.resource));
+    if (!seen.roles.database.empty()) {
+        out.scalar(node, 3, word(seen.roles.database));
     }
     if (!seen.reachable) {
         return;
     }
-    out.scalar(node, 4, static_cast<std::int32_t>(seen.mode) + 1);
-    out.scalar(node, 5, mib_text(seen.cause));
-    out.scalar(node, 6, truth(seen.quorate));
-    out.scalar(node, 7, word(seen.writer));
-    out.scalar(node, 8, word(seen.coordinator));
+    out.scalar(node, 4, static_cast<std::int32_t>(seen.roles.mode) + 1);
+    out.scalar(node, 5, mib_text(seen.roles.cause));
+    out.scalar(node, 6, truth(seen.cluster.status.quorate));
+    out.scalar(node, 7, word(seen.roles.writer()));
+    out.scalar(node, 8, word(seen.cluster.status.dc));
     if (seen.commit_wait_seconds) {
         out.scalar(node, 11, gauge_of(*seen.commit_wait_seconds));
         out.scalar(node, 12, mib_text(seen.commit_wait_cause));
     }
-    out.scalar(node, 13, truth(seen.has_one_copy));
+    out.scalar(node, 13, truth(!seen.roles.without_replica.alone.empty()));
 }
 
 std::string position_of(const ServerFacts& facts)
@@ -219,6 +220,20 @@ void write_link(Writer& out, const SnapshotLink& seen)
     out.cell(link_node, 5, index, mib_text(error));
 }
 
+void write_findings(Writer& out, const Assessment& assessment)
+{
+    out.scalar(cluster_node, 14, static_cast<std::int32_t>(assessment.level) + 1);
+    out.scalar(cluster_node, 15, mib_text(assessment.verdict));
+    Oid index{0};
+    for (const auto& finding : assessment.problems()) {
+        ++index.front();
+        out.cell(finding_node, 2, index, word(finding.code));
+        out.cell(finding_node, 3, index, static_cast<std::int32_t>(finding.level()) + 1);
+        out.cell(finding_node, 4, index, word(finding.host));
+        out.cell(finding_node, 5, index, mib_text(to_text(finding)));
+    }
+}
+
 void write_move(Writer& out, const MoveEntry& move)
 {
     constexpr std::int64_t thousand = 1000;
@@ -271,7 +286,7 @@ MibValues mib_values(const ClusterSnapshot& snapshot, std::chrono::seconds max_a
     for (const auto& host : snapshot.hosts) {
         write_host(out, host);
     }
-    for (const auto& role : snapshot.roles) {
+    for (const auto& role : snapshot.roles.roles) {
         write_role(out, role);
     }
     for (const auto& check : snapshot.checks) {
@@ -281,6 +296,7 @@ MibValues mib_values(const ClusterSnapshot& snapshot, std::chrono::seconds max_a
         write_link(out, link);
     }
     write_moves(out, snapshot);
+    write_findings(out, snapshot.assessment);
     return values;
 }
 

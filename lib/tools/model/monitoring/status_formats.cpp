@@ -12,7 +12,7 @@ namespace {
 /// A server that does not run has no such value; of any other server the value is unknown.
 StatusCell missing_status_cell(const StatusRow& row)
 {
-    return row.running ? StatusCell{"unknown", StatusLevel::unknown} : StatusCell{"-"};
+    return row.host.running ? StatusCell{"unknown", StatusLevel::unknown} : StatusCell{"-"};
 }
 
 StatusCell status_source_cell(const StatusRow& row)
@@ -26,7 +26,7 @@ StatusCell status_source_cell(const StatusRow& row)
 StatusCell status_lag_cell(const StatusRow& row)
 {
     if (row.lag_seconds) {
-        const bool is_late = row.state == HostState::replication_delay;
+        const bool is_late = row.host.state == HostState::replication_delay;
         return {cat(*row.lag_seconds, " s"), is_late ? StatusLevel::warning : StatusLevel::ok};
     }
     // The writer needs no source.
@@ -57,21 +57,6 @@ StatusCell status_restart_cell(const StatusRow& row)
     return waiting->empty() ? StatusCell{"no"} : StatusCell{"pending", StatusLevel::warning};
 }
 
-std::string_view status_mode_word(MonitorMode mode)
-{
-    switch (mode) {
-    case MonitorMode::active:
-        return "ACTIVE";
-    case MonitorMode::manual:
-        return "MANUAL";
-    case MonitorMode::wait:
-        return "WAIT";
-    case MonitorMode::passive:
-        break;
-    }
-    return "PASSIVE";
-}
-
 Json status_comparison_json(const LastComparison& last)
 {
     return Json::object(
@@ -83,14 +68,14 @@ Json status_row_json(const StatusRow& row)
     const auto& waiting = row.pending_restart;
     const bool knows_settings = waiting && !waiting->is_unknown && !waiting->is_unreadable;
     return Json::object(
-        {{"name", row.host},
-         {"address", Json::text_or_null(row.address)},
+        {{"name", row.host.name},
+         {"address", Json::text_or_null(row.host.address)},
          {"level", to_text(row.level)},
          {"role", to_text(row.role)},
-         {"state", to_text(row.state)},
-         {"reason", Json::text_or_null(row.reason)},
+         {"state", to_text(row.host.state)},
+         {"reason", Json::text_or_null(row.host.reason)},
          {"quarantined", row.quarantined},
-         {"running", row.running},
+         {"running", row.host.running},
          {"answers", row.answers},
          {"source", row.source},
          {"replicating", row.replicating},
@@ -99,82 +84,41 @@ Json status_row_json(const StatusRow& row)
          {"version", row.version},
          {"pending_restart", knows_settings ? Json(waiting->names) : Json()},
          {"addresses", row.addresses},
-         {"comparison", row.comparison ? status_comparison_json(*row.comparison) : Json()}});
+         {"comparison",
+          row.host.comparison ? status_comparison_json(*row.host.comparison) : Json()}});
 }
 
-Json status_votes_json(const StatusVotes& votes)
+Json status_votes_json(const Votes& votes)
 {
     return Json::object(
-        {{"present", votes.present},
+        {{"present", votes.present()},
          {"expected", votes.expected},
          {"needed", votes.needed},
          {"device", votes.device},
-         {"device_votes", votes.device_votes}});
-}
-
-Json status_warning_json(const Finding& finding)
-{
-    return Json::object(
-        {{"subject", finding.subject},
-         {"cause", finding.cause},
-         {"next", Json::text_or_null(finding.next)}});
+         {"device_votes", votes.has_device_vote()}});
 }
 
 } // namespace
 
-std::string_view to_text(StatusLevel level)
-{
-    switch (level) {
-    case StatusLevel::ok:
-        return "ok";
-    case StatusLevel::warning:
-        return "warning";
-    case StatusLevel::critical:
-        return "critical";
-    case StatusLevel::unknown:
-        break;
-    }
-    return "unknown";
-}
-
 std::string_view to_text(StatusRole role)
 {
-    switch (role) {
-    case StatusRole::writer:
-        return "writer";
-    case StatusRole::candidate:
-        return "candidate";
-    case StatusRole::replica:
-        break;
-    }
-    return "replica";
+    return std::array{"writer", "candidate", "replica"}.at(static_cast<std::size_t>(role));
 }
 
 std::string_view to_text(StatusFencing fencing)
 {
-    switch (fencing) {
-    case StatusFencing::ready:
-        return "ready";
-    case StatusFencing::faulty:
-        return "faulty";
-    case StatusFencing::not_configured:
-        return "not_configured";
-    case StatusFencing::off:
-        return "off";
-    case StatusFencing::unknown:
-        break;
-    }
-    return "unknown";
+    constexpr std::array words{"unknown", "ready", "faulty", "not_configured", "off"};
+    return words.at(static_cast<std::size_t>(fencing));
 }
 
 std::array<StatusCell, status_columns.size()> status_cells(const StatusRow& row)
 {
     return {
-        StatusCell{row.host, row.level},
+        StatusCell{row.host.name, row.level},
         StatusCell{std::string(to_text(row.role))},
         StatusCell{
-            std::string(to_text(row.state)),
-            row.state == HostState::online ? StatusLevel::ok : StatusLevel::warning},
+            std::string(to_text(row.host.state)),
+            row.host.state == HostState::online ? StatusLevel::ok : StatusLevel::warning},
         status_source_cell(row),
         status_lag_cell(row),
         status_acks_cell(row),
@@ -185,23 +129,25 @@ std::array<StatusCell, status_columns.size()> status_cells(const StatusRow& row)
 
 std::string status_json(const StatusView& view)
 {
+    const auto& seen = view.seen;
+    const auto& judged = seen.assessment;
     const auto failover = Json::object(
-        {{"outcome", to_text(view.failover)}, {"to", Json::text_or_null(view.failover_to)}});
-    return Json::object({{"level", to_text(view.level)},
-                         {"verdict", view.verdict},
-                         {"taken_at", view.taken_at},
-                         {"reachable", view.reachable},
-                         {"resource", Json::text_or_null(view.resource)},
-                         {"mode", view.reachable ? Json(status_mode_word(view.mode)) : Json()},
-                         {"writer", Json::text_or_null(view.writer)},
-                         {"standby_of", Json::text_or_null(view.standby_of)},
+        {{"outcome", to_text(judged.failover)}, {"to", Json::text_or_null(judged.failover_to)}});
+    return Json::object({{"level", to_text(judged.level)},
+                         {"verdict", judged.verdict},
+                         {"taken_at", seen.taken_at},
+                         {"reachable", seen.reachable},
+                         {"resource", Json::text_or_null(seen.roles.database)},
+                         {"mode", seen.reachable ? Json(to_text(seen.roles.mode)) : Json()},
+                         {"writer", Json::text_or_null(seen.roles.writer())},
+                         {"standby_of", Json::text_or_null(seen.roles.standby_of())},
                          {"failover", failover},
                          {"hosts", Json::array(view.rows, status_row_json)},
-                         {"quorate", view.quorate},
-                         {"votes", view.votes ? status_votes_json(*view.votes) : Json()},
+                         {"quorate", seen.reachable ? Json(seen.cluster.status.quorate) : Json()},
+                         {"votes", seen.votes ? status_votes_json(*seen.votes) : Json()},
                          {"fencing", to_text(view.fencing)},
                          {"backup_age_seconds", view.backup_age_seconds},
-                         {"warnings", Json::array(view.warnings, status_warning_json)}})
+                         {"warnings", Json::array(judged.problems(), finding_json)}})
         .compact();
 }
 

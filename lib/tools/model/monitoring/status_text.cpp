@@ -14,6 +14,20 @@ namespace mmm::model {
 
 namespace {
 
+std::string_view heading(StatusLevel level)
+{
+    constexpr std::array<std::string_view, 4> words{"OK", "UNKNOWN", "WARNING", "CRITICAL"};
+    return words.at(static_cast<std::size_t>(level));
+}
+
+/// Text from servers must not steer the terminal.
+std::string printable(std::string text)
+{
+    std::ranges::replace_if(
+        text, [](char c) { return static_cast<unsigned char>(c) < ' ' || c == '\x7f'; }, ' ');
+    return text;
+}
+
 class StatusPrinter {
 public:
     explicit StatusPrinter(const StatusStyle& style)
@@ -23,7 +37,9 @@ public:
 
     std::string print(const StatusView& view) &&
     {
-        add_paragraph(cat(heading(view.level), ":"), view.verdict, colour_of(view.level), 2);
+        const auto& judged = view.seen.assessment;
+        const auto warnings = judged.problems();
+        add_paragraph(cat(heading(judged.level), ":"), judged.verdict, colour_of(judged.level), 2);
         if (!view.rows.empty()) {
             lines_.emplace_back();
             add_table(view.rows);
@@ -32,11 +48,11 @@ public:
             lines_.emplace_back();
             add_facts(view.facts);
         }
-        if (!view.warnings.empty()) {
+        if (!warnings.empty()) {
             lines_.emplace_back();
             lines_.push_back(painted("Warnings:", bold));
         }
-        for (const auto& warning : view.warnings) {
+        for (const auto& warning : warnings) {
             add_paragraph(cat("  ", warning.subject, ":"), warning.cause, bold, indent);
             if (!warning.next.empty()) {
                 add_paragraph("    Next:", warning.next, {}, indent + 2);
@@ -53,12 +69,6 @@ private:
     static constexpr std::size_t address_column = status_columns.size() - 1;
     static constexpr std::string_view bold = "1";
 
-    static std::string_view heading(StatusLevel level)
-    {
-        constexpr std::array<std::string_view, 4> words{"OK", "UNKNOWN", "WARNING", "CRITICAL"};
-        return words.at(static_cast<std::size_t>(level));
-    }
-
     /// Green, magenta, yellow and red.
     static std::string_view colour_of(StatusLevel level)
     {
@@ -70,14 +80,6 @@ private:
     static std::string_view colour_unless_ok(StatusLevel level)
     {
         return level == StatusLevel::ok ? std::string_view() : colour_of(level);
-    }
-
-    /// Text from servers must not steer the terminal.
-    static std::string printable(std::string text)
-    {
-        std::ranges::replace_if(
-            text, [](char c) { return static_cast<unsigned char>(c) < ' ' || c == '\x7f'; }, ' ');
-        return text;
     }
 
     [[nodiscard]] std::string painted(const std::string& text, std::string_view code) const
@@ -195,6 +197,20 @@ private:
 std::string status_text(const StatusView& view, const StatusStyle& style)
 {
     return StatusPrinter(style).print(view);
+}
+
+std::pair<std::string, int> check_result(const Assessment& judged)
+{
+    const auto problems = judged.problems();
+    auto line = cat("MMM ", heading(judged.level), " - ", judged.verdict);
+    if (!problems.empty()) {
+        line += cat(" ", printable(to_text(problems.front())));
+        line += problems.size() > 1 ? cat(" (and ", problems.size() - 1, " more)") : "";
+    }
+    std::ranges::replace(line, '|', '/'); // performance data follows the first bar
+    return {
+        cat(line, " | problems=", problems.size()),
+        std::array{0, 3, 1, 2}.at(static_cast<std::size_t>(judged.level))};
 }
 
 } // namespace mmm::model

@@ -19,4 +19,7 @@ struct StatusStyle {
 /// that do not fit the width are listed below each host's row.
 std::string status_text(const StatusView& view, const StatusStyle& style = {});
 
+/// The one line and the exit status of a plugin for Nagios or Icinga.
+std::pair<std::string, int> check_result(const Assessment& judged);
+
 } // namespace mmm::model

@@ -28,7 +28,11 @@ public:
         node("M1").attributes["master-mysql"] = "1000";
         node("M2").attributes["master-mysql"] = "500";
         database("M1").role = InstanceRole::promoted;
-        define("mysql", "mysql-clone", "ocf:mmm:mysql", {{"masters", "M1 M2"}});
+        define(
+            "mysql",
+            "mysql-clone",
+            "ocf:mmm:mysql",
+            {{"masters", "M1 M2"}, {"credentials", "/none"}});
         define(
             "reader",
             "reader-clone",

@@ -158,40 +158,6 @@ TEST(ARoleView, StaysActiveWhenOthersResourcesAreUnmanaged)
     EXPECT_EQ(seen(cluster).mode, MonitorMode::active);
 }
 
-TEST(ARoleView, StaysActiveButWarnsOfAHostInMaintenance)
-{
-    ACluster cluster;
-    cluster.node("M2").maintenance = true;
-    cluster.database("M2").managed = false;
-
-    EXPECT_EQ(seen(cluster).mode, MonitorMode::active);
-    EXPECT_THAT(seen(cluster).warnings, ElementsAre("host M2 is in maintenance"));
-}
-
-TEST(ARoleView, WarnsOfNothingWhenAllIsWell)
-{
-    EXPECT_THAT(seen({}).warnings, IsEmpty());
-}
-
-TEST(ARoleView, WarnsOfWhatIsDangerousBeforeWhatIsDown)
-{
-    ACluster cluster;
-    cluster.view.status.quorate = false;
-    cluster.view.status.stonith_enabled = false;
-    cluster.instance("writer").blocked = true;
-    cluster.node("slave1").online = false;
-    cluster.node("M2").unclean = true;
-
-    EXPECT_THAT(
-        seen(cluster).warnings,
-        ElementsAre(
-            "this part of the cluster has no quorum",
-            "fencing is off (stonith-enabled=false)",
-            "resource writer is blocked on M1 and needs an operator",
-            "agent on host M2 is not reachable",
-            "agent on host slave1 is not reachable"));
-}
-
 // ------------------------------------------------------------------ which database, when several
 
 TEST(AChoiceOfDatabase, FailsWithoutOne)
@@ -280,16 +246,6 @@ TEST(ARoleView, HasARoleThatNothingTiesToADatabase)
 
     EXPECT_NE(seen(cluster, "mysql").find_role("free"), nullptr);
     EXPECT_NE(seen(cluster, "mysql2").find_role("free"), nullptr);
-}
-
-TEST(ARoleView, WarnsOfAHostThatKeepsItsAgentOut)
-{
-    ACluster cluster;
-    cluster.node("M2").attributes["mmm-checks-mysql"] = "mysql=0,1763719200,ERROR";
-    cluster.node("M2").attributes["mmm-reason-mysql"] = "waits for access to its server: denied";
-
-    EXPECT_THAT(
-        seen(cluster).warnings, ElementsAre("host M2 waits for access to its server: denied"));
 }
 
 } // namespace

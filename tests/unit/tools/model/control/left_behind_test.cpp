@@ -1,10 +1,10 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
 // What "plan move_role" and "why" say of versions.
-#include "lib/tools/model/control/explanation.h"
 #include "lib/tools/model/control/move_preview.h"
 #include "tests/unit/model/cluster/a_cluster.h"
 #include "tests/unit/tools/model/control/a_move_situation.h"
+#include "tests/unit/tools/model/findings/observed.h"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
@@ -99,10 +99,7 @@ TEST(AHostThatIsDown, IsNotTakenToFollow)
 std::vector<std::string> why(const ACluster& cluster)
 {
     std::vector<std::string> lines;
-    for (const auto& finding :
-         explain(cluster.view, *view_roles(cluster.view, {}), {}, [](std::int64_t) {
-             return std::string();
-         })) {
+    for (const auto& finding : findings_of(cluster.view)) {
         lines.push_back(to_text(finding));
     }
     return lines;

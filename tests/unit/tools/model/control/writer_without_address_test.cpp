@@ -2,10 +2,10 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "lib/model/cluster/cluster_fencing.h"
 #include "lib/model/cluster/watchdog.h"
-#include "lib/tools/model/control/explanation.h"
 #include "lib/tools/model/control/mode_plan.h"
 #include "lib/tools/model/control/move_plan.h"
 #include "tests/unit/model/cluster/a_cluster.h"
+#include "tests/unit/tools/model/findings/observed.h"
 
 #include <gmock/gmock.h>
 
@@ -60,8 +60,7 @@ protected:
     [[nodiscard]] std::vector<std::string> why() const
     {
         std::vector<std::string> lines;
-        const auto no_time = [](std::int64_t) { return std::string(); };
-        for (const auto& finding : explain(cluster.view, roles(), {}, no_time)) {
+        for (const auto& finding : findings_of(cluster.view)) {
             lines.push_back(to_text(finding));
         }
         return lines;
@@ -76,12 +75,11 @@ TEST_F(WithoutAddresses, TheWriterIsThePromotedHost)
     EXPECT_THAT(roles_on(roles(), "M2"), IsEmpty());
     EXPECT_THAT(why(), Contains("writer: M1 is the writer and has the role writer"));
     EXPECT_THAT(why(), Not(Contains(HasSubstr("address"))));
-    EXPECT_THAT(urgent_findings(cluster.view, roles()), IsEmpty());
+    EXPECT_THAT(shown_warnings(cluster.view), IsEmpty());
 
     cluster.database_stopped("M1");
     EXPECT_THAT(
-        urgent_findings(cluster.view, roles()),
-        ElementsAre(HasSubstr("no host has the role writer")));
+        shown_warnings(cluster.view), ElementsAre(HasSubstr("no host has the role writer")));
 }
 
 TEST_F(WithoutAddresses, AMoveEndsWithThePromotion)

@@ -1,7 +1,9 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "lib/tools/model/monitoring/alert_event.h"
+#include "tests/unit/model/cluster/a_cluster.h"
 #include "tests/unit/model/history/a_history.h"
+#include "tests/unit/tools/model/findings/observed.h"
 
 #include <gmock/gmock.h>
 
@@ -101,7 +103,7 @@ TEST_F(ChangedChecks, OfAServerThatWasJustStartedHaveNotRecovered)
 
 TEST_F(ChangedChecks, OfLongAgoAreNoNews)
 {
-    EXPECT_THAT(told(Checks{{"ping", passed(1)}}, {{"ping", failed(now - 500)}}), IsEmpty());
+    EXPECT_THAT(told(std::nullopt, {{"ping", failed(now - 500)}}), IsEmpty());
 }
 
 TEST(ANotification, HasTheObjectsOfTheMibInTheirOrder)
@@ -146,6 +148,38 @@ TEST(ALoss, IsToldByTheCoordinatorAlone)
     status.dc = "M1";
     EXPECT_EQ(tells_of_loss(status, "M1", "M2"), true);
     EXPECT_EQ(tells_of_loss(status, "slave1", "M2"), false);
+}
+
+TEST(AFinding, IsToldWhenItHasLastedAndWhenItIsGone)
+{
+    FindingCounts last;
+    FindingCounts told;
+    const auto look = [&](const ClusterSnapshot& seen) {
+        std::vector<Kind> kinds;
+        for (const auto& one : finding_notifications(seen, last, told)) {
+            if (one.code == "replication_lag" && one.host == "M2") {
+                kinds.push_back(one.kind);
+            }
+        }
+        return kinds;
+    };
+    const auto well = a_snapshot(ACluster().view, {}, {}, now);
+    const auto late = a_snapshot(ACluster().says("M2", "REPLICATION_DELAY").view, {}, {}, now);
+    const auto blind = unreachable_snapshot("mysql", "timed out", {}, now);
+    for (const auto& seen : {well, late, well, well, late}) {
+        EXPECT_THAT(look(seen), IsEmpty());
+    }
+    EXPECT_THAT(look(late), ElementsAre(Kind::finding_began));
+    for (const auto& seen : {late, well, late, late, blind, blind, well}) {
+        EXPECT_THAT(look(seen), IsEmpty());
+    }
+    EXPECT_THAT(look(well), ElementsAre(Kind::finding_ended));
+    EXPECT_THAT(look(well), IsEmpty());
+}
+
+TEST_F(ChangedChecks, OfAHostWhoseClockIsBehindAreTold)
+{
+    EXPECT_THAT(told(Checks{{"mysql", passed(1)}}, {{"mysql", failed(now - 3600)}}), SizeIs(1));
 }
 
 } // namespace

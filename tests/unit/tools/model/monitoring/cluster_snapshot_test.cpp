@@ -3,6 +3,7 @@
 #include "lib/tools/model/monitoring/cluster_snapshot.h"
 #include "tests/unit/model/cluster/a_cluster.h"
 #include "tests/unit/model/history/a_history.h"
+#include "tests/unit/tools/model/findings/observed.h"
 
 #include <gmock/gmock.h>
 
@@ -16,7 +17,7 @@ constexpr std::int64_t now = 1763719999;
 
 ClusterSnapshot snapshot_of(const ACluster& cluster, const ServersSeen& servers = {})
 {
-    return make_snapshot(cluster.view, *view_roles(cluster.view, ""), servers, a_history(), now);
+    return a_snapshot(cluster.view, servers, a_history(), now);
 }
 
 ServerFacts a_replica_of(const std::string& address)
@@ -34,9 +35,9 @@ ServerFacts a_replica_of(const std::string& address)
 TEST(ASnapshot, NamesTheWriter)
 {
     ACluster cluster;
-    EXPECT_EQ(snapshot_of(cluster).writer, "M1");
-    EXPECT_EQ(snapshot_of(cluster.writer_on("M2")).writer, "M2");
-    EXPECT_EQ(snapshot_of(cluster.database_stopped("M2")).writer, "");
+    EXPECT_EQ(snapshot_of(cluster).roles.writer(), "M1");
+    EXPECT_EQ(snapshot_of(cluster.writer_on("M2")).roles.writer(), "M2");
+    EXPECT_EQ(snapshot_of(cluster.database_stopped("M2")).roles.writer(), "");
 }
 
 TEST(ASnapshot, HasTheFourChecksOfEachHost)
@@ -69,8 +70,7 @@ TEST(ASnapshot, CountsMovesByTheirNumberAndLossesByTheirFate)
     auto history = a_history();
     history.erase(history.begin()); // the file keeps no more
     ACluster cluster;
-    const auto snapshot =
-        make_snapshot(cluster.view, *view_roles(cluster.view, ""), {}, history, now);
+    const auto snapshot = a_snapshot(cluster.view, {}, history, now);
     EXPECT_EQ(snapshot.totals.moves, 3U);
     EXPECT_EQ(snapshot.totals.rolled_back, 2U);
     EXPECT_EQ(snapshot.totals.quarantined, 5U);
@@ -81,7 +81,7 @@ TEST(ASnapshot, OfAClusterThatDoesNotAnswerHasTheMovesOnly)
 {
     const auto snapshot = unreachable_snapshot("mysql", "Pacemaker does not run", a_history(), now);
     EXPECT_FALSE(snapshot.reachable);
-    EXPECT_EQ(snapshot.error, "Pacemaker does not run");
+    EXPECT_EQ(snapshot.unread, "Pacemaker does not run");
     EXPECT_THAT(snapshot.hosts, IsEmpty());
     EXPECT_EQ(snapshot.moves.size(), 3U);
 }

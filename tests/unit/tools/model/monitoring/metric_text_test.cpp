@@ -3,6 +3,7 @@
 #include "lib/tools/model/monitoring/metric_text.h"
 #include "tests/unit/model/cluster/a_cluster.h"
 #include "tests/unit/model/history/a_history.h"
+#include "tests/unit/tools/model/findings/observed.h"
 
 #include <gmock/gmock.h>
 
@@ -15,8 +16,7 @@ using testing::Not;
 std::string metrics_of(const ACluster& cluster, const ServersSeen& servers = {})
 {
     const auto roles = view_roles(cluster.view, "");
-    return render_metrics(
-        make_snapshot(cluster.view, *roles, servers, a_history(), 1763719999), "1.2.3");
+    return render_metrics(a_snapshot(cluster.view, servers, a_history(), 1763719999), "1.2.3");
 }
 
 TEST(Metrics, TellTheStateOfEachHostAsASet)

@@ -3,6 +3,7 @@
 #include "lib/tools/model/monitoring/mib_values.h"
 #include "tests/unit/model/cluster/a_cluster.h"
 #include "tests/unit/model/history/a_history.h"
+#include "tests/unit/tools/model/findings/observed.h"
 
 #include <gmock/gmock.h>
 
@@ -17,7 +18,7 @@ constexpr std::int64_t now = 1763719999;
 
 ClusterSnapshot snapshot_of(const ACluster& cluster, const ServersSeen& servers = {})
 {
-    return make_snapshot(cluster.view, *view_roles(cluster.view, ""), servers, a_history(), now);
+    return a_snapshot(cluster.view, servers, a_history(), now);
 }
 
 /// Below mmmObjects.
@@ -105,8 +106,7 @@ TEST(TheMib, KeepsTheLastTwentyMoves)
         history.emplace_back(move);
     }
     ACluster cluster;
-    const auto values = mib_values(
-        make_snapshot(cluster.view, *view_roles(cluster.view, ""), {}, history, now), seconds(5));
+    const auto values = mib_values(a_snapshot(cluster.view, {}, history, now), seconds(5));
     EXPECT_EQ(value_at(values, {6, 1, 0}), MibValue(Counter{30}));
     EXPECT_EQ(value_at(values, cell(7, 5, {10})), std::nullopt);
     EXPECT_EQ(value_at(values, cell(7, 5, {11})), MibValue(std::string("M1")));

@@ -3,6 +3,7 @@
 #include "lib/base/text.h"
 #include "lib/tools/model/monitoring/status_text.h"
 #include "lib/tools/model/monitoring/status_view.h"
+#include "tests/unit/tools/model/findings/observed.h"
 #include "tests/unit/tools/model/forecast/a_loss_situation.h"
 
 #include <gmock/gmock.h>
@@ -38,31 +39,26 @@ public:
 
     [[nodiscard]] StatusView view() const
     {
-        auto situation = at.now();
-        situation.not_asked = extras.not_asked;
-        situation.way_to_ask = extras.way_to_ask;
-        ServersSeen servers;
-        for (const auto& host : situation.servers) {
-            servers[host.name] = host.facts;
+        Observation seen;
+        static_cast<LossSituation&>(seen) = at.now();
+        seen.taken_at = checked_at;
+        seen.not_asked = not_asked;
+        seen.way_to_ask = "run it as root";
+        seen.backups = backups;
+        if (!has_votes) {
+            seen.votes = Error{Errc::unreachable, "no Corosync"};
         }
-        auto snapshot = make_snapshot(situation.cluster, situation.roles, servers, {}, checked_at);
-        snapshot.backups = backups;
-        auto all = extras;
-        if (has_votes) {
-            all.votes = at.votes;
+        if (seen.roles.writer() == "M1") {
+            seen.writer_loss =
+                forecast_loss(seen, {"M1"}, at.scheduled({"M1"}, successor), time_as_number);
         }
-        if (snapshot.writer == "M1") {
-            all.writer_loss = forecast_loss(
-                situation, {"M1"}, at.scheduled({"M1"}, successor), ALossSituation::no_time);
-        }
-        return make_status_view(
-            snapshot, situation.cluster, situation.roles, all, ALossSituation::no_time);
+        return make_status_view(make_snapshot(seen, {}, time_as_number), time_as_number);
     }
 
     [[nodiscard]] std::string text() const { return status_text(view()); }
 
     ALossSituation at;
-    StatusExtras extras;
+    std::string not_asked;
     BackupTimes backups;
     std::string successor = "M2";
     bool has_votes = true;
@@ -74,7 +70,7 @@ TEST(TheStatus, OfAHealthyClusterIsOkAndShowsWhoReplicatesFromWhom)
     status.at.server("slave1").facts->link->lag_seconds = 3;
     status.backups.backed_up_at = checked_at - 10800;
 
-    EXPECT_THAT(status.view().warnings, IsEmpty());
+    EXPECT_THAT(status.view().seen.assessment.problems(), IsEmpty());
     EXPECT_EQ(
         status.text(),
         R"(OK: M1 is the writer. A failover to M2 would work now.
@@ -95,13 +91,13 @@ TEST(TheStatus, ShowsASilentServerAsUnknownAndWarnsOnce)
 {
     AStatus status;
     status.at.server("M2").facts.reset();
-    status.extras.server_errors["M2"] = "no answer within 700 ms";
+    status.at.server("M2").error = "no answer within 700 ms";
     const auto view = status.view();
 
-    EXPECT_EQ(view.level, StatusLevel::warning);
-    EXPECT_EQ(view.failover, Outcome::unknown);
-    ASSERT_THAT(view.warnings, SizeIs(1));
-    EXPECT_THAT(view.warnings[0].cause, HasSubstr("no answer within 700 ms"));
+    EXPECT_EQ(view.seen.assessment.level, StatusLevel::warning);
+    EXPECT_EQ(view.seen.assessment.failover, Outcome::unknown);
+    ASSERT_THAT(view.seen.assessment.problems(), SizeIs(1));
+    EXPECT_THAT(view.seen.assessment.problems()[0].cause, HasSubstr("no answer within 700 ms"));
     EXPECT_THAT(status.text(), ContainsRegex("M2 +candidate +ONLINE +unknown +unknown +unknown "));
     EXPECT_THAT(
         status_json(view),
@@ -112,8 +108,7 @@ TEST(TheStatus, IsUnknownWhenNoServerWasAsked)
 {
     AStatus status;
     status.at.servers.clear();
-    status.extras.not_asked = "permission denied";
-    status.extras.way_to_ask = "run it as root";
+    status.not_asked = "permission denied";
 
     EXPECT_THAT(status.text(), StartsWith("UNKNOWN: M1 is the writer. Whether a failover"));
     EXPECT_THAT(status.text(), HasSubstr("not queried: permission denied\n    Next: run it"));
@@ -124,14 +119,14 @@ TEST(TheStatus, IsUnknownWithoutTheVotes)
     AStatus status;
     status.has_votes = false;
 
-    EXPECT_EQ(status.view().level, StatusLevel::unknown);
+    EXPECT_EQ(status.view().seen.assessment.level, StatusLevel::unknown);
     EXPECT_THAT(status_json(status.view()), HasSubstr(R"("votes":null)"));
 }
 
 TEST(TheStatus, IsUnknownWhenPacemakerDoesNotAnswer)
 {
     const auto snapshot = unreachable_snapshot("", "Pacemaker does not run", {}, checked_at);
-    const auto view = make_status_view(snapshot, {}, {}, {}, ALossSituation::no_time);
+    const auto view = make_status_view(snapshot, ALossSituation::no_time);
 
     EXPECT_THAT(status_text(view), StartsWith("UNKNOWN: "));
     EXPECT_THAT(status_text(view), HasSubstr("cluster: Pacemaker does not run"));
@@ -153,9 +148,9 @@ TEST(TheStatus, IsCriticalWhenAReplicaIsWritableAndSaysThatFirst)
     status.at.server("slave1").facts->read_only = false;
     const auto view = status.view();
 
-    EXPECT_EQ(view.level, StatusLevel::critical);
-    ASSERT_THAT(view.warnings, Not(IsEmpty()));
-    EXPECT_EQ(view.warnings[0].subject, "slave1");
+    EXPECT_EQ(view.seen.assessment.level, StatusLevel::critical);
+    ASSERT_THAT(view.seen.assessment.problems(), Not(IsEmpty()));
+    EXPECT_EQ(view.seen.assessment.problems()[0].subject, "slave1");
     EXPECT_EQ(view.fencing, StatusFencing::off);
 }
 
@@ -184,11 +179,11 @@ TEST(TheStatus, CountsTheQuorumDeviceOnlyWhileItVotes)
     status.at.votes.device = 1;
     status.at.votes.expected = 4;
     EXPECT_THAT(status.text(), HasSubstr("3 of 4 present"));
-    EXPECT_EQ(status.view().level, StatusLevel::warning);
+    EXPECT_EQ(status.view().seen.assessment.level, StatusLevel::warning);
 
     status.at.votes.members[0].has_device = true;
     EXPECT_THAT(status.text(), HasSubstr("4 of 4 present"));
-    EXPECT_EQ(status.view().level, StatusLevel::ok);
+    EXPECT_EQ(status.view().seen.assessment.level, StatusLevel::ok);
 }
 
 TEST(TheStatus, ShowsAPendingRestartAndDataThatDiffers)
@@ -200,7 +195,7 @@ TEST(TheStatus, ShowsAPendingRestartAndDataThatDiffers)
         last.to_text();
 
     EXPECT_THAT(status.text(), ContainsRegex("M2 +candidate [^\n]* pending "));
-    EXPECT_THAT(status.text(), HasSubstr("slave1 DIFFERS from M1, 10 min ago; M2 never"));
+    EXPECT_THAT(status.text(), HasSubstr("slave1 DIFFERS from M1, T1763719399; M2 never"));
     EXPECT_THAT(status_json(status.view()), HasSubstr(R"("pending_restart":["max_connections"])"));
 }
 
@@ -208,18 +203,21 @@ TEST(TheStatus, WarnsOfBackupsOnlyWhenAllHaveFailed)
 {
     AStatus status;
     EXPECT_THAT(status.text(), ContainsRegex("Last backup: +unknown"));
-    EXPECT_EQ(status.view().level, StatusLevel::ok);
+    EXPECT_EQ(status.view().seen.assessment.level, StatusLevel::ok);
 
     status.backups.backed_up_at = 0;
-    EXPECT_EQ(status.view().level, StatusLevel::warning);
+    EXPECT_EQ(status.view().seen.assessment.level, StatusLevel::warning);
 }
 
 TEST(TheStatusText, FitsItsWidthAndLosesNoColumn)
 {
     auto view = AStatus().view();
-    view.rows[1].host = "database-2.frankfurt.example.org";
-    view.rows[1].state = HostState::awaiting_recovery;
-    view.warnings.push_back({"M2", join(std::vector<std::string>(60, "word"), " "), "wait"});
+    view.rows[1].host.name = "database-2.frankfurt.example.org";
+    view.rows[1].host.state = HostState::awaiting_recovery;
+    view.seen.assessment.findings = {
+        {{"M2", join(std::vector<std::string>(60, "word"), " "), "wait"},
+         "a_code",
+         Weight::warning}};
     const auto text = status_text(view);
 
     EXPECT_THAT(split(text, "\n"), Each(SizeIs(Le(100U))));
@@ -229,11 +227,43 @@ TEST(TheStatusText, FitsItsWidthAndLosesNoColumn)
 TEST(TheStatusText, HasOnlyItsOwnEscapeSequencesAndOnlyWithColour)
 {
     auto view = AStatus().view();
-    view.warnings.push_back({"M2", "error \033[2J", ""});
+    view.seen.assessment.findings = {{{"M2", "error \033[2J", ""}, "a_code", Weight::warning}};
 
     EXPECT_THAT(status_text(view), Not(HasSubstr("\033")));
     EXPECT_THAT(status_text(view, {.colour = true}), StartsWith("\033[1;32mOK:\033[0m M1"));
     EXPECT_THAT(status_text(view, {.colour = true}), Not(HasSubstr("\033[2J")));
+}
+
+TEST(TheStatus, ColoursABrokenHostButNotOneThatHasMyIsamTables)
+{
+    AStatus status;
+    status.at.cluster.node("M2").attributes["mmm-doubts-mysql"] =
+        encode_doubts({{"MyISAM; ALTER"}});
+    EXPECT_THAT(status.text(), StartsWith("WARNING"));
+    EXPECT_THAT(status.text(), HasSubstr("M2: MyISAM\n    Next: ALTER"));
+    EXPECT_EQ(status.view().rows[1].level, StatusLevel::ok);
+    status.at.cluster.says("M2", "REPLICATION_FAIL");
+    EXPECT_EQ(status.view().rows[1].level, StatusLevel::warning);
+}
+
+TEST(TheCheck, IsOneLineWithTheExitStatusOfAPlugin)
+{
+    AStatus status;
+    const auto check = [&] { return check_result(status.view().seen.assessment); };
+    EXPECT_THAT(
+        check(),
+        testing::Pair(
+            "MMM OK - M1 is the writer. A failover to M2 would work now. | problems=0", 0));
+    status.has_votes = false;
+    EXPECT_EQ(check().second, 3);
+    status.at.server("M2").facts.reset();
+    status.at.server("M2").error = "a|b\nc";
+    EXPECT_THAT(
+        check(),
+        testing::Pair(
+            testing::EndsWith("a/b c. Next: mmm_control checks M2 (and 1 more) | problems=2"), 1));
+    status.at.stopped("M1");
+    EXPECT_EQ(check().second, 2);
 }
 
 } // namespace

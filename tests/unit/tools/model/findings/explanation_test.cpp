@@ -1,9 +1,9 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "lib/base/cat.h"
-#include "lib/tools/model/control/explanation.h"
 #include "lib/tools/model/control/prospects.h"
 #include "tests/unit/model/cluster/a_cluster.h"
+#include "tests/unit/tools/model/findings/observed.h"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
@@ -18,17 +18,12 @@ using ::testing::HasSubstr;
 using ::testing::Not;
 using ::testing::StartsWith;
 
-std::string a_time(std::int64_t seconds)
-{
-    return cat("T", seconds);
-}
-
 std::vector<std::string> explained(const ClusterView& view, std::string_view host = {})
 {
     const auto roles = view_roles(view, {});
     EXPECT_TRUE(roles);
     std::vector<std::string> lines;
-    for (const auto& finding : explain(view, *roles, host, a_time)) {
+    for (const auto& finding : findings_of(view, host)) {
         lines.push_back(to_text(finding));
     }
     return lines;
@@ -106,8 +101,8 @@ TEST(AnExplanation, NamesTheRefusalAndBothWaysOutWhenThereIsNoWriter)
 
     EXPECT_THAT(
         lines,
-        Contains("writer: no host is promoted, and no host can be promoted. Next: see each host's "
-                 "line in mmm_control why"));
+        Contains("writer: no host is promoted, and no host can be promoted. Next: find the cause "
+                 "with crm_mon -1 and in the log of M1"));
     EXPECT_THAT(
         lines,
         Contains("M2: promote failed at T1763719300: could not promote: 3 are missing; Pacemaker "
@@ -151,9 +146,8 @@ TEST(AnExplanation, TellsHowToLeaveAMode)
          .promoted_only = true});
     EXPECT_THAT(
         explained(manual.view),
-        Contains(
-            "M2: the cluster is in MANUAL mode, in which M1 stays the writer. Next: mmm_control "
-            "set_active, or mmm_control move_role writer M2"));
+        Contains("M2: the cluster is in MANUAL mode, in which M1 stays the writer. Next: "
+                 "mmm_control set_active, or mmm_control move_role writer M2"));
 
     auto passive = a_fenced_cluster();
     passive.managed(false);
@@ -250,8 +244,8 @@ TEST(AnExplanation, OfASlaveNamesWhatAilsItBeforeItsMode)
     failed.node("slave1").attributes["mmm-reason-mysql"] = "error 1062";
     EXPECT_THAT(
         explained(failed.view),
-        Contains("slave1: its state is REPLICATION_FAIL (error 1062). Next: check its replication: "
-                 "mmm_control checks slave1, SHOW SLAVE STATUS"));
+        Contains("slave1: its state is REPLICATION_FAIL (error 1062). Next: SHOW SLAVE STATUS on "
+                 "slave1 names the cause"));
 
     auto quarantined = a_fenced_cluster();
     quarantined.says("slave1", "AWAITING_RECOVERY");
@@ -267,29 +261,20 @@ TEST(AnExplanation, LooksForTheReasonAtTheClusterWhenNothingStarts)
     ACluster cluster;
     without_writer(cluster).database_stopped("M2").failed("mysql", "start", "M2", "no space left");
 
-    EXPECT_THAT(
-        explained(cluster.view),
-        Contains(
-            "M2: its server does not run. Next: see the \"cluster:\" lines in mmm_control why"));
-}
-
-std::vector<std::string> urgent(const ACluster& cluster)
-{
-    const auto roles = view_roles(cluster.view, {});
-    return urgent_findings(cluster.view, *roles);
+    EXPECT_THAT(explained(cluster.view), Contains("M2: its server does not run"));
 }
 
 TEST(AFirstGlance, ShowsWhatNobodyMayMiss)
 {
     auto cluster = a_fenced_cluster();
-    EXPECT_THAT(urgent(cluster), ElementsAre());
+    EXPECT_THAT(shown_warnings(cluster.view), ElementsAre());
     without_writer(cluster).instance("reader", 2).nodes.clear();
     EXPECT_THAT(
-        urgent(cluster),
+        shown_warnings(cluster.view),
         ElementsAre("no host has reader(192.168.0.73), writer(192.168.0.70); \"mmm_control why\" "
                     "shows the cause"));
     EXPECT_THAT(
-        urgent(ACluster()),
+        shown_warnings(ACluster().view),
         ElementsAre(StartsWith("no fencing device is configured, and nothing starts without one")));
 }
 
@@ -310,7 +295,8 @@ TEST(AnExplanation, NamesAHostThatNoDeviceCanFence)
     EXPECT_THAT(
         explained(cluster.view),
         Contains("cluster: no fencing device covers M2: if that host is lost, its roles do not "
-                 "fail over. Next: pcs stonith create power-M2 ... pcmk_host_list=M2"));
+                 "fail over. Next: pcs stonith create power-M2 fence_ipmilan pcmk_host_list=M2 "
+                 "ip=ADDRESS username=USER password=PASSWORD lanplus=1"));
 }
 
 TEST(AnExplanation, TellsWhatIsWrongWithFencing)
@@ -347,8 +333,8 @@ TEST(AnExplanation, TellsWhatIsWrongWithFencing)
         Contains(StartsWith("cluster: M1 is lost and not fenced yet (the last attempt failed): ")));
     EXPECT_THAT(
         lines,
-        Contains("writer: M1 is the writer and has the role writer, but is lost and its server may "
-                 "still be writable"));
+        Contains(StartsWith(
+            "writer: M1 is the writer, but is lost and its server may still be writable")));
 }
 
 TEST(AnExplanation, TellsOfAnAddressThatDidNotFollow)
@@ -360,8 +346,8 @@ TEST(AnExplanation, TellsOfAnAddressThatDidNotFollow)
     EXPECT_THAT(
         explained(cluster.view),
         Contains("writer: M1 is promoted, and the address of the role writer is on no host: start "
-                 "failed on M1: the address is in use. Next: fix the cause, then pcs resource "
-                 "cleanup writer"));
+                 "failed on M1: the address is in use. Next: wait while it starts; if it has "
+                 "failed, fix the cause, then pcs resource cleanup writer"));
 }
 
 TEST(AnExplanation, GivesEveryHostWithoutReaderItsReason)
@@ -379,10 +365,10 @@ TEST(AnExplanation, GivesEveryHostWithoutReaderItsReason)
                  "wait until it has caught up: mmm_control checks slave1"));
     EXPECT_THAT(
         lines,
-        Contains("readers: slave1 has no address of the role reader: its state is "
-                 "REPLICATION_DELAY"))
+        Contains(
+            "readers: slave1 has no address of the role reader: its state is REPLICATION_DELAY"))
         << "the reason and the next step are said once";
-    EXPECT_THAT(lines, Contains(StartsWith("readers: reader(192.168.0.73) is on no host")));
+    EXPECT_THAT(lines, Contains(StartsWith("readers: no host has reader(192.168.0.73)")));
 }
 
 TEST(AnExplanation, SaysWhatAQuarantinedHostHas)
@@ -436,10 +422,7 @@ TEST(AnExplanation, PromisesNoSuccessorWhileTheClusterDoesNotAct)
 
     for (const auto& view : {passive.view, alone.view}) {
         EXPECT_THAT(
-            explained(view),
-            Contains(
-                "writer: no other host would be promoted if M1 were lost, because the cluster has "
-                "no quorum or is PASSIVE. Next: see the \"cluster:\" lines in mmm_control why"));
+            explained(view), Contains("writer: no other host could take over if M1 were lost"));
     }
     alone.view.configuration.properties["no-quorum-policy"] = "ignore";
     EXPECT_THAT(explained(alone.view), Contains(StartsWith("writer: M2 would be promoted")));
@@ -481,6 +464,46 @@ TEST(AnInterval, IsReadAsPacemakerWritesIt)
     EXPECT_EQ(parse_interval("1500ms"), 1);
     EXPECT_EQ(parse_interval("soon"), std::nullopt);
     EXPECT_EQ(parse_interval(""), std::nullopt);
+}
+
+TEST(AFirstGlance, StaysActiveButWarnsOfAHostInMaintenance)
+{
+    auto cluster = a_fenced_cluster();
+    cluster.node("M2").maintenance = true;
+    cluster.database("M2").managed = false;
+
+    EXPECT_EQ(view_roles(cluster.view, {})->mode, MonitorMode::active);
+    EXPECT_THAT(shown_warnings(cluster.view), ElementsAre("host M2 is in maintenance"));
+}
+
+TEST(AFirstGlance, WarnsOfWhatIsDangerousBeforeWhatIsDown)
+{
+    auto cluster = a_fenced_cluster();
+    cluster.view.status.quorate = false;
+    cluster.view.status.stonith_enabled = false;
+    cluster.instance("writer").blocked = true;
+    cluster.node("slave1").online = false;
+    cluster.node("M2").unclean = true;
+
+    EXPECT_THAT(
+        shown_warnings(cluster.view),
+        ElementsAre(
+            "this part of the cluster has no quorum",
+            "fencing is off (stonith-enabled=false)",
+            "resource writer is blocked on M1 and needs an operator",
+            "agent on host M2 is not reachable",
+            "agent on host slave1 is not reachable"));
+}
+
+TEST(AFirstGlance, WarnsOfAHostThatKeepsItsAgentOut)
+{
+    auto cluster = a_fenced_cluster();
+    cluster.node("M2").attributes["mmm-checks-mysql"] = "mysql=0,1763719200,ERROR";
+    cluster.node("M2").attributes["mmm-reason-mysql"] = "waits for access to its server: denied";
+
+    EXPECT_THAT(
+        shown_warnings(cluster.view),
+        ElementsAre("host M2 waits for access to its server: denied"));
 }
 
 } // namespace

@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
-#include "lib/tools/model/control/transfer_findings.h"
+#include "lib/tools/model/control/running_transfers.h"
 
 #include "lib/base/cat.h"
 #include "lib/model/stored/stored_state.h"
@@ -44,7 +44,28 @@ std::optional<TransferState> told_by(const ClusterNode& node)
     return state ? std::optional(*state) : std::nullopt;
 }
 
-Finding explain_transfer(const ClusterStatus& status, const ClusterNode& node)
+} // namespace
+
+std::vector<std::string> hosts_in_transfer(const ClusterStatus& status)
+{
+    std::vector<std::string> hosts;
+    for (const auto& node : status.nodes) {
+        if (has_transfer_resource(status, node.name) || has_transfer_ban(status, node.name)) {
+            hosts.push_back(node.name);
+        }
+    }
+    return hosts;
+}
+
+bool is_transfer_ending(const ClusterStatus& status)
+{
+    return std::ranges::any_of(status.nodes, [&](const ClusterNode& node) {
+        const auto state = told_by(node);
+        return node.online && has_transfer_resource(status, node.name) && state && state->ended();
+    });
+}
+
+Remark explain_transfer(const ClusterStatus& status, const ClusterNode& node)
 {
     const auto& host = node.name;
     const auto state = told_by(node);
@@ -76,41 +97,7 @@ Finding explain_transfer(const ClusterStatus& status, const ClusterNode& node)
     return {
         host,
         state ? describe(*state) : "is about to be rebuilt from another host's data",
-        cat(again, " shows the progress; Ctrl-C in that command cancels the copy"),
-        !is_done};
-}
-
-} // namespace
-
-std::vector<std::string> hosts_in_transfer(const ClusterStatus& status)
-{
-    std::vector<std::string> hosts;
-    for (const auto& node : status.nodes) {
-        if (has_transfer_resource(status, node.name) || has_transfer_ban(status, node.name)) {
-            hosts.push_back(node.name);
-        }
-    }
-    return hosts;
-}
-
-bool is_transfer_ending(const ClusterStatus& status)
-{
-    return std::ranges::any_of(status.nodes, [&](const ClusterNode& node) {
-        const auto state = told_by(node);
-        return node.online && has_transfer_resource(status, node.name) && state && state->ended();
-    });
-}
-
-std::vector<Finding> explain_transfers(const ClusterStatus& status)
-{
-    std::vector<Finding> findings;
-    const auto hosts = hosts_in_transfer(status);
-    for (const auto& node : status.nodes) {
-        if (std::ranges::count(hosts, node.name) > 0) {
-            findings.push_back(explain_transfer(status, node));
-        }
-    }
-    return findings;
+        is_done ? "" : cat(again, " shows the progress; Ctrl-C in that command cancels the copy")};
 }
 
 } // namespace mmm::model

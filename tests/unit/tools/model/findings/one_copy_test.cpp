@@ -3,10 +3,10 @@
 // What the displays say of commits that wait, of a writer that is alone, and of a refusal.
 #include "lib/base/cat.h"
 #include "lib/model/host/promotion_score.h"
-#include "lib/tools/model/control/explanation.h"
 #include "lib/tools/model/control/forced_promotion.h"
 #include "lib/tools/model/monitoring/cluster_snapshot.h"
 #include "tests/unit/model/cluster/a_cluster.h"
+#include "tests/unit/tools/model/findings/observed.h"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
@@ -27,15 +27,13 @@ protected:
 
     [[nodiscard]] ClusterSnapshot snapshot() const
     {
-        return make_snapshot(cluster_.view, roles(), {}, {}, 1030);
+        return a_snapshot(cluster_.view, {}, {}, 1030);
     }
 
     [[nodiscard]] std::vector<std::string> why() const
     {
         std::vector<std::string> lines;
-        for (const auto& finding : explain(cluster_.view, roles(), {}, [](std::int64_t seconds) {
-                 return cat("T", seconds);
-             })) {
+        for (const auto& finding : findings_of(cluster_.view)) {
             lines.push_back(to_text(finding));
         }
         return lines;
@@ -53,7 +51,8 @@ TEST_F(TheDisplays, SaySinceWhenAndWhyCommitsWait)
 {
     cluster_.node("M1").attributes["mmm-waiting-mysql"] = "since=1000;cause=lock";
 
-    EXPECT_THAT(roles().warnings, Contains(HasSubstr("host M1: clients' commits wait")));
+    EXPECT_THAT(
+        shown_warnings(cluster_.view), Contains(HasSubstr("host M1: clients' commits wait")));
     EXPECT_THAT(
         why(),
         Contains(
@@ -65,7 +64,7 @@ TEST_F(TheDisplays, DoNotKnowWhetherCommitsWaitOnAServerThatLetsNobodyIn)
 {
     EXPECT_EQ(snapshot().commit_wait_seconds, 0);
     EXPECT_EQ(
-        make_snapshot(cluster_.view, roles(), {{"M1", std::nullopt}}, {}, 1030).commit_wait_seconds,
+        a_snapshot(cluster_.view, {{"M1", std::nullopt}}, {}, 1030).commit_wait_seconds,
         std::nullopt);
 }
 
@@ -76,11 +75,13 @@ TEST_F(TheDisplays, NameNoSuccessorOfAWriterThatIsAlone)
     ASSERT_EQ(snapshot().next_writer, "M2");
     permanent("M1")["mmm-writer-mysql"] = term + ";alone=1000";
 
-    EXPECT_THAT(roles().warnings, Contains(HasSubstr("the latest commits have only one copy: M1")));
+    EXPECT_THAT(
+        shown_warnings(cluster_.view),
+        Contains(HasSubstr("the latest commits have only one copy: M1")));
     EXPECT_THAT(
         why(),
         AllOf(Contains(HasSubstr("only one copy")), Not(Contains(HasSubstr("would be promoted")))));
-    EXPECT_TRUE(snapshot().has_one_copy);
+    EXPECT_EQ(snapshot().assessment.failover, Outcome::stops);
     EXPECT_EQ(snapshot().next_writer, "");
 }
 
@@ -103,7 +104,7 @@ TEST_F(TheDisplays, TakeAHostWhosePromotionIsRefusedForNoWriter)
     cluster_.scored("M1", score::never).node("M1").attributes["mmm-refusal-mysql"] =
         "slave1 does not answer";
 
-    EXPECT_EQ(snapshot().writer, "");
+    EXPECT_EQ(roles().writer(), "");
     EXPECT_THAT(why(), Contains(HasSubstr("M1: its promotion is refused: slave1 does not answer")));
     const auto decision = judge_forced_promotion(cluster_.view.status, roles(), "M1");
     EXPECT_EQ(std::get<RefusedPromotion>(decision).reason, "slave1 does not answer");

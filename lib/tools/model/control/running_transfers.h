@@ -4,7 +4,8 @@
 #pragma once
 
 #include "lib/model/cluster/cluster_view.h"
-#include "lib/tools/model/control/explanation.h"
+#include "lib/model/cluster/mmm_view.h"
+#include "lib/tools/model/control/remark.h"
 
 #include <string>
 #include <vector>
@@ -18,7 +19,7 @@ std::vector<std::string> hosts_in_transfer(const ClusterStatus& status);
 /// A transfer has told its end, and still removes the old data or its own resources.
 bool is_transfer_ending(const ClusterStatus& status);
 
-/// One for each host in a transfer.
-std::vector<Finding> explain_transfers(const ClusterStatus& status);
+/// For one of those hosts. Without a next step if the transfer has ended well.
+Remark explain_transfer(const ClusterStatus& status, const ClusterNode& node);
 
 } // namespace mmm::model

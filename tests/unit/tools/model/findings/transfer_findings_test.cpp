@@ -1,9 +1,10 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "lib/model/stored/stored_state.h"
-#include "lib/tools/model/control/transfer_findings.h"
+#include "lib/tools/model/control/running_transfers.h"
 #include "lib/tools/model/copies/transfer_state.h"
 #include "tests/unit/model/cluster/a_cluster.h"
+#include "tests/unit/tools/model/findings/observed.h"
 
 #include <gmock/gmock.h>
 
@@ -32,14 +33,17 @@ ACluster in_transfer(TransferPhase phase)
 
 Finding only_finding(const ACluster& cluster)
 {
-    const auto findings = explain_transfers(cluster.view.status);
+    auto findings = findings_of(cluster.view);
+    std::erase_if(findings, [](const Finding& each) {
+        return each.subject != each.host || !each.is_problem();
+    });
     EXPECT_EQ(findings.size(), 1U);
     return findings.empty() ? Finding{} : findings.front();
 }
 
 TEST(ATransfersFinding, IsThereWhileThereIsATransfer)
 {
-    EXPECT_THAT(explain_transfers(ACluster().view.status), IsEmpty());
+    EXPECT_THAT(hosts_in_transfer(ACluster().view.status), IsEmpty());
     const auto finding = only_finding(in_transfer(TransferPhase::preparing));
     EXPECT_EQ(finding.subject, "slave1");
     EXPECT_EQ(finding.cause, "has copied the data of M2, and is making the copy consistent");

@@ -2,8 +2,8 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "lib/base/cat.h"
 #include "lib/model/cluster/mmm_view.h"
-#include "lib/tools/model/control/explanation.h"
 #include "tests/unit/model/cluster/a_cluster.h"
+#include "tests/unit/tools/model/findings/observed.h"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
@@ -20,8 +20,7 @@ std::vector<std::string> findings(const ACluster& cluster)
     const auto roles = view_roles(cluster.view, {});
     EXPECT_TRUE(roles);
     std::vector<std::string> lines;
-    for (const auto& finding :
-         explain(cluster.view, *roles, {}, [](std::int64_t time) { return cat("T", time); })) {
+    for (const auto& finding : findings_of(cluster.view)) {
         if (finding.subject == "readers") {
             lines.push_back(to_text(finding));
         }
@@ -42,13 +41,11 @@ TEST(Readers, AtReplicasThatAreNotWellAreToldWhileNobodyIsOnline)
     EXPECT_THAT(
         lines,
         Contains("readers: M2 has addresses of the role reader although its state is "
-                 "REPLICATION_FAIL, because no host is ONLINE. Next: check its replication: "
-                 "mmm_control checks M2, SHOW SLAVE STATUS"));
+                 "REPLICATION_FAIL, because no host is ONLINE"));
     EXPECT_THAT(
         lines,
         Contains("readers: slave1 has addresses of the role reader although its state is "
-                 "REPLICATION_DELAY, because no host is ONLINE. Next: wait until it has caught up: "
-                 "mmm_control checks slave1"));
+                 "REPLICATION_DELAY, because no host is ONLINE"));
 }
 
 TEST(Readers, AtAReplicaThatIsNotWellAreAboutToMoveWhenSomebodyIsOnline)
@@ -59,8 +56,7 @@ TEST(Readers, AtAReplicaThatIsNotWellAreAboutToMoveWhenSomebodyIsOnline)
     EXPECT_THAT(
         findings(cluster),
         ElementsAre("readers: slave1 has addresses of the role reader although its state is "
-                    "REPLICATION_FAIL; the addresses are being moved. Next: check its replication: "
-                    "mmm_control checks slave1, SHOW SLAVE STATUS"));
+                    "REPLICATION_FAIL; the addresses are being moved"));
 }
 
 TEST(Readers, OfAHostThatWasSetOfflineComeBackWhenItIsSetOnline)

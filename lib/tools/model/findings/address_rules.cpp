@@ -1,0 +1,153 @@
+// SPDX-FileCopyrightText: mmm-ha contributors
+// SPDX-License-Identifier: GPL-2.0-or-later
+// Addresses that no host has, and hosts that have no reader address.
+#include "lib/tools/model/findings/rule.h"
+
+#include <algorithm>
+
+namespace mmm::model {
+
+namespace {
+
+void check_addresses(Review& at)
+{
+    std::vector<std::string> missing;
+    Remark found{"writer", "", "crm_mon -1rf", {"no_writer", "writer_address"}};
+    for (const auto& role : at.roles.roles) {
+        const bool is_set = at.roles.mode == MonitorMode::passive && !role.set_host.empty();
+        if (is_set || (role.follows_promoted && !at.roles.standby_of().empty())) {
+            continue;
+        }
+        const auto before = missing.size();
+        if (role.resource.empty() && role.addresses.empty() && role.promoted_on.empty()) {
+            missing.push_back(cat("the role ", role.name));
+        }
+        for (const auto& address : role.addresses) {
+            if (address.hosts.empty()) {
+                missing.push_back(cat(role.name, "(", address.address, ")"));
+            }
+        }
+        if (missing.size() > before && !role.follows_promoted) {
+            found = {
+                "readers",
+                at.why_failed(role.name),
+                cat("find the cause with crm_mon -1rf, then pcs resource cleanup ", role.name),
+                {"no_quorum", "database_disabled"}};
+        }
+    }
+    if (!missing.empty()) {
+        const auto fact = cat("no host has ", join(missing, ", "));
+        found.cause.insert(0, fact);
+        at.add(found).shown = cat(fact, "; \"mmm_control why\" shows the cause");
+    }
+}
+
+void explain_missing_reader(Review& at, const ClusterRole& role, const Host& host)
+{
+    const auto fact = cat(host.name, " has no address of the role ", role.name);
+    const auto& bans = at.view.status.bans;
+    const auto ban = std::ranges::find_if(bans, [&](const Ban& each) {
+        return each.resource == role.resource && each.node == host.name && each.absolute &&
+               !comes_of_a_report(each, at.view.configuration);
+    });
+    if (host.state != HostState::online) {
+        at.inform(
+            {"readers",
+             host.reachable ? cat(fact, ": its state is ", to_text(host.state))
+                            : cat(fact, ": it is not in the cluster")});
+    } else if (ban != bans.end()) {
+        const auto cause =
+            cat(fact, ": the constraint ", ban->constraint, " keeps the addresses off this host");
+        if (ban->constraint.starts_with("cli-ban-")) {
+            at.add({"readers", cause, cat("pcs resource clear ", ban->resource, " ", host.name)});
+        } else {
+            at.inform({"readers", cause});
+        }
+    } else if (const auto failed = at.why_failed(role.name, host.name); !failed.empty()) {
+        at.add(
+            {"readers",
+             fact + failed,
+             cat("fix the cause, then pcs resource cleanup ", role.name),
+             {"address_down"}});
+    } else if (
+        std::ssize(role.addresses) <
+        std::ranges::count(at.roles.hosts, HostState::online, &Host::state)) {
+        at.inform({"readers", cat(fact, ": there are fewer addresses than hosts")});
+    } else if (cluster_acts(at.view, at.roles)) {
+        at.add(
+            {"readers",
+             cat(fact, ": the addresses are being moved"),
+             "wait a moment",
+             {"address_down", "host_in_maintenance"}});
+    } else {
+        at.inform(
+            {"readers",
+             cat(fact, ": the cluster moves no address while it is PASSIVE or has no quorum")});
+    }
+}
+
+void check_readers(Review& at, const Host& host)
+{
+    for (const auto& role : at.roles.roles) {
+        if (!role.exclusive && !role.is_on(host.name)) {
+            explain_missing_reader(at, role, host);
+        } else if (
+            !role.exclusive && (host.state == HostState::replication_delay ||
+                                host.state == HostState::replication_fail)) {
+            const bool is_last_resort =
+                std::ranges::count(at.roles.hosts, HostState::online, &Host::state) == 0;
+            at.inform(
+                {"readers",
+                 cat(host.name,
+                     " has addresses of the role ",
+                     role.name,
+                     " although its state is ",
+                     to_text(host.state),
+                     is_last_resort ? ", because no host is ONLINE"
+                                    : "; the addresses are being moved")});
+        }
+    }
+}
+
+void check_bystander(Review& at, const Host& host)
+{
+    const auto served = std::ranges::find_if(at.roles.roles, [&](const ClusterRole& role) {
+        return !role.exclusive && role.is_on(host.name);
+    });
+    if (!host.bystander.empty()) {
+        at.add(
+            {host.name,
+             cat("is a bystander (it replicates, but sends no semi-sync acknowledgements and is "
+                 "never a source for other hosts): ",
+                 host.bystander),
+             served == at.roles.roles.end()
+                 ? ""
+                 : cat("to keep reads off this host too: pcs constraint location ",
+                       served->resource,
+                       " avoids ",
+                       host.name)});
+    }
+}
+
+void check_all_served(Review& at)
+{
+    if (std::ranges::count(at.made.findings, "readers", &Finding::subject) == 0 &&
+        !std::ranges::all_of(at.roles.roles, &ClusterRole::exclusive)) {
+        at.add({"readers", "every host has a reader address"});
+    }
+}
+
+} // namespace
+
+std::vector<Rule> address_rules()
+{
+    using enum Weight;
+    return {
+        {"address_down", warning, check_addresses, "An address is on no host"},
+        {"reader_missing", advice, check_readers, "A healthy host has no reader address"},
+        {"bystander", note, check_bystander},
+        {"readers", note, check_all_served},
+    };
+}
+
+} // namespace mmm::model

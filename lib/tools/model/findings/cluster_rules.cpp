@@ -1,0 +1,319 @@
+// SPDX-FileCopyrightText: mmm-ha contributors
+// SPDX-License-Identifier: GPL-2.0-or-later
+// Quorum, fencing, maintenance and settings: what concerns the cluster as a whole.
+#include "lib/model/cluster/cluster_fencing.h"
+#include "lib/model/cluster/setting_advice.h"
+#include "lib/model/cluster/watchdog.h"
+#include "lib/tools/model/control/left_behind.h"
+#include "lib/tools/model/findings/rule.h"
+
+#include <algorithm>
+
+namespace mmm::model {
+
+namespace {
+
+void check_readable(Review& at)
+{
+    if (!at.seen.unread.empty()) {
+        at.add({"cluster", at.seen.unread, "pcs status, on this host and on another one"})
+            .headline = "The state of the cluster could not be read on this host.";
+    }
+}
+
+void check_queries(Review& at)
+{
+    if (const auto& why = at.seen.not_asked; !why.empty()) {
+        at.add({"cluster", cat("the servers were not queried: ", why), at.seen.way_to_ask});
+    }
+}
+
+void check_votes_known(Review& at)
+{
+    if (!at.seen.votes) {
+        at.add(
+            {"cluster",
+             cat("the votes are unknown: ", at.seen.votes.error().message),
+             "corosync-quorumtool, as root"});
+    }
+}
+
+std::vector<std::string> offline_nodes(const Review& at)
+{
+    std::vector<std::string> names;
+    for (const auto& node : at.view.status.nodes) {
+        if (node.member && !node.online) {
+            names.push_back(node.name);
+        }
+    }
+    return names;
+}
+
+void check_quorum(Review& at)
+{
+    if (at.view.status.quorate) {
+        return;
+    }
+    const auto missing = offline_nodes(at);
+    const auto all = std::ranges::count_if(at.view.status.nodes, &ClusterNode::member);
+    const std::string fact = "this part of the cluster has no quorum";
+    const auto count = cat(all - std::ssize(missing), " of ", all, " nodes are online");
+    const auto names = missing.empty() ? "" : cat("; missing: ", join(missing, ", "));
+    const auto* effect =
+        value_of(at.view.configuration.properties, "no-quorum-policy") == "ignore"
+            ? "but keeps running because of no-quorum-policy=ignore: both parts may have a writer"
+            : "so it starts and promotes nothing";
+    auto& found = at.add(
+        {"cluster",
+         cat(fact, " (", count, names, "), ", effect),
+         "bring the missing nodes back, or repair the network between the nodes "
+         "(corosync-quorumtool)"});
+    found.headline = at.writer_but("the cluster has no quorum");
+    found.shown = fact;
+}
+
+void check_lost_nodes(Review& at)
+{
+    const auto fencing = view_fencing(at.view);
+    for (const auto& node : at.view.status.nodes) {
+        if (node.unclean && fencing.enabled) {
+            at.add({"cluster",
+                    cat(node.name,
+                        " is lost and not fenced yet",
+                        contains(fencing.failed, node.name) ? " (the last attempt failed)" : "",
+                        ": its roles do not fail over until the node is known to be off"),
+                    cat("check the fencing device (pcs stonith history show ",
+                        node.name,
+                        "), or power the node off by hand and then: pcs stonith confirm ",
+                        node.name)})
+                .host = node.name;
+        }
+    }
+}
+
+/// A database host that is away has a finding of its own.
+void check_votes(Review& at)
+{
+    const auto offline = offline_nodes(at);
+    for (const auto& node : offline) {
+        if (at.roles.find_host(node) == nullptr) {
+            at.add({"cluster",
+                    cat("the node ", node, " is offline, so its vote is missing"),
+                    cat("pcs cluster start ", node)})
+                .host = node;
+        }
+    }
+    const auto& votes = at.seen.votes;
+    if (votes && votes->device > 0 && !votes->has_device_vote()) {
+        at.add(
+            {"cluster",
+             "the quorum device does not vote",
+             "corosync-qdevice-tool -s shows the connection to the device"});
+    } else if (votes && offline.empty() && votes->present() < votes->expected) {
+        at.add({"cluster", "Corosync expects more votes than it has", "corosync-quorumtool"});
+    }
+}
+
+/// Only the operator knows the words in capitals.
+std::string way_to_fence(std::string_view host)
+{
+    return cat(
+        "pcs stonith create power-",
+        host,
+        " fence_ipmilan pcmk_host_list=",
+        host,
+        " ip=ADDRESS username=USER password=PASSWORD lanplus=1");
+}
+
+void check_fencing_set_up(Review& at)
+{
+    const auto fencing = view_fencing(at.view);
+    const auto& properties = at.view.configuration.properties;
+    if (!fencing.enabled) {
+        const std::string fact = "fencing is off (stonith-enabled=false)";
+        at.add({"cluster",
+                cat(fact,
+                    ": a lost host may keep accepting writes while another host is made writable"),
+                "configure a fencing device, then pcs property set stonith-enabled=true"})
+            .shown = fact;
+        return;
+    }
+    for (const auto& host : fencing.uncovered) {
+        at.add({"cluster",
+                cat("no fencing device covers ",
+                    host,
+                    ": if that host is lost, its roles do not fail over"),
+                way_to_fence(host)})
+            .host = host;
+    }
+    if (fencing.configured) {
+        return;
+    }
+    auto& found = at.add(
+        {"cluster",
+         "no fencing device is configured: the roles of a lost host never fail over, and Pacemaker "
+         "starts nothing",
+         cat("for each node: ",
+             way_to_fence(at.roles.hosts.empty() ? "NODE" : at.roles.hosts.front().name))});
+    found.shown =
+        "no fencing device is configured, and nothing starts without one: pcs stonith create ...";
+    if (has_sbd(properties)) {
+        found.cause =
+            cat("sbd runs, but the cluster does not wait for its watchdog (",
+                watchdog_wait_name(properties),
+                " is not set), and Pacemaker starts nothing");
+        found.next = "mmm_config apply, with \"watchdog\" in cluster.conf";
+    }
+}
+
+void check_fence_devices(Review& at)
+{
+    const auto fencing = at.view.status.stonith_enabled ? view_fencing(at.view) : ClusterFencing();
+    for (const auto& device : fencing.stopped) {
+        at.add(
+            {"cluster",
+             cat("the fencing device ", device, " does not run"),
+             cat("find the cause with crm_mon -1, then pcs resource cleanup ", device)});
+    }
+    for (const auto& host : fencing.failed) {
+        at.add({"cluster",
+                cat("the last attempt to fence ", host, " failed"),
+                cat("repair the fencing device, then pcs stonith history cleanup ", host),
+                {"not_fenced"}})
+            .host = host;
+    }
+}
+
+void check_passive(Review& at)
+{
+    if (at.view.status.maintenance_mode) {
+        at.add(
+            {"cluster",
+             "maintenance-mode=true: the cluster changes nothing, whatever happens",
+             "pcs property set maintenance-mode=false"});
+    } else if (at.roles.cause == set_passive_cause) {
+        at.add(
+            {"cluster",
+             "PASSIVE: the database and its roles are unmanaged, so the cluster does not start, "
+             "stop or move them",
+             "mmm_control set_active"});
+    } else {
+        for (const auto& name : at.roles.unmanaged) {
+            at.add(
+                {"cluster",
+                 cat(name,
+                     " is unmanaged (is-managed=false): the cluster does not start, stop or move "
+                     "it"),
+                 cat("pcs resource manage ", name)});
+        }
+    }
+}
+
+void check_disabled(Review& at)
+{
+    if (parse_boolean(value_of(at.view.configuration.properties, "stop-all-resources")) == true) {
+        at.add(
+            {"cluster",
+             "stop-all-resources=true: every resource is stopped",
+             "pcs property set stop-all-resources=false"});
+    }
+    const auto target = value_of(at.roles.definition.meta, "target-role");
+    if (contains({"stopped", "slave", "unpromoted"}, to_lower(target))) {
+        const auto* action = to_lower(target) == "stopped" ? "started" : "promoted";
+        at.add(
+            {"cluster",
+             cat("the database is configured not to be ", action, " (target-role=", target, ")"),
+             cat("pcs resource enable ", at.roles.database_clone)});
+    }
+}
+
+void check_blocked(Review& at)
+{
+    for (const auto& each : at.view.status.instances) {
+        if (each.blocked) {
+            const auto fact = cat("resource ", each.id, " is blocked on ", join(each.nodes, ", "));
+            at.add({"cluster",
+                    cat("the ",
+                        fact,
+                        ": an action failed, and the cluster is not allowed to retry it",
+                        at.why_failed(each.id)),
+                    cat("fix the cause, then pcs resource cleanup ", each.id)})
+                .shown = cat(fact, " and needs an operator");
+        }
+    }
+}
+
+void check_cib_settings(Review& at)
+{
+    for (const auto& advice : setting_advice(at.view.configuration)) {
+        at.add({"cluster", advice.reason, advice.command});
+    }
+}
+
+void check_alerts(Review& at)
+{
+    for (const auto& alert : at.view.configuration.alerts) {
+        if (const auto names = unselected_attributes(alert, at.roles.database); !names.empty()) {
+            at.add(
+                {"cluster",
+                 cat("the alert ", alert.id, " misses the events of ", join(names, ", ")),
+                 "mmm_config alerts"});
+        }
+    }
+}
+
+void check_versions(Review& at)
+{
+    if (const auto hosts = series_of_hosts(at.roles); are_mixed(hosts)) {
+        at.add(
+            {"cluster",
+             cat("the servers have different major versions: ",
+                 list_with_versions(hosts),
+                 "; among equally healthy masters, a failover prefers the one with the oldest "
+                 "version"),
+             "finish the upgrade: the slaves first, the writer last"});
+    }
+}
+
+void check_continue(Review& at)
+{
+    if (const auto& hosts = at.roles.without_replica.unconfirmed; !hosts.empty()) {
+        at.add(
+            {"cluster",
+             cat("without_replica=continue is not in force, so commits would wait for a replica: "
+                 "the setting is not confirmed by ",
+                 join(hosts, ", ")),
+             "start the server on each of those hosts, with GTIDs and this version of mmm-ha; if a "
+             "node has no database, list it in the parameter voters"});
+    }
+}
+
+} // namespace
+
+std::vector<Rule> cluster_rules()
+{
+    using enum Weight;
+    return {
+        {"cluster_unreadable", unknown, check_readable, "Pacemaker does not answer on this node"},
+        {"servers_not_queried", unknown, check_queries, "No account for the servers could be read"},
+        {"votes_unknown", unknown, check_votes_known, "Corosync does not tell its votes"},
+        {"no_quorum",
+         critical,
+         check_quorum,
+         "This part of the cluster has no quorum. Never force a promotion while the other hosts "
+         "may be running"},
+        {"not_fenced", warning, check_lost_nodes, "A lost node's fencing is running or has failed"},
+        {"vote_missing", warning, check_votes, "A voter or the quorum device is away"},
+        {"fencing_missing", warning, check_fencing_set_up, "Fencing is off, or lacks a device"},
+        {"fencing_faulty", warning, check_fence_devices, "A device is stopped or has failed"},
+        {"passive", warning, check_passive, "The cluster was told to change nothing"},
+        {"database_disabled", warning, check_disabled, "The cluster was told to have no writer"},
+        {"resource_blocked", warning, check_blocked, "A failed action waits for an operator"},
+        {"setting_missing", advice, check_cib_settings, "Pacemaker lacks a documented setting"},
+        {"alert_outdated", advice, check_alerts, "Some traps and hooks would never be sent"},
+        {"mixed_versions", advice, check_versions, "The servers have different major versions"},
+        {"continue_not_in_force", advice, check_continue, "A node has not confirmed `continue`"},
+    };
+}
+
+} // namespace mmm::model

@@ -1,0 +1,155 @@
+// SPDX-FileCopyrightText: mmm-ha contributors
+// SPDX-License-Identifier: GPL-2.0-or-later
+// Risks to the data: the hosts' own warnings, comparisons and backups.
+#include "lib/tools/model/findings/rule.h"
+
+#include <algorithm>
+
+namespace mmm::model {
+
+namespace {
+
+Finding& add_doubt(Review& at, const Host& host, const Doubt& doubt)
+{
+    const auto [cause, step] = cause_and_step(doubt);
+    return at.add({host.name, cause, step.empty() ? "mmm_control plan lose" : step});
+}
+
+/// Accounts and tables are replicated, so all hosts may warn of the same one.
+void add_shared_doubt(Review& at, const Host& host, const Doubt& doubt)
+{
+    const auto& all = at.roles.hosts;
+    const auto has_it = [&](const Host& each) {
+        return std::ranges::count(each.doubts, doubt) > 0;
+    };
+    const auto count = std::ranges::count_if(all, has_it);
+    if (count == 1 || count < std::ranges::count_if(all, &Host::running)) {
+        add_doubt(at, host, doubt);
+    } else if (std::ranges::find_if(all, has_it)->name == host.name) {
+        auto& found = add_doubt(at, host, doubt);
+        found.subject = "every host";
+        found.host.clear();
+    }
+}
+
+void check_gaps(Review& at, const Host& host)
+{
+    for (const auto& doubt : host.doubts) {
+        if (doubt.is_gap) {
+            add_doubt(at, host, doubt).shown = cat("host ", host.name, ": ", doubt.text);
+        }
+    }
+}
+
+void check_logins(Review& at, const Host& host)
+{
+    for (const auto& doubt : host.doubts) {
+        if (!doubt.failed_login_to.empty()) {
+            add_doubt(at, host, doubt);
+        }
+    }
+}
+
+template<bool OfExpiry>
+void check_risks(Review& at, const Host& host)
+{
+    for (const auto& doubt : host.doubts) {
+        if (!doubt.is_gap && doubt.failed_login_to.empty() && doubt.is_expiry == OfExpiry) {
+            add_shared_doubt(at, host, doubt);
+        }
+    }
+}
+
+void check_unchecked_tables(Review& at, const Host& host)
+{
+    const auto add = [&](const std::string& cause, bool compares_all) {
+        at.add({host.name, cause, cat("mmm_control compare", compares_all ? "" : " " + host.name)})
+            .shown = cat("host ", host.name, ": ", cause);
+    };
+    if (host.ring_write) {
+        add(describe_ring_write(*host.ring_write), true);
+    }
+    if (host.crash) {
+        add(describe_crash(*host.crash), host.promoted);
+    }
+}
+
+void check_comparison(Review& at, const Host& host)
+{
+    if (!host.comparison) {
+        return;
+    }
+    const auto& last = *host.comparison;
+    const auto when = at.local_time(last.at);
+    const auto compare = cat("mmm_control compare ", host.name);
+    if (last.result == DataResult::equal) {
+        at.inform(
+            {host.name,
+             cat("its data was equal to that of ",
+                 last.reference,
+                 " at the last comparison, ",
+                 when)});
+        return;
+    }
+    if (last.result == DataResult::incomplete) {
+        at.inform(
+            {host.name,
+             cat("the last comparison with ",
+                 last.reference,
+                 ", ",
+                 when,
+                 ", found no difference, but skipped some data"),
+             cat(compare, " lists the skipped data")});
+        return;
+    }
+    auto& found = at.add({host.name, describe_difference(last), "mmm_control compare"});
+    found.shown = cat("host ", host.name, ": ", found.cause);
+    if (last.has_reused_gtids && !host.promoted) {
+        found.next =
+            cat("mmm_clone ", host.name, "; if you have reloaded the host yourself: ", compare);
+        return;
+    }
+    found.cause += cat(" (compared ", when, ")");
+    if (!host.promoted) {
+        found.cause +=
+            host.mode == HostMode::master ? ", so it is the last choice for the writer" : "";
+        found.next =
+            cat(compare, " lists the rows; fix them and compare again, or mmm_clone ", host.name);
+    }
+}
+
+/// An old or missing record is no finding: another host or another tool may take the backups.
+void check_backups(Review& at)
+{
+    if (at.seen.backups.backed_up_at == 0) {
+        at.add(
+            {"backup",
+             "mmm_backup has never succeeded on this host",
+             "run mmm_backup again, and read its error"});
+    }
+}
+
+} // namespace
+
+std::vector<Rule> data_rules()
+{
+    using enum Weight;
+    return {
+        {"failover_unverifiable", warning, check_gaps, "A failover could not verify the data"},
+        {"login_fails", warning, check_logins, "A login that a failover needs does not work"},
+        {"expires_soon", advice, check_risks<true>, "A password or certificate expires in 14 days"},
+        {"risky_setting",
+         advice,
+         check_risks<false>,
+         "A setting or a table's engine could lose writes, or could not be checked. The finding "
+         "ends within a minute of the repair"},
+        {"data_unchecked",
+         advice,
+         check_unchecked_tables,
+         "A crash with MyISAM tables, or a write on a read-only master, may have changed rows"},
+        {"data_differs", warning, check_comparison, "The last comparison has found differences"},
+        {"backup_failing", advice, check_backups, "`mmm_backup` has only failed on this node"},
+    };
+}
+
+} // namespace mmm::model

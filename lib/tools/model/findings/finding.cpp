@@ -1,0 +1,232 @@
+// SPDX-FileCopyrightText: mmm-ha contributors
+// SPDX-License-Identifier: GPL-2.0-or-later
+#include "lib/tools/model/findings/finding.h"
+
+#include "lib/model/server/outside_source.h"
+#include "lib/tools/model/findings/rule.h"
+
+#include <algorithm>
+#include <array>
+
+namespace mmm::model {
+
+namespace {
+
+/// Where there are several databases, our commands must be told which one is meant.
+void name_database(std::string& step, const std::string& database)
+{
+    for (const std::string_view command :
+         {"mmm_control",
+          "mmm_clone",
+          "mmm_backup",
+          "mmm_site hand-back",
+          "mmm_site reopen",
+          "mmm_site fill"}) {
+        const auto option = cat(command == "mmm_control" ? " @" : " --database ", database);
+        for (auto at = step.find(command); at != std::string::npos;
+             at = step.find(command, at + command.size() + option.size())) {
+            step.insert(at + command.size(), option);
+        }
+    }
+}
+
+void run_rule(Review& at, const Rule& rule)
+{
+    at.rule = &rule;
+    at.host.clear();
+    if (rule.check.index() == 0) {
+        std::get<0>(rule.check)(at);
+        return;
+    }
+    for (const auto& host : at.roles.hosts) {
+        at.host = host.name;
+        std::get<1>(rule.check)(at, host);
+    }
+}
+
+/// The worst finding about writes, and then the one about a failover.
+std::string verdict_of(const std::vector<Finding>& findings)
+{
+    const Finding* worst = nullptr;
+    std::string failover;
+    for (const auto& each : findings) {
+        if (each.headline.empty()) {
+            continue;
+        }
+        if (each.code.starts_with("failover")) {
+            failover = cat(" ", each.headline);
+        } else if (worst == nullptr || each.weight > worst->weight) {
+            worst = &each;
+        }
+    }
+    return cat(worst == nullptr ? "" : worst->headline, failover);
+}
+
+} // namespace
+
+std::vector<Rule> all_rules()
+{
+    auto all = cluster_rules();
+    for (const auto& more : {host_rules(), data_rules(), writer_rules(), address_rules()}) {
+        all.insert(all.end(), more.begin(), more.end());
+    }
+    return all;
+}
+
+Assessment assess(const Observation& seen, LocalTime local_time)
+{
+    Review at{seen, local_time};
+    for (const auto& rule : all_rules()) {
+        run_rule(at, rule);
+        if (!seen.unread.empty()) {
+            break; // the first rule has said so
+        }
+    }
+    auto made = std::move(at.made);
+    made.verdict = verdict_of(made.findings);
+    std::ranges::stable_sort(made.findings, std::greater<>(), [](const Finding& each) {
+        return each.is_problem() ? std::pair{each.weight, true}
+                                 : std::pair{Weight::note, each.subject == "writer"};
+    });
+    for (auto& finding : made.findings) {
+        made.level = std::max(made.level, finding.level());
+        if (databases_in(seen.cluster.configuration).size() > 1) {
+            name_database(finding.next, seen.roles.database);
+        }
+    }
+    return made;
+}
+
+Assessment assess(const ClusterView& cluster, const MmmView& roles, LocalTime local_time)
+{
+    Observation seen;
+    seen.cluster = cluster;
+    seen.roles = roles;
+    return assess(seen, local_time);
+}
+
+std::vector<std::string> warnings_of_show(const ClusterView& cluster, const MmmView& roles)
+{
+    std::vector<std::string> lines;
+    for (const auto& each :
+         assess(cluster, roles, [](std::int64_t time) { return cat(time); }).findings) {
+        lines.push_back(each.shown);
+    }
+    for (const auto& host : roles.hosts) {
+        lines.push_back(
+            host.reachable ? "" : cat("agent on host ", host.name, " is not reachable"));
+    }
+    std::erase(lines, "");
+    return lines;
+}
+
+Finding& Review::add(Remark remark)
+{
+    const bool is_consequence = cause(remark.because, rule->weight) != nullptr;
+    if (is_consequence) {
+        remark.next.clear();
+    }
+    return made.findings.emplace_back(
+        Finding{std::move(remark), rule->code, rule->weight, host, is_consequence});
+}
+
+Finding& Review::inform(Remark remark)
+{
+    auto& added = add(std::move(remark));
+    added.weight = Weight::note;
+    return added;
+}
+
+const Finding* Review::cause(const std::vector<std::string>& names, Weight weight) const
+{
+    const auto found = std::ranges::find_if(made.findings, [&](const Finding& each) {
+        return each.weight != Weight::advice && each.weight >= std::max(weight, Weight::unknown) &&
+               (contains(names, each.subject) || contains(names, each.code));
+    });
+    return found == made.findings.end() ? nullptr : &*found;
+}
+
+std::string Review::writer_but(std::string_view trouble) const
+{
+    const bool has_one = std::ranges::count_if(roles.hosts, &Host::promoted) == 1;
+    return has_one ? cat(roles.writer(), " is the writer, but ", trouble, ".") : "";
+}
+
+bool Review::lacks_ticket() const
+{
+    const auto ticket = view.status.tickets.find(site_ticket(roles.database));
+    return ticket != view.status.tickets.end() && !ticket->second && roles.writer().empty();
+}
+
+std::string Review::why_failed(std::string_view resource, std::string_view node) const
+{
+    const FailedAction* last = nullptr;
+    for (const auto& failure : view.status.failures) {
+        if (failure.resource.substr(0, failure.resource.find(':')) == resource &&
+            (node.empty() || failure.node == node) &&
+            (last == nullptr || last->when < failure.when)) {
+            last = &failure;
+        }
+    }
+    return last == nullptr
+               ? ""
+               : cat(": ", last->task, " failed on ", last->node, ": ", told_reason(*last));
+}
+
+const HostFacts* Observation::server(std::string_view host) const
+{
+    const auto found = std::ranges::find(servers, host, &HostFacts::name);
+    return found == servers.end() ? nullptr : &*found;
+}
+
+std::string_view to_text(StatusLevel level)
+{
+    return std::array{"ok", "unknown", "warning", "critical"}.at(static_cast<std::size_t>(level));
+}
+
+StatusLevel level_of(Weight weight)
+{
+    using enum StatusLevel;
+    return std::array{ok, unknown, warning, warning, critical}.at(static_cast<std::size_t>(weight));
+}
+
+Json finding_json(const Finding& finding)
+{
+    return Json::object(
+        {{"subject", finding.subject},
+         {"cause", finding.cause},
+         {"next", Json::text_or_null(finding.next)},
+         {"is_problem", finding.is_problem()},
+         {"code", finding.weight == Weight::note ? Json() : Json(finding.code)},
+         {"level", to_text(finding.level())},
+         {"host", Json::text_or_null(finding.host)}});
+}
+
+std::vector<Finding> Assessment::problems() const
+{
+    return {findings.begin(), std::ranges::find_if_not(findings, &Finding::is_problem)};
+}
+
+std::map<std::pair<std::string, std::string>, std::vector<Finding>> Assessment::grouped() const
+{
+    decltype(grouped()) groups;
+    for (const auto& each : problems()) {
+        groups[{std::string(each.code), each.host}].push_back(each);
+    }
+    return groups;
+}
+
+std::vector<Finding> Assessment::about(std::string_view host) const
+{
+    auto wanted = findings;
+    std::erase_if(wanted, [&](const Finding& each) {
+        const bool is_own_line =
+            each.subject == each.host || (each.subject == "readers" && !each.host.empty());
+        // The line about the failover has told of its candidate.
+        return host.empty() ? each.code == "eligible" && each.host == failover_to
+                            : is_own_line && each.host != host;
+    });
+    return wanted;
+}
+
+} // namespace mmm::model

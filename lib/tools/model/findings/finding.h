@@ -1,0 +1,86 @@
+// SPDX-FileCopyrightText: mmm-ha contributors
+// SPDX-License-Identifier: GPL-2.0-or-later
+// Whether a cluster is well: one observation, and one list of findings. Every display only filters
+// and prints this list. Pure.
+#pragma once
+
+#include "lib/tools/model/control/remark.h"
+#include "lib/tools/model/findings/backup_times.h"
+#include "lib/tools/model/forecast/loss_forecast.h"
+
+#include <map>
+#include <optional>
+#include <string>
+#include <vector>
+
+namespace mmm::model {
+
+/// All that one node has seen at one moment.
+struct Observation : LossSituation {
+    std::int64_t taken_at = 0;               ///< seconds since the epoch
+    std::string unread;                      ///< why Pacemaker could not be read; empty if it was
+    std::optional<LossForecast> writer_loss; ///< if the scheduler was asked
+    BackupTimes backups;
+
+    /// Null if the host's server was not asked.
+    [[nodiscard]] const HostFacts* server(std::string_view host) const;
+};
+
+/// From good to bad.
+enum class StatusLevel {
+    ok,
+    unknown, ///< something that matters could not be checked
+    warning, ///< clients can write, and something needs an operator
+    critical ///< clients cannot write, or two hosts may take writes
+};
+
+std::string_view to_text(StatusLevel level);
+
+/// The levels, with two kinds of warning. Advice is about something that is not broken yet, so it
+/// does not mark its host, and is the cause of no other finding.
+enum class Weight { note, unknown, advice, warning, critical };
+
+StatusLevel level_of(Weight weight);
+
+struct Finding : Remark {
+    std::string_view code = {};
+    Weight weight = Weight::note;
+    std::string host = {};       ///< empty if the finding is about no single host
+    bool is_consequence = false; ///< of another finding, and so only information
+    std::string headline = {};   ///< its sentence in the verdict, if it has one
+    std::string shown = {};      ///< its warning in "mmm_control show", if it has one
+
+    [[nodiscard]] StatusLevel level() const
+    {
+        return level_of(is_consequence ? Weight::note : weight);
+    }
+
+    [[nodiscard]] bool is_problem() const { return level() != StatusLevel::ok; }
+};
+
+Json finding_json(const Finding& finding);
+
+struct Assessment {
+    std::vector<Finding> findings; ///< the worst first, plain information last
+    StatusLevel level = StatusLevel::ok;
+    std::string verdict;                 ///< "M1 is the writer. A failover to M2 would work now."
+    Outcome failover = Outcome::unknown; ///< if the writer were lost now
+    std::string failover_to;             ///< empty for nobody
+
+    [[nodiscard]] std::vector<Finding> problems() const;
+    /// The problems by code and host, which is how monitoring systems tell them apart.
+    [[nodiscard]] std::map<std::pair<std::string, std::string>, std::vector<Finding>>
+    grouped() const;
+    /// What "why" prints. With a host, the other hosts' own lines are left out.
+    [[nodiscard]] std::vector<Finding> about(std::string_view host) const;
+};
+
+Assessment assess(const Observation& seen, LocalTime local_time);
+
+/// By what Pacemaker knows alone.
+Assessment assess(const ClusterView& cluster, const MmmView& roles, LocalTime local_time);
+
+/// The findings that "show" mentions, and then MySQL-MMM's own line for each host that is away.
+std::vector<std::string> warnings_of_show(const ClusterView& cluster, const MmmView& roles);
+
+} // namespace mmm::model

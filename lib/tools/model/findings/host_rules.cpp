@@ -1,0 +1,290 @@
+// SPDX-FileCopyrightText: mmm-ha contributors
+// SPDX-License-Identifier: GPL-2.0-or-later
+// What is wrong with a host. A rule that finds an earlier problem of the host stays silent if that
+// problem explains its own.
+#include "lib/model/cluster/cluster_fencing.h"
+#include "lib/tools/model/control/restart_plan.h"
+#include "lib/tools/model/control/running_transfers.h"
+#include "lib/tools/model/findings/rule.h"
+
+#include <algorithm>
+
+namespace mmm::model {
+
+namespace {
+
+/// A transfer explains everything else that is wrong with its host.
+bool is_in_transfer(const Review& at, const Host& host)
+{
+    return contains(hosts_in_transfer(at.view.status), host.name);
+}
+
+bool is_unexplained(const Review& at, const Host& host)
+{
+    return !is_in_transfer(at, host) && at.cause({host.name}) == nullptr;
+}
+
+std::string state_with_reason(const Host& host)
+{
+    return cat(
+        "its state is ",
+        to_text(host.state),
+        host.reason.empty() ? "" : cat(" (", host.reason, ")"));
+}
+
+/// Empty unless this is the first thing that keeps the host from becoming the writer.
+std::optional<Remark> obstacle_of(const Review& at, const Host& host, Obstacle wanted)
+{
+    const auto prospect = judge_prospect(at.view, at.roles, host, at.local_time);
+    if (prospect.obstacle != wanted || host.promoted || is_in_transfer(at, host)) {
+        return std::nullopt;
+    }
+    return Remark{host.name, prospect.cause, prospect.next};
+}
+
+/// For an obstacle that is a problem whatever else is wrong.
+template<Obstacle Wanted>
+void always(Review& at, const Host& host)
+{
+    if (const auto found = obstacle_of(at, host, Wanted)) {
+        at.add(*found);
+    }
+}
+
+/// A standby promotes nobody, so it has none of these.
+template<Obstacle Wanted>
+void otherwise(Review& at, const Host& host)
+{
+    if (is_unexplained(at, host) && !at.lacks_ticket()) {
+        always<Wanted>(at, host);
+    }
+}
+
+void check_copying(Review& at, const Host& host)
+{
+    if (is_in_transfer(at, host)) {
+        const auto told = explain_transfer(at.view.status, *at.view.status.find_node(host.name));
+        if (told.next.empty()) {
+            at.inform(told);
+        } else {
+            at.add(told).shown = cat(host.name, " ", told.cause);
+        }
+    }
+}
+
+void check_restart(Review& at, const Host& host)
+{
+    if (is_half_way(restart_mark_of(at.view, at.roles, host.name))) {
+        at.add(
+            {host.name,
+             "its restart has begun and is not finished",
+             cat("if the restart command is no longer running, repeat it, or run mmm_control "
+                 "restart ",
+                 host.name)});
+    }
+}
+
+void check_membership(Review& at, const Host& host)
+{
+    if (auto found = obstacle_of(at, host, Obstacle::absent)) {
+        if (at.view.status.find_node(host.name)->unclean) {
+            found->because = {"not_fenced"};
+        }
+        at.add(*found);
+    }
+}
+
+void check_maintenance(Review& at, const Host& host)
+{
+    if (host.maintenance && !at.view.status.maintenance_mode) {
+        at.add({host.name,
+                "is in maintenance, so the cluster changes nothing on this host",
+                cat("pcs node unmaintenance ", host.name)})
+            .shown = cat("host ", host.name, " is in maintenance");
+    }
+}
+
+void check_running(Review& at, const Host& host)
+{
+    if (auto found = obstacle_of(at, host, Obstacle::stopped)) {
+        if (!starts_databases(at.view, at.roles)) {
+            found->because = {"no_quorum", "fencing_missing", "database_disabled"};
+        }
+        at.add(*found);
+    }
+}
+
+void check_agents_login(Review& at, const Host& host)
+{
+    if (host.kept_out) {
+        const auto* effect = "; the agent cannot make the server read-only for a switchover";
+        at.add({host.name, cat(host.reason, host.promoted ? effect : ""), way_in(host)}).shown =
+            cat("host ", host.name, " ", host.reason);
+    }
+}
+
+void check_quarantine(Review& at, const Host& host)
+{
+    if (host.why() == HostReason::quarantine && !is_in_transfer(at, host)) {
+        at.add({host.name, cat("is quarantined: ", host.reason), way_out_of_quarantine(host)});
+    }
+}
+
+/// MariaDB refuses sql_slave_skip_counter to a parallel applier as soon as there are two GTID
+/// domains, and each read-only host has a domain of its own.
+std::string way_to_replicate(const Review& at, const Host& host)
+{
+    const bool is_mysql = host.series && host.series->family == ServerFamily::mysql;
+    const auto* word = is_mysql && host.series->major >= 8 ? "REPLICA" : "SLAVE";
+    // A start can drop the relay log, which may be the only copy while the writer is down.
+    const auto* writer = at.seen.server(at.roles.writer());
+    if (writer == nullptr || !writer->facts) {
+        return cat("SHOW ", word, " STATUS on ", host.name, " names the cause");
+    }
+    if (host.why() != HostReason::failed_applier || !host.series) {
+        return cat(
+            "on ", host.name, ", unless a backup is running: SHOW ", word, " STATUS; START ", word);
+    }
+    return cat(
+        "mmm_clone ",
+        host.name,
+        ", or fix the rows; to skip the transaction instead, run on that host: ",
+        is_mysql ? "SET GLOBAL super_read_only=OFF; SET gtid_next='GTID OF THE ERROR'; BEGIN; "
+                   "COMMIT; SET gtid_next=AUTOMATIC; SET GLOBAL super_read_only=ON; START "
+                 : "STOP SLAVE; SET GLOBAL slave_parallel_mode=none, GLOBAL "
+                   "sql_slave_skip_counter=1; START SLAVE; and afterwards: STOP SLAVE; SET GLOBAL "
+                   "slave_parallel_mode=optimistic; START ",
+        word);
+}
+
+void check_replication(Review& at, const Host& host)
+{
+    const auto* server = at.seen.server(host.name);
+    const auto source = at.roles.standby_of();
+    if (const auto too_old = obstacle_of(at, host, Obstacle::version)) {
+        at.add(*too_old);
+    } else if (host.state == HostState::replication_fail && !is_in_transfer(at, host)) {
+        at.add({host.name, state_with_reason(host), way_to_replicate(at, host)});
+    } else if (host.state != HostState::online || host.promoted) {
+        return;
+    } else if (!source.empty() && host.source_lag) {
+        at.inform({host.name, cat("is ", lag_behind_source(host))});
+    } else if (!source.empty()) {
+        at.add(
+            {host.name,
+             cat("does not replicate from ",
+                 source,
+                 ": its replication is stopped, or the source is unreachable"),
+             way_to_replicate(at, host)});
+    } else if (
+        server != nullptr && server->facts && !at.roles.writer().empty() &&
+        !(server->facts->link && server->facts->link->running())) {
+        at.add({host.name, "replication is not running", way_to_replicate(at, host)});
+    }
+}
+
+void check_lag(Review& at, const Host& host)
+{
+    if (host.state == HostState::replication_delay && !is_in_transfer(at, host)) {
+        at.add(
+            {host.name,
+             state_with_reason(host),
+             cat("wait until it has caught up: mmm_control checks ", host.name)});
+    }
+}
+
+void check_online(Review& at, const Host& host)
+{
+    otherwise<Obstacle::set_aside>(at, host);
+    if (host.state != HostState::online && host.reachable && is_unexplained(at, host)) {
+        at.add({host.name, state_with_reason(host), cat("mmm_control checks ", host.name)});
+    }
+}
+
+void check_answer(Review& at, const Host& host)
+{
+    if (const auto* server = at.seen.server(host.name); server != nullptr && !server->facts) {
+        auto& found = at.add(
+            {host.name,
+             cat("the server could not be queried: ", server->error),
+             cat("mmm_control checks ", host.name),
+             host.kept_out || host.state != HostState::online ? std::vector{host.name}
+                                                              : std::vector<std::string>()});
+        found.headline = host.promoted ? at.writer_but("its server could not be queried") : "";
+    }
+}
+
+void check_eligible(Review& at, const Host& host)
+{
+    auto found = obstacle_of(at, host, Obstacle::none);
+    if (!found || at.lacks_ticket() || next_writer(at.view, at.roles).empty() ||
+        at.cause({"database_disabled"}) != nullptr) {
+        return;
+    }
+    const auto role = std::ranges::find_if(at.roles.roles, &ClusterRole::follows_promoted);
+    if (const auto writer = at.roles.writer(); !writer.empty()) {
+        found->cause +=
+            cat(", but ", writer, " is the writer and keeps the role while it is healthy");
+        if (role != at.roles.roles.end() && is_unexplained(at, host)) {
+            found->next =
+                cat("mmm_control move_role ", role->name, " ", host.name, " switches over");
+        }
+    }
+    at.add(*found);
+}
+
+void check_options(Review& at, const Host& host)
+{
+    if (const auto waiting = waiting_on(at.view, at.roles, host); !waiting.empty()) {
+        at.add(
+            {host.name,
+             describe(waiting),
+             waiting.is_unreadable ? "fix the option files, or the server will not start again"
+                                   : cat("mmm_control restart ", host.name)});
+    }
+}
+
+} // namespace
+
+std::vector<Rule> host_rules()
+{
+    using enum Weight;
+    return {
+        {"host_rebuilding",
+         warning,
+         check_copying,
+         "A clone is running, or has left the host down"},
+        {"restart_unfinished", warning, check_restart, "`mmm_control restart` has not finished"},
+        {"host_offline", warning, check_membership, "The node is not in the cluster"},
+        {"host_in_maintenance", warning, check_maintenance, "The cluster leaves the node alone"},
+        {"host_taken_out",
+         warning,
+         otherwise<Obstacle::taken_out>,
+         "`set_offline`, standby, MANUAL mode or a constraint keeps the host from its roles"},
+        {"server_down", warning, check_running, "The server does not run, or may not start again"},
+        {"promotion_refused",
+         warning,
+         always<Obstacle::refused>,
+         "The agent [refuses the promotion](operations.md#why-a-promotion-was-refused)"},
+        {"agent_locked_out",
+         warning,
+         check_agents_login,
+         "The server refuses the agent: the password is wrong, the account is expired or locked, "
+         "or the credentials file is missing. The writer is not moved from or to this host"},
+        {"host_busy", warning, always<Obstacle::busy>, "The server is still starting or applying"},
+        {"quarantined",
+         warning,
+         check_quarantine,
+         "The host has transactions that the writer lacks"},
+        {"replication_stopped", warning, check_replication, "A replication thread does not run"},
+        {"replication_lag", warning, check_lag, "The host is more than `max_backlog` behind"},
+        {"host_not_online", warning, check_online, "The host is recovering, flapping or waiting"},
+        {"not_promotable", warning, otherwise<Obstacle::score>, "A master has no promotion score"},
+        {"server_silent", warning, check_answer, "The server does not answer this node in time"},
+        {"restart_pending", advice, check_options, "A changed option needs a restart"},
+        {"eligible", note, check_eligible},
+        {"slave", note, otherwise<Obstacle::slave>},
+    };
+}
+
+} // namespace mmm::model

@@ -1,0 +1,425 @@
+// SPDX-FileCopyrightText: mmm-ha contributors
+// SPDX-License-Identifier: GPL-2.0-or-later
+// Whether clients can write, and whether they could after the loss of the writer.
+#include "lib/model/server/outside_source.h"
+#include "lib/tools/model/control/cut_over.h"
+#include "lib/tools/model/control/left_behind.h"
+#include "lib/tools/model/findings/rule.h"
+
+#include <algorithm>
+
+namespace mmm::model {
+
+namespace {
+
+/// The step that mends the first of these causes.
+std::string step_for(const Review& at, const std::vector<std::string>& causes)
+{
+    const auto* found = at.cause(causes);
+    return found == nullptr || found->next.empty() ? "crm_mon -1rf" : found->next;
+}
+
+std::vector<std::string> causes_of_no_promotion(const Review& at)
+{
+    std::vector<std::string> names{
+        "no_quorum", "not_fenced", "passive", "database_disabled", "one_copy"};
+    if (std::ranges::none_of(at.roles.hosts, &Host::running)) {
+        names.emplace_back("fencing_missing");
+    }
+    for (const auto& host : at.roles.hosts) {
+        if (host.mode == HostMode::master && !host.promoted) {
+            names.push_back(host.name);
+        }
+    }
+    return names;
+}
+
+std::string way_to_a_replica(const Review& at)
+{
+    const auto* found = at.cause(
+        {"host_offline", "host_taken_out", "server_down", "quarantined", "replication_stopped"});
+    return found == nullptr || found->next.empty()
+               ? "bring a replica back (mmm_control checks)"
+               : cat("bring ", found->host, " back (", found->next, ")");
+}
+
+void check_one_copy(Review& at, const Host& host)
+{
+    if (const auto& seen = at.roles.without_replica; seen.alone == host.name) {
+        const auto fact = describe_only_copy(host.name);
+        at.add({"writer",
+                cat(fact, " (since ", at.local_time(seen.alone_since), ")"),
+                host.promoted ? cat(way_to_a_replica(at),
+                                    "; this warning ends when the replica has caught up")
+                              : cat("bring ", host.name, " back")})
+            .shown = fact;
+    }
+}
+
+std::optional<Remark> unfinished_hand_back(const Review& at)
+{
+    if (host_handing_back(at.view.configuration, at.roles.database).empty()) {
+        return std::nullopt;
+    }
+    return Remark{
+        "writer",
+        "a hand-back has not finished (the return of the writes from this cluster to its source), "
+        "so both may be read-only",
+        "mmm_site hand-back"};
+}
+
+void check_standby(Review& at)
+{
+    const auto source = at.roles.standby_of();
+    if (source.empty()) {
+        return;
+    }
+    at.inform({"writer", cat("none, as it should be: the cluster is a standby of ", source)})
+        .headline = cat("This cluster is a read-only standby of ", source, ".");
+    if (const auto found = unfinished_hand_back(at)) {
+        at.add(*found);
+    } else if (std::ranges::none_of(at.roles.hosts, [](const Host& host) {
+                   return host.running && host.why() != HostReason::quarantine;
+               })) {
+        at.add({"cluster", "no host has usable data to copy to the others", "mmm_site fill"});
+    }
+}
+
+Remark why_no_writer(const Review& at)
+{
+    if (at.lacks_ticket()) {
+        return unfinished_hand_back(at).value_or(Remark{
+            "writer",
+            cat("no host is promoted, since the cluster does not have the ticket ",
+                site_ticket(at.roles.database),
+                " (a restart of all nodes loses it), and does not replicate from another site"),
+            "wait until the other site is reachable; if that site has not been promoted: mmm_site "
+            "reopen"});
+    }
+    for (const auto& each : at.view.status.instances) {
+        const bool rises = each.role == InstanceRole::promoting;
+        if (each.id == at.roles.database && (rises || each.role == InstanceRole::demoting)) {
+            const auto* action = rises ? " is being promoted now" : " is being demoted now";
+            return {
+                "writer",
+                cat("no host is promoted; ", join(each.nodes, ", "), action),
+                "wait a moment"};
+        }
+    }
+    const auto step = step_for(at, causes_of_no_promotion(at));
+    const auto next = next_writer(at.view, at.roles);
+    if (next.empty() || at.cause({"database_disabled"}) != nullptr) {
+        return {"writer", "no host is promoted, and no host can be promoted", step};
+    }
+    return {
+        "writer",
+        cat("no host is promoted yet; ", next, " can be promoted"),
+        cat("wait a moment; if nothing changes: ", step)};
+}
+
+void check_has_writer(Review& at)
+{
+    if (at.roles.writer().empty() && at.roles.standby_of().empty()) {
+        at.add(why_no_writer(at)).headline = "No host is the writer, so clients cannot write.";
+        at.made.failover = Outcome::stops;
+    }
+}
+
+void check_second_writer(Review& at, const Host& host)
+{
+    const auto* server = at.seen.server(host.name);
+    if (const auto first = at.roles.writer(); host.promoted && host.name != first) {
+        at.add({"writer",
+                cat(first,
+                    " and ",
+                    host.name,
+                    " are both promoted, but only one host may be the writer"),
+                "check pcs status at once; if both servers have read_only=OFF, stop the "
+                "applications until only one has"})
+            .headline = "More than one host is promoted.";
+    } else if (!host.promoted && server != nullptr && server->facts && !server->facts->read_only) {
+        at.add({host.name,
+                "the server is writable, but the host is not the writer",
+                cat("wait if a switchover is running; otherwise on ",
+                    host.name,
+                    ": SET GLOBAL read_only=ON")})
+            .headline = at.writer_but(cat(host.name, " is writable too"));
+    }
+}
+
+void check_writer_present(Review& at, const Host& host)
+{
+    if (host.promoted && !host.reachable) {
+        at.add({"writer",
+                cat(host.name, " is the writer, but is lost and its server may still be writable"),
+                step_for(at, {"not_fenced"})})
+            .headline = at.writer_but("has dropped out of the cluster");
+    }
+}
+
+std::string way_to_commit(const Review& at, const Host& host, CommitWait::Cause cause)
+{
+    if (cause == CommitWait::Cause::lock) {
+        return cat(
+            "end the backup or the session that holds the lock on ",
+            host.name,
+            " (SHOW PROCESSLIST, KILL)");
+    }
+    if (cause == CommitWait::Cause::unknown) {
+        return cat("check the disks and SHOW PROCESSLIST on ", host.name);
+    }
+    return way_to_a_replica(at) +
+           (at.roles.without_replica.continues()
+                ? cat("; the log of ",
+                      host.name,
+                      " says why the writer does not yet continue without a replica")
+                : cat(", or allow commits without a replica: pcs resource update ",
+                      at.roles.database,
+                      " durability=available"));
+}
+
+/// An older agent gives only the reason.
+void check_commits(Review& at, const Host& host)
+{
+    const auto& wait = host.commit_wait;
+    if (!wait && !(host.promoted && host.why() == HostReason::stuck_commits)) {
+        return;
+    }
+    const auto reason =
+        wait ? reason_text(HostReason::stuck_commits, describe(wait->cause)) : host.reason;
+    const auto since = wait ? cat("; they have waited since ", at.local_time(wait->since)) : "";
+    auto& found = at.add(
+        {"writer",
+         cat(host.name, ": ", reason, since),
+         way_to_commit(at, host, wait ? wait->cause : CommitWait::Cause::no_replica)});
+    found.headline = at.writer_but("its commits are blocked");
+    found.shown = cat("host ", host.name, ": ", reason);
+}
+
+void check_writable(Review& at, const Host& host)
+{
+    const auto* server = at.seen.server(host.name);
+    if (host.promoted && server != nullptr && server->facts && server->facts->read_only) {
+        at.add({host.name,
+                "the host is the writer, but its server is read-only",
+                "wait if a switchover is running; otherwise: crm_mon -1rf",
+                {"no_quorum"}})
+            .headline = at.writer_but("its server is read-only");
+    }
+}
+
+void check_writers_addresses(Review& at, const Host& host)
+{
+    for (const auto& role : at.roles.roles) {
+        for (const auto& each : role.addresses) {
+            if (!host.promoted || !role.follows_promoted || each.hosts == std::vector{host.name}) {
+                continue;
+            }
+            const auto& resource = each.is_resource ? each.address : role.name;
+            const auto what = each.is_resource
+                                  ? cat("its resource ", resource, " runs on ")
+                                  : cat("the address of the role ", resource, " is on ");
+            const auto where = each.hosts.empty() ? "no host" : join(each.hosts, ", ");
+            at.add({"writer",
+                    cat(host.name, " is promoted, and ", what, where, at.why_failed(resource)),
+                    cat("wait while it starts; if it has failed, fix the cause, then pcs resource "
+                        "cleanup ",
+                        resource),
+                    {"writer_lost"}})
+                .headline = at.writer_but(
+                contains(each.hosts, host.name) ? cat("shares ", each.address)
+                                                : cat("does not have ", each.address));
+            if (!each.is_resource) {
+                break; // one resource has all addresses of the role
+            }
+        }
+    }
+}
+
+void check_writers_report(Review& at, const Host& host)
+{
+    if (!host.promoted || at.cause({"writer_lost", "writer_address"}) != nullptr) {
+        return;
+    }
+    const auto role = std::ranges::find_if(at.roles.roles, &ClusterRole::follows_promoted);
+    at.inform({"writer",
+               role == at.roles.roles.end()
+                   ? cat(host.name, " is promoted; no writer role is tied to the promoted database")
+                   : cat(host.name, " is the writer and has the role ", role->name)})
+        .headline = cat(host.name, " is the writer.");
+    if (!host.reason.empty() && host.state == HostState::online && !host.kept_out &&
+        at.cause({"commits_wait"}) == nullptr) {
+        at.add(
+            {"writer", cat(host.name, ": ", host.reason), cat("mmm_control checks ", host.name)});
+    }
+}
+
+/// The scheduler takes it for granted that a promotion succeeds, and does not know what the hosts
+/// report. So a failover is promised only if the forecast and the reports agree.
+void check_failover(Review& at)
+{
+    const auto writer = at.roles.writer();
+    if (writer.empty()) {
+        return;
+    }
+    const auto& forecast = at.seen.writer_loss;
+    const auto next = next_writer(at.view, at.roles);
+    auto& made = at.made;
+    made.failover = forecast ? forecast->outcome : Outcome::unknown;
+    made.failover_to = forecast && forecast->is_scheduled ? forecast->writer : next;
+    const auto* host = at.roles.find_host(made.failover_to);
+    if (host == nullptr) {
+        made.failover = Outcome::stops;
+    } else if (next.empty() || !judge_prospect(at.view, at.roles, *host, at.local_time).possible) {
+        made.failover = std::max(made.failover, Outcome::unknown);
+    } else if (made.failover != Outcome::stops) {
+        const auto score =
+            cat("score ", *host->promotion_score, ", ", meaning_of_score(*host->promotion_score));
+        auto& found = at.add(
+            {"writer", cat(host->name, " would be promoted if ", writer, " were lost: ", score)});
+        found.headline = made.failover == Outcome::survives
+                             ? cat("A failover to ", host->name, " would work now.")
+                             : "";
+    }
+}
+
+void add_objections(Review& at, Outcome outcome, const std::string& headline)
+{
+    const auto writer = at.roles.writer();
+    if (writer.empty() || at.made.failover != outcome) {
+        return;
+    }
+    const auto forecast = at.seen.writer_loss.value_or(LossForecast());
+    auto causes = causes_of_no_promotion(at);
+    for (const auto& each : forecast.objections) {
+        // That Pacemaker would promote nobody is said once, below.
+        if (at.made.failover_to.empty() && contains(causes, each.subject) &&
+            at.cause(causes) != nullptr) {
+            continue;
+        }
+        const auto risks = outcome == Outcome::loses && forecast.at_risk
+                               ? cat(": ", join(*forecast.at_risk, "; "))
+                               : "";
+        at.add({"failover", cat(each.subject, ": ", each.cause, risks), each.next, each.because})
+            .headline = headline;
+    }
+    if (at.cause({std::string(at.rule->code)}, Weight::unknown) == nullptr) {
+        causes.emplace_back("servers_not_queried");
+        const auto* start =
+            outcome == Outcome::stops ? "no other host" : "it is not known whether another host";
+        at.add({"writer",
+                cat(start, " could take over if ", writer, " were lost"),
+                cat("mmm_control plan lose ", writer),
+                causes})
+            .headline = headline;
+    }
+}
+
+void check_failover_stops(Review& at)
+{
+    add_objections(
+        at, Outcome::stops, cat("If ", at.roles.writer(), " failed now, writes would stop."));
+}
+
+void check_failover_loses(Review& at)
+{
+    add_objections(
+        at,
+        Outcome::loses,
+        cat("A failover to ", at.made.failover_to, " could lose committed transactions."));
+}
+
+void check_failover_known(Review& at)
+{
+    add_objections(at, Outcome::unknown, "Whether a failover would work is unknown.");
+}
+
+void check_followers(Review& at, const Host& host)
+{
+    const auto* writer = at.roles.find_host(at.roles.writer());
+    const auto followers = sort_followers(series_of_hosts(at.roles), host.name);
+    const bool is_next =
+        writer != nullptr && host.name == at.made.failover_to && host.series != writer->series;
+    if ((host.promoted || is_next) && !followers.left_behind.empty()) {
+        at.add(
+            {"writer",
+             cat(list_with_versions({followers.writer}),
+                 is_next ? ", the failover candidate," : "",
+                 " is not a supported replication source for ",
+                 list_with_versions(followers.left_behind),
+                 followers.mixes_products() ? ": replication between MySQL and MariaDB"
+                                            : ": replication to an older version",
+                 " may stop at any transaction"),
+             cat("install the same version during mmm_control restart --pause ",
+                 followers.left_behind.front().name)});
+    }
+}
+
+/// What the configuration says of a role's place is not mentioned.
+void check_preferences(Review& at)
+{
+    for (const auto& each : at.view.configuration.locations) {
+        if (!at.roles.definition.is_named(each.resource) || !each.preferred ||
+            each.id.starts_with(preference_id(""))) {
+            continue;
+        }
+        const auto fact =
+            cat("the constraint ",
+                each.id,
+                " prefers ",
+                each.node.empty() ? "some hosts" : each.node,
+                each.limited ? " for a limited time" : "");
+        if (each.id.starts_with("cli-prefer-")) {
+            at.add(
+                {"writer",
+                 cat(fact, "; it comes from a move that is still running or was not cleaned up"),
+                 cat("pcs resource clear ", each.resource)});
+        } else if (!each.any_role) {
+            at.inform(
+                {"writer",
+                 fact,
+                 cat("pcs constraint delete ", each.id, " if you do not want this preference")});
+        }
+    }
+}
+
+} // namespace
+
+std::vector<Rule> writer_rules()
+{
+    using enum Weight;
+    return {
+        {"one_copy", warning, check_one_copy, "The last writer has commits that no replica has"},
+        {"standby_unusable",
+         warning,
+         check_standby,
+         "A standby has no data, or a hand-back stalls"},
+        {"no_writer", critical, check_has_writer, "No host is promoted"},
+        {"second_writer", critical, check_second_writer, "A second server is promoted or writable"},
+        {"writer_lost",
+         critical,
+         check_writer_present,
+         "The writer has dropped out of the cluster"},
+        {"commits_wait", critical, check_commits, "Commits wait for a replica, a lock or the disk"},
+        {"writer_read_only", critical, check_writable, "The writer's server refuses writes"},
+        {"writer_address", critical, check_writers_addresses, "The writer's address is misplaced"},
+        {"writer_trouble", warning, check_writers_report, "The writer reports another problem"},
+        {"failover", note, check_failover},
+        {"failover_stops",
+         warning,
+         check_failover_stops,
+         "Writes would not go on without the writer"},
+        {"failover_loses", warning, check_failover_loses, "A failover could lose committed writes"},
+        {"failover_unknown",
+         unknown,
+         check_failover_known,
+         "A failover's result cannot be foreseen"},
+        {"replica_too_old",
+         advice,
+         check_followers,
+         "A host cannot follow this or the next writer"},
+        {"move_not_cleared", advice, check_preferences, "A move has left its constraint behind"},
+    };
+}
+
+} // namespace mmm::model

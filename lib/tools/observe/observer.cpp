@@ -1,0 +1,141 @@
+// SPDX-FileCopyrightText: mmm-ha contributors
+// SPDX-License-Identifier: GPL-2.0-or-later
+#include "lib/tools/observe/observer.h"
+
+#include "lib/base/clock.h"
+#include "lib/base/replace_file.h"
+#include "lib/base/whole_file.h"
+#include "lib/cluster/read_cluster_view.h"
+#include "lib/model/stored/stored_state.h"
+#include "lib/tools/adapters/cib_tools.h"
+#include "lib/tools/adapters/corosync_tools.h"
+#include "lib/tools/adapters/scheduler.h"
+#include "lib/tools/model/control/running_transfers.h"
+
+#include <unistd.h>
+
+#include <cstdio>
+#include <cstdlib>
+#include <future>
+#include <thread>
+
+namespace mmm::monitoring {
+
+namespace {
+
+/// The forecast wants the writer read before its replicas, but a writer may hang.
+constexpr std::chrono::milliseconds writers_head_start{150};
+/// Rules with dates change the scheduler's answer without a change of the CIB.
+constexpr std::chrono::seconds schedule_lasts{300};
+
+/// A thread that was left behind may still be in the client library, so the exit handlers of the
+/// libraries must not run. The handler that is registered last runs first.
+void skip_exit_handlers()
+{
+    [[maybe_unused]] static const int registered = ::on_exit(
+        [](int code, void*) {
+            std::fflush(nullptr);
+            ::_exit(code);
+        },
+        nullptr);
+}
+
+/// Nobody joins the threads: the client library's time-outs are whole seconds. Each host is added
+/// to `seen`, so far without an answer.
+std::vector<std::future<model::HostFacts>>
+begin_queries(model::Observation& seen, const AskServer& ask, Deadline deadline)
+{
+    std::vector<std::future<model::HostFacts>> answers;
+    auto hosts = seen.roles.hosts;
+    std::stable_partition(hosts.begin(), hosts.end(), std::mem_fn(&model::Host::promoted));
+    for (const auto& host : hosts) {
+        if (!host.running || !host.reachable || !seen.not_asked.empty()) {
+            continue;
+        }
+        auto& blank = seen.servers.emplace_back();
+        blank.name = host.name;
+        blank.address = host.address;
+        blank.is_master = host.mode == model::HostMode::master;
+        std::packaged_task<model::HostFacts()> task([=] { return ask(blank, deadline); });
+        answers.push_back(task.get_future());
+        std::thread(std::move(task)).detach();
+        if (host.promoted) {
+            answers.back().wait_for(writers_head_start);
+        }
+    }
+    return answers;
+}
+
+} // namespace
+
+Result<model::ClusterStatus>
+read_status_with_transfers(const cluster::PacemakerTools& tools, Deadline deadline)
+{
+    auto status = cluster::read_cluster_status(tools, deadline);
+    RETURN_IF_ERROR(status);
+    for (const auto& host : model::hosts_in_transfer(*status)) {
+        const auto name = model::attribute_name("transfer", host);
+        std::ranges::find(status->nodes, host, &model::ClusterNode::name)->attributes[name] =
+            tools.read_node_attribute(name, host, deadline).value_or("");
+    }
+    return status;
+}
+
+void Observer::complete(
+    model::Observation& seen,
+    const AskServer& ask,
+    std::chrono::milliseconds patience,
+    Deadline deadline)
+{
+    const auto answer_by = Deadline::after(patience);
+    auto answers = begin_queries(seen, ask, answer_by);
+    seen.votes = read_votes(deadline);
+    const std::vector lost{seen.roles.writer()};
+    // A site may do without the monitoring account, and shall not pay for an answer that needs it.
+    const bool foresees = !lost.front().empty() && (seen.not_asked.empty() || !seen.is_by_monitor);
+    const auto scheduled =
+        foresees ? schedule(model::question_of_loss(seen, lost), deadline) : model::Schedule();
+    for (std::size_t i = 0; i < answers.size(); ++i) {
+        if (answers[i].wait_for(answer_by.remaining()) == std::future_status::ready) {
+            seen.servers[i] = answers[i].get();
+        } else {
+            skip_exit_handlers();
+            seen.servers[i].error = cat("no answer within ", patience.count(), " ms");
+        }
+    }
+    if (foresees) {
+        seen.writer_loss = model::forecast_loss(seen, lost, scheduled, local_time_and_zone);
+    }
+}
+
+Result<model::Votes> Observer::read_votes(Deadline deadline)
+{
+    cib_ = cluster::CibTools(tools_).read(deadline);
+    return cib_ ? cluster::read_votes(tools_, *cib_, deadline) : cib_.error();
+}
+
+Result<model::Schedule> Observer::schedule(const model::LossQuestion& question, Deadline deadline)
+{
+    RETURN_IF_ERROR(cib_);
+    const auto key =
+        cat(join(question.failing, ","), question.quorate ? " quorate " : " inquorate ");
+    // The first tag of a CIB has its version, which each change raises.
+    const auto asked = cat(
+        cib_->substr(0, cib_->find('>')), " ", key, wall_clock() / schedule_lasts.count(), "\n");
+    auto& memo = memos_[key];
+    if (memo.empty() && !memo_file_.empty()) {
+        memo = read_whole_file(memo_file_);
+    }
+    if (!memo.starts_with(asked)) {
+        const auto xml = cluster::simulate_loss(tools_, *cib_, question, deadline);
+        RETURN_IF_ERROR(xml);
+        memo = asked + *xml;
+        if (!memo_file_.empty()) { // without the file the next run only takes longer
+            static_cast<void>(
+                replace_file(memo_file_, memo, readable_by_all, Lasting::until_reboot));
+        }
+    }
+    return cluster::parse_schedule(std::string_view(memo).substr(asked.size()));
+}
+
+} // namespace mmm::monitoring

@@ -1,0 +1,45 @@
+// SPDX-FileCopyrightText: mmm-ha contributors
+// SPDX-License-Identifier: GPL-2.0-or-later
+// Makes snapshots for the monitoring programs, which ask the servers with the monitoring account.
+#pragma once
+
+#include "lib/tools/model/monitoring/cluster_snapshot.h"
+#include "lib/tools/observe/observer.h"
+
+#include <chrono>
+#include <map>
+#include <string>
+
+namespace mmm::monitoring {
+
+/// A snapshot takes at most 3.5 s, however the cluster and the servers are. MMM_PACEMAKER_TOOLS,
+/// MMM_HISTORY_DIRECTORY and MMM_MONITOR_FILE in the environment give other paths.
+class SnapshotReader {
+public:
+    /// `resource` is the database or its clone; empty for the only one. `memo_file`: see Observer.
+    SnapshotReader(std::string resource, std::chrono::seconds max_age, std::string memo_file = {});
+
+    /// The last snapshot, or a new one if that is older than max_age. Failures are part of the
+    /// snapshot, and are logged when they change.
+    const model::ClusterSnapshot& get();
+
+    [[nodiscard]] const Observer& observer() const { return observer_; }
+
+    /// Changes with each new snapshot.
+    [[nodiscard]] unsigned generation() const { return generation_; }
+
+private:
+    Result<> observe(model::Observation& seen);
+    void tell_once(const std::string& about, const std::string& what);
+
+    std::string resource_;
+    std::chrono::seconds max_age_;
+    std::string tools_;
+    Observer observer_;
+    model::ClusterSnapshot snapshot_;
+    Deadline fresh_until_ = Deadline::after({});
+    unsigned generation_ = 0;
+    std::map<std::string, std::string> told_;
+};
+
+} // namespace mmm::monitoring

@@ -1,0 +1,256 @@
+// SPDX-FileCopyrightText: mmm-ha contributors
+// SPDX-License-Identifier: GPL-2.0-or-later
+// Findings agree with each other and with the verdict, whatever is wrong at the same time.
+#include "lib/tools/model/findings/rule.h"
+#include "tests/unit/tools/model/findings/observed.h"
+#include "tests/unit/tools/model/forecast/a_loss_situation.h"
+
+#include <gmock/gmock.h>
+#include <gtest/gtest.h>
+
+#include <functional>
+#include <random>
+#include <set>
+
+namespace mmm::model {
+
+namespace {
+
+using testing::HasSubstr;
+using testing::IsEmpty;
+
+struct Trouble {
+    std::string_view code; ///< of its one finding when it strikes M2 of a healthy cluster
+    std::function<void(ALossSituation&, const std::string& host)> strike;
+};
+
+auto reports(const NameValues& values)
+{
+    return [=](ALossSituation& at, const std::string& host) {
+        for (const auto& [name, value] : values) {
+            at.cluster.node(host).attributes[cat(name == "master" ? "" : "mmm-", name, "-mysql")] =
+                value;
+        }
+    };
+}
+
+auto answers(void (*change)(std::optional<ServerFacts>&))
+{
+    return [=](ALossSituation& at, const std::string& host) {
+        if (auto& facts = at.server(host).facts) {
+            change(facts);
+        }
+    };
+}
+
+std::vector<Trouble> troubles()
+{
+    const std::string never = "-1000000";
+    HostProgress progress;
+    progress.since = 100;
+    return {
+        {"replication_stopped",
+         reports(
+             {{"state", "REPLICATION_FAIL"}, {"reason", "applier error 1062"}, {"master", never}})},
+        {"replication_lag", reports({{"state", "REPLICATION_DELAY"}, {"master", "100"}})},
+        {"quarantined",
+         reports({{"state", "AWAITING_RECOVERY"}, {"reason", "has 0-2-7"}, {"master", never}})},
+        {"host_not_online",
+         reports({{"state", "AWAITING_RECOVERY"}, {"reason", "waits for time"}})},
+        {"promotion_refused", reports({{"refusal", "too old"}, {"master", never}})},
+        {"agent_locked_out",
+         reports(
+             {{"checks", "mysql=0,1,ERROR"},
+              {"reason", "waits for access to its server: denied"}})},
+        {"host_busy", reports({{"progress", progress.to_text()}})},
+        {"not_promotable", reports({{"master", never}})},
+        {"risky_setting", reports({{"doubts", "risk=MyISAM"}})},
+        {"restart_pending", reports({{"settings", "max_connections"}})},
+        {"", reports({{"waiting", "since=1;cause=lock"}})},
+        {"server_silent", answers([](auto& facts) { facts.reset(); })},
+        {"second_writer", answers([](auto& facts) { facts->read_only = !facts->read_only; })},
+        {"host_offline", [](auto& at, auto& host) { at.cluster.node(host).online = false; }},
+        {"not_fenced", [](auto& at, auto& host) { at.cluster.node(host).unclean = true; }},
+        {"host_in_maintenance",
+         [](auto& at, auto& host) { at.cluster.node(host).maintenance = true; }},
+        {"host_taken_out", [](auto& at, auto& host) { at.cluster.ordered(host, "offline"); }},
+        {"server_down",
+         [](auto& at, auto& host) {
+             at.cluster.database(host).failed = true;
+             at.cluster.database(host).role = InstanceRole::starting;
+         }},
+        {"passive", [](auto& at, auto&) { at.cluster.managed(false); }},
+        {"one_copy", [](auto& at, auto&) { at.term.alone_since = 1; }},
+        {"vote_missing",
+         [](auto& at, auto&) {
+             at.votes.device = 1;
+             at.votes.needed = 3;
+         }},
+        {"fencing_missing",
+         [](auto& at, auto&) { at.cluster.view.status.stonith_enabled = false; }},
+        {"no_quorum", [](auto& at, auto&) { at.cluster.view.status.quorate = false; }},
+        {"writer_address", [](auto& at, auto&) { at.cluster.instance("writer").nodes.clear(); }},
+    };
+}
+
+/// `successor` is the scheduler's answer, which need not fit the hosts' reports.
+Observation observe(const ALossSituation& at, const std::string& successor)
+{
+    Observation seen;
+    static_cast<LossSituation&>(seen) = at.now();
+    std::erase_if(seen.servers, [&](const HostFacts& each) {
+        return !seen.roles.find_host(each.name)->running ||
+               !seen.roles.find_host(each.name)->reachable;
+    });
+    if (seen.roles.writer() == "M1") {
+        seen.writer_loss = forecast_loss(
+            seen, {"M1"}, ALossSituation().scheduled({"M1"}, successor), time_as_number);
+    }
+    return seen;
+}
+
+std::string all_text(const Assessment& judged)
+{
+    auto text = judged.verdict;
+    for (const auto& each : judged.findings) {
+        text += cat("\n", to_text(each.level()), " ", each.code, " ", to_text(each));
+    }
+    return text;
+}
+
+/// By the words that an operator reads, so that this does not repeat the rules' own conditions.
+std::vector<std::string> contradictions(const Assessment& judged)
+{
+    const std::vector<std::pair<std::string, std::vector<std::string>>> opposites{
+        {"would work now",
+         {"could take over",
+          "failover: ",
+          "no quorum",
+          "PASSIVE",
+          "only one copy",
+          "M2: is quarantined",
+          "M2: cannot be promoted",
+          "M2: must not"}},
+        {"M2 would be promoted",
+         {"no other host",
+          "writes would stop",
+          "M2: is not in the cluster",
+          "M2: was set offline",
+          "M2: its promotion is refused",
+          "M2: its server does not run"}},
+        {"M1 is the writer.", {"\ncritical", "no host is promoted"}},
+        {"No host is the writer", {"is the writer and", "would be promoted", "A failover"}},
+        {"M2: may be promoted", {"no host can be promoted", "M2: must not", "M2: is quarantined"}},
+        {"every host has a reader", {"has no address"}}};
+    const auto text = all_text(judged);
+    std::vector<std::string> found;
+    for (const auto& [claim, denials] : opposites) {
+        for (const auto& denial : denials) {
+            if (text.find(claim) != std::string::npos && text.find(denial) != std::string::npos) {
+                found.push_back(cat(claim, " / ", denial));
+            }
+        }
+    }
+    return found;
+}
+
+std::vector<std::string> faults_of(const Assessment& judged)
+{
+    auto found = contradictions(judged);
+    const auto need = [&](bool holds, const std::string& what) {
+        if (!holds) {
+            found.push_back(what);
+        }
+    };
+    const auto rules = all_rules();
+    std::set<std::string> said;
+    for (const auto& each : judged.findings) {
+        need(said.insert(each.subject + each.cause).second, cat(each.code, " is said once"));
+        need(level_of(each.weight) <= judged.level, cat(each.code, " counts for the verdict"));
+        need(!each.is_problem() || !each.next.empty(), cat(each.code, " has a next step"));
+        for (const auto& name : each.because) {
+            need(
+                contains({"M1", "M2", "slave1"}, name) ||
+                    std::ranges::count(rules, name, &Rule::code) == 1,
+                cat(name, " is a host or a code"));
+        }
+    }
+    need(judged.level == judged.findings.front().level(), "the verdict is the worst finding");
+    need(
+        judged.level != StatusLevel::ok ||
+            judged.verdict == "M1 is the writer. A failover to M2 would work now.",
+        "OK means that all works");
+    need(
+        judged.verdict.starts_with("M1 is") || judged.verdict.starts_with("No host"),
+        "the verdict begins with the writer");
+    return found;
+}
+
+TEST(Findings, NeverContradictEachOtherOrTheVerdictOrDependOnTheClock)
+{
+    const auto all = troubles();
+    const std::vector<std::string> hosts{"M1", "M2", "slave1"};
+    for (unsigned seed = 0; seed < 1000; ++seed) {
+        std::mt19937 random(seed);
+        ALossSituation at;
+        for (auto count = random() % 5; count > 0; --count) {
+            const auto& trouble = all[random() % all.size()];
+            trouble.strike(at, hosts[random() % hosts.size()]);
+        }
+        auto seen = observe(at, random() % 4 == 0 ? "" : "M2");
+        const auto judged = assess(seen, time_as_number);
+        ASSERT_THAT(faults_of(judged), IsEmpty()) << "seed " << seed << "\n" << all_text(judged);
+        seen.taken_at += 1000000;
+        ASSERT_EQ(all_text(assess(seen, time_as_number)), all_text(judged));
+    }
+}
+
+TEST(OneCause, IsOneFinding)
+{
+    for (const auto& trouble : troubles()) {
+        ALossSituation at;
+        trouble.strike(at, "M2");
+        const auto judged =
+            assess(observe(at, next_writer(at.now().cluster, at.now().roles)), time_as_number);
+        std::vector<std::string_view> codes;
+        for (const auto& each : judged.problems()) {
+            codes.push_back(each.code);
+        }
+        EXPECT_EQ(join(codes, " "), trouble.code) << all_text(judged);
+    }
+}
+
+TEST(OneCause, ThatAllHostsReportIsOneFinding)
+{
+    ALossSituation at;
+    for (const auto* host : {"M1", "M2", "slave1"}) {
+        reports({{"doubts", encode_doubts({{"a table (x; y) is MyISAM; ALTER; soon"}})}})(at, host);
+    }
+    const auto problems = assess(observe(at, "M2"), time_as_number).problems();
+    ASSERT_EQ(problems.size(), 1U);
+    EXPECT_EQ(to_text(problems.front()), "every host: a table (x; y) is MyISAM. Next: ALTER; soon");
+}
+
+TEST(ANextStep, NamesTheDatabaseWhereThereAreSeveral)
+{
+    ALossSituation at;
+    at.cluster.ordered("M2", "offline").define("shop", "shop-clone", "ocf:mmm:mysql", {});
+    const auto& view = at.cluster.view;
+    EXPECT_THAT(
+        all_text(assess(view, *view_roles(view, "mysql"), time_as_number)),
+        HasSubstr("Next: mmm_control @mysql set_online M2"));
+}
+
+TEST(ANextStep, StartsNoReplicaWhileTheWriterIsDown)
+{
+    ALossSituation at;
+    at.cluster.says("slave1", "REPLICATION_FAIL");
+    const auto text = [&] { return all_text(assess(observe(at, "M2"), time_as_number)); };
+    EXPECT_THAT(text(), HasSubstr("START SLAVE"));
+    at.server("M1").facts.reset();
+    EXPECT_THAT(text(), testing::Not(HasSubstr("START")));
+}
+
+} // namespace
+
+} // namespace mmm::model

@@ -1,0 +1,80 @@
+// SPDX-FileCopyrightText: mmm-ha contributors
+// SPDX-License-Identifier: GPL-2.0-or-later
+// The tables that the manual takes from the code. With MMM_WRITE_TABLES=1 the tests rewrite them.
+#include "lib/base/surroundings.h"
+#include "lib/base/whole_file.h"
+#include "lib/model/stored/stored_state.h"
+#include "lib/tools/model/findings/rule.h"
+
+#include <gtest/gtest.h>
+
+#include <fstream>
+
+namespace mmm::model {
+
+namespace {
+
+/// The text stands between two marks of a file.
+void expect_in(
+    const std::string& file,
+    const std::string& begin,
+    const std::string& end,
+    const std::string& text)
+{
+    const auto path = cat(MMM_SOURCES, "/", file);
+    auto whole = read_whole_file(path);
+    ASSERT_NE(whole.find(begin), std::string::npos) << path;
+    const auto from = whole.find(begin) + begin.size();
+    const auto size = whole.find(end, from) - from;
+    if (environment_value("MMM_WRITE_TABLES") == "1") {
+        std::ofstream(path) << whole.replace(from, size, text);
+    } else {
+        EXPECT_EQ(whole.substr(from, size), text);
+    }
+}
+
+TEST(TheManual, ListsEachFinding)
+{
+    std::string rows;
+    for (const auto level : {StatusLevel::critical, StatusLevel::warning, StatusLevel::unknown}) {
+        for (const auto& rule : all_rules()) {
+            if (level_of(rule.weight) == level) {
+                rows += cat("| `", rule.code, "` | ", to_text(level), " | ", rule.meaning, " |\n");
+            }
+        }
+    }
+    expect_in("docs/findings.md", "| code | level | meaning |\n|---|---|---|\n", "<!-- end", rows);
+}
+
+TEST(TheManual, ListsAllStoredState)
+{
+    constexpr std::array kinds{"transient", "private", "permanent", "lasting", "runtime", "other"};
+    std::string rows;
+    for (const auto& each : stored::table) {
+        rows += cat(
+            "| `", whole_name(each, "R"), "` | ", kinds.at(each.kind), " | ", each.meaning, " |\n");
+    }
+    expect_in(
+        "docs/architecture.md", "| name | kind | meaning |\n|---|---|---|\n", "<!-- end", rows);
+}
+
+TEST(TheInstalledAlert, SelectsWhatTheTableOfStateSays)
+{
+    std::string lines;
+    for (const auto& each : stored::table) {
+        if (each.use == stored::alerts) {
+            lines +=
+                cat("      <attribute id=\"mmm-alert-",
+                    each.name,
+                    "\" name=\"",
+                    whole_name(each, "mysql"),
+                    "\"/>\n");
+        }
+    }
+    expect_in(
+        "snmp/alert/mmm_alert.xml", "<select_attributes>\n", "    </select_attributes>", lines);
+}
+
+} // namespace
+
+} // namespace mmm::model
