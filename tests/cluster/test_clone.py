@@ -14,6 +14,14 @@ class MariaDB1011(Clones):
     def test_rebuilds_a_host_under_writes(self):
         self.rebuild_under_writes()
 
+    def test_keeps_mmm_restore_away_from_the_host(self):
+        self.run_on("M1", "pcs", "resource", "create", "a-clone", "ocf:mmm:transfer", "database=mysql", "to=slave1", "--disabled", "--force")
+        try:
+            with self.assertRaisesRegex(LabError, "the data of this host is being replaced"):
+                self.run_on("slave1", "mmm_restore", "--remove-old")
+        finally:
+            self.run_on("M1", "pcs", "resource", "delete", "a-clone", "--force")
+
     def test_takes_no_data_that_somebody_has_changed_by_hand(self):
         self.rebuild_a_master_from_a_slave()
         _, spared = self.masters()

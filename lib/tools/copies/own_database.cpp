@@ -32,7 +32,7 @@ bool gets_transfer(
     const std::string& host)
 {
     return std::ranges::any_of(configuration.resources, [&](const auto& resource) {
-        return resource.agent == "transfer" &&
+        return resource.agent == "ocf:mmm:transfer" &&
                model::value_of(resource.parameters, "database") == database &&
                (model::value_of(resource.parameters, "to") == host ||
                 model::value_of(resource.parameters, "work") == "restore");
