@@ -22,7 +22,7 @@ and restarts it when it is gone. It uses the parameters of the resource, which *
   reason.
 - The server does not answer within *check_timeout*: the same happens. *mmm_mond* pings the server four times per
   *check_period*, over a persistent connection of the agent's account. "Too many connections", a refused password, and a server
-  that starts or shuts down are not failures.
+  that starts, shuts down or is busy are not failures.
 - The writer's disk has less than 1 MiB left: *mmm_mond* queries the binary log instead, with the same time-out. A server that
   waits for disk space answers pings, but commits nothing.
 
@@ -39,6 +39,9 @@ unmanaged resource, or to lost quorum with _no-quorum-policy_ ignore or freeze.
 With _durability_ lossless it guards a MariaDB writer, which confirms a waiting commit when its session is killed. It records such
 a commit in the cluster, so that no other host is promoted without it. While commits wait and the cluster does not answer, it holds
 the clients back with the *nft*(8) table _mmm\_hold\_PORT_.
+
+It measures what a client gets: whether the writer accepts new connections, whether writes wait or fail, whether InnoDB reports
+damage, and how old a replica's data is. *mmm_control status* shows the findings.
 
 It starts *mmm_broker*, which stays connected to Pacemaker's daemons and answers the agents' questions about node
 attributes. Without *mmm_broker* the agents run Pacemaker's tools.

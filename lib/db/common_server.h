@@ -38,6 +38,11 @@ public:
         return db::read_stalled_writes(connection_);
     }
 
+    Result<model::ClientLook> read_client_look() override
+    {
+        return db::read_client_look(connection_);
+    }
+
     Result<std::vector<std::string>> read_log_readers() override
     {
         return db::read_log_readers(connection_);

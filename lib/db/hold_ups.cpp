@@ -2,8 +2,10 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "lib/db/hold_ups.h"
 
+#include "lib/base/cat.h"
 #include "lib/base/text.h"
 #include "lib/db/sessions.h"
+#include "map"
 
 #include <algorithm>
 #include <chrono>
@@ -80,6 +82,38 @@ bool is_committing(const std::string& state)
            words == "waiting for handler commit" || words.starts_with("waiting for disk space");
 }
 
+/// "app@10.0.0.5". The cluster's XML takes no broken character, and a semicolon ends a warning's
+/// cause.
+std::string client_in(const Rows& sessions, std::size_t row)
+{
+    const auto& host = sessions.text(row, "Host");
+    auto name = cat(sessions.text(row, "User"), "@", host.substr(0, host.rfind(':')));
+    std::ranges::replace_if(
+        name, [](char c) { return c < ' ' || c > '~' || c == ';'; }, '?');
+    return name;
+}
+
+/// `transactions` begin with the oldest.
+std::string
+likely_holder(const model::LockWait& wait, const Rows& sessions, const Rows& transactions)
+{
+    for (std::size_t i = 0; i < transactions.size(); ++i) {
+        if (seconds_in(transactions.text(i, "age")) + std::chrono::seconds(1) < wait.time ||
+            !transactions.text(i, "waited").empty() ||
+            (wait.is_for_row && transactions.text(i, "locks") == "0")) {
+            continue;
+        }
+        const auto row = row_with(sessions, "Id", transactions.text(i, "session"));
+        if (!row) {
+            return "no session (XA RECOVER lists it, unless it is being rolled back)";
+        }
+        if (lock_in(sessions.text(*row, "State")) == Lock::none) {
+            return cat("session ", sessions.text(*row, "Id"), " of ", client_in(sessions, *row));
+        }
+    }
+    return {};
+}
+
 } // namespace
 
 model::ApplierHoldUp hold_up_in(const Rows& sessions, const Rows& transactions, std::uint64_t own)
@@ -136,6 +170,72 @@ Result<model::StalledWrites> read_stalled_writes(Connection& connection)
         return std::move(sessions).error().during("checking whether writes are blocked");
     }
     return stalled_writes_in(*sessions);
+}
+
+void add_sessions(model::ClientLook& look, const Rows& sessions, const Rows& transactions)
+{
+    std::map<std::string, std::size_t> counts;
+    for (std::size_t row = 0; row < sessions.size(); ++row) {
+        if (lock_in(sessions.text(row, "State")) == Lock::table &&
+            is_client_session(sessions, row)) {
+            look.wait.time = std::max(look.wait.time, seconds_in(sessions.text(row, "Time")));
+        }
+        if (look.is_nearly_full() && is_client_session(sessions, row)) {
+            ++counts[client_in(sessions, row)];
+        }
+    }
+    const auto most =
+        std::ranges::max_element(counts, {}, [](const auto& each) { return each.second; });
+    look.most_connected = most == counts.end() ? "" : most->first;
+    for (std::size_t row = 0; row < transactions.size(); ++row) {
+        look.has_uncommitted_changes |= transactions.text(row, "changes") != "0";
+        if (const auto waited = seconds_in(transactions.text(row, "waited"));
+            waited > look.wait.time) {
+            look.wait = {waited, true};
+        }
+    }
+    if (look.wait.time.count() > 0) {
+        look.wait.holder = likely_holder(look.wait, sessions, transactions);
+    }
+}
+
+Result<model::ClientLook> read_client_look(Connection& connection)
+{
+    const auto variables =
+        connection.query("SELECT @@global.max_connections AS most, @@global.read_only AS closed");
+    RETURN_IF_ERROR(variables);
+    const auto& closed = variables->text(0, "closed");
+    const bool is_writer = closed == "0" || closed == "OFF";
+    // GLOBAL makes the server add up all sessions, which only the writer's counters need.
+    const auto status = connection.query(cat(
+        "SHOW ",
+        is_writer ? "GLOBAL " : "",
+        "STATUS WHERE Variable_name IN ('Threads_connected', 'Connection_errors_max_connections', "
+        "'Com_insert', 'Binlog_cache_use', 'Binlog_stmt_cache_use')"));
+    RETURN_IF_ERROR(status);
+    const auto counter = [&](const std::string& name) {
+        const auto row = row_with(*status, "Variable_name", name).value_or(status->size());
+        return parse_number<std::uint64_t>(status->text(row, "Value")).value_or(0);
+    };
+    model::ClientLook look{
+        .is_writer = is_writer,
+        .connected = std::max<std::uint64_t>(counter("Threads_connected"), 1) - 1,
+        .limit = parse_number<std::uint64_t>(variables->text(0, "most")).value_or(0),
+        .refused = counter("Connection_errors_max_connections"),
+        .inserts = counter("Com_insert"),
+        .logged = counter("Binlog_cache_use") + counter("Binlog_stmt_cache_use")};
+    if (!is_writer && !look.is_nearly_full()) {
+        return look;
+    }
+    const auto sessions = list_processes(connection);
+    RETURN_IF_ERROR(sessions);
+    const auto transactions = connection.query(
+        "SELECT trx_mysql_thread_id AS session, TIMESTAMPDIFF(SECOND, trx_started, NOW()) AS age,"
+        " TIMESTAMPDIFF(SECOND, trx_wait_started, NOW()) AS waited, trx_lock_structs AS locks,"
+        " trx_rows_modified AS changes FROM information_schema.INNODB_TRX ORDER BY trx_started");
+    RETURN_IF_ERROR(transactions);
+    add_sessions(look, *sessions, *transactions);
+    return look;
 }
 
 } // namespace mmm::db

@@ -4,6 +4,7 @@
 #pragma once
 
 #include "lib/db/connection.h"
+#include "lib/model/host/client_troubles.h"
 #include "lib/model/server/server_activity.h"
 
 #include <cstdint>
@@ -20,5 +21,11 @@ Result<model::StalledWrites> read_stalled_writes(Connection& connection);
 
 /// `sessions` is SHOW PROCESSLIST. Pure.
 model::StalledWrites stalled_writes_in(const Rows& sessions);
+
+/// Lists the sessions only of a writer, or of a server that is nearly full.
+Result<model::ClientLook> read_client_look(Connection& connection);
+
+/// Adds what the sessions and InnoDB's transactions show, as read_client_look() queries them. Pure.
+void add_sessions(model::ClientLook& look, const Rows& sessions, const Rows& transactions);
 
 } // namespace mmm::db

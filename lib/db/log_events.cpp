@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "lib/db/log_events.h"
 
+#include "algorithm"
 #include "lib/base/cat.h"
 #include "lib/base/text.h"
 #include "lib/db/error_codes.h"
@@ -20,6 +21,25 @@ template<typename Number>
 Number number_in(const Rows& rows, std::size_t row, std::string_view column)
 {
     return parse_number<Number>(rows.text(row, column)).value_or(0);
+}
+
+/// What had been logged before this file began.
+Result<model::Transactions> logged_before(Connection& connection, const std::string& file)
+{
+    const auto events = read_log_events(connection, model::LogKind::binary, {file, 4}, 3);
+    if (!events) {
+        return events.error().code == Errc::timeout
+                   ? events.error()
+                   : Error{Errc::refused, cat("its binary log ", file, " cannot be read")};
+    }
+    if (parse_mysql_version(connection.server_version())) {
+        const auto previous = std::ranges::find(*events, "Previous_gtids", &model::LogEvent::type);
+        return model::Transactions::parse(previous == events->end() ? "" : previous->info);
+    }
+    const auto position =
+        connection.query(cat("SELECT BINLOG_GTID_POS(", connection.quoted(file), ", 4)"));
+    RETURN_IF_ERROR(position);
+    return model::Transactions::parse(position->first_text(0));
 }
 
 } // namespace
@@ -88,6 +108,20 @@ Result<BinaryLog> read_binary_log(Connection& connection)
         rows->text(0, "relay_synced") == "1",
         !mysql || *mysql >= commits_noted_with_data,
         rows->text(0, "relay_base")};
+}
+
+Result<> try_as_source(Connection& connection, const model::Transactions& held)
+{
+    const auto files = connection.query("SHOW BINARY LOGS");
+    RETURN_IF_ERROR(files);
+    for (auto row = files->size(); row > 0; --row) {
+        const auto before = logged_before(connection, files->first_text(row - 1));
+        RETURN_IF_ERROR(before);
+        if (held.covers(before->of_writers())) {
+            return {};
+        }
+    }
+    return Error{Errc::refused, "it has purged binary logs that this host has not received yet"};
 }
 
 } // namespace mmm::db

@@ -26,4 +26,9 @@ std::string_view log_end_statement(std::string_view server_version);
 /// Server::read_binary_log().
 Result<BinaryLog> read_binary_log(Connection& connection);
 
+/// Does what a source does first for a new replica that has `held`: goes back through the binary
+/// log's files to the one in which the replica continues. No replica is registered, so nothing is
+/// acknowledged and nobody is displaced. Errors: refused if a file is unreadable or purged.
+Result<> try_as_source(Connection& connection, const model::Transactions& held);
+
 } // namespace mmm::db

@@ -7,6 +7,7 @@
 #include "lib/base/deadline.h"
 #include "lib/base/result.h"
 #include "lib/db/connection.h"
+#include "lib/model/host/client_troubles.h"
 #include "lib/model/server/durability.h"
 #include "lib/model/server/preflight.h"
 #include "lib/model/server/server_activity.h"
@@ -159,6 +160,7 @@ public:
     virtual Result<model::ApplierHoldUp> read_applier_hold_up() = 0;
 
     virtual Result<model::StalledWrites> read_stalled_writes() = 0;
+    virtual Result<model::ClientLook> read_client_look() = 0;
 
     /// Only the counters of ServerFacts::semi_sync, in one statement.
     virtual Result<model::SemiSync> read_semi_sync_status() = 0;

@@ -57,6 +57,7 @@ void list_cached_fields(auto& table, auto& state)
     if (table.has("reach_at_ms", state.reach)) {
         table.field("unreached", state.reach->why);
         table.field("reach_at_ms", state.reach->at_ms);
+        table.field("no_successor", state.reach->has_no_successor);
     }
     if (table.has("order", state.order)) {
         const FieldFormat as_order{
@@ -114,6 +115,11 @@ void list_watch_fields(auto& table, auto& state)
     table.field("logins.doubts", state.logins.doubts);
     table.field("logins.accounts", state.logins.accounts);
     table.field("logins.refusing", state.logins.is_refusing);
+    table.field("clients.doubts", state.clients.doubts);
+    table.field("clients.shut_out", state.clients.shut_out);
+    table.field("clients.may_move", state.clients.may_move);
+    table.field("clients.writer_shut_out", state.clients.is_writer_shut_out);
+    table.field("busy_since_ms", state.busy_since_ms);
     table.field("report.daemons", state.report_check.daemons);
     table.field("report.changed_ms", state.report_check.changed_ms);
     table.field("report.asked_ms", state.report_check.asked_ms);
@@ -245,6 +251,11 @@ Result<FileLock> lock_telling(const std::string& resource, Deadline deadline)
 Result<FileLock> lock_record(const std::string& resource, Deadline deadline)
 {
     return FileLock::take(model::lock_or_socket(resource, ".record-lock"), deadline);
+}
+
+Result<FileLock> lock_neighbours(const std::string& resource, Deadline deadline)
+{
+    return FileLock::take(model::lock_or_socket(resource, ".neighbour-lock"), deadline);
 }
 
 Result<FileLock> lock_logins(const std::string& resource, Deadline deadline)

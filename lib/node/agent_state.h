@@ -44,6 +44,7 @@ struct CachedNeighbours {
 struct CachedReach {
     std::string why; ///< why clients cannot reach it; empty if they can
     std::int64_t at_ms = 0;
+    bool has_no_successor = false; ///< HostObservation::has_no_successor
 
     bool operator==(const CachedReach&) const = default;
 };
@@ -148,6 +149,18 @@ struct LoginWatch {
     bool operator==(const LoginWatch&) const = default;
 };
 
+/// What mmm_mond has found from a client's point of view (mond/client_view.h).
+struct ClientView {
+    std::string doubts = {}; ///< model::encode_doubts()
+    /// On the writer: as in model::WritersReach.
+    std::string shut_out = {};
+    bool may_move = false;
+    /// On a replica: the writer itself reports that nobody reaches it.
+    bool is_writer_shut_out = false;
+
+    bool operator==(const ClientView&) const = default;
+};
+
 /// The state for commits without a replica.
 struct AloneWatch {
     /// When this host last checked that the cluster has its confirmation of the parameter, in
@@ -209,6 +222,9 @@ struct AgentState {
     AloneWatch alone;
     PromiseWatch promise;
     LoginWatch logins;
+    ClientView clients;
+    /// Since when the server has been too busy for every monitor, in uptime; 0 if it has answered.
+    std::int64_t busy_since_ms = 0;
     /// The warnings from the last check of the other site: model::encode_doubts().
     std::string site_doubts;
     /// When each task that puts load on another host was last tried, in milliseconds of uptime.
@@ -269,6 +285,9 @@ Result<FileLock> lock_record(const std::string& resource, Deadline deadline);
 
 /// Held by the process that checks the other site.
 Result<FileLock> lock_site(const std::string& resource, Deadline deadline);
+
+/// Held while reporting which masters this host does not reach.
+Result<FileLock> lock_neighbours(const std::string& resource, Deadline deadline);
 
 /// Held by the process that tests logins.
 Result<FileLock> lock_logins(const std::string& resource, Deadline deadline);

@@ -5,7 +5,9 @@
 #pragma once
 
 #include "lib/model/host/health.h"
+#include "lib/model/host/replica_lag.h"
 #include "lib/model/server/server_facts.h"
+#include "lib/node/settings.h"
 
 #include <optional>
 #include <string>
@@ -17,5 +19,12 @@ namespace mmm::mysql {
 void note_look(const std::string& resource, const model::ServerFacts& facts);
 
 std::optional<model::ServerLook> last_look(const std::string& resource);
+
+/// Saves what mmm_mond has measured against this writer.
+void note_lag(
+    const std::string& resource, const std::string& writer, const model::LagBounds& bounds);
+
+/// Replaces Seconds_Behind_Master in facts of the local server by the lag (model::lag_within()).
+void correct_lag(const Settings& settings, model::ServerFacts& facts);
 
 } // namespace mmm::mysql

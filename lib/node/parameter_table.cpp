@@ -325,7 +325,7 @@ constexpr std::array parameters{
         .shortdesc = "Seconds the server may take to answer a check",
         .longdesc = "A server that does not answer mmm_mond within this many seconds counts as "
                     "hung (MMM: timeout of the check mysql). A login may take three times as "
-                    "long, because logins can be slow on a busy host whose server is healthy.",
+                    "long. A server whose process is still working gets sixty times as long.",
         .reloadable = true,
         .lowest = 1,
         .highest = 3600,

@@ -76,6 +76,9 @@ struct Settings {
     /// takes seconds although the server works.
     [[nodiscard]] std::chrono::seconds login_timeout() const { return 3 * check_timeout; }
 
+    /// How long a server that works may stay silent. A thread that spins also looks like work.
+    [[nodiscard]] std::chrono::seconds busy_timeout() const { return 60 * check_timeout; }
+
     /// How long a statement that makes the writer read-only may take before the server counts as
     /// hung. The statement also waits for clients' locks.
     [[nodiscard]] std::chrono::seconds closing_timeout() const

@@ -14,7 +14,7 @@ mmm_library(mmm_tools_model
     model/control/quarantine_end.cpp model/control/remembered_rules.cpp model/control/restart_plan.cpp
     model/control/running_transfers.cpp model/control/wrapped_text.cpp
     model/findings/address_rules.cpp model/findings/cluster_rules.cpp model/findings/data_rules.cpp model/findings/finding.cpp
-    model/findings/host_rules.cpp model/findings/writer_rules.cpp
+    model/findings/client_rules.cpp model/findings/host_rules.cpp model/findings/writer_rules.cpp
     model/forecast/commit_forecast.cpp model/forecast/drill_plan.cpp model/forecast/loss_forecast.cpp
     model/forecast/promotion_forecast.cpp model/forecast/takeover_time.cpp model/forecast/votes.cpp
     model/mmm_files/haproxy_text.cpp model/mmm_files/mmm_accounts.cpp model/mmm_files/mmm_cluster_plan.cpp

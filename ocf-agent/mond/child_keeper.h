@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
-// Keeps a child process running that saves the agents time. Nothing depends on that child.
+// Keeps a child process running without which the agents still work.
 #pragma once
 
 #include "ocf-agent/mond/child_task.h"

@@ -7,6 +7,7 @@
 #include "lib/base/process_handle.h"
 #include "lib/base/text.h"
 #include "lib/node/agent_state.h"
+#include "ocf-agent/mond/client_view.h"
 #include "ocf-agent/mond/commit_guard.h"
 #include "ocf-agent/mond/daemon_call.h"
 #include "ocf-agent/mysql/host/judge.h"
@@ -113,6 +114,7 @@ Daemon::Daemon(ocf::Call call, ProcessLock lock)
     , broker_(loop_, "mmm_broker", [](int) { become_broker(); })
     , monitor_helper_(
           loop_, "mmm-monitor", [this](int) { mysql::help_monitors(call_.environment.resource); })
+    , client_view_(loop_, "mmm-client-view", [this](int) { watch_as_client(call_, settings_); })
     , lock_check_(loop_)
     , ping_word_(loop_)
     , executor_gone_(loop_)
@@ -146,7 +148,7 @@ void Daemon::server_found(pid_t server)
     health_.notice_server();
     is_supervised_ = mysql::has_supervisor(server);
     report_.drop();
-    server_ping_.start();
+    server_ping_.start(server);
     data_disk_.start(settings_.datadir);
     judge();
 }
@@ -252,6 +254,7 @@ void Daemon::watch_executor()
         }
         clients_.start();
         broker_.start();
+        client_view_.start();
     }
 }
 

@@ -73,6 +73,7 @@ private:
     ClientShare clients_;
     ChildKeeper broker_;
     ChildKeeper monitor_helper_;
+    ChildKeeper client_view_;
     bool is_supervised_ = false; ///< the server last found runs under mysqld_safe
     bool has_told_of_staying_ = false;
     Timer lock_check_;

@@ -165,7 +165,8 @@ void HealthReporter::look()
         if (!server) {
             return; // the business of ServerPing
         }
-        if (const auto facts = (*server)->read_facts()) {
+        if (auto facts = (*server)->read_facts()) {
+            mysql::correct_lag(settings_, *facts);
             mysql::note_look(call_.environment.resource, *facts);
         }
     };

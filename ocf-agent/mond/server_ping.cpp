@@ -116,8 +116,10 @@ ServerPing::~ServerPing()
     stop();
 }
 
-void ServerPing::start()
+void ServerPing::start(pid_t server)
 {
+    server_ = server;
+    busy_until_.reset();
     stop();
     ask();
 }
@@ -159,6 +161,7 @@ void ServerPing::wait_for_late_answer()
         note_trouble(watched.error().message);
     }
     late_ = true;
+    work_.emplace(server_);
     patience_.set(answer_by_.remaining(), [this] { was_silent(settings_.check_timeout); });
 }
 
@@ -172,6 +175,7 @@ void ServerPing::log_in()
         note_trouble(begun.error().message);
         return;
     }
+    work_.emplace(server_);
     const auto limit = settings_.login_timeout();
     patience_.set(limit, [this, limit] { was_silent(limit); });
 }
@@ -187,12 +191,12 @@ void ServerPing::logged_in(Message message)
         }
         connection_ = std::move(message.file);
         note_log(text.substr(said_connected.size()));
-        handlers_.answered();
+        was_answered();
     } else if (text.starts_with(said_refused)) {
         note_trouble(message.text.substr(said_refused.size()));
-        handlers_.answered();
+        was_answered();
         next_.set(pause_after_refusal, [this] { ask(); });
-    } else if (text.starts_with(said_silent)) {
+    } else if (text.starts_with(said_silent) && !is_busy()) {
         handlers_.silent(mysql::Hang::mute, message.text.substr(said_silent.size()));
     } else if (text.starts_with(said_unknown)) {
         note_trouble(message.text.substr(said_unknown.size()));
@@ -266,7 +270,7 @@ void ServerPing::receive()
         loop_.unwatch(connection_.get());
         break;
     }
-    handlers_.answered();
+    was_answered();
 }
 
 void ServerPing::disconnect()
@@ -286,7 +290,17 @@ void ServerPing::disconnect()
 void ServerPing::was_silent(std::chrono::seconds limit)
 {
     login_.end();
-    if (asked_log_) {
+    if (waiting_) {
+        receive(); // this daemon may be the one that got no processor
+        if (!waiting_) {
+            return;
+        }
+    }
+    if (!asked_log_ && is_busy()) {
+        if (waiting_) {
+            patience_.set(limit, [this, limit] { was_silent(limit); });
+        }
+    } else if (asked_log_) {
         handlers_.silent(
             mysql::Hang::stalled,
             cat("the server could write nothing into its binary log for ",
@@ -298,6 +312,28 @@ void ServerPing::was_silent(std::chrono::seconds limit)
         handlers_.silent(
             mysql::Hang::mute, cat("the server did not answer within ", limit.count(), " s"));
     }
+}
+
+void ServerPing::was_answered()
+{
+    busy_until_.reset();
+    handlers_.answered();
+}
+
+bool ServerPing::is_busy()
+{
+    if (!work_ || !work_->has_worked()) {
+        return false;
+    }
+    work_.emplace(server_);
+    if (!busy_until_) {
+        log::warning(
+            cat("the server answers late, but it is working: waiting for up to ",
+                settings_.busy_timeout().count(),
+                " s"));
+        busy_until_ = Deadline::after(settings_.busy_timeout());
+    }
+    return !busy_until_->passed();
 }
 
 void ServerPing::note_trouble(const std::string& text)

@@ -14,6 +14,8 @@
 #include "ocf-agent/mond/child_task.h"
 #include "ocf-agent/mond/event_loop.h"
 #include "ocf-agent/mysql/server/hung_server.h"
+#include "ocf-agent/mysql/server/server_work.h"
+#include "optional"
 
 #include <cstdint>
 #include <functional>
@@ -28,7 +30,8 @@ public:
     struct Handlers {
         /// Called when the server has answered or refused, and so is alive.
         EventLoop::Handler answered;
-        /// Called when a ping exceeds check_timeout, or a login exceeds login_timeout().
+        /// Called when a ping exceeds check_timeout, or a login exceeds login_timeout(), unless the
+        /// server is only busy.
         std::function<void(mysql::Hang hang, std::string reason)> silent;
         /// Only a writer is asked about its binary log.
         std::function<bool()> is_writer;
@@ -44,7 +47,7 @@ public:
     ~ServerPing();
 
     /// Pings from now until stop(). Call this when a server runs.
-    void start();
+    void start(pid_t server);
     void stop();
 
 private:
@@ -59,6 +62,8 @@ private:
     void receive();
     void disconnect();
     void was_silent(std::chrono::seconds limit);
+    void was_answered();
+    [[nodiscard]] bool is_busy();
     void note_trouble(const std::string& text);
 
     EventLoop& loop_;
@@ -79,6 +84,11 @@ private:
     bool late_ = false;
     Deadline answer_by_ = Deadline::after({});
     std::string trouble_;
+    pid_t server_ = 0;
+    /// Runs while an answer is late.
+    std::optional<mysql::WorkMeter> work_;
+    /// Set while the server is excused as busy.
+    std::optional<Deadline> busy_until_;
 };
 
 } // namespace mmm::mond

@@ -21,6 +21,7 @@
 #include "ocf-agent/mysql/memory/record_safety.h"
 #include "ocf-agent/mysql/memory/recorder.h"
 #include "ocf-agent/mysql/promotion/refusal.h"
+#include "ocf-agent/mysql/server/server_work.h"
 #include "ocf-agent/mysql/writer/writers_chores.h"
 #include "ocf-agent/runtime/open_server.h"
 
@@ -143,7 +144,8 @@ void tend_host(
 
 Outcome unreadable(const ocf::Call& call, const Settings& settings, const Error& error)
 {
-    if (error.code != Errc::conflict && !keeps_agent_out(error.code)) {
+    const bool is_busy = error.code == Errc::timeout && is_only_busy(settings);
+    if (!is_busy && error.code != Errc::conflict && !keeps_agent_out(error.code)) {
         return Outcome::failure(
             ExitCode::generic, cat("the server does not answer: ", error.message));
     }
@@ -158,7 +160,7 @@ Outcome unreadable(const ocf::Call& call, const Settings& settings, const Error&
     }
     return Outcome{
         call.environment.expects_promoted() ? ExitCode::degraded_promoted : ExitCode::degraded,
-        error.message};
+        is_busy ? cat("the server is busy: ", error.message) : error.message};
 }
 
 Outcome look_inside(const ocf::Call& call, const Settings& settings, db::Server& server)
@@ -177,7 +179,10 @@ Outcome look_inside(const ocf::Call& call, const Settings& settings, db::Server&
         if (auto minded = mind_other_site(call, settings, server, *self.facts); !minded) {
             return Outcome::failure(ExitCode::failed_promoted, minded.error().message);
         }
-        tend_host(call, settings, server, self);
+        // The outcome is known. A host without processor time must still deliver it in time.
+        const ocf::Call sooner{
+            call.environment, call.parameters, call.deadline.minus(call.environment.timeout / 3)};
+        tend_host(sooner, settings, server, self);
     } else if (!self.facts->read_only && call.environment.promotable) {
         check_report_of_writer(call);
     }

@@ -15,7 +15,7 @@ ocf::Outcome look_inside(const ocf::Call& call, const Settings& settings, db::Se
 
 /// The outcome when the process is alive but the agent cannot query it. Too many connections or a
 /// wrong password is no failure: removing the writer would only cause an outage. Silence is a
-/// failure.
+/// failure, unless the server is only busy.
 ocf::Outcome unreadable(const ocf::Call& call, const Settings& settings, const Error& error);
 
 } // namespace mmm::mysql

@@ -47,6 +47,10 @@ Result<> begin_new_life(const std::string& resource, const std::string& writer)
         begun.host = std::move(state.host);
         begun.order = state.order;
         begun.difference = state.difference;
+        // A writer that nobody reached must hear its neighbours before it gets readers again.
+        if (state.reach && state.reach->at_ms == 0) {
+            begun.reach = state.reach;
+        }
         begun.host.checks.fresh = true;
         begun.host.checks.failing_since.clear();
         for (const auto what : std::to_array<model::Stored>(

@@ -12,6 +12,7 @@ number of the invariant:
   I8 no constraint, setting or attribute stays behind
   I9 no action meets its time-out, no program of ours crashes, writes are not away for longer than said
   I10 the history of moves is complete and true
+  I11 status has a finding while clients suffer, and none afterwards (truth.py)
 """
 import itertools
 

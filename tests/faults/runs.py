@@ -16,6 +16,7 @@ from support.waiting import patient
 
 from faults import evidence, invariants, watched
 from faults.scene import Scene
+from faults.truth import Truth
 
 KEPT = os.path.join(REPOSITORY, "build", "faults")
 CONVERGE_SECONDS = 300  # a rebuilt host of MySQL executes all that was ever written
@@ -80,15 +81,20 @@ class Lane:
     def _play(self, scenario, scene, run):
         scene.wait_until_whole()
         before = evidence.state_of(scene)
+        truth = Truth(scene)
         try:
             scene.begin(self._rate, self._cancel_ms or scenario.cancel_ms)
+            truth.start()
             scenario.act(scene)
             self._converge(scene)
         finally:
+            run.broken += truth.stop()
             scene.stop()
             run.notes, run.works = scene.notes, scene.works
             judge_watch(scene, scenario, run)
         judge(scene, scenario, run, before)
+        if not scenario.spoils:
+            run.broken += truth.check_recovery()
 
     @staticmethod
     def _converge(scene):

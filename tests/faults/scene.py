@@ -2,6 +2,7 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 """A cluster under writes to which something happens."""
 import contextlib
+import json
 import os
 import random
 import subprocess
@@ -141,6 +142,19 @@ class Scene(LabCluster):
 
     def why_is_silent_on(self, word, within=90):
         self.wait_for(f"why not to say {word}", lambda: word not in self.told_by_a_member("mmm_control", "why"), within)
+
+    def status(self, node=None):
+        """`mmm_control status --json`, whatever its exit code is."""
+        return json.loads(self.shell(node or self.member(), "mmm_control status --json; true", within=15))
+
+    def findings(self, code, *words):
+        return [each for each in self.status()["warnings"] if each["code"] == code and all(word in str(each) for word in words)]
+
+    def finds(self, code, *words, within=60):
+        self.wait_for(f"the finding {code} {words}", lambda: self.findings(code, *words), within)
+
+    def finds_no_more(self, code):
+        self.wait_for(f"the end of the finding {code}", lambda: not self.findings(code))
 
     def logs(self, node, words, within=60, before=0):
         """Waits until the node's log has these words more often than before. A lab keeps the log of earlier scenarios."""

@@ -13,6 +13,7 @@
 #include "ocf-agent/mysql/server/hung_server.h"
 #include "ocf-agent/mysql/server/server_log.h"
 #include "ocf-agent/mysql/server/server_process.h"
+#include "ocf-agent/mysql/server/server_work.h"
 #include "ocf-agent/mysql/steps/fault_point.h"
 #include "tests/simulation/world.h"
 
@@ -167,6 +168,12 @@ LastWord ask_for_last_word(const Settings& settings, Deadline deadline)
         return LastWord::nothing;
     }
     return facts->read_only ? LastWord::closed : LastWord::open;
+}
+
+// A simulated server that is silent is frozen.
+bool is_only_busy(const Settings& /*settings*/)
+{
+    return false;
 }
 
 HangWatch::HangWatch(

@@ -2,8 +2,10 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "lib/model/host/doubts.h"
 
+#include "array"
 #include "lib/base/cat.h"
 #include "lib/base/encoded_field.h"
+#include "lib/base/field_table.h"
 #include "lib/base/text.h"
 #include "lib/base/text_fields.h"
 
@@ -14,6 +16,16 @@ namespace mmm::model {
 namespace {
 
 constexpr std::string_view login_prefix = "login:";
+/// In the order of Trouble.
+constexpr std::array<std::string_view, 8> trouble_words{
+    "risk",
+    "unreachable",
+    "no_connections",
+    "few_connections",
+    "slow_login",
+    "blocked",
+    "failing",
+    "damage"};
 
 /// Older versions read every kind but "gap" as a risk.
 std::string kind_of_doubt(const Doubt& doubt)
@@ -24,7 +36,8 @@ std::string kind_of_doubt(const Doubt& doubt)
     if (doubt.is_expiry) {
         return "expiry";
     }
-    return doubt.is_gap ? "gap" : "risk";
+    return doubt.is_gap ? "gap"
+                        : std::string(as_words<Trouble>(trouble_words).print(doubt.trouble));
 }
 
 } // namespace
@@ -44,7 +57,12 @@ std::vector<Doubt> parse_doubts(std::string_view text)
     std::vector<Doubt> doubts;
     for (const auto& [kind, value] : fields_in(text)) {
         const auto host = kind.starts_with(login_prefix) ? kind.substr(login_prefix.size()) : "";
-        doubts.push_back({decode_field(value), kind == "gap", std::string(host), kind == "expiry"});
+        doubts.push_back(
+            {decode_field(value),
+             kind == "gap",
+             std::string(host),
+             kind == "expiry",
+             as_words<Trouble>(trouble_words).parse(kind).value_or(Trouble::none)});
     }
     return doubts;
 }

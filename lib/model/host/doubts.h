@@ -1,6 +1,7 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
-// A host's warnings ("doubts") about the guarantee that no acknowledged write is lost. Pure.
+// A host's warnings ("doubts") about its clients' troubles, and about the guarantee that no
+// acknowledged write is lost. Pure.
 #pragma once
 
 #include <string>
@@ -8,6 +9,18 @@
 #include <vector>
 
 namespace mmm::model {
+
+/// What clients suffer from right now (client_troubles.h).
+enum class Trouble {
+    none,
+    unreachable,
+    no_connections,
+    few_connections,
+    slow_login,
+    blocked,
+    failing,
+    damage
+};
 
 struct Doubt {
     /// What is wrong, and what to do; the first semicolon outside parentheses separates the two.
@@ -18,6 +31,7 @@ struct Doubt {
     std::string failed_login_to = {};
     /// True if a password or certificate has expired, or will soon.
     bool is_expiry = false;
+    Trouble trouble = Trouble::none;
 
     bool operator==(const Doubt&) const = default;
 };

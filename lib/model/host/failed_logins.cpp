@@ -17,6 +17,11 @@ std::string step_after(const FailedLogin& login, std::string_view credentials)
     case LoginFailure::unanswered_once:
     case LoginFailure::unanswered:
         return cat("check firewalls, and max_connections and init_connect on ", login.host);
+    case LoginFailure::no_source:
+        return cat(
+            "let this host catch up; if a file is missing or damaged, on ",
+            login.host,
+            ": FLUSH LOCAL BINARY LOGS");
     case LoginFailure::refused:
         break;
     case LoginFailure::counted:
@@ -64,7 +69,17 @@ doubts_of_logins(const std::vector<FailedLogin>& failed, std::string_view creden
 {
     std::vector<Doubt> doubts;
     for (const auto& login : failed) {
-        if (login.failure != LoginFailure::unanswered_once) {
+        if (login.failure == LoginFailure::no_source) {
+            doubts.push_back(
+                {.text =
+                     cat("after a failover this host could not replicate from ",
+                         login.host,
+                         " (",
+                         login.error,
+                         "); ",
+                         step_after(login, credentials)),
+                 .failed_login_to = login.host});
+        } else if (login.failure != LoginFailure::unanswered_once) {
             doubts.push_back(
                 {.text =
                      cat("a failover needs a new login to ",
@@ -110,7 +125,7 @@ std::vector<FailedLogin> parse_logins(std::string_view text)
         const auto line = decode_field(entry.value);
         const auto fields = fields_in(line);
         const auto failure = parse_number<std::uint8_t>(field(fields, "failure"));
-        if (failure && *failure <= static_cast<std::uint8_t>(LoginFailure::counted)) {
+        if (failure && *failure <= static_cast<std::uint8_t>(LoginFailure::no_source)) {
             failed.push_back(
                 {decode_field(field(fields, "host")),
                  decode_field(field(fields, "user")),

@@ -19,7 +19,8 @@ enum class LoginFailure : std::uint8_t {
     refused,
     /// A wrong password, or a failed TLS handshake. Servers count these, and then lock the account
     /// or block the host.
-    counted
+    counted,
+    no_source ///< the login works, but the host's binary log would not serve this replica
 };
 
 struct FailedLogin {

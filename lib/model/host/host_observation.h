@@ -38,6 +38,8 @@ struct HostObservation {
     std::string kept_out;
     /// Why clients cannot reach the server over the network; empty if they can, or if unknown.
     std::string unreached;
+    /// True if nobody reaches this writer, and its role cannot be moved without loss.
+    bool has_no_successor = false;
     /// True if this host was the writer when the agent last got into the server.
     bool was_writer = false;
     /// True if the writer has become read-only to hand over to another site, which still replicates

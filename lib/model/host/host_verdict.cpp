@@ -184,7 +184,9 @@ score_of(const HostMemory& memory, const HostObservation& seen, const StateRules
         return score::never;
     }
     if (seen.is_writer() || seen.has_handed_over) {
-        return memory.state == HostState::hard_offline ? score::cut_off_writer : score::writer;
+        const bool keeps_role = seen.has_no_successor && !memory.checks.failed("ping");
+        return memory.state == HostState::hard_offline && !keeps_role ? score::cut_off_writer
+                                                                      : score::writer;
     }
     if (!seen.awaited_master.empty()) {
         return std::nullopt;

@@ -18,7 +18,7 @@ constexpr int behind = 100;        ///< replicates, but is far behind
 constexpr int recovering = 75;     ///< AWAITING_RECOVERY: only when nobody else is there
 constexpr int flapping = 60;       ///< left ONLINE too often: only when nobody steadier is there
 constexpr int differing = 51;      ///< known to have other data than the writer; no rank counts
-constexpr int cut_off_writer = 50; ///< reaches none of ping_ips, while other hosts do
+constexpr int cut_off_writer = 50; ///< is not reached, or alone reaches none of ping_ips
 constexpr int cut_off = 25;        ///< the same, and it is not the writer
 constexpr int never = -1000000;    ///< -INFINITY: not even on an operator's preference
 

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "lib/model/host/unreached_server.h"
 
+#include "lib/base/cat.h"
 #include "lib/base/text.h"
 #include "lib/model/host/host_report.h"
 
@@ -26,6 +27,43 @@ agreed_unreached(std::string_view host, const ByHost& missed, const ByHost& stat
         witnesses.push_back(other);
     }
     return witnesses;
+}
+
+WritersReach judge_unreached_writer(const UnreachedWriter& seen)
+{
+    std::string obstacle;
+    if (seen.witnesses.size() < 2) {
+        obstacle = "one host's word moves nothing";
+    } else if (seen.candidate.empty()) {
+        obstacle = "no other master can take over";
+    } else if (!seen.candidate_receives && !seen.replicas_have_all) {
+        obstacle = cat(seen.candidate, " may lack committed transactions");
+    }
+    const auto cause = cat("its server cannot be reached from ", join(seen.witnesses, ", "));
+    return {
+        .doubt =
+            {.text =
+                 cat(cause,
+                     obstacle.empty() ? "" : cat(", and it stays the writer, since ", obstacle),
+                     "; open the server's port in the firewalls (nft list ruleset)"),
+             .trouble = Trouble::unreachable},
+        .shut_out = seen.witnesses.size() < 2 ? "" : cause,
+        .may_move = obstacle.empty()};
+}
+
+bool do_clients_get_in(
+    const std::vector<ClientSession>& sessions,
+    std::uint64_t newest_id,
+    std::chrono::seconds since,
+    bool old_connections_work)
+{
+    return std::ranges::any_of(sessions, [&](const ClientSession& session) {
+        // The server's seconds are rounded.
+        const bool has_spoken = session.idle && *session.idle + std::chrono::seconds(1) < since;
+        return !session.is_local && !session.shares_user &&
+               session.user != "unauthenticated user" &&
+               (session.id > newest_id || (has_spoken && !old_connections_work));
+    });
 }
 
 } // namespace mmm::model

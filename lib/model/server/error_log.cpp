@@ -89,6 +89,15 @@ bool has_level(std::string_view line)
     return has_any(line, levels);
 }
 
+/// By the line's own tags: a message may quote any text of a client.
+bool is_error_of_innodb(std::string_view line)
+{
+    constexpr std::string_view numbered = "[ERROR] [MY-000000] ";
+    line.remove_prefix(std::min(line.find('['), line.size()));
+    return line.starts_with("[ERROR] InnoDB:") ||
+           (line.starts_with("[ERROR] [MY-") && line.find("[InnoDB]") == numbered.size());
+}
+
 /// The value of the last log_error; empty for one without a name.
 std::optional<std::string> log_error_in(std::string_view options)
 {
@@ -156,6 +165,28 @@ std::optional<std::string> reason_in_log(std::string_view text)
         }
     }
     return without_cause;
+}
+
+std::optional<LoggedDamage> damage_in_log(std::string_view text, std::optional<LoggedDamage> known)
+{
+    for (const auto& line : split(text, "\n")) {
+        // Crash recovery repairs torn pages, and has finished by then.
+        if (line.find(": ready for connections") != std::string::npos) {
+            known.reset();
+        }
+        if (!is_error_of_innodb(line) || to_lower(line).find("corrupt") == std::string::npos) {
+            continue;
+        }
+        known = known.value_or(LoggedDamage{});
+        // Only the name leaves the host: the rest of the line may quote a row.
+        const auto end = line.find(".ibd'");
+        const auto begin = end == std::string::npos ? end : line.rfind('\'', end);
+        if (begin != std::string::npos && known->file.empty()) {
+            const auto name = line.substr(begin + 1, end + 3 - begin);
+            known->file = as_reason(name.starts_with("./") ? name.substr(2) : name);
+        }
+    }
+    return known;
 }
 
 } // namespace mmm::model

@@ -24,4 +24,12 @@ std::vector<std::string> error_log_files(
 /// passwords. Empty if no line is an error.
 std::optional<std::string> reason_in_log(std::string_view text);
 
+struct LoggedDamage {
+    std::string file; ///< as the server names it; empty if it does not
+};
+
+/// The corruption that InnoDB has reported since the server's last start. `known` is the result
+/// for the log before `text`.
+std::optional<LoggedDamage> damage_in_log(std::string_view text, std::optional<LoggedDamage> known);
+
 } // namespace mmm::model

@@ -4,8 +4,10 @@
 
 #include "lib/base/clock.h"
 #include "lib/base/replace_file.h"
+#include "lib/base/text.h"
 #include "lib/base/whole_file.h"
 #include "lib/cluster/read_cluster_view.h"
+#include "lib/model/host/replica_lag.h"
 #include "lib/model/stored/stored_state.h"
 #include "lib/tools/adapters/cib_tools.h"
 #include "lib/tools/adapters/corosync_tools.h"
@@ -66,6 +68,18 @@ begin_queries(model::Observation& seen, const AskServer& ask, Deadline deadline)
     return answers;
 }
 
+/// `measured` is the attribute "behind", by host.
+void correct_lags(model::Observation& seen, const model::NameValues& measured)
+{
+    for (auto& server : seen.servers) {
+        const auto lag = measured.find(server.name);
+        if (lag != measured.end() && lag->second != model::lag_as_reported && server.facts &&
+            server.facts->link && server.facts->link->lag_seconds) {
+            server.facts->link->lag_seconds = parse_number<std::int64_t>(lag->second);
+        }
+    }
+}
+
 } // namespace
 
 Result<model::ClusterStatus>
@@ -102,6 +116,12 @@ void Observer::complete(
             skip_exit_handlers();
             seen.servers[i].error = cat("no answer within ", patience.count(), " ms");
         }
+    }
+    if (!answers.empty()) {
+        const auto name = model::attribute_name("behind", seen.roles.database);
+        correct_lags(
+            seen,
+            cluster::PacemakerTools(tools_).read_attribute_of_all(name, deadline).value_or({}));
     }
     if (foresees) {
         seen.writer_loss = model::forecast_loss(seen, lost, scheduled, local_time_and_zone);

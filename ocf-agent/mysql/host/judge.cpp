@@ -211,6 +211,7 @@ void judge_look(
             seen.is_writer_absent = answers.is_writer_absent;
             time_loss_of_writer(seen, state);
             state.reach = answers.reach;
+            state.busy_since_ms = 0;
             seen.progress = follow_progress(call.environment.resource, *look.facts, state);
             state.commits = model::watch_commits(
                 std::move(state.commits), {*look.facts, look.stalled, seen.uptime_ms, seen.now});
@@ -219,6 +220,7 @@ void judge_look(
         }
         seen.kept_out = look.kept_out;
         seen.unreached = answers.reach.why;
+        seen.has_no_successor = answers.reach.has_no_successor;
         seen.order = answers.order;
         seen.ping_answered = answers.ping_answered;
         seen.elsewhere = answers.neighbours.elsewhere;
@@ -263,9 +265,10 @@ void judge_server(
     const ocf::Call& call,
     const Settings& settings,
     db::Server& server,
-    const model::ServerFacts& facts,
+    model::ServerFacts facts,
     const KnownInputs& inputs)
 {
+    correct_lag(settings, facts);
     note_look(call.environment.resource, facts);
     const auto answers = gather(call, settings, inputs, &facts);
     if (answers.order.kind == model::AdminOrder::Kind::offline) {

@@ -33,7 +33,7 @@ void judge_server(
     const ocf::Call& call,
     const Settings& settings,
     db::Server& server,
-    const model::ServerFacts& facts,
+    model::ServerFacts facts,
     const KnownInputs& inputs);
 
 /// Like judge_server(), for a server that is alive but refuses the agent with `error`.

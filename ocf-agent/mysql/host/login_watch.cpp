@@ -11,6 +11,7 @@
 #include "lib/cluster/pacemaker_tools.h"
 #include "lib/db/account_expiry.h"
 #include "lib/db/grants.h"
+#include "lib/db/log_events.h"
 #include "lib/model/host/failed_logins.h"
 #include "lib/model/host/host_report.h"
 #include "lib/model/server/privileges.h"
@@ -66,7 +67,8 @@ public:
                 try_host(host);
             }
         }
-        doubts_ = model::doubts_of_logins(failed_, settings_.credentials);
+        std::ranges::move(
+            model::doubts_of_logins(failed_, settings_.credentials), std::back_inserter(doubts_));
         const bool has_dates = read_server_dates();
         read_file_dates();
         std::ranges::move(
@@ -138,8 +140,41 @@ private:
             return;
         }
         try_account(host, *endpoint, accounts_.agent);
+        if (settings_.is_master(host) && (failed_.empty() || failed_.back().host != host)) {
+            try_source(host, *endpoint);
+        }
         endpoint->tls = db::Tls::preferred;
         try_account(host, with_link_tls(*endpoint, tls_), accounts_.replication);
+    }
+
+    /// The writer is not asked: its replicas show that it works, and commits may hold its log.
+    void try_source(const std::string& host, const db::Endpoint& endpoint)
+    {
+        if (host == read_agent_state(settings_.resource).role.writer) {
+            return;
+        }
+        const auto deadline = Deadline::after(settings_.login_timeout());
+        auto source = db::Connection::open(endpoint, accounts_.agent, deadline);
+        const auto local = connect_local(settings_, deadline);
+        const auto own = local ? (*local)->read_facts() : local.error();
+        // Each of these has a finding of its own.
+        if (!source || !own || (own->read_only && !(own->link && own->link->running()))) {
+            return;
+        }
+        if (const auto tried = db::try_as_source(*source, own->held().merged_with(own->committing));
+            !tried && tried.error().code == Errc::refused) {
+            failed_.push_back(
+                {host, {}, model::LoginFailure::no_source, tried.error().message, {}});
+        } else if (!tried) {
+            doubts_.push_back({cat(
+                "not checked: whether this host could replicate from ",
+                host,
+                " (",
+                tried.error().message,
+                "); on ",
+                host,
+                ": SHOW BINARY LOGS")});
+        }
     }
 
     void

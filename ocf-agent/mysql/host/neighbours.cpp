@@ -129,6 +129,9 @@ bool is_writer_absent(
     if (writer.empty() || model::is_outside(writer) || !model::waits_for_source(facts)) {
         return false;
     }
+    if (state.clients.is_writer_shut_out) {
+        return true;
+    }
     // Most failovers are over before that, and need the processors.
     const auto& failing = state.host.checks.failing_since;
     const auto since = failing.find("rep_threads");

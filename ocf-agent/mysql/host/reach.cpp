@@ -56,28 +56,17 @@ std::string why_unreached_here(const ocf::Call& call, const Settings& settings)
                : std::string();
 }
 
-std::vector<std::string> neighbours_without_it(const ocf::Call& call)
-{
-    const cluster::PacemakerTools tools;
-    const auto deadline = call.deadline.within(complaint_budget);
-    const auto missed = tools.read_attribute_of_all(attribute(call), deadline);
-    if (!missed || missed->empty()) {
-        return {};
-    }
-    const auto states = tools.read_attribute_of_all(
-        model::ReportAttributes(call.environment.resource).state, deadline);
-    return states ? model::agreed_unreached(call.environment.node, *missed, *states)
-                  : std::vector<std::string>();
-}
-
 struct Neighbour {
     std::string name;
     bool missed = false;
 };
 
 /// Their names, separated by blanks.
-std::string
-missed_masters(const ocf::Call& call, const Settings& settings, const model::ServerFacts& facts)
+std::string missed_masters(
+    const ocf::Call& call,
+    const Settings& settings,
+    const model::ServerFacts& facts,
+    bool trusts_link)
 {
     std::vector<Neighbour> neighbours;
     for (const auto& master : settings.masters) {
@@ -88,8 +77,8 @@ missed_masters(const ocf::Call& call, const Settings& settings, const model::Ser
     const auto deadline = call.deadline.within(login_budget);
     for_each_in_parallel(neighbours, [&](Neighbour& neighbour) {
         const auto address = host_address(settings, neighbour.name);
-        const bool linked =
-            address && facts.link && facts.link->running() && facts.link->source_host == *address;
+        const bool linked = trusts_link && address && facts.link && facts.link->running() &&
+                            facts.link->source_host == *address;
         neighbour.missed =
             address && !linked && !why_unreached(settings, neighbour.name, deadline).empty();
     });
@@ -136,6 +125,10 @@ CachedReach ask_reach(
     if (facts.offline_mode) { // the agent comes in all the same
         return {.why = "offline_mode is ON there", .at_ms = uptime_ms()};
     }
+    // Without a time, so that the answer does not outlast the complaint.
+    if (!facts.read_only && !state.clients.shut_out.empty()) {
+        return {state.clients.shut_out, 0, !state.clients.may_move};
+    }
     auto asked = state.reach.value_or(CachedReach{});
     const bool first = !state.reach;
     if (!first && !is_due(asked.at_ms, !asked.why.empty())) {
@@ -146,9 +139,9 @@ CachedReach ask_reach(
         return asked; // they came over the network; the writer notices at once when they are gone
     }
     asked.why = why_unreached_here(call, settings);
-    // Others had no time to look yet; and a writer is not given up for what its neighbours lack.
+    // Others had no time to look yet; and whether a writer is given up, mmm_mond decides.
     if (asked.why.empty() && !first && facts.read_only) {
-        const auto without = neighbours_without_it(call);
+        const auto without = read_unreached(call).of(call.environment.node);
         asked.why = without.empty()
                         ? std::string()
                         : cat("its server cannot be reached from ", join(without, ", "));
@@ -157,15 +150,20 @@ CachedReach ask_reach(
 }
 
 void look_at_neighbours(
-    const ocf::Call& call, const Settings& settings, const model::ServerFacts& facts)
+    const ocf::Call& call, const Settings& settings, const model::ServerFacts& facts, bool has_news)
 {
     const auto& resource = call.environment.resource;
-    const auto last = read_agent_state(resource).missed;
-    if (!is_due(last.at_ms, !last.hosts.empty())) {
+    if (const auto& known = read_agent_state(resource).missed;
+        !has_news && !is_due(known.at_ms, !known.hosts.empty())) {
         return;
     }
+    const auto lock = lock_neighbours(resource, Deadline::after({}));
+    if (!lock) {
+        return;
+    }
+    const auto last = read_agent_state(resource).missed;
     const auto told = last.at_ms == 0 ? told_before(call) : last.hosts;
-    auto missed = missed_masters(call, settings, facts);
+    auto missed = missed_masters(call, settings, facts, !has_news && told.empty());
     if (missed != told) {
         if (const auto done = tell(call, missed); !done) {
             log::warning(done.error().message);
@@ -173,6 +171,20 @@ void look_at_neighbours(
         }
     }
     update_agent_state(resource, [&](AgentState& state) { state.missed = {missed, uptime_ms()}; });
+}
+
+Unreached read_unreached(const ocf::Call& call)
+{
+    const cluster::PacemakerTools tools;
+    const auto deadline = call.deadline.within(complaint_budget);
+    Unreached read{tools.read_attribute_of_all(attribute(call), deadline).value_or({}), {}};
+    if (!read.missed.empty()) {
+        read.states = tools
+                          .read_attribute_of_all(
+                              model::attribute_name("state", call.environment.resource), deadline)
+                          .value_or({});
+    }
+    return read;
 }
 
 } // namespace mmm::mysql

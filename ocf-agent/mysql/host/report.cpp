@@ -269,6 +269,7 @@ void want_doubts(
         state.promise.variable_doubts,
         state.promise.host_doubts,
         state.logins.doubts,
+        state.clients.doubts,
         state.site_doubts};
     std::erase(lists, std::string());
     want_if_any(model::attribute_name("doubts", resource), join(lists, ";"), state);

@@ -192,4 +192,14 @@ ServerWords read_server_words(const Settings& settings, const std::vector<LogEnd
     return words;
 }
 
+std::string read_new_lines(const Settings& settings, LogEnd& end)
+{
+    const auto size = end_of_log(end.file).size;
+    auto text = size == end.size ? "" : read_behind(end, settings);
+    const auto whole = text.rfind('\n') + 1;
+    end.size = size - std::min<std::uint64_t>(size, text.size() - whole);
+    text.resize(whole);
+    return text;
+}
+
 } // namespace mmm::mysql

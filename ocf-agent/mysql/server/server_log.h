@@ -37,4 +37,7 @@ struct ServerWords {
 
 ServerWords read_server_words(const Settings& settings, const std::vector<LogEnd>& ends);
 
+/// Returns the whole lines after `end`, of the last megabyte at most, and moves `end` behind them.
+std::string read_new_lines(const Settings& settings, LogEnd& end);
+
 } // namespace mmm::mysql

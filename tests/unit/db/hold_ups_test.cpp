@@ -27,6 +27,25 @@ model::ApplierHoldUp applier_in(
         1);
 }
 
+TEST(AClient, WaitsForTheOldestTransactionThatHasLocks)
+{
+    const Rows sessions{
+        {"Id", "User", "Host", "Command"},
+        {{"4", "backup", "localhost", "Query"},
+         {"5", "app", "web:4001", "Sleep"},
+         {"6", "app", "web:4002", "Query"}}};
+    const Rows transactions{
+        {"session", "age", "waited", "locks", "changes"},
+        {{"4", "900", std::nullopt, "0", "0"},
+         {"5", "60", std::nullopt, "2", "1"},
+         {"6", "9", "8", "2", "0"}}};
+    model::ClientLook look{.connected = 3, .limit = 3};
+    add_sessions(look, sessions, transactions);
+    EXPECT_EQ(look.wait.time.count(), 8);
+    EXPECT_EQ(look.wait.holder, "session 5 of app@web");
+    EXPECT_EQ(look.most_connected, "app@web");
+}
+
 TEST(AnApplier, IsHeldUpByEachKindOfLock)
 {
     for (const auto* state :

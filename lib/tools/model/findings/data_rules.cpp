@@ -54,7 +54,8 @@ template<bool OfExpiry>
 void check_risks(Review& at, const Host& host)
 {
     for (const auto& doubt : host.doubts) {
-        if (!doubt.is_gap && doubt.failed_login_to.empty() && doubt.is_expiry == OfExpiry) {
+        if (!doubt.is_gap && doubt.failed_login_to.empty() && doubt.trouble == Trouble::none &&
+            doubt.is_expiry == OfExpiry) {
             add_shared_doubt(at, host, doubt);
         }
     }
@@ -136,7 +137,11 @@ std::vector<Rule> data_rules()
     using enum Weight;
     return {
         {"failover_unverifiable", warning, check_gaps, "A failover could not verify the data"},
-        {"login_fails", warning, check_logins, "A login that a failover needs does not work"},
+        {"login_fails",
+         warning,
+         check_logins,
+         "A login that a failover needs does not work, or a replica could not read the candidate's "
+         "binary log"},
         {"expires_soon", advice, check_risks<true>, "A password or certificate expires in 14 days"},
         {"risky_setting",
          advice,

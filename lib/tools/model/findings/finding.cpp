@@ -67,7 +67,8 @@ std::string verdict_of(const std::vector<Finding>& findings)
 std::vector<Rule> all_rules()
 {
     auto all = cluster_rules();
-    for (const auto& more : {host_rules(), data_rules(), writer_rules(), address_rules()}) {
+    for (const auto& more :
+         {client_rules(), host_rules(), data_rules(), writer_rules(), address_rules()}) {
         all.insert(all.end(), more.begin(), more.end());
     }
     return all;

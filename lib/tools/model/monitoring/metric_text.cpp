@@ -265,7 +265,9 @@ const std::array host_metrics{
             const auto gaps = std::ranges::count_if(doubts, &Doubt::is_gap);
             if (each.host.running) {
                 out.add({{"kind", "gap"}}, gaps);
-                out.add({{"kind", "risk"}}, std::ssize(doubts) - gaps);
+                out.add(
+                    {{"kind", "risk"}},
+                    std::ranges::count(doubts, Trouble::none, &Doubt::trouble) - gaps);
             }
         }},
     Metric{
@@ -449,7 +451,7 @@ const std::array server_metrics{
     Metric{
         "mmm_replication_lag_seconds",
         "host, source",
-        "Replication lag as reported by the replica; no sample while the lag is unknown.",
+        "Age of the oldest transaction that the replica has not applied; no sample while unknown.",
         [](const Snapshot& seen, Samples& out) {
             for (const auto& each : seen.links) {
                 if (each.link.lag_seconds) {

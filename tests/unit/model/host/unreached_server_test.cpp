@@ -27,6 +27,30 @@ TEST(AnUnreachedServer, IsNoneWhenOneNeighbourReachesIt)
     EXPECT_THAT(agreed_unreached("M2", {{"M1", "M2"}, {"slave1", "M1"}}, all_online), IsEmpty());
 }
 
+TEST(AnUnreachedWriter, IsMovedOnlyOnTwoHostsWordAndWithoutLoss)
+{
+    const std::vector<std::string> both{"M2", "slave1"};
+    EXPECT_TRUE(judge_unreached_writer({both, "M2", true, false}).may_move);
+    EXPECT_TRUE(judge_unreached_writer({both, "M2", false, true}).may_move);
+    EXPECT_FALSE(judge_unreached_writer({both, "M2", false, false}).may_move);
+    EXPECT_FALSE(judge_unreached_writer({both, "", false, true}).may_move);
+    const auto by_one = judge_unreached_writer({{"M2"}, "M2", true, true});
+    EXPECT_FALSE(by_one.may_move);
+    EXPECT_THAT(by_one.shut_out, IsEmpty());
+    EXPECT_EQ(by_one.doubt.trouble, Trouble::unreachable);
+}
+
+TEST(AnUnreachedWriter, KnowsWhetherClientsGetIn)
+{
+    constexpr std::chrono::seconds since{5};
+    ClientSession session{.id = 7, .user = "app", .idle = std::chrono::seconds(0)};
+    EXPECT_TRUE(do_clients_get_in({session}, 6, since, true));
+    EXPECT_FALSE(do_clients_get_in({session}, 7, since, true));
+    EXPECT_TRUE(do_clients_get_in({session}, 7, since, false));
+    session.is_local = true;
+    EXPECT_FALSE(do_clients_get_in({session}, 6, since, false));
+}
+
 TEST(AnUnreachedServer, IsNoneWhenNobodyIsThereWhoCouldSay)
 {
     EXPECT_THAT(

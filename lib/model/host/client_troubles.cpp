@@ -1,0 +1,106 @@
+// SPDX-FileCopyrightText: mmm-ha contributors
+// SPDX-License-Identifier: GPL-2.0-or-later
+#include "lib/model/host/client_troubles.h"
+
+#include "lib/base/cat.h"
+#include "utility"
+
+namespace mmm::model {
+
+namespace {
+
+constexpr std::chrono::seconds long_lock_wait{6};
+/// A single INSERT that fails now and then is the application's own affair.
+constexpr std::uint64_t least_inserts = 3;
+/// So many need no second look.
+constexpr std::uint64_t many_inserts = 50;
+
+Doubt doubt_of_connections(Trouble trouble, const ClientLook& look)
+{
+    return {
+        .text = cat(
+            trouble == Trouble::no_connections ? "new clients get \"Too many connections\""
+                                               : "nine tenths of its connections are in use",
+            look.limit == 0 ? "" : cat(" (max_connections is ", look.limit, ")"),
+            look.most_connected.empty() ? ""
+                                        : cat(", and ", look.most_connected, " holds the most"),
+            "; make the application's pool smaller, or on that server: SET GLOBAL max_connections=",
+            look.limit == 0 ? "2*@@max_connections" : cat(2 * look.limit)),
+        .trouble = trouble};
+}
+
+Doubt doubt_of_lock(const LockWait& wait)
+{
+    return {
+        .text =
+            cat("statements wait for a ",
+                wait.is_for_row ? "row" : "table",
+                " lock",
+                wait.holder.empty()
+                    ? ", as behind LOCK TABLES or a long statement"
+                    : cat(", and the oldest transaction that may hold it is in ", wait.holder),
+                "; let that work finish, or end it (SHOW PROCESSLIST, KILL)"),
+        .trouble = Trouble::blocked};
+}
+
+} // namespace
+
+std::vector<Doubt> ClientTroubles::judge(const ClientLook& look)
+{
+    const auto before = std::exchange(last_, look).value_or(look);
+    std::vector<Doubt> doubts;
+    if (look.connected >= look.limit || look.refused > before.refused) {
+        doubts.push_back(of_full_server());
+    } else if (look.is_nearly_full()) {
+        doubts.push_back(doubt_of_connections(Trouble::few_connections, look));
+    }
+    const bool is_fruitless = look.is_writer && before.is_writer && look.logged == before.logged &&
+                              look.inserts >= before.inserts + least_inserts &&
+                              !look.has_uncommitted_changes;
+    fruitless_looks_ = is_fruitless ? fruitless_looks_ + 1 : 0;
+    if (look.is_writer && look.wait.time >= long_lock_wait) {
+        doubts.push_back(doubt_of_lock(look.wait));
+    } else if (
+        fruitless_looks_ > 1 || (is_fruitless && look.inserts >= before.inserts + many_inserts)) {
+        doubts.push_back(
+            {.text = "clients keep sending INSERTs, but nothing reaches the binary log; read the "
+                     "application's errors: a table may be full or missing, or a privilege or "
+                     "trigger may refuse them",
+             .trouble = Trouble::failing});
+    }
+    return doubts;
+}
+
+Doubt ClientTroubles::of_full_server() const
+{
+    return doubt_of_connections(Trouble::no_connections, last_.value_or(ClientLook{}));
+}
+
+Doubt doubt_of_slow_login()
+{
+    return {
+        .text = "the server is too busy to answer a new client in time; reduce the load, or end "
+                "the heaviest statements (SHOW PROCESSLIST, KILL QUERY)",
+        .trouble = Trouble::slow_login};
+}
+
+Doubt doubt_of_damage(
+    const LoggedDamage& damage,
+    const std::string& log,
+    const std::string& host,
+    const std::string& successor)
+{
+    return {
+        .text =
+            cat("InnoDB reports damaged data",
+                damage.file.empty() ? "" : cat(" in ", damage.file),
+                " (see ",
+                log,
+                "); ",
+                successor.empty() ? "" : cat("mmm_control move_role writer ", successor, ", "),
+                "check the disk, then mmm_clone ",
+                host),
+        .trouble = Trouble::damage};
+}
+
+} // namespace mmm::model

@@ -1,0 +1,102 @@
+// SPDX-FileCopyrightText: mmm-ha contributors
+// SPDX-License-Identifier: GPL-2.0-or-later
+// What the hosts have measured of their clients' troubles.
+#include "algorithm"
+#include "lib/base/cat.h"
+#include "lib/tools/model/findings/rule.h"
+
+namespace mmm::model {
+
+namespace {
+
+/// `headline` continues "M1 is the writer, but".
+void add_trouble(Review& at, const Host& host, Trouble trouble, std::string_view headline)
+{
+    const auto doubt = std::ranges::find(host.doubts, trouble, &Doubt::trouble);
+    if (doubt != host.doubts.end()) {
+        const auto [cause, step] = cause_and_step(*doubt);
+        auto& found = at.add({host.name, cause, step});
+        found.shown = cat("host ", host.name, ": ", cause);
+        found.headline = host.promoted && !headline.empty() ? at.writer_but(headline) : "";
+    }
+}
+
+void check_writer_reached(Review& at, const Host& host)
+{
+    if (host.promoted) {
+        add_trouble(at, host, Trouble::unreachable, "no other host can connect to it");
+    }
+}
+
+void check_writer_has_room(Review& at, const Host& host)
+{
+    if (host.promoted) {
+        add_trouble(at, host, Trouble::no_connections, "it has run out of connections");
+    }
+}
+
+void check_connections(Review& at, const Host& host)
+{
+    add_trouble(at, host, Trouble::few_connections, "");
+    if (!host.promoted) {
+        add_trouble(at, host, Trouble::no_connections, "");
+    }
+}
+
+void check_load(Review& at, const Host& host)
+{
+    add_trouble(at, host, Trouble::slow_login, "");
+}
+
+/// While commits wait, they hold their locks and keep all other writes waiting.
+template<Trouble Wanted>
+void check_writes(Review& at, const Host& host)
+{
+    if (host.promoted && !host.commit_wait) {
+        add_trouble(at, host, Wanted, "");
+    }
+}
+
+void check_damage(Review& at, const Host& host)
+{
+    add_trouble(at, host, Trouble::damage, "");
+}
+
+} // namespace
+
+std::vector<Rule> client_rules()
+{
+    using enum Weight;
+    return {
+        {"writer_unreachable",
+         critical,
+         check_writer_reached,
+         "No other host can connect to the writer's server"},
+        {"connections_exhausted",
+         critical,
+         check_writer_has_room,
+         "The writer refuses clients with \"Too many connections\""},
+        {"connections_scarce",
+         warning,
+         check_connections,
+         "A server uses nine tenths of `max_connections`, or a replica all"},
+        {"server_overloaded",
+         warning,
+         check_load,
+         "The server works, but answers a new client too late"},
+        {"writes_blocked",
+         warning,
+         check_writes<Trouble::blocked>,
+         "A statement has waited 6 s for a row or a table"},
+        {"writes_failing",
+         warning,
+         check_writes<Trouble::failing>,
+         "Clients keep sending INSERTs, and nothing is committed"},
+        {"data_damaged",
+         warning,
+         check_damage,
+         "InnoDB has logged corruption since the server's start"},
+    };
+}
+
+} // namespace mmm::model

@@ -1,0 +1,114 @@
+// SPDX-FileCopyrightText: mmm-ha contributors
+// SPDX-License-Identifier: GPL-2.0-or-later
+#include "ocf-agent/mond/writer_probe.h"
+
+#include "algorithm"
+#include "lib/base/cat.h"
+#include "lib/base/clock.h"
+#include "lib/base/text.h"
+#include "lib/cluster/pacemaker_tools.h"
+#include "lib/model/host/doubts.h"
+#include "lib/model/server/outside_source.h"
+#include "lib/model/stored/stored_state.h"
+#include "lib/node/agent_state.h"
+#include "lib/node/look_file.h"
+#include "lib/node/observe.h"
+#include "ocf-agent/mysql/host/reach.h"
+#include "utility"
+
+namespace mmm::mond {
+
+namespace {
+
+/// Servers count failed and abandoned logins, and then lock the account or block the host.
+constexpr std::chrono::minutes pause_after_denial{10};
+constexpr std::chrono::seconds pause_per_late_answer{2};
+
+constexpr std::chrono::seconds attribute_budget{2};
+
+} // namespace
+
+void WriterProbe::run(const ocf::Call& call, db::Server& local)
+{
+    const auto& state = mysql::read_agent_state(settings_.resource);
+    const bool was_missed = contains(split(state.missed.hosts), state.role.writer);
+    if (std::exchange(writer_, state.role.writer) != state.role.writer) {
+        trail_ = model::WritersTrail(uptime_ms());
+        misses_writer_ = false;
+        next_login_ = Deadline::after({});
+    }
+    if (writer_.empty() || writer_ == call.environment.node || model::is_outside(writer_)) {
+        tell_lag(call, model::lag_as_reported);
+        return;
+    }
+    if (next_login_.passed()) {
+        ask_writer(call);
+    }
+    auto facts = local.read_facts();
+    if (!facts) {
+        return;
+    }
+    if (misses_writer_ != was_missed) {
+        mysql::look_at_neighbours(call, settings_, *facts, true);
+    }
+    // With an account that the writer refuses, the server's own figure counts. That has a finding.
+    const auto bounds = trail_.measure(*facts, uptime_ms());
+    mysql::note_lag(settings_.resource, is_kept_out_ ? "" : writer_, bounds);
+    const auto claimed = facts->link ? facts->link->lag_seconds : std::nullopt;
+    mysql::correct_lag(settings_, *facts);
+    const auto lag = facts->link ? facts->link->lag_seconds : std::nullopt;
+    // Behind a slow link the server's figure jumps between the truth and 0.
+    if (!claimed || (lag == claimed && bounds.least_ms < 1000)) {
+        tell_lag(call, model::lag_as_reported);
+    } else {
+        tell_lag(call, lag ? cat(*lag) : "unknown");
+    }
+}
+
+void WriterProbe::ask_writer(const ocf::Call& call)
+{
+    const auto server =
+        mysql::connect_host(settings_, writer_, call.deadline.within(settings_.check_timeout));
+    const auto facts = server ? (*server)->read_facts() : server.error();
+    if (facts) {
+        trail_.add(model::WritersPosition::of(*facts), uptime_ms());
+    }
+    misses_writer_ = !server && server.error().code == Errc::unreachable;
+    is_kept_out_ = !facts && mysql::keeps_agent_out(facts.error().code);
+    late_answers_ = !server && server.error().code == Errc::timeout ? late_answers_ + 1 : 0;
+    const bool is_denied = !server && (server.error().code == Errc::access_denied ||
+                                       server.error().code == Errc::refused);
+    next_login_ =
+        Deadline::after(is_denied ? pause_after_denial : late_answers_ * pause_per_late_answer);
+}
+
+bool WriterProbe::is_writer_shut_out(const ocf::Call& call) const
+{
+    if (!misses_writer_) {
+        return false;
+    }
+    const auto doubts = cluster::PacemakerTools().read_node_attribute(
+        model::attribute_name("doubts", settings_.resource),
+        writer_,
+        call.deadline.within(attribute_budget));
+    return std::ranges::count(
+               model::parse_doubts(doubts.value_or("")),
+               model::Trouble::unreachable,
+               &model::Doubt::trouble) > 0;
+}
+
+/// For the displays, which ask the servers themselves.
+void WriterProbe::tell_lag(const ocf::Call& call, const std::string& lag)
+{
+    if (told_lag_ == lag) {
+        return;
+    }
+    const cluster::PacemakerTools tools;
+    const auto name = model::attribute_name("behind", settings_.resource);
+    const auto& node = call.environment.node;
+    const auto deadline = call.deadline.within(attribute_budget);
+    const auto told = tools.set_private_attribute(name, lag, deadline, node);
+    told_lag_ = told ? std::optional(lag) : std::nullopt;
+}
+
+} // namespace mmm::mond

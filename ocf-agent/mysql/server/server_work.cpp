@@ -1,0 +1,101 @@
+// SPDX-FileCopyrightText: mmm-ha contributors
+// SPDX-License-Identifier: GPL-2.0-or-later
+#include "ocf-agent/mysql/server/server_work.h"
+
+#include "ctime"
+#include "filesystem"
+#include "lib/base/cat.h"
+#include "lib/base/clock.h"
+#include "lib/base/wait.h"
+#include "lib/base/whole_file.h"
+#include "lib/node/agent_state.h"
+#include "lib/node/observe.h"
+#include "ocf-agent/mysql/server/killed_process.h"
+#include "ocf-agent/mysql/server/server_process.h"
+
+namespace mmm::mysql {
+
+namespace {
+
+/// The background threads of an idle or deadlocked server take about a hundredth of a processor.
+constexpr int least_share_of_processor = 20;
+constexpr std::chrono::milliseconds work_sample{200};
+
+std::chrono::nanoseconds processor_time(pid_t process)
+{
+    clockid_t clock{};
+    timespec used{};
+    if (::clock_getcpuclockid(process, &clock) != 0 || ::clock_gettime(clock, &used) != 0) {
+        return {};
+    }
+    return std::chrono::seconds(used.tv_sec) + std::chrono::nanoseconds(used.tv_nsec);
+}
+
+/// Writing a core dump, or freeing a large buffer pool, is work too.
+bool is_stopped_or_dying(pid_t process)
+{
+    const auto status = read_whole_file(cat("/proc/", process, "/status"));
+    const auto has = [&](std::string_view line) { return status.find(line) != std::string::npos; };
+    return status.empty() || has("\nState:\tT") || has("\nState:\tt") || has("\nState:\tZ") ||
+           has("\nCoreDumping:\t1") || shows_pending_kill(status);
+}
+
+/// In a frozen control group all threads seem to wait for a disk.
+bool has_waiting_thread(pid_t process)
+{
+    bool waits_for_disk = false;
+    bool sleeps = false;
+    std::error_code failed;
+    std::filesystem::directory_iterator thread(cat("/proc/", process, "/task"), failed);
+    for (; !failed && thread != std::filesystem::directory_iterator(); thread.increment(failed)) {
+        const char state = thread_state(read_whole_file(thread->path() / "stat"));
+        waits_for_disk |= state == 'D';
+        sleeps |= state == 'S';
+        if (state == 'R' || (waits_for_disk && sleeps)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+} // namespace
+
+WorkMeter::WorkMeter(pid_t server)
+    : server_(server)
+    , began_ms_(uptime_ms())
+    , used_(processor_time(server))
+{
+}
+
+bool WorkMeter::has_worked() const
+{
+    if (is_stopped_or_dying(server_)) {
+        return false;
+    }
+    const std::chrono::milliseconds passed(uptime_ms() - began_ms_);
+    return (processor_time(server_) - used_) * least_share_of_processor > passed ||
+           has_waiting_thread(server_);
+}
+
+bool is_only_busy(const Settings& settings)
+{
+    const auto server = find_server(settings);
+    if (!server) {
+        return false;
+    }
+    auto since_ms = uptime_ms();
+    update_agent_state(settings.resource, [&](AgentState& state) {
+        since_ms = state.busy_since_ms == 0 ? since_ms : state.busy_since_ms;
+        state.busy_since_ms = since_ms;
+    });
+    const WorkMeter meter(*server);
+    pause_for(work_sample);
+    if (meter.has_worked()) {
+        return std::chrono::milliseconds(uptime_ms() - since_ms) < settings.busy_timeout();
+    }
+    // The work may have ended just now.
+    const auto again = connect_local(settings, Deadline::after(work_sample));
+    return again && (*again)->read_facts();
+}
+
+} // namespace mmm::mysql

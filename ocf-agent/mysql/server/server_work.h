@@ -1,0 +1,33 @@
+// SPDX-FileCopyrightText: mmm-ha contributors
+// SPDX-License-Identifier: GPL-2.0-or-later
+// Tells a busy server from a dead one by what the kernel knows of its process. The load of a busy
+// writer would only follow it to a server with cold caches.
+#pragma once
+
+#include "chrono"
+#include "lib/node/settings.h"
+
+#include <sys/types.h>
+
+namespace mmm::mysql {
+
+class WorkMeter {
+public:
+    /// Begins to measure.
+    explicit WorkMeter(pid_t server);
+
+    /// True if the process has computed since then, or waits for a processor or a disk now. A disk
+    /// that does not work is found by its own check.
+    [[nodiscard]] bool has_worked() const;
+
+private:
+    pid_t server_;
+    std::int64_t began_ms_;
+    std::chrono::nanoseconds used_;
+};
+
+/// For a monitor that has got no answer. True if the server works, and has not been silent for
+/// Settings::busy_timeout().
+bool is_only_busy(const Settings& settings);
+
+} // namespace mmm::mysql

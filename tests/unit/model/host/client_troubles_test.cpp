@@ -1,0 +1,71 @@
+// SPDX-FileCopyrightText: mmm-ha contributors
+// SPDX-License-Identifier: GPL-2.0-or-later
+#include "lib/model/host/client_troubles.h"
+
+#include <gmock/gmock.h>
+#include <gtest/gtest.h>
+
+namespace mmm::model {
+
+namespace {
+
+/// As another host reads it.
+Trouble trouble_in(const std::vector<Doubt>& doubts)
+{
+    return doubts.empty() ? Trouble::none : parse_doubts(encode_doubts(doubts)).front().trouble;
+}
+
+TEST(Connections, AreAWarningBeforeTheyRunOut)
+{
+    ClientTroubles troubles;
+    EXPECT_EQ(
+        trouble_in(troubles.judge({.connected = 89, .limit = 100, .refused = 7})), Trouble::none);
+    EXPECT_EQ(
+        trouble_in(troubles.judge({.connected = 90, .limit = 100, .refused = 7})),
+        Trouble::few_connections);
+    EXPECT_EQ(
+        trouble_in(troubles.judge(
+            {.connected = 98, .limit = 100, .refused = 8, .most_connected = "app@web"})),
+        Trouble::no_connections);
+    EXPECT_THAT(troubles.of_full_server().text, testing::HasSubstr("app@web holds the most"));
+}
+
+TEST(Inserts, FailIfNeitherLoggedNorPendingInTwoLooks)
+{
+    ClientTroubles troubles;
+    ClientLook look{.is_writer = true, .limit = 100};
+    const auto after_inserts = [&] {
+        look.inserts += 10;
+        return trouble_in(troubles.judge(look));
+    };
+    EXPECT_EQ(after_inserts(), Trouble::none);
+    EXPECT_EQ(after_inserts(), Trouble::none);
+    EXPECT_EQ(after_inserts(), Trouble::failing);
+    ++look.logged;
+    EXPECT_EQ(after_inserts(), Trouble::none);
+    look.has_uncommitted_changes = true;
+    EXPECT_EQ(after_inserts(), Trouble::none);
+    EXPECT_EQ(after_inserts(), Trouble::none);
+}
+
+TEST(Damage, LastsFromItsReportUntilTheNextStart)
+{
+    const auto damage = damage_in_log(
+        "0 [ERROR] InnoDB: Failed to read page 12 from file './app/orders.ibd': Page read from "
+        "tablespace is corrupted.\n",
+        {});
+    EXPECT_EQ(
+        damage_in_log("0 [Note] other\n", damage).value_or(LoggedDamage{}).file, "app/orders.ibd");
+    EXPECT_FALSE(damage_in_log("0 [Note] mariadbd: ready for connections.\n", damage));
+    EXPECT_FALSE(damage_in_log("0 [Warning] Access denied for user 'InnoDB corrupt'\n", {}));
+    EXPECT_FALSE(
+        damage_in_log("0 [Warning] Access denied for user '[ERROR] InnoDB: corrupt'\n", {}));
+    EXPECT_FALSE(
+        damage_in_log("0 [ERROR] Slave SQL: Error on 'CREATE TABLE corrupt ENGINE=InnoDB'\n", {}));
+    EXPECT_TRUE(
+        damage_in_log("0 [ERROR] [MY-011906] [InnoDB] Database page corruption on disk\n", {}));
+}
+
+} // namespace
+
+} // namespace mmm::model
