@@ -5,10 +5,10 @@
 #include "lib/base/cat.h"
 #include "lib/base/text.h"
 #include "lib/db/sessions.h"
-#include "map"
 
 #include <algorithm>
 #include <chrono>
+#include <map>
 #include <optional>
 
 namespace mmm::db {

@@ -2,11 +2,12 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "lib/db/log_events.h"
 
-#include "algorithm"
 #include "lib/base/cat.h"
 #include "lib/base/text.h"
 #include "lib/db/error_codes.h"
 #include "lib/db/mysql_dialect.h"
+
+#include <algorithm>
 
 namespace mmm::db {
 
@@ -36,10 +37,10 @@ Result<model::Transactions> logged_before(Connection& connection, const std::str
         const auto previous = std::ranges::find(*events, "Previous_gtids", &model::LogEvent::type);
         return model::Transactions::parse(previous == events->end() ? "" : previous->info);
     }
-    const auto position =
-        connection.query(cat("SELECT BINLOG_GTID_POS(", connection.quoted(file), ", 4)"));
+    const auto position = connection.query(
+        cat("SELECT BINLOG_GTID_POS(", connection.quoted(file), ", 4) AS position"));
     RETURN_IF_ERROR(position);
-    return model::Transactions::parse(position->first_text(0));
+    return model::Transactions::parse(position->text(0, "position"));
 }
 
 } // namespace
@@ -115,7 +116,7 @@ Result<> try_as_source(Connection& connection, const model::Transactions& held)
     const auto files = connection.query("SHOW BINARY LOGS");
     RETURN_IF_ERROR(files);
     for (auto row = files->size(); row > 0; --row) {
-        const auto before = logged_before(connection, files->first_text(row - 1));
+        const auto before = logged_before(connection, files->text(row - 1, "Log_name"));
         RETURN_IF_ERROR(before);
         if (held.covers(before->of_writers())) {
             return {};

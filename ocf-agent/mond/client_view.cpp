@@ -2,8 +2,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "ocf-agent/mond/client_view.h"
 
-#include "algorithm"
-#include "filesystem"
 #include "lib/base/cat.h"
 #include "lib/base/log.h"
 #include "lib/base/state_file.h"
@@ -18,6 +16,9 @@
 #include "ocf-agent/mysql/server/server_log.h"
 
 #include <unistd.h>
+
+#include <algorithm>
+#include <filesystem>
 
 namespace mmm::mond {
 

@@ -2,13 +2,14 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "ocf-agent/mond/reach_watch.h"
 
-#include "algorithm"
 #include "lib/base/clock.h"
 #include "lib/base/text.h"
 #include "lib/node/observe.h"
 #include "lib/node/term_store.h"
 #include "ocf-agent/mysql/host/reach.h"
-#include "utility"
+
+#include <algorithm>
+#include <utility>
 
 namespace mmm::mond {
 

@@ -8,7 +8,8 @@
 #include "lib/model/host/unreached_server.h"
 #include "lib/node/settings.h"
 #include "ocf-agent/runtime/agent.h"
-#include "optional"
+
+#include <optional>
 
 namespace mmm::mond {
 

@@ -15,10 +15,10 @@
 #include "ocf-agent/mond/event_loop.h"
 #include "ocf-agent/mysql/server/hung_server.h"
 #include "ocf-agent/mysql/server/server_work.h"
-#include "optional"
 
 #include <cstdint>
 #include <functional>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <vector>

@@ -2,7 +2,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "ocf-agent/mond/writer_probe.h"
 
-#include "algorithm"
 #include "lib/base/cat.h"
 #include "lib/base/clock.h"
 #include "lib/base/text.h"
@@ -14,7 +13,9 @@
 #include "lib/node/look_file.h"
 #include "lib/node/observe.h"
 #include "ocf-agent/mysql/host/reach.h"
-#include "utility"
+
+#include <algorithm>
+#include <utility>
 
 namespace mmm::mond {
 

@@ -8,8 +8,9 @@
 #include "lib/model/host/replica_lag.h"
 #include "lib/node/settings.h"
 #include "ocf-agent/runtime/agent.h"
-#include "optional"
-#include "string"
+
+#include <optional>
+#include <string>
 
 namespace mmm::mond {
 

@@ -3,7 +3,8 @@
 #include "lib/model/host/client_troubles.h"
 
 #include "lib/base/cat.h"
-#include "utility"
+
+#include <utility>
 
 namespace mmm::model {
 

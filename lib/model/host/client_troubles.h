@@ -4,13 +4,14 @@
 // numbers, because each new text is written to the cluster. Pure.
 #pragma once
 
-#include "chrono"
-#include "cstdint"
 #include "lib/model/host/doubts.h"
 #include "lib/model/server/error_log.h"
-#include "optional"
-#include "string"
-#include "vector"
+
+#include <chrono>
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <vector>
 
 namespace mmm::model {
 

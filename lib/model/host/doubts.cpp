@@ -2,7 +2,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "lib/model/host/doubts.h"
 
-#include "array"
 #include "lib/base/cat.h"
 #include "lib/base/encoded_field.h"
 #include "lib/base/field_table.h"
@@ -10,6 +9,7 @@
 #include "lib/base/text_fields.h"
 
 #include <algorithm>
+#include <array>
 
 namespace mmm::model {
 

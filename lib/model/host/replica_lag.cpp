@@ -2,8 +2,8 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "lib/model/host/replica_lag.h"
 
-#include "algorithm"
-#include "utility"
+#include <algorithm>
+#include <utility>
 
 namespace mmm::model {
 

@@ -5,10 +5,11 @@
 // notes by its own uptime where the writer stood, and sees when it has got there itself. Pure.
 #pragma once
 
-#include "cstdint"
-#include "deque"
 #include "lib/model/server/server_facts.h"
-#include "optional"
+
+#include <cstdint>
+#include <deque>
+#include <optional>
 
 namespace mmm::model {
 

@@ -2,8 +2,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "ocf-agent/mysql/server/server_work.h"
 
-#include "ctime"
-#include "filesystem"
 #include "lib/base/cat.h"
 #include "lib/base/clock.h"
 #include "lib/base/wait.h"
@@ -12,6 +10,9 @@
 #include "lib/node/observe.h"
 #include "ocf-agent/mysql/server/killed_process.h"
 #include "ocf-agent/mysql/server/server_process.h"
+
+#include <ctime>
+#include <filesystem>
 
 namespace mmm::mysql {
 

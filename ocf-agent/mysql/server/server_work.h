@@ -4,10 +4,11 @@
 // writer would only follow it to a server with cold caches.
 #pragma once
 
-#include "chrono"
 #include "lib/node/settings.h"
 
 #include <sys/types.h>
+
+#include <chrono>
 
 namespace mmm::mysql {
 

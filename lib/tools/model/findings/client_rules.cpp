@@ -1,9 +1,10 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
 // What the hosts have measured of their clients' troubles.
-#include "algorithm"
 #include "lib/base/cat.h"
 #include "lib/tools/model/findings/rule.h"
+
+#include <algorithm>
 
 namespace mmm::model {
 

@@ -68,7 +68,7 @@ std::vector<Rule> all_rules()
 {
     auto all = cluster_rules();
     for (const auto& more :
-         {client_rules(), host_rules(), data_rules(), writer_rules(), address_rules()}) {
+         {host_rules(), client_rules(), data_rules(), writer_rules(), address_rules()}) {
         all.insert(all.end(), more.begin(), more.end());
     }
     return all;

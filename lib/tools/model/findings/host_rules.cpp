@@ -196,7 +196,10 @@ void check_lag(Review& at, const Host& host)
 void check_online(Review& at, const Host& host)
 {
     otherwise<Obstacle::set_aside>(at, host);
-    if (host.state != HostState::online && host.reachable && is_unexplained(at, host)) {
+    const bool is_shut_out =
+        host.promoted && std::ranges::count(host.doubts, Trouble::unreachable, &Doubt::trouble) > 0;
+    if (host.state != HostState::online && host.reachable && !is_shut_out &&
+        is_unexplained(at, host)) {
         at.add({host.name, state_with_reason(host), cat("mmm_control checks ", host.name)});
     }
 }

@@ -267,13 +267,13 @@ TEST(Replication, OfTheWriterPasses)
     EXPECT_TRUE(host.look_at(100).memory.checks.all_ok());
 }
 
-struct Trouble {
+struct Mishap {
     const char* name;
     void (*make)(ReplicationLink&);
     const char* reason;
 };
 
-class ReplicationTrouble : public testing::TestWithParam<Trouble> {};
+class ReplicationTrouble : public testing::TestWithParam<Mishap> {};
 
 TEST_P(ReplicationTrouble, IsToldInOneLine)
 {
@@ -287,7 +287,7 @@ INSTANTIATE_TEST_SUITE_P(
     Examples,
     ReplicationTrouble,
     testing::Values(
-        Trouble{
+        Mishap{
             "applier_error",
             [](ReplicationLink& link) {
                 link.applier_running = false;
@@ -296,7 +296,7 @@ INSTANTIATE_TEST_SUITE_P(
                 link.receiver_errno = 2003;
             },
             "applier error 1062: Duplicate entry '7' for key 'PRIMARY'"},
-        Trouble{
+        Mishap{
             "receiver_error",
             [](ReplicationLink& link) {
                 link.receiver = Receiver::stopped;
@@ -304,19 +304,19 @@ INSTANTIATE_TEST_SUITE_P(
                 link.receiver_error = "binary log is gone";
             },
             "replication I/O thread error 1236: binary log is gone"},
-        Trouble{
+        Mishap{
             "applier_stopped",
             [](ReplicationLink& link) { link.applier_running = false; },
             "the replication SQL thread is stopped"},
-        Trouble{
+        Mishap{
             "receiver_stopped",
             [](ReplicationLink& link) { link.receiver = Receiver::stopped; },
             "the replication I/O thread is stopped"},
-        Trouble{
+        Mishap{
             "connecting",
             [](ReplicationLink& link) { link.receiver = Receiver::connecting; },
             "does not reach its source 192.0.2.1"},
-        Trouble{
+        Mishap{
             "disk_full",
             [](ReplicationLink& link) { link.receiver = Receiver::waiting_for_room; },
             "the disk is full: the replication I/O thread waits for disk space to write the relay "

@@ -19,7 +19,7 @@ namespace {
 using testing::HasSubstr;
 using testing::IsEmpty;
 
-struct Trouble {
+struct Mishap {
     std::string_view code; ///< of its one finding when it strikes M2 of a healthy cluster
     std::function<void(ALossSituation&, const std::string& host)> strike;
 };
@@ -43,7 +43,7 @@ auto answers(void (*change)(std::optional<ServerFacts>&))
     };
 }
 
-std::vector<Trouble> troubles()
+std::vector<Mishap> troubles()
 {
     const std::string never = "-1000000";
     HostProgress progress;
