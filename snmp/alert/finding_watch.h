@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
-// "mmm_alert --watch". Pacemaker has no event for many findings, so they are looked for.
+// Looks for findings ("mmm_alert --watch"), since Pacemaker has no event for many of them.
 //
 // Each node that watches has what was told in the attribute "mmm-told". The first of these nodes by
 // name looks and tells; the others copy its list, and so can go on when that node is lost.

@@ -399,7 +399,7 @@ def a_transaction_is_skipped(scene):
         scene.wait_for("a second domain", lambda: "," in scene.sql("slave1", "SELECT @@global.gtid_slave_pos"))
     scene.sql("slave1", f"{opening}SET sql_log_bin=0; INSERT INTO app.skip VALUES (1)")
     scene.sql(scene.writer_, "INSERT INTO app.skip VALUES (1)")
-    advice = scene.why_says("slave1: its replication SQL thread has stopped").partition("run on that host: ")[2]
+    advice = scene.why_says("slave1: ", "applier error 1062").partition("run on that host: ")[2]
     gtid = re.search(r"transaction '([^']+)'", scene.sql("slave1", "SHOW SLAVE STATUS\\G"))
     for statements in advice.split("; and afterwards: "):
         scene.sql("slave1", statements.replace("GTID OF THE ERROR", gtid[1] if gtid else ""))

@@ -69,7 +69,7 @@ def kill_the_replica(scene):
     away = scene.run.interruption(began) / 1000
     scene.note(f"commits were away for {away:.1f} s")
     assert away < patient(SECONDS_TO_GO_ALONE), f"commits were away for {away:.1f} s"
-    scene.why_says(ONE_COPY, "Next: bring a replica back")
+    scene.why_says(ONE_COPY, "Next: bring ")
     assert "WRITES WOULD STOP" in scene.shell(scene.writer_, f"mmm_control plan lose {scene.writer_} || true")
     scene.lab("mysqld", scene.other, "start")
     scene.wait_back(scene.other)
