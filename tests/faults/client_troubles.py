@@ -76,7 +76,7 @@ def a_pool_takes_all_connections(scene):
 
 @scenario(servers=BOTH, longest=60)
 def the_applications_writes_wait_and_fail(scene):
-    """A forgotten transaction holds a row, and then a trigger refuses all INSERTs: status says so, and no session is killed."""
+    """A forgotten transaction holds a row, then a trigger refuses INSERTs: status says so, and nobody is killed."""
     writer = scene.writer_
     scene.sql(writer, "CREATE TABLE app.stock (id INT PRIMARY KEY, n INT); INSERT INTO app.stock VALUES (1, 0)")
     with scene.session(writer, "BEGIN; UPDATE app.stock SET n = 1; DO SLEEP(300)"):
@@ -123,7 +123,7 @@ def heavy_queries_fill_the_thread_pool(scene):
 
 @scenario(lab=(*LOSSLESS, "--param", "max_backlog=5"), servers=BOTH, longest=10)
 def a_slave_receives_slowly(scene):
-    """A slave applies at once the little that a narrow link brings: it loses its readers until it has caught up."""
+    """A slave applies at once what a narrow link brings: it loses its readers until it has caught up."""
     slave = scene.address("slave1")
     port = scene.sql(scene.writer_, "SELECT SUBSTRING_INDEX(host, ':', -1) FROM information_schema.processlist "
                                     f"WHERE command LIKE 'Binlog Dump%' AND host LIKE '{slave}:%'")

@@ -19,7 +19,7 @@ NO_ANSWER = (LabError, ValueError, KeyError, OSError, subprocess.TimeoutExpired)
 
 
 class Truth(threading.Thread):
-    """A lab may have warnings from its start, such as that of its short lease. Only new ones count."""
+    """A lab may have warnings from its start. Only new ones count."""
 
     def __init__(self, scene):
         super().__init__(daemon=True)
@@ -48,7 +48,8 @@ class Truth(threading.Thread):
             for node in scene.nodes:
                 if node != writer and scene.readers_of(node):
                     newest = scene.sql(node, "SELECT MAX(at) FROM app.writes")
-                    if scene.sql(writer, f"SELECT MIN(at) < NOW() - INTERVAL {STALE} SECOND FROM app.writes WHERE at > '{newest}'") == "1":
+                    is_old = f"MIN(at) < NOW() - INTERVAL {STALE} SECOND"
+                    if scene.sql(writer, f"SELECT {is_old} FROM app.writes WHERE at > '{newest}'") == "1":
                         return True
         return False
 
