@@ -130,7 +130,8 @@ def a_slave_receives_slowly(scene):
     scene.shell(scene.writer_, f"""set -e; tc qdisc add dev eth0 root handle 1: htb
         tc class add dev eth0 parent 1: classid 1:1 htb rate 100mbit quantum 1500
         tc qdisc add dev eth0 parent 1:1 tbf rate 32kbit burst 2k limit 8m
-        tc filter add dev eth0 parent 1: protocol ip u32 match ip dst {slave} match ip dport {port} 0xffff flowid 1:1""")
+        tc filter add dev eth0 parent 1: protocol ip u32 match ip dst {slave} match ip dport {port} 0xffff flowid 1:1
+        """)
     scene.finds("replication_lag", "slave1")
     scene.wait_for("no reader address", lambda: not scene.readers_of("slave1"))
     scene.stays(10, "behind in status", lambda: any(

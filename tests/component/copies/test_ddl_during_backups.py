@@ -5,6 +5,7 @@ import concurrent.futures
 import contextlib
 import itertools
 import os
+import pathlib
 import threading
 
 from support.copied_server import run_step
@@ -67,10 +68,9 @@ class ABackup(TwoServers):
         self.assert_fails("MyISAM", "ALTER TABLE t ENGINE=InnoDB; ALTER TABLE t ENGINE=MyISAM")
 
     def test_is_taken_again_after_a_rotation(self):
-        log = os.path.join(self.writer.datadir, "ddl.log")
-        with contextlib.suppress(FileNotFoundError):
-            os.unlink(log)
-        self.assert_is_whole("MyISAM", ROTATION, goes_on=lambda: not os.path.exists(log) or os.path.getsize(log) < 800)
+        log = pathlib.Path(self.writer.datadir, "ddl.log")  # each attempt begins it anew
+        log.unlink(missing_ok=True)
+        self.assert_is_whole("MyISAM", ROTATION, goes_on=lambda: not log.exists() or b"RENAME" not in log.read_bytes())
 
     @in_the_long_run
     def test_is_whole_beside_other_ddl(self):
