@@ -203,6 +203,7 @@ ocf::Outcome stop(const ocf::Call& call)
         left.published_at = state.published_at;
         left.host = std::move(state.host);
         left.order = state.order;
+        left.reach = state.reach; // a firewall outlasts the server
         state = std::move(left);
     }));
     return ocf::Outcome::success();

@@ -172,13 +172,19 @@ acknowledge_for_replicas(const ocf::Call& call, const Settings& settings, db::Se
     }
     const auto others = other_hosts(call, settings);
     const auto hosts = observe_hosts(settings, others, call.deadline.within(entry_budget));
+    // The server may still count a replica that is cut off. The next commit would wait again, and
+    // mmm_mond would take this one for killed, which forbids a failover.
     const bool is_received = std::ranges::any_of(hosts, [&](const model::HostFacts& host) {
-        return host.facts && host.facts->semi_sync.replica_enabled && host.bystander.empty() &&
+        return host.facts && host.facts->link &&
+               host.facts->link->receiver == model::Receiver::running &&
+               host.facts->semi_sync.replica_enabled && host.bystander.empty() &&
                model::why_no_source(*host.facts).empty() &&
                host.facts->held().covers(written->executed.of_writers());
     });
     if (!is_received) {
-        return Error{Errc::refused, "no replica is known to have all of the writer's transactions"};
+        return Error{
+            Errc::refused,
+            "no connected replica is known to have all of the writer's transactions"};
     }
     const MoreRoom room(server); // the waiting clients may have taken all of it
     return db::acknowledge_up_to(
