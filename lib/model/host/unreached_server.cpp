@@ -33,7 +33,7 @@ WritersReach judge_unreached_writer(const UnreachedWriter& seen)
 {
     std::string obstacle;
     if (seen.witnesses.size() < 2) {
-        obstacle = "one host's word moves nothing";
+        obstacle = "no second host can confirm this";
     } else if (seen.candidate.empty()) {
         obstacle = "no other master can take over";
     } else if (!seen.candidate_receives && !seen.replicas_have_all) {
