@@ -12,7 +12,8 @@ number of the invariant:
   I8 no constraint, setting or attribute stays behind
   I9 no action meets its time-out, no program of ours crashes, writes are not away for longer than said
   I10 the history of moves is complete and true
-  I11 status has a finding while clients suffer, and none afterwards (truth.py)
+  I11 while clients suffer, status has a finding and a hook is told; afterwards there is no finding (truth.py)
+  I12 a failover that status has promised just before a single fault works (promised_failover.py)
 """
 import itertools
 

@@ -15,6 +15,7 @@ from support.lab_cluster import REPOSITORY, WRITER_IP, LabError
 from support.waiting import patient
 
 from faults import evidence, invariants, watched
+from faults.promised_failover import PromisedFailover
 from faults.scene import Scene
 from faults.truth import Truth
 
@@ -80,15 +81,17 @@ class Lane:
 
     def _play(self, scenario, scene, run):
         scene.wait_until_whole()
+        truth, promise = Truth(scene), PromisedFailover(scene)
+        scene.around_fault = promise.around
         before = evidence.state_of(scene)
-        truth = Truth(scene)
         try:
             scene.begin(self._rate, self._cancel_ms or scenario.cancel_ms)
             truth.start()
             scenario.act(scene)
             self._converge(scene)
         finally:
-            run.broken += truth.stop()
+            promise.settle()
+            run.broken += truth.stop() + promise.broken
             scene.stop()
             run.notes, run.works = scene.notes, scene.works
             judge_watch(scene, scenario, run)

@@ -29,6 +29,7 @@ class Scene(LabCluster):
         self.kept_apart = []
         self.notes = []
         self.works = []
+        self.around_fault = lambda node, word: contextlib.nullcontext()
 
     def begin(self, rate=RATE, cancel_ms=0):
         self.writer_, self.other = self.masters()
@@ -74,6 +75,11 @@ class Scene(LabCluster):
         return [host for host in self.not_online() if not self.set_online_if_flapping(host)]
 
     # Faults
+
+    def lab(self, *arguments, within=180):
+        is_fault = arguments[0] in ("mysqld", "power", "net", "disk")
+        with self.around_fault(*arguments[1:3]) if is_fault else contextlib.nullcontext():
+            return super().lab(*arguments, within=within)
 
     def kill(self, node):
         self.lab("mysqld", node, "kill")

@@ -6,10 +6,12 @@ import subprocess
 import threading
 import time
 
+from faults.hook import Hook
 from faults.scene import LabError
 from support.waiting import patient
 
 SILENCE = 15   # seconds without an acknowledged write
+TELLING = 10   # seconds more for a hook: a finding is told at its second look
 RECOVERY = 30  # seconds after all hosts serve again
 STALE = 85     # seconds: max_backlog and trap_period, and the time to look and to move an address
 # Only a comparison or new data ends these.
@@ -25,6 +27,7 @@ class Truth(threading.Thread):
         super().__init__(daemon=True)
         self._scene = scene
         self._ended = threading.Event()
+        self._hook = Hook(scene)
         self._usual = {each["code"] for each in scene.status()["warnings"]}
         self._broken = {}
 
@@ -40,6 +43,14 @@ class Truth(threading.Thread):
                 # A client needs a moment to notice that a trouble has ended.
                 if not self._new_findings(node) and not self._ended.wait(patient(3)) and still_lasts():
                     self._broken[trouble] = f"I11 {trouble}, and status on {node} had no finding"
+        if not self._is_told() and not self._ended.wait(patient(TELLING)) and still_lasts() and not self._is_told():
+            self._broken["hook"] = f"I11 {trouble}, and no hook was told"
+
+    def _is_told(self):
+        """Without a running cluster there is nobody to tell."""
+        with contextlib.suppress(*NO_ANSWER):
+            return self._hook.has_bad_news(self._usual) or not self._scene.status()["reachable"]
+        return True
 
     def _has_stale_readers(self):
         scene = self._scene

@@ -1,0 +1,49 @@
+# SPDX-FileCopyrightText: mmm-ha contributors
+# SPDX-License-Identifier: GPL-2.0-or-later
+"""Holds `mmm_control status` to its promise that a failover would work (I12)."""
+import contextlib
+import time
+
+from faults.truth import NO_ANSWER
+from support.waiting import patient
+
+FATAL = {"kill", "freeze", "stop", "off", "pause", "cut", "stall", "fail"}
+MENDING = {"start", "thaw", "on", "resume", "heal", "mend"}
+APART = 5      # seconds; faults that are closer count as one double fault
+FAILOVER = 60  # seconds
+
+
+class PromisedFailover:
+    def __init__(self, scene):
+        self._scene = scene
+        self._last_fault = 0
+        self._promised_at = None
+        self.broken = []
+
+    @contextlib.contextmanager
+    def around(self, node, word):
+        """Around each command of the lab that breaks or mends a node."""
+        self.settle()
+        is_promised = word in FATAL and time.time() > self._last_fault + APART and self._is_promised(node)
+        yield
+        self._promised_at = time.time() if is_promised else None
+        self._last_fault = self._last_fault if word in MENDING else time.time()
+
+    def _is_promised(self, node):
+        with contextlib.suppress(*NO_ANSWER):
+            status = self._scene.status()
+            return status["writer"] == node and status["failover"]["outcome"] == "survives"
+        return False
+
+    def settle(self):
+        """A failover that is still on its way when something else happens has broken no promise."""
+        since, self._promised_at = self._promised_at, None
+        if since is None or time.time() < since + 1:
+            return
+        back = next((at for at in self._scene.run.acknowledged() if at > since + 0.5), None)
+        if (back or time.time()) > since + patient(FAILOVER):
+            self.broken.append(f"I12 status promised a failover, and there was none for {FAILOVER} s")
+        elif not back:
+            with contextlib.suppress(*NO_ANSWER):
+                self.broken += [f"I12 status promised a failover, and then: {each['cause']}"
+                                for each in self._scene.findings("promotion_refused")]
