@@ -202,7 +202,8 @@ void add_sessions(model::ClientLook& look, const Rows& sessions, const Rows& tra
 Result<model::ClientLook> read_client_look(Connection& connection)
 {
     const auto variables =
-        connection.query("SELECT @@global.max_connections AS most, @@global.read_only AS closed");
+        connection.query("SELECT @@global.max_connections AS most, @@global.read_only AS closed, "
+                         "@@global.event_scheduler AS events");
     RETURN_IF_ERROR(variables);
     const auto& closed = variables->text(0, "closed");
     const bool is_writer = closed == "0" || closed == "OFF";
@@ -211,7 +212,7 @@ Result<model::ClientLook> read_client_look(Connection& connection)
         "SHOW ",
         is_writer ? "GLOBAL " : "",
         "STATUS WHERE Variable_name IN ('Threads_connected', 'Connection_errors_max_connections', "
-        "'Com_insert', 'Binlog_cache_use', 'Binlog_stmt_cache_use')"));
+        "'Threads_running', 'Com_insert', 'Binlog_cache_use', 'Binlog_stmt_cache_use')"));
     RETURN_IF_ERROR(status);
     const auto counter = [&](const std::string& name) {
         const auto row = row_with(*status, "Variable_name", name).value_or(status->size());
@@ -227,13 +228,23 @@ Result<model::ClientLook> read_client_look(Connection& connection)
     if (!is_writer && !look.is_nearly_full()) {
         return look;
     }
-    const auto sessions = list_processes(connection);
-    RETURN_IF_ERROR(sessions);
+
     const auto transactions = connection.query(
         "SELECT trx_mysql_thread_id AS session, TIMESTAMPDIFF(SECOND, trx_started, NOW()) AS age,"
         " TIMESTAMPDIFF(SECOND, trx_wait_started, NOW()) AS waited, trx_lock_structs AS locks,"
         " trx_rows_modified AS changes FROM information_schema.INNODB_TRX ORDER BY trx_started");
     RETURN_IF_ERROR(transactions);
+    // Listing thousands of idle sessions is costly. Who waits for a lock counts as running, like
+    // this session and MySQL's event scheduler.
+    const bool counts_scheduler = variables->text(0, "events") == "ON" &&
+                                  connection.server_version().find("MariaDB") == std::string::npos;
+    const bool is_idle =
+        transactions->size() == 0 && counter("Threads_running") == (counts_scheduler ? 2 : 1);
+    if (is_idle && !look.is_nearly_full()) {
+        return look;
+    }
+    const auto sessions = list_processes(connection);
+    RETURN_IF_ERROR(sessions);
     add_sessions(look, *sessions, *transactions);
     return look;
 }

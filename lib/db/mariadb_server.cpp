@@ -141,7 +141,8 @@ Result<model::ServerFacts> MariadbServer::read_facts()
 
 Result<> MariadbServer::add_semi_sync_status(model::SemiSync& semi_sync)
 {
-    auto status = connection().query("SHOW GLOBAL STATUS LIKE 'Rpl_semi_sync_master%'");
+    // With GLOBAL the server would add up the status of all sessions, for the same answer.
+    auto status = connection().query("SHOW STATUS LIKE 'Rpl_semi_sync_master%'");
     if (!status) {
         return std::move(status).error().during("reading the state of semi-sync");
     }

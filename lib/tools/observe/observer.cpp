@@ -68,14 +68,14 @@ begin_queries(model::Observation& seen, const AskServer& ask, Deadline deadline)
     return answers;
 }
 
-/// `measured` is the attribute "behind", by host.
-void correct_lags(model::Observation& seen, const model::NameValues& measured)
+/// `measured` is the attribute "behind", by host. Without it a server's own figure proves nothing.
+void correct_lags(model::Observation& seen, const Result<model::NameValues>& measured)
 {
     for (auto& server : seen.servers) {
-        const auto lag = measured.find(server.name);
-        if (lag != measured.end() && lag->second != model::lag_as_reported && server.facts &&
-            server.facts->link && server.facts->link->lag_seconds) {
-            server.facts->link->lag_seconds = parse_number<std::int64_t>(lag->second);
+        const auto lag = measured ? model::value_of(*measured, server.name) : "unknown";
+        if (!lag.empty() && lag != model::lag_as_reported && server.facts && server.facts->link &&
+            server.facts->link->lag_seconds) {
+            server.facts->link->lag_seconds = parse_number<std::int64_t>(lag);
         }
     }
 }
@@ -119,9 +119,7 @@ void Observer::complete(
     }
     if (!answers.empty()) {
         const auto name = model::attribute_name("behind", seen.roles.database);
-        correct_lags(
-            seen,
-            cluster::PacemakerTools(tools_).read_attribute_of_all(name, deadline).value_or({}));
+        correct_lags(seen, cluster::PacemakerTools(tools_).read_attribute_of_all(name, deadline));
     }
     if (foresees) {
         seen.writer_loss = model::forecast_loss(seen, lost, scheduled, local_time_and_zone);
