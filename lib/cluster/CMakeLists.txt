@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 # Agents link this one and nothing of libxml2.
-mmm_library(mmm_cluster_tools broker_client.cpp broker_message.cpp pacemaker_tools.cpp)
+mmm_library(mmm_cluster_tools broker_client.cpp broker_message.cpp corosync_times.cpp pacemaker_tools.cpp)
 target_link_libraries(mmm_cluster_tools PUBLIC mmm_base)
 
 mmm_library(mmm_cluster_view

@@ -3,6 +3,7 @@
 #include "lib/cluster/cib_description.h"
 
 #include "lib/base/cat.h"
+#include "lib/base/text.h"
 #include "lib/cluster/cib_configuration.h"
 #include "lib/cluster/xml_document.h"
 #include "lib/model/configuration/configuration_in_effect.h"
@@ -252,6 +253,17 @@ Result<model::ClusterDescription> describe_cib(std::string_view xml)
     read_resources(resources, {}, description);
     if (const auto constraints = configuration.child("constraints")) {
         read_constraints(*constraints, description);
+    }
+    for (const auto& level : configuration.child("fencing-topology")
+                                 .value_or(configuration)
+                                 .children("fencing-level")) {
+        description.fencing_levels.push_back(
+            {parse_number<int>(level.text("index")).value_or(1),
+             split(level.text("devices"), ", "),
+             level.text("target"),
+             level.text("target-pattern"),
+             level.text("target-attribute"),
+             level.text("target-value")});
     }
     for (const auto& alert :
          configuration.child("alerts").value_or(configuration).children("alert")) {

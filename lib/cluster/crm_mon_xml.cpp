@@ -180,10 +180,15 @@ model::Ban read_ban(const XmlElement& ban)
 void read_fencing(const XmlElement& history, model::ClusterStatus& status)
 {
     for (const auto& event : history.children("fence_event")) {
+        // Neither tells whether the node can be switched off.
+        if (event.text("action") == "on" || event.text("status") == "pending") {
+            continue;
+        }
         status.fencing.push_back(model::FencingEvent{
             .node = event.text("target"),
             .success = event.text("status") == "success",
-            .completed = parse_tool_time(event.text("completed"))});
+            .completed = parse_tool_time(event.text("completed")),
+            .is_by_hand = event.text("delegate") == "a human"});
     }
 }
 

@@ -21,7 +21,8 @@ mmm_library(mmm_model
     following/place_links.cpp following/place_plans.cpp
     promotion/catch_up_by_gtid.cpp promotion/catch_up_by_place.cpp promotion/decide.cpp promotion/late_records.cpp
     promotion/obstacles.cpp promotion/proof.cpp promotion/verdict.cpp promotion/witnesses.cpp
-    cluster/cluster_fencing.cpp cluster/host_list.cpp cluster/mmm_view.cpp cluster/setting_advice.cpp cluster/watchdog.cpp
+    cluster/cluster_fencing.cpp cluster/cluster_timing.cpp cluster/fence_devices.cpp
+    cluster/host_list.cpp cluster/mmm_view.cpp cluster/setting_advice.cpp cluster/watchdog.cpp
     cluster/without_replica.cpp
     configuration/cluster_description.cpp configuration/configuration_in_effect.cpp)
 target_link_libraries(mmm_model PUBLIC mmm_base)

@@ -154,6 +154,8 @@ void list_state_fields(auto& table, auto& state)
     table.field("refusal", state.refusal);
     table.field("published_at", state.published_at);
     table.field("noticed_at_ms", state.noticed_at_ms);
+    table.field("writer_left_at_ms", state.writers_loss.left_at_ms);
+    table.field("writer_fenced_at_ms", state.writers_loss.fenced_at_ms);
     table.field("compared_configuration", state.compared_configuration);
     table.field("site_doubts", state.site_doubts);
     table.field("asks_for_move_until_ms", state.asks_for_move_until_ms);
@@ -169,6 +171,8 @@ void list_state_fields(auto& table, auto& state)
         table.field("untold.record", move->record);
         table.field("untold.heard_closing", move->heard_closing);
         table.field("untold.noticed_at_ms", move->noticed_at_ms);
+        table.field("untold.left_at_ms", move->loss.left_at_ms);
+        table.field("untold.fenced_at_ms", move->loss.fenced_at_ms);
         table.field("untold.opened_at_ms", move->opened_at_ms);
         table.field("untold.possible_loss", move->possible_loss, as_sentences);
         table.field("untold.accepted_loss", move->accepted_loss, as_sentences);

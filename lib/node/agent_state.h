@@ -84,6 +84,14 @@ struct ReportCheck {
     bool operator==(const ReportCheck&) const = default;
 };
 
+/// In milliseconds since the epoch; 0 unless the last writer's host was lost.
+struct WritersLoss {
+    std::int64_t left_at_ms = 0; ///< when Corosync went on without it
+    std::int64_t fenced_at_ms = 0;
+
+    bool operator==(const WritersLoss&) const = default;
+};
+
 /// The move that made this host the writer. It is kept until it is fully reported to the cluster,
 /// because the background process that reports it may be killed.
 struct UntoldMove {
@@ -93,6 +101,7 @@ struct UntoldMove {
     std::int64_t noticed_at_ms = 0; ///< when this host learned that the former writer was going
     std::int64_t opened_at_ms = 0;  ///< when the server became writable, just after the record
     std::string heard_closing = {}; ///< Role::heard_closing
+    WritersLoss loss = {};
 
     bool operator==(const UntoldMove&) const = default;
 };
@@ -208,6 +217,7 @@ struct AgentState {
     ReportCheck report_check;
     /// When this host last heard that the writer is about to go, in milliseconds since the epoch.
     std::int64_t noticed_at_ms = 0;
+    WritersLoss writers_loss = {};
     /// The scheduled events as last reported to the cluster, while this host is the writer.
     std::optional<std::string> told_events;
     std::optional<UntoldMove> untold_move;

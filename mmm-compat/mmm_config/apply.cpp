@@ -229,7 +229,7 @@ change_hosts(const Wanted& wanted, const HostChange& hosts, ThisHost& host, Conf
             return changed;
         }
     }
-    const auto settled = cluster.wait_until_settled();
+    const auto settled = hosts.after.empty() ? Result<>() : cluster.wait_until_settled();
     const auto finished = settled ? run_steps(hosts.after, host) : settled;
     return finished ? Outcome{.text = cat(applied, hosts.next)} : failed(finished.error());
 }
@@ -251,13 +251,17 @@ Wanted plan_of(LoadedFiles files)
     return wanted;
 }
 
-Outcome show_difference(const Wanted& wanted, ConfigCluster& cluster, bool json)
+Outcome show_difference(const Wanted& wanted, ThisHost& host, ConfigCluster& cluster, bool json)
 {
     const auto comparison = compare_with(wanted, cluster);
     if (!comparison) {
         return failed(comparison.error());
     }
-    const auto& difference = comparison->difference;
+    HostChange timing;
+    plan_timing(wanted.config, host, timing);
+    auto difference = comparison->difference;
+    add_new(difference.lines, timing.lines);
+    add_new(difference.obstacles, timing.obstacles);
     const bool differs = !difference.empty() || !difference.obstacles.empty();
     Outcome outcome{
         .messages = difference.obstacles, .exit_status = differs ? exit_different : exit_done};
@@ -289,7 +293,7 @@ Outcome apply(
     if (!status) {
         return failed(status.error());
     }
-    const auto hosts = plan_host_change(
+    auto hosts = plan_host_change(
         wanted.config,
         {comparison->current,
          *status,
@@ -299,9 +303,13 @@ Outcome apply(
          comparison->difference.resources,
          host.read("/var/lib/pcsd/known-hosts").value_or("")},
         command.fencing_later);
+    plan_timing(wanted.config, host, hosts);
+    plan_fencing(wanted.config, comparison->current, hosts);
     auto text =
         cat(join(hosts.lines, "\n"), hosts.empty() ? "" : "\n", text_of(comparison->difference));
-    auto warnings = lease_warnings(comparison->current, host);
+    auto warnings = wanted.config.top.given("max_silence")
+                        ? std::vector<std::string>()
+                        : lease_warnings(comparison->current, host);
     const auto against_watchdog = watchdog_obstacles(wanted.config, comparison->current, host);
     if (comparison->difference.empty() && comparison->difference.obstacles.empty() &&
         against_watchdog.empty() && hosts.empty()) {

@@ -38,7 +38,7 @@ Wanted plan_of(LoadedFiles files);
 using Confirm = std::function<bool(const std::string& changes)>;
 
 /// Exit status 3 when there is a difference.
-Outcome show_difference(const Wanted& wanted, ConfigCluster& cluster, bool json);
+Outcome show_difference(const Wanted& wanted, ThisHost& host, ConfigCluster& cluster, bool json);
 
 /// Shows the difference, asks unless `command.yes`, and applies it. Doing it again says that there
 /// is nothing to do. Servers whose data differs do not become a cluster's. Hosts join and leave as

@@ -191,8 +191,12 @@ private:
             .add(
                 "--watchdog-timeout",
                 &cluster.watchdog_timeout,
-                "seconds until the watchdog resets a host; by default 5, with a quorum device 15")
+                "seconds until the watchdog resets a host; usually 5, with a quorum device 15")
             .needs(watchdog);
+        added.add(
+            "--max-silence",
+            &cluster.max_silence,
+            "seconds for which a host may stall without being fenced; 3 for a new cluster");
     }
 
     void add_hosts()

@@ -143,21 +143,31 @@ description_of_mmm(const LoadedFiles& files, const NewPasswords& passwords, cons
         files.text);
 }
 
-/// The name without --name. A cluster that is described or made already gets no new one: its
-/// other hosts may have a version that refuses cluster_name.
-std::string
-default_cluster_name(const NamedHost& first_master, const std::string& path, ThisHost& host)
+/// Fills in the name and the timing where neither the options nor `mmm` (MMM's files) have them. A
+/// cluster that is described or made already gets no new ones: its timing is the operator's, and
+/// its other hosts may have a version that refuses these directives.
+void add_defaults(
+    NewCluster& wish,
+    const NamedHost& first_master,
+    const model::MmmValues& mmm,
+    const std::string& path,
+    ThisHost& host)
 {
     const auto before =
         model::mmm_config_of(parsed(host.read(path).value_or(""), path).assignments);
-    if (!before.hosts.empty()) {
-        return before.top.given("cluster_name") ? before.top.text("cluster_name") : std::string();
-    }
     const auto corosync = split(host.read(corosync_path).value_or(""));
-    const bool is_made =
-        present_cluster(host) == PresentCluster::real &&
-        (contains(corosync, first_master.name) || contains(corosync, first_master.address));
-    return is_made ? std::string() : cluster_name_after(first_master.name);
+    const bool is_known =
+        !before.hosts.empty() ||
+        (present_cluster(host) == PresentCluster::real &&
+         (contains(corosync, first_master.name) || contains(corosync, first_master.address)));
+    if (wish.name.empty() && !mmm.given("cluster_name")) {
+        const auto kept = before.top.given("cluster_name") ? before.top.text("cluster_name") : "";
+        wish.name = is_known ? kept : cluster_name_after(first_master.name);
+    }
+    if (!wish.max_silence && !mmm.given("max_silence")) {
+        wish.max_silence = is_known ? parse_number<int>(before.top.text("max_silence"))
+                                    : static_cast<int>(model::usual_silence.count());
+    }
 }
 
 std::optional<NamedHost> first_master_in(const model::MmmConfig& config)
@@ -184,9 +194,7 @@ WantedText wanted_text(
 {
     auto wish = command.cluster;
     if (!wish.masters.empty()) {
-        if (wish.name.empty()) {
-            wish.name = default_cluster_name(wish.masters.front(), command.output, host);
-        }
+        add_defaults(wish, wish.masters.front(), {}, command.output, host);
         wish.places = lines_for_places(host);
         auto text = description_text(wish, passwords);
         auto faults = faults_of(text, command.output);
@@ -201,9 +209,8 @@ WantedText wanted_text(
                                                     : command.files.directory,
                     "; describe a new cluster with --masters, --slaves, --writer and --readers")}};
     }
-    const auto master = first_master_in(files.config);
-    if (master && wish.name.empty() && !files.config.top.given("cluster_name")) {
-        wish.name = default_cluster_name(*master, command.output, host);
+    if (const auto master = first_master_in(files.config)) {
+        add_defaults(wish, *master, files.config.top, command.output, host);
     }
     wish.places = lines_for_places(host, files.config);
     auto text = description_of_mmm(files, passwords, wish);

@@ -4,12 +4,101 @@
 
 #include "lib/base/cat.h"
 #include "lib/base/text.h"
+#include "lib/model/cluster/fence_devices.h"
+#include "lib/model/cluster/setting_advice.h"
 #include "lib/model/cluster/watchdog.h"
+#include "lib/model/configuration/configuration_in_effect.h"
 #include "lib/tools/model/mmm_files/votes_and_fencing.h"
 
 #include <algorithm>
 
 namespace mmm::config_tool {
+
+namespace {
+
+void add_fencing_step(const std::string& what, std::vector<std::string> argv, HostChange& change)
+{
+    change.lines.push_back(cat("+ ", what));
+    change.before.push_back({cat("add the ", what), {std::move(argv)}});
+}
+
+/// The agent itself has to give up soon. With a short pcmk_reboot_timeout, Pacemaker before 2.1.6
+/// would leave the watchdog no time either.
+model::NameValues parameters_before_watchdog(const model::ResourceDefinition& device)
+{
+    model::NameValues wanted{{"pcmk_reboot_retries", "1"}, {"pcmk_off_retries", "1"}};
+    if (model::waits_for_ever(device)) {
+        wanted["disable_timeout"] = "false";
+    }
+    if (model::is_controller(device)) {
+        wanted["power_timeout"] = "8";
+    }
+    return wanted;
+}
+
+void complete_device(const model::ResourceDefinition& device, bool has_watchdog, HostChange& change)
+{
+    const auto set = [&](std::string_view name, std::string_view value, std::string_view option) {
+        add_fencing_step(
+            cat("setting of ", device.id, ": ", name, "=", value),
+            split(
+                cat("crm_resource --resource ",
+                    device.id,
+                    option,
+                    " --set-parameter ",
+                    name,
+                    " --parameter-value ",
+                    value)),
+            change);
+    };
+    if (!device.meta.contains("failure-timeout")) {
+        set("failure-timeout", model::device_failure_timeout, " --meta");
+    }
+    for (const auto& [name, value] : parameters_before_watchdog(device)) {
+        if (has_watchdog && model::can_switch_off(device) && !device.parameters.contains(name)) {
+            set(name, value, "");
+        }
+    }
+}
+
+std::vector<std::string>
+devices_for(const model::ClusterConfiguration& configuration, const std::string& node)
+{
+    std::vector<std::string> ids;
+    for (const auto& device : configuration.resources) {
+        if (model::can_switch_off(device) && model::names_node(device, node) != false) {
+            ids.push_back(device.id);
+        }
+    }
+    return ids;
+}
+
+/// In one step: a first level alone would take the watchdog away.
+void add_levels(const std::string& node, std::vector<std::string> devices, HostChange& change)
+{
+    devices.emplace_back(model::watchdog_device);
+    std::string xml = "<configuration><fencing-topology>";
+    for (std::size_t i = 0; i < devices.size(); ++i) {
+        xml +=
+            cat("<fencing-level id='mmm-level-",
+                node,
+                "-",
+                i + 1,
+                "' target='",
+                node,
+                "' index='",
+                i + 1,
+                "' devices='",
+                devices[i],
+                "'/>");
+    }
+    add_fencing_step(
+        cat("fencing levels of ", node, ": ", join(devices, ", then ")),
+        {"cibadmin", "--modify", "--xml-text", cat(xml, "</fencing-topology></configuration>")},
+        change);
+}
+
+} // namespace
 
 model::NameValues properties_of(const model::ClusterDescription& description)
 {
@@ -31,25 +120,32 @@ missing_devices(const model::MmmConfig& config, const model::ClusterDescription&
     if (model::fences_by_watchdog(properties_of(current))) {
         return missing;
     }
+    const auto configuration = model::in_effect(current);
     for (const auto& node : model::nodes_of(config)) {
-        const bool has_device = std::ranges::any_of(current.resources, [&](const auto& resource) {
-            const auto* hosts = model::find_pair(resource.parameters, "pcmk_host_list");
-            const auto names = hosts == nullptr ? std::vector<std::string>() : split(*hosts, " ,");
-            // A device without a list is asked for its hosts by the cluster.
-            return resource.agent.starts_with("stonith:") &&
-                   (hosts == nullptr || std::ranges::find(names, node.name) != names.end());
-        });
-        if (!has_device) {
-            // Without disable_timeout=false the agent waits for ever for a dead host to power on.
-            missing.push_back(
-                cat("pcs stonith create power-",
-                    node.name,
-                    " fence_ipmilan ip=ADDRESS username=USER password=PASSWORD "
-                    "disable_timeout=false pcmk_host_list=",
-                    node.name));
+        if (devices_for(configuration, node.name).empty()) {
+            missing.push_back(model::way_to_fence(node.name));
         }
     }
     return missing;
+}
+
+void plan_fencing(
+    const model::MmmConfig& config, const model::ClusterDescription& current, HostChange& change)
+{
+    const auto configuration = model::in_effect(current);
+    const bool has_watchdog = model::watchdog_of(config).has_value();
+    for (const auto& device : configuration.resources) {
+        if (model::is_fence_device(device)) {
+            complete_device(device, has_watchdog, change);
+        }
+    }
+    for (const auto& node : model::nodes_of(config)) {
+        auto devices = devices_for(configuration, node.name);
+        if (has_watchdog && !devices.empty() &&
+            model::levels_of(configuration, node.name).empty()) {
+            add_levels(node.name, std::move(devices), change);
+        }
+    }
 }
 
 } // namespace mmm::config_tool

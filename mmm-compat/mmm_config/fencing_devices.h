@@ -6,6 +6,7 @@
 #include "lib/model/cluster/cluster_view.h"
 #include "lib/model/configuration/cluster_description.h"
 #include "lib/tools/model/mmm_files/mmm_config.h"
+#include "mmm-compat/mmm_config/host_changes.h"
 
 #include <string>
 #include <string_view>
@@ -25,5 +26,11 @@ bool has_fencing(const model::ClusterDescription& current);
 /// A command that makes a device for each node that none names, to be completed.
 std::vector<std::string>
 missing_devices(const model::MmmConfig& config, const model::ClusterDescription& current);
+
+/// Adds the steps that complete the devices, whoever has made them: a failure expires, and with a
+/// watchdog in the description each node without levels gets its devices as the first levels, and
+/// the watchdog as the last. No value is replaced.
+void plan_fencing(
+    const model::MmmConfig& config, const model::ClusterDescription& current, HostChange& change);
 
 } // namespace mmm::config_tool

@@ -9,6 +9,7 @@
 #include "lib/tools/model/mmm_files/votes_and_fencing.h"
 #include "lib/tools/setup/machine_look.h"
 #include "mmm-compat/mmm_config/fencing_devices.h"
+#include "mmm-compat/mmm_config/time_out_look.h"
 
 #include <algorithm>
 
@@ -75,9 +76,17 @@ std::string what_next(const model::MmmConfig& config, ConfigCluster& cluster)
     if (!model::watchdog_of(config)) {
         return next_step(missing_devices(config, known));
     }
-    return model::has_sbd(properties_of(known))
-               ? next_step({})
-               : cat("next: ", restart_for_sbd, "\nthen: mmm_config apply\n");
+    if (!model::has_sbd(properties_of(known))) {
+        return cat("next: ", restart_for_sbd, "\nthen: mmm_config apply\n");
+    }
+    const auto missing = missing_devices(config, known);
+    return cat(
+        next_step({}),
+        missing.empty() ? ""
+                        : cat("before that, add power devices if you can, which are quicker than "
+                              "the watchdog; with IPMI for instance\n  ",
+                              join(missing, "\n  "),
+                              "\n"));
 }
 
 ClusterCommand authentication(const model::MmmConfig& config, std::vector<std::string> machines)
@@ -102,8 +111,8 @@ void add_quorum_device(
           "quorum",
           "device",
           "add",
-          cat("timeout=", model::quorum_device_timeout.count()),
-          cat("sync_timeout=", model::quorum_device_sync_timeout.count()),
+          cat("timeout=", model::timing_of(config).device_timeout.count()),
+          cat("sync_timeout=", model::timing_of(config).device_sync.count()),
           "model",
           "net",
           cat("host=", vote->address),
@@ -204,6 +213,9 @@ cluster_commands(const model::MmmConfig& config, const ClusterSetup& setup)
         auto& argv = commands.emplace_back().argv;
         argv = {"pcs", "cluster", "setup", config.top.text("cluster_name")};
         argv.insert(argv.end(), nodes.begin(), nodes.end());
+        if (config.top.given("max_silence")) {
+            std::ranges::copy(totem_options(model::timing_of(config)), std::back_inserter(argv));
+        }
     }
     if (!setup.runs && setup.is_joined && setup.is_new) {
         commands.push_back({{"pcs", "cluster", "sync"}});

@@ -131,6 +131,13 @@ std::string cluster_name_text(const NewCluster& cluster)
 std::string votes_and_fencing_text(const NewCluster& cluster)
 {
     std::string text;
+    if (cluster.max_silence) {
+        text += cat(
+            "\n# A host that is silent for more seconds is fenced. Virtual machines may need 10.\n"
+            "max_silence             ",
+            *cluster.max_silence,
+            "\n");
+    }
     if (const auto& device = cluster.quorum_device) {
         text +=
             cat("\n# The third vote: a machine with corosync-qnetd.\nquorum_device           ",

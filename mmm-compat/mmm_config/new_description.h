@@ -36,6 +36,7 @@ struct NewCluster {
     bool is_without_gtid = false;
     std::string places = {}; ///< lines_for_places()
     std::string name = {};   ///< of the cluster; empty for the default, "mmm"
+    std::optional<int> max_silence = {};
 };
 
 /// "M1=192.168.0.65". Errors: bad_parameter, with the form that is right.
@@ -64,7 +65,7 @@ std::string cluster_name_after(std::string_view first_master);
 /// The directive cluster_name; empty without a name, so that older versions can read the file.
 std::string cluster_name_text(const NewCluster& cluster);
 
-/// The directives of the third vote and of the watchdog; empty without them.
+/// The directives of the timing, the third vote and the watchdog; empty without them.
 std::string votes_and_fencing_text(const NewCluster& cluster);
 
 /// The directives of a standby cluster; empty without a source.

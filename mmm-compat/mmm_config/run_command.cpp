@@ -163,8 +163,9 @@ struct Runner {
     {
         const auto wanted = plan_of(load_cluster_files(command.files, around.names));
         return with_json_failure(
-            wanted.errors.empty() ? show_difference(wanted, around.cluster, command.json)
-                                  : not_usable(wanted),
+            wanted.errors.empty()
+                ? show_difference(wanted, around.host, around.cluster, command.json)
+                : not_usable(wanted),
             command.json);
     }
 

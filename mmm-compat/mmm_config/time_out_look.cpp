@@ -81,7 +81,11 @@ std::vector<std::string> watchdog_obstacles(
                 "cluster\", then ",
                 restart_for_sbd)};
     }
-    return model::watchdog_faults({wish->wait(), read_sbd_timeout(host), read_device_sync(host)});
+    auto sync = read_device_sync(host);
+    if (sync && sync->count() > 0 && config.top.given("max_silence")) {
+        sync = model::timing_of(config).device_sync;
+    }
+    return model::watchdog_faults({wish->wait(), read_sbd_timeout(host), sync});
 }
 
 std::vector<std::string> lease_warnings(const model::ClusterDescription& current, ThisHost& host)
@@ -99,6 +103,63 @@ std::vector<std::string> lease_warnings(const model::ClusterDescription& current
                                : "could not read Corosync's token timeout; the parameter lease "
                                  "must be longer than twice that timeout";
     return warning.empty() ? std::vector<std::string>() : std::vector{cat("warning: ", warning)};
+}
+
+std::vector<std::string> totem_options(const model::ClusterTiming& timing)
+{
+    return {
+        "totem",
+        cat("token=", timing.token.count()),
+        "token_coefficient=0",
+        cat("consensus=", timing.consensus.count())};
+}
+
+void plan_timing(const model::MmmConfig& config, ThisHost& host, HostChange& change)
+{
+    if (!config.top.given("max_silence")) {
+        return;
+    }
+    const auto keys =
+        host.run({"corosync-cmapctl", "runtime.config.totem.", "quorum."}).value_or("");
+    const auto time = [&](std::string_view key) {
+        return last_time_in(value_behind(keys, cat(key, " ")).value_or(""));
+    };
+    const auto token = time("runtime.config.totem.token");
+    const auto consensus = time("runtime.config.totem.consensus");
+    if (!token || !consensus) {
+        change.lines.emplace_back("? Corosync's time-outs");
+        change.obstacles.emplace_back("could not compare max_silence with Corosync's time-outs; "
+                                      "try: corosync-cmapctl runtime.config.totem.");
+        return;
+    }
+    const auto wanted = model::timing_of(config);
+    auto& steps =
+        wanted.token + wanted.consensus > *token + *consensus ? change.after : change.before;
+    const auto add = [&](const std::string& command) {
+        change.lines.push_back(cat("~ max_silence: ", command));
+        steps.push_back(
+            {"change the time-outs (all nodes must be up, and known to \"pcs host auth\")",
+             {split(command)}});
+    };
+    if (token != wanted.token || consensus != wanted.consensus) {
+        add(cat("pcs cluster config update ", join(totem_options(wanted), " ")));
+        const auto watchdog = model::watchdog_of(config);
+        if (watchdog && read_sbd_timeout(host) != watchdog->timeout) {
+            change.next +=
+                cat("sbd cannot change its time-out while it runs; at the next downtime make it ",
+                    watchdog->timeout.count(),
+                    " s (docs/fencing.md)\n");
+        }
+    }
+    if (value_behind(keys, "quorum.device.model ") &&
+        (time("quorum.device.timeout") != wanted.device_timeout ||
+         time("quorum.device.sync_timeout") != wanted.device_sync)) {
+        add(
+            cat("pcs quorum device update timeout=",
+                wanted.device_timeout.count(),
+                " sync_timeout=",
+                wanted.device_sync.count()));
+    }
 }
 
 } // namespace mmm::config_tool

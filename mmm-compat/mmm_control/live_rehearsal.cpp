@@ -9,6 +9,7 @@
 #include "lib/base/subprocess.h"
 #include "lib/base/text.h"
 #include "lib/base/wait.h"
+#include "lib/cluster/corosync_times.h"
 #include "lib/node/catch_up_watch.h"
 #include "lib/node/configured_settings.h"
 #include "lib/node/observe.h"
@@ -125,6 +126,7 @@ model::LossSituation LiveRehearsal::observe(
     now.cluster = cluster;
     now.roles = roles;
     now.votes = observer_.read_votes(deadline);
+    observer_.add_fence_targets(now.cluster, deadline);
     const auto settings = mysql::configured_settings(now.roles.definition);
     now.times.notice = cluster::read_notice_time(tools_, deadline);
     now.times.lease = settings.lease;

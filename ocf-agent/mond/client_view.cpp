@@ -3,9 +3,11 @@
 #include "ocf-agent/mond/client_view.h"
 
 #include "lib/base/cat.h"
+#include "lib/base/clock.h"
 #include "lib/base/log.h"
 #include "lib/base/state_file.h"
 #include "lib/base/wait.h"
+#include "lib/cluster/corosync_times.h"
 #include "lib/model/host/client_troubles.h"
 #include "lib/node/agent_state.h"
 #include "lib/node/observe.h"
@@ -30,6 +32,7 @@ constexpr std::chrono::milliseconds quick_round{1000};
 constexpr std::chrono::milliseconds sessions_interval{5500};
 constexpr std::chrono::milliseconds pause_while_kept_out{30000};
 constexpr std::chrono::milliseconds round_budget{30000};
+constexpr std::chrono::milliseconds stalls_interval{30000};
 
 /// Follows one log of the server.
 class DamageWatch {
@@ -85,6 +88,7 @@ public:
         }
         auto doubts = inside_;
         add_damage(call.environment.node, is_writer, doubts);
+        add_stall(call, doubts);
         mysql::ClientView view{.is_writer_shut_out = !is_writer && probe_.is_writer_shut_out(call)};
         if (!is_writer) {
             reach_.forget();
@@ -148,6 +152,25 @@ private:
         }
     }
 
+    /// Without an answer the last finding stays; a Corosync that does not answer has its own.
+    void add_stall(const ocf::Call& call, std::vector<model::Doubt>& doubts)
+    {
+        if (next_stalls_.passed()) {
+            next_stalls_ = Deadline::after(stalls_interval);
+            const auto soon = call.deadline.within(quick_round);
+            const auto stalls = cluster::read_stalls("/usr/sbin", soon);
+            if (stalls && stalls->empty()) {
+                stall_.reset();
+            } else if (const auto limit = cluster::read_notice_time("/usr/sbin", soon);
+                       stalls && limit) {
+                stall_ = model::doubt_of_stalls(*stalls, *limit, wall_clock_ms());
+            }
+        }
+        if (stall_) {
+            doubts.push_back(*stall_);
+        }
+    }
+
     void add_damage(const std::string& node, bool is_writer, std::vector<model::Doubt>& doubts)
     {
         const auto& masters = settings_.masters;
@@ -184,7 +207,9 @@ private:
     model::ClientTroubles troubles_;
     std::vector<DamageWatch> logs_;
     std::vector<model::Doubt> inside_; ///< from the last look into the server
+    std::optional<model::Doubt> stall_;
     bool was_late_ = false;
+    Deadline next_stalls_ = Deadline::after(stalls_interval);
     Deadline next_login_ = Deadline::after({});
     Deadline next_sessions_ = Deadline::after({});
 };

@@ -15,6 +15,7 @@
 #include "ocf-agent/mysql/host/power_notes.h"
 #include "ocf-agent/mysql/host/report.h"
 #include "ocf-agent/mysql/memory/cluster_memory.h"
+#include "ocf-agent/mysql/memory/lost_hosts.h"
 #include "ocf-agent/mysql/memory/recorder.h"
 #include "ocf-agent/mysql/server/budgets.h"
 #include "ocf-agent/mysql/server/server_process.h"
@@ -27,9 +28,26 @@ namespace mmm::mysql {
 
 namespace {
 
+/// Pacemaker tells of a lost writer's end as soon as its host is fenced.
+void note_fencing(const ocf::Call& call)
+{
+    const auto& environment = call.environment;
+    const auto writer = read_agent_state(environment.resource).role.writer;
+    if (!contains(environment.lists.demote, writer) && !contains(environment.lists.stop, writer)) {
+        return;
+    }
+    const auto ago = milliseconds_since_loss(environment.resource, writer);
+    const auto loss = ago ? WritersLoss{wall_clock_ms() - *ago, wall_clock_ms()} : WritersLoss();
+    if (loss != read_agent_state(environment.resource).writers_loss) {
+        update_agent_state(
+            environment.resource, [&](AgentState& state) { state.writers_loss = loss; });
+    }
+}
+
 /// The writer gave the role up, or has ended.
 void forget_writer(const ocf::Call& call)
 {
+    note_fencing(call);
     const auto& lists = call.environment.lists;
     log::failure(change_role(call.environment.resource, [&](model::Role& role) {
         role.hears_of_end(lists.demote);

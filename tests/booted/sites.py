@@ -110,8 +110,9 @@ class Site:
             elif step.comment.startswith("and on "):
                 on_each(self.machines, lambda machine, step=step: self.type(machine, step.command))
             else:
-                pair = re.sub(r"--slaves \S+", f"--quorum-device arbiter={network.ADDRESSES['arbiter']} --watchdog /dev/watchdog", step.command)
-                self.type_again_if_told(self[step.host], step.command if self.three else pair)
+                command = step.command.replace("mmm_config new", "mmm_config new --max-silence 7")  # emulated hosts stall
+                pair = re.sub(r"--slaves \S+", f"--quorum-device arbiter={network.ADDRESSES['arbiter']}", command)
+                self.type_again_if_told(self[step.host], command.replace(" --watchdog /dev/watchdog", "") if self.three else pair)
         self[self.wait_until_online()].type(f'mariadb -e "{clients.ACCOUNT}"')
         for name, value in PARAMETERS.items():
             self.hosts[0].type(f"crm_resource --resource mysql --set-parameter {name} --parameter-value {value}")

@@ -15,6 +15,10 @@ from support.typed_page import TypedPage
 PAGE, SECTION = "fencing.md", "Two hosts and a third vote"
 RATE = 50
 WATCHDOG = "/etc/lab-watchdog"  # a plain file
+TIMES = ("corosync-cmapctl -g runtime.config.totem.token runtime.config.totem.consensus quorum.device.timeout | cut -d= -f2; "
+         "crm_resource --resource mysql --get-parameter lease 2>/dev/null || true")
+# Stands in for ipmitool. The file /run/dead-ADDRESS makes a controller silent.
+IPMITOOL = '#!/bin/sh\nfor word; do [ ! -e "/run/dead-$word" ] || exec sleep 20; done; echo "Chassis Power is on"\n'
 
 
 class TwoHosts(TypedPage):
@@ -46,6 +50,9 @@ class WithAQuorumDevice(TwoHosts):
             self.run_on("M1", "pcs", "quorum", "device", "remove")
             self.run_on("M1", "mmm_config", "cluster", "--yes")  # as for a cluster that runs and has never had one
             self.wait_for("three votes", lambda: "Total votes:      3" in self.run_on(other, "corosync-quorumtool", "-s"))
+            for seconds, times in ((6, "2000 5000 6000 16"), (3, "1000 2500 3000")):
+                self.shell("M1", f"sed -i 's/^max_silence .*/max_silence {seconds}/' {DESCRIPTION}; mmm_config apply --yes; mmm_config diff")
+                self.assertEqual(self.shell("M2", TIMES).split(), times.split())
             self.assertEqual(self.writer(), writer)
             self.lab("power", writer, "off")
             self.wait(f"writer={other}", 90)
@@ -94,6 +101,27 @@ class WithAVoterAndAWatchdog(TwoHosts):
             self.wait_until_whole()  # commits do not wait for this replica: without_replica=continue
             self.wait_for_writes(run, time.time(), 90)
         self.assert_nothing_lost(run, self.nodes)
+        self.lose_the_writer_with_its_controller()
+
+    def lose_the_writer_with_its_controller(self):
+        for node in self.members:
+            self.shell(node, 'printf %s "$1" >/usr/bin/ipmitool; chmod 755 /usr/bin/ipmitool', IPMITOOL)
+        for node in self.members:
+            self.shell("M1", f"pcs stonith create power-{node} fence_ipmilan ip={node} username=u password=p pcmk_host_list={node}")
+        self.assertIn("fencing levels of M2: power-M2, then watchdog", self.shell("M1", "mmm_config apply --yes"))
+        self.assertIn("nothing to do", self.shell("M1", "mmm_config apply"))
+        self.wait_for("a failover to be possible", lambda: "would work now" in self.told("M1", "mmm_control", "status")[1], 60)
+        self.assertNotIn("fencing", self.run_on("M1", "mmm_control", "why"))
+        writer, other = self.masters()
+        with self.writes(RATE) as run:
+            for node in self.members:
+                self.shell(node, f"touch /run/dead-{writer}")
+            began = time.time()
+            self.lab("power", writer, "off")
+            self.wait(f"writer={other}", 45)
+            self.wait_for_writes(run, time.time())
+        print(f"{run.interruption(began):.0f} ms without writes", self.run_on(other, "mmm_control", "history"), sep="\n")
+        self.assert_nothing_lost(run, [other])
 
 
 if __name__ == "__main__":

@@ -159,8 +159,8 @@ class Scene(LabCluster):
     def finds(self, code, *words, within=60):
         self.wait_for(f"the finding {code} {words}", lambda: self.findings(code, *words), within)
 
-    def finds_no_more(self, code):
-        self.wait_for(f"the end of the finding {code}", lambda: not self.findings(code))
+    def finds_no_more(self, code, within=30):
+        self.wait_for(f"the end of the finding {code}", lambda: not self.findings(code), within)
 
     def logs(self, node, words, within=60, before=0):
         """Waits until the node's log has these words more often than before. A lab keeps the log of earlier scenarios."""

@@ -2,7 +2,9 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "lib/model/cluster/cluster_fencing.h"
 
+#include "lib/base/cat.h"
 #include "lib/base/text.h"
+#include "lib/model/cluster/fence_devices.h"
 #include "lib/model/cluster/watchdog.h"
 
 #include <algorithm>
@@ -11,24 +13,93 @@ namespace mmm::model {
 
 namespace {
 
-bool is_device(const ResourceDefinition& definition)
+/// Nothing if the fencer was asked, and did not know the device.
+std::optional<bool>
+covers(const ClusterView& view, const ResourceDefinition& device, const std::string& node)
 {
-    return definition.agent.starts_with("stonith:");
+    const auto named = names_node(device, node);
+    const auto& answers = view.status.fence_targets;
+    if (named || !answers) {
+        return named.value_or(true);
+    }
+    const auto answer = answers->find(device.id);
+    return answer == answers->end() ? std::nullopt : std::optional(contains(answer->second, node));
 }
 
-/// A device that names no hosts is asked by the cluster which ones it knows.
-bool covers(const ResourceDefinition& device, const std::string& host)
+/// How Pacemaker would try to fence one node.
+struct FencingWays {
+    /// The levels that can switch it off. Without configured levels each device is one.
+    std::vector<std::vector<const ResourceDefinition*>> levels;
+    bool has_watchdog = false;
+};
+
+FencingWays ways_to_fence(const ClusterView& view, const std::string& node)
 {
-    const auto list = value_of(device.parameters, "pcmk_host_list");
-    const auto map = value_of(device.parameters, "pcmk_host_map"); // "M1:1;M2:2"
-    if (list.empty() && map.empty()) {
-        return true;
+    const auto& configuration = view.configuration;
+    FencingWays ways{{}, fences_by_watchdog(configuration.properties)};
+    auto levels = levels_of(configuration, node);
+    const bool has_levels = !levels.empty();
+    // The fencer passes over a lost node's watchdog unless that is the last level.
+    ways.has_watchdog &= !has_levels || contains(levels.back().devices, watchdog_device);
+    std::map<std::string, const ResourceDefinition*> fit;
+    for (const auto& device : configuration.resources) {
+        if (is_fence_device(device) && covers(view, device, node) != false) {
+            fit[device.id] = &device;
+        } else if (device.agent == "stonith:fence_watchdog") {
+            ways.has_watchdog = false;
+        }
+        if (!has_levels) {
+            levels.push_back({.devices = {device.id}});
+        }
     }
-    const auto names = split(list, " ,;\t");
-    return std::ranges::find(names, host) != names.end() ||
-           std::ranges::any_of(split(map, " ,;\t"), [&](const std::string& entry) {
-               return entry.starts_with(host) && entry.substr(host.size()).starts_with(':');
-           });
+    for (const auto& level : levels) {
+        std::vector<const ResourceDefinition*> devices;
+        for (const auto& id : level.devices) {
+            devices.push_back(fit[id]);
+        }
+        if (std::ranges::count(devices, nullptr) == 0 &&
+            std::ranges::any_of(devices, [](const auto* each) { return can_switch_off(*each); })) {
+            ways.levels.push_back(std::move(devices));
+        }
+    }
+    return ways;
+}
+
+/// `machines` collects, for each fixed machine, the nodes for which it is switched off, with the
+/// device.
+void add_ways(
+    const ClusterView& view,
+    const std::string& node,
+    std::map<std::string, NameValues>& machines,
+    ClusterFencing& fencing)
+{
+    const auto ways = ways_to_fence(view, node);
+    std::vector<std::string> words;
+    bool is_checked = ways.has_watchdog;
+    bool outlives_host = ways.has_watchdog;
+    for (const auto& level : ways.levels) {
+        std::vector<std::string> ids;
+        for (const auto* device : level) {
+            ids.push_back(device->id);
+            machines[fixed_machine(*device)][node] = device->id;
+        }
+        words.push_back(join(ids, " with "));
+        is_checked |= std::ranges::all_of(
+            level, [&](const auto* each) { return covers(view, *each, node).has_value(); });
+        outlives_host |=
+            std::ranges::none_of(level, [](const auto* each) { return is_controller(*each); });
+    }
+    if (ways.has_watchdog) {
+        words.emplace_back(watchdog_device);
+    }
+    fencing.ways[node] = join(words, " or else ");
+    if (words.empty()) {
+        fencing.uncovered.push_back(node);
+    } else if (!is_checked) {
+        fencing.unchecked.push_back(node);
+    } else if (!outlives_host) {
+        fencing.on_own_power.push_back(node);
+    }
 }
 
 bool runs(const ClusterStatus& status, const std::string& device)
@@ -64,24 +135,26 @@ ClusterFencing view_fencing(const ClusterView& view)
     const bool by_watchdog = fences_by_watchdog(configuration.properties);
     ClusterFencing fencing{
         .enabled = view.status.stonith_enabled,
-        .configured = by_watchdog || std::ranges::any_of(configuration.resources, is_device)};
+        .configured = by_watchdog || std::ranges::any_of(configuration.resources, is_fence_device)};
     for (const auto& device : configuration.resources) {
         // Without quorum nothing starts, and that is told by itself.
-        if (is_device(device) && view.status.quorate && !runs(view.status, device.id)) {
+        if (is_fence_device(device) && view.status.quorate && !runs(view.status, device.id)) {
             fencing.stopped.push_back(device.id);
         }
     }
+    std::map<std::string, NameValues> machines;
     // A lost node that only votes holds the cluster up as well, until it is fenced.
     for (const auto& node : member_names(view.status)) {
-        const bool is_covered =
-            by_watchdog || std::ranges::any_of(configuration.resources, [&](const auto& device) {
-                return is_device(device) && covers(device, node);
-            });
-        if (fencing.configured && !is_covered) {
-            fencing.uncovered.push_back(node);
+        if (fencing.configured) {
+            add_ways(view, node, machines, fencing);
         }
         if (was_not_fenced(view.status, node)) {
             fencing.failed.push_back(node);
+        }
+    }
+    for (const auto& [machine, devices] : machines) {
+        if (!machine.empty() && devices.size() > 1) {
+            fencing.misdirected.insert(devices.begin(), devices.end());
         }
     }
     return fencing;

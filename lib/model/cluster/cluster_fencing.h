@@ -14,12 +14,18 @@ struct ClusterFencing {
     bool enabled = true;                     ///< stonith-enabled
     bool configured = false;                 ///< there is a device, or a watchdog
     std::vector<std::string> stopped = {};   ///< devices that do not run
-    std::vector<std::string> uncovered = {}; ///< hosts that no device names
+    std::vector<std::string> uncovered = {}; ///< hosts that no device or level can fence
     std::vector<std::string> failed = {};    ///< hosts whose last fencing attempt failed
+    std::vector<std::string> unchecked = {}; ///< hosts for which the fencer has confirmed no device
+    std::vector<std::string> on_own_power = {}; ///< hosts that only their own controller can fence
+    /// By host: a device of that host whose one machine also stands for another host.
+    NameValues misdirected = {};
+    NameValues ways = {}; ///< by host: " power-M1, then watchdog"
 
     [[nodiscard]] bool works() const
     {
-        return enabled && configured && stopped.empty() && uncovered.empty() && failed.empty();
+        return enabled && configured && stopped.empty() && uncovered.empty() && failed.empty() &&
+               unchecked.empty() && misdirected.empty();
     }
 };
 

@@ -100,6 +100,7 @@ struct FencingEvent {
     std::string node;
     bool success = false;
     std::optional<std::int64_t> completed; ///< seconds since the epoch
+    bool is_by_hand = false;               ///< "pcs stonith confirm"
 };
 
 struct ClusterStatus {
@@ -116,6 +117,9 @@ struct ClusterStatus {
     std::vector<FencingEvent> fencing; ///< newest first
     /// Whether each ticket is granted, by name. Has all tickets in constraints or in the status.
     std::map<std::string, bool, std::less<>> tickets = {};
+    /// What Pacemaker's fencer has said of the devices that name no hosts: the nodes that each can
+    /// fence. Empty if it was not asked.
+    std::optional<std::map<std::string, std::vector<std::string>>> fence_targets = {};
 
     [[nodiscard]] const ClusterNode* find_node(std::string_view name) const
     {
@@ -189,6 +193,17 @@ struct Alert {
     bool has_all_attributes = false;
 };
 
+/// One step of a node's fencing, in which all devices must succeed. It is for the node that is
+/// named, for those that match the pattern, or for those with the attribute.
+struct FencingLevel {
+    int index = 1;
+    std::vector<std::string> devices = {};
+    std::string node = {};
+    std::string pattern = {};
+    std::string attribute = {};
+    std::string value = {};
+};
+
 struct ClusterConfiguration {
     NameValues properties;
     std::vector<ResourceDefinition> resources; ///< in the order of the CIB
@@ -198,6 +213,7 @@ struct ClusterConfiguration {
     /// The attributes in the configuration, by node name. Includes offline nodes.
     std::map<std::string, NameValues, std::less<>> permanent_attributes;
     std::vector<Alert> alerts = {};
+    std::vector<FencingLevel> fencing_levels = {};
 
     [[nodiscard]] std::string permanent(std::string_view node, std::string_view name) const
     {

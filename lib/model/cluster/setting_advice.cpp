@@ -4,6 +4,7 @@
 
 #include "lib/base/cat.h"
 #include "lib/base/text.h"
+#include "lib/model/cluster/fence_devices.h"
 #include "lib/model/stored/stored_state.h"
 
 #include <algorithm>
@@ -45,6 +46,40 @@ void advise_on_transitions(const ClusterConfiguration& configuration, Advice& ad
             {"when a host is lost, the cluster often takes one or two seconds longer than "
              "necessary to react (no transition-delay)",
              property_command(property, documented_transition_delay)});
+    }
+}
+
+void advise_on_fence_devices(const ClusterConfiguration& configuration, Advice& advice)
+{
+    const auto& properties = configuration.properties;
+    if (std::ranges::any_of(configuration.resources, is_fence_device) &&
+        !properties.contains("stonith-max-attempts") &&
+        !properties.contains("fencing-max-attempts")) {
+        advice.push_back(
+            {"if a fencing device is away for a while, Pacemaker gives up after ten attempts, and "
+             "there is no failover when it is back (no stonith-max-attempts)",
+             property_command("stonith-max-attempts", documented_fencing_attempts)});
+    }
+    for (const auto& device : configuration.resources) {
+        if (is_fence_device(device) && !device.meta.contains("failure-timeout")) {
+            advice.push_back(
+                {cat("if the fencing device ",
+                     device.id,
+                     " is away for a while, Pacemaker never monitors it again (no "
+                     "failure-timeout)"),
+                 cat("crm_resource --resource ",
+                     device.id,
+                     " --meta --set-parameter failure-timeout --parameter-value ",
+                     device_failure_timeout)});
+        }
+        if (waits_for_ever(device)) {
+            advice.push_back(
+                {cat("the fencing device ",
+                     device.id,
+                     " would wait without limit for a broken host to come on again, and there "
+                     "would be no failover"),
+                 cat("pcs stonith update ", device.id, " disable_timeout=false")});
+        }
     }
 }
 
@@ -157,6 +192,7 @@ std::vector<SettingAdvice> setting_advice(const ClusterConfiguration& configurat
     advise_on_late_addresses(configuration, advice);
     advise_on_blocked_addresses(configuration, advice);
     advise_on_fencing_delay(configuration, advice);
+    advise_on_fence_devices(configuration, advice);
     return advice;
 }
 

@@ -27,6 +27,11 @@ constexpr std::string_view documented_transition_delay = "20ms";
 constexpr std::string_view writer_failure_timeout = "20s";
 constexpr std::string_view reader_failure_timeout = "60s";
 
+/// By default Pacemaker stops fencing after ten failures, and never starts a device again that has
+/// failed to start.
+constexpr std::string_view documented_fencing_attempts = "1000000";
+constexpr std::string_view device_failure_timeout = "60s";
+
 /// The parameter of ocf:mmm:vip that names the database whose writer has the address.
 constexpr std::string_view writer_of = "writer_of";
 

@@ -113,6 +113,7 @@ struct ClusterDescription {
     OrderedPairs resource_defaults = {};
     std::vector<std::pair<std::string, OrderedPairs>> node_attributes = {}; ///< by name of node
     std::vector<Alert> alerts = {};
+    std::vector<FencingLevel> fencing_levels = {};
 };
 
 /// nullptr when there is none of that id.

@@ -100,6 +100,7 @@ ClusterConfiguration in_effect(const ClusterDescription& description)
 {
     ClusterConfiguration result;
     result.alerts = description.alerts;
+    result.fencing_levels = description.fencing_levels;
     add(description.properties, result.properties);
     for (const auto& spec : description.resources) {
         result.resources.push_back(resource_in_effect(spec, description));

@@ -157,6 +157,11 @@ std::string print(const MoveEntry& move)
     line.field("loss", move.possible_loss).field("override", move.overrides);
     line.field("settled", move.settled);
     line.field("unfinished", move.is_unfinished ? "1" : "");
+    if (const auto& outage = move.outage) {
+        line.field("detection", cat(outage->detection_ms))
+            .field("fencing", cat(outage->fencing_ms))
+            .field("promotion", cat(outage->promotion_ms));
+    }
     return std::move(line.fields(move.unknown)).take();
 }
 
@@ -192,6 +197,12 @@ Result<HistoryEntry> parse_move(LineReader line)
     move.overrides = line.take_all("override");
     move.settled = line.take("settled");
     move.is_unfinished = line.take("unfinished") == "1";
+    const auto detection = line.take_number<std::int32_t>("detection");
+    const auto fencing = line.take_number<std::int32_t>("fencing");
+    const auto promotion = line.take_number<std::int32_t>("promotion");
+    if (detection && fencing && promotion) {
+        move.outage = Outage{*detection, *fencing, *promotion};
+    }
     move.unknown = std::move(line).rest();
     return HistoryEntry{std::move(move)};
 }

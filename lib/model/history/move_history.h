@@ -27,6 +27,17 @@ std::string_view to_text(MoveKind kind);
 /// Fields of a line, as names and values, that a later version wrote and this one only preserves.
 using UnknownFields = std::vector<std::pair<std::string, std::string>>;
 
+/// From the last sign of life of a writer whose host was lost, until a commit could return.
+struct Outage {
+    std::int64_t detection_ms = 0; ///< Corosync's token and consensus
+    std::int64_t fencing_ms = 0;
+    std::int64_t promotion_ms = 0;
+
+    [[nodiscard]] std::int64_t total_ms() const { return detection_ms + fencing_ms + promotion_ms; }
+
+    bool operator==(const Outage&) const = default;
+};
+
 struct MoveEntry {
     std::uint64_t number = 0; ///< the term number, as in WriterRecord; 1 is the first
     std::int64_t time_ms = 0; ///< when the new writer became writable, since the epoch
@@ -45,6 +56,7 @@ struct MoveEntry {
     /// True if no commit could return yet when the entry was written. The new writer then reports
     /// the move again.
     bool is_unfinished = false;
+    std::optional<Outage> outage = {};
     UnknownFields unknown;
 
     bool operator==(const MoveEntry&) const = default;

@@ -73,6 +73,20 @@ std::string layout(const Row& row, const std::array<std::size_t, 6>& widths, std
 std::string details(const MoveEntry& move)
 {
     std::string text;
+    if (const auto& outage = move.outage) {
+        text +=
+            cat(indent,
+                outage->total_ms(),
+                " ms since ",
+                move.from,
+                " fell silent: detection ",
+                outage->detection_ms,
+                ", fencing ",
+                outage->fencing_ms,
+                ", promotion ",
+                outage->promotion_ms,
+                "\n");
+    }
     if (!move.closed_at.empty()) {
         text += cat(indent, "old writer became read-only at ", move.closed_at, "\n");
     }
@@ -93,6 +107,15 @@ std::string details(const MoveEntry& move)
 
 // ------------------------------------------------------------------------------------------- JSON
 
+Json outage_json(const Outage& outage)
+{
+    return Json::object(
+        {{"total_ms", outage.total_ms()},
+         {"detection_ms", outage.detection_ms},
+         {"fencing_ms", outage.fencing_ms},
+         {"promotion_ms", outage.promotion_ms}});
+}
+
 std::string object(const MoveEntry& move)
 {
     return Json::object({{"number", move.number},
@@ -105,7 +128,8 @@ std::string object(const MoveEntry& move)
                          {"opened_at", Json::text_or_null(move.opened_at)},
                          {"interruption_ms", move.interruption_ms},
                          {"possible_loss", move.possible_loss},
-                         {"overrides", move.overrides}})
+                         {"overrides", move.overrides},
+                         {"outage", move.outage ? outage_json(*move.outage) : Json()}})
         .spaced();
 }
 

@@ -17,7 +17,7 @@ namespace {
 
 constexpr std::string_view login_prefix = "login:";
 /// In the order of Trouble.
-constexpr std::array<std::string_view, 8> trouble_words{
+constexpr std::array<std::string_view, 9> trouble_words{
     "risk",
     "unreachable",
     "no_connections",
@@ -25,7 +25,8 @@ constexpr std::array<std::string_view, 8> trouble_words{
     "slow_login",
     "blocked",
     "failing",
-    "damage"};
+    "damage",
+    "stall"};
 
 /// Older versions read every kind but "gap" as a risk.
 std::string kind_of_doubt(const Doubt& doubt)

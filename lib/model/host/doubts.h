@@ -19,7 +19,8 @@ enum class Trouble {
     slow_login,
     blocked,
     failing,
-    damage
+    damage,
+    stall
 };
 
 struct Doubt {

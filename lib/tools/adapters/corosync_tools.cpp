@@ -80,26 +80,4 @@ Result<model::Votes> read_votes(const std::string& tools, std::string_view cib, 
     return parse_votes(output->standard_output, cib);
 }
 
-std::optional<std::chrono::milliseconds>
-read_notice_time(const std::string& tools, Deadline deadline)
-{
-    const auto output = run_program(
-        {cat(tools, "/corosync-cmapctl"),
-         "-g",
-         "runtime.config.totem.token",
-         "runtime.config.totem.consensus"},
-        deadline);
-    const auto lines = split(output ? output->standard_output : "", "\n");
-    std::chrono::milliseconds sum{0};
-    for (const auto& line : lines) { // "runtime.config.totem.token (u32) = 3000"
-        const auto time =
-            parse_number<int>(trim(std::string_view(line).substr(line.rfind('=') + 1)));
-        if (!time) {
-            return std::nullopt;
-        }
-        sum += std::chrono::milliseconds(*time);
-    }
-    return lines.size() == 2 ? std::optional(sum) : std::nullopt;
-}
-
 } // namespace mmm::cluster

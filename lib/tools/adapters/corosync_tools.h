@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
-// Corosync's votes and time-outs, by its command-line tools. It lets in root, and processes whose
+// Corosync's votes, by its command-line tools. It lets in root, and processes whose
 // own group is haclient. `tools` is the directory of the programs.
 #pragma once
 
@@ -21,9 +21,5 @@ Result<model::Votes> read_votes(const std::string& tools, std::string_view cib, 
 
 /// Reads what "corosync-quorumtool -s -p -i" printed. Errors: malformed_input.
 Result<model::Votes> parse_votes(std::string_view text, std::string_view cib);
-
-/// How long Corosync takes to go on without a silent node; nothing when it does not say.
-std::optional<std::chrono::milliseconds>
-read_notice_time(const std::string& tools, Deadline deadline);
 
 } // namespace mmm::cluster

@@ -7,10 +7,12 @@
 #include "lib/base/text.h"
 #include "lib/base/whole_file.h"
 #include "lib/cluster/read_cluster_view.h"
+#include "lib/model/cluster/fence_devices.h"
 #include "lib/model/host/replica_lag.h"
 #include "lib/model/stored/stored_state.h"
 #include "lib/tools/adapters/cib_tools.h"
 #include "lib/tools/adapters/corosync_tools.h"
+#include "lib/tools/adapters/fencer.h"
 #include "lib/tools/adapters/scheduler.h"
 #include "lib/tools/model/control/running_transfers.h"
 
@@ -104,6 +106,7 @@ void Observer::complete(
     const auto answer_by = Deadline::after(patience);
     auto answers = begin_queries(seen, ask, answer_by);
     seen.votes = read_votes(deadline);
+    add_fence_targets(seen.cluster, deadline);
     const std::vector lost{seen.roles.writer()};
     // A site may do without the monitoring account, and shall not pay for an answer that needs it.
     const bool foresees = !lost.front().empty() && (seen.not_asked.empty() || !seen.is_by_monitor);
@@ -124,6 +127,22 @@ void Observer::complete(
     if (foresees) {
         seen.writer_loss = model::forecast_loss(seen, lost, scheduled, local_time_and_zone);
     }
+}
+
+void Observer::add_fence_targets(model::ClusterView& view, Deadline deadline)
+{
+    const bool is_needed =
+        std::ranges::any_of(view.configuration.resources, [&](const auto& device) {
+            return model::can_switch_off(device) && !model::names_node(device, "").has_value() &&
+                   (fence_targets_end_.passed() || !fence_targets_.contains(device.id));
+        });
+    if (is_needed) {
+        fence_targets_ = cluster::read_fence_targets(
+                             tools_, view.status.nodes, deadline.within(deadline.remaining() / 2))
+                             .value_or({});
+        fence_targets_end_ = Deadline::after(schedule_lasts);
+    }
+    view.status.fence_targets = fence_targets_;
 }
 
 Result<model::Votes> Observer::read_votes(Deadline deadline)

@@ -41,6 +41,10 @@ public:
         std::chrono::milliseconds patience,
         Deadline deadline);
 
+    /// Asks Pacemaker's fencer about the devices that name no hosts. The fencer asks the devices,
+    /// so a whole answer is kept for some minutes.
+    void add_fence_targets(model::ClusterView& view, Deadline deadline);
+
     /// Also reads the CIB that schedule() goes by.
     Result<model::Votes> read_votes(Deadline deadline);
     Result<model::Schedule> schedule(const model::LossQuestion& question, Deadline deadline);
@@ -54,6 +58,8 @@ private:
     Result<std::string> cib_;
     /// By question: a line with that question and the CIB's version, and then the answer.
     std::map<std::string, std::string> memos_;
+    std::map<std::string, std::vector<std::string>> fence_targets_;
+    Deadline fence_targets_end_ = Deadline::after({});
 };
 
 } // namespace mmm::monitoring

@@ -37,4 +37,12 @@ LostHosts lost_hosts(const std::string& resource)
     return hosts;
 }
 
+std::optional<std::int64_t>
+milliseconds_since_loss(const std::string& resource, const std::string& host)
+{
+    const auto at_ms =
+        known_number_of(read_state_file(model::stored_path("mysql-R.lost", resource)), host);
+    return at_ms ? std::optional(uptime_ms() - *at_ms) : std::nullopt;
+}
+
 } // namespace mmm::mysql

@@ -9,6 +9,7 @@
 
 #include <cstdint>
 #include <map>
+#include <optional>
 #include <string>
 
 namespace mmm::mysql {
@@ -20,5 +21,9 @@ Result<> note_lost_hosts(const std::string& resource, const LostHosts& hosts);
 
 /// Omits hosts that were lost more than a minute ago.
 LostHosts lost_hosts(const std::string& resource);
+
+/// However long ago that was; nothing for a host that is not lost.
+std::optional<std::int64_t>
+milliseconds_since_loss(const std::string& resource, const std::string& host);
 
 } // namespace mmm::mysql

@@ -7,6 +7,7 @@
 #include "lib/base/clock.h"
 #include "lib/base/log.h"
 #include "lib/base/wait.h"
+#include "lib/cluster/corosync_times.h"
 #include "lib/config/history_file.h"
 #include "lib/node/agent_state.h"
 #include "lib/node/term_store.h"
@@ -75,6 +76,18 @@ std::optional<Closing> closing_of(
     return heard ? std::optional(*heard) : std::nullopt;
 }
 
+std::optional<model::Outage> outage_of(const UntoldMove& move, Deadline deadline)
+{
+    const auto [left_at_ms, fenced_at_ms] = move.loss;
+    const auto detection =
+        left_at_ms == 0 ? std::nullopt : cluster::read_notice_time("/usr/sbin", deadline);
+    if (!detection || move.opened_at_ms < fenced_at_ms) {
+        return std::nullopt;
+    }
+    return model::Outage{
+        detection->count(), fenced_at_ms - left_at_ms, move.opened_at_ms - fenced_at_ms};
+}
+
 model::MoveEntry whole_entry_of(
     const model::WriterRecord& record,
     const UntoldMove& move,
@@ -95,6 +108,7 @@ model::MoveEntry whole_entry_of(
     }
     if (!record.former.empty()) {
         entry.kind = closing ? model::MoveKind::planned : model::MoveKind::failover;
+        entry.outage = closing ? std::nullopt : outage_of(move, deadline.within(hearsay_budget));
         const auto opened_at_ms = std::max(record.opened_at_ms, move.opened_at_ms);
         if (since > 0 && opened_at_ms - since < recent_ms) {
             entry.interruption_ms = std::max<std::int64_t>(opened_at_ms - since, 0);
@@ -182,6 +196,11 @@ void finish_move(
     std::int64_t opened_at_ms)
 {
     const auto first_commit_ms = await_first_commit(settings, term, opened_at_ms);
+    if (entry.outage && first_commit_ms) {
+        entry.outage->promotion_ms += std::max<std::int64_t>(*first_commit_ms - opened_at_ms, 0);
+    } else {
+        entry.outage.reset();
+    }
     entry.interruption_ms = first_commit_ms
                                 ? std::optional(
                                       *entry.interruption_ms +
@@ -216,6 +235,7 @@ void tell_move(const Settings& settings, const model::WriterRecord& term, const 
             finish_move(settings, term, entry, std::max(term.opened_at_ms, move.opened_at_ms));
         }));
         entry.interruption_ms.reset();
+        entry.outage.reset();
         entry.is_unfinished = true;
     }
     told = told ? memory.write_move(print_entry(entry), soon) : std::move(told);
@@ -242,6 +262,7 @@ void tell_of_move(
         const auto lost_at_ms = std::exchange(state.role.writer_lost_at_ms, 0);
         move.noticed_at_ms = lost_at_ms != 0 ? lost_at_ms : state.noticed_at_ms;
         move.heard_closing = std::exchange(state.role.heard_closing, {});
+        move.loss = std::exchange(state.writers_loss, {});
         state.untold_move = move;
     });
     let_address_come(resource, term.writer);

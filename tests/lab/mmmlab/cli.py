@@ -2,6 +2,7 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 """The command line: parse, dispatch, one line on stderr and exit 1 or 2 when it cannot be done."""
 import argparse
+import dataclasses
 import functools
 import importlib
 import os
@@ -70,6 +71,7 @@ def _add_up(commands):
     up.add_argument("--my-cnf", action="append", default=[], metavar="NAME=VALUE")
     up.add_argument("--layout", type=_names, nargs="?", default=(), const=topology.LAYOUTS, metavar=",".join(topology.LAYOUTS))
     up.add_argument("--third-vote", choices=topology.THIRD_VOTES, default="")
+    up.add_argument("--timing", choices=("quick", "product"), default="quick")
     up.add_argument("--config", metavar="DIR")
     up.add_argument("--beside", metavar="LAB")
     up.add_argument("--no-configure", action="store_true")
@@ -156,7 +158,7 @@ def _up(lab, options):
                             options.durability, options.param, options.my_cnf, options.system).with_layout(options.layout)
     if files and options.third_vote:
         raise UsageError("MMM's files have no third vote")
-    wanted = wanted.with_third_vote(options.third_vote)
+    wanted = dataclasses.replace(wanted.with_third_vote(options.third_vote), timing=options.timing)
     if options.beside:
         if files or Lab(options.beside, lab.base).topology.beside:
             raise UsageError("--beside wants a lab with the usual addresses, and cannot have --config")

@@ -11,6 +11,8 @@ from .base import LabError, run, write_file
 from .node import Node
 from .topology import ARBITER
 
+# With "product" the description has max_silence, so `mmm_config apply` fails if these are not its times.
+CONSENSUS = {"quick": "", "product": "    consensus: 2500\n"}
 STATE_ATTRIBUTE = "mmm-state-mysql"
 ORDER_ATTRIBUTE = "mmm-admin-mysql"
 FIRST_CRM_CONFIG = """<crm_config><cluster_property_set id="cib-bootstrap-options">
@@ -49,7 +51,7 @@ totem {{
     crypto_hash: sha256
     token: 1000
     token_coefficient: 0
-}}
+{CONSENSUS[topology.timing]}}}
 nodelist {{
 {nodes}}}
 quorum {{

@@ -24,6 +24,7 @@ def new_arguments(topology):
     vote = {"device": "--quorum-device", "voter": "--voter"}.get(topology.third_vote)
     return ["--masters", named(topology.masters), *(["--slaves", named(topology.slaves)] if topology.slaves else []),
             "--writer", topology.writer_ip, "--readers", ",".join(topology.reader_ips),
+            *(["--max-silence", "3"] if topology.timing == "product" else []),
             *([vote, named([ARBITER])] if vote else []), "--durability", topology.durability or "available"]
 
 

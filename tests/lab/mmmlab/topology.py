@@ -65,6 +65,7 @@ class Topology:
     layout: tuple = ()
     third_vote: str = ""  # what the arbiter is, a machine without a database; "" without one
     beside: str = ""  # the lab whose network this one shares; "" for none
+    timing: str = "quick"  # or "product": see cluster.py
 
     @property
     def shift(self):

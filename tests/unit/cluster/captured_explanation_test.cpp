@@ -22,6 +22,7 @@ std::string explained(
     // What the documented configuration has got since they were captured.
     configured->properties["load-threshold"] = "0%";
     configured->properties["transition-delay"] = "20ms";
+    configured->properties["stonith-max-attempts"] = "1000000";
     configured->orderings.clear();
     for (auto& resource : configured->resources) {
         resource.meta.try_emplace("failure-timeout", "20s");

@@ -19,7 +19,7 @@ class AFakeCluster : public ControlCluster {
 public:
     AFakeCluster()
     {
-        now.define("power", "", "stonith:fence_ipmilan", {});
+        now.define("power", "", "stonith:fence_lab", {});
         now.add_instance("power", std::nullopt, "", "M2");
     }
 

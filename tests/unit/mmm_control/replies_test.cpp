@@ -24,7 +24,7 @@ model::MmmView view(const ACluster& cluster)
 
 std::string shown_by_show(ACluster cluster)
 {
-    cluster.define("power", "", "stonith:fence_ipmilan", {});
+    cluster.define("power", "", "stonith:fence_lab", {});
     return show_reply(view(cluster), model::shown_warnings(cluster.view));
 }
 

@@ -48,5 +48,5 @@ mmm_unit_test(model_promotion_test
         promotion/proof_test.cpp
     LIBRARIES mmm_model)
 mmm_unit_test(model_cluster_test
-    SOURCES cluster/host_list_test.cpp cluster/mmm_view_test.cpp cluster/setting_advice_test.cpp
+    SOURCES cluster/cluster_fencing_test.cpp cluster/host_list_test.cpp cluster/mmm_view_test.cpp cluster/setting_advice_test.cpp
     LIBRARIES mmm_model)

@@ -43,7 +43,8 @@ std::string summary(const ResourceSpec& plan)
 /// A time or limit that has to be there. How long or how high is the operator's business.
 bool is_operators_choice(std::string_view name)
 {
-    return name == "failure-timeout" || name == "load-threshold" || name == "transition-delay";
+    return name == "failure-timeout" || name == "load-threshold" || name == "transition-delay" ||
+           name == "stonith-max-attempts";
 }
 
 class Comparison {

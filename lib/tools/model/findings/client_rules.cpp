@@ -58,6 +58,11 @@ void check_writes(Review& at, const Host& host)
     }
 }
 
+void check_stalls(Review& at, const Host& host)
+{
+    add_trouble(at, host, Trouble::stall, "");
+}
+
 void check_damage(Review& at, const Host& host)
 {
     add_trouble(at, host, Trouble::damage, "");
@@ -97,6 +102,7 @@ std::vector<Rule> client_rules()
          warning,
          check_damage,
          "InnoDB has logged corruption since the server's start"},
+        {"host_stalls", advice, check_stalls, "A host stood still for nearly as long as it may"},
     };
 }
 

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 // Quorum, fencing, maintenance and settings: what concerns the cluster as a whole.
 #include "lib/model/cluster/cluster_fencing.h"
+#include "lib/model/cluster/fence_devices.h"
 #include "lib/model/cluster/setting_advice.h"
 #include "lib/model/cluster/watchdog.h"
 #include "lib/tools/model/control/left_behind.h"
@@ -114,17 +115,6 @@ void check_votes(Review& at)
     }
 }
 
-/// Only the operator knows the words in capitals.
-std::string way_to_fence(std::string_view host)
-{
-    return cat(
-        "pcs stonith create power-",
-        host,
-        " fence_ipmilan pcmk_host_list=",
-        host,
-        " ip=ADDRESS username=USER password=PASSWORD lanplus=1");
-}
-
 void check_fencing_set_up(Review& at)
 {
     const auto fencing = view_fencing(at.view);
@@ -139,11 +129,13 @@ void check_fencing_set_up(Review& at)
         return;
     }
     for (const auto& host : fencing.uncovered) {
+        const bool has_levels = !levels_of(at.view.configuration, host).empty();
         at.add({"cluster",
-                cat("no fencing device covers ",
+                cat(has_levels ? "no fencing level has devices that can switch off "
+                               : "no fencing device covers ",
                     host,
                     ": if that host is lost, its roles do not fail over"),
-                way_to_fence(host)})
+                has_levels ? "correct the levels (pcs stonith config)" : way_to_fence(host)})
             .host = host;
     }
     if (fencing.configured) {
@@ -175,12 +167,45 @@ void check_fence_devices(Review& at)
              cat("the fencing device ", device, " does not run"),
              cat("find the cause with crm_mon -1, then pcs resource cleanup ", device)});
     }
+    for (const auto& [host, device] : fencing.misdirected) {
+        at.add({"cluster",
+                cat("the fencing device ",
+                    device,
+                    " could switch off the wrong machine: it controls one machine, which stands "
+                    "for ",
+                    host,
+                    " and for another host"),
+                "give each host a device with its own address or plug, and with "
+                "pcmk_host_list=HOST (pcs stonith config)"})
+            .host = host;
+    }
+    if (!fencing.on_own_power.empty()) {
+        at.inform(
+            {"cluster",
+             cat("the only fencing device of ",
+                 join(fencing.on_own_power, ", "),
+                 " is the host's own controller: if both lose their power, there is no failover"),
+             "add a watchdog (docs/fencing.md)"});
+    }
     for (const auto& host : fencing.failed) {
         at.add({"cluster",
                 cat("the last attempt to fence ", host, " failed"),
                 cat("repair the fencing device, then pcs stonith history cleanup ", host),
                 {"not_fenced"}})
             .host = host;
+    }
+}
+
+void check_fencing_known(Review& at)
+{
+    const auto fencing = view_fencing(at.view);
+    if (fencing.enabled && !fencing.unchecked.empty()) {
+        at.add(
+            {"cluster",
+             cat("no device names ",
+                 join(fencing.unchecked, ", "),
+                 ", and Pacemaker's fencer has confirmed none in time"),
+             "give each fencing device a pcmk_host_list or pcmk_host_map"});
     }
 }
 
@@ -305,7 +330,14 @@ std::vector<Rule> cluster_rules()
         {"not_fenced", warning, check_lost_nodes, "A lost node's fencing is running or has failed"},
         {"vote_missing", warning, check_votes, "A voter or the quorum device is away"},
         {"fencing_missing", warning, check_fencing_set_up, "Fencing is off, or lacks a device"},
-        {"fencing_faulty", warning, check_fence_devices, "A device is stopped or has failed"},
+        {"fencing_faulty",
+         warning,
+         check_fence_devices,
+         "A device is stopped, has failed, or could switch off the wrong machine"},
+        {"fencing_unknown",
+         unknown,
+         check_fencing_known,
+         "A device does not tell which hosts it can fence"},
         {"passive", warning, check_passive, "The cluster was told to change nothing"},
         {"database_disabled", warning, check_disabled, "The cluster was told to have no writer"},
         {"resource_blocked", warning, check_blocked, "A failed action waits for an operator"},

@@ -151,11 +151,12 @@ void foresee_fencing_of(LossCase& at, const std::string& node)
                 node,
                 std::move(cause),
                 std::move(next),
-                {"fencing_missing", "fencing_faulty"});
+                {"fencing_missing", "fencing_faulty", "fencing_unknown"});
         } else {
             at.warn(node, std::move(cause), std::move(next));
         }
     };
+    const auto fencing = view_fencing(at.now.cluster);
     if (!can_fence_with(at, node, is_enabled)) {
         tell(
             Outcome::stops,
@@ -166,7 +167,12 @@ void foresee_fencing_of(LossCase& at, const std::string& node)
             Outcome::unknown,
             "its fencing device would run on no other host",
             "pcs stonith status");
-    } else if (contains(view_fencing(at.now.cluster).failed, node)) {
+    } else if (fencing.misdirected.contains(node) || contains(fencing.unchecked, node)) {
+        tell(
+            Outcome::unknown,
+            "it is not certain that its fencing device switches off this machine",
+            "pcs stonith config");
+    } else if (contains(fencing.failed, node)) {
         tell(
             Outcome::unknown,
             "the last attempt to fence it failed",

@@ -110,7 +110,8 @@ public:
         plan_.description.properties = {
             {"stonith-enabled", "true"},
             {"load-threshold", std::string(documented_load_threshold)},
-            {"transition-delay", std::string(documented_transition_delay)}};
+            {"transition-delay", std::string(documented_transition_delay)},
+            {"stonith-max-attempts", std::string(documented_fencing_attempts)}};
         if (const auto watchdog = watchdog_of(config_)) {
             plan_.description.properties.emplace_back(
                 watchdog_wait_property, std::to_string(watchdog->wait().count()));
@@ -168,6 +169,9 @@ private:
             if (config_.top.given(name)) {
                 mysql.parameters.emplace_back(name, config_.top.text(name));
             }
+        }
+        if (const auto lease = timing_of(config_).lease; lease != timing_for(usual_silence).lease) {
+            mysql.parameters.emplace_back("lease", cat(lease.count()));
         }
         if (config_.monitor.text("mode") == "wait") {
             mysql.parameters.emplace_back("mode", "wait");
@@ -515,6 +519,9 @@ std::vector<std::string_view> parameters_from(const MmmConfig& config)
 {
     auto names = parameters_from_mmm();
     names.emplace_back("source");
+    if (config.top.given("max_silence")) {
+        names.emplace_back("lease");
+    }
     for (const auto* name : parameters_if_given) {
         if (config.top.given(name)) {
             names.emplace_back(name);

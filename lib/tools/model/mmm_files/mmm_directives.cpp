@@ -191,6 +191,13 @@ constexpr std::array table{
         .here = "SBD_WATCHDOG_TIMEOUT",
         .taken_over = true,
         .is_ours = true},
+    MmmDirective{
+        .section = Section::top,
+        .name = "max_silence",
+        .type = number,
+        .here = "Corosync's token and consensus, and lease",
+        .taken_over = true,
+        .is_ours = true},
 
     MmmDirective{
         .section = Section::monitor,

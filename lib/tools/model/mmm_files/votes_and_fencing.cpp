@@ -89,6 +89,25 @@ std::string fault_of_vote(const MmmConfig& config, VoteKind kind)
     return {};
 }
 
+std::chrono::seconds silence_of(const MmmConfig& config)
+{
+    return config.top.given("max_silence")
+               ? std::chrono::seconds(
+                     parse_number<std::int32_t>(config.top.text("max_silence")).value_or(0))
+               : usual_silence;
+}
+
+std::string fault_of_silence(const MmmConfig& config)
+{
+    const auto silence = silence_of(config);
+    return silence >= shortest_silence && silence <= longest_silence ? ""
+                                                                     : cat("it must be from ",
+                                                                           shortest_silence.count(),
+                                                                           " to ",
+                                                                           longest_silence.count(),
+                                                                           " whole seconds");
+}
+
 std::string fault_of_watchdog(const MmmConfig& config)
 {
     const auto device = config.top.text("watchdog");
@@ -117,16 +136,21 @@ std::string fault_of_watchdog_timeout(const MmmConfig& config)
             longest_watchdog_timeout.count(),
             " seconds");
     }
-    if (has_quorum_device(config) && wish->timeout <= quorum_device_sync_timeout) {
+    if (has_quorum_device(config) && wish->timeout <= timing_of(config).device_sync) {
         return cat(
             "it must be longer than the ",
-            quorum_device_sync_timeout.count() / 1000,
+            timing_of(config).device_sync.count() / 1000,
             " s that Corosync may wait for the quorum device");
     }
     return {};
 }
 
 } // namespace
+
+ClusterTiming timing_of(const MmmConfig& config)
+{
+    return timing_for(silence_of(config));
+}
 
 std::optional<ThirdVote> third_vote_of(const MmmConfig& config)
 {
@@ -150,11 +174,8 @@ std::optional<WatchdogWish> watchdog_of(const MmmConfig& config)
     if (!config.top.given("watchdog")) {
         return std::nullopt;
     }
-    const auto usual =
-        usual_watchdog_timeout +
-        (has_quorum_device(config)
-             ? std::chrono::duration_cast<std::chrono::seconds>(quorum_device_sync_timeout)
-             : std::chrono::seconds{0});
+    const auto timing = timing_of(config);
+    const auto usual = has_quorum_device(config) ? timing.watchdog_with_device : timing.watchdog;
     const auto given = parse_number<std::int32_t>(config.top.text("watchdog_timeout"));
     return WatchdogWish{config.top.text("watchdog"), given ? std::chrono::seconds(*given) : usual};
 }
@@ -172,6 +193,7 @@ std::vector<std::string> vote_and_fencing_faults(const MmmConfig& config)
     for (const auto kind : {VoteKind::quorum_device, VoteKind::voter}) {
         check(directive_of(kind), [kind](const auto& all) { return fault_of_vote(all, kind); });
     }
+    check("max_silence", fault_of_silence);
     check("watchdog", fault_of_watchdog);
     check("watchdog_timeout", fault_of_watchdog_timeout);
     return faults;

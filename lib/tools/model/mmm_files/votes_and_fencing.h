@@ -1,9 +1,10 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
-// What a description says of a third vote and of fencing by watchdog, and what is wrong with that.
-// Pure.
+// What a description says of timing, a third vote and fencing by watchdog, and what is wrong with
+// that. Pure.
 #pragma once
 
+#include "lib/model/cluster/cluster_timing.h"
 #include "lib/tools/model/mmm_files/mmm_config.h"
 
 #include <chrono>
@@ -13,11 +14,8 @@
 
 namespace mmm::model {
 
-/// How long corosync-qnetd waits for a silent host. The vote for the other one comes no sooner, and
-/// with the default of 10 s the writer's lease would end meanwhile.
-constexpr std::chrono::milliseconds quorum_device_timeout{3000};
-/// How long Corosync waits for the device's vote after a host has come or gone.
-constexpr std::chrono::milliseconds quorum_device_sync_timeout{10000};
+/// The usual times without the directive max_silence, which leaves Corosync and the lease alone.
+ClusterTiming timing_of(const MmmConfig& config);
 
 /// A machine that has a vote and no database.
 struct ThirdVote {

@@ -110,16 +110,46 @@ StatusFact votes_fact(const ClusterSnapshot& seen)
                : StatusFact{"Votes", cat("NO QUORUM; ", fact.text), StatusLevel::critical};
 }
 
-std::pair<StatusFencing, const char*> fencing_in_words(const ClusterFencing& fencing)
+/// Pacemaker forgets its history of fencing when all nodes stop.
+std::string
+fencing_of_hosts(const ClusterFencing& fencing, const ClusterStatus& status, LocalTime local_time)
 {
+    std::map<std::string, std::vector<std::string>> hosts_by_words;
+    for (const auto& way : fencing.ways) {
+        const auto& host = way.first;
+        const auto last = std::ranges::find_if(status.fencing, [&](const FencingEvent& each) {
+            return each.node == host && each.success && each.completed && !each.is_by_hand;
+        });
+        hosts_by_words[cat(way.second,
+                           contains(fencing.on_own_power, host) ? " (shares its power)" : "",
+                           last == status.fencing.end()
+                               ? ", untried"
+                               : cat(", last worked ", local_time(*last->completed)))]
+            .push_back(host);
+    }
+    std::vector<std::string> parts;
+    parts.reserve(hosts_by_words.size());
+    for (const auto& [words, hosts] : hosts_by_words) {
+        parts.push_back(cat(join(hosts, ", "), " by ", words));
+    }
+    std::ranges::sort(parts);
+    return join(parts, "; ");
+}
+
+std::pair<StatusFencing, std::string>
+fencing_in_words(const ClusterView& cluster, LocalTime local_time)
+{
+    const auto fencing = view_fencing(cluster);
     if (!fencing.enabled) {
         return {StatusFencing::off, "off (stonith-enabled=false)"};
     }
     if (!fencing.configured) {
         return {StatusFencing::not_configured, "no device is configured"};
     }
-    return fencing.works() ? std::pair{StatusFencing::ready, "configured for every host"}
-                           : std::pair{StatusFencing::faulty, "not ready; see the warnings"};
+    if (!fencing.works()) {
+        return {StatusFencing::faulty, "not ready; see the warnings"};
+    }
+    return {StatusFencing::ready, fencing_of_hosts(fencing, cluster.status, local_time)};
 }
 
 StatusFact backup_fact(const StatusView& view)
@@ -181,7 +211,7 @@ StatusView make_status_view(const ClusterSnapshot& seen, LocalTime local_time)
     if (const auto taken = seen.backups.backed_up_at.value_or(0); taken > 0) {
         view.backup_age_seconds = std::max<std::int64_t>(seen.taken_at - taken, 0);
     }
-    const auto [fencing, words] = fencing_in_words(view_fencing(seen.cluster));
+    const auto [fencing, words] = fencing_in_words(seen.cluster, local_time);
     view.fencing = fencing;
     view.facts = {
         votes_fact(seen),

@@ -46,6 +46,7 @@ public:
         view.configuration.properties["cluster-name"] = "lab";
         view.configuration.properties["load-threshold"] = "0%";
         view.configuration.properties["transition-delay"] = "20ms";
+        view.configuration.properties["stonith-max-attempts"] = "1000000";
         for (auto& resource : view.configuration.resources) {
             if (resource.agent == "ocf:mmm:vip") {
                 resource.meta["failure-timeout"] = "20s";
@@ -208,6 +209,10 @@ public:
              .group = {},
              .parameters = std::move(parameters),
              .meta = {}});
+        if (auto& added = view.configuration.resources.back();
+            added.agent.starts_with("stonith:")) {
+            added.meta["failure-timeout"] = "60s";
+        }
     }
 
     void add_instance(

@@ -101,6 +101,7 @@ TEST_F(ADifference, IsWhatAnOlderConfigurationLacks)
         ElementsAre(
             "+ property load-threshold=0%",
             "+ property transition-delay=20ms",
+            "+ property stonith-max-attempts=1000000",
             "+ meta attribute of writer: failure-timeout=\"20s\"",
             "+ meta attribute of reader: failure-timeout=\"60s\"",
             "+ meta attribute of reader: priority=\"0\""));

@@ -33,7 +33,7 @@ std::vector<std::string> explained(const ClusterView& view, std::string_view hos
 ACluster a_fenced_cluster()
 {
     ACluster cluster;
-    cluster.define("power", "", "stonith:fence_ipmilan", {});
+    cluster.define("power", "", "stonith:fence_lab", {});
     cluster.add_instance("power", std::nullopt, "", "M2");
     cluster.view.configuration.resources.front().meta["failure-timeout"] = "5min";
     return cluster;

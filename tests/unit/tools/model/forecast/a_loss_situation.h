@@ -18,7 +18,7 @@ class ALossSituation {
 public:
     ALossSituation()
     {
-        cluster.define("power", "", "stonith:fence_ipmilan", {});
+        cluster.define("power", "", "stonith:fence_lab", {});
         cluster.add_instance("power", std::nullopt, "", "slave1");
         AMoveSituation move;
         servers = {move.other("M1"), move.now.candidate, move.other("slave1")};

@@ -31,7 +31,7 @@ TEST(Metrics, TellTheStateOfEachHostAsASet)
 TEST(Metrics, TellWhoWouldTakeOverAndWhetherFencingWorks)
 {
     ACluster cluster;
-    cluster.define("power", "", "stonith:fence_ipmilan", {});
+    cluster.define("power", "", "stonith:fence_lab", {});
     cluster.add_instance("power", std::nullopt, "", "M2");
     const auto text = metrics_of(cluster);
     EXPECT_THAT(text, HasSubstr(R"(mmm_host_is_next_writer{resource="mysql",host="M2"} 1)"));

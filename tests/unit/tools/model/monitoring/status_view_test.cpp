@@ -82,7 +82,7 @@ M2      candidate  ONLINE  M1      0 s  yes   MariaDB 10.11.6  no       reader(1
 slave1  replica    ONLINE  M1      3 s  yes   MariaDB 10.11.6  no       reader(192.168.0.73)
 
 Votes:         3 of 3 present, 2 needed for quorum
-Fencing:       configured for every host
+Fencing:       M1, M2, slave1 by power, untried
 Last backup:   3 h ago
 Data compared: never (mmm_control compare))");
 }

@@ -1,0 +1,63 @@
+// SPDX-FileCopyrightText: mmm-ha contributors
+// SPDX-License-Identifier: GPL-2.0-or-later
+#include "lib/cluster/corosync_times.h"
+
+#include "lib/base/cat.h"
+#include "lib/base/subprocess.h"
+#include "lib/base/text.h"
+
+namespace mmm::cluster {
+
+std::optional<std::chrono::milliseconds>
+read_notice_time(const std::string& tools, Deadline deadline)
+{
+    const auto output = run_program(
+        {cat(tools, "/corosync-cmapctl"),
+         "-g",
+         "runtime.config.totem.token",
+         "runtime.config.totem.consensus"},
+        deadline);
+    const auto lines = split(output ? output->standard_output : "", "\n");
+    std::chrono::milliseconds sum{0};
+    for (const auto& line : lines) { // "runtime.config.totem.token (u32) = 3000"
+        const auto time =
+            parse_number<int>(trim(std::string_view(line).substr(line.rfind('=') + 1)));
+        if (!time) {
+            return std::nullopt;
+        }
+        sum += std::chrono::milliseconds(*time);
+    }
+    return lines.size() == 2 ? std::optional(sum) : std::nullopt;
+}
+
+Result<std::vector<model::Stall>> read_stalls(const std::string& tools, Deadline deadline)
+{
+    const auto output =
+        run_program({cat(tools, "/corosync-cmapctl"), "-m", "stats", "stats.schedmiss"}, deadline);
+    RETURN_IF_ERROR(output);
+    if (output->exit_status != 0) {
+        return Error{Errc::tool_failed, cat("corosync-cmapctl: ", trim(output->standard_error))};
+    }
+    std::vector<model::Stall> stalls;
+    std::string last_number;
+    for (const auto& line : split(output->standard_output, "\n")) {
+        const auto words = split(line, ". "); // "stats.schedmiss.0.delay (flt) = 2712.5"
+        constexpr std::size_t value_at = 6;
+        if (words.size() <= value_at) {
+            continue;
+        }
+        if (words[2] != last_number) {
+            last_number = words[2];
+            stalls.emplace_back();
+        }
+        const auto value = parse_number<std::int64_t>(words[value_at]).value_or(0);
+        if (words[3] == "delay") {
+            stalls.back().length = std::chrono::milliseconds(value);
+        } else if (words[3] == "timestamp") {
+            stalls.back().at_ms = value;
+        }
+    }
+    return stalls;
+}
+
+} // namespace mmm::cluster

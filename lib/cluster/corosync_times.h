@@ -1,0 +1,21 @@
+// SPDX-FileCopyrightText: mmm-ha contributors
+// SPDX-License-Identifier: GPL-2.0-or-later
+// Corosync's time-outs and stalls, by corosync-cmapctl. `tools` is that program's directory.
+#pragma once
+
+#include "lib/base/deadline.h"
+#include "lib/base/result.h"
+#include "lib/model/cluster/cluster_timing.h"
+
+#include <string>
+
+namespace mmm::cluster {
+
+/// How long Corosync takes to go on without a silent node; nothing when it does not say.
+std::optional<std::chrono::milliseconds>
+read_notice_time(const std::string& tools, Deadline deadline);
+
+/// The last ten of this host that lasted most of a token.
+Result<std::vector<model::Stall>> read_stalls(const std::string& tools, Deadline deadline);
+
+} // namespace mmm::cluster

@@ -1,0 +1,72 @@
+# SPDX-FileCopyrightText: mmm-ha contributors
+# SPDX-License-Identifier: GPL-2.0-or-later
+"""Hosts stall and are lost, with the timing that a new cluster gets."""
+import json
+import time
+
+from faults.host import switch_on
+from faults.scenario import BOTH, LOSSLESS, scenario
+from mmmlab import configure, power
+from mmmlab.lab import Lab
+from support.waiting import patient
+
+AS_INSTALLED = (*LOSSLESS, "--timing", "product")
+STALL = 2.5  # seconds
+
+
+@scenario(lab=AS_INSTALLED, longest=5)
+def hosts_stall_twenty_times(scene):
+    """Each host in turn stands still for 2.5 s: nobody is fenced, nothing moves, and status names the value to set."""
+    def servers():
+        return [(scene.lab_file("nodes", node, "pid"), scene.shell(node, "pidof mariadbd mysqld"))
+                for node in scene.nodes]
+
+    before, lab = servers(), Lab.from_environment()
+    for turn in range(20):
+        node, end = scene.nodes[turn % len(scene.nodes)], time.monotonic() + STALL
+        power.ask(lab, "pause", node)  # the start of the lab's program would lengthen the stall
+        time.sleep(max(0, end - time.monotonic()))
+        power.ask(lab, "resume", node)
+        scene.writes_for(1.5 + scene.random.random())
+        assert servers() == before, f"stall {turn + 1}, of {node}, has cost a host or a server"
+    scene.finds("host_stalls", "max_silence")
+    for node in scene.nodes:
+        scene.shell(node, "corosync-cmapctl -m stats -C schedmiss")
+
+
+@scenario(moves=1, lab=AS_INSTALLED, servers=BOTH, longest=10)
+def the_history_tells_what_a_lost_host_has_cost(scene):
+    """The writer's host is lost: the history has the time that the client has waited, and status the fencing."""
+    began = time.time()
+    scene.power(scene.writer_, "off")
+    scene.wait(f"writer={scene.other}")
+    scene.writes_go_on()
+
+    def outage():
+        move = json.loads(scene.control("history", "--json", node=scene.other))["moves"][-1]
+        return move["to"] == scene.other and move["outage"]
+
+    told, waited = scene.wait_for("the parts of the outage", outage), scene.run.interruption(began)
+    scene.note(str(told))
+    assert abs(told["total_ms"] - waited) < patient(1000), f"the client has waited {waited:.0f} ms"
+    switch_on(scene, scene.writer_)
+    assert f"{scene.writer_} by power, last worked" in " ".join(scene.shell("slave1", "mmm_control status; :").split())
+
+
+@scenario(moves=1, lab=AS_INSTALLED, longest=120, spoils=True)
+def the_fencing_device_comes_back(scene):
+    """The device is lost with the writer's host, and is back after more than ten attempts: nobody has to help."""
+    def connect_device(path, *nodes):
+        for node in nodes:
+            scene.run_on(node, "ln", "-sfn", path, "/run/device")
+
+    connect_device(configure.POWER_SOCKET, *scene.nodes)
+    scene.shell("slave1", "pcs stonith update power socket=/run/device pcmk_reboot_retries=1 && crm_resource --wait")
+    connect_device("/run/nowhere", scene.other, "slave1")
+    scene.power(scene.writer_, "off")
+    scene.wait_for("15 attempts", lambda: scene.lab("logs", "slave1").count("was not terminated") >= 15, 90)
+    connect_device(configure.POWER_SOCKET, scene.other, "slave1")
+    scene.wait(f"writer={scene.other}", 20)
+    scene.finds_no_more("fencing_faulty", within=90)
+    scene.shell("slave1", f"pcs stonith update power socket={configure.POWER_SOCKET} pcmk_reboot_retries=")
+    switch_on(scene, scene.writer_)
