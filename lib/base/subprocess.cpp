@@ -13,6 +13,7 @@
 #include <pwd.h>
 #include <spawn.h>
 #include <sys/mman.h>
+#include <sys/resource.h>
 #include <sys/stat.h>
 #include <sys/syscall.h>
 #include <sys/wait.h>
@@ -243,7 +244,8 @@ Result<ProgramOutput> run_to_end(
     const std::vector<std::string>& argv,
     Deadline deadline,
     std::string_view input,
-    const std::string& user)
+    const std::string& user,
+    bool may_spin = false)
 {
     const auto to_read = input.empty() ? Result<Fd>(Fd(::open("/dev/null", O_RDONLY | O_CLOEXEC)))
                                        : make_input(input);
@@ -260,6 +262,11 @@ Result<ProgramOutput> run_to_end(
          POSIX_SPAWN_SETPGROUP,
          user});
     RETURN_IF_ERROR(pid);
+    if (may_spin) {
+        const auto seconds = static_cast<rlim_t>(deadline.remaining().count() / 1000 + 2);
+        const rlimit most{seconds, seconds};
+        ::prlimit(*pid, RLIMIT_CPU, &most, nullptr);
+    }
     output->write_end.reset();
     errors->write_end.reset();
 
@@ -288,6 +295,12 @@ Result<ProgramOutput>
 run_program_as(const std::string& user, const std::vector<std::string>& argv, Deadline deadline)
 {
     return run_to_end(argv, deadline, {}, user);
+}
+
+Result<ProgramOutput>
+run_tool_that_may_spin(const std::vector<std::string>& argv, Deadline deadline)
+{
+    return run_to_end(argv, deadline, {}, {}, true);
 }
 
 Result<pid_t> start_detached(

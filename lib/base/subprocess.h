@@ -29,6 +29,11 @@ struct ProgramOutput {
 Result<ProgramOutput>
 run_program(const std::vector<std::string>& argv, Deadline deadline, std::string_view input = {});
 
+/// Like run_program(), for a tool that starts no daemon and may spin. It gets no more processor
+/// time than is left until the deadline, so it also ends if the caller is killed.
+Result<ProgramOutput>
+run_tool_that_may_spin(const std::vector<std::string>& argv, Deadline deadline);
+
 /// Like run_program(), but as the system account `user` with its groups, if the caller is root.
 /// Errors: also bad_on_this_host when there is no such account.
 Result<ProgramOutput>

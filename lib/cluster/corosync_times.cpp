@@ -35,7 +35,7 @@ Result<std::vector<model::Stall>> read_stalls(const std::string& tools, Deadline
     const auto output =
         run_program({cat(tools, "/corosync-cmapctl"), "-m", "stats", "stats.schedmiss"}, deadline);
     RETURN_IF_ERROR(output);
-    if (output->exit_status != 0) {
+    if (!output->standard_error.empty()) { // its exit status is 1 without a stall too
         return Error{Errc::tool_failed, cat("corosync-cmapctl: ", trim(output->standard_error))};
     }
     std::vector<model::Stall> stalls;

@@ -150,7 +150,7 @@ Result<ProgramOutput> PacemakerTools::execute(const Call& call, Deadline deadlin
     argv.reserve(1 + call.options.size());
     argv.push_back(cat(directory_, "/", call.tool));
     argv.insert(argv.end(), call.options.begin(), call.options.end());
-    auto output = run_program(argv, deadline);
+    auto output = run_tool_that_may_spin(argv, deadline);
     if (!output) {
         return std::move(output).error().during(cat("could not ", call.purpose));
     }

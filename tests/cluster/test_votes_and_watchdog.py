@@ -50,7 +50,7 @@ class WithAQuorumDevice(TwoHosts):
             self.run_on("M1", "pcs", "quorum", "device", "remove")
             self.run_on("M1", "mmm_config", "cluster", "--yes")  # as for a cluster that runs and has never had one
             self.wait_for("three votes", lambda: "Total votes:      3" in self.run_on(other, "corosync-quorumtool", "-s"))
-            for seconds, times in ((6, "2000 5000 6000 16"), (3, "1000 2500 3000")):
+            for seconds, times in ((6, "1500 5500 6000 16"), (3, "750 2750 3000")):
                 self.shell("M1", f"sed -i 's/^max_silence .*/max_silence {seconds}/' {DESCRIPTION}; mmm_config apply --yes; mmm_config diff")
                 self.assertEqual(self.shell("M2", TIMES).split(), times.split())
             self.assertEqual(self.writer(), writer)

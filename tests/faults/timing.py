@@ -18,7 +18,7 @@ STALL = 2.5  # seconds
 def hosts_stall_twenty_times(scene):
     """Each host in turn stands still for 2.5 s: nobody is fenced, nothing moves, and status names the value to set."""
     def servers():
-        return [(scene.lab_file("nodes", node, "pid"), scene.shell(node, "pidof mariadbd mysqld"))
+        return [scene.shell(node, "pidof mariadbd mysqld; grep -c 'Members left' /var/log/cluster/corosync.log; :")
                 for node in scene.nodes]
 
     before, lab = servers(), Lab.from_environment()

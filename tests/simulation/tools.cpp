@@ -201,6 +201,12 @@ ProgramOutput run_tool(const std::vector<std::string>& argv, const Host& here)
 namespace mmm {
 
 Result<ProgramOutput>
+run_tool_that_may_spin(const std::vector<std::string>& argv, Deadline deadline)
+{
+    return run_program(argv, deadline);
+}
+
+Result<ProgramOutput>
 run_program(const std::vector<std::string>& argv, Deadline deadline, std::string_view /*input*/)
 {
     auto& now = simulation::world();

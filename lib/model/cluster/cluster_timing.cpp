@@ -11,13 +11,16 @@ namespace mmm::model {
 ClusterTiming timing_for(std::chrono::seconds silence)
 {
     using namespace std::chrono_literals;
-    // The token is short, because a host's links need up to half a token to come up after a stall.
-    const auto token = std::max(1000ms, std::chrono::milliseconds(silence) / 3);
+    // After a stall a host's links need two pings to come up. Pings are a quarter of the token
+    // apart, rounded up to 200 ms, so a token of 750 ms halves what 1000 ms would take.
+    const std::chrono::milliseconds stall = silence;
+    const auto token = std::max(750ms, stall / 4);
+    const auto links_come_up = std::max(500ms, stall / 6);
     const auto device_timeout = std::max(silence, usual_silence);
     const auto twice_and_more = 2 * device_timeout + 4s;
     return {
         .token = token,
-        .consensus = silence - token / 2,
+        .consensus = stall + links_come_up - token,
         .lease = twice_and_more,
         .device_timeout = device_timeout,
         .device_sync = twice_and_more,

@@ -12,7 +12,7 @@ from .node import Node
 from .topology import ARBITER
 
 # With "product" the description has max_silence, so `mmm_config apply` fails if these are not its times.
-CONSENSUS = {"quick": "", "product": "    consensus: 2500\n"}
+TIMES = {"quick": "token: 1000", "product": "token: 750\n    consensus: 2750"}
 STATE_ATTRIBUTE = "mmm-state-mysql"
 ORDER_ATTRIBUTE = "mmm-admin-mysql"
 FIRST_CRM_CONFIG = """<crm_config><cluster_property_set id="cib-bootstrap-options">
@@ -49,9 +49,9 @@ totem {{
     transport: knet
     crypto_cipher: aes256
     crypto_hash: sha256
-    token: 1000
+    {TIMES[topology.timing]}
     token_coefficient: 0
-{CONSENSUS[topology.timing]}}}
+}}
 nodelist {{
 {nodes}}}
 quorum {{

@@ -47,6 +47,15 @@ TEST(AProgram, GivesItsOutputsAndItsExitStatus)
     EXPECT_EQ(output->exit_status, 3);
 }
 
+TEST(AProgram, ThatMaySpinHasLimitedProcessorTime)
+{
+    const auto output = run_tool_that_may_spin(
+        {"/bin/sh", "-c", "while [ $(ulimit -t) = unlimited ]; do :; done; ulimit -t"}, plenty());
+
+    ASSERT_TRUE(output);
+    EXPECT_LE(std::stoi(output->standard_output), 32);
+}
+
 TEST(AProgram, GetsItsArgumentsAsTheyAre)
 {
     const auto output = run_program({"/bin/echo", "$HOME; a  b", "*"}, plenty());
