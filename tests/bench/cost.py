@@ -2,6 +2,8 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 """What a commit costs: the same servers with plain replication, with bare semi-sync, and as the agent runs them, in turns."""
 import contextlib
+import math
+import random
 import re
 import statistics
 import subprocess
@@ -11,8 +13,9 @@ import time
 
 import size
 
-SECONDS = 6
+SECONDS = 3
 PLAIN = "plain replication"
+SETTINGS = (("sync_relay_log", 1), ("sync_binlog", 0), ("innodb_flush_log_at_trx_commit", 2))
 FOR_EVER_MS = "4294967295"
 BATCH = """
 import os, pymysql, sys, time
@@ -70,38 +73,53 @@ class Profiles:
         self._site.wait_for(durability, lambda: self._site.sql(
             self._writer, f"SELECT @@{self._switch}, @@{self._switch.replace('enabled', 'timeout')}").split() == ["1", timeout])
 
-    def in_turn(self, with_settings):
-        """Gives the name of each profile while it is in force. In maintenance no monitor runs."""
+    def _without_agent(self):
+        """In maintenance no monitor runs."""
         self._pcs("property", "set", "maintenance-mode=true")
-        with self.setting([self._writer], self._switch, 0):
-            yield PLAIN
-        yield "bare semi-sync"
+        for name, switch in random.sample([(PLAIN, 0), ("bare semi-sync", 1)], 2):
+            with self.setting([self._writer], self._switch, switch):
+                yield name
         self._pcs("property", "set", "maintenance-mode=false")
+
+    def _available(self):
         self._use("available", "1000")
         yield "available"
         self._use("lossless", FOR_EVER_MS)
-        yield "lossless"
-        if with_settings:
-            for name, value in (("sync_relay_log", 1), ("sync_binlog", 0), ("innodb_flush_log_at_trx_commit", 2)):
-                with self.setting(self._site.nodes, name, value):
-                    yield f"lossless, {name}={value}"
+
+    def _lossless_with(self, name, value):
+        with self.setting(self._site.nodes, name, value):
+            yield f"lossless, {name}={value}"
+
+    def in_turn(self, with_settings):
+        """Gives the name of each profile while it is in force, in a new order each time."""
+        groups = [self._without_agent(), self._available(), ["lossless"],
+                  *(self._lossless_with(*each) for each in SETTINGS if with_settings)]
+        for group in random.sample(groups, len(groups)):
+            yield from group
+
+
+def share(rates, plain):
+    """The geometric mean of each turn's ratio, with its 95 % confidence interval by resampling."""
+    logs = [math.log(rate / base) for rate, base in zip(rates, plain)]
+    chance = random.Random(1)
+    means = sorted(math.exp(statistics.fmean(chance.choices(logs, k=len(logs)))) for _ in range(1000))
+    return f"{math.exp(statistics.fmean(logs)):.0%} ({means[25]:.0%} to {means[-26]:.0%})"
 
 
 def rows_of(site, turns, with_settings):
-    results, profiles = {}, Profiles(site)
+    results, profiles = {name: [] for name in (PLAIN, "bare semi-sync", "available", "lossless")}, Profiles(site)
     for _ in range(turns):
         for name in profiles.in_turn(with_settings):
             results.setdefault(name, []).append(load(site))
             print(" ", time.strftime("%T"), name, *(f"{figure:.0f}" for figure in results[name][-1]), file=sys.stderr, flush=True)
-    medians = {name: [statistics.median(column) for column in zip(*each)] for name, each in results.items()}
-    return [[name, f"{rate:.0f}", f"{rate / medians[PLAIN][0]:.2f}x", f"{slow:.1f}", f"{batch:.0f}"]
-            for name, (rate, slow, batch) in medians.items()]
+    columns = {name: list(zip(*each)) for name, each in results.items()}
+    return [[name, f"{statistics.median(rates):.0f}", "" if name == PLAIN else share(rates, columns[PLAIN][0]),
+             f"{statistics.median(slow):.0f}", f"{statistics.median(batch):.0f}"] for name, (rates, slow, batch) in columns.items()]
 
 
 def share_of_lossless(table):
-    """Of the transactions a second of plain replication."""
-    rates = {name: float(rate) for name, rate, *_ in table[1]}
-    return rates["lossless"] / rates[PLAIN]
+    """Of the transactions a second of plain replication, as text."""
+    return next(row[2] for row in table[1] if row[0] == "lossless")
 
 
 def measure(server, turns):

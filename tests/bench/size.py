@@ -28,7 +28,7 @@ class Site(LabCluster):
         self.folder, self.nodes, self.cut = folder, nodes, 0
         self.lab("down")
         self.lab("up", "--server", server, "--nodes", ",".join(nodes), "--masters", "M1,M2", "--durability", "lossless",
-                 "--param", "flap_count=0", *(word for one in SETTINGS for word in ("--my-cnf", one)), within=600)
+                 "--timing", "product", "--param", "flap_count=0", *(word for one in SETTINGS for word in ("--my-cnf", one)), within=600)
         self.sql(self.writer(), "CREATE TABLE app.crowd (id BIGINT AUTO_INCREMENT PRIMARY KEY)")
         with open(os.path.join(os.environ.get("MMM_LAB_DIR") or "/var/tmp/mmm-lab", os.environ["LAB"], "passwords.json"),
                   encoding="utf-8") as file:
