@@ -30,7 +30,7 @@ target_link_libraries(mmm_icmp PUBLIC mmm_base)
 
 mmm_library(mmm_net
     net/address_removal.cpp net/announcer.cpp net/arp_packet.cpp net/duplicate_detection.cpp net/ethernet.cpp net/interface.cpp
-    net/known_clients.cpp net/late_segment.cpp net/link_settings.cpp net/lost_connections.cpp net/ndisc_packet.cpp net/netlink.cpp
+    net/held_addresses.cpp net/known_clients.cpp net/late_segment.cpp net/link_settings.cpp net/lost_connections.cpp net/ndisc_packet.cpp net/netlink.cpp
     net/netlink_message.cpp net/netlink_socket.cpp net/network_namespace.cpp net/packet_socket.cpp net/parting.cpp
     net/tcp_connection.cpp net/tcp_connections.cpp net/tcp_counters.cpp net/tcp_link.cpp)
 target_link_libraries(mmm_net PUBLIC mmm_icmp PRIVATE PkgConfig::NL)

@@ -44,6 +44,23 @@ Result<model::CatchUp> watch_catch_up(
     return seen;
 }
 
+/// The watch has taken time. The positions stay, since they must be older than the writer's.
+void look_at_threads_again(const mysql::Settings& settings, model::HostFacts& host)
+{
+    auto now =
+        mysql::observe_hosts(settings, {host.name}, Deadline::after(settings.login_timeout()))
+            .front();
+    auto& link = host.facts->link;
+    if (!now.facts) {
+        host = std::move(now);
+    } else if (const auto& fresh = now.facts->link; link && fresh) {
+        link->receiver = fresh->receiver;
+        link->applier_running = fresh->applier_running;
+        link->applier_errno = fresh->applier_errno;
+        link->applier_error = fresh->applier_error;
+    }
+}
+
 /// A report may be half a minute old, so the login is tried again before it counts against a move.
 void check_logins(
     const mysql::Settings& settings, const model::MmmView& roles, model::MoveSituation& situation)
@@ -108,6 +125,7 @@ Result<model::MoveSituation> AgentServers::observe_move(
                 catch_up_, settings, situation, Deadline::after(settings.login_timeout()));
             situation.catch_up_error = watched ? "" : watched.error().message;
             situation.catch_up = watched ? std::optional(*std::move(watched)) : std::nullopt;
+            look_at_threads_again(settings, situation.candidate);
         }
     }
     return situation;

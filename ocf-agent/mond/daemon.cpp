@@ -7,6 +7,7 @@
 #include "lib/base/process_handle.h"
 #include "lib/base/text.h"
 #include "lib/node/agent_state.h"
+#include "ocf-agent/mond/address_watch.h"
 #include "ocf-agent/mond/client_view.h"
 #include "ocf-agent/mond/commit_guard.h"
 #include "ocf-agent/mond/daemon_call.h"
@@ -115,6 +116,7 @@ Daemon::Daemon(ocf::Call call, ProcessLock lock)
     , monitor_helper_(
           loop_, "mmm-monitor", [this](int) { mysql::help_monitors(call_.environment.resource); })
     , client_view_(loop_, "mmm-client-view", [this](int) { watch_as_client(call_, settings_); })
+    , addresses_(loop_, "mmm-addresses", [this](int) { watch_addresses(call_.environment.node); })
     , lock_check_(loop_)
     , ping_word_(loop_)
     , executor_gone_(loop_)
@@ -255,6 +257,7 @@ void Daemon::watch_executor()
         clients_.start();
         broker_.start();
         client_view_.start();
+        addresses_.start();
     }
 }
 

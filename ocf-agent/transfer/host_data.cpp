@@ -4,6 +4,7 @@
 
 #include "lib/base/cat.h"
 #include "lib/base/text.h"
+#include "lib/model/following/following.h"
 #include "lib/model/server/privileges.h"
 #include "lib/node/host_address.h"
 #include "lib/node/observe.h"
@@ -53,11 +54,16 @@ void look_at_source(const Order& order, model::TransferLook& look)
         look.way_reason = choice.error().message;
         return;
     }
+    const auto facts = transfer::read_local_facts(*server);
+    if (const auto fit = facts ? check_applier(*facts) : facts.error(); !fit) {
+        look.way_reason = fit.error().message;
+        return;
+    }
     look.way = model::to_text(choice->way);
     look.way_reason = join(choice->reasons, "; ");
     look.holds_server = choice->stops_server;
     look.holds_commits = choice->holds_commits;
-    const auto link = transfer::read_local_facts(*server).value_or({}).link;
+    const auto& link = facts->link;
     look.lags = link && (link->delay_seconds > 0 || link->lag_seconds.value_or(0) > small_lag);
 }
 
@@ -135,6 +141,12 @@ std::uint64_t bytes_in_directory(const std::string& directory)
         each.increment(failed);
     }
     return bytes;
+}
+
+Result<> check_applier(const model::ServerFacts& facts)
+{
+    const auto failure = model::lasting_applier_error(facts);
+    return failure.empty() ? Result<>() : Error{Errc::refused, failure};
 }
 
 } // namespace mmm::transfer

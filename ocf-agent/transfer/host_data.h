@@ -21,6 +21,10 @@ Result<copies::LocalServer> local_server(const Order& order);
 /// What the running server says of itself.
 Result<model::ServerFacts> read_local_facts(const copies::LocalServer& server);
 
+/// Errors: refused if the server's replication has failed, which its state tells only after
+/// trap_period.
+Result<> check_applier(const model::ServerFacts& facts);
+
 /// Where another host of the cluster reaches this one, and this one the other. Errors: it is not
 /// known.
 Result<net::IpAddress> address_of(const Order& order, const std::string& host);

@@ -52,7 +52,7 @@ Result<> wait_until_replicating(
     const TransferCluster& cluster,
     const Order& order,
     const Stopped& stopped,
-    const std::function<bool(HostState)>& is_so,
+    const std::function<Result<bool>(HostState)>& is_so,
     const std::function<void(std::string)>& tell)
 {
     const auto deadline = Deadline::after(start_limit);
@@ -64,7 +64,9 @@ Result<> wait_until_replicating(
         const bool runs = server && server->runs();
         const bool is_back = runs && (server->state == HostState::online ||
                                       server->state == HostState::admin_offline);
-        if (is_back && is_so(server->state)) {
+        const auto is_confirmed = runs ? is_so(server->state) : Result(false);
+        RETURN_IF_ERROR(is_confirmed);
+        if (is_back && *is_confirmed) {
             return {};
         }
         const bool replicates = runs && server->state == HostState::replication_delay;

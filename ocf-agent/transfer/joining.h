@@ -14,12 +14,12 @@ namespace mmm::transfer {
 /// Waits until the host says that it replicates and has caught up; one that waits for MMM's
 /// set_online gets it. `is_so` asks the server itself, as the cluster's word may be an old one.
 /// Told to stop, it is content with replication. `tell` gets what is waited for. Errors: timeout
-/// with what the host says; refused when it is set apart.
+/// with what the host says; those of `is_so`.
 Result<> wait_until_replicating(
     const TransferCluster& cluster,
     const Order& order,
     const Stopped& stopped,
-    const std::function<bool(model::HostState)>& is_so,
+    const std::function<Result<bool>(model::HostState)>& is_so,
     const std::function<void(std::string)>& tell);
 
 } // namespace mmm::transfer

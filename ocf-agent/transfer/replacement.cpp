@@ -146,12 +146,13 @@ Result<> Replacement::join()
 }
 
 /// The cluster may still have the state from before the server was stopped.
-bool Replacement::is_so(model::HostState state) const
+Result<bool> Replacement::is_so(model::HostState state) const
 {
     const auto facts = read_local_facts(server_);
     if (!facts) {
         return false;
     }
+    RETURN_IF_ERROR(check_applier(*facts));
     const bool serves = !facts->read_only || (facts->link && facts->link->running());
     return serves || state == model::HostState::admin_offline;
 }

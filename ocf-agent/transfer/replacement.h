@@ -57,7 +57,7 @@ private:
     Result<> exchange();
     Result<> let_server_join();
     Result<> join();
-    [[nodiscard]] bool is_so(model::HostState state) const;
+    [[nodiscard]] Result<bool> is_so(model::HostState state) const;
 
     const Order& order_;
     Stopped stopped_;

@@ -76,6 +76,8 @@ Result<CopyFacts> choose_copy(const Order& order, const copies::LocalServer& ser
 {
     auto source = copies::observe_source(server, order.self, Deadline::after(server_answer_budget));
     RETURN_IF_ERROR(source);
+    const auto facts = read_local_facts(server);
+    RETURN_IF_ERROR(facts ? check_applier(*facts) : facts.error());
     const auto choice = copies::choose_way(server, *source, Deadline::after(server_answer_budget));
     RETURN_IF_ERROR(choice);
     const bool is_fetched = choice->way == model::CopyWay::mysql_clone;

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "lib/base/log.h"
 #include "lib/net/announcer.h"
+#include "lib/net/held_addresses.h"
 #include "ocf-agent/vip/actions.h"
 #include "ocf-agent/vip/host_network.h"
 #include "ocf-agent/vip/judge.h"
@@ -36,6 +37,18 @@ void announce_again(const Settings& settings, const NetworkView& view)
                 if (link != nullptr) {
                     static_cast<void>(net::announce(*socket, copy.address, *link));
                 }
+            }
+        }
+    }
+}
+
+/// An older version may have added the addresses, or nobody of the cluster.
+void note_again(const Settings& settings, const NetworkView& view)
+{
+    for (const auto& wanted : settings.addresses) {
+        for (const auto& copy : copies_of(wanted.address, settings, view)) {
+            if (const auto* link = view.find_link(copy.link_index)) {
+                net::note_held(copy, link->name, settings.watched_as);
             }
         }
     }
@@ -81,6 +94,7 @@ ocf::Outcome monitor(const ocf::Call& call)
     case Verdict::State::served:
         break;
     }
+    note_again(settings, *view);
     announce_again(settings, *view);
     return ocf::Outcome::success();
 }

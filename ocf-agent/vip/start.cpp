@@ -6,6 +6,7 @@
 #include "lib/net/address_removal.h"
 #include "lib/net/announcer.h"
 #include "lib/net/duplicate_detection.h"
+#include "lib/net/held_addresses.h"
 #include "lib/net/lost_connections.h"
 #include "lib/net/network_namespace.h"
 #include "ocf-agent/runtime/open_server.h"
@@ -111,8 +112,12 @@ Result<> remove_misplaced(
 }
 
 /// `waiting` is the lock of a process that has waited for the server.
-Result<>
-add_all(net::Netlink& netlink, const StartPlan& plan, Deadline deadline, const ProcessLock* waiting)
+Result<> add_all(
+    net::Netlink& netlink,
+    const StartPlan& plan,
+    const Settings& settings,
+    Deadline deadline,
+    const ProcessLock* waiting)
 {
     const auto lock = net::lock_network_namespace(deadline);
     RETURN_IF_ERROR(lock);
@@ -124,6 +129,7 @@ add_all(net::Netlink& netlink, const StartPlan& plan, Deadline deadline, const P
         if (auto added = netlink.add(one.address); !added) {
             return std::move(added).error().during(cat("interface \"", one.link.name, "\""));
         }
+        net::note_held(one.address, one.link.name, settings.watched_as);
     }
     return {};
 }
@@ -226,11 +232,12 @@ void tell_clients(const std::vector<net::InterfaceAddress>& added)
 Result<std::vector<net::InterfaceAddress>>
 add(net::Netlink& netlink,
     const StartPlan& plan,
+    const Settings& settings,
     net::PacketSocket& socket,
     Deadline deadline,
     const ProcessLock* waiting)
 {
-    RETURN_IF_ERROR(add_all(netlink, plan, deadline, waiting));
+    RETURN_IF_ERROR(add_all(netlink, plan, settings, deadline, waiting));
     auto added = wait_until_they_work(netlink, plan, deadline);
     RETURN_IF_ERROR(added);
     announce_once(plan, socket);
@@ -250,7 +257,7 @@ Result<> add_now(
     const Settings& settings,
     std::vector<net::PacketSocket>& sockets)
 {
-    const auto added = add(netlink, plan, sockets.front(), call.deadline, nullptr);
+    const auto added = add(netlink, plan, settings, sockets.front(), call.deadline, nullptr);
     RETURN_IF_ERROR(added);
     const auto repeated =
         net::announce_in_background(*added, further_announcements(settings), sockets);
@@ -301,7 +308,7 @@ AfterWaiting add_late(
     const auto deadline = Deadline::after(time_to_add);
     const auto free =
         were_free ? Result<>() : wait_until_free(*netlink, plan, settings, *sockets, deadline);
-    const auto added = free ? add(*netlink, plan, sockets->front(), deadline, &waiting)
+    const auto added = free ? add(*netlink, plan, settings, sockets->front(), deadline, &waiting)
                             : Result<std::vector<net::InterfaceAddress>>(free.error());
     if (!added) {
         log::error(added.error().message);

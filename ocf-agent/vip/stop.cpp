@@ -4,6 +4,7 @@
 #include "lib/base/fd.h"
 #include "lib/base/log.h"
 #include "lib/net/address_removal.h"
+#include "lib/net/held_addresses.h"
 #include "lib/net/network_namespace.h"
 #include "lib/net/parting.h"
 #include "ocf-agent/vip/actions.h"
@@ -64,6 +65,9 @@ Fd lock_if_possible(Deadline deadline)
 Result<> remove_all(net::Netlink& netlink, const Settings& settings, Deadline deadline)
 {
     const Fd lock = lock_if_possible(deadline);
+    for (const auto& wanted : settings.addresses) {
+        net::forget_held(wanted.address);
+    }
     const auto view = read_addresses_view(netlink, settings);
     RETURN_IF_ERROR(view);
     if (!settings.nic.empty() && !view->nic) {

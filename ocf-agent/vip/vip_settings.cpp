@@ -183,6 +183,11 @@ ReadSettings read_settings(const ocf::Parameters& parameters, const ocf::Environ
     read_namespace(parameters, result);
     read_ignored(parameters, result);
     settings.writer_of = trim(parameters.text("writer_of"));
+    if (settings.network_namespace.empty()) {
+        const bool is_numbered = environment.globally_unique && environment.clone_number;
+        settings.watched_as =
+            cat(environment.resource, is_numbered ? cat(":", *environment.clone_number) : "");
+    }
     settings.noprefixroute = parameters.boolean("noprefixroute");
     settings.flush_routes = parameters.boolean("flush_routes");
     settings.detects_duplicates = !parameters.boolean("nodad");

@@ -54,6 +54,8 @@ struct Settings {
     std::string network_namespace;
     /// The database's resource whose writer has the address; empty for all other addresses.
     std::string writer_of;
+    /// Pacemaker's name of this instance; empty if its addresses are in another network namespace.
+    std::string watched_as;
 
     /// How long a stop waits for running queries.
     std::chrono::milliseconds drain_time{0};

@@ -213,7 +213,7 @@ constexpr std::array statements{
     Statement{"SELECT @@global.server_id AS server_id", facts},
     Statement{"SHOW ALL SLAVES STATUS", replication_status},
     Statement{"SHOW SLAVE STATUS", replication_status},
-    Statement{"SHOW GLOBAL STATUS LIKE 'Rpl_semi_sync_master%'", semi_sync_status},
+    Statement{"SHOW STATUS LIKE 'Rpl_semi_sync_master%'", semi_sync_status},
     Statement{"SELECT @@global.gtid_current_pos AS position", position},
     Statement{"SELECT @@global.gtid_domain_id", log_domain},
     Statement{"SELECT MASTER_GTID_WAIT(", wait_for_position},

@@ -209,6 +209,10 @@ run_tool_that_may_spin(const std::vector<std::string>& argv, Deadline deadline)
 Result<ProgramOutput>
 run_program(const std::vector<std::string>& argv, Deadline deadline, std::string_view /*input*/)
 {
+    if (argv.front().ends_with(
+            "/corosync-cmapctl")) { // only the history asks, and decides nothing by it
+        return simulation::answer("token = 750\nconsensus = 2750");
+    }
     auto& now = simulation::world();
     auto& scheduler = now.scheduler;
     const auto& here = now.here();

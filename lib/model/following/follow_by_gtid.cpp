@@ -154,11 +154,16 @@ std::string lost_by_source(const ReplicationLink& link)
     return gtid.substr(0, gtid.find(' '));
 }
 
-/// Somebody has stopped it. What it has received stays then: clients may have been told of that,
-/// and when the writer is lost before this host has fetched it again, nobody has it.
+/// Somebody has stopped it, perhaps while it tried to reach a source that was down. What it has
+/// received stays then: clients may have been told of that, and when the writer is lost before this
+/// host has fetched it again, nobody has it.
 bool only_receiver_stands_still(const ReplicationLink& link)
 {
-    return link.applier_running && link.receiver == Receiver::stopped && link.receiver_errno == 0;
+    constexpr int cannot_connect = 2003;
+    constexpr int connection_lost = 2013;
+    const auto error = link.receiver_errno;
+    return link.applier_running && link.receiver == Receiver::stopped &&
+           (error == 0 || error == cannot_connect || error == connection_lost);
 }
 
 /// The commits of a new writer then do not wait for whatever holds the applier up.

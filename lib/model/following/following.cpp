@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "lib/model/following/following.h"
 
+#include "lib/base/cat.h"
 #include "lib/model/server/server_activity.h"
 
 #include <algorithm>
@@ -64,6 +65,18 @@ bool is_refused(const ServerFacts& self)
 bool may_stay_stopped(const HostFacts& writer)
 {
     return !writer.facts || !nobody_acknowledges(writer.facts->semi_sync);
+}
+
+std::string lasting_applier_error(const ServerFacts& self)
+{
+    const auto& link = self.link;
+    const bool has_failed = self.read_only && link && !link->applier_running &&
+                            link->applier_errno != 0 && !stops_at_copy_of_feed(self);
+    return has_failed ? cat("its replication SQL thread has stopped with error ",
+                            link->applier_errno,
+                            ": ",
+                            link->applier_error)
+                      : "";
 }
 
 } // namespace mmm::model

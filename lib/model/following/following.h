@@ -48,4 +48,8 @@ bool may_stay_stopped(const HostFacts& writer);
 /// duplicates.
 bool stops_at_copy_of_feed(const ServerFacts& self);
 
+/// Says at which error a replica's applier has stopped. Empty if it has not, or if the agent mends
+/// that.
+std::string lasting_applier_error(const ServerFacts& self);
+
 } // namespace mmm::model

@@ -115,6 +115,7 @@ inline constexpr auto table = std::to_array<Value>({
     {"mysql-R.fault", runtime, "the step at which a test kills the agent"},
     {"transfer-R.done", runtime, "that a transfer's worker has finished"},
     {"clients-R", runtime, "the clients of another host; R is that host"},
+    {"address-R", runtime, "the resource that has put the floating address R on this host"},
     {"health", runtime, "the reports for load balancers, for 3 s"},
 
     {"mmm-epoch", elsewhere, "a cluster property; with `admin_epoch`, how new the terms are"},

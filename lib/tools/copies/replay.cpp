@@ -146,7 +146,13 @@ public:
             if (has->covers(spool_.end) || was_at_end) {
                 return compare(*has);
             }
-            RETURN_IF_ERROR(look_at_applier(*status));
+            if (const auto goes_on = look_at_applier(*status); !goes_on) {
+                return Error{
+                    goes_on.error().code,
+                    cat(goes_on.error().message,
+                        "; all before that can be restored with --to-gtid ",
+                        has->of_writers().to_text())};
+            }
             was_at_end = is_at_end(*status);
         }
     }

@@ -254,6 +254,17 @@ class ARestore(Archiving):
         total = "(SELECT CONCAT(a.i, b.i, c.i) FROM far.MyISAM_t a, far.InnoDB_t b, far.later c)"
         self.assertEqual((self.replica.value(total), self.writer.value(total)), ("123", "193"))
 
+    def test_names_the_gtid_up_to_which_a_failed_replay_works(self):
+        self.back_up()
+        rows, good = self.insert(), self.position(self.writer)
+        self.writer.sql("SET sql_log_bin=0", "CREATE TABLE app.unlogged (id INT)", "SET sql_log_bin=1",
+                        "INSERT INTO app.unlogged VALUES (1)", "DROP TABLE app.unlogged")
+        self.archive(self.writer, self.store)
+        self.assertIn(f"(error 1146); all before that can be restored with --to-gtid {good}",
+                      self.refusal(self.replica, "restore", self.store, options(gtid=self.position(self.writer))))
+        self.restore(self.store, gtid=good)
+        self.assertEqual(self.replica.value(ROWS), rows)
+
     def test_has_more_tables_than_files_may_be_open(self):
         self.addCleanup(self.writer.sql, "DROP DATABASE many")
         self.writer.sql("CREATE DATABASE many", *(f"CREATE TABLE many.t{i} (i INT)" for i in range(150)))

@@ -395,6 +395,10 @@ class Explaining(MmmControlTest):
             'cluster: "pcs cluster stop --all" may hang on the writer\'s node (the constraint '
             "order-mysql-clone-writer-mandatory-1 is mandatory). Next: cibadmin --modify --xml-text "
             ''''<rsc_order id="order-mysql-clone-writer-mandatory-1" kind="Optional"/>'\n'''
+            "cluster: if a fencing device is away for a while, Pacemaker gives up after ten attempts, and there is no failover "
+            "when it is back (no stonith-max-attempts). Next: pcs property set stonith-max-attempts=1000000\n"
+            "cluster: if the fencing device power is away for a while, Pacemaker never monitors it again (no failure-timeout). "
+            "Next: crm_resource --resource power --meta --set-parameter failure-timeout --parameter-value 60s\n"
             "writer: M2 is the writer and has the role writer\n"
             "writer: M1 would be promoted if M2 were lost: score 100, it is more than max_backlog behind\n"
             "readers: slave1 has no address of the role reader: its state is ADMIN_OFFLINE\n\n")

@@ -53,7 +53,10 @@ public:
     void add_fencing()
     {
         const std::string end = "</resources>";
-        cib.insert(cib.find(end), R"(<primitive id="power" class="stonith" type="fence_lab"/>)");
+        cib.insert(
+            cib.find(end),
+            R"(<primitive id="power" class="stonith" type="fence_lab"><meta_attributes id="m">)"
+            R"(<nvpair id="n" name="failure-timeout" value="60s"/></meta_attributes></primitive>)");
     }
 
     std::string cib = "<cib><configuration><crm_config/><nodes/><resources></resources>"

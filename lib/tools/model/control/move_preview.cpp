@@ -4,6 +4,7 @@
 
 #include "lib/base/cat.h"
 #include "lib/base/text.h"
+#include "lib/model/following/following.h"
 
 #include <algorithm>
 #include <functional>
@@ -116,6 +117,10 @@ std::vector<std::string> objections_to_servers(const MoveSituation& situation)
     if (!candidate.facts && !candidate.denied) {
         objections.push_back(
             cat("the server of ", candidate.name, " is unreachable: ", candidate.error));
+    }
+    if (const auto failure = candidate.facts ? lasting_applier_error(*candidate.facts) : "";
+        !failure.empty()) {
+        objections.push_back(cat(candidate.name, ": ", failure));
     }
     const auto note = [&objections](const HostFacts& host) {
         if (host.denied) {

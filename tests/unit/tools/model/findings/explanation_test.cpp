@@ -294,9 +294,10 @@ TEST(AnExplanation, NamesAHostThatNoDeviceCanFence)
 
     EXPECT_THAT(
         explained(cluster.view),
-        Contains("cluster: no fencing device covers M2: if that host is lost, its roles do not "
-                 "fail over. Next: pcs stonith create power-M2 fence_ipmilan pcmk_host_list=M2 "
-                 "ip=ADDRESS username=USER password=PASSWORD lanplus=1"));
+        Contains(
+            "cluster: no fencing device covers M2: if that host is lost, its roles do not "
+            "fail over. Next: pcs stonith create power-M2 fence_ipmilan ip=ADDRESS username=USER "
+            "password=PASSWORD lanplus=1 disable_timeout=false pcmk_host_list=M2"));
 }
 
 TEST(AnExplanation, TellsWhatIsWrongWithFencing)
