@@ -61,6 +61,14 @@ ocf::Outcome monitor(const ocf::Call& call)
     const HangWatch watch(call.environment.resource, *pid, [] {
         ocf::end_at_once(Outcome::failure(ExitCode::generic, "the server does not answer"));
     });
+    BusyWatch busy(*pid, call.deadline.minus(call.environment.timeout / 10), [&call] {
+        ocf::end_at_once(
+            {call.environment.expects_promoted() ? ExitCode::degraded_promoted : ExitCode::degraded,
+             "the server is busy: it answers too slowly for a whole check"});
+    });
+    if (probe) {
+        busy.cancel(); // a probe has to find the role
+    }
     const auto deadline = call.deadline.within(settings.login_timeout());
     // One attempt waits three seconds at most; a server that stalls for a moment is not replaced.
     auto server = ask_until(
@@ -68,8 +76,8 @@ ocf::Outcome monitor(const ocf::Call& call)
         retry_pause,
         [&] { return connect_local(settings, deadline); },
         [](const auto& made) { return made || made.error().code != Errc::timeout; });
-    auto outcome =
-        server ? look_inside(call, settings, **server) : unreadable(call, settings, server.error());
+    auto outcome = server ? look_inside(call, settings, **server, busy)
+                          : unreadable(call, settings, server.error());
     if (outcome.code == ExitCode::generic && !probe) {
         note_silence(call, settings); // hung
     }

@@ -163,12 +163,16 @@ Outcome unreadable(const ocf::Call& call, const Settings& settings, const Error&
         is_busy ? cat("the server is busy: ", error.message) : error.message};
 }
 
-Outcome look_inside(const ocf::Call& call, const Settings& settings, db::Server& server)
+Outcome
+look_inside(const ocf::Call& call, const Settings& settings, db::Server& server, BusyWatch& busy)
 {
     auto self = observe_local(settings, call.environment.node, server);
     if (!self.facts) {
         return unreadable(
             call, settings, Error{self.denied ? Errc::query_failed : Errc::timeout, self.error});
+    }
+    if (self.facts->read_only == call.environment.expects_promoted()) {
+        busy.cancel(); // load does not excuse the wrong role
     }
     if (!self.facts->read_only && call.environment.expects_unpromoted()) {
         if (auto closed = close_again(call, settings, server, *self.facts); !closed) {

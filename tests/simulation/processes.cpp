@@ -176,6 +176,10 @@ bool is_only_busy(const Settings& /*settings*/)
     return false;
 }
 
+BusyWatch::BusyWatch(pid_t /*server*/, Deadline /*deadline*/, std::function<void()> /*handler*/)
+{
+}
+
 HangWatch::HangWatch(
     const std::string& /*resource*/, pid_t /*server*/, std::function<void()> /*handler*/)
 {

@@ -11,8 +11,10 @@
 #include "ocf-agent/mysql/server/killed_process.h"
 #include "ocf-agent/mysql/server/server_process.h"
 
+#include <condition_variable>
 #include <ctime>
 #include <filesystem>
+#include <mutex>
 
 namespace mmm::mysql {
 
@@ -97,6 +99,21 @@ bool is_only_busy(const Settings& settings)
     // The work may have ended just now.
     const auto again = connect_local(settings, Deadline::after(work_sample));
     return again && (*again)->read_facts();
+}
+
+BusyWatch::BusyWatch(pid_t server, Deadline deadline, std::function<void()> handler)
+    : thread_([meter = WorkMeter(server), deadline, handler = std::move(handler)](
+                  const std::stop_token& stop) {
+        std::mutex mutex;
+        std::unique_lock lock(mutex);
+        std::condition_variable_any ended;
+        if (!ended.wait_for(
+                lock, stop, deadline.remaining(), [&] { return stop.stop_requested(); }) &&
+            meter.has_worked()) {
+            handler();
+        }
+    })
+{
 }
 
 } // namespace mmm::mysql

@@ -4,11 +4,14 @@
 // writer would only follow it to a server with cold caches.
 #pragma once
 
+#include "lib/base/deadline.h"
 #include "lib/node/settings.h"
 
 #include <sys/types.h>
 
 #include <chrono>
+#include <functional>
+#include <thread>
 
 namespace mmm::mysql {
 
@@ -30,5 +33,18 @@ private:
 /// For a monitor that has got no answer. True if the server works, and has not been silent for
 /// Settings::busy_timeout().
 bool is_only_busy(const Settings& settings);
+
+/// Each statement has a time-out, but a busy server can take longer for all of a monitor's
+/// statements than Pacemaker waits. Calls the handler in a thread at the deadline, if the server
+/// has worked meanwhile.
+class BusyWatch {
+public:
+    BusyWatch(pid_t server, Deadline deadline, std::function<void()> handler);
+
+    void cancel() { thread_ = {}; }
+
+private:
+    std::jthread thread_;
+};
 
 } // namespace mmm::mysql
