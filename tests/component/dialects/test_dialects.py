@@ -437,7 +437,9 @@ class AClosedMariaDBServer(unittest.TestCase):
             replica("stop")
             replica("source", "127.0.0.1", pair.writer.port, REPLICATION, PASSWORDS[REPLICATION], "", 0, *knowledge)
             replica("start")
-            wait_until(lambda: replica("facts")["receiver"] != "connecting", "the writer has answered")
+            # The receiver counts as running for a moment before the refusal comes.
+            expected = "running" if knowledge else "stopped"
+            wait_until(lambda: replica("facts")["receiver"] == expected, "the writer has answered")
             return int(pair.replica.sql("SHOW SLAVE STATUS")[0]["Last_IO_Errno"])
         self.assertEqual(follow(), REFUSED_BY_SOURCE)
         self.assertEqual(follow(known), 0)
