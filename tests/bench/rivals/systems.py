@@ -117,6 +117,8 @@ class Galera(System):
 
 
 class GroupReplication(System):
+    """It suspects a member after 5 s, and looks at its suspicions then and every 15 s. So any expel time-out from
+    1 to 15 s costs over 20 s."""
     name = "Group Replication"
     has_pacemaker = False
     server = "mysql-8.4"

@@ -330,6 +330,7 @@ class Dialect:
 
     def salvage(self, recovery, tear):
         """Kills the replica with relay log it has not applied, and gives what it finds in it."""
+        wait_until(lambda: self.at_replica("facts")["receiver"] == "running", "the replica has connected")
         self.wait_applied()
         self.replica.sql(self.stop_applier)
         write(self.writer, 20)
