@@ -20,7 +20,7 @@ SYSTEMS = [(MmmHa, False), (MmmHaOnMysql, False),
 class Figures:
     title: str
     gaps: dict = dataclasses.field(default_factory=dict)  # event -> seconds
-    lost: int = 0
+    lost: list = dataclasses.field(default_factory=list)  # rows of each trial; None without a writer to ask
     rates: list = dataclasses.field(default_factory=list)
 
 
@@ -31,7 +31,7 @@ def measure_faults(system, times):
         for event in EVENTS * times:
             gap, lost = trials.trial(system, event)
             figures.gaps.setdefault(event, []).append(gap)
-            figures.lost += lost or 0
+            figures.lost.append(lost)
     finally:
         system.lab("down")
     return figures
@@ -70,10 +70,15 @@ def cell(values, text):
     return middle if low == high else f"{middle} ({low}..{high})"
 
 
+def lost_rows(counts):
+    unknown = counts.count(None)
+    return f"{sum(filter(None, counts))}" + (f"; unknown in {unknown} of {len(counts)} trials" if unknown else "")
+
+
 def table(results):
     """A head and rows."""
     return (["seconds without writes", *EVENTS, "lost rows", "transactions a second"],
-            [[each.title, *(cell(each.gaps[event], seconds) for event in EVENTS), str(each.lost),
+            [[each.title, *(cell(each.gaps[event], seconds) for event in EVENTS), lost_rows(each.lost),
               cell(each.rates, "{:.0f}".format) if each.rates else ""] for each in results])
 
 
