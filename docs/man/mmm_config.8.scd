@@ -76,6 +76,9 @@ that everybody may read or write are refused.
 		As the parameter of *ocf_mmm_mysql*(7). Default: lossless with three hosts or more; with two and a third
 		vote lossless and without_replica continue; otherwise available.
 
+	*--rebuild* manual|auto
+		auto: the cluster itself gives a broken replica new data, when that is safe. Default: manual.
+
 	*--name* _NAME_
 		The name that *cluster* gives the cluster (cluster_name in cluster.conf): letters, digits, hyphens and underscores.
 		Default: mmm- and the first master's name, like mmm-M1, cut to 32 characters. Clusters that share a quorum device need

@@ -743,6 +743,11 @@ Result<> PacemakerTools::clean_up_resource(const Location& location, Deadline de
     return locate("cleanup", location, deadline);
 }
 
+Result<> PacemakerTools::refresh_resource(const Location& location, Deadline deadline) const
+{
+    return locate("refresh", location, deadline);
+}
+
 // The controller of that node records the failed operation "asyncmon" with OCF's generic error and
 // a reason of its own ("Simulated failure"); the tool offers no way to say a better one.
 Result<> PacemakerTools::report_failure(

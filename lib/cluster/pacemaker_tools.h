@@ -206,6 +206,9 @@ public:
     /// Clears the failures of the resource, so that the cluster probes it and tries again.
     [[nodiscard]] Result<> clean_up_resource(const Location& location, Deadline deadline) const;
 
+    /// Has the cluster probe the resource again, also where it knows of no failure.
+    [[nodiscard]] Result<> refresh_resource(const Location& location, Deadline deadline) const;
+
     /// Tells the cluster that the resource has failed on the node, as a failed monitor would do,
     /// without waiting for the next one. For an anonymous clone: the name of the primitive.
     [[nodiscard]] Result<>

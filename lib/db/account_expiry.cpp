@@ -45,7 +45,7 @@ Result<ServerExpiries> read_expiries(Connection& connection, const std::vector<s
 {
     const auto status =
         connection.query("SHOW GLOBAL STATUS WHERE Variable_name IN ('Ssl_server_not_after', "
-                         "'Com_alter_user', 'Com_create_user', 'Com_grant')");
+                         "'Com_alter_user', 'Com_create_user', 'Com_grant', 'Com_rename_user')");
     const auto variables =
         connection.query("SHOW GLOBAL VARIABLES LIKE 'default\\_password\\_lifetime'");
     if (!status || !variables) {
@@ -56,6 +56,10 @@ Result<ServerExpiries> read_expiries(Connection& connection, const std::vector<s
     found.digest = variable_value(*status, "Ssl_server_not_after");
     if (const auto end = model::parse_certificate_time(found.digest)) {
         found.expiries.push_back({false, "server", *end});
+    }
+    for (const auto* counter :
+         {"Com_alter_user", "Com_create_user", "Com_grant", "Com_rename_user"}) {
+        found.statements += cat(variable_value(*status, counter), ",");
     }
     std::vector<std::string> names;
     names.reserve(users.size());
@@ -76,9 +80,7 @@ Result<ServerExpiries> read_expiries(Connection& connection, const std::vector<s
         return found;
     }
     // The account of an older version of mmm-ha lacks the privilege, and MySQL 5.6 has no dates.
-    for (const auto* counter : {"Com_alter_user", "Com_create_user", "Com_grant"}) {
-        found.digest += cat(" ", variable_value(*status, counter));
-    }
+    found.digest += found.statements;
     found.unread = default_days > 0 ? accounts.error().message : "";
     return found;
 }

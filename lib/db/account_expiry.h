@@ -17,6 +17,8 @@ struct ServerExpiries {
     std::string digest;
     /// Why the passwords' dates could not be read on a server that expires passwords; else empty.
     std::string unread;
+    /// Changes with each statement about any account.
+    std::string statements = {};
 };
 
 Result<ServerExpiries> read_expiries(Connection& connection, const std::vector<std::string>& users);

@@ -115,6 +115,7 @@ void list_watch_fields(auto& table, auto& state)
     table.field("logins.doubts", state.logins.doubts);
     table.field("logins.accounts", state.logins.accounts);
     table.field("logins.refusing", state.logins.is_refusing);
+    table.field_if_set("logins.statements", state.logins.statements);
     table.field("clients.doubts", state.clients.doubts);
     table.field("clients.shut_out", state.clients.shut_out);
     table.field("clients.may_move", state.clients.may_move);
@@ -163,6 +164,8 @@ void list_state_fields(auto& table, auto& state)
     table.field("writer_sought_at_ms", state.writer_sought_at_ms);
     table.field("quarantine_compared_at_ms", state.quarantine_compared_at_ms);
     table.field("login_renewed_at_ms", state.login_renewed_at_ms);
+    table.field_if_set("repaired_at_ms", state.repaired_at_ms);
+    table.field_if_set("fetched_again_at", state.fetched_again_at);
     if (table.has("told_events", state.told_events)) {
         table.field("told_events", *state.told_events);
     }

@@ -152,8 +152,10 @@ struct LoginWatch {
     std::string failed = {};      ///< model::encode_logins()
     std::string doubts = {};      ///< model::encode_doubts()
     std::string accounts = {};    ///< db::ServerExpiries::digest, as last reported to the cluster
+
     /// True if another host has reported that it cannot log in here.
     bool is_refusing = false;
+    std::string statements = {}; ///< db::ServerExpiries::statements at the last look
 
     bool operator==(const LoginWatch&) const = default;
 };
@@ -242,6 +244,9 @@ struct AgentState {
     std::int64_t writer_sought_at_ms = 0;
     std::int64_t quarantine_compared_at_ms = 0;
     std::int64_t login_renewed_at_ms = 0;
+    std::int64_t repaired_at_ms = 0;
+    /// What the server had executed when its relay log was last fetched again.
+    std::string fetched_again_at;
 
     bool operator==(const AgentState&) const = default;
 };

@@ -6,6 +6,7 @@
 #include "lib/base/clock.h"
 #include "lib/base/log.h"
 #include "lib/model/binlog/binlog_file.h"
+#include "lib/model/stored/stored_state.h"
 #include "lib/node/log_files.h"
 
 #include <algorithm>
@@ -27,6 +28,20 @@ bool is_copied(const CrashedLog& log, const fs::path& file)
     const auto copied = size_of(log.copy);
     const auto original = size_of(file);
     return copied && original && log.original == file.string() && *copied >= *original;
+}
+
+/// New data begins its log anew, so an older copy may have the name of this file.
+std::string name_of_tail(const fs::path& file)
+{
+    for (int number = 1;; ++number) {
+        auto name = cat("tail-", file.filename().string(), number == 1 ? "" : cat("-", number));
+        const auto copy = fs::path(model::stored_path("archive")) / name / file.filename();
+        const auto size = size_of(copy);
+        if (!size || (size == size_of(file) && model::mark_of_log(beginning_of(copy)) ==
+                                                   model::mark_of_log(beginning_of(file)))) {
+            return name;
+        }
+    }
 }
 
 /// Of the bytes of the copy those that the log has lost and the server had committed.
@@ -205,7 +220,7 @@ Result<> put_back(const CrashedLog& log, const model::Transactions& committed)
     return done;
 }
 
-Result<> go_on_behind(const CrashedLog& log)
+Result<> go_on_behind(const CrashedLog& log, const std::string& named_index)
 {
     const fs::path file = log.original;
     const auto files = files_of(fs::path(file).replace_extension().string());
@@ -224,7 +239,7 @@ Result<> go_on_behind(const CrashedLog& log)
             return Error{Errc::refused, cat("\"", one->string(), "\" may contain transactions")};
         }
     }
-    return remove_files_behind(file);
+    return remove_files_behind(file, named_index);
 }
 
 void drop_copy(const CrashedLog& log)
@@ -232,16 +247,19 @@ void drop_copy(const CrashedLog& log)
     remove_archive(fs::path(log.copy).parent_path());
 }
 
-Result<std::string> keep_binlog_tail(const std::string& log_base)
+Result<std::string> keep_binlog_tail(const std::string& log_base, const std::string& last)
 {
     auto files = files_of(log_base);
+    while (!last.empty() && !files.empty() && files.back() != last) {
+        files.pop_back();
+    }
     if (files.empty()) {
         return Error{Errc::no_permission, cat("could not read \"", log_base, ".index\"")};
     }
     if (files.size() > files_in_tail) {
         files.erase(files.begin(), files.end() - files_in_tail);
     }
-    auto directory = make_archive(cat("tail-", files.back().filename().string()));
+    auto directory = make_archive(name_of_tail(files.back()));
     RETURN_IF_ERROR(directory);
     for (const auto& file : files) {
         RETURN_IF_ERROR(link_log(file, *directory / file.filename()));

@@ -67,13 +67,13 @@ Result<> put_back(const CrashedLog& log, const model::Transactions& committed);
 
 /// Removes the binlog files after this one, so that the log continues from it. The server must be
 /// stopped. Errors: refused if a later file may have transactions, or the system's error.
-Result<> go_on_behind(const CrashedLog& log);
+Result<> go_on_behind(const CrashedLog& log, const std::string& named_index);
 
 /// Removes a copy that holds nothing that other hosts lack.
 void drop_copy(const CrashedLog& log);
 
 /// Keeps the last binlog files as they are, by hard links where possible. Returns the directory. A
-/// second call for the same end of the log adds nothing.
-Result<std::string> keep_binlog_tail(const std::string& log_base);
+/// second call for the same end of the log adds nothing. With `last`, the files up to that one.
+Result<std::string> keep_binlog_tail(const std::string& log_base, const std::string& last = {});
 
 } // namespace mmm::mysql

@@ -64,6 +64,28 @@ std::string index_of(const std::string& log_base)
     return !fs::exists(usual, ignored) && fs::exists(longer, ignored) ? longer : usual;
 }
 
+bool is_numbered(const fs::path& file)
+{
+    const auto number = file.extension().string();
+    return number.size() > 1 && number.find_first_not_of("0123456789", 1) == std::string::npos;
+}
+
+std::vector<fs::path> numbered_files_of(const fs::path& base)
+{
+    std::vector<fs::path> files;
+    std::error_code failed;
+    for (fs::directory_iterator entry(base.parent_path(), failed), end; !failed && entry != end;
+         entry.increment(failed)) {
+        if (is_numbered(entry->path()) && entry->path().stem() == base.filename()) {
+            files.push_back(entry->path());
+        }
+    }
+    std::ranges::sort(files, {}, [](const fs::path& file) {
+        return std::pair(file.native().size(), file.native());
+    });
+    return failed ? std::vector<fs::path>() : files;
+}
+
 /// False when it was not there.
 Result<bool> remove_guarded(const fs::path& path)
 {
@@ -134,12 +156,10 @@ bool has_relay_files(const std::string& relay_base, const std::string& datadir)
 {
     const auto base = fs::path(datadir) / relay_base;
     const auto is_of_relay_log = [&](const fs::path& file) {
-        const auto number = file.extension().string();
-        const bool is_numbered =
-            number.size() > 1 && number.find_first_not_of("0123456789", 1) == std::string::npos;
         // The server's own name for it begins with a name that the host may have had before.
-        return is_numbered && (relay_base.empty() ? file.stem().string().ends_with("-relay-bin")
-                                                  : file.stem() == base.filename());
+        return is_numbered(file) &&
+               (relay_base.empty() ? file.stem().string().ends_with("-relay-bin")
+                                   : file.stem() == base.filename());
     };
     std::error_code failed;
     for (fs::directory_iterator entry(base.parent_path(), failed), end; !failed && entry != end;
@@ -165,7 +185,7 @@ std::vector<fs::path> files_of(const std::string& log_base)
     for (const auto& line : split(read_guarded(index_of(log_base)), "\n")) {
         files.push_back(directory / fs::path(line).filename());
     }
-    return files;
+    return files.empty() ? numbered_files_of(log_base) : files;
 }
 
 Result<> write_back(const std::string& directory)
@@ -303,11 +323,11 @@ Result<> change_end(const fs::path& file, std::uintmax_t size, std::string_view 
     return done ? Result<>() : system_error(cat("change the end of \"", file.string(), "\""));
 }
 
-Result<> remove_files_behind(const fs::path& file)
+Result<> remove_files_behind(const fs::path& file, const std::string& named_index)
 {
     const auto base = fs::path(file).replace_extension().string();
     const auto files = files_of(base);
-    const auto index = index_of(base);
+    const auto index = named_index.empty() ? index_of(base) : named_index;
     std::istringstream lines(read_guarded(index));
     std::uintmax_t end = 0;
     for (std::string line; std::getline(lines, line);) {

@@ -26,8 +26,8 @@ std::string mark_of_data(const std::string& datadir);
 /// start. Does nothing on MariaDB, which has no such file. Errors: the system's.
 Result<> remove_server_uuid(const std::string& datadir);
 
-/// Returns the files in the index of a binary log (db::BinaryLog::base), oldest first. Empty if the
-/// index cannot be read.
+/// Returns the files in the index of a binary log (db::BinaryLog::base), oldest first. If the index
+/// is not beside them, the numbered files in the directory count.
 std::vector<std::filesystem::path> files_of(const std::string& log_base);
 
 /// True if a file of the relay log (db::BinaryLog::relay_base) exists, whatever the index says, or
@@ -73,9 +73,9 @@ Result<> close_gap(const std::filesystem::path& copy, const model::LogGap& gap);
 /// Makes a full copy, by a hard link where possible. Does nothing if `to` exists.
 Result<> link_log(const std::filesystem::path& from, const std::filesystem::path& to);
 
-/// Makes this file the last one of its binary log. The server must be stopped. Errors: the
-/// system's.
-Result<> remove_files_behind(const std::filesystem::path& file);
+/// Makes this file the last one of its binary log. The server must be stopped. `named_index` is
+/// empty unless an option names the index. Errors: the system's.
+Result<> remove_files_behind(const std::filesystem::path& file, const std::string& named_index);
 
 /// Durably replaces everything after the first `size` bytes of a log. Errors: the system's.
 Result<> change_end(const std::filesystem::path& file, std::uintmax_t size, std::string_view bytes);

@@ -44,6 +44,7 @@ void list_binlog_fields(auto& table, auto& notes)
     table.field_if_set("harmless_recovery", term.was_recovery_harmless);
     table.field_if_set("gap", term.has_left_gap);
     table.field_if_set("successor", term.successor);
+    table.field_if_set("crashed_in", term.crashed_in);
     table.field_if_set("lost_own", notes.has_lost_own);
     table.field_if_set("taken_back", notes.rolled_back);
     table.field_if_set("other_data", notes.has_other_data);
@@ -71,6 +72,7 @@ void list_power_fields(auto& table, auto& notes)
     };
     table.field_if_set("boot", notes.running_in_boot);
     table.field_if_set("relay_log", notes.unsynced_relay_log);
+    table.field_if_set("new_data", notes.is_data_new);
     if (table.has("had", notes.unproven)) {
         table.field("had", notes.unproven->had, with_words("unknown", ""));
         table.field_if_set("goal", notes.unproven->goal, with_words("", no_transactions_yet));
@@ -96,6 +98,8 @@ void list_host_fields(auto& table, auto& notes)
     table.field_if_set("tls_cert", notes.link_tls.certificate);
     table.field_if_set("tls_key", notes.link_tls.key);
     table.field_if_set("tls_verifies", notes.link_tls.verifies);
+    table.field_if_set("data_place", notes.data_place);
+    table.field_if_set("rebuilt_at", notes.rebuilt_at);
 }
 
 } // namespace

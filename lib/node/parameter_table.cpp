@@ -184,6 +184,18 @@ constexpr std::array parameters{
         .reloadable = true,
     },
     ocf::Parameter{
+        .name = "rebuild",
+        .default_value = "manual",
+        .shortdesc = "Who gives a broken replica new data: manual or auto",
+        .longdesc =
+            "manual: an operator types mmm_clone. auto: the cluster does that for a replica whose "
+            "data directory is empty or damaged, whose place in the binary log is purged, or whose "
+            "SQL thread cannot go on. It does so only if the host is known to have no confirmed "
+            "transaction that the writer lacks, and once a day at most; otherwise mmm_control why "
+            "gives the reason. Needs mmm_clone on each host.",
+        .reloadable = true,
+    },
+    ocf::Parameter{
         .name = "without_replica",
         .default_value = "wait",
         .shortdesc = "With durability=lossless and no replica: wait, or continue",

@@ -104,6 +104,7 @@ Settings settings_of(const ocf::Parameters& parameters)
                                model::parse_without_replica(parameters.text("without_replica")) ==
                                    model::WithoutReplica::go_on;
     settings.events = parameters.boolean("events");
+    settings.rebuilds = parameters.text("rebuild") == "auto";
     settings.acknowledgement_timeout =
         std::chrono::milliseconds(parameters.number("acknowledgement_timeout"));
     return settings;

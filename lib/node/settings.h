@@ -69,6 +69,7 @@ struct Settings {
     std::chrono::milliseconds acknowledgement_timeout{1000};
     /// True if the writer runs the scheduled events.
     bool events = true;
+    bool rebuilds = false; ///< rebuild=auto
 
     [[nodiscard]] bool is_master(std::string_view host) const;
 

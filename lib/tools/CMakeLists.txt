@@ -7,7 +7,7 @@ mmm_library(mmm_tools_model
     model/copies/archive_index.cpp model/copies/archive_line.cpp model/copies/backup_set.cpp model/copies/cluster_restore_plan.cpp
     model/copies/copy_position.cpp model/copies/copy_way.cpp model/copies/data_files.cpp model/copies/log_sorter.cpp
     model/copies/logged_transaction.cpp model/copies/replay_course.cpp model/copies/restore_plan.cpp
-    model/copies/transfer_look.cpp model/copies/transfer_state.cpp model/copies/clone_plan.cpp
+    model/copies/transfer_look.cpp model/copies/transfer_state.cpp model/copies/clone_plan.cpp model/copies/rebuild_plan.cpp
     model/configuration/cluster_commands.cpp model/configuration/cluster_difference.cpp model/configuration/cluster_elements.cpp
     model/control/admin_plan.cpp model/control/cut_over.cpp model/control/forced_promotion.cpp model/control/left_behind.cpp
     model/control/mode_plan.cpp model/control/move_plan.cpp model/control/move_preview.cpp model/control/prospects.cpp
@@ -58,5 +58,5 @@ mmm_library(mmm_copies
     copies/packed_clone.cpp copies/piped_program.cpp copies/replay.cpp copies/restored_data.cpp copies/sandbox.cpp
     copies/scratch_server.cpp copies/secret_options.cpp copies/server_files.cpp copies/store.cpp copies/stored_stream.cpp
     copies/table_inventory.cpp copies/take_backup.cpp copies/transaction_reader.cpp
-    replace/data_replacement.cpp replace/journal.cpp replace/server_ban.cpp replace/server_there.cpp)
+    replace/data_replacement.cpp replace/journal.cpp replace/rebuild_look.cpp replace/server_ban.cpp replace/server_there.cpp)
 target_link_libraries(mmm_copies PUBLIC mmm_node mmm_tool_adapters PRIVATE mmm_tls)

@@ -62,7 +62,12 @@ Result<CloneCommand> parse_clone_command(
     program.add("--database", &parsed.database, "the database's resource, if there are several");
     program.add("--dry-run", &parsed.dry_run, "only say what would be done");
     program.add("--json", &parsed.json, "for programs: a JSON object on each line");
+    program.add(
+        "--auto", &parsed.is_automatic, "for the agent on HOST: do what rebuild=auto allows");
     program.chosen = [&]() -> Result<> {
+        if (parsed.is_automatic && (parsed.dry_run || wish.discard)) {
+            return command::wrong_usage("--auto takes neither --dry-run nor --discard");
+        }
         const auto limit = rate.empty() ? 0 : parse_rate(rate);
         if (!limit) {
             return Error{

@@ -17,6 +17,7 @@ struct CloneCommand {
     std::string database; ///< of a cluster with several; empty: the only one
     bool dry_run = false;
     bool json = false;
+    bool is_automatic = false;
     std::string text; ///< help or version: to be printed, and nothing else done
 };
 

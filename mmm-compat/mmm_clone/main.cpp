@@ -5,6 +5,7 @@
 #include "lib/base/surroundings.h"
 #include "lib/cluster/pacemaker_tools.h"
 #include "lib/command/command_frame.h"
+#include "mmm-compat/mmm_clone/automatic_rebuild.h"
 #include "mmm-compat/mmm_clone/clone_command_line.h"
 #include "mmm-compat/mmm_clone/mmm_arguments.h"
 #include "mmm-compat/mmm_clone/run_clone.h"
@@ -48,7 +49,9 @@ Result<clone::CloneCommand> read_command(command::Words arguments)
 command::Outcome run(const clone::CloneCommand& parsed)
 {
     clone::RunningCluster cluster;
-    return with_json_failure(command::outcome_of(clone::run_clone(parsed, cluster)), parsed.json);
+    const auto done = parsed.is_automatic ? clone::rebuild_when_safe(parsed, cluster)
+                                          : clone::run_clone(parsed, cluster);
+    return with_json_failure(command::outcome_of(done), parsed.json);
 }
 
 } // namespace

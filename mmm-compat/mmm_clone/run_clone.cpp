@@ -53,7 +53,7 @@ public:
     {
     }
 
-    Result<> run()
+    Result<> run(const Approval& approve)
     {
         RETURN_IF_ERROR(look_at_cluster());
         if (!command_.dry_run) {
@@ -66,7 +66,7 @@ public:
         }
         RETURN_IF_ERROR(check_target(view_, roles_, wish_));
         RETURN_IF_ERROR(wake_target());
-        auto plan = make_plan();
+        auto plan = make_plan(approve);
         auto begun = plan ? begin(*plan) : Result<bool>(std::move(plan).error());
         auto ended = end_look();
         if (!begun || !*begun) {
@@ -226,11 +226,13 @@ private:
         return failed > 0;
     }
 
-    Result<ClonePlan> make_plan()
+    Result<ClonePlan> make_plan(const Approval& approve)
     {
         const auto looks = ask_hosts();
         RETURN_IF_ERROR(looks);
-        return plan_clone(roles_, *looks, wish_);
+        auto plan = plan_clone(roles_, *looks, wish_);
+        RETURN_IF_ERROR(plan && approve ? approve(*plan) : Result<>());
+        return plan;
     }
 
     /// False when that was all.
@@ -254,7 +256,7 @@ private:
             }
             wish_.discard = true;
         }
-        const model::NameValues own{
+        model::NameValues own{
             {"work", "copy"},
             {"from", plan.from},
             {"packed",
@@ -263,6 +265,10 @@ private:
             {"from_standby", was_in_standby_ ? "true" : "false"},
             {"limit_rate", std::to_string(wish_.limit_rate)},
             {"port", std::to_string(wish_.port)}};
+        if (!wish_.cause.empty()) {
+            own["cause"] = wish_.cause;
+            own["keep_old"] = wish_.keeps_old ? "true" : "false";
+        }
         RETURN_IF_ERROR(cluster_.put(
             {resource(names_.to, {wish_.to}, own), resource(names_.from, {plan.from}, own)},
             {names_.look}));
@@ -392,9 +398,9 @@ private:
 
 } // namespace
 
-Result<> run_clone(const CloneCommand& command, CloneCluster& cluster)
+Result<> run_clone(const CloneCommand& command, CloneCluster& cluster, const Approval& approve)
 {
-    return Clone(command, cluster).run();
+    return Clone(command, cluster).run(approve);
 }
 
 } // namespace mmm::clone

@@ -141,6 +141,12 @@ private:
                 "lossless or available; the default is lossless with three or more hosts, or with "
                 "two and a third vote")
             .suggests_words({"lossless", "available"});
+        added
+            .add(
+                "--rebuild",
+                &cluster.rebuild,
+                "auto: the cluster itself gives a broken replica new data; the default is manual")
+            .suggests_words({"manual", "auto"});
         const auto& source =
             added
                 .add(
@@ -332,6 +338,11 @@ private:
             auto host = parse_named_host(*word);
             RETURN_IF_ERROR(host);
             *vote = std::move(*host);
+        }
+        auto& rebuild = command.cluster.rebuild;
+        rebuild = to_lower(rebuild);
+        if (!rebuild.empty() && rebuild != "manual" && rebuild != "auto") {
+            return wrong(cat("rebuild \"", rebuild, "\" is not known; manual or auto"));
         }
         if (!durability_.empty()) {
             command.cluster.durability = model::parse_durability(to_lower(durability_));

@@ -109,6 +109,10 @@ std::string decisions(const model::MmmConfig& config)
             ? "without_replica continue: while the other host is down, writes continue without a "
               "replica, and there is no failover\n"
             : "",
+        config.top.text("rebuild") == "auto"
+            ? "rebuild auto: the cluster gives a broken replica new data when that is safe\n"
+            : "rebuild manual: a broken replica waits for \"mmm_clone HOST\"; with \"rebuild "
+              "auto\" the cluster does that\n",
         "auto_set_online ",
         seconds,
         seconds == "0" ? ": a host that comes back waits for \"mmm_control set_online HOST\"\n"
@@ -128,6 +132,9 @@ description_of_mmm(const LoadedFiles& files, const NewPasswords& passwords, cons
         own += chosen.continues_alone && !config.top.given("without_replica")
                    ? "without_replica continue\n"
                    : "";
+    }
+    if (!config.top.given("rebuild") && !wish.rebuild.empty()) {
+        own += rebuild_text(wish);
     }
     if (!config.top.given("cluster_password")) {
         own += cat("cluster_password ", passwords.cluster, "\n");

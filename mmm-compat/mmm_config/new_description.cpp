@@ -166,6 +166,16 @@ std::string votes_and_fencing_text(const NewCluster& cluster)
     return text;
 }
 
+std::string rebuild_text(const NewCluster& cluster)
+{
+    return cat(
+        "\n# auto: the cluster gives a broken replica new data when that is safe. manual: you type "
+        "mmm_clone.\n",
+        cluster.rebuild.empty() ? "#rebuild                auto"
+                                : cat("rebuild                 ", cluster.rebuild),
+        "\n");
+}
+
 std::string source_text(const NewCluster& cluster)
 {
     if (cluster.source.empty()) {
@@ -203,6 +213,7 @@ durability              )",
 cluster_password        )",
             passwords.cluster,
             "\n",
+            rebuild_text(cluster),
             cluster_name_text(cluster),
             votes_and_fencing_text(cluster),
             source_text(cluster),

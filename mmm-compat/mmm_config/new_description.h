@@ -37,6 +37,7 @@ struct NewCluster {
     std::string places = {}; ///< lines_for_places()
     std::string name = {};   ///< of the cluster; empty for the default, "mmm"
     std::optional<int> max_silence = {};
+    std::string rebuild = {}; ///< "manual" or "auto"; empty if the operator has not chosen
 };
 
 /// "M1=192.168.0.65". Errors: bad_parameter, with the form that is right.
@@ -67,6 +68,9 @@ std::string cluster_name_text(const NewCluster& cluster);
 
 /// The directives of the timing, the third vote and the watchdog; empty without them.
 std::string votes_and_fencing_text(const NewCluster& cluster);
+
+/// The directive rebuild, as a comment unless the operator has chosen.
+std::string rebuild_text(const NewCluster& cluster);
 
 /// The directives of a standby cluster; empty without a source.
 std::string source_text(const NewCluster& cluster);

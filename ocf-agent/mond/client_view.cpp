@@ -13,6 +13,7 @@
 #include "lib/node/observe.h"
 #include "ocf-agent/mond/daemon_call.h"
 #include "ocf-agent/mond/reach_watch.h"
+#include "ocf-agent/mond/spare_connection.h"
 #include "ocf-agent/mond/writer_probe.h"
 #include "ocf-agent/mysql/host/report.h"
 #include "ocf-agent/mysql/server/server_log.h"
@@ -128,6 +129,7 @@ private:
         const auto look = server.read_client_look();
         if (look) {
             inside_ = troubles_.judge(*look);
+            spare_.keep(settings_, server, *look);
             was_late_ = false;
         } else if (look.error().code == Errc::timeout) {
             note_failure(look.error());
@@ -149,6 +151,7 @@ private:
             inside_.push_back(model::doubt_of_slow_login());
         } else if (error.code == Errc::conflict) {
             inside_.push_back(troubles_.of_full_server());
+            spare_.make_room();
         }
     }
 
@@ -204,6 +207,7 @@ private:
     const mysql::Settings& settings_;
     WriterProbe probe_;
     ReachWatch reach_;
+    SpareConnection spare_;
     model::ClientTroubles troubles_;
     std::vector<DamageWatch> logs_;
     std::vector<model::Doubt> inside_; ///< from the last look into the server

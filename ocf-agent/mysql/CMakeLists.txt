@@ -7,7 +7,7 @@ mmm_agent(mysql
         server/server_log.cpp server/server_process.cpp server/server_work.cpp server/link_tls.cpp server/waiting_commits.cpp
         memory/cluster_memory.cpp memory/homecoming.cpp memory/lease_notes.cpp memory/lost_hosts.cpp memory/openings.cpp memory/record_safety.cpp
         memory/first_commit.cpp memory/recorder.cpp
-        host/failed_server.cpp host/judge.cpp host/neighbours.cpp host/power_notes.cpp host/progress.cpp host/promise_watch.cpp
+        host/defects.cpp host/failed_server.cpp host/judge.cpp host/neighbours.cpp host/power_notes.cpp host/progress.cpp host/promise_watch.cpp
         host/data_doubts.cpp host/login_watch.cpp host/option_watch.cpp host/reach.cpp host/report.cpp host/report_check.cpp host/versions.cpp
         recovery/launch.cpp recovery/roll_back.cpp recovery/slow_start.cpp
         steps/client_locks.cpp steps/closing.cpp steps/fault_point.cpp steps/handover.cpp steps/plan_runner.cpp
@@ -19,7 +19,8 @@ mmm_agent(mysql
         promotion/unopened.cpp
     LIBRARIES mmm_node)
 file(RELATIVE_PATH MMM_MOND_FROM_AGENT ${MMM_OCF_AGENT_DIR} ${MMM_LIBEXEC_DIR}/mmm_mond)
-target_compile_definitions(ocf_mysql_actions PRIVATE MMM_MOND_FROM_AGENT="${MMM_MOND_FROM_AGENT}")
+target_compile_definitions(ocf_mysql_actions PRIVATE MMM_MOND_FROM_AGENT="${MMM_MOND_FROM_AGENT}"
+    MMM_CLONE_PROGRAM="${CMAKE_INSTALL_FULL_SBINDIR}/mmm_clone")
 
 # systemd reads this folder on every distribution, wherever that keeps its own units.
 install(FILES pacemaker.service.conf DESTINATION ${MMM_SYSTEMD_DIR}/pacemaker.service.d RENAME mmm-ha.conf)

@@ -131,7 +131,8 @@ Result<model::ClusterConfiguration> read_cluster_settings(Deadline deadline)
         auto resources = find_resources(agent, deadline);
         RETURN_IF_ERROR(resources);
         for (auto& resource : *resources) {
-            for (const std::string_view name : {"failure-timeout", "priority"}) {
+            for (const std::string_view name :
+                 {"failure-timeout", "migration-threshold", "priority"}) {
                 auto value = tools.read_meta_attribute(resource.id, name, deadline);
                 RETURN_IF_ERROR(value);
                 resource.meta.emplace(name, std::move(*value));

@@ -59,19 +59,16 @@ const ocf::Agent& agent()
         .shortdesc = "MySQL or MariaDB server in master-master-slave replication",
         .longdesc =
             "Manages MySQL or MariaDB servers that replicate from each other as MySQL-MMM did: one "
-            "of "
-            "two (or more) masters is the writer, the other masters and all slaves replicate from "
-            "it, by "
-            "GTID "
-            "or, on MySQL 5.6, by file and position. Use it as a promotable clone with "
-            "notify=true, "
-            "with ocf:mmm:vip for the writer's and the "
-            "readers' addresses. The server is always started read-only; only promotion makes it "
-            "writable, after it has applied all transactions that any reachable host has. Each "
-            "host writes its state "
-            "(ONLINE, REPLICATION_DELAY, REPLICATION_FAIL, AWAITING_RECOVERY, ADMIN_OFFLINE, "
-            "HARD_OFFLINE) into the "
-            "node attribute mmm-state-RESOURCE.",
+            "of two (or more) masters is the writer, the other masters and all slaves replicate "
+            "from it, by GTID or, on MySQL 5.6, by file and position. Use it as a promotable clone "
+            "with notify=true, migration-threshold=1 and failure-timeout=5s, and with ocf:mmm:vip "
+            "for the writer's and the readers' addresses. Set durability=lossless, or a failover "
+            "may lose the last commits. mmm_config host prepares a server and its accounts, "
+            "mmm_control status shows the cluster, and mmm_control why names what is wrong and the "
+            "next step. The server is always started read-only; only promotion makes it writable, "
+            "after it has applied all transactions that any reachable host has. Each host writes "
+            "its state (ONLINE, REPLICATION_DELAY, REPLICATION_FAIL, AWAITING_RECOVERY, "
+            "ADMIN_OFFLINE, HARD_OFFLINE) into the node attribute mmm-state-RESOURCE.",
         .parameters = parameter_table(),
         .actions = actions,
     };

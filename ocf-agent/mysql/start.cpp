@@ -7,6 +7,7 @@
 #include "ocf-agent/mysql/actions.h"
 #include "ocf-agent/mysql/following/reconcile.h"
 #include "ocf-agent/mysql/following/salvage.h"
+#include "ocf-agent/mysql/host/defects.h"
 #include "ocf-agent/mysql/host/judge.h"
 #include "ocf-agent/mysql/host/power_notes.h"
 #include "ocf-agent/mysql/host/versions.h"
@@ -114,6 +115,7 @@ Result<std::optional<model::WriterRecord>> welcome(
         RETURN_IF_ERROR(done);
         return Result<std::optional<model::WriterRecord>>();
     }
+    note_place_of_data(settings);
     auto term = announce_return(call, settings);
     return term
                ? std::move(term)

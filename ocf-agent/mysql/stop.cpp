@@ -7,6 +7,7 @@
 #include "lib/node/observe.h"
 #include "ocf-agent/mysql/actions.h"
 #include "ocf-agent/mysql/following/salvage.h"
+#include "ocf-agent/mysql/host/defects.h"
 #include "ocf-agent/mysql/host/judge.h"
 #include "ocf-agent/mysql/host/power_notes.h"
 #include "ocf-agent/mysql/memory/cluster_memory.h"
@@ -184,6 +185,8 @@ ocf::Outcome stop(const ocf::Call& call)
     }
     if (pid) { // what a killed one had written last, a power cut right now would take away
         note_server_ended(call.environment.resource, settings);
+    } else {
+        look_for_defect_of_data(call, settings);
     }
     const auto& resource = call.environment.resource;
     if (had) {

@@ -6,6 +6,7 @@
 #include "lib/model/stored/stored_state.h"
 #include "lib/node/agent_state.h"
 #include "ocf-agent/mysql/actions.h"
+#include "ocf-agent/mysql/host/defects.h"
 #include "ocf-agent/mysql/host_setup.h"
 #include "ocf-agent/mysql/mond_process.h"
 #include "ocf-agent/mysql/server/check_settings.h"
@@ -72,6 +73,8 @@ ocf::Outcome reload_agent(const ocf::Call& call)
         take_new_addresses(settings_of(call.parameters), call.environment.node);
     }
     if (outcome.code == ocf::ExitCode::success && ProcessLock::holder(mond_lock_path(resource))) {
+        note_place_of_data(
+            settings_of(call.parameters)); // an older version may have started the server
         if (auto ended = end_mond(resource, call.deadline); !ended) {
             log::warning(ended.error().message);
         }

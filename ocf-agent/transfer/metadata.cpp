@@ -54,6 +54,17 @@ constexpr std::array transfer_parameters{
         .longdesc = "For a host without disk space for the old and the new data. If the transfer "
                     "fails then, the host has no data until the next one succeeds."},
     Parameter{
+        .name = "cause",
+        .shortdesc = "Why the cluster itself rebuilds the host",
+        .longdesc = "Empty if an operator has asked. Otherwise the host checks once more, before "
+                    "the exchange, that rebuild=auto allows it."},
+    Parameter{
+        .name = "keep_old",
+        .type = boolean,
+        .default_value = "false",
+        .shortdesc = "Do not remove the old data",
+        .longdesc = "For data that may have changes which are in no binary log."},
+    Parameter{
         .name = "from_standby",
         .type = boolean,
         .default_value = "false",

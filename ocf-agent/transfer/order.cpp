@@ -45,6 +45,8 @@ Order order_of(const ocf::Call& call)
         .limit_rate = static_cast<std::uint64_t>(given.number("limit_rate")) * 1024,
         .port = static_cast<std::uint16_t>(given.number("port")),
         .packed = given.boolean("packed"),
+        .cause = given.text("cause"),
+        .keeps_old = given.boolean("keep_old"),
         .restore = restore_order_of(given),
         .backups = given.text("backups"),
         .backup_settings = given.text("backup_settings"),

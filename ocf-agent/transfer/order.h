@@ -27,6 +27,8 @@ struct Order {
     std::uint64_t limit_rate = 0; ///< bytes a second; 0: as fast as it goes
     std::uint16_t port = 0;       ///< 0: the usual one, else a free one
     bool packed = false;          ///< the host that gets the data cannot fetch it by CLONE
+    std::string cause = {};       ///< why the cluster itself has asked; empty if an operator has
+    bool keeps_old = false;
     /// Of a restore of the cluster, in which `to` and `from` mean nothing.
     std::optional<model::RestoreStep> restore_step = std::nullopt;
     Result<copies::RestoreOrder> restore = {};

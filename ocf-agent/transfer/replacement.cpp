@@ -3,9 +3,13 @@
 #include "ocf-agent/transfer/replacement.h"
 
 #include "lib/base/cat.h"
+#include "lib/base/clock.h"
 #include "lib/base/log.h"
+#include "lib/config/history_file.h"
 #include "lib/node/binlog_archive.h"
+#include "lib/node/note_store.h"
 #include "lib/tools/replace/data_replacement.h"
+#include "lib/tools/replace/rebuild_look.h"
 #include "ocf-agent/transfer/host_data.h"
 #include "ocf-agent/transfer/joining.h"
 
@@ -84,10 +88,15 @@ std::string Replacement::take_back(Step step)
     return cat(order_.to, " was left unchanged");
 }
 
+bool Replacement::keeps_old_data() const
+{
+    return order_.keeps_old || procedure_->keeps_old_data() ||
+           replace::read_journal(order_.database.resource).keeps_old;
+}
+
 void Replacement::remove_old_data() const
 {
-    if (!procedure_->keeps_old_data() &&
-        !replace::read_journal(order_.database.resource).keeps_old) {
+    if (!keeps_old_data()) {
         log::failure(copies::remove_old_data(places_));
     }
 }
@@ -98,7 +107,11 @@ replace::ReplacementOrder Replacement::replacement_order()
         .database = order_.database.resource,
         .host = order_.to,
         .server = server_,
-        .check = [this] { return check_not_writer(); },
+        .check =
+            [this] {
+                return order_.cause.empty() ? check_not_writer()
+                                            : replace::confirm_rebuild(order_.database.resource);
+            },
         .stop = [this] { return cluster_.ban().stop_server(Deadline::after(server_stop_budget)); },
         .old_data_directory = order_.discard ? "" : places_.outgoing,
         .transfer = order_.transfer};
@@ -124,8 +137,29 @@ Result<> Replacement::exchange()
     return copies::exchange_data(places_);
 }
 
+/// Before the server starts, because its agent then tells the other hosts. Again does no harm.
+void Replacement::record_rebuild() const
+{
+    const auto& database = order_.database.resource;
+    auto time = wall_clock();
+    log::failure(mysql::change_notes(database, [&](model::HostNotes& notes) {
+        time = notes.was_just_rebuilt(time) ? notes.rebuilt_at : time;
+        notes.rebuilt_at = time;
+    }));
+    const model::RebuildEntry entry{
+        time * 1000,
+        order_.to,
+        order_.from,
+        order_.cause,
+        keeps_old_data() ? places_.outgoing : ""};
+    log::failure(config::HistoryFile(database).append(entry, Deadline::after(cluster_budget)));
+}
+
 Result<> Replacement::let_server_join()
 {
+    if (!order_.cause.empty()) {
+        record_rebuild();
+    }
     const auto back = cluster_.ban().let_server_start(Deadline::after(cluster_budget));
     RETURN_IF_ERROR(back);
     return join();

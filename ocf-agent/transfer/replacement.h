@@ -54,6 +54,8 @@ public:
 private:
     [[nodiscard]] replace::ReplacementOrder replacement_order();
     [[nodiscard]] Result<> check_not_writer() const;
+    [[nodiscard]] bool keeps_old_data() const;
+    void record_rebuild() const;
     Result<> exchange();
     Result<> let_server_join();
     Result<> join();

@@ -130,7 +130,7 @@ class MariaDB105(MariaDB1011):
     server = "mariadb-10.5"
 
     def setUp(self):
-        """With the remedy of docs/known-faults.md for "mixed engines on 10.5"."""
+        """Without parallel workers, as `mmm_config host` sets this version up."""
         super().setUp()
         for node in NODES:
             self.run_on(node, "sh", "-c", "printf '[mysqld]\\nslave_parallel_threads = 0\\n' >/etc/mysql/mariadb.conf.d/zzz-site.cnf")

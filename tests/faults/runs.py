@@ -107,6 +107,11 @@ class Lane:
         for node in scene.nodes:
             scene.wait_for(f"{node} ONLINE", lambda node=node: not scene.set_online_if_flapping(node) and
                            scene.attribute(node, "mmm-state-mysql") == "ONLINE", CONVERGE_SECONDS)
+        if scene.findings("host_stalls"):  # true of a busy machine, and it would stand for a day
+            scene.note("a host has stood still")
+            for node in scene.nodes:
+                scene.shell(node, "corosync-cmapctl -m stats -C schedmiss")
+            scene.finds_no_more("host_stalls", 60)
         scene.wait("settled", CONVERGE_SECONDS)
         scene.writes_go_on()
 

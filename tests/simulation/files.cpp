@@ -441,7 +441,7 @@ Result<> change_end(const fs::path& file, std::uintmax_t size, std::string_view 
                             cat("could not change the end of \"", file.string(), "\"")});
 }
 
-Result<> remove_files_behind(const fs::path& file)
+Result<> remove_files_behind(const fs::path& file, const std::string& /*named_index*/)
 {
     world().here().database.log.end_with(file.filename().string());
     return {};

@@ -8,6 +8,7 @@
 #include "lib/node/observe.h"
 #include "lib/node/server_connections.h"
 #include "ocf-agent/mysql/host/data_doubts.h"
+#include "ocf-agent/mysql/host/defects.h"
 #include "ocf-agent/mysql/host/promise_watch.h"
 #include "ocf-agent/mysql/server/disk_room.h"
 #include "ocf-agent/mysql/server/hung_server.h"
@@ -131,6 +132,11 @@ Result<> kill_server(const Settings& /*settings*/, pid_t pid, Deadline /*deadlin
 
 // server_log.h: no simulated server has a log.
 
+std::string named_log_index(const Settings& /*settings*/)
+{
+    return {};
+}
+
 std::vector<LogEnd> ends_of_logs(const Settings& /*settings*/)
 {
     return {};
@@ -192,6 +198,22 @@ void look_at_promise(
     const Settings& /*settings*/,
     db::Server& /*server*/,
     const model::HostFacts& /*self*/)
+{
+}
+
+// defects.h: the simulated clusters have rebuild=manual.
+void report_defect(
+    const ocf::Call& /*call*/,
+    const Settings& /*settings*/,
+    const std::optional<model::Defect>& /*defect*/)
+{
+}
+
+void look_for_defect_of_data(const ocf::Call& /*call*/, const Settings& /*settings*/)
+{
+}
+
+void note_place_of_data(const Settings& /*settings*/)
 {
 }
 

@@ -187,7 +187,7 @@ ProgramOutput run_tool(const std::vector<std::string>& argv, const Host& here)
     if (program.ends_with("/crm_node") && options.has("--quorum")) {
         return answer(world().pacemaker.has_quorum(here) ? "1" : "0");
     }
-    if (program.ends_with("/crm_resource") && options.has("--fail")) {
+    if (program.ends_with("/crm_resource") && (options.has("--fail") || options.has("--refresh"))) {
         world().pacemaker.server_failed(here);
         return {};
     }

@@ -83,6 +83,31 @@ void advise_on_fence_devices(const ClusterConfiguration& configuration, Advice& 
     }
 }
 
+void advise_on_failed_servers(const ClusterConfiguration& configuration, Advice& advice)
+{
+    for (const auto& resource : configuration.resources) {
+        if (resource.agent != "ocf:mmm:mysql") {
+            continue;
+        }
+        if (value_of(resource.meta, "migration-threshold").empty()) {
+            advice.push_back(
+                {cat("after a failure of the writer Pacemaker may restart its server instead of "
+                     "failing over (",
+                     resource.id,
+                     " has no migration-threshold)"),
+                 cat("pcs resource meta ", resource.id, " migration-threshold=1")});
+        }
+        if (value_of(resource.meta, "failure-timeout").empty()) {
+            advice.push_back(
+                {cat("a server that has failed may stay down until somebody cleans the failure up "
+                     "(",
+                     resource.id,
+                     " has no failure-timeout)"),
+                 cat("pcs resource meta ", resource.id, " failure-timeout=5s")});
+        }
+    }
+}
+
 void advise_on_failed_starts(const ClusterConfiguration& configuration, Advice& advice)
 {
     for (const auto& resource : configuration.resources) {
@@ -188,6 +213,7 @@ std::vector<SettingAdvice> setting_advice(const ClusterConfiguration& configurat
     Advice advice;
     advise_on_load(configuration, advice);
     advise_on_transitions(configuration, advice);
+    advise_on_failed_servers(configuration, advice);
     advise_on_failed_starts(configuration, advice);
     advise_on_late_addresses(configuration, advice);
     advise_on_blocked_addresses(configuration, advice);

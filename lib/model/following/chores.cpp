@@ -43,6 +43,21 @@ Reconciliation reconcile_with_source(const ReplicaSituation& at)
     return {is_refused(self) && at.may_renew_login ? Chore::renew_login : Chore::nothing};
 }
 
+Reconciliation reconcile_applier(const ReplicaSituation& at)
+{
+    const auto& self = *at.self.facts;
+    const auto repair = diagnose(self, at.has_fetched_again).repair;
+    if (!at.may_repair || (repair != Repair::apply_again && repair != Repair::fetch_again)) {
+        return {};
+    }
+    return {
+        Chore::repair,
+        cat("the replication SQL thread has stopped with error ",
+            self.link->applier_errno,
+            repair == Repair::apply_again ? ": starting it again"
+                                          : ": the relay log is damaged, and is fetched again")};
+}
+
 /// Replication points at the writer. Clients' commits may wait for this very replica.
 Reconciliation reconcile_receiver(const ReplicaSituation& at)
 {
@@ -96,6 +111,9 @@ Reconciliation plan_reconcile(const ReplicaSituation& situation)
     }
     switch (judge_following(*self.facts, {role.writer, role.followed, role.followed_address})) {
     case Following::as_set:
+        if (auto repair = reconcile_applier(situation); repair.chore != Chore::nothing) {
+            return repair;
+        }
         return situation.has_new_own_writes || (situation.needs_goal && self.facts->link->running())
                    ? Reconciliation{Chore::follow}
                    : reconcile_receiver(situation);
@@ -126,6 +144,17 @@ Reconciliation plan_reconcile(const ReplicaSituation& situation)
                      cat("replication was stopped by hand, and clients' commits on ",
                          role.writer,
                          " wait for this replica: starting replication again")};
+}
+
+std::optional<Defect> find_defect(const ReplicaSituation& situation)
+{
+    if (situation.role.quarantine) {
+        return Defect{Defect::Kind::quarantine, "it is quarantined"};
+    }
+    if (situation.has_damage) {
+        return Defect{Defect::Kind::damage, "InnoDB reports damaged data"};
+    }
+    return diagnose(*situation.self.facts, situation.has_fetched_again).defect;
 }
 
 std::string why_bystander(const HostFacts& host, const std::string& log_fault)

@@ -4,6 +4,7 @@
 // notify and monitor all use this decision. Pure.
 #pragma once
 
+#include "lib/model/following/repair.h"
 #include "lib/model/notes/role.h"
 #include "lib/model/term/writer_record.h"
 #include "lib/model/writer/host_facts.h"
@@ -33,12 +34,16 @@ struct ReplicaSituation {
     /// Chores that put load on the writer are not done at every monitor.
     bool may_compare_quarantine = true;
     bool may_renew_login = true;
+    bool may_repair = true;
+    bool has_fetched_again = false; ///< as for diagnose()
+    bool has_damage = false;        ///< InnoDB has reported that
 };
 
 enum class Chore {
     nothing,
     ask_writer,
     follow,             ///< compare the data, and point replication at the writer
+    repair,             ///< the same, for an applier that can go on (repair.h)
     stop_acknowledging, ///< become a bystander, and report the host's GTID set to the cluster
     take_back_bound,    ///< withdraw that report before a former bystander acknowledges again
     restart_receiver,   ///< so that the receiver acknowledges
@@ -52,6 +57,9 @@ struct Reconciliation {
 };
 
 Reconciliation plan_reconcile(const ReplicaSituation& situation);
+
+/// Empty unless only new data helps.
+std::optional<Defect> find_defect(const ReplicaSituation& situation);
 
 /// Returns why a host must not send semi-sync acknowledgements; empty if it may. A master always
 /// acknowledges: it can be promoted, and then removes its replication delay. `log_fault`: why the

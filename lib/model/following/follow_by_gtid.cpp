@@ -4,6 +4,7 @@
 
 #include "lib/base/cat.h"
 #include "lib/model/following/following.h"
+#include "lib/model/following/repair.h"
 #include "lib/model/server/privileges.h"
 
 #include <algorithm>
@@ -300,7 +301,8 @@ Decision plan_follow(const HostFacts& self, const HostFacts& writer, Unacknowled
             "they are kept on this host, and the writer refuses it as a replica");
     }
     if (linked && self.facts->link->receiver != Receiver::stopped &&
-        !self.facts->link->applier_running && !stops_at_copy_of_feed(*self.facts)) {
+        !self.facts->link->applier_running && !stops_at_copy_of_feed(*self.facts) &&
+        diagnose(*self.facts).repair != Repair::fetch_again) {
         return Plan{{StartApplier{}}, {}, {}};
     }
     if (!is_known_to(writer, held) && received != Unacknowledged::certainly) {

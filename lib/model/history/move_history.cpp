@@ -175,6 +175,32 @@ std::string print(const LossEntry& loss)
     return std::move(line.fields(loss.unknown)).take();
 }
 
+std::string print(const RebuildEntry& rebuild)
+{
+    LinePrinter line("rebuild");
+    line.field("time", cat(rebuild.time_ms))
+        .field("host", rebuild.host)
+        .field("from", rebuild.from);
+    line.field("cause", rebuild.cause).field("kept", rebuild.kept);
+    return std::move(line.fields(rebuild.unknown)).take();
+}
+
+Result<HistoryEntry> parse_rebuild(LineReader line)
+{
+    const auto time = line.take_number<std::int64_t>("time");
+    RebuildEntry rebuild{
+        time.value_or(0),
+        line.take("host"),
+        line.take("from"),
+        line.take("cause"),
+        line.take("kept")};
+    if (!time || rebuild.host.empty()) {
+        return unreadable("rebuild", time ? "host" : "time");
+    }
+    rebuild.unknown = std::move(line).rest();
+    return HistoryEntry{std::move(rebuild)};
+}
+
 Result<HistoryEntry> parse_move(LineReader line)
 {
     const auto number = line.take_number<std::uint64_t>("number");
@@ -257,6 +283,9 @@ bool is_the_same(const HistoryEntry& a, const HistoryEntry& b)
         move != nullptr && other != nullptr) {
         return is_same_move(*move, *other);
     }
+    if (std::holds_alternative<RebuildEntry>(a)) {
+        return a == b;
+    }
     const auto *loss = std::get_if<LossEntry>(&a), *other = std::get_if<LossEntry>(&b);
     return loss != nullptr && other != nullptr && loss->host == other->host &&
            loss->transactions == other->transactions && loss->fate == other->fate;
@@ -304,8 +333,9 @@ void attach_losses(std::vector<std::string>& lines)
                 losses.clear();
             }
             line_of_move[move->number] = i;
-        } else if (entry && std::get<LossEntry>(*entry).term != 0) {
-            losses.emplace_back(i, std::get<LossEntry>(*entry));
+        } else if (const auto* loss = entry ? std::get_if<LossEntry>(&*entry) : nullptr;
+                   loss != nullptr && loss->term != 0) {
+            losses.emplace_back(i, *loss);
         }
     }
     std::vector<std::string> attached(lines.size());
@@ -365,6 +395,9 @@ Result<HistoryEntry> parse_entry(std::string_view line)
     LineReader reader(line);
     if (reader.kind() == "move") {
         return parse_move(std::move(reader));
+    }
+    if (reader.kind() == "rebuild") {
+        return parse_rebuild(std::move(reader));
     }
     if (reader.kind() == "loss") {
         return parse_loss(std::move(reader));

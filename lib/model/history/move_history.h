@@ -81,7 +81,19 @@ struct LossEntry {
 
 std::string_view to_text(LossEntry::Fate fate);
 
-using HistoryEntry = std::variant<MoveEntry, LossEntry>;
+/// The cluster itself has given a host new data.
+struct RebuildEntry {
+    std::int64_t time_ms = 0; ///< since the epoch
+    std::string host;
+    std::string from;
+    std::string cause;
+    std::string kept = {}; ///< where on the host its old data stays; empty if that is removed
+    UnknownFields unknown = {};
+
+    bool operator==(const RebuildEntry&) const = default;
+};
+
+using HistoryEntry = std::variant<MoveEntry, LossEntry, RebuildEntry>;
 
 /// The entry as one line without a line break: "move number=3 time=... who=root%20by...". Blanks,
 /// control characters, '%' and '=' in values are percent-encoded.
@@ -125,8 +137,8 @@ std::vector<HistoryEntry> parse_history(std::string_view text);
 std::string render_history(
     const std::vector<HistoryEntry>& entries, std::string (*local_time)(std::int64_t seconds));
 
-/// The same for programs: one object with the lists "moves" and "losses", times in milliseconds
-/// since the epoch, null for unknown.
+/// The same for programs: one object with the lists "moves" and "losses", and "rebuilds" if there
+/// were any; times in milliseconds since the epoch, null for unknown.
 std::string render_history_json(const std::vector<HistoryEntry>& entries);
 
 /// The last `count` moves, and the losses that were found since the first of them.

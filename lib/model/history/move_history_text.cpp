@@ -59,6 +59,19 @@ std::string describe(const LossEntry& loss, std::string (*local_time)(std::int64
         loss.archive.empty() ? "" : cat("; archived in ", loss.archive));
 }
 
+std::string describe(const RebuildEntry& rebuild, std::string (*local_time)(std::int64_t))
+{
+    return cat(
+        local_time(rebuild.time_ms / 1000),
+        "  the cluster rebuilt ",
+        rebuild.host,
+        " from ",
+        rebuild.from,
+        ": ",
+        rebuild.cause,
+        rebuild.kept.empty() ? "" : cat("; its old data stays in ", rebuild.kept));
+}
+
 /// The table's columns, as wide as their widest cell; the last one is not padded.
 std::string layout(const Row& row, const std::array<std::size_t, 6>& widths, std::string_view who)
 {
@@ -144,6 +157,16 @@ std::string object(const LossEntry& loss)
         .spaced();
 }
 
+std::string object(const RebuildEntry& rebuild)
+{
+    return Json::object({{"time_ms", rebuild.time_ms},
+                         {"host", rebuild.host},
+                         {"from", rebuild.from},
+                         {"cause", rebuild.cause},
+                         {"kept", Json::text_or_null(rebuild.kept)}})
+        .spaced();
+}
+
 template<typename Entry>
 std::string objects(const std::vector<HistoryEntry>& entries)
 {
@@ -181,6 +204,8 @@ std::string render_history(
             text += layout(row_of(*move, local_time), widths, move->who.empty() ? "-" : move->who);
             text += details(*move);
             above = move->number;
+        } else if (const auto* rebuild = std::get_if<RebuildEntry>(&entry)) {
+            text += cat(indent, describe(*rebuild, local_time), "\n");
         } else {
             const auto& loss = std::get<LossEntry>(entry);
             // A host that was away for several moves hears only of the last one.
@@ -196,11 +221,13 @@ std::string render_history(
 
 std::string render_history_json(const std::vector<HistoryEntry>& entries)
 {
+    const auto rebuilds = objects<RebuildEntry>(entries);
     return cat(
         "{\n  \"moves\": ",
         objects<MoveEntry>(entries),
         ",\n  \"losses\": ",
         objects<LossEntry>(entries),
+        rebuilds == "[]" ? "" : cat(",\n  \"rebuilds\": ", rebuilds),
         "\n}");
 }
 

@@ -19,6 +19,9 @@ void HostNotes::opened(OwnTerm begun)
 void HostNotes::followed()
 {
     term = {.move = term.move, .record = std::move(term.record), .has_left_gap = term.has_left_gap};
+    if (unproven) {
+        unproven->goal.reset(); // the next writer may never have it
+    }
 }
 
 void HostNotes::gives_up_data(bool loses_transactions)
@@ -26,6 +29,7 @@ void HostNotes::gives_up_data(bool loses_transactions)
     followed();
     term.record.reset();
     has_other_data = true;
+    is_data_new = true;
     // A host that is away, or a replica outside, may have the transactions that are given up.
     has_lost_own = has_lost_own || loses_transactions || crashed_log;
     crashed_log.reset();
@@ -33,6 +37,7 @@ void HostNotes::gives_up_data(bool loses_transactions)
 
 void HostNotes::cluster_restored()
 {
+    is_data_new = false;
     term = {};
     rolled_back = {};
     unproven.reset();
@@ -61,9 +66,10 @@ void HostNotes::server_started(const ServerStart& start)
     } else if (is_lossless && (term.is_last || !start.uses_gtid)) {
         // The host's promotion has decided about what the host had acknowledged before.
         unproven = has_lost_own && start.uses_gtid ? unproven : std::nullopt;
-    } else if (is_lossless && start.doubts_relay_log) {
+    } else if (is_lossless && (start.doubts_relay_log || (is_data_new && start.departure))) {
         unproven = Unproven{start.departure};
     }
+    is_data_new = false;
     running_in_boot = start.boot;
     unsynced_relay_log = is_lossless ? start.unsynced_relay_log : "";
 }
@@ -90,6 +96,12 @@ void HostNotes::saw_writer(const Transactions& executed)
     if (unproven) {
         unproven->goal = executed.of_writers();
     }
+}
+
+bool HostNotes::was_just_rebuilt(std::int64_t now) const
+{
+    constexpr std::int64_t day = 86400;
+    return rebuilt_at != 0 && now - rebuilt_at < day;
 }
 
 bool HostNotes::has_lost_power(const std::string& boot) const

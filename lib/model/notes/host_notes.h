@@ -33,6 +33,8 @@ struct OwnTerm {
     bool has_left_gap = false;
     /// The promotion that the cluster told of afterwards (promotion/late_records.h).
     std::string successor = {};
+    /// With rebuild=auto: the file of the binary log in which the term has ended by a crash.
+    std::string crashed_in = {};
 
     bool operator==(const OwnTerm&) const = default;
 };
@@ -102,6 +104,8 @@ struct HostNotes {
     std::optional<CrashedLog> crashed_log;
     /// mmm_clone or mmm_restore has replaced the data since the host's last term.
     bool has_other_data = false;
+    /// The server has not run on the new data yet. The old relay log has gone with the old data.
+    bool is_data_new = false;
 
     /// The boot in which the server was started; empty once the server has ended in good order.
     std::string running_in_boot;
@@ -113,6 +117,11 @@ struct HostNotes {
     std::optional<Quarantine> quarantine;
     /// The site's TLS settings of replication, which a server forgets together with its source.
     TlsFiles link_tls;
+
+    /// Where the data directory and its file systems were while the server last ran:
+    /// place_of_data().
+    std::string data_place;
+    std::int64_t rebuilt_at = 0; ///< by the cluster itself, in seconds since the epoch
 
     // Events
 
@@ -140,6 +149,9 @@ struct HostNotes {
     void saw_writer(const Transactions& executed);
 
     // Questions
+
+    /// By the cluster itself, less than a day before `now`.
+    [[nodiscard]] bool was_just_rebuilt(std::int64_t now) const;
 
     /// The host went down under its server.
     [[nodiscard]] bool has_lost_power(const std::string& boot) const;

@@ -34,6 +34,16 @@ constexpr std::array<std::string_view, 12> errors_without_cause{
 constexpr std::array<std::string_view, 5> untagged_errors{
     "error", "got signal", "assertion", "not found", "could not open"};
 
+/// In errors of InnoDB, in lower case. All but the first come only from a start.
+constexpr std::array<std::string_view, 7> words_of_damage{
+    "corrupt",
+    "checksum mismatch",
+    "consists of zero bytes",
+    "missing file_checkpoint",
+    "no valid checkpoint",
+    "invalid log header checksum",
+    "cannot create redo log files because data files"};
+
 template<std::size_t Size>
 bool has_any(std::string_view line, const std::array<std::string_view, Size>& parts)
 {
@@ -98,8 +108,8 @@ bool is_error_of_innodb(std::string_view line)
            (line.starts_with("[ERROR] [MY-") && line.find("[InnoDB]") == numbered.size());
 }
 
-/// The value of the last log_error; empty for one without a name.
-std::optional<std::string> log_error_in(std::string_view options)
+/// The last value of an option; empty for one without a value.
+std::optional<std::string> last_option_in(std::string_view options, std::string_view wanted)
 {
     std::optional<std::string> found;
     for (auto begin = options.find("--"); begin != std::string_view::npos;) {
@@ -107,9 +117,9 @@ std::optional<std::string> log_error_in(std::string_view options)
         const auto option = trim(options.substr(begin, end - begin));
         std::string name(option.substr(0, option.find('=')));
         std::ranges::replace(name, '_', '-');
-        if (name == "--log-error" || name == "--loose-log-error") {
+        if (name == cat("--", wanted) || name == cat("--loose-", wanted)) {
             found = option.substr(std::min(name.size() + 1, option.size()));
-        } else if (name == "--skip-log-error" || name == "--disable-log-error") {
+        } else if (name == cat("--skip-", wanted) || name == cat("--disable-", wanted)) {
             found.reset();
         }
         begin = options.find("--", end);
@@ -137,7 +147,7 @@ std::vector<std::string> error_log_files(
     std::string_view pid_file,
     std::string_view host)
 {
-    const auto name = log_error_in(options);
+    const auto name = last_option_in(options, "log-error");
     if (!name) {
         return {};
     }
@@ -149,6 +159,18 @@ std::vector<std::string> error_log_files(
     }
     const auto path = name->starts_with('/') ? *name : cat(datadir, "/", *name);
     return {last_part(path).find('.') == std::string_view::npos ? cat(path, ".err") : path};
+}
+
+std::string log_index_file(std::string_view options, std::string_view datadir)
+{
+    const auto name = last_option_in(options, "log-bin-index").value_or("");
+    if (name.empty()) {
+        return {};
+    }
+    return cat(
+        name.starts_with('/') ? "" : cat(datadir, "/"),
+        name,
+        last_part(name).find('.') == std::string_view::npos ? ".index" : "");
 }
 
 std::optional<std::string> reason_in_log(std::string_view text)
@@ -174,7 +196,7 @@ std::optional<LoggedDamage> damage_in_log(std::string_view text, std::optional<L
         if (line.find(": ready for connections") != std::string::npos) {
             known.reset();
         }
-        if (!is_error_of_innodb(line) || to_lower(line).find("corrupt") == std::string::npos) {
+        if (!is_error_of_innodb(line) || !has_any(to_lower(line), words_of_damage)) {
             continue;
         }
         known = known.value_or(LoggedDamage{});

@@ -19,6 +19,9 @@ std::vector<std::string> error_log_files(
     std::string_view pid_file,
     std::string_view host);
 
+/// The file that log_bin_index names in the same options; empty without that option.
+std::string log_index_file(std::string_view options, std::string_view datadir);
+
 /// Returns why a server exited, from its log since the launch: the first error that names a cause,
 /// without time and tags. Option values and parts of statements are left out, because they may be
 /// passwords. Empty if no line is an error.

@@ -8,8 +8,8 @@
 #include "lib/base/state_file.h"
 #include "lib/base/text.h"
 #include "lib/model/stored/stored_state.h"
+#include "lib/node/mount_points.h"
 
-#include <mntent.h>
 #include <sys/stat.h>
 
 #include <filesystem>
@@ -26,18 +26,6 @@ std::string resolved_path(const std::string& path)
             .string();
     return resolved.size() > 1 && resolved.ends_with('/') ? resolved.substr(0, resolved.size() - 1)
                                                           : resolved;
-}
-
-std::set<std::string> mount_points_in(const char* table)
-{
-    std::set<std::string> points;
-    if (FILE* file = ::setmntent(table, "re")) {
-        while (const auto* entry = ::getmntent(file)) {
-            points.insert(entry->mnt_dir);
-        }
-        ::endmntent(file);
-    }
-    return points;
 }
 
 /// Not true of a bind mount with which systemd confines a service.

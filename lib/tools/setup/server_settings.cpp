@@ -23,8 +23,10 @@ std::string mariadb_settings(const ServerSeries& series, const PlaceInCluster& p
     return cat(
         "log_slave_updates\n"
         "gtid_strict_mode = 1\n"
-        "slave_net_timeout = 4\n"
-        "slave_parallel_threads = 4\n"
+        "slave_net_timeout = 4\n",
+        // The workers of 10.5 stop with error 1950 at transactions that mix InnoDB and other
+        // engines.
+        series >= ServerSeries{ServerFamily::mariadb, 10, 6} ? "slave_parallel_threads = 4\n" : "",
         "skip_slave_start\n",
         keeps_log
             ? cat("# Nobody replicates from a ",

@@ -7,6 +7,7 @@
 #include "lib/base/encoded_field.h"
 #include "lib/base/log.h"
 #include "lib/model/following/chores.h"
+#include "lib/model/host/doubts.h"
 #include "lib/model/stored/stored_state.h"
 #include "lib/model/writer/writer_plans.h"
 #include "lib/node/agent_state.h"
@@ -17,6 +18,7 @@
 #include "ocf-agent/mysql/following/follow.h"
 #include "ocf-agent/mysql/following/other_site.h"
 #include "ocf-agent/mysql/following/own_log.h"
+#include "ocf-agent/mysql/host/defects.h"
 #include "ocf-agent/mysql/host/judge.h"
 #include "ocf-agent/mysql/host/power_notes.h"
 #include "ocf-agent/mysql/host/report.h"
@@ -252,7 +254,14 @@ model::ReplicaSituation situation_of(
         .needs_goal = notes.unproven && !notes.unproven->goal,
         .own_term = notes.term.record,
         .may_compare_quarantine = is_chore_due(state.quarantine_compared_at_ms),
-        .may_renew_login = is_chore_due(state.login_renewed_at_ms)};
+        .may_renew_login = is_chore_due(state.login_renewed_at_ms),
+        .may_repair = is_chore_due(state.repaired_at_ms),
+        .has_fetched_again = !state.fetched_again_at.empty() &&
+                             state.fetched_again_at == self.facts->executed.to_text(),
+        .has_damage = std::ranges::count(
+                          model::parse_doubts(state.clients.doubts),
+                          model::Trouble::damage,
+                          &model::Doubt::trouble) > 0};
 }
 
 /// For longer than a large transaction needs to a replica: an operator's STOP REPLICA is at stake.
@@ -282,6 +291,16 @@ bool is_writer_stuck(
     return true;
 }
 
+void note_repair(const std::string& resource, const model::ServerFacts& before, bool is_done)
+{
+    update_agent_state(resource, [&](AgentState& state) {
+        state.repaired_at_ms = uptime_ms();
+        if (is_done && model::diagnose(before).repair == model::Repair::fetch_again) {
+            state.fetched_again_at = before.executed.to_text();
+        }
+    });
+}
+
 /// Gives the chore that was done.
 Result<Chore> do_next_chore(
     const ocf::Call& call,
@@ -297,6 +316,9 @@ Result<Chore> do_next_chore(
     RETURN_IF_ERROR(notes);
     auto at = situation_of(resource, self, *notes);
     at.is_news = is_news;
+    if (!is_news) {
+        report_defect(call, settings, model::find_defect(at));
+    }
     auto next = model::plan_reconcile(at);
     if (next.chore == Chore::ask_writer) {
         note_try(resource, &AgentState::quarantine_compared_at_ms);
@@ -309,10 +331,13 @@ Result<Chore> do_next_chore(
         log::warning(next.warning);
     }
     Result<> done;
-    if (next.chore == Chore::follow) {
+    if (next.chore == Chore::follow || next.chore == Chore::repair) {
         turn_despite_hold_ups(call, settings, at.role.writer, [&] {
             done = follow_writer(call, settings, server, at.role.writer);
         });
+        if (next.chore == Chore::repair) {
+            note_repair(resource, *self.facts, done.has_value());
+        }
     } else if (next.chore != Chore::nothing) {
         forget_followed(resource);
         done = tend_receiver(next.chore, at, call, settings, server);

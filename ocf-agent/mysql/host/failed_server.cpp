@@ -8,6 +8,7 @@
 #include "lib/node/agent_state.h"
 #include "ocf-agent/mysql/host/report.h"
 #include "ocf-agent/mysql/memory/cluster_memory.h"
+#include "ocf-agent/mysql/server/server_process.h"
 
 namespace mmm::mysql {
 
@@ -20,6 +21,20 @@ constexpr std::chrono::milliseconds look_interval{20};
 bool is_writer(const ocf::Call& call)
 {
     return read_agent_state(call.environment.resource).role.writer == call.environment.node;
+}
+
+/// The failure has expired (failure-timeout) before a slow scheduler saw it, and the next one would
+/// too. A failure that is still counted is left alone: on-fail=block may keep the server down.
+bool was_overlooked(const ocf::Call& call, const Settings& settings)
+{
+    return !is_writer(call) && !find_server(settings) &&
+           cluster::PacemakerTools()
+               .read_node_attribute(
+                   cat("fail-count-", settings.resource, "#asyncmon_0"),
+                   call.environment.node,
+                   call.deadline)
+               .value_or("unknown")
+               .empty();
 }
 
 /// True when the cluster has demoted this host.
@@ -40,6 +55,11 @@ tell_failure(const ocf::Call& call, const Settings& settings, Urgency urgency, F
 {
     if (urgency == Urgency::when_idle && !is_cluster_idle(call.deadline).value_or(true)) {
         return {};
+    }
+    if (urgency == Urgency::when_idle && was_overlooked(call, settings)) {
+        log::warning("the cluster has overlooked that the server is gone: asking it to look again");
+        return cluster::PacemakerTools().refresh_resource(
+            {.resource = settings.resource, .node = call.environment.node}, call.deadline);
     }
     if (first == FirstStep::move_role && is_writer(call) && settings.masters.size() > 1 &&
         give_up_role(call)) {

@@ -73,10 +73,11 @@ public:
         read_file_dates();
         std::ranges::move(
             model::doubts_of_expiries(expiries_, wall_clock()), std::back_inserter(doubts_));
-        const bool is_refusing = settings_.is_master(node_) && has_complaint();
+        const bool is_refusing = has_complaint();
         update_agent_state(settings_.resource, [&](AgentState& state) {
             state.logins.failed = model::encode_logins(failed_);
             state.logins.accounts = watch_.accounts;
+            state.logins.statements = watch_.statements;
             state.logins.is_refusing = is_refusing;
             want_doubts(settings_.resource, state.logins.doubts, doubts_, state);
             if (has_dates) {
@@ -257,8 +258,14 @@ private:
                 "); \"mmm_config host\" grants the privilege")});
         }
         expiries_ = std::move(read->expiries);
+        // An account may have been changed and changed back since the last look. That cannot
+        // explain a
+        // complaint from before, and each further wrong login brings the account nearer to a lock.
+        const bool may_have_changed =
+            std::exchange(watch_.statements, read->statements) != read->statements &&
+            !watch_.is_refusing;
         // Only the time of a change leaves this host: the digest is made of password hashes.
-        if (read->digest != watch_.accounts &&
+        if ((read->digest != watch_.accounts || may_have_changed) &&
             tools_.set_private_attribute(
                 model::attribute_name("accounts", settings_.resource),
                 cat(wall_clock_ms()),

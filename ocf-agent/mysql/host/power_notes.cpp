@@ -14,6 +14,7 @@
 #include "lib/node/term_store.h"
 #include "ocf-agent/mysql/host/report.h"
 #include "ocf-agent/mysql/memory/cluster_memory.h"
+#include "ocf-agent/mysql/memory/recorder.h"
 #include "ocf-agent/mysql/server/budgets.h"
 #include "ocf-agent/mysql/server/insist.h"
 #include "ocf-agent/mysql/server/server_process.h"
@@ -115,13 +116,17 @@ Result<> look_for_power_loss(const ocf::Call& call, const Settings& settings, db
          .relay_synced = log && log->relay_synced && before->unsynced_relay_log.empty(),
          .relay_files = !log || has_relay_files(log->relay_base, settings.datadir)});
     start.doubts_relay_log = doubt != model::ReceivedDoubt::none;
-    start.departure = start.doubts_relay_log ? had_at_most(call) : std::nullopt;
+    start.departure =
+        start.doubts_relay_log || before->is_data_new ? had_at_most(call) : std::nullopt;
     if (log && !log->relay_synced) {
         // MariaDB tells that only of files that its options name; others are with the data.
         const auto named = std::filesystem::path(log->relay_base).parent_path().string();
         start.unsynced_relay_log = named.empty() ? settings.datadir : named;
     }
     warn_of_restart(call.environment.node, *before, start, doubt);
+    if (before->is_data_new && before->rebuilt_at != 0) {
+        tell_own_history(call.environment.resource, call.environment.node);
+    }
     auto noted = note_and_tell(
         call, settings, [&](model::HostNotes& notes) { notes.server_started(start); });
     if (model::needs_proof(settings.durability)) {
@@ -223,6 +228,9 @@ void settle_power_loss(const ocf::Call& call, const model::ServerFacts& facts)
     const auto goal = notes && notes->unproven ? notes->unproven->goal : std::nullopt;
     if (is_writer || (goal && facts.uses_gtid && facts.held().covers(*goal))) {
         forget_unproven(resource);
+    } else if (notes && !notes->unproven) {
+        // The disk was full when the cluster was told. Without the note no goal would ever be set.
+        log::failure(change_notes(resource, [](model::HostNotes& now) { now.unproven.emplace(); }));
     }
 }
 

@@ -117,9 +117,12 @@ model::MoveEntry whole_entry_of(
     return entry;
 }
 
-/// What this host found out of itself as the writer that was lost.
+/// What only this host knows: its losses as a writer, and its rebuilds.
 bool is_finding_of(const model::HistoryEntry& entry, const std::string& host)
 {
+    if (const auto* rebuild = std::get_if<model::RebuildEntry>(&entry)) {
+        return rebuild->host == host;
+    }
     const auto* move = std::get_if<model::MoveEntry>(&entry);
     return move != nullptr ? move->from == host && !move->settled.empty()
                            : std::get<model::LossEntry>(entry).host == host;
@@ -129,17 +132,8 @@ bool is_finding_of(const model::HistoryEntry& entry, const std::string& host)
 void keep_finding(
     const std::string& resource, const std::string& host, const model::HistoryEntry& finding)
 {
-    const auto deadline = Deadline::after(tell_budget);
-    const config::HistoryFile history(resource);
-    log::failure(history.append(finding, deadline));
-    std::vector<std::string> lines;
-    for (const auto& entry : history.read().value_or({})) {
-        if (is_finding_of(entry, host)) {
-            lines.push_back(print_entry(entry));
-        }
-    }
-    lines.erase(lines.begin(), lines.end() - std::min(std::ssize(lines), most_told));
-    log::failure(ClusterMemory(resource).write_losses(lines, deadline));
+    log::failure(config::HistoryFile(resource).append(finding, Deadline::after(tell_budget)));
+    tell_own_history(resource, host);
 }
 
 /// Adds the move that made `writer` the writer, if it is told and not in the history yet.
@@ -339,6 +333,18 @@ bool complete_history(const std::string& resource, const model::WriterRecord& la
     log::failure(
         run_in_background("mmm-recorder", {}, [=] { catch_up_history(resource, last.writer); }));
     return wall_clock_ms() - last.opened_at_ms < recent_ms; // of an older move nobody may ever tell
+}
+
+void tell_own_history(const std::string& resource, const std::string& host)
+{
+    std::vector<std::string> lines;
+    for (const auto& entry : config::HistoryFile(resource).read().value_or({})) {
+        if (is_finding_of(entry, host)) {
+            lines.push_back(print_entry(entry));
+        }
+    }
+    lines.erase(lines.begin(), lines.end() - std::min(std::ssize(lines), most_told));
+    log::failure(ClusterMemory(resource).write_losses(lines, Deadline::after(tell_budget)));
 }
 
 void keep_loss(const std::string& resource, const model::LossEntry& loss)

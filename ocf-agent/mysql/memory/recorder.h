@@ -37,6 +37,9 @@ bool complete_history(const std::string& resource, const model::WriterRecord& la
 /// nothing if there is no such move.
 void finish_history(const std::string& resource);
 
+/// Publishes the host's last losses and rebuilds. The other hosts collect them after a start.
+void tell_own_history(const std::string& resource, const std::string& host);
+
 /// Records what became of transactions that only this host had, and reports it to the other hosts.
 void keep_loss(const std::string& resource, const model::LossEntry& loss);
 

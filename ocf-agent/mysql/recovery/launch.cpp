@@ -154,7 +154,8 @@ Arrival start_with_whole_log(const ocf::Call& call, const Settings& settings, Ar
         settings, begun.pid, call.deadline.within(patience_with_closed_server), call.deadline);
     // In this order: a start that is killed in between leaves a log that still lacks something, and
     // the next one does it again.
-    completed = completed ? go_on_behind(*crashed) : std::move(completed);
+    completed =
+        completed ? go_on_behind(*crashed, named_log_index(settings)) : std::move(completed);
     completed = completed ? put_back(*crashed, facts->executed) : std::move(completed);
     if (!completed) {
         log::warning(

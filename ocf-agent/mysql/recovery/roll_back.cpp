@@ -175,8 +175,14 @@ Result<Recovery> prepare_recovery(const ocf::Call& call, const Settings& setting
     if (notes->has_lost_end(this_boot())) {
         write_under_new_names(settings);
     }
-    if (!crashed_log_file(environment.resource)) {
+    const auto crashed = crashed_log_file(environment.resource);
+    if (!crashed) {
         return Recovery::commit;
+    }
+    // What is in a later file was written by hand, and forbids a rebuild.
+    if (settings.rebuilds && notes->term.crashed_in.empty() && !notes->quarantine) {
+        log::failure(change_notes(
+            environment.resource, [&](model::HostNotes& now) { now.term.crashed_in = *crashed; }));
     }
     const auto term = TermStore(settings).read_last(tool_deadline_of_start(call));
     if (!term && environment.promotable) { // without a cluster to ask, everything is kept

@@ -233,6 +233,14 @@ Result<> check_without_replica(const std::string& text)
     return {};
 }
 
+Result<> check_rebuild(const std::string& text)
+{
+    if (text != "manual" && text != "auto") {
+        return ocf::bad_parameter("rebuild", text, "unknown value", "set it to manual or auto");
+    }
+    return {};
+}
+
 Result<> check_credentials(const Settings& settings)
 {
     auto accounts = read_accounts(settings);
@@ -331,6 +339,7 @@ Result<> check_settings(const ocf::Call& call, const Settings& settings)
          {check_durability(call.parameters.text("durability")),
           check_without_replica(call.parameters.text("without_replica")),
           check_mode(call.parameters.text("mode")),
+          check_rebuild(call.parameters.text("rebuild")),
           check_ping_ips(settings),
           check_masters(call, settings),
           check_masters_differ(call, settings),

@@ -177,6 +177,11 @@ std::vector<LogEnd> ends_of_logs(const Settings& settings)
     return ends;
 }
 
+std::string named_log_index(const Settings& settings)
+{
+    return model::log_index_file(server_options(settings), settings.datadir);
+}
+
 ServerWords read_server_words(const Settings& settings, const std::vector<LogEnd>& ends)
 {
     static_cast<void>(FileLock::take(relay_lock(settings), Deadline::after(relay_limit)));

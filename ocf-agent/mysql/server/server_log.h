@@ -29,6 +29,9 @@ struct LogEnd {
 /// Returns the ends of all files that the server may log to. Its output file comes first.
 std::vector<LogEnd> ends_of_logs(const Settings& settings);
 
+/// model::log_index_file() of the server's options.
+std::string named_log_index(const Settings& settings);
+
 /// What a server has logged after these ends.
 struct ServerWords {
     std::string file;                  ///< the file that an operator should read

@@ -149,7 +149,7 @@ class OfMysql80(AHistory):
 @in_the_long_run
 class OfMariadb105(OfMariadb):
     kind = "mariadb-10.5"
-    settings = {"slave_parallel_threads": 0}  # docs/known-faults.md, "mixed engines on 10.5"
+    settings = {"slave_parallel_threads": 0}  # as `mmm_config host` sets this version up
 
 
 @in_the_long_run

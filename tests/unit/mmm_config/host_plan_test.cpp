@@ -327,6 +327,14 @@ std::set<std::string> settings_in(const std::string& text)
     return settings;
 }
 
+TEST(TheSettings, HaveNoParallelWorkersOnMariadb105)
+{
+    EXPECT_EQ(
+        settings_text(*model::parse_series("mariadb-10.5"), {.server_id = 1, .master = 1})
+            .find("parallel"),
+        std::string::npos);
+}
+
 TEST(TheSettings, AreThoseOfTheDocument)
 {
     std::stringstream document;

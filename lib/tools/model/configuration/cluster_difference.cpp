@@ -44,7 +44,7 @@ std::string summary(const ResourceSpec& plan)
 bool is_operators_choice(std::string_view name)
 {
     return name == "failure-timeout" || name == "load-threshold" || name == "transition-delay" ||
-           name == "stonith-max-attempts";
+           name == "stonith-max-attempts" || name == "stonith-timeout";
 }
 
 class Comparison {

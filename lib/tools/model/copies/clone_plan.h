@@ -22,6 +22,8 @@ struct CloneWish {
     bool discard = false;
     std::uint64_t limit_rate = 0; ///< KiB a second; 0: as fast as it goes
     unsigned port = 0;
+    std::string cause = {}; ///< why the cluster itself asks; empty if an operator does
+    bool keeps_old = false; ///< the old data stays for good
 };
 
 /// What the hosts say of themselves, by name.

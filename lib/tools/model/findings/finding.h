@@ -42,6 +42,9 @@ enum class Weight { note, unknown, advice, warning, critical };
 
 StatusLevel level_of(Weight weight);
 
+/// Hooks hear of other findings at the second look. This one may be over by then.
+constexpr std::string_view automatic_rebuild = "automatic_rebuild";
+
 struct Finding : Remark {
     std::string_view code = {};
     Weight weight = Weight::note;

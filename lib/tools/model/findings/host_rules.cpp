@@ -3,6 +3,8 @@
 // What is wrong with a host. A rule that finds an earlier problem of the host stays silent if that
 // problem explains its own.
 #include "lib/model/cluster/cluster_fencing.h"
+#include "lib/model/following/repair.h"
+#include "lib/model/stored/stored_state.h"
 #include "lib/tools/model/control/restart_plan.h"
 #include "lib/tools/model/control/running_transfers.h"
 #include "lib/tools/model/findings/rule.h"
@@ -69,6 +71,37 @@ void check_copying(Review& at, const Host& host)
         } else {
             at.add(told).shown = cat(host.name, " ", told.cause);
         }
+    }
+}
+
+RebuildReport rebuild_report_of(const Review& at, const Host& host)
+{
+    return RebuildReport::parse(
+        at.view.status.attribute(host.name, attribute_name("rebuild", at.roles.database)));
+}
+
+void check_automatic_rebuild(Review& at, const Host& host)
+{
+    if (const auto report = rebuild_report_of(at, host);
+        !report.cause.empty() && report.obstacle.empty() && is_in_transfer(at, host)) {
+        at.add(
+            {host.name,
+             cat("the cluster gives it new data, because ", report.cause),
+             "find out why; the rebuild needs no help"});
+    }
+}
+
+void check_refused_rebuild(Review& at, const Host& host)
+{
+    if (const auto report = rebuild_report_of(at, host);
+        !report.obstacle.empty() && !is_in_transfer(at, host)) {
+        at.add(
+            {host.name,
+             cat("needs new data, because ",
+                 report.cause,
+                 ". The cluster does not rebuild it: ",
+                 report.obstacle),
+             report.next});
     }
 }
 
@@ -140,6 +173,17 @@ std::string way_to_replicate(const Review& at, const Host& host)
     const auto* writer = at.seen.server(at.roles.writer());
     if (writer == nullptr || !writer->facts) {
         return cat("SHOW ", word, " STATUS on ", host.name, " names the cause");
+    }
+    const auto* own = at.seen.server(host.name);
+    const auto found = own != nullptr && own->facts ? diagnose(*own->facts) : Diagnosis();
+    if (found.repair == Repair::apply_again || found.repair == Repair::fetch_again) {
+        return cat(
+            "wait: the agent starts replication again; if the error returns, SHOW PROCESSLIST on ",
+            host.name);
+    }
+    if (found.defect && (found.defect->kind == Defect::Kind::purged_log ||
+                         found.defect->kind == Defect::Kind::damage)) {
+        return cat("mmm_clone ", host.name);
     }
     if (host.why() != HostReason::failed_applier || !host.series) {
         return cat(
@@ -284,6 +328,14 @@ std::vector<Rule> host_rules()
         {"host_not_online", warning, check_online, "The host is recovering, flapping or waiting"},
         {"not_promotable", warning, otherwise<Obstacle::score>, "A master has no promotion score"},
         {"server_silent", warning, check_answer, "The server does not answer this node in time"},
+        {automatic_rebuild,
+         warning,
+         check_automatic_rebuild,
+         "The cluster [rebuilds the host](operations.md#a-broken-replica), and says why"},
+        {"rebuild_refused",
+         warning,
+         check_refused_rebuild,
+         "With `rebuild=auto`: the host needs new data, and a person has to decide"},
         {"restart_pending", advice, check_options, "A changed option needs a restart"},
         {"eligible", note, check_eligible},
         {"slave", note, otherwise<Obstacle::slave>},

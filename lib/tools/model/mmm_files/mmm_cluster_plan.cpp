@@ -90,7 +90,7 @@ const MmmValues& values_of(const MmmConfig& config, const MmmParameter& row)
 }
 
 /// A description without such a line leaves the parameter to the operator.
-constexpr std::array parameters_if_given{"durability", "without_replica"};
+constexpr std::array parameters_if_given{"durability", "without_replica", "rebuild"};
 
 class Planner {
 public:
@@ -115,6 +115,13 @@ public:
         if (const auto watchdog = watchdog_of(config_)) {
             plan_.description.properties.emplace_back(
                 watchdog_wait_property, std::to_string(watchdog->wait().count()));
+            // Pacemaker would give the fencing up before the watchdog's time is over.
+            constexpr std::chrono::seconds usual_fencing_limit{60};
+            if (watchdog->wait() + std::chrono::seconds(10) > usual_fencing_limit) {
+                plan_.description.properties.emplace_back(
+                    "stonith-timeout",
+                    std::to_string((watchdog->wait() + usual_fencing_limit).count()));
+            }
         }
         add_database();
         // The writer first, the other roles in the order of the files.

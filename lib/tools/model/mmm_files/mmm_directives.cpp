@@ -113,6 +113,15 @@ constexpr std::array table{
         .is_ours = true},
     MmmDirective{
         .section = Section::top,
+        .name = "rebuild",
+        .type = choice,
+        .default_value = "manual",
+        .choices = "manual auto",
+        .here = "parameter rebuild of ocf:mmm:mysql",
+        .taken_over = true,
+        .is_ours = true},
+    MmmDirective{
+        .section = Section::top,
         .name = "sync_relay_log",
         .type = choice,
         .choices = "on off 1 0",

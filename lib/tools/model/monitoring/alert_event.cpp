@@ -199,7 +199,8 @@ finding_notifications(const ClusterSnapshot& seen, FindingCounts& last_look, Fin
     for (const auto& [id, findings] : groups) {
         const auto key = cat(resource, "/", id.first, "/", id.second);
         const auto count = last_look[key] = findings.size();
-        if (!before.contains(key) || before[key] != count ||
+        const bool has_lasted = before.contains(key) && before[key] == count;
+        if ((!has_lasted && id.first != automatic_rebuild) ||
             (std::exchange(told[key], count) >= count && count > 0)) {
             continue;
         }

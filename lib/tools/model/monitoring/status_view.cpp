@@ -152,6 +152,16 @@ fencing_in_words(const ClusterView& cluster, LocalTime local_time)
     return {StatusFencing::ready, fencing_of_hosts(fencing, cluster.status, local_time)};
 }
 
+StatusFact durability_fact(const MmmView& roles)
+{
+    const auto given = value_of(roles.definition.parameters, "durability");
+    return {
+        "Durability",
+        given.empty() || parse_durability(given) == Durability::available
+            ? "available: a failover may lose the last commits"
+            : "lossless"};
+}
+
 StatusFact backup_fact(const StatusView& view)
 {
     const auto* label = "Last backup";
@@ -218,6 +228,7 @@ StatusView make_status_view(const ClusterSnapshot& seen, LocalTime local_time)
         {"Fencing",
          words,
          fencing == StatusFencing::ready ? StatusLevel::ok : StatusLevel::warning},
+        durability_fact(seen.roles),
         backup_fact(view),
         comparison_fact(seen.roles, local_time)};
     return view;

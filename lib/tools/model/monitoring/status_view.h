@@ -51,7 +51,7 @@ struct StatusCell {
     StatusLevel level = StatusLevel::ok;
 };
 
-/// A line below the table: "Votes", "Fencing", "Last backup", "Data compared".
+/// A line below the table: "Votes", "Fencing", "Durability", "Last backup", "Data compared".
 struct StatusFact {
     std::string label = {};
     std::string text = {};

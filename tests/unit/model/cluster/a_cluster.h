@@ -50,6 +50,8 @@ public:
         for (auto& resource : view.configuration.resources) {
             if (resource.agent == "ocf:mmm:vip") {
                 resource.meta["failure-timeout"] = "20s";
+            } else {
+                resource.meta.insert({{"migration-threshold", "1"}, {"failure-timeout", "0"}});
             }
         }
         view.configuration.colocations.push_back(

@@ -30,7 +30,10 @@ ClusterConfiguration documented()
     configuration.properties = {
         {"load-threshold", "0%"}, {"transition-delay", "20ms"}, {"priority-fencing-delay", "15s"}};
     configuration.resources = {
-        resource("mysql", "ocf:mmm:mysql", {{"failure-timeout", "5s"}, {"priority", "1"}}),
+        resource(
+            "mysql",
+            "ocf:mmm:mysql",
+            {{"failure-timeout", "5s"}, {"migration-threshold", "1"}, {"priority", "1"}}),
         resource("writer", "ocf:mmm:vip", {{"failure-timeout", "20s"}}),
         resource("reader", "ocf:mmm:vip", {{"failure-timeout", "60s"}, {"priority", "0"}})};
     return configuration;
@@ -130,6 +133,17 @@ TEST(ResourcesOfOthers, AreNoneOfOurBusiness)
     configuration.resources = {resource("web", "ocf:heartbeat:IPaddr2", {})};
 
     EXPECT_THAT(setting_advice(configuration), IsEmpty());
+}
+
+TEST(ADatabaseWithoutMetaAttributes, IsToldOfThoseForAFailover)
+{
+    auto configuration = documented();
+    configuration.resources[0].meta = {{"priority", "1"}};
+    EXPECT_THAT(
+        setting_advice(configuration),
+        ElementsAre(
+            advice("instead of failing over", "pcs resource meta mysql migration-threshold=1"),
+            advice("stay down", "pcs resource meta mysql failure-timeout=5s")));
 }
 
 } // namespace

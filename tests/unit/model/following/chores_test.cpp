@@ -117,5 +117,39 @@ TEST(ABystander, IsASlaveThatCannotHandOnAllThatItGets)
     EXPECT_EQ(why_bystander(Host("m2").follows("m1").delayed(3600), ""), "");
 }
 
+TEST_F(AFollower, GetsTheCheapestRepairOfItsApplier)
+{
+    for (const auto& [error, repair] :
+         {std::pair{0, Repair::none},
+          {1205, Repair::apply_again},
+          {1594, Repair::fetch_again},
+          {1032, Repair::rebuild},
+          {1877, Repair::rebuild},
+          {1286, Repair::call_person}}) {
+        at_.self = Host("s1").follows("m1").applier_stopped(error);
+        EXPECT_EQ(diagnose(*at_.self.facts).repair, repair) << error;
+        EXPECT_EQ(chore() == Chore::repair, error == 1205 || error == 1594) << error;
+        EXPECT_EQ(find_defect(at_).has_value(), repair == Repair::rebuild) << error;
+    }
+}
+
+TEST_F(AFollower, FetchesTheSameEventAgainOnlyOnce)
+{
+    at_.self = Host("s1").follows("m1").applier_stopped(1594);
+    at_.has_fetched_again = true;
+    EXPECT_EQ(chore(), Chore::nothing);
+    EXPECT_TRUE(find_defect(at_));
+}
+
+TEST_F(AFollower, NeedsNewDataForAPurgedLogButNotForOtherRefusals)
+{
+    at_.self =
+        Host("s1").follows("m1").receiver_stopped(1236, "required binlog files have been purged");
+    EXPECT_TRUE(find_defect(at_));
+    at_.self = Host("s1").follows("m1").receiver_stopped(1236, "exceeded max_allowed_packet");
+    EXPECT_FALSE(find_defect(at_));
+    EXPECT_EQ(chore(), Chore::follow);
+}
+
 } // namespace
 } // namespace mmm::model

@@ -337,6 +337,14 @@ TEST(AHistoryInJson, EscapesWhatJsonCannotHold)
     EXPECT_EQ(render_history_json({}), "{\n  \"moves\": [],\n  \"losses\": []\n}");
 }
 
+TEST(ARebuild, StandsOnceInTheHistoryWithItsCause)
+{
+    const HistoryEntry entry = RebuildEntry{7000, "slave1", "M2", "it is empty", "/old data"};
+    const auto entries = parse_history(add_to_history(add_to_history("", entry, 9), entry, 9));
+    EXPECT_EQ(entries, std::vector{entry});
+    EXPECT_NE(render_history_json(entries).find("it is empty"), std::string::npos);
+}
+
 } // namespace
 
 } // namespace mmm::model

@@ -121,5 +121,24 @@ TEST(AReplicaThatFetchesAgain, KeepsTheGreaterDoubt)
     EXPECT_EQ(notes.unproven.value().to_text(), "unknown");
 }
 
+TEST(NewData, MayLackWhatTheOldRelayLogHasAcknowledged)
+{
+    const auto had = *Transactions::parse("0-1-7");
+    HostNotes notes;
+    notes.gives_up_data(false);
+    notes.server_started({.boot = "first", .durability = Durability::lossless, .departure = had});
+    EXPECT_EQ(notes.unproven, Unproven{had});
+    EXPECT_FALSE(notes.is_data_new);
+}
+
+TEST(AnUnprovenHost, DoesNotWaitForTheGoalOfAFormerWriter)
+{
+    HostNotes notes;
+    notes.unproven.emplace();
+    notes.saw_writer(*Transactions::parse("0-1-7"));
+    notes.followed();
+    EXPECT_EQ(notes.unproven, Unproven{});
+}
+
 } // namespace
 } // namespace mmm::model

@@ -83,6 +83,7 @@ slave1  replica    ONLINE  M1      3 s  yes   MariaDB 10.11.6  no       reader(1
 
 Votes:         3 of 3 present, 2 needed for quorum
 Fencing:       M1, M2, slave1 by power, untried
+Durability:    lossless
 Last backup:   3 h ago
 Data compared: never (mmm_control compare))");
 }

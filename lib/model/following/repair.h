@@ -1,0 +1,64 @@
+// SPDX-FileCopyrightText: mmm-ha contributors
+// SPDX-License-Identifier: GPL-2.0-or-later
+// Sorts a replica's trouble by its cause, and names the cheapest repair. No repair skips a
+// transaction. Pure.
+#pragma once
+
+#include "lib/model/server/server_facts.h"
+
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <string_view>
+
+namespace mmm::model {
+
+/// A trouble that only new data mends.
+struct Defect {
+    enum class Kind {
+        no_data,
+        damage,
+        purged_log,
+        rows_differ,
+        /// The applier has met something that somebody may have written here without the binary
+        /// log.
+        rows_in_the_way,
+        quarantine
+    };
+
+    Kind kind = Kind::no_data;
+    std::string cause = {}; ///< without rows, because everybody may read the history
+
+    bool operator==(const Defect&) const = default;
+};
+
+enum class Repair {
+    none,
+    reconnect,   ///< the receiver starts again
+    apply_again, ///< the applier has rolled its transaction back, and starts it again
+    fetch_again, ///< the relay log is dropped, and the writer sends it once more
+    rebuild,
+    call_person ///< new data would meet the same trouble
+};
+
+struct Diagnosis {
+    Repair repair = Repair::none;
+    std::optional<Defect> defect = {}; ///< for a rebuild
+};
+
+/// `has_fetched_again`: that was tried, and the applier has got no further since.
+Diagnosis diagnose(const ServerFacts& self, bool has_fetched_again = false);
+
+/// What a host with rebuild=auto says of its defect, in the attribute "rebuild".
+struct RebuildReport {
+    std::string cause = {};
+    std::string obstacle = {}; ///< empty while the rebuild runs
+    std::string next = {};
+
+    [[nodiscard]] std::string to_text() const;
+    static RebuildReport parse(std::string_view text);
+
+    bool operator==(const RebuildReport&) const = default;
+};
+
+} // namespace mmm::model

@@ -1,0 +1,154 @@
+// SPDX-FileCopyrightText: mmm-ha contributors
+// SPDX-License-Identifier: GPL-2.0-or-later
+#include "lib/tools/replace/rebuild_look.h"
+
+#include "lib/base/clock.h"
+#include "lib/base/log.h"
+#include "lib/base/text.h"
+#include "lib/config/history_file.h"
+#include "lib/node/agent_state.h"
+#include "lib/node/binlog_archive.h"
+#include "lib/node/configured_settings.h"
+#include "lib/node/log_files.h"
+#include "lib/node/mount_points.h"
+#include "lib/node/note_store.h"
+#include "lib/node/observe.h"
+#include "lib/node/term_store.h"
+#include "lib/tools/copies/data_mounts.h"
+#include "lib/tools/copies/data_places.h"
+#include "lib/tools/copies/file_moves.h"
+#include "lib/tools/copies/server_files.h"
+#include "lib/tools/copies/transaction_reader.h"
+
+#include <algorithm>
+#include <filesystem>
+
+namespace mmm::replace {
+
+namespace {
+
+Deadline time_for_a_look()
+{
+    return Deadline::after(std::chrono::seconds(20));
+}
+
+Result<clone::LoggedSpan> read_span(const std::string& file)
+{
+    auto reader = copies::TransactionReader::open(file);
+    RETURN_IF_ERROR(reader);
+    clone::LoggedSpan span{reader->before(), reader->before()};
+    for (;;) {
+        const auto next = reader->next();
+        RETURN_IF_ERROR(next);
+        if (!*next) {
+            return reader->is_cut_short()
+                       ? Error{Errc::malformed_input, cat(file, " has lost its end")}
+                       : Result(span);
+        }
+        span.after = span.after.merged_with((*next)->gtid);
+    }
+}
+
+bool has_tables(const std::string& datadir)
+{
+    const auto names = copies::names_in(datadir);
+    return !names || std::ranges::any_of(*names, [&](const std::string& name) {
+        const bool is_filled_folder =
+            !copies::names_in(cat(datadir, "/", name)).value_or({}).empty();
+        return copies::is_data(name) &&
+               (is_filled_folder || name.starts_with("ibdata") || name.ends_with(".ibd"));
+    });
+}
+
+Result<> look_at_files(const copies::LocalServer& server, clone::RebuildSituation& at)
+{
+    at.data_place = copies::place_of_data(server.datadir);
+    at.missing_mount = copies::missing_mount(server.datadir);
+    if (!at.missing_mount.empty() || at.data_place != at.notes.data_place) {
+        return {}; // the directory itself may be on the missing disk
+    }
+    const auto places = copies::places_of(server);
+    const auto files = places ? copies::read_server_files(server) : places.error();
+    RETURN_IF_ERROR(files);
+    at.old_data = copies::is_there(places->outgoing) ? places->outgoing : "";
+    if (!at.self.facts) {
+        const auto logs =
+            mysql::files_of(std::filesystem::path(server.datadir) / files->binary_log);
+        at.is_empty = logs.empty() && !has_tables(places->datadir);
+        at.last_log =
+            logs.empty() ? Error{Errc::refused, "its binary log is gone"} : read_span(logs.back());
+    }
+    if (const auto& file = at.notes.term.crashed_in; !file.empty()) {
+        const auto span = read_span(file);
+        at.crashed_log = span ? std::optional(*span) : std::nullopt;
+    }
+    return {};
+}
+
+model::HostFacts look_at_own_server(const mysql::Settings& settings, const std::string& name)
+{
+    const auto server = mysql::connect_local(settings, time_for_a_look());
+    auto self = server ? mysql::observe_fully(settings, name, **server, time_for_a_look())
+                       : model::HostFacts();
+    self.name = name;
+    // A server that runs and does not answer may acknowledge, and has more than its binary log.
+    self.unread =
+        self.unread || (!self.facts && (server || server.error().code != Errc::unreachable));
+    return self;
+}
+
+} // namespace
+
+Result<clone::RebuildSituation> look_for_rebuild(const copies::ThisHost& host)
+{
+    const auto settings = mysql::configured_settings(host.roles.definition);
+    const auto notes = mysql::read_host_notes(settings.resource);
+    const auto term =
+        notes ? mysql::TermStore(settings).read_last(time_for_a_look()) : notes.error();
+    RETURN_IF_ERROR(term);
+    const auto role = mysql::read_agent_state(settings.resource).role;
+
+    clone::RebuildSituation at;
+    at.cluster = host.view;
+    at.roles = host.roles;
+    at.notes = *notes;
+    at.term = *term;
+    at.now = wall_clock();
+    at.is_bystander = contains(settings.bystanders, host.name) || !role.bystander.empty();
+    at.self = look_at_own_server(settings, host.name);
+    at.self.quarantined = role.quarantine || notes->quarantine;
+    RETURN_IF_ERROR(look_at_files(host.server, at));
+    if (const auto writer = host.roles.writer(); !writer.empty()) {
+        at.writer = mysql::observe_hosts(settings, {writer}, time_for_a_look()).front();
+    }
+    for (const auto& entry : config::HistoryFile(settings.resource).read().value_or({})) {
+        if (const auto* move = std::get_if<model::MoveEntry>(&entry)) {
+            at.last_known_move = move->number;
+        }
+    }
+    return at;
+}
+
+Result<> confirm_rebuild(const std::string& database)
+{
+    const auto host = copies::read_this_host(database, time_for_a_look());
+    const auto at = host ? look_for_rebuild(*host) : host.error();
+    RETURN_IF_ERROR(at);
+    if (!mysql::configured_settings(host->roles.definition).rebuilds) {
+        return Error{Errc::refused, "rebuild=auto was switched off meanwhile"};
+    }
+    if (const auto obstacle = clone::obstacle_to_rebuild(*at)) {
+        return Error{Errc::refused, obstacle->cause};
+    }
+    if (clone::has_more_than_writer(*at)) {
+        const auto kept = mysql::keep_binlog_tail(at->notes.term.log, at->notes.term.crashed_in);
+        RETURN_IF_ERROR(kept);
+        log::notice(cat("this host's unconfirmed transactions are kept in ", *kept));
+    }
+    // A host that is away may have transactions of this one's last term.
+    return mysql::change_notes(database, [](model::HostNotes& notes) {
+        notes.has_lost_own = notes.has_lost_own || notes.term.is_last;
+    });
+}
+
+} // namespace mmm::replace

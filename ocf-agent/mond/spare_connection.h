@@ -1,0 +1,34 @@
+// SPDX-FileCopyrightText: mmm-ha contributors
+// SPDX-License-Identifier: GPL-2.0-or-later
+// Keeps a way into the writer for the agent. A server has one connection beyond max_connections for
+// administrators, but a replica or a person may take it while clients hold all others.
+#pragma once
+
+#include "lib/base/deadline.h"
+#include "lib/db/server.h"
+#include "lib/model/host/client_troubles.h"
+#include "lib/node/settings.h"
+
+#include <cstdint>
+#include <memory>
+
+namespace mmm::mond {
+
+class SpareConnection {
+public:
+    /// While there is room: connects, and takes back what make_room() has added.
+    void keep(const mysql::Settings& settings, db::Server& server, const model::ClientLook& look);
+
+    /// For a server that has refused the agent. Raises max_connections by the one connection that
+    /// is beyond it. Clients gain nothing by that, and the administrators' connection is free
+    /// again.
+    void make_room();
+
+private:
+    std::unique_ptr<db::Server> spare_;
+    Deadline renewal_ = Deadline::after({});
+    int added_ = 0;
+    std::uint64_t raised_to_ = 0;
+};
+
+} // namespace mmm::mond

@@ -1,0 +1,111 @@
+// SPDX-FileCopyrightText: mmm-ha contributors
+// SPDX-License-Identifier: GPL-2.0-or-later
+#include "ocf-agent/mysql/host/defects.h"
+
+#include "lib/base/background.h"
+#include "lib/base/clock.h"
+#include "lib/base/log.h"
+#include "lib/base/process_lock.h"
+#include "lib/base/subprocess.h"
+#include "lib/cluster/pacemaker_tools.h"
+#include "lib/model/server/error_log.h"
+#include "lib/model/stored/stored_state.h"
+#include "lib/node/defect_file.h"
+#include "lib/node/mount_points.h"
+#include "lib/node/note_store.h"
+#include "ocf-agent/mysql/server/server_log.h"
+
+#include <unistd.h>
+
+#include <cerrno>
+
+namespace mmm::mysql {
+
+namespace {
+
+constexpr std::chrono::seconds report_budget{5};
+/// MySQL crashes at a damaged page, and looks healthy until it meets that page again.
+constexpr std::int64_t damage_lasts_ms = 600000;
+
+void start_rebuilder(const std::string& node, const Settings& settings, const model::Defect& defect)
+{
+    std::vector<std::string> variables;
+    for (char** variable = environ; *variable != nullptr; ++variable) {
+        if (!std::string_view(*variable).starts_with("OCF_")) {
+            variables.emplace_back(*variable);
+        }
+    }
+    const auto started = start_detached(
+        {MMM_CLONE_PROGRAM, "--auto", "--database", settings.resource, node}, variables);
+    if (!started) {
+        const model::RebuildReport report{
+            defect.cause, started.error().message, "install the package mmm-ha-tools on that host"};
+        log::failure(cluster::PacemakerTools().set_node_attribute(
+            model::attribute_name("rebuild", settings.resource),
+            report.to_text(),
+            Deadline::after(report_budget)));
+    }
+}
+
+std::optional<model::Defect> defect_of_data(const Settings& settings)
+{
+    if (::access(cat(settings.datadir, "/mysql").c_str(), F_OK) != 0 && errno == ENOENT) {
+        return model::Defect{
+            model::Defect::Kind::no_data, "its data directory holds no system tables"};
+    }
+    for (auto log : ends_of_logs(settings)) {
+        log.size = 0;
+        if (model::damage_in_log(read_new_lines(settings, log), {})) {
+            return model::Defect{model::Defect::Kind::damage, "InnoDB reports damaged data"};
+        }
+    }
+    return std::nullopt;
+}
+
+} // namespace
+
+void report_defect(
+    const ocf::Call& call, const Settings& settings, const std::optional<model::Defect>& defect)
+{
+    const auto& resource = settings.resource;
+    const auto has_rebuilder = [&] {
+        return ProcessLock::holder(rebuild_lock_path(resource)).has_value();
+    };
+    if (defect && settings.rebuilds) {
+        log::failure(write_defect(settings, *defect));
+        if (!has_rebuilder()) {
+            log::failure(run_in_background("mmm-rebuild", {}, [=] {
+                start_rebuilder(call.environment.node, settings, *defect);
+            }));
+        }
+        return;
+    }
+    const auto noted = settings.rebuilds ? read_defect(settings) : std::nullopt;
+    const bool lasts = noted && noted->kind == model::Defect::Kind::damage &&
+                       uptime_ms() - noted->seen_at_ms < damage_lasts_ms;
+    if (!lasts && remove_defect(resource) && !has_rebuilder()) {
+        log::failure(cluster::PacemakerTools().delete_node_attribute(
+            model::attribute_name("rebuild", resource), call.deadline.within(report_budget)));
+    }
+}
+
+void look_for_defect_of_data(const ocf::Call& call, const Settings& settings)
+{
+    if (!settings.rebuilds || !call.environment.promotable) {
+        return;
+    }
+    log::failure(run_in_background("mmm-rebuild", {}, [=] {
+        if (const auto defect = defect_of_data(settings)) {
+            report_defect(call, settings, defect);
+        }
+    }));
+}
+
+void note_place_of_data(const Settings& settings)
+{
+    const auto place = copies::place_of_data(settings.datadir);
+    log::failure(change_notes(
+        settings.resource, [&](model::HostNotes& notes) { notes.data_place = place; }));
+}
+
+} // namespace mmm::mysql

@@ -1,0 +1,27 @@
+# SPDX-FileCopyrightText: mmm-ha contributors
+# SPDX-License-Identifier: GPL-2.0-or-later
+"""README's commands for somebody who has Pacemaker already."""
+from booted import readme
+from support.first_steps import ACCOUNTS, FirstSteps, on_all
+
+
+class AnExistingCluster(FirstSteps):
+    lab_arguments = ("--no-configure",)
+
+    def make_fresh(self, node):
+        self.run_on(node, "sh", "-ec", "rm -f /etc/mmm-ha/* /etc/mysql/*.conf.d/zz*; systemctl enable --now mariadb")
+        self.sql(node, ACCOUNTS)
+
+    def test_gets_a_database_that_fails_over(self):
+        on_all(self.make_fresh)
+        self.make_fencing_device()
+        for step in readme.block_behind("**If you have a Pacemaker cluster**"):
+            if step.command.startswith("scp "):
+                self.copy_description()
+            elif step.command == "mmm_config host":
+                self.prepare_hosts()
+            else:
+                self.run_on("M1", "sh", "-c", step.command)
+        self.wait_until_whole()
+        self.assertRegex(self.told("M1", "mmm_control", "status")[1], "(?s)Durability: +lossless.*load-threshold")
+        self.fail_over()

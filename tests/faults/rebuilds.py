@@ -1,0 +1,184 @@
+# SPDX-FileCopyrightText: mmm-ha contributors
+# SPDX-License-Identifier: GPL-2.0-or-later
+"""With rebuild=auto the cluster gets back to full strength by itself, when that is safe."""
+import os
+import statistics
+import time
+
+from faults.breakages import (AUTO, DATA, a_day_passes, at_full_strength, by_hand, damage, empty, purge_log,
+                              rebuilds_of, rebuilt, stop_appliers, stopped)
+from faults.scenario import ANY, BOTH, scenario
+
+OLD_DATA = "ls -d /var/lib/.mmm-mysql-old /var/lib/mysql/.mmm-old 2>/dev/null; true"
+
+
+def is_refused(scene, node, words):
+    before = rebuilds_of(scene, node)
+    scene.finds("rebuild_refused", node, words)
+    scene.stays(3, "no rebuild", lambda: rebuilds_of(scene, node) == before and not scene.findings("host_rebuilding"))
+
+
+@scenario(servers=BOTH, lab=AUTO, longest=10)
+def an_empty_replica_is_rebuilt_once_a_day(scene):
+    """The slave loses its data twice. Status, hooks and every history tell of the first rebuild; the second waits."""
+    a_day_passes(scene)
+    with rebuilt(scene, "slave1", "no system tables"):
+        empty(scene, "slave1")
+        scene.finds("automatic_rebuild", "slave1", "no system tables")
+    assert rebuilds_of(scene, "slave1", scene.writer_)[-1] == rebuilds_of(scene, "slave1")[-1]
+    assert any("finding_began automatic_rebuild" in scene.shell(node, "cat /var/log/told") for node in scene.nodes)
+    assert not scene.shell("slave1", OLD_DATA)
+    empty(scene, "slave1")
+    is_refused(scene, "slave1", "less than a day")
+    scene.run_on(scene.writer_, "mmm_clone", "slave1", within=240)
+
+
+@scenario(lab=AUTO, longest=10)
+def two_broken_replicas_are_rebuilt_in_turn(scene):
+    """Both SQL threads stop at a row that somebody has put there: one copy at a time, and the old data stays."""
+    a_day_passes(scene)
+    nodes = (scene.other, "slave1")
+    counts = {node: len(rebuilds_of(scene, node)) for node in nodes}
+
+    def are_rebuilt():
+        resources = scene.told_by_a_member("cibadmin", "--query", "--scope", "resources")
+        assert not all(f"mmm-clone-{node}-to" in resources for node in nodes)
+        return all(len(rebuilds_of(scene, node)) > counts[node] for node in nodes)
+    stop_appliers(scene, nodes, "INSERT INTO app.drift VALUES (2)")
+    scene.wait_for("both rebuilds", are_rebuilt, 300)
+    at_full_strength(scene)
+    for node in nodes:
+        assert scene.shell(node, OLD_DATA).strip() == rebuilds_of(scene, node)[-1]["kept"]
+        scene.run_on(node, "mmm_restore", "--remove-old")
+        assert not scene.shell(node, OLD_DATA)
+
+
+@scenario(servers=BOTH, lab=AUTO, longest=10)
+def errant_writes_are_left_to_a_person(scene):
+    """Somebody writes on the slave, and then its data is damaged: the cluster does not rebuild it."""
+    a_day_passes(scene)
+    by_hand(scene, "slave1", "CREATE TABLE app.errant (id INT PRIMARY KEY)")
+    is_refused(scene, "slave1", "it has transactions that the writer lacks")
+    damage(scene, "slave1")
+    scene.finds("rebuild_refused", "damaged data", "it has transactions that the writer lacks")
+    scene.run_on(scene.writer_, "mmm_clone", "slave1", within=240)
+
+
+@scenario(lab=AUTO, longest=10)
+def no_rebuild_goes_onto_the_wrong_disk(scene):
+    """The slave's system tables are missing because their disk is not mounted: nothing is copied there."""
+    a_day_passes(scene)
+    with stopped(scene, "slave1"):
+        scene.shell("slave1", f"cd {DATA} && mv mysql .disk && mkdir mysql && mount --bind .disk mysql")
+    scene.wait("mysqld=slave1:up")
+    at_full_strength(scene)
+    with stopped(scene, "slave1"):
+        scene.shell("slave1", f"cd {DATA} && umount mysql && rmdir mysql")
+    is_refused(scene, "slave1", "mount the disk")
+    scene.shell("slave1", f"cd {DATA} && mv .disk mysql")
+
+
+@scenario(lab=AUTO, longest=10)
+def a_rebuild_waits_for_a_second_replica_and_for_the_operator(scene):
+    """The slave's SQL thread stops while only the slave acknowledges, and then a host is in maintenance."""
+    a_day_passes(scene)
+    maintenance = ("crm_attribute", "--node", scene.writer_, "--name", "maintenance")
+    with rebuilt(scene, "slave1", "error 1032"):
+        with stopped(scene, scene.other):
+            stop_appliers(scene, ["slave1"])
+            is_refused(scene, "slave1", "last replica")
+            scene.run_on("slave1", *maintenance, "--update", "true")
+        scene.wait_back(scene.other)
+        is_refused(scene, "slave1", "an operator is at work")
+        scene.run_on("slave1", *maintenance, "--delete")
+
+
+@scenario(moves=1, servers=BOTH, lab=AUTO, longest=40)
+def a_former_writer_gives_up_an_unconfirmed_statement(scene):
+    """The writer dies with a CREATE TABLE that no replica has: the statement is saved, and the host rebuilt."""
+    a_day_passes(scene)
+    writer = scene.writer_
+    logs = scene.sql(writer, "SELECT @@log_bin_basename")
+    # Commits that wait would keep the statement out of the log.
+    with rebuilt(scene, writer, "quarantined"), scene.session(writer, "LOCK TABLES app.writes READ; DO SLEEP(99)"):
+        scene.wait_for("the lock", lambda: "User sleep" in scene.sql(writer, "SHOW PROCESSLIST"))
+        scene.cut_replication(writer, scene.other, "slave1")
+        with scene.session(writer, "CREATE TABLE app.unconfirmed (id INT PRIMARY KEY)"):
+            scene.wait_for("the statement", lambda: scene.shell(writer, f"grep -l app.unconfirmed {logs}.*; true"))
+            scene.kill(writer)
+        scene.wait(f"writer={scene.other}")
+        scene.heal_replication(writer)
+    scene.shell(writer, "grep -l app.unconfirmed /var/lib/mmm-ha/archive/tail-*/*")
+
+
+@scenario(moves=ANY, servers=BOTH, lab=AUTO, longest=90, timeouts=True)
+def faults_interrupt_a_rebuild(scene):
+    """The writer is killed during one rebuild of the slave, and the slave loses its power during the next."""
+    for fault in (lambda: scene.kill(scene.writer()), lambda: power_cut(scene, "slave1")):
+        a_day_passes(scene)
+        with rebuilt(scene, "slave1", "no system tables"):
+            empty(scene, "slave1")
+            scene.finds("automatic_rebuild")
+            fault()
+
+
+def kill(scene, node):
+    scene.kill(node)
+    scene.wait_for(f"the loss of {node}", lambda: node in scene.not_online())
+
+
+def power_cut(scene, node):
+    scene.power(node, "off")
+    scene.wait_for(f"the loss of {node}", lambda: node in scene.not_online())
+    scene.power(node, "on")
+
+
+def cut(scene, node):
+    witness = next(name for name in scene.nodes if name != node)
+    scene.net(node, "cut")
+    scene.wait_for(f"the loss of {node}", lambda: "HARD_OFFLINE" in scene.control("show", node=witness))
+    scene.net(node, "heal")
+
+
+def kill_during_ddl(scene, _node):
+    writer = scene.writer()
+    turn = "DROP TABLE IF EXISTS app.ddl; CREATE TABLE app.ddl (id INT PRIMARY KEY); ALTER TABLE app.ddl ADD n INT;"
+    with scene.session(writer, turn * 1000):
+        scene.writes_for(1)
+        kill(scene, writer)
+
+
+def lose_a_row(scene, node):
+    stop_appliers(scene, [node])
+
+
+# With the cause of the rebuild that has to follow.
+IN_A_ROW = {kill: None, power_cut: None, cut: None, kill_during_ddl: None,
+            empty: "no system tables", damage: "damaged", purge_log: "purged", lose_a_row: "1032"}
+
+
+@scenario(moves=ANY, servers=BOTH, lab=AUTO, longest=60, timeouts=True)
+def faults_in_a_row_need_no_person(scene):
+    """Each of eight kinds of faults in a random order (MMM_FAULTS_IN_A_ROW: more). All hosts are ONLINE after each."""
+    deck, seconds = [], []
+    for _ in range(int(os.environ.get("MMM_FAULTS_IN_A_ROW", len(IN_A_ROW)))):
+        deck = deck or scene.random.sample(list(IN_A_ROW), len(IN_A_ROW))
+        fault, writer = deck.pop(), scene.writer()
+        cause = IN_A_ROW[fault]
+        node = scene.random.choice([name for name in scene.nodes if not cause or name != writer])
+        a_day_passes(scene)
+        scene.note(f"{time.strftime('%H:%M:%S')} {fault.__name__} {node}")
+        began = time.monotonic()
+        if cause:
+            with rebuilt(scene, node, cause):
+                fault(scene, node)
+        else:
+            fault(scene, node)
+            at_full_strength(scene)
+        seconds.append(time.monotonic() - began)
+        scene.writes_go_on()
+    scene.note(f"full strength after {statistics.median(seconds):.0f} s (median), and {max(seconds):.0f} s at most")
+    scene.run_on(scene.writer(), "mmm_control", "compare", within=240)
+    for node in scene.nodes:
+        scene.run_on(node, "crm_attribute", "--node", node, "--name", "mmm-compared-mysql", "--delete")
+    scene.sql(scene.writer(), "DROP TABLE IF EXISTS app.ddl")

@@ -1,0 +1,103 @@
+# SPDX-FileCopyrightText: mmm-ha contributors
+# SPDX-License-Identifier: GPL-2.0-or-later
+"""Troubles that the cluster mends without new data, and without anybody's permission."""
+import re
+
+from faults.breakages import DATA
+from faults.scenario import BOTH, LOSSLESS, scenario
+from faults.stale_views import status_of
+
+LOGIN_LOCK = "/run/mmm-ha/mysql-mysql.login-lock"
+
+
+@scenario(servers=BOTH, longest=10)
+def a_damaged_relay_log_is_fetched_again(scene):
+    """Bytes of the slave's relay log are overwritten before they are applied."""
+    scene.replica_sql("slave1", "STOP REPLICA SQL_THREAD")
+    scene.writes_for(1)
+    file, place = re.search(r"Relay_Log_File: (\S+)\s+Relay_Log_Pos: (\d+)", status_of(scene, "slave1")).groups()
+    scene.shell("slave1", f"yes | head -c 300 | dd of={DATA}/{file} bs=1 seek={int(place) + 900} conv=notrunc")
+    scene.replica_sql("slave1", "START REPLICA SQL_THREAD")
+    scene.logs("slave1", "the relay log is damaged, and is fetched again")
+    scene.assert_replicates("slave1", scene.writer_)
+
+
+@scenario(longest=10)
+def an_applier_that_gave_up_on_a_lock_goes_on(scene):
+    """A reader holds a row on the slave until the SQL thread has stopped with a time-out."""
+    limits = "STOP SLAVE; SET GLOBAL innodb_lock_wait_timeout = {}, GLOBAL slave_transaction_retries = {}; "
+    scene.sql("slave1", limits.format(1, 0) + "START SLAVE")
+    with scene.session("slave1", "BEGIN; SELECT COUNT(*) FROM app.writes LOCK IN SHARE MODE; DO SLEEP(5)"):
+        scene.logs("slave1", "stopped with error 1205: starting it again")
+    scene.wait_for("the reader's end", lambda: "SLEEP" not in scene.sql("slave1", "SHOW PROCESSLIST"))
+    scene.assert_replicates("slave1", scene.writer_)
+    scene.sql("slave1", limits.format(50, 10) + "START SLAVE")
+
+
+@scenario(longest=10)
+def a_failure_expires_before_the_scheduler_sees_it(scene):
+    """Pacemaker needs longer than failure-timeout to react, and the slave's server dies: it is started all the same."""
+    scene.shell("slave1", "crm_attribute --name transition-delay --update 7s")
+    scene.kill("slave1")
+    scene.logs("slave1", "has overlooked that the server is gone", 90)
+    scene.wait("mysqld=slave1:up", 90)
+    scene.shell("slave1", "crm_attribute --name transition-delay --update 20ms")
+
+
+@scenario(moves=1, servers=BOTH, lab=(*LOSSLESS, "--my-cnf", "log_bin_index=/var/log/mysql/list"), longest=30)
+def the_index_of_the_binary_log_is_elsewhere(scene):
+    """The writer dies with a commit that no replica has: that is rolled back, and the host is not quarantined."""
+    scene.cut_replication(scene.writer_, scene.other, "slave1")
+    waiting = "SELECT 1 FROM information_schema.PROCESSLIST WHERE STATE LIKE '%semi-sync ACK%' AND TIME > 0"
+    scene.wait_for("a waiting commit", lambda: scene.sql(scene.writer_, waiting))
+    scene.kill(scene.writer_)
+    scene.wait(f"writer={scene.other}")
+    scene.heal_replication(scene.writer_)
+    scene.wait_back(scene.writer_)
+    assert not scene.kept_apart and "rolled back" in scene.control("history", node=scene.writer_)
+
+
+@scenario(servers=BOTH, longest=30)
+def the_administrators_connection_is_taken_too(scene):
+    """Clients hold all of the writer's connections, and a session of root the extra one: the agent gets in again."""
+    writer = scene.writer_
+    limit = int(scene.sql(writer, "SELECT @@max_connections"))
+    scene.writes_for(10)  # mmm_mond has looked at the writer
+    with scene.connections(limit):
+        scene.finds("connections_exhausted")
+        scene.shell(writer, "for i in 1 2 3; do timeout 40 sh -c 'until mysql -e \"DO SLEEP(40)\"; do sleep .5; done' "
+                            ">/dev/null 2>&1 & done")
+        scene.logs(writer, "the administrators' connection is in use too")
+        sleepers = "SELECT COUNT(*) FROM information_schema.PROCESSLIST WHERE INFO LIKE 'DO SLEEP%'"
+        scene.wait_for("a login", lambda: scene.shell(writer, f'mysql -Ne "{sleepers}"; true').strip() == "3")
+    scene.wait_for("the old limit", lambda: scene.shell(writer, "mysql -Ne 'SELECT @@max_connections'; true").strip()
+                   == str(limit))
+
+
+@scenario(longest=10)
+def an_account_is_changed_back_before_its_host_has_looked(scene):
+    """A login to the other master fails in the moment in which its account has another name: the warning ends."""
+    other = scene.other
+    account = scene.sql(other, "SELECT CONCAT(QUOTE(User), '@', QUOTE(Host)) FROM mysql.user "
+                               "WHERE Repl_slave_priv = 'Y' AND Super_priv = 'N' AND User NOT LIKE '%agent%'")
+    scene.wait_for("a first look", lambda: scene.shell(other, "grep logins.statements /run/mmm-ha/*.state; true"), 60)
+    scene.shell(other, f"touch /run/held; flock {LOGIN_LOCK} sh -c 'while [ -e /run/held ]; do sleep .2; done' "
+                       ">/dev/null 2>&1 &")
+    scene.sql(other, f"SET sql_log_bin = 0; RENAME USER {account} TO away")
+    scene.why_says("needs a new login to", other)
+    scene.sql(other, f"SET sql_log_bin = 0; RENAME USER away TO {account}")
+    scene.shell(other, "rm /run/held")
+    scene.why_is_silent_on("needs a new login to")
+
+
+@scenario(longest=20)
+def a_replica_cannot_note_that_it_fetches_again(scene):
+    """The slave drops its relay log while it cannot write to /var/lib/mmm-ha: its warning ends when it can again."""
+    scene.shell("slave1", "mount --bind -o ro /var/lib/mmm-ha /var/lib/mmm-ha")
+    scene.cut_replication("slave1", scene.writer_)
+    scene.sql("slave1", "STOP SLAVE; START SLAVE")
+    scene.wait_for("the warning", lambda: scene.attribute("slave1", "mmm-unproven-mysql"))
+    scene.heal_replication("slave1")
+    scene.assert_replicates("slave1", scene.writer_)
+    scene.shell("slave1", "umount /var/lib/mmm-ha")
+    scene.wait_for("the end of the warning", lambda: not scene.attribute("slave1", "mmm-unproven-mysql"))
