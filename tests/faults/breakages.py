@@ -51,8 +51,8 @@ def stopped(scene, node):
 
 
 def after_a_kill(scene, node, command):
-    """The command is through before Pacemaker starts the server again."""
-    scene.shell(node, f"server=$(pidof mysqld mariadbd); kill -STOP $server; {command}; kill -KILL $server")
+    """The command is through before Pacemaker starts the server again. The cluster may be first with the kill."""
+    scene.shell(node, f"server=$(pidof mysqld mariadbd); kill -STOP $server; {command}; kill -KILL $server; true")
 
 
 def empty(scene, node):

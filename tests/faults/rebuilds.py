@@ -104,11 +104,11 @@ def a_former_writer_gives_up_an_unconfirmed_statement(scene):
         scene.wait_for("the lock", lambda: "User sleep" in scene.sql(writer, "SHOW PROCESSLIST"))
         scene.cut_replication(writer, scene.other, "slave1")
         with scene.session(writer, "CREATE TABLE app.unconfirmed (id INT PRIMARY KEY)"):
-            scene.wait_for("the statement", lambda: scene.shell(writer, f"grep -l app.unconfirmed {logs}.*; true"))
+            scene.wait_for("the statement", lambda: scene.shell(writer, f"grep -l unconfirmed {logs}.*; true"))
             scene.kill(writer)
         scene.wait(f"writer={scene.other}")
         scene.heal_replication(writer)
-    scene.shell(writer, "grep -l app.unconfirmed /var/lib/mmm-ha/archive/tail-*/*")
+    scene.shell(writer, "grep -l unconfirmed /var/lib/mmm-ha/archive/tail-*/*")
 
 
 @scenario(moves=ANY, servers=BOTH, lab=AUTO, longest=90, timeouts=True)

@@ -28,7 +28,7 @@ def an_applier_that_gave_up_on_a_lock_goes_on(scene):
     limits = "STOP SLAVE; SET GLOBAL innodb_lock_wait_timeout = {}, GLOBAL slave_transaction_retries = {}; "
     scene.sql("slave1", limits.format(1, 0) + "START SLAVE")
     with scene.session("slave1", "BEGIN; SELECT COUNT(*) FROM app.writes LOCK IN SHARE MODE; DO SLEEP(5)"):
-        scene.logs("slave1", "stopped with error 1205: starting it again")
+        scene.logs("slave1", ": starting it again")  # parallel workers report a deadlock
     scene.wait_for("the reader's end", lambda: "SLEEP" not in scene.sql("slave1", "SHOW PROCESSLIST"))
     scene.assert_replicates("slave1", scene.writer_)
     scene.sql("slave1", limits.format(50, 10) + "START SLAVE")

@@ -9,6 +9,7 @@
 #include "lib/node/agent_state.h"
 #include "lib/node/binlog_archive.h"
 #include "lib/node/configured_settings.h"
+#include "lib/node/defect_file.h"
 #include "lib/node/log_files.h"
 #include "lib/node/mount_points.h"
 #include "lib/node/note_store.h"
@@ -32,7 +33,8 @@ Deadline time_for_a_look()
     return Deadline::after(std::chrono::seconds(20));
 }
 
-Result<clone::LoggedSpan> read_span(const std::string& file)
+/// MySQL's crash recovery marks a file as closed without giving it an end.
+Result<clone::LoggedSpan> read_span(const std::string& file, bool has_crashed = false)
 {
     auto reader = copies::TransactionReader::open(file);
     RETURN_IF_ERROR(reader);
@@ -41,7 +43,7 @@ Result<clone::LoggedSpan> read_span(const std::string& file)
         const auto next = reader->next();
         RETURN_IF_ERROR(next);
         if (!*next) {
-            return reader->is_cut_short()
+            return reader->is_cut_short() && !has_crashed
                        ? Error{Errc::malformed_input, cat(file, " has lost its end")}
                        : Result(span);
         }
@@ -79,7 +81,7 @@ Result<> look_at_files(const copies::LocalServer& server, clone::RebuildSituatio
             logs.empty() ? Error{Errc::refused, "its binary log is gone"} : read_span(logs.back());
     }
     if (const auto& file = at.notes.term.crashed_in; !file.empty()) {
-        const auto span = read_span(file);
+        const auto span = read_span(file, true);
         at.crashed_log = span ? std::optional(*span) : std::nullopt;
     }
     return {};
@@ -115,6 +117,8 @@ Result<clone::RebuildSituation> look_for_rebuild(const copies::ThisHost& host)
     at.term = *term;
     at.now = wall_clock();
     at.is_bystander = contains(settings.bystanders, host.name) || !role.bystander.empty();
+    const auto defect = mysql::read_defect(settings);
+    at.is_place_purged = defect && defect->kind == model::Defect::Kind::purged_log;
     at.self = look_at_own_server(settings, host.name);
     at.self.quarantined = role.quarantine || notes->quarantine;
     RETURN_IF_ERROR(look_at_files(host.server, at));

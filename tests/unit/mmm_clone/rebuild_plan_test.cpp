@@ -129,6 +129,9 @@ TEST_F(ABrokenReplica, KeepsRunningWhileOnlyItAcknowledges)
     writer_.semi_sync.replicas = 2;
     cluster_.database_stopped("slave1");
     expect_refusal("last replica");
+    at_.is_place_purged = true;
+    EXPECT_EQ(obstacle(), "");
+    at_.is_place_purged = false;
     own_.link.emplace();
     EXPECT_EQ(obstacle(), "");
 }

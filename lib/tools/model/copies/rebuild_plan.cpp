@@ -109,7 +109,7 @@ Hindrance at_the_writer(const RebuildSituation& at)
                                return host.name != at.self.name && host.reachable && host.running &&
                                       !host.promoted && host.bystander.empty();
                            });
-    if (acknowledges && !has_other) {
+    if (acknowledges && !has_other && !at.is_place_purged) {
         return RebuildObstacle{
             "it is the last replica that acknowledges the writer's commits",
             cat("bring another replica back; or, when writes may pause: mmm_clone ", at.self.name)};

@@ -32,6 +32,8 @@ struct RebuildSituation {
     std::int64_t now = 0;              ///< seconds since the epoch
     std::uint64_t last_known_move = 0; ///< in the host's own history
     bool is_bystander = false;
+    /// The writer refuses its receiver, which runs for a moment at each of the agent's tries.
+    bool is_place_purged = false;
 
     bool is_empty = false; ///< the host has neither tables nor a binary log
     /// The last file of the binary log, if the server does not answer.
