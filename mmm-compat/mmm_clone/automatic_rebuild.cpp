@@ -84,7 +84,12 @@ private:
         const auto at = replace::look_for_rebuild(host);
         auto obstacle = at ? obstacle_to_rebuild(*at) : after_failure(at.error());
         obstacle = obstacle ? obstacle : other_rebuild(host.view, host.name);
-        obstacle = obstacle ? obstacle : copy(defect);
+        if (!obstacle) {
+            const auto* more = has_more_than_writer(*at)
+                                   ? ", with unconfirmed transactions that are saved first"
+                                   : "";
+            obstacle = copy({defect.kind, cat(defect.cause, more)});
+        }
         if (obstacle) {
             tell({defect.cause, obstacle->cause, obstacle->next});
         }

@@ -51,6 +51,29 @@ Result<clone::LoggedSpan> read_span(const std::string& file, bool has_crashed = 
     }
 }
 
+/// The file that the server has begun after its crash; without one, the file of the crash.
+std::string file_of_recovery(const model::OwnTerm& term)
+{
+    const auto files = mysql::files_of(term.log);
+    const auto crashed = std::ranges::find(files, std::filesystem::path(term.crashed_in));
+    return files.end() - crashed > 1 ? std::next(crashed)->string() : term.crashed_in;
+}
+
+/// MariaDB's crash recovery finishes DDL that was under way, and logs it first, without a time.
+model::Transactions logged_by_recovery(const model::OwnTerm& term)
+{
+    model::Transactions logged;
+    auto reader = copies::TransactionReader::open(file_of_recovery(term));
+    while (reader) {
+        const auto next = reader->next().value_or(std::nullopt);
+        if (!next || next->time != 0) {
+            break;
+        }
+        logged = logged.merged_with(next->gtid);
+    }
+    return logged;
+}
+
 bool has_tables(const std::string& datadir)
 {
     const auto names = copies::names_in(datadir);
@@ -81,8 +104,10 @@ Result<> look_at_files(const copies::LocalServer& server, clone::RebuildSituatio
             logs.empty() ? Error{Errc::refused, "its binary log is gone"} : read_span(logs.back());
     }
     if (const auto& file = at.notes.term.crashed_in; !file.empty()) {
-        const auto span = read_span(file, true);
-        at.crashed_log = span ? std::optional(*span) : std::nullopt;
+        if (const auto span = read_span(file, true)) {
+            at.crashed_log = {
+                span->before, span->after.merged_with(logged_by_recovery(at.notes.term))};
+        }
     }
     return {};
 }
@@ -145,7 +170,8 @@ Result<> confirm_rebuild(const std::string& database)
         return Error{Errc::refused, obstacle->cause};
     }
     if (clone::has_more_than_writer(*at)) {
-        const auto kept = mysql::keep_binlog_tail(at->notes.term.log, at->notes.term.crashed_in);
+        const auto kept =
+            mysql::keep_binlog_tail(at->notes.term.log, file_of_recovery(at->notes.term));
         RETURN_IF_ERROR(kept);
         log::notice(cat("this host's unconfirmed transactions are kept in ", *kept));
     }
