@@ -5,7 +5,7 @@ import os
 import re
 import typing
 
-from root import REPOSITORY
+from support.stage import REPOSITORY
 
 
 class Step(typing.NamedTuple):

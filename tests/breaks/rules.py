@@ -94,4 +94,7 @@ BREAKS = (
     Break("clone-over-the-writer", "A clone does not replace the writer's data.",
           "mmm_clone_test.",
           (never("lib/tools/model/copies/clone_plan.cpp", "host->promoted"),)),
+    Break("rebuild-of-errant-writes", "The cluster rebuilds no host that has confirmed transactions of its own.",
+          "mmm_clone_test.",
+          (never("lib/tools/model/copies/rebuild_plan.cpp", "has_more_than_writer(at)"),)),
 )

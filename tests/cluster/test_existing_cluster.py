@@ -12,6 +12,12 @@ class AnExistingCluster(FirstSteps):
         self.run_on(node, "sh", "-ec", "rm -f /etc/mmm-ha/* /etc/mysql/*.conf.d/zz*; systemctl enable --now mariadb")
         self.sql(node, ACCOUNTS)
 
+    def wait_until_whole(self):
+        """The lab's "settled" would ask for readers."""
+        for node in self.nodes:
+            self.wait(f"state={node}:ONLINE")
+        self.wait_for("the writer's address", lambda: "writer(" in self.run_on("slave1", "mmm_control", "show"))
+
     def test_gets_a_database_that_fails_over(self):
         on_all(self.make_fresh)
         self.make_fencing_device()
