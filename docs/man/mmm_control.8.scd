@@ -179,7 +179,7 @@ Times are seconds since the epoch. An unknown value is null. The keys are:
 	passed, time, way, acknowledged, lost, steps (step, from, to, without_writes_ms, lost), writer and problems.
 
 *history*
-	moves and losses.
+	moves and losses; rebuilds, if the cluster has made any.
 
 *restart*
 	restarted, restarted_before, left, paused (a host, or null) and writer.

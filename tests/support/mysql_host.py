@@ -365,6 +365,12 @@ class Host:
             file.write(CONFIGURATION.format(host=self.name, order=self._order, managed=self._is_managed))
         os.rename(configuration + ".new", configuration)
 
+    def has_called(self, words):
+        """For waiting: cluster_calls() can lose a call that is made while it removes the file."""
+        with contextlib.suppress(FileNotFoundError), open(self.root("/run/cluster-calls"), encoding="utf-8") as file:
+            return words in file.read()
+        return False
+
     def cluster_calls(self):
         """The calls of cluster tools since the last time this was asked."""
         with contextlib.suppress(FileNotFoundError):

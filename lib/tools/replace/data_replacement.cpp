@@ -115,8 +115,11 @@ Result<> DataReplacement::drop_old_notes() const
 {
     const bool loses_transactions =
         has_own_transactions_ || order_.new_data != NewData::follows_writer;
-    return mysql::change_notes(
-        order_.database, [&](model::HostNotes& notes) { notes.gives_up_data(loses_transactions); });
+    return mysql::change_notes(order_.database, [&](model::HostNotes& notes) {
+        notes.gives_up_data(loses_transactions);
+        // Who goes back in time gives up what the host has acknowledged since.
+        notes.is_data_new = order_.new_data == NewData::follows_writer;
+    });
 }
 
 Result<> DataReplacement::record(Step step) const

@@ -63,8 +63,9 @@ class AServerThatDies(MondTest):
     def test_is_told_again_while_nobody_does_anything(self):
         self.started()
         self.host.signal(signal.SIGKILL)
-        wait_until(lambda: len(self.reports()) > 1, "it is told again", 15)
-        wait_until(lambda: any("--name=mmm-state-mysql --update-both=HARD_OFFLINE" in call for call in self.host.cluster_calls()),
+        wait_until(lambda: self.host.has_called("crm_resource --refresh"), "the cluster is asked to look again", 15)
+        self.assertEqual(len(self.reports()), 1)
+        wait_until(lambda: self.host.has_called("--name=mmm-state-mysql --update-both=HARD_OFFLINE"),
                    "the host is no longer listed as ONLINE")
 
     def test_is_told_again_when_the_cluster_looks_after_the_server_again(self):

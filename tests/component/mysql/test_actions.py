@@ -216,13 +216,8 @@ class AMonitor(OneHost):
         self.monitor(self.host)
         self.host.cluster_calls()
         self.do(self.host, "stop")
-        calls = []
-
-        def is_told():
-            calls.extend(self.host.cluster_calls())
-            return any("HARD_OFFLINE" in call for call in calls)
-
-        wait_until(is_told, "it is told that the server is down")
+        wait_until(lambda: self.host.has_called("HARD_OFFLINE"), "it is told that the server is down")
+        calls = self.host.cluster_calls()
         self.assertNotIn("ONLINE", "\n".join(calls).replace("HARD_OFFLINE", ""))
 
     def test_after_a_stop_reports_again_when_the_cluster_was_too_slow(self):
