@@ -5,8 +5,8 @@ import os
 import statistics
 import time
 
-from faults.breakages import (AUTO, DATA, a_day_passes, at_full_strength, by_hand, damage, empty, purge_log,
-                              rebuilds_of, rebuilt, stop_appliers, stopped)
+from faults.breakages import (AUTO, DATA, a_day_passes, after_a_kill, at_full_strength, by_hand, damage, empty,
+                              purge_log, rebuilds_of, rebuilt, stop_appliers, stopped)
 from faults.scenario import ANY, BOTH, scenario
 
 OLD_DATA = "ls -d /var/lib/.mmm-mysql-old /var/lib/mysql/.mmm-old 2>/dev/null; true"
@@ -76,6 +76,16 @@ def no_rebuild_goes_onto_the_wrong_disk(scene):
         scene.shell("slave1", f"cd {DATA} && umount mysql && rmdir mysql")
     is_refused(scene, "slave1", "mount the disk")
     scene.shell("slave1", f"cd {DATA} && mv .disk mysql")
+
+
+@scenario(lab=AUTO, longest=10)
+def data_that_cannot_be_read_is_not_taken_for_empty(scene):
+    """All that the slave has left is a link to a database on a disk that is away: no rebuild until the link goes."""
+    a_day_passes(scene)
+    with rebuilt(scene, "slave1", "no system tables"):
+        after_a_kill(scene, "slave1", f"find {DATA} -mindepth 1 -delete; ln -s /mnt/away/shop {DATA}/shop")
+        is_refused(scene, "slave1", "unknown which transactions")
+        scene.shell("slave1", f"rm {DATA}/shop")
 
 
 @scenario(lab=AUTO, longest=10)

@@ -74,14 +74,24 @@ model::Transactions logged_by_recovery(const model::OwnTerm& term)
     return logged;
 }
 
+/// A folder or a link that cannot be read may have anything.
+bool may_hold_files(const std::string& path)
+{
+    std::error_code failed;
+    const auto status = std::filesystem::symlink_status(path, failed);
+    if (std::filesystem::is_regular_file(status) || std::filesystem::is_socket(status)) {
+        return false;
+    }
+    const auto names = copies::names_in(path);
+    return !names || !names->empty();
+}
+
 bool has_tables(const std::string& datadir)
 {
     const auto names = copies::names_in(datadir);
     return !names || std::ranges::any_of(*names, [&](const std::string& name) {
-        const bool is_filled_folder =
-            !copies::names_in(cat(datadir, "/", name)).value_or({}).empty();
-        return copies::is_data(name) &&
-               (is_filled_folder || name.starts_with("ibdata") || name.ends_with(".ibd"));
+        return copies::is_data(name) && (may_hold_files(cat(datadir, "/", name)) ||
+                                         name.starts_with("ibdata") || name.ends_with(".ibd"));
     });
 }
 
@@ -97,9 +107,11 @@ Result<> look_at_files(const copies::LocalServer& server, clone::RebuildSituatio
     RETURN_IF_ERROR(files);
     at.old_data = copies::is_there(places->outgoing) ? places->outgoing : "";
     if (!at.self.facts) {
-        const auto logs =
-            mysql::files_of(std::filesystem::path(server.datadir) / files->binary_log);
-        at.is_empty = logs.empty() && !has_tables(places->datadir);
+        const auto base = std::filesystem::path(server.datadir) / files->binary_log;
+        const auto logs = mysql::files_of(base);
+        at.missing_mount =
+            copies::missing_mount(base.parent_path()); // the log may have its own disk
+        at.is_empty = !at.self.unread && logs.empty() && !has_tables(places->datadir);
         at.last_log =
             logs.empty() ? Error{Errc::refused, "its binary log is gone"} : read_span(logs.back());
     }
