@@ -101,3 +101,14 @@ def a_replica_cannot_note_that_it_fetches_again(scene):
     scene.assert_replicates("slave1", scene.writer_)
     scene.shell("slave1", "umount /var/lib/mmm-ha")
     scene.wait_for("the end of the warning", lambda: not scene.attribute("slave1", "mmm-unproven-mysql"))
+
+
+@scenario(longest=10)
+def a_mistyped_rebuild_keeps_no_server_down(scene):
+    """Somebody sets rebuild=on, and the slave's server dies: it is started again, with a warning."""
+    scene.shell("slave1", "crm_resource --resource mysql --set-parameter rebuild --parameter-value on")
+    scene.logs("slave1", "set it to manual or auto")
+    scene.wait("settled")
+    scene.kill("slave1")
+    scene.wait_back("slave1", 40)
+    scene.shell("slave1", "crm_resource --resource mysql --delete-parameter rebuild")

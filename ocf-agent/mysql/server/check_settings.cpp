@@ -233,11 +233,18 @@ Result<> check_without_replica(const std::string& text)
     return {};
 }
 
-Result<> check_rebuild(const std::string& text)
+/// Only validate-all refuses: any other value means manual, and is no reason to keep a server down.
+Result<> check_rebuild(const ocf::Call& call)
 {
-    if (text != "manual" && text != "auto") {
-        return ocf::bad_parameter("rebuild", text, "unknown value", "set it to manual or auto");
+    const auto& text = call.parameters.text("rebuild");
+    if (text == "manual" || text == "auto") {
+        return {};
     }
+    auto fault = ocf::bad_parameter("rebuild", text, "unknown value", "set it to manual or auto");
+    if (call.environment.action == "validate-all") {
+        return fault;
+    }
+    log::warning(fault.message);
     return {};
 }
 
@@ -339,7 +346,7 @@ Result<> check_settings(const ocf::Call& call, const Settings& settings)
          {check_durability(call.parameters.text("durability")),
           check_without_replica(call.parameters.text("without_replica")),
           check_mode(call.parameters.text("mode")),
-          check_rebuild(call.parameters.text("rebuild")),
+          check_rebuild(call),
           check_ping_ips(settings),
           check_masters(call, settings),
           check_masters_differ(call, settings),
