@@ -259,8 +259,7 @@ private:
         }
         expiries_ = std::move(read->expiries);
         // An account may have been changed and changed back since the last look. That cannot
-        // explain a
-        // complaint from before, and each further wrong login brings the account nearer to a lock.
+        // explain an older complaint, and each further wrong login may lock the account.
         const bool may_have_changed =
             std::exchange(watch_.statements, read->statements) != read->statements &&
             !watch_.is_refusing;
