@@ -146,6 +146,17 @@ void set_tls(MYSQL* mysql, Tls tls, const std::string& ca)
     client_library().options(mysql, MYSQL_OPT_GET_SERVER_PUBLIC_KEY, &yes);
 }
 
+int send_dump_command(
+    MYSQL* mysql, const std::string& file, std::uint32_t position, std::uint32_t server_id)
+{
+    MYSQL_RPL request{};
+    request.file_name = file.c_str();
+    request.file_name_length = file.size();
+    request.start_position = position;
+    request.server_id = server_id;
+    return client_library().binlog_open(mysql, &request);
+}
+
 #else // MariaDB's, which always asks for the key
 
 void set_tls(MYSQL* mysql, Tls tls, const std::string& ca)
@@ -157,6 +168,27 @@ void set_tls(MYSQL* mysql, Tls tls, const std::string& ca)
     }
     client_library().options(mysql, MYSQL_OPT_SSL_ENFORCE, &wanted);
     client_library().options(mysql, MYSQL_OPT_SSL_VERIFY_SERVER_CERT, &verified);
+}
+
+/// Not by mariadb_rpl_open(), which also registers a replica and sets its own semi-sync variables.
+int send_dump_command(
+    MYSQL* mysql, const std::string& file, std::uint32_t position, std::uint32_t server_id)
+{
+    std::string request; // MySQL Internals, "COM_BINLOG_DUMP"
+    const auto append = [&request](std::uint32_t number, unsigned bytes) {
+        for (unsigned byte = 0; byte < bytes; ++byte) {
+            request += static_cast<char>(number >> (8 * byte) & 0xffU);
+        }
+    };
+    append(position, 4);
+    // Not BINLOG_DUMP_NON_BLOCK: MariaDB may wait for ever for a replica to leave that is gone
+    // before its thread for acknowledgements has seen it.
+    append(0, 2);
+    append(server_id, 4);
+    request += file;
+    const my_bool skips_answer = 1;
+    return mysql->methods->db_command(
+        mysql, COM_BINLOG_DUMP, request.data(), request.size(), skips_answer, nullptr);
 }
 
 #endif
@@ -328,6 +360,13 @@ Result<> Connection::for_each_row(
         }
     }
     return last_error_number() == 0 ? Result<>() : failure();
+}
+
+Result<> Connection::request_binary_log(
+    const std::string& file, std::uint32_t position, std::uint32_t server_id)
+{
+    return send_dump_command(&handle_->mysql, file, position, server_id) == 0 ? Result<>()
+                                                                              : failure();
 }
 
 Error Connection::failure() const

@@ -99,6 +99,11 @@ public:
     /// The version the server named in its greeting: "10.11.6-MariaDB-..."
     [[nodiscard]] const std::string& server_version() const;
 
+    /// Asks for the binary log from this position on, as the replica `server_id`, and does not wait
+    /// for the answer. The connection takes no statement afterwards.
+    Result<>
+    request_binary_log(const std::string& file, std::uint32_t position, std::uint32_t server_id);
+
     /// True if the connection uses TLS.
     [[nodiscard]] bool is_encrypted() const;
 

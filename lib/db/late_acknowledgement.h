@@ -11,13 +11,12 @@
 #include "lib/model/server/server_facts.h"
 
 #include <functional>
-#include <string>
 
 namespace mmm::db {
 
 /// Acknowledges everything up to a binlog file and position. It connects like a semi-sync replica
 /// and requests the binary log from there. Needs an account with REPLICATION SLAVE.
-/// Errors: those of Connection::open; unsupported when the connection is encrypted.
+/// Errors: those of Connection::open.
 Result<> acknowledge_up_to(
     const Endpoint& endpoint,
     const Account& account,
@@ -31,8 +30,5 @@ Result<> stand_in_for_replica(
     const Account& account,
     const std::function<bool()>& is_done,
     Deadline deadline);
-
-/// Returns the protocol packet that requests the binary log from a file and position. Pure.
-std::string binlog_request(const model::LogPlace& place);
 
 } // namespace mmm::db

@@ -122,12 +122,16 @@ def a_replica_outside_comes_while_a_bystander_is_silent(scene):
 def the_only_replica_is_killed_while_it_connects(scene):
     """Only the other master acknowledges. Again and again somebody kills its session on the writer, and once more while it
     connects again: each time it gets in, and commits go on."""
-    kill = "KILL CONNECTION USER mmm_replication"
     with slave_as_a_bystander(scene):
-        for _ in range(40):
-            scene.sql(scene.writer_, f"{kill}; DO SLEEP({scene.random.uniform(0, 0.03):.4f}); {kill}")  # the moment is the fault
-            scene.writes_go_on(30)
-    scene.note(f"{scene.lab('logs', scene.writer_).count('old session, which kept')} sessions had to be ended by the agent")
+        kill_connecting_replicas(scene, scene.writer_)
+
+
+def kill_connecting_replicas(scene, writer):
+    kill = "KILL CONNECTION USER mmm_replication"
+    for _ in range(40):
+        scene.sql(writer, f"{kill}; DO SLEEP({scene.random.uniform(0, 0.03):.4f}); {kill}")  # the moment is the fault
+        scene.writes_go_on(30)
+    scene.note(f"{scene.lab('logs', writer).count('old session, which kept')} sessions had to be ended by the agent")
 
 
 @scenario(moves=1, servers=BOTH, longest=40)
@@ -356,10 +360,7 @@ def has_verified_link(scene, node):
     return all(line in status for line in (f"_SSL_Cert: {TLS_FILES['CERT']}", "_SSL_Verify_Server_Cert: Yes"))
 
 
-@scenario(moves=range(4, 6), servers=BOTH, longest=30, spoils=True)
-def replication_logs_in_with_a_certificate(scene):
-    """The DBA has given each link a certificate and verification, which the account demands: the links keep both over a move and
-    a failover. Then the parameters name the files, and the agent's account demands a certificate, too."""
+def replicate_with_certificates(scene):
     give_certificates(scene)
     files = ", ".join(f"MASTER_SSL_{name}='{path}'" for name, path in TLS_FILES.items())
     writer, other = scene.masters()
@@ -367,6 +368,28 @@ def replication_logs_in_with_a_certificate(scene):
     for node in scene.nodes:
         change_link(scene, node, f"MASTER_SSL=1, {files}, MASTER_SSL_VERIFY_SERVER_CERT=1")
     demand_certificate(scene, "mmm_replication")
+    return writer, other
+
+
+@scenario(moves=range(1, 3), servers=BOTH, longest=30, spoils=True)
+def waiting_commits_are_freed_over_tls(scene):
+    """Replication's account demands a certificate, and only the other master acknowledges. It receives a commit without
+    acknowledging it, and on MariaDB its sessions are killed while they connect: commits go on."""
+    writer, other = replicate_with_certificates(scene)
+    with slave_as_a_bystander(scene):
+        for _ in range(3):
+            scene.replica_sql(other, "STOP REPLICA; SET GLOBAL rpl_semi_sync_slave_enabled = 0; START REPLICA")
+            scene.sql(writer, "CREATE DATABASE acknowledged; DROP DATABASE acknowledged")
+            scene.writes_go_on()
+        if scene.is_mariadb:
+            kill_connecting_replicas(scene, writer)
+
+
+@scenario(moves=range(4, 6), servers=BOTH, longest=30, spoils=True)
+def replication_logs_in_with_a_certificate(scene):
+    """The DBA has given each link a certificate and verification, which the account demands: the links keep both over a move and
+    a failover. Then the parameters name the files, and the agent's account demands a certificate, too."""
+    writer, other = replicate_with_certificates(scene)
     scene.kill(writer)  # the next writer forgets its source
     scene.wait(f"writer={other}")
     scene.run_on(other, "pcs", "node", "standby", writer)

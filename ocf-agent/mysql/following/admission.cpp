@@ -188,7 +188,7 @@ acknowledge_for_replicas(const ocf::Call& call, const Settings& settings, db::Se
     }
     const MoreRoom room(server); // the waiting clients may have taken all of it
     return db::acknowledge_up_to(
-        endpoint_at(settings, *address),
+        with_link_tls(endpoint_at(settings, *address), link_tls_files(settings)),
         accounts->replication,
         place,
         call.deadline.within(entry_budget));
@@ -208,7 +208,7 @@ free_unfinished_dump(const ocf::Call& call, const Settings& settings, db::Server
     const MoreRoom room(server);
     const auto is_gone = [&server] { return !server.has_unfinished_dump().value_or(true); };
     RETURN_IF_ERROR(db::stand_in_for_replica(
-        endpoint_at(settings, *address),
+        with_link_tls(endpoint_at(settings, *address), link_tls_files(settings)),
         accounts->replication,
         is_gone,
         call.deadline.within(entry_budget)));

@@ -17,8 +17,7 @@ model::TlsFiles remember_link_tls(const Settings& settings, const model::ServerF
 /// Returns the TLS files of the next link, with absolute paths. The server need not have a link.
 model::TlsFiles link_tls_files(const Settings& settings);
 
-/// Returns `endpoint` for a login with the replication account and these files. Not for the logins
-/// of lib/db/late_acknowledgement.h, which work only without TLS.
+/// Returns `endpoint` for a login with the replication account and these files.
 db::Endpoint with_link_tls(db::Endpoint endpoint, const model::TlsFiles& files);
 
 } // namespace mmm::mysql

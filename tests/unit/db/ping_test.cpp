@@ -1,6 +1,5 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
-#include "lib/db/late_acknowledgement.h"
 #include "lib/db/ping.h"
 
 #include <gtest/gtest.h>
@@ -26,13 +25,6 @@ TEST(AQuery, IsOnePacketWithItsStatement)
     EXPECT_EQ(query_packet("DO 1"), (Bytes{5, 0, 0, 0, 0x03, 'D', 'O', ' ', '1'}));
     const auto long_one = query_packet(std::string(0x012345, 'x'));
     EXPECT_EQ(Bytes(long_one.begin(), long_one.begin() + 4), (Bytes{0x46, 0x23, 0x01, 0}));
-}
-
-TEST(ARequestForTheLog, NamesThePlaceAndNoReplica)
-{
-    EXPECT_EQ(
-        binlog_request({"binlog.000001", 0x0203}),
-        std::string("\x18\0\0\0\x12\x03\x02\0\0\0\0\xfe\xff\xff\xff", 15) + "binlog.000001");
 }
 
 TEST(AQuerysAnswer, IsThereWithItsFirstPacket)
