@@ -9,7 +9,6 @@
 #include "lib/model/stored/stored_state.h"
 #include "lib/node/observe.h"
 #include "lib/node/server_connections.h"
-#include "lib/node/term_store.h"
 #include "ocf-agent/mysql/actions.h"
 #include "ocf-agent/mysql/following/next_writer.h"
 #include "ocf-agent/mysql/host/power_notes.h"
@@ -161,14 +160,8 @@ void free_returned_replicas(const ocf::Call& call)
 void keep_new_role(const ocf::Call& call)
 {
     constexpr std::int64_t is_new_for_ms = 5000;
-    const auto& environment = call.environment;
-    if (read_agent_state(environment.resource).role.writer != environment.node) {
-        return;
-    }
-    // Not by the notes, which a host with a full disk has not written.
-    const auto own = TermStore(settings_of(call.parameters))
-                         .read_record(environment.node, call.deadline.within(hearsay_budget));
-    if (!own || (*own && wall_clock_ms() - (*own)->opened_at_ms < is_new_for_ms)) {
+    const auto role = read_agent_state(call.environment.resource).role;
+    if (role.writer == call.environment.node && uptime_ms() - role.promoted_at_ms < is_new_for_ms) {
         log::failure(claim_writers_score(call));
     }
 }

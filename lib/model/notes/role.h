@@ -43,6 +43,8 @@ struct Role {
     /// Since when the monitor has found the writer read-only without a demotion, in milliseconds of
     /// uptime; 0 if it is writable.
     std::int64_t closed_since_ms = 0;
+    /// When this host was last promoted, in milliseconds of uptime; 0 if that is not known.
+    std::int64_t promoted_at_ms = 0;
     /// True if a demotion has begun and the server may still be writable: the lease continues.
     bool is_closing = false;
     /// True if the writer has become read-only to hand over to another site. It keeps its address

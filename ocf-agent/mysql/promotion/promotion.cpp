@@ -229,6 +229,7 @@ Result<model::WriterRecord> begin_term(
     // The lease holds from here on.
     auto known = change_agent_state(resource, [&](AgentState& state) {
         state.role.opens(record.writer);
+        state.role.promoted_at_ms = uptime_ms();
         state.refusal.clear();
         state.writer_watch = first_watch(state.writer_watch, promotion.inputs);
     });
