@@ -115,6 +115,30 @@ class WithoutGtid(WithoutGtidTest):
         self.come_back(old)
         self.assertEqual(self.verdict(run, NODES), (0, 0))
 
+    def test_a_delayed_master_takes_over_with_all_it_has_received(self):
+        writer, other = self.masters()
+        self.sql(other, "STOP SLAVE; CHANGE MASTER TO MASTER_DELAY=3600; START SLAVE")
+        with self.writes() as run:
+            self.wait_for("writes", lambda: len(run.acknowledged()) > 100)
+        self.wait_for("slave1 has all", lambda: self.rows("slave1") == self.rows(writer))
+        self.assertRegex(self.sql(other, "SHOW SLAVE STATUS\\G"), r"SQL_Remaining_Delay: 3\d{3}")
+        self.lose_writer()
+        self.assert_replicates("slave1", other)
+        self.assertEqual(self.verdict(run, (other, "slave1")), (0, 0))
+        self.come_back(writer)
+
+    def test_a_delayed_master_takes_over_from_a_writer_in_standby(self):
+        writer, other = self.masters()
+        self.sql(other, "STOP SLAVE; CHANGE MASTER TO MASTER_DELAY=3600; START SLAVE")
+        with self.writes() as run:
+            self.wait_for("writes", lambda: len(run.acknowledged()) > 100)
+            self.run_on(other, "pcs", "node", "standby", writer)
+            self.wait(f"writer={other}", within=120)
+            self.wait_for_writes(run, time.time())
+        self.run_on(other, "pcs", "node", "unstandby", writer)
+        self.wait_until_whole()
+        self.assert_nothing_lost(run)
+
     def test_a_slave_that_is_behind_goes_on_where_it_was(self):
         run, (old, new) = self.write_some(behind="slave1")
         self.assert_replicates("slave1", new)

@@ -282,7 +282,11 @@ std::optional<Plan> plan_to_stand(const HostFacts& self)
     if (!link || is_broken(*link) || stands_at_known_place(*link)) {
         return std::nullopt;
     }
-    return come_to_a_stand(*link);
+    Plan plan;
+    if (link->delay_seconds > 0) {
+        plan.steps.emplace_back(ApplyDelayedRelayLog{});
+    }
+    return come_to_a_stand(*link, std::move(plan));
 }
 
 std::optional<Plan>

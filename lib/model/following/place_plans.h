@@ -28,7 +28,8 @@ LogPlace reached_place(const HostFacts& host);
 const HostFacts* host_ahead(const HostFacts& self, const std::vector<HostFacts>& peers);
 
 /// Returns the steps that bring `self` to a known position: the applier finishes the relay log,
-/// then replication stops. Empty if replication is already stopped at such a position.
+/// then replication stops. For a candidate, so a replication delay is removed. Empty if replication
+/// is already stopped at such a position.
 std::optional<Plan> plan_to_stand(const HostFacts& self);
 
 /// The inputs for following a writer without GTID.

@@ -189,7 +189,11 @@ private:
             check_that_all_is_applied(*source_);
         }
         const auto& link = *self_.facts->link;
-        if (link.receiver == Receiver::stopped) {
+        if (link.delay_seconds > 0) {
+            // Started once more, or the applier would end at a transaction that was half received.
+            plan_.steps.insert(
+                plan_.steps.end(), {ApplyDelayedRelayLog{}, StopReplication{}, StartReplication{}});
+        } else if (link.receiver == Receiver::stopped) {
             plan_.steps.emplace_back(StartReplication{});
         } else if (!link.applier_running) {
             plan_.steps.emplace_back(StartApplier{});
@@ -208,7 +212,9 @@ private:
         const auto& link = *self_.facts->link;
         reach_ = link.received_place;
         if (link.applier_errno == 0) {
-            if (!link.applier_running) {
+            if (link.delay_seconds > 0) {
+                plan_.steps.emplace_back(ApplyDelayedRelayLog{});
+            } else if (!link.applier_running) {
                 plan_.steps.emplace_back(StartApplier{});
             }
             plan_.steps.emplace_back(DrainRelayLog{});
@@ -316,7 +322,9 @@ private:
             return;
         }
         plan_.steps.clear();
-        plan_.steps.emplace_back(ReplicateFrom{peer.name, peer.address, true, **rules_.catch_up});
+        ReplicateFrom fetch{peer.name, peer.address, true, **rules_.catch_up};
+        fetch.at_once = self_.facts->link->delay_seconds > 0;
+        plan_.steps.emplace_back(std::move(fetch));
         plan_.steps.emplace_back(WaitUntilPlaceApplied{peer.facts->binlog_place, peer.name});
         if (!peer.is_master) {
             plan_.steps.emplace_back(StopReplication{});

@@ -39,6 +39,17 @@ INSTANTIATE_TEST_SUITE_P(
             "make the server writable\n"
             "take over the scheduled events\n"},
         Scenario{
+            "DoesNotWaitForADelay",
+            Host("m2").executed("m1", "3:700").delayed(3600),
+            {Host("m1").log_at("3:900")},
+            Rules(),
+            "apply the relay log without the replication delay\n"
+            "stop replication\n"
+            "start replication\n"
+            "wait until binlog.000003:900 of m1 is applied\n"
+            "make the server writable\n"
+            "take over the scheduled events\n"},
+        Scenario{
             "StartsALinkThatStands",
             Host("m2").executed("m1", "3:700").stands(),
             {Host("m1").log_at("3:900")},
