@@ -6,6 +6,10 @@
 #include "lib/base/subprocess.h"
 #include "lib/base/text.h"
 
+#include <sys/stat.h>
+
+#include <cstdlib>
+
 namespace mmm::cluster {
 
 std::optional<std::chrono::milliseconds>
@@ -30,7 +34,8 @@ read_notice_time(const std::string& tools, Deadline deadline)
     return lines.size() == 2 ? std::optional(sum) : std::nullopt;
 }
 
-Result<std::vector<model::Stall>> read_stalls(const std::string& tools, Deadline deadline)
+Result<std::vector<model::Stall>>
+read_stalls(const std::string& tools, const std::string& pid_file, Deadline deadline)
 {
     const auto output =
         run_program({cat(tools, "/corosync-cmapctl"), "-m", "stats", "stats.schedmiss"}, deadline);
@@ -56,6 +61,12 @@ Result<std::vector<model::Stall>> read_stalls(const std::string& tools, Deadline
         } else if (words[3] == "timestamp") {
             stalls.back().at_ms = value;
         }
+    }
+    constexpr std::int64_t start_ms = 2000; // the file's time is read in whole seconds
+    if (struct stat begun{}; ::stat(pid_file.c_str(), &begun) == 0) {
+        std::erase_if(stalls, [&](const model::Stall& stall) {
+            return std::abs(stall.at_ms - stall.length.count() - begun.st_mtime * 1000) < start_ms;
+        });
     }
     return stalls;
 }

@@ -15,7 +15,9 @@ namespace mmm::cluster {
 std::optional<std::chrono::milliseconds>
 read_notice_time(const std::string& tools, Deadline deadline);
 
-/// The last ten of this host that lasted most of a token.
-Result<std::vector<model::Stall>> read_stalls(const std::string& tools, Deadline deadline);
+/// The last ten of this host that lasted most of a token. Corosync also counts the time that its
+/// own start takes, when the host is no member yet. That is left out, by the age of its `pid_file`.
+Result<std::vector<model::Stall>>
+read_stalls(const std::string& tools, const std::string& pid_file, Deadline deadline);
 
 } // namespace mmm::cluster

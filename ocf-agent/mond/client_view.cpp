@@ -161,7 +161,7 @@ private:
         if (next_stalls_.passed()) {
             next_stalls_ = Deadline::after(stalls_interval);
             const auto soon = call.deadline.within(quick_round);
-            const auto stalls = cluster::read_stalls("/usr/sbin", soon);
+            const auto stalls = cluster::read_stalls("/usr/sbin", "/var/run/corosync.pid", soon);
             if (stalls && stalls->empty()) {
                 stall_.reset();
             } else if (const auto limit = cluster::read_notice_time("/usr/sbin", soon);

@@ -4,6 +4,7 @@
 // scripts that record their arguments.
 #include "lib/base/cat.h"
 #include "lib/base/text.h"
+#include "lib/cluster/corosync_times.h"
 #include "lib/cluster/pacemaker_tools.h"
 
 #include <gmock/gmock.h>
@@ -61,11 +62,36 @@ protected:
 
     [[nodiscard]] PacemakerTools tools() const { return PacemakerTools(directory_.string()); }
 
+    [[nodiscard]] std::string directory() const { return directory_.string(); }
+
     static Deadline soon() { return Deadline::after(std::chrono::seconds(20)); }
 
 private:
     std::filesystem::path directory_;
 };
+
+TEST_F(PacemakerToolsTest, TakesNoSlowStartOfCorosyncForAStall)
+{
+    remember("corosync.pid", "39");
+    const auto pid_file = cat(directory(), "/corosync.pid");
+    install(
+        "corosync-cmapctl",
+        cat("begun=$(date -r ",
+            pid_file,
+            " +%s%3N); cat <<END\n"
+            "stats.schedmiss.0.delay (flt) = 2500.5\n"
+            "stats.schedmiss.0.timestamp (u64) = $((begun + 9000))\n"
+            "stats.schedmiss.1.delay (flt) = 2909.6\n"
+            "stats.schedmiss.1.timestamp (u64) = $((begun + 2912))\n"
+            "END"));
+
+    const auto stalls = read_stalls(directory(), pid_file, soon());
+
+    ASSERT_TRUE(stalls);
+    EXPECT_THAT(
+        *stalls,
+        ElementsAre(testing::Field(&model::Stall::length, std::chrono::milliseconds(2500))));
+}
 
 TEST_F(PacemakerToolsTest, SetsAnAttributeOfThisNodeUnlessOneIsNamed)
 {
