@@ -4,6 +4,7 @@
 
 #include "lib/base/cat.h"
 #include "lib/base/errno_text.h"
+#include "lib/base/process_handle.h"
 #include "lib/base/wait.h"
 
 #include <fcntl.h>
@@ -61,6 +62,26 @@ std::optional<pid_t> ProcessLock::holder(const std::string& path)
         return std::nullopt;
     }
     return lock.l_pid;
+}
+
+Result<> ProcessLock::end_holder(const std::string& path, Deadline deadline)
+{
+    constexpr std::chrono::seconds time_to_end{2};
+    const auto pid = holder(path);
+    const auto process = pid ? process_handle(*pid) : Fd();
+    // Asked again: the number may have become another process's before there was a handle of it.
+    if (!process.valid() || holder(path) != pid) {
+        return {};
+    }
+    for (const int signal : {SIGTERM, SIGKILL}) {
+        send_signal(process, signal);
+        if (ends_by(process, deadline.within(time_to_end))) {
+            return {};
+        }
+    }
+    return Error{
+        Errc::timeout,
+        cat("process ", *pid, " still runs after SIGKILL; see the kernel's log (dmesg)")};
 }
 
 bool ProcessLock::still_in_place() const

@@ -26,6 +26,9 @@ public:
     /// Returns the process that holds the lock now. Empty if the lock is free.
     static std::optional<pid_t> holder(const std::string& path);
 
+    /// Ends that process: with SIGTERM, and two seconds later with SIGKILL. Errors: timeout.
+    static Result<> end_holder(const std::string& path, Deadline deadline);
+
     /// False if the file was removed or replaced. The lock then no longer excludes other processes.
     [[nodiscard]] bool still_in_place() const;
 

@@ -5,7 +5,6 @@
 #include "lib/base/cat.h"
 #include "lib/base/errno_text.h"
 #include "lib/base/log.h"
-#include "lib/base/process_handle.h"
 #include "lib/base/process_lock.h"
 #include "lib/base/subprocess.h"
 #include "lib/base/wait.h"
@@ -28,7 +27,6 @@ namespace {
 using std::chrono::milliseconds;
 
 constexpr milliseconds begin_budget{1000};
-constexpr milliseconds end_budget{2000};
 constexpr std::chrono::milliseconds poll_pause{2};
 
 /// Where the package has it, seen from the agent: a tree of files that is not installed works, too.
@@ -142,24 +140,8 @@ bool runs_installed_mond(const std::string& resource)
 
 Result<> end_mond(const std::string& resource, Deadline deadline)
 {
-    const auto path = mond_lock_path(resource);
-    const auto pid = ProcessLock::holder(path);
-    const auto process = pid ? process_handle(*pid) : Fd();
-    // Asked again: the number may have become another process's before there was a handle of it.
-    if (!process.valid() || ProcessLock::holder(path) != pid) {
-        return {};
-    }
-    send_signal(process, SIGTERM);
-    if (ends_by(process, deadline.within(end_budget))) {
-        return {};
-    }
-    send_signal(process, SIGKILL);
-    if (ends_by(process, deadline.within(end_budget))) {
-        return {};
-    }
-    return Error{
-        Errc::timeout,
-        cat("mmm_mond (pid ", *pid, ") still runs after SIGKILL; see the kernel's log (dmesg)")};
+    auto ended = ProcessLock::end_holder(mond_lock_path(resource), deadline);
+    return ended ? std::move(ended) : std::move(ended).error().during("could not end mmm_mond");
 }
 
 } // namespace mmm::mysql

@@ -43,6 +43,11 @@ ocf::Outcome monitor(const ocf::Call& call)
     if (call.environment.expects_promoted()) {
         note_action(call.environment.resource);
     }
+    // First, since a recovery may need two launches, with no server between them.
+    if (is_still_starting(call.environment.resource)) {
+        return probe ? Outcome::success()
+                     : Outcome{ExitCode::degraded, "the server is still starting"};
+    }
     const auto pid = find_server(settings);
     if (!pid) {
         if (!probe) {
@@ -50,11 +55,7 @@ ocf::Outcome monitor(const ocf::Call& call)
         }
         return Outcome::of(ExitCode::not_running);
     }
-    if (is_still_starting(call.environment.resource)) {
-        return probe ? Outcome::success()
-                     : Outcome{ExitCode::degraded, "the server is still starting"};
-    }
-    if (!call.environment.is_probe()) {
+    if (!probe) {
         start_mond(call, false);
     }
     // Other actions wait for this one. When the daemon has told the cluster, this knows enough.

@@ -187,6 +187,7 @@ Outcome start_server(const ocf::Call& call, const Settings& settings)
             settings,
             arrival->pid,
             arrival->logs,
+            !running,
             [=](const ocf::Call& later, db::Server& connected) {
                 return settle_late(later, settings, connected, running);
             });

@@ -12,6 +12,7 @@
 #include "ocf-agent/mysql/host/power_notes.h"
 #include "ocf-agent/mysql/memory/cluster_memory.h"
 #include "ocf-agent/mysql/mond_process.h"
+#include "ocf-agent/mysql/recovery/slow_start.h"
 #include "ocf-agent/mysql/server/budgets.h"
 #include "ocf-agent/mysql/server/hung_server.h"
 #include "ocf-agent/mysql/server/server_process.h"
@@ -177,6 +178,7 @@ ocf::Outcome stop(const ocf::Call& call)
     if (auto ended = end_mond(call.environment.resource, call.deadline); !ended) {
         log::warning(ended.error().message);
     }
+    log::failure(end_background_start(call.environment.resource, call.deadline));
     const auto pid = find_server(settings);
     judge_stop(call, settings, pid.has_value());
     const auto had = pid ? last_word(call, settings, *pid) : std::nullopt;

@@ -10,6 +10,10 @@ from support.cluster import PROGRAM, lab
 from support.durability import MovesOnAServer
 
 OF_A_CLOSED_SERVER = "11111111-2222-4333-8444-555555555555:1"
+# Each start works for 25 s before it lets anybody in.
+SLOW_STARTS = r"""(echo 'SET @done = SYSDATE() + INTERVAL 25 SECOND;'
+yes 'DO IF(SYSDATE() < @done, BENCHMARK(20000, SHA1(1)) + SLEEP(0.05), 0);' | head -n 600) >/etc/mysql/slow.sql
+printf '[mysqld]\ninit_file=/etc/mysql/slow.sql\n' >>/etc/mysql/my.cnf"""
 
 
 class AWriterOfMySQL(MovesOnAServer):
@@ -89,7 +93,7 @@ class AWriterOfMySQL(MovesOnAServer):
         self.assert_all_alike(run)
 
     def test_2_keeps_what_it_acknowledged_alone(self):
-        self.run_on("M1", "pcs", "resource", "refresh", "mysql")  # "an expired start" in docs/reliability.md
+        self.run_on("M1", "pcs", "resource", "refresh", "mysql")  # "an expired start" in docs/known-faults.md
         self.wait("settled")
         self.run_on("M1", "pcs", "resource", "update", "mysql", "durability=available")
         self.wait("settled")
@@ -106,6 +110,13 @@ class AWriterOfMySQL(MovesOnAServer):
         log = self.run_on(killed, "sh", "-c", f"mysqlbinlog {loss['archive']}/binlog.*")
         for number in loss["transactions"].split(":")[1].split("-"):
             self.assertIn(f":{number}'", log)
+
+    def test_3_keeps_it_when_the_recovery_outlasts_the_start_action(self):
+        writer, _ = self.masters()
+        self.run_on("M1", "pcs", "resource", "update", "mysql", "op", "start", "timeout=20s")
+        self.run_on(writer, "sh", "-c", SLOW_STARTS)
+        self.test_2_keeps_what_it_acknowledged_alone()
+        self.assertIn("the start continues in the background", lab("logs", writer))
 
 
 if __name__ == "__main__":

@@ -159,6 +159,15 @@ std::optional<pid_t> ProcessLock::holder(const std::string& path)
     return found == locks.end() ? std::nullopt : std::optional<pid_t>(found->second.process);
 }
 
+Result<> ProcessLock::end_holder(const std::string& path, Deadline /*deadline*/)
+{
+    const auto pid = holder(path);
+    if (auto* process = pid ? world().scheduler.find(*pid) : nullptr) {
+        world().scheduler.kill(*process);
+    }
+    return {};
+}
+
 namespace config {
 
 // lib/config/option_file.h

@@ -21,8 +21,6 @@ namespace {
 
 using std::chrono::milliseconds;
 
-/// It has nothing to do but to end.
-constexpr std::chrono::seconds patience_with_closed_server{10};
 constexpr milliseconds poll_interval{10};
 /// So often a server may end by itself when it shall take back what nobody acknowledged.
 constexpr int most_ends = 2;
@@ -136,33 +134,10 @@ Arrival await_without_roll_back(const ocf::Call& call, const Settings& settings,
     return arrival;
 }
 
-/// What MySQL had committed is there all the same, though its log was cut off before the start. A
-/// server that misses it in its log refuses replicas that lack it, for good ("purged"). So the log
-/// gets it back while no server runs, and the server starts once more.
 Arrival start_with_whole_log(const ocf::Call& call, const Settings& settings, Arrival begun)
 {
-    const auto crashed = untold_crashed_log(call.environment.resource);
-    const auto facts =
-        crashed ? (*begun.server)->read_facts() : Result<model::ServerFacts>(Error{});
-    if (!facts || facts->family != model::ServerFamily::mysql ||
-        !lacks_committed(*crashed, facts->executed)) {
+    if (!stop_to_complete_log(call, settings, begun.pid, *begun.server)) {
         return begun;
-    }
-    begun.server->reset();
-    // Nobody has written there since, so that it may be killed as well.
-    auto completed = end_server(
-        settings, begun.pid, call.deadline.within(patience_with_closed_server), call.deadline);
-    // In this order: a start that is killed in between leaves a log that still lacks something, and
-    // the next one does it again.
-    completed =
-        completed ? go_on_behind(*crashed, named_log_index(settings)) : std::move(completed);
-    completed = completed ? put_back(*crashed, facts->executed) : std::move(completed);
-    if (!completed) {
-        log::warning(
-            cat("after crash recovery the binary log still lacks transactions that the server had "
-                "committed, so this host may refuse replicas that need them (rebuild those with "
-                "mmm_clone): ",
-                completed.error().message));
     }
     auto logs = ends_of_logs(settings);
     const auto pid = launch_server(settings, Recovery::commit);

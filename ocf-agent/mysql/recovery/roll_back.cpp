@@ -21,6 +21,9 @@ namespace mmm::mysql {
 
 namespace {
 
+/// It has nothing to do but to end.
+constexpr std::chrono::seconds patience_with_closed_server{10};
+
 /// Nothing while there is no writer that can be asked, or no GTID to know them by.
 std::optional<model::Transactions>
 writers_transactions(const ocf::Call& call, const Settings& settings)
@@ -34,8 +37,8 @@ writers_transactions(const ocf::Call& call, const Settings& settings)
     return facts && facts->uses_gtid ? std::optional(facts->executed) : std::nullopt;
 }
 
-/// For a server that has taken so long that the start went on in the background
-/// (start_with_whole_log() otherwise). Clients may have been told of what it had committed.
+/// For a server that somebody else has started (stop_to_complete_log() otherwise). Clients may
+/// have been told of what it had committed.
 Result<> put_back_committed(db::Server& server, const CrashedLog& log)
 {
     const auto facts = server.read_facts();
@@ -199,6 +202,34 @@ Result<Recovery> prepare_recovery(const ocf::Call& call, const Settings& setting
                            : false;
     RETURN_IF_ERROR(ready);
     return *ready ? Recovery::roll_back : Recovery::commit;
+}
+
+bool stop_to_complete_log(
+    const ocf::Call& call, const Settings& settings, pid_t pid, std::unique_ptr<db::Server>& server)
+{
+    const auto crashed = untold_crashed_log(call.environment.resource);
+    const auto facts = crashed ? server->read_facts() : Result<model::ServerFacts>(Error{});
+    if (!facts || facts->family != model::ServerFamily::mysql ||
+        !lacks_committed(*crashed, facts->executed)) {
+        return false;
+    }
+    server.reset();
+    // Nobody has written there since, so that it may be killed as well.
+    auto completed =
+        end_server(settings, pid, call.deadline.within(patience_with_closed_server), call.deadline);
+    // In this order: a start that is killed in between leaves a log that still lacks something, and
+    // the next one does it again.
+    completed =
+        completed ? go_on_behind(*crashed, named_log_index(settings)) : std::move(completed);
+    completed = completed ? put_back(*crashed, facts->executed) : std::move(completed);
+    if (!completed) {
+        log::warning(
+            cat("after crash recovery the binary log still lacks transactions that the server had "
+                "committed, so this host may refuse replicas that need them (rebuild those with "
+                "mmm_clone): ",
+                completed.error().message));
+    }
+    return true;
 }
 
 Result<> finish_recovery(const ocf::Call& call, const Settings& settings, db::Server& server)

@@ -15,6 +15,7 @@
 #include "lib/node/agent_state.h"
 #include "lib/node/observe.h"
 #include "ocf-agent/mysql/host/report.h"
+#include "ocf-agent/mysql/recovery/roll_back.h"
 #include "ocf-agent/mysql/server/server_process.h"
 
 #include <array>
@@ -160,6 +161,7 @@ Result<> go_on_starting(
     const Settings& settings,
     pid_t server,
     const std::vector<LogEnd>& logs,
+    bool is_launched_here,
     std::function<Result<>(const ocf::Call& call, db::Server& server)> settle)
 {
     const auto& resource = call.environment.resource;
@@ -171,13 +173,22 @@ Result<> go_on_starting(
         auto later = call;
         later.deadline = Deadline::after(call.environment.timeout);
         tell(later, settings);
-        auto connected = wait_for_login(settings, server, logs);
+        auto pid = server;
+        auto connected = wait_for_login(settings, pid, logs);
         later.deadline = Deadline::after(call.environment.timeout);
+        if (connected && is_launched_here &&
+            stop_to_complete_log(later, settings, pid, *connected)) {
+            const auto log_ends = ends_of_logs(settings);
+            const auto again = launch_server(settings, Recovery::commit);
+            pid = again.value_or(pid);
+            connected = again ? wait_for_login(settings, pid, log_ends) : again.error();
+            later.deadline = Deadline::after(call.environment.timeout);
+        }
         auto settled =
             connected ? settle(later, **connected) : Result<>(std::move(connected).error());
         if (!settled) {
             log::error(std::move(settled).error().during("could not start the server").message);
-            static_cast<void>(kill_server(settings, server, later.deadline));
+            static_cast<void>(kill_server(settings, pid, later.deadline));
         }
     });
     wait_for(Deadline::after(starter_budget), begin_interval, [&] {
@@ -189,6 +200,11 @@ Result<> go_on_starting(
 bool is_still_starting(const std::string& resource)
 {
     return ProcessLock::holder(lock_path(resource)).has_value();
+}
+
+Result<> end_background_start(const std::string& resource, Deadline deadline)
+{
+    return ProcessLock::end_holder(lock_path(resource), deadline);
 }
 
 } // namespace mmm::mysql

@@ -53,9 +53,13 @@ Result<> go_on_starting(
     const Settings& settings,
     pid_t server,
     const std::vector<LogEnd>& logs,
+    bool is_launched_here,
     std::function<Result<>(const ocf::Call& call, db::Server& server)> settle);
 
 /// True while the background process of go_on_starting() runs.
 bool is_still_starting(const std::string& resource);
+
+/// For a stop. That process could otherwise launch the server once more.
+Result<> end_background_start(const std::string& resource, Deadline deadline);
 
 } // namespace mmm::mysql
