@@ -10,7 +10,6 @@ import subprocess
 import sys
 
 from . import topology
-from .application import Application
 from .base import LabError, UsageError
 from .lab import Lab
 from .node import Node
@@ -33,6 +32,7 @@ class LateModule:
 (conditions, configure, database, disk, faults, mmm_files, mysqld, network, power, rebuild, servers, setup, status, systems, verify,
  workload) = map(LateModule, ("conditions", "configure", "database", "disk", "faults", "mmm_files", "mysqld", "network", "power", "rebuild",
                               "servers", "setup", "status", "systems", "verify", "workload"))
+application = LateModule("application")
 
 
 class Parser(argparse.ArgumentParser):
@@ -235,7 +235,7 @@ def _wait(lab, options):
 def _write(lab, options):
     worker = workload.Worker
     if options.cancel_after:
-        worker = functools.partial(Application, cancel_after=options.cancel_after / 1000)
+        worker = functools.partial(application.Application, cancel_after=options.cancel_after / 1000)
     print(workload.write(lab, options.log, options.rate, options.seconds, options.workers,
                          options.timeout / 1000, options.to, worker))
 
