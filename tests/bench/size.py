@@ -158,13 +158,13 @@ def row(site, name, meanwhile, times, controls):
         kills = site.gap(Site.kill, meanwhile)
     controls.setdefault("moves", moves)
     controls.setdefault("kills", kills)
-    cells = [name, f"{moves:.0f}", f"{moves / controls['moves']:.1f}x", f"{cut} in {times}" if "sysbench" in name or "hikari" in name else "",
-             f"{kills:.0f}", f"{kills / controls['kills']:.1f}x", str(peak.get("MB", ""))]
-    print(" ", *cells, sep="  ", file=sys.stderr, flush=True)
+    cells = [name, f"{moves / controls['moves']:.1f}x", f"{kills / controls['kills']:.1f}x",
+             f"{cut} in {times}" if "sysbench" in name or "hikari" in name else "", str(peak.get("MB", ""))]
+    print(" ", *cells, f"({moves:.0f} and {kills:.0f} ms)", sep="  ", file=sys.stderr, flush=True)
     return cells
 
 
-HEAD = ["planned move, ms", "ratio", "transactions cut in moves", "kill -9, ms", "ratio", "agent, MB"]
+HEAD = ["switchover", "kill -9", "transactions cut in switchovers", "agent, MB"]
 
 
 def measure(server, times, only):
@@ -180,7 +180,7 @@ def measure(server, times, only):
                 with dimension(site, size) as meanwhile:
                     name = f"{size or ''} {dimension.__name__.replace('_', ' ')}".strip()
                     rows.append(row(site, name, meanwhile, times if repeats else 1, controls))
-    return ["three hosts, with", *HEAD], rows
+    return ["three hosts, with", *HEAD], rows[1:]  # the first is the measure of the others
 
 
 def measure_hosts(server, times):
@@ -190,8 +190,8 @@ def measure_hosts(server, times):
             try:
                 site = Site(folder, server, ("M1", "M2", *(f"s{n:02}" for n in range(1, hosts - 1))))
                 cells = row(site, str(hosts), contextlib.nullcontext, times, controls)
-                rows.append([cells[column] for column in (0, 1, 2, 4, 5)])
+                rows.append(cells[:3])
             except LabError as failure:
                 print(failure, file=sys.stderr)
-                rows.append([f"{hosts}: more than this machine carries", *[""] * 4])
-    return ["hosts", *HEAD[:2], *HEAD[3:5]], rows
+                rows.append([f"{hosts}: more than this machine carries", "", ""])
+    return ["hosts", *HEAD[:2]], rows[1:]
