@@ -15,7 +15,7 @@ README = os.path.join(REPOSITORY, "README.md")
 BEGIN, END = "<!-- ledger: begin -->", "<!-- ledger: end -->"
 HEAD = ("server", "scenarios", "ran on this state", "runs", "failed", "acknowledged", "lost", "twice", "two writers",
         "longest s without writes", "runs on other states", "failed there")
-OVERVIEW = ("server", "scenarios", "passed", "failed", "never ran", "ran on this state", "runs of mixed faults", "failed")
+OVERVIEW = ("server", "scenarios", "passed", "failed", "never ran", "ran on today's sources", "runs of mixed faults", "failed")
 MOST_FOR_A_LINE = 5  # of a server's scenarios; more have a column in the table by scenario
 WIDTH = 120
 
@@ -102,7 +102,7 @@ def overview(entries, catalogue, state):
         return row(server, len(names), len(ran) - failed, failed, len(names) - len(ran), sum(entry.state == state for entry in ran),
                    *((mixed.runs, mixed.failed) if mixed else (0, "-")))
     rows = [line(server, names) for server, names in sorted(catalogue.items()) if len(names) > MOST_FOR_A_LINE]
-    return f"This state of the sources: `{state}`.\n\n{table(OVERVIEW, rows)}"
+    return table(OVERVIEW, rows)
 
 
 def by_scenario(entries, catalogue, state):

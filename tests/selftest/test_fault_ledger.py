@@ -139,7 +139,7 @@ class TheSummary(unittest.TestCase):
         entries = ledger.condensed([failed("a", "old", 1), passed("a", "now", 2), failed("b", "now", 2), passed("b", "now", 3),
                                     passed("c", "old", 1), failed(record.MIX, "now", 4)])
         catalogue = {"s": list("abcdef"), "t": ["a"]}
-        self.assertEqual(record.overview(entries, catalogue, "now").splitlines()[4:], ["| s | 6 | 2 | 1 | 3 | 2 | 1 | 1 |"])
+        self.assertEqual(record.overview(entries, catalogue, "now").splitlines()[2:], ["| s | 6 | 2 | 1 | 3 | 2 | 1 | 1 |"])
         self.assertEqual(record.by_scenario(entries, catalogue, "now").splitlines()[2:6],
                          ["| a | passed, 0.2 s |", "| b | **1 of 2 failed** |", "| c | passed, 0.1 s (`old`) |", "| d | not run |"])
 

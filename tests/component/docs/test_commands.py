@@ -20,6 +20,16 @@ def shown_commands():
     return [shlex.split(line) for line in block[1].splitlines()]
 
 
+def test_the_shown_cluster_conf_is_what_the_command_writes(tmp_path):
+    with open(os.path.join(stage.REPOSITORY, "docs", "installation.md"), encoding="utf-8") as file:
+        page = file.read()
+    options = re.search(r"^mmm_config new (--masters .*)", page, re.MULTILINE)[1].split()
+    stage.run([stage.path("usr/sbin/mmm_config"), "new", *options, "--output", str(tmp_path / "cluster.conf")])
+    written = re.sub(r"#.*|mysql_\w+ .*", "", (tmp_path / "cluster.conf").read_text())  # the paths are this machine's
+    shown = re.search(r"<!-- tested: cluster.conf -->\n```\n(.*?)```", page, re.DOTALL)[1]
+    assert shown.split() == re.sub(r"password +\S+", "password ...", written).split()
+
+
 class TheDocumentedCommands(unittest.TestCase):
     @classmethod
     def setUpClass(cls):

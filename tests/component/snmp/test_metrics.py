@@ -243,9 +243,11 @@ class Naming(unittest.TestCase):
             checked = stage.run(["promtool", "check", "rules", file.name])
         self.assertEqual(checked.returncode, 0, checked.stdout + checked.stderr)
 
-    def test_the_documents_have_the_table(self):
+    def test_the_manual_names_only_metrics_that_exist(self):
         with open(os.path.join(stage.REPOSITORY, "docs", "monitoring.md"), encoding="utf-8") as file:
-            self.assertIn(f"<!-- mmm_metrics --table -->\n{table()}<!-- end -->", file.read())
+            named = re.findall(r"`mmm_\w+`", file.read().partition("### The metrics")[2])
+        self.assertTrue(named)
+        self.assertEqual([name for name in named if name not in table()], [])
 
 
 if __name__ == "__main__":

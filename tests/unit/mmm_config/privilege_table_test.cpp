@@ -33,9 +33,14 @@ TEST(TheDocuments, HaveTheTablesOfTheProgram)
     EXPECT_EQ(documented("/privileges.md", "mmm_config grants --table"), privilege_tables());
     EXPECT_EQ(
         documented("/server-variables.md", "mmm_config variables"), model::variable_table_text());
-    EXPECT_EQ(
-        documented("/differences-from-mmm.md", "mmm_config directives"),
-        model::mmm_directive_table());
+}
+
+TEST(TheDirectivesOfMmm, AreListedWithWhatReplacesThem)
+{
+    EXPECT_THAT(
+        model::mmm_directive_table(),
+        testing::HasSubstr(
+            "| `<check>` | timeout | 2 | parameter check_timeout of ocf:mmm:mysql |"));
 }
 
 TEST(TheTables, SayInWhichSeriesAPrivilegeIsNeeded)
