@@ -33,6 +33,18 @@ def an_empty_replica_is_rebuilt_once_a_day(scene):
     scene.run_on(scene.writer_, "mmm_clone", "slave1", within=240)
 
 
+@scenario(servers=BOTH, lab=AUTO, longest=10)
+def a_replica_that_lacks_a_tables_file_is_rebuilt(scene):
+    """One file is deleted on the slave. Its server starts all the same, and stops at the table's next row."""
+    a_day_passes(scene)
+    scene.sql(scene.writer_, "CREATE TABLE app.gone (id INT PRIMARY KEY)")
+    scene.wait_for("the table", lambda: scene.sql("slave1", "SHOW TABLES FROM app LIKE 'gone'"))
+    with rebuilt(scene, "slave1", "a damaged table"):
+        with stopped(scene, "slave1"):
+            scene.shell("slave1", f"rm {DATA}/app/gone.ibd")
+        scene.sql(scene.writer_, "INSERT INTO app.gone VALUES (1); DROP TABLE app.gone")
+
+
 @scenario(lab=AUTO, longest=10)
 def two_broken_replicas_are_rebuilt_in_turn(scene):
     """Both SQL threads stop at a row that somebody has put there: one copy at a time, and the old data stays."""

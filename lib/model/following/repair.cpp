@@ -30,6 +30,19 @@ bool is_among(const auto& numbers, int error)
     return std::ranges::find(numbers, error) != numbers.end();
 }
 
+/// Error 1030 only passes the storage engine's own number on, which may also mean a full disk.
+bool reports_damage(const ReplicationLink& link)
+{
+    constexpr int error_of_the_engine = 1030;
+    constexpr std::array crashed_or_missing_file{126, 127, 134, 144, 145, 155, 180, 194};
+    const auto is_named = [&link](int number) {
+        return link.applier_error.find(cat("Got error ", number, " ")) != std::string::npos;
+    };
+    return link.applier_errno == error_of_the_engine
+               ? std::ranges::any_of(crashed_or_missing_file, is_named)
+               : is_among(damaged_tables, link.applier_errno);
+}
+
 Diagnosis diagnose_applier(const ReplicationLink& link, bool has_fetched_again)
 {
     const auto error = link.applier_errno;
@@ -48,7 +61,7 @@ Diagnosis diagnose_applier(const ReplicationLink& link, bool has_fetched_again)
                    ? rebuild(Defect::Kind::rows_differ, "an event that it cannot read")
                    : Diagnosis{Repair::fetch_again};
     }
-    if (is_among(damaged_tables, error)) {
+    if (reports_damage(link)) {
         return rebuild(Defect::Kind::damage, "a damaged table");
     }
     if (is_among(missing_objects, error)) {

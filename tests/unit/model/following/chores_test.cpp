@@ -133,6 +133,14 @@ TEST_F(AFollower, GetsTheCheapestRepairOfItsApplier)
     }
 }
 
+TEST_F(AFollower, NeedsNewDataForAMissingTablespaceButNotForAFullDisk)
+{
+    at_.self = Host("s1").follows("m1").applier_stopped(1030, "'Got error 194 [removed]");
+    EXPECT_TRUE(find_defect(at_));
+    at_.self = Host("s1").follows("m1").applier_stopped(1030, "'Got error 28 [removed]");
+    EXPECT_FALSE(find_defect(at_));
+}
+
 TEST_F(AFollower, FetchesTheSameEventAgainOnlyOnce)
 {
     at_.self = Host("s1").follows("m1").applier_stopped(1594);
