@@ -35,6 +35,14 @@ constexpr std::chrono::milliseconds pause_while_kept_out{30000};
 constexpr std::chrono::milliseconds round_budget{30000};
 constexpr std::chrono::milliseconds stalls_interval{30000};
 
+/// All replicas log in within the same second, as far as their clocks agree. The writer lists its
+/// sockets in each second with a new connection (client_share.h), which costs more than the logins.
+std::chrono::milliseconds time_to_common_round()
+{
+    const auto rest = usual_round - std::chrono::milliseconds(wall_clock_ms()) % usual_round;
+    return rest < quick_round ? rest + usual_round : rest;
+}
+
 /// Follows one log of the server.
 class DamageWatch {
 public:
@@ -98,7 +106,8 @@ public:
             view = {.shut_out = reach->shut_out, .may_move = reach->may_move};
         }
         report(call, view, doubts);
-        return probe_.misses_writer() || reach_.is_suspicious() ? quick_round : usual_round;
+        return probe_.misses_writer() || reach_.is_suspicious() ? quick_round
+                                                                : time_to_common_round();
     }
 
 private:
