@@ -111,8 +111,13 @@ WaitingSettings find_waiting_settings(const SettingsSeen& seen)
             waiting.names.push_back(name);
         }
     }
+    const auto variables = digests_of(seen.variables);
+    const auto was_set_since = [&](const std::string& name) {
+        return variables.contains(name) && seen.variable_digests_at_start.contains(name) &&
+               variables.at(name) != seen.variable_digests_at_start.at(name);
+    };
     for (const auto& option : seen.digests_at_start) {
-        if (!seen.in_files.contains(option.first)) {
+        if (!seen.in_files.contains(option.first) && !was_set_since(option.first)) {
             waiting.names.push_back(option.first);
         }
     }

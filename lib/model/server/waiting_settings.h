@@ -45,10 +45,11 @@ struct SettingsSeen {
     ServerOptions digests_at_start;
     ServerOptions in_files;
     ServerOptions variables; ///< of the running server, as far as it has reported them
+    ServerOptions variable_digests_at_start = {};
 };
 
 /// Returns the options that changed in the files since the server started, except those that SET
-/// GLOBAL has already set to the new value.
+/// GLOBAL has already set to the new value. A removed option waits while its old value is in force.
 WaitingSettings find_waiting_settings(const SettingsSeen& seen);
 
 /// For a node attribute; empty when nothing waits.

@@ -30,6 +30,7 @@ namespace {
 constexpr std::int64_t option_look_interval_ms = 10000;
 constexpr std::chrono::seconds option_reading_limit{5};
 constexpr std::string_view started_option_prefix = "option.";
+constexpr std::string_view started_variable_prefix = "variable.";
 
 /// In milliseconds since the epoch. Not the time of the content, which `cp -p` keeps.
 std::int64_t last_change_of(const std::string& path)
@@ -105,6 +106,8 @@ model::WaitingSettings compare_options(
     for (const auto& [name, digest] : memory) {
         if (name.starts_with(started_option_prefix)) {
             seen.digests_at_start[name.substr(started_option_prefix.size())] = digest;
+        } else if (name.starts_with(started_variable_prefix)) {
+            seen.variable_digests_at_start[name.substr(started_variable_prefix.size())] = digest;
         }
     }
     if (!seen.digests_at_start.empty()) {
@@ -114,6 +117,11 @@ model::WaitingSettings compare_options(
     if (are_older) {
         for (const auto& [name, digest] : model::digests_of(seen.in_files)) {
             memory[cat(started_option_prefix, name)] = digest;
+        }
+        for (const auto& [name, digest] : model::digests_of(variables_of_server(settings))) {
+            if (seen.in_files.contains(name)) {
+                memory[cat(started_variable_prefix, name)] = digest;
+            }
         }
     }
     return {.is_unknown = !are_older};

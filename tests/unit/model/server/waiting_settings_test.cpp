@@ -48,6 +48,16 @@ TEST(ASetting, WaitsWhenItHasChangedAndTheServerHasAnotherValue)
     }
 }
 
+TEST(ARemovedSetting, WaitsWhileItsOldValueMayBeInForce)
+{
+    const auto waiting = find_waiting_settings(
+        {.digests_at_start = digests_of({{"reset", "0"}, {"kept", "0"}, {"unread", "0"}}),
+         .in_files = {},
+         .variables = {{"reset", "ON"}, {"kept", "OFF"}, {"unread", "ON"}},
+         .variable_digests_at_start = digests_of({{"reset", "OFF"}, {"kept", "OFF"}})});
+    EXPECT_THAT(waiting.names, testing::ElementsAre("kept", "unread"));
+}
+
 TEST(AnOptionFile, NamesWhatItIncludes)
 {
     const auto found =
