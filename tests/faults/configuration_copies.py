@@ -49,8 +49,9 @@ def an_old_configuration_is_pushed_as_the_writer_is_lost(scene):
     scene.move_to(scene.other)
     assert "older than existing" in scene.shell("slave1", "pcs cluster cib-push /run/old.xml 2>&1 || true")
     scene.lab("fencing", "8")
-    scene.power(scene.other, "off")
-    scene.run_on("slave1", "pcs", "cluster", "cib-push", "/run/old.xml", "--config")
+    with scene.around_fault("slave1", "push"):  # a double fault, for which status has promised nothing
+        scene.power(scene.other, "off")
+        scene.run_on("slave1", "pcs", "cluster", "cib-push", "/run/old.xml", "--config")
     scene.why_says("its promotion is refused", "pushed a saved configuration")
     scene.lab("fencing", "0")
     switch_on(scene, scene.other)

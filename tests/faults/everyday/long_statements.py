@@ -92,3 +92,4 @@ def a_server_that_starts_slowly(scene):
         scene.wait_back(node)
         if process(scene, node) != server:
             raise AssertionError(f"the server of {node} was started anew")
+    scene.control("restart", node)  # status asks for it, since my.cnf has changed during the start
