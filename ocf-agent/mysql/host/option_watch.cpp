@@ -92,6 +92,15 @@ model::ServerOptions variables_of_server(const Settings& settings)
     for (std::size_t row = 0; rows && row < rows->size(); ++row) {
         variables[rows->text(row, "Variable_name")] = rows->text(row, "Value");
     }
+    // These options have other names than their variables.
+    for (const auto& [option, variable] :
+         {std::pair{"transaction_isolation", "tx_isolation"},
+          {"transaction_read_only", "tx_read_only"},
+          {"default_time_zone", "time_zone"}}) {
+        if (variables.contains(variable)) {
+            variables.try_emplace(option, variables.at(variable));
+        }
+    }
     return variables;
 }
 

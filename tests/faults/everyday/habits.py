@@ -23,7 +23,8 @@ def reconnect(scene):
 @contextlib.contextmanager
 def on_all_hosts(scene, **settings):
     """In the running servers, and for their next start where the variable is an option, too."""
-    lines = "".join(f"loose_{name.replace('tx_', 'transaction_')} = {value}\\n" for name, value in settings.items())
+    lines = "".join(f"loose_{name.replace('tx_', 'transaction_')} = {value}\\n" for name, value in settings.items()
+                    if name != "sql_select_limit")  # no option, though status would take its removal for a change
     before = {}
     for node in scene.nodes:
         scene.shell(node, f"printf '[mysqld]\\n{lines}' >{HABIT_FILE}")
