@@ -58,9 +58,6 @@ ClientLibrary load()
     find(library, "mysql_store_result", functions.store_result);
     find(library, "mysql_thread_id", functions.thread_id);
     find(library, "mysql_use_result", functions.use_result);
-#ifdef LIBMYSQL_VERSION_ID
-    find(library, "mysql_binlog_open", functions.binlog_open);
-#endif
     // The library looks its port up by name, which on Debian means to search some forty places
     // for libnss_db in every monitor; the port is never left to it here.
     __nss_configure_lookup("services", "files");

@@ -29,9 +29,6 @@ struct ClientLibrary {
     decltype(&::mysql_store_result) store_result;
     decltype(&::mysql_thread_id) thread_id;
     decltype(&::mysql_use_result) use_result;
-#ifdef LIBMYSQL_VERSION_ID // MySQL's library
-    decltype(&::mysql_binlog_open) binlog_open;
-#endif
 };
 
 /// Exits the program if the library is not installed, as the loader does for a linked library.

@@ -3,6 +3,7 @@
 #include "lib/db/connection.h"
 
 #include "lib/base/cat.h"
+#include "lib/base/errno_text.h"
 #include "lib/db/client_library.h"
 #include "lib/model/server/server_text.h"
 
@@ -132,6 +133,15 @@ Rows read_rows(MYSQL_RES* result)
     return {std::move(columns), std::move(rows)};
 }
 
+std::string little_endian(std::uint64_t number, unsigned length)
+{
+    std::string bytes;
+    for (unsigned byte = 0; byte < length; ++byte) {
+        bytes += static_cast<char>(number >> (8 * byte) & 0xffU);
+    }
+    return bytes;
+}
+
 #ifdef LIBMYSQL_VERSION_ID // MySQL's library
 
 void set_tls(MYSQL* mysql, Tls tls, const std::string& ca)
@@ -146,15 +156,19 @@ void set_tls(MYSQL* mysql, Tls tls, const std::string& ca)
     client_library().options(mysql, MYSQL_OPT_GET_SERVER_PUBLIC_KEY, &yes);
 }
 
-int send_dump_command(
-    MYSQL* mysql, const std::string& file, std::uint32_t position, std::uint32_t server_id)
+/// Past the library, whose mysql_binlog_open() is not exported (seen in 8.0.33).
+Result<> send_dump_command(MYSQL* mysql, const std::string& request)
 {
-    MYSQL_RPL request{};
-    request.file_name = file.c_str();
-    request.file_name_length = file.size();
-    request.start_position = position;
-    request.server_id = server_id;
-    return client_library().binlog_open(mysql, &request);
+    if (client_library().get_ssl_cipher(mysql) != nullptr) {
+        return Error{
+            Errc::unsupported, "MySQL's client library cannot ask for the binary log over TLS"};
+    }
+    // The fourth byte of the length is the packet's number, 0.
+    const auto packet =
+        cat(little_endian(request.size() + 1, 4), little_endian(COM_BINLOG_DUMP, 1), request);
+    const auto sent = ::send(mysql->net.fd, packet.data(), packet.size(), MSG_NOSIGNAL);
+    return std::cmp_equal(sent, packet.size()) ? Result<>()
+                                               : system_error("ask for the binary log");
 }
 
 #else // MariaDB's, which always asks for the key
@@ -171,24 +185,15 @@ void set_tls(MYSQL* mysql, Tls tls, const std::string& ca)
 }
 
 /// Not by mariadb_rpl_open(), which also registers a replica and sets its own semi-sync variables.
-int send_dump_command(
-    MYSQL* mysql, const std::string& file, std::uint32_t position, std::uint32_t server_id)
+Result<> send_dump_command(MYSQL* mysql, const std::string& request)
 {
-    std::string request; // MySQL Internals, "COM_BINLOG_DUMP"
-    const auto append = [&request](std::uint32_t number, unsigned bytes) {
-        for (unsigned byte = 0; byte < bytes; ++byte) {
-            request += static_cast<char>(number >> (8 * byte) & 0xffU);
-        }
-    };
-    append(position, 4);
-    // Not BINLOG_DUMP_NON_BLOCK: MariaDB may wait for ever for a replica to leave that is gone
-    // before its thread for acknowledgements has seen it.
-    append(0, 2);
-    append(server_id, 4);
-    request += file;
     const my_bool skips_answer = 1;
-    return mysql->methods->db_command(
-        mysql, COM_BINLOG_DUMP, request.data(), request.size(), skips_answer, nullptr);
+    if (mysql->methods->db_command(
+            mysql, COM_BINLOG_DUMP, request.data(), request.size(), skips_answer, nullptr) != 0) {
+        return Error{
+            Errc::unreachable, cat("could not ask for the binary log: ", message_of_error(mysql))};
+    }
+    return {};
 }
 
 #endif
@@ -365,8 +370,12 @@ Result<> Connection::for_each_row(
 Result<> Connection::request_binary_log(
     const std::string& file, std::uint32_t position, std::uint32_t server_id)
 {
-    return send_dump_command(&handle_->mysql, file, position, server_id) == 0 ? Result<>()
-                                                                              : failure();
+    // MySQL Internals, "COM_BINLOG_DUMP". Without the flag BINLOG_DUMP_NON_BLOCK: MariaDB may wait
+    // for ever for a replica to leave that is gone before its thread for acknowledgements has seen
+    // it.
+    const auto flags = little_endian(0, 2);
+    return send_dump_command(
+        &handle_->mysql, cat(little_endian(position, 4), flags, little_endian(server_id, 4), file));
 }
 
 Error Connection::failure() const

@@ -25,7 +25,7 @@ def standby(scene, node):
     scene.wait(f"mysqld={node}:up", 180)
 
 
-@scenario(servers=(MYSQL,), longest=10, moves=1)
+@scenario(servers=(MYSQL,), longest=10, moves=2)
 def mysql_upgrades_its_tables(scene):
     """upgrade=FORCE, as MySQL does by itself with a new version, host by host, the writer last."""
     for node in ("slave1", scene.other, scene.writer_):
@@ -35,6 +35,7 @@ def mysql_upgrades_its_tables(scene):
             with standby(scene, node):
                 scene.shell(node, "cp /etc/mysql/my.cnf /etc/mysql/my.cnf.usual; printf '[mysqld]\\nupgrade=FORCE\\n' >>/etc/mysql/my.cnf")
             scene.shell(node, "mv /etc/mysql/my.cnf.usual /etc/mysql/my.cnf")
+    scene.run_on("slave1", "mmm_control", "--strict", "restart", "--all", within=400)  # status asks for it: my.cnf has changed
 
 
 # What the postinst of Ubuntu's mysql-server-8.0 has a server of its own execute, while root needs no password.

@@ -83,6 +83,12 @@ public:
         return *this;
     }
 
+    PositionHost& delayed(std::int64_t seconds)
+    {
+        link().delay_seconds = seconds;
+        return *this;
+    }
+
     PositionHost& applier_stopped(int error = 0, std::string text = "")
     {
         link().applier_running = false;
