@@ -4,6 +4,7 @@
 #include "lib/base/log.h"
 #include "lib/model/stored/stored_state.h"
 #include "lib/node/note_store.h"
+#include "lib/node/observe.h"
 #include "ocf-agent/mysql/actions.h"
 #include "ocf-agent/mysql/following/reconcile.h"
 #include "ocf-agent/mysql/following/salvage.h"
@@ -17,6 +18,7 @@
 #include "ocf-agent/mysql/recovery/launch.h"
 #include "ocf-agent/mysql/recovery/roll_back.h"
 #include "ocf-agent/mysql/recovery/slow_start.h"
+#include "ocf-agent/mysql/server/budgets.h"
 #include "ocf-agent/mysql/server/check_settings.h"
 #include "ocf-agent/mysql/server/server_process.h"
 
@@ -148,8 +150,22 @@ void follow_known_writer(
     }
 }
 
-/// The start has long succeeded, and what the cluster said with it is old: the monitor follows
-/// whoever is the writer now.
+/// As a monitor does. The host must not be ONLINE before its transactions are compared.
+void follow_present_writer(const ocf::Call& call, const Settings& settings, db::Server& server)
+{
+    if (!call.environment.promotable ||
+        current_order(call).kind == model::AdminOrder::Kind::offline) {
+        return;
+    }
+    const auto lock =
+        lock_replication(call.environment.resource, call.deadline.within(tool_budget));
+    const auto self = observe_local(settings, call.environment.node, server);
+    if (lock && self.facts && self.facts->read_only) {
+        reconcile(call, settings, server, self);
+    }
+}
+
+/// The start has long succeeded, and what the cluster said with it is old.
 Result<> settle_late(
     const ocf::Call& call,
     const Settings& settings,
@@ -162,6 +178,7 @@ Result<> settle_late(
     if (writer.empty()) {
         apply_after_start(call, settings, server, *term ? (*term)->writer : "", true);
     }
+    follow_present_writer(call, settings, server);
     RETURN_IF_ERROR(look_and_judge(call, settings, {}));
     return {};
 }

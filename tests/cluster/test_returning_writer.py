@@ -116,7 +116,10 @@ class AWriterOfMySQL(MovesOnAServer):
         self.run_on("M1", "pcs", "resource", "update", "mysql", "op", "start", "timeout=20s")
         self.run_on(writer, "sh", "-c", SLOW_STARTS)
         self.test_2_keeps_what_it_acknowledged_alone()
-        self.assertIn("the start continues in the background", lab("logs", writer))
+        logged = self.run_on(writer, "cat", "/var/log/pacemaker/pacemaker.log")
+        since = logged.partition("the start continues in the background")[2]
+        self.assertIn("quarantined", since)
+        self.assertNotIn(f"'{writer}' changed from AWAITING_RECOVERY to ONLINE", since)
 
 
 if __name__ == "__main__":
