@@ -20,7 +20,17 @@ namespace {
 
 namespace fs = std::filesystem;
 
-constexpr std::size_t files_in_tail = 2;
+constexpr std::ptrdiff_t files_in_tail = 2;
+
+bool has_no_transaction(const fs::path& file)
+{
+    bool is_empty = false;
+    look_into(file, [&](const model::LogBytes& bytes) {
+        const auto gtids = model::transactions_from(bytes, 0);
+        is_empty = gtids && gtids->empty();
+    });
+    return is_empty;
+}
 
 /// An earlier start did it; recovery may have cut the log off since.
 bool is_copied(const CrashedLog& log, const fs::path& file)
@@ -229,13 +239,7 @@ Result<> go_on_behind(const CrashedLog& log, const std::string& named_index)
             Errc::refused, cat("\"", file.string(), "\" is no longer in the binary log's index")};
     }
     for (auto one = files.rbegin(); one != files.rend() && *one != file; ++one) {
-        bool is_empty = false;
-        look_into(*one, [&](const model::LogBytes& bytes) {
-            const auto gtids = model::transactions_from(bytes, 0);
-            is_empty = gtids && gtids->empty();
-        });
-
-        if (!is_empty) {
+        if (!has_no_transaction(*one)) {
             return Error{Errc::refused, cat("\"", one->string(), "\" may contain transactions")};
         }
     }
@@ -256,8 +260,14 @@ Result<std::string> keep_binlog_tail(const std::string& log_base, const std::str
     if (files.empty()) {
         return Error{Errc::no_permission, cat("could not read \"", log_base, ".index\"")};
     }
-    if (files.size() > files_in_tail) {
-        files.erase(files.begin(), files.end() - files_in_tail);
+    // Each start of the server begins a file, so the last ones may be empty.
+    const auto written = std::find_if(files.rbegin(), files.rend(), [](const fs::path& file) {
+        constexpr std::uint64_t longest_header = 1U << 20U;
+        return size_of(file).value_or(0) > longest_header || !has_no_transaction(file);
+    });
+    const auto count = std::max(files_in_tail, written - files.rbegin() + 1);
+    if (std::ssize(files) > count) {
+        files.erase(files.begin(), files.end() - count);
     }
     auto directory = make_archive(name_of_tail(files.back()));
     RETURN_IF_ERROR(directory);

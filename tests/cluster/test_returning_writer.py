@@ -10,8 +10,8 @@ from support.cluster import PROGRAM, lab
 from support.durability import MovesOnAServer
 
 OF_A_CLOSED_SERVER = "11111111-2222-4333-8444-555555555555:1"
-# Each start works for 25 s before it lets anybody in.
-SLOW_STARTS = r"""(echo 'SET @done = SYSDATE() + INTERVAL 25 SECOND;'
+# Each start works for 25 s before it lets anybody in, and leaves an empty log file.
+SLOW_STARTS = r"""(echo 'FLUSH LOCAL BINARY LOGS;'; echo 'SET @done = SYSDATE() + INTERVAL 25 SECOND;'
 yes 'DO IF(SYSDATE() < @done, BENCHMARK(20000, SHA1(1)) + SLEEP(0.05), 0);' | head -n 600) >/etc/mysql/slow.sql
 printf '[mysqld]\ninit_file=/etc/mysql/slow.sql\n' >>/etc/mysql/my.cnf"""
 
@@ -97,6 +97,9 @@ class AWriterOfMySQL(MovesOnAServer):
         self.wait("settled")
         self.run_on("M1", "pcs", "resource", "update", "mysql", "durability=available")
         self.wait("settled")
+        self.assert_keeps_what_it_acknowledged_alone()
+
+    def assert_keeps_what_it_acknowledged_alone(self):
         purged = {host: self.sql(host, "SELECT @@gtid_purged") for host in self.masters()}
         type(self).broken = True  # the writer's own rows are for an operator to decide about
         with self.writes() as run:
@@ -112,10 +115,12 @@ class AWriterOfMySQL(MovesOnAServer):
             self.assertIn(f":{number}'", log)
 
     def test_3_keeps_it_when_the_recovery_outlasts_the_start_action(self):
+        self.run_on("M1", "pcs", "resource", "update", "mysql", "durability=available", "op", "start", "timeout=20s")
+        self.wait("settled", within=120)  # Pacemaker may restart the servers for that, and move the writer
+        self.wait_until_whole()
         writer, _ = self.masters()
-        self.run_on("M1", "pcs", "resource", "update", "mysql", "op", "start", "timeout=20s")
         self.run_on(writer, "sh", "-c", SLOW_STARTS)
-        self.test_2_keeps_what_it_acknowledged_alone()
+        self.assert_keeps_what_it_acknowledged_alone()
         logged = self.run_on(writer, "cat", "/var/log/pacemaker/pacemaker.log")
         since = logged.partition("the start continues in the background")[2]
         self.assertIn("quarantined", since)
