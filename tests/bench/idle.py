@@ -5,8 +5,8 @@
 
 agents   milliseconds of processor time of all that Pacemaker's executor has run and awaited, which is our agents
 daemon   the same of mmm_mond, with its children
-children how many processes mmm_mond started
 """
+import contextlib
 import json
 import os
 import sys
@@ -45,16 +45,17 @@ def time_of_ended_children(pid):
 
 def main(seconds):
     executor, daemon = process("pacemaker-execd"), process("mmm_mond")
-    members = family(daemon)
 
     def used():
-        return (time_of_ended_children(executor),
-                sum(own_time(pid) + time_of_ended_children(pid) for pid in members))
+        while os.path.exists(f"/proc/{daemon}"):
+            with contextlib.suppress(OSError):  # a child has just ended, and now counts with its parent
+                return (time_of_ended_children(executor),
+                        sum(own_time(pid) + time_of_ended_children(pid) for pid in family(daemon)))
+        raise SystemExit("mmm_mond has ended")
     before = used()
     time.sleep(seconds)  # the span that is measured
     after = used()
-    json.dump({"agents": after[0] - before[0], "daemon": after[1] - before[1],
-               "children": len(set(family(daemon)) - set(members))}, sys.stdout)
+    json.dump({"agents": after[0] - before[0], "daemon": after[1] - before[1]}, sys.stdout)
 
 
 main(int(sys.argv[1]))
