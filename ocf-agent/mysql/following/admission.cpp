@@ -56,6 +56,18 @@ private:
     Result<> made_;
 };
 
+/// To this host's own server. The TLS files of its link are meant for another server, so they may
+/// not fit, and the account may not need them.
+Result<>
+log_in_like_a_replica(const Settings& settings, const std::string& address, const auto& log_in)
+{
+    const auto endpoint = endpoint_at(settings, address);
+    const auto files = link_tls_files(settings);
+    auto done = log_in(with_link_tls(endpoint, files));
+    const bool has_other_way = !files.empty() && settings.tls.empty();
+    return !done && has_other_way && log_in(endpoint) ? Result<>() : std::move(done);
+}
+
 /// What the server has written is in the file at once.
 model::LogPlace end_of(const std::string& log_base)
 {
@@ -187,11 +199,10 @@ acknowledge_for_replicas(const ocf::Call& call, const Settings& settings, db::Se
             "no connected replica is known to have all of the writer's transactions"};
     }
     const MoreRoom room(server); // the waiting clients may have taken all of it
-    return db::acknowledge_up_to(
-        with_link_tls(endpoint_at(settings, *address), link_tls_files(settings)),
-        accounts->replication,
-        place,
-        call.deadline.within(entry_budget));
+    return log_in_like_a_replica(settings, *address, [&](const db::Endpoint& endpoint) {
+        return db::acknowledge_up_to(
+            endpoint, accounts->replication, place, call.deadline.within(entry_budget));
+    });
 }
 
 Result<bool>
@@ -207,11 +218,10 @@ free_unfinished_dump(const ocf::Call& call, const Settings& settings, db::Server
     RETURN_IF_ERROR(address);
     const MoreRoom room(server);
     const auto is_gone = [&server] { return !server.has_unfinished_dump().value_or(true); };
-    RETURN_IF_ERROR(db::stand_in_for_replica(
-        with_link_tls(endpoint_at(settings, *address), link_tls_files(settings)),
-        accounts->replication,
-        is_gone,
-        call.deadline.within(entry_budget)));
+    RETURN_IF_ERROR(log_in_like_a_replica(settings, *address, [&](const db::Endpoint& endpoint) {
+        return db::stand_in_for_replica(
+            endpoint, accounts->replication, is_gone, call.deadline.within(entry_budget));
+    }));
     if (!is_gone()) {
         return Error{Errc::timeout, "the session is still there"};
     }
