@@ -12,7 +12,7 @@
 %bcond_without check
 
 Name:           mmm-ha
-Version:        0.3.0
+Version:        0.4.0
 Release:        1%{?dist}
 Summary:        MySQL and MariaDB master-master high availability - all parts
 License:        GPL-2.0-or-later
@@ -298,6 +298,9 @@ install -p -m 644 docs/*.md docs/*.png %{buildroot}%{_docdir}/%{name}/docs
 %{_unitdir}/mmm-health.service
 
 %changelog
+* Fri Jan 01 2027 mmm-ha contributors <mmm-ha@users.noreply.github.com> - 0.4.0-1
+- CHANGELOG.md says what is new, and what to do after the upgrade.
+
 * Wed Dec 30 2026 mmm-ha contributors <mmm-ha@users.noreply.github.com> - 0.3.0-1
 - CHANGELOG.md says what is new, and what to do after the upgrade.
 
