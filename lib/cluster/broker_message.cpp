@@ -18,11 +18,12 @@ using Kind = BrokerRequest::Kind;
 constexpr char end_of_field = '\0';
 constexpr std::string_view has_answered = "answer";
 
-constexpr std::array<std::pair<Kind, std::string_view>, 11> kinds{
+constexpr std::array<std::pair<Kind, std::string_view>, 12> kinds{
     {{Kind::update_attribute, "update"},
      {Kind::read_attribute, "read"},
      {Kind::read_configuration, "configuration"},
      {Kind::write_configuration, "configure"},
+     {Kind::draft_configuration, "draft"},
      {Kind::read_status, "status"},
      {Kind::read_document, "document"},
      {Kind::read_elements, "elements"},

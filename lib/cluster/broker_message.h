@@ -17,6 +17,7 @@ struct BrokerRequest {
         read_attribute,      ///< from the attribute daemon, for all nodes
         read_configuration,  ///< a permanent node attribute, for all nodes
         write_configuration, ///< a permanent node attribute of `node`
+        draft_configuration, ///< the XML that would write it, the answer's only value
         read_status,         ///< a transient attribute as the scheduler sees it, for all nodes
         read_document,       ///< the whole configuration as XML, the answer's only value
         read_elements,       ///< the same for the elements at the XPath `name`, without children

@@ -312,9 +312,13 @@ xmlNode* add_child(xmlNode* parent, const char* name, const std::string& id)
 
 /// With the ids that crm_attribute gives, where the attribute has none yet. Not set for a host that
 /// the configuration does not name.
-Node permanent_change(const XmlElement& nodes, const BrokerRequest& request)
+Node permanent_change(Configuration& configuration, const BrokerRequest& request)
 {
-    for (const auto& node : nodes.children("node")) {
+    const auto nodes = configuration.read("nodes");
+    if (!nodes) {
+        return {};
+    }
+    for (const auto& node : XmlElement(nodes.get()).children("node")) {
         if (node.text("uname") != request.node) {
             continue;
         }
@@ -415,9 +419,12 @@ std::optional<BrokerAnswer> PacemakerDaemons::answer(const BrokerRequest& reques
         return nodes ? std::optional(permanent_values(XmlElement(nodes.get()), request.name))
                      : std::nullopt;
     }
+    case BrokerRequest::Kind::draft_configuration: {
+        const auto change = permanent_change(connections_->configuration, request);
+        return change ? std::optional(whole_text(change)) : std::nullopt;
+    }
     case BrokerRequest::Kind::write_configuration: {
-        const auto nodes = connections_->configuration.read("nodes");
-        const auto change = nodes ? permanent_change(XmlElement(nodes.get()), request) : Node();
+        const auto change = permanent_change(connections_->configuration, request);
         return change && connections_->configuration.modify("nodes", change)
                    ? std::optional(BrokerAnswer())
                    : std::nullopt;

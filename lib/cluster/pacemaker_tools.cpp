@@ -121,6 +121,19 @@ void add_node(std::vector<std::string>& options, std::string_view node)
     }
 }
 
+std::string epoch_change(const model::RecordEpoch& epoch, std::string_view further_sections)
+{
+    return cat(
+        "<cib admin_epoch=\"",
+        epoch.admin_epoch,
+        R"("><configuration><crm_config><cluster_property_set id="mmm-records">)"
+        R"(<nvpair id="mmm-epoch" name="mmm-epoch" value=")",
+        epoch.stamp,
+        "\"/></cluster_property_set></crm_config>",
+        further_sections,
+        "</configuration></cib>");
+}
+
 } // namespace
 
 std::optional<BrokerAnswer>
@@ -689,15 +702,35 @@ Result<model::RecordEpoch> PacemakerTools::read_epoch(Deadline deadline) const
     return model::RecordEpoch{*number, quoted_value(*xml, " value")};
 }
 
+bool PacemakerTools::set_with_epoch(
+    std::string_view name,
+    std::string_view value,
+    std::string_view node,
+    model::EpochStep step,
+    std::string_view resource,
+    Deadline deadline) const
+{
+    const auto draft = ask_first(
+        {.kind = Kind::draft_configuration,
+         .name = std::string(name),
+         .node = std::string(node),
+         .value = std::string(value)},
+        deadline);
+    if (!draft) {
+        return false;
+    }
+    const auto epoch = read_epoch(deadline.within(deadline.remaining() / 2));
+    if (!epoch) {
+        return false;
+    }
+    const auto xml = epoch_change(
+        raised(*epoch, step, resource), cat("<nodes>", value_of(*draft, ""), "</nodes>"));
+    return ask_first({.kind = Kind::modify_document, .value = xml}, deadline).has_value();
+}
+
 Result<> PacemakerTools::write_epoch(const model::RecordEpoch& epoch, Deadline deadline) const
 {
-    const auto xml =
-        cat("<cib admin_epoch=\"",
-            epoch.admin_epoch,
-            R"("><configuration><crm_config><cluster_property_set id="mmm-records">)"
-            R"(<nvpair id="mmm-epoch" name="mmm-epoch" value=")",
-            epoch.stamp,
-            "\"/></cluster_property_set></crm_config></configuration></cib>");
+    const auto xml = epoch_change(epoch, "");
     if (!ask_first({.kind = Kind::modify_document, .value = xml}, deadline)) {
         const Call call{
             .tool = "cibadmin",

@@ -197,6 +197,16 @@ public:
     [[nodiscard]] Result<model::RecordEpoch> read_epoch(Deadline deadline) const;
     [[nodiscard]] Result<> write_epoch(const model::RecordEpoch& epoch, Deadline deadline) const;
 
+    /// Writes a permanent attribute and raises the epoch in one change of the CIB, which only
+    /// mmm_broker can do. After false, write them one by one.
+    [[nodiscard]] bool set_with_epoch(
+        std::string_view name,
+        std::string_view value,
+        std::string_view node,
+        model::EpochStep step,
+        std::string_view resource,
+        Deadline deadline) const;
+
     /// Creates a constraint, or replaces the one with the same id, in one step.
     [[nodiscard]] Result<> put_constraint(std::string_view xml, Deadline deadline) const;
 

@@ -112,6 +112,11 @@ TermStore::record(const model::WriterRecord& term, Deadline deadline, model::Epo
     constexpr std::chrono::milliseconds pause{100};
     constexpr int most_tries = 5;
     const auto name = model::attribute_name("writer", resource_);
+    // Clients wait for this, and each change of the configuration is validated and saved by all
+    // nodes.
+    if (tools_.set_with_epoch(name, term.to_text(), term.writer, step, resource_, deadline)) {
+        return {};
+    }
     for (int tries = 1;; ++tries) {
         auto written = tools_.set_permanent_attribute(name, term.to_text(), term.writer, deadline);
         if (written) {

@@ -65,6 +65,13 @@ class Broker(ClusterTest):
         scores = self.ask("M1", "status", "master-mysql", "", "", "")
         self.assertGreater(int(scores[writer]), int(scores[other]))
 
+    def test_a_term_and_its_epoch_are_one_change(self):
+        writer, other = self.masters()
+        self.run_on(writer, "mmm_control", "move_role", "writer", other)
+        self.wait_until_whole()
+        changes = self.run_on(other, "grep", "cib_perform_op", "/var/log/pacemaker/pacemaker.log").split("Diff: ---")
+        self.assertTrue(any(f"writer={other};" in change and "@admin_epoch=" in change for change in changes))
+
     def test_a_role_is_preferred_on_a_host_as_the_tool_does_it(self):
         writer, _ = self.masters()
         clone = "mysql-clone"
