@@ -55,11 +55,12 @@ void WriterProbe::run(const ocf::Call& call, db::Server& local)
     // With an account that the writer refuses, the server's own figure counts. That has a finding.
     const auto bounds = trail_.measure(*facts, uptime_ms());
     mysql::note_lag(settings_.resource, is_kept_out_ ? "" : writer_, bounds);
-    const auto claimed = facts->link ? facts->link->lag_seconds : std::nullopt;
+    const bool has_claimed = facts->link && facts->link->lag_seconds;
+    const auto claimed = has_claimed ? *facts->link->lag_seconds : 0;
     mysql::correct_lag(settings_, *facts);
     const auto lag = facts->link ? facts->link->lag_seconds : std::nullopt;
     // Behind a slow link the server's figure jumps between the truth and 0.
-    if (!claimed || (lag == claimed && bounds.least_ms < 1000)) {
+    if (!has_claimed || (lag == claimed && bounds.least_ms < 1000)) {
         tell_lag(call, model::lag_as_reported);
     } else {
         tell_lag(call, lag ? cat(*lag) : "unknown");
