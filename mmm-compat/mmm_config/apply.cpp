@@ -257,11 +257,12 @@ Outcome show_difference(const Wanted& wanted, ThisHost& host, ConfigCluster& clu
     if (!comparison) {
         return failed(comparison.error());
     }
-    HostChange timing;
-    plan_timing(wanted.config, host, timing);
+    HostChange further;
+    plan_timing(wanted.config, host, further);
+    plan_fencing(wanted.config, comparison->current, further);
     auto difference = comparison->difference;
-    add_new(difference.lines, timing.lines);
-    add_new(difference.obstacles, timing.obstacles);
+    add_new(difference.lines, further.lines);
+    add_new(difference.obstacles, further.obstacles);
     const bool differs = !difference.empty() || !difference.obstacles.empty();
     Outcome outcome{
         .messages = difference.obstacles, .exit_status = differs ? exit_different : exit_done};

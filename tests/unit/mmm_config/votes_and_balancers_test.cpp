@@ -227,6 +227,15 @@ TEST_F(AWatchdog, IsComparedWithWhatSbdAndCorosyncHave)
     EXPECT_THAT(obstacles(), IsEmpty());
 }
 
+TEST_F(AWatchdog, ThatIsSlowGetsMoreTimeThanPacemakersDefault)
+{
+    const auto slow =
+        described("--slaves s=10.0.0.3 --watchdog /dev/watchdog --watchdog-timeout 29");
+
+    EXPECT_EQ(properties_of(slow.description)["stonith-timeout"], "118");
+    EXPECT_FALSE(properties_of(wanted.description).contains("stonith-timeout"));
+}
+
 TEST_F(AWatchdog, IsWaitedForUnderTheNameThatTheClusterHas)
 {
     const auto changes = [&] { return model::compare(current, wanted.description, {}).lines; };
