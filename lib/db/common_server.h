@@ -48,6 +48,11 @@ public:
         return db::read_log_readers(connection_);
     }
 
+    Result<int> end_log_readers(const std::vector<std::string>& hosts) override
+    {
+        return db::end_log_readers(connection_, hosts);
+    }
+
     Result<std::vector<std::uint32_t>> read_replica_ids() override
     {
         return db::read_replica_ids(connection_);

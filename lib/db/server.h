@@ -91,6 +91,8 @@ public:
 
     /// The hosts, without ports, of the connections that read the binary log.
     virtual Result<std::vector<std::string>> read_log_readers() = 0;
+    /// Ends those from these hosts; returns how many.
+    virtual Result<int> end_log_readers(const std::vector<std::string>& hosts) = 0;
     /// The server_ids of those that have registered as replicas.
     virtual Result<std::vector<std::uint32_t>> read_replica_ids() = 0;
     /// True if a session that sent the binary log has ended, and is still waiting to leave.

@@ -21,6 +21,18 @@ namespace {
 
 constexpr unsigned no_such_thread = 1094;
 
+/// The host, without its port, if that session reads the binary log.
+std::optional<std::string> log_reader_in(const Rows& sessions, std::size_t row)
+{
+    if (!sessions.text(row, "Command").starts_with("Binlog Dump")) {
+        return std::nullopt;
+    }
+    constexpr std::string_view mapped = "::ffff:";
+    std::string_view host = sessions.text(row, "Host");
+    host.remove_prefix(host.starts_with(mapped) ? mapped.size() : 0);
+    return std::string(host.substr(0, host.rfind(':')));
+}
+
 /// Statements that only read hold up nobody (facts of read_only: a running SELECT lets it through).
 bool only_reads(std::string_view statement)
 {
@@ -210,15 +222,28 @@ Result<std::vector<std::string>> read_log_readers(Connection& connection)
     }
     std::vector<std::string> hosts;
     for (std::size_t row = 0; row < sessions->size(); ++row) {
-        if (sessions->text(row, "Command").starts_with("Binlog Dump")) {
-            constexpr std::string_view mapped = "::ffff:";
-            std::string_view host = sessions->text(row, "Host");
-            host.remove_prefix(host.starts_with(mapped) ? mapped.size() : 0);
-            hosts.emplace_back(host.substr(0, host.rfind(':')));
+        if (auto host = log_reader_in(*sessions, row)) {
+            hosts.push_back(*std::move(host));
         }
     }
     std::ranges::sort(hosts);
     return hosts;
+}
+
+Result<int> end_log_readers(Connection& connection, const std::vector<std::string>& hosts)
+{
+    const auto sessions = list_processes(connection);
+    RETURN_IF_ERROR(sessions);
+    std::vector<model::ClientSession> readers;
+    for (std::size_t row = 0; row < sessions->size(); ++row) {
+        const auto host = log_reader_in(*sessions, row);
+        const auto id = parse_number<std::uint64_t>(sessions->text(row, "Id"));
+        if (host && id && contains(hosts, *host)) {
+            readers.emplace_back().id = *id;
+        }
+    }
+    RETURN_IF_ERROR(end_sessions(connection, readers));
+    return static_cast<int>(readers.size());
 }
 
 Result<bool> has_unfinished_dump(Connection& connection)

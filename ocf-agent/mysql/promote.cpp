@@ -106,6 +106,32 @@ Result<model::WriterRecord> record_term(
                       cat("could not ", to_text(model::Step(model::OpenForWrites{}))));
 }
 
+/// The failed writer was a replica of this host. If MySQL still has that connection when semi-sync
+/// is enabled, it listens there for a second before it hears a replica that has connected since
+/// (Ack_receiver::run).
+void drop_failed_writer(db::Server& server, const model::PromotionInputs& inputs)
+{
+    const auto& facts = *inputs.self.facts;
+    const auto& last = inputs.rules.record;
+    if (facts.family != model::ServerFamily::mysql || facts.semi_sync.source_enabled ||
+        !facts.link || !last) {
+        return;
+    }
+    const auto writer = std::ranges::find(inputs.peers, last->writer, &model::HostFacts::name);
+    const auto source =
+        std::ranges::find(inputs.peers, facts.link->source_host, &model::HostFacts::address);
+    const auto answers = [&](auto peer) { return peer != inputs.peers.end() && peer->facts; };
+    if (answers(writer) || answers(source)) {
+        return;
+    }
+    const auto ended = server.end_log_readers({facts.link->source_host, last->writer});
+    if (!ended) {
+        log::warning(ended.error().message);
+    } else if (*ended > 0) {
+        log::info(cat("ended the replication connection that ", last->writer, " has left behind"));
+    }
+}
+
 /// The whole promotion. Clients can write only from phase 4 on.
 Outcome become_writer(const ocf::Call& call, const Settings& settings, db::Server& server)
 {
@@ -129,6 +155,7 @@ Outcome become_writer(const ocf::Call& call, const Settings& settings, db::Serve
     };
 
     log_phase(2, "apply the transactions that this host lacks");
+    drop_failed_writer(server, promotion->inputs);
     const auto work = outlast_applier(call, server, facts);
     if (!work || *work) {
         return work ? put_off_closed(call, settings, server, **work)

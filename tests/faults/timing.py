@@ -41,6 +41,8 @@ def the_history_tells_what_a_lost_host_has_cost(scene):
     scene.power(scene.writer_, "off")
     scene.wait(f"writer={scene.other}")
     scene.writes_go_on()
+    if not scene.is_mariadb:  # else the first commits may wait for a second
+        scene.logs(scene.other, f"replication connection that {scene.writer_} has left behind")
 
     def outage():
         move = json.loads(scene.control("history", "--json", node=scene.other))["moves"][-1]
@@ -51,6 +53,14 @@ def the_history_tells_what_a_lost_host_has_cost(scene):
     assert abs(told["total_ms"] - waited) < patient(1000), f"the client has waited {waited:.0f} ms"
     switch_on(scene, scene.writer_)
     assert f"{scene.writer_} by power, last worked" in " ".join(scene.shell("slave1", "mmm_control status; :").split())
+
+
+@scenario(moves=1, lab=(*AS_INSTALLED, "--nodes", "M1,M2,slave1,slave2,slave3,slave4,slave5"), longest=12)
+def one_of_seven_hosts_is_lost(scene):
+    """Corosync's default times grow with each host. A new cluster of seven notices a loss as soon as one of three."""
+    times = scene.shell("slave1", "corosync-cmapctl -g runtime.config.totem.token runtime.config.totem.consensus")
+    assert [line.split()[-1] for line in times.splitlines()] == ["750", "2750"], times
+    the_history_tells_what_a_lost_host_has_cost(scene)
 
 
 @scenario(moves=1, lab=AS_INSTALLED, longest=120, spoils=True)
