@@ -40,6 +40,8 @@ def _votes(topology):
 
 
 def corosync_conf(topology):
+    """Real-time priority, Corosync's default, lets it finish a change of membership before Pacemaker sends anything.
+    Without it Pacemaker is told to try again, and fences a second later."""
     nodes = "".join(f"    node {{\n        ring0_addr: {h.ip}\n        name: {h.name}\n"
                     f"        nodeid: {h.number}\n    }}\n" for h in topology.members)
     return f"""\
@@ -58,7 +60,7 @@ quorum {{
     provider: corosync_votequorum
 {_votes(topology)}}}
 system {{
-    sched_rr: no
+    sched_rr: {"yes" if topology.timing == "product" else "no"}
     move_to_root_cgroup: no
 }}
 logging {{
