@@ -99,17 +99,20 @@ class Profiles:
 
 
 def share(rates, plain):
-    """The geometric mean of each turn's ratio, with its 95 % confidence interval by resampling."""
+    """The geometric mean of each turn's ratio, with its 95 % confidence interval."""
     logs = [math.log(rate / base) for rate, base in zip(rates, plain)]
-    chance = random.Random(1)
-    means = sorted(math.exp(statistics.fmean(chance.choices(logs, k=len(logs)))) for _ in range(1000))
-    return f"{math.exp(statistics.fmean(logs)):.0%} ({means[25]:.0%} to {means[-26]:.0%})"
+    mean, freedom = statistics.fmean(logs), len(logs) - 1
+    if freedom < 2:
+        return f"{math.exp(mean):.0%}"
+    students_t = 1.96 + 2.37 / freedom + 2.82 / freedom**2 + 3.4 / freedom**3  # within 1 %
+    margin = students_t * statistics.stdev(logs) / math.sqrt(len(logs))
+    return f"{math.exp(mean):.0%} ({100 * math.exp(mean - margin):.0f}..{100 * math.exp(mean + margin):.0f})"
 
 
 def rows_of(site, turns, with_settings):
     results, profiles = {name: [] for name in (PLAIN, "bare semi-sync", "available", "lossless")}, Profiles(site)
-    for _ in range(turns):
-        for name in profiles.in_turn(with_settings):
+    for turn in range(turns):
+        for name in profiles.in_turn(with_settings and turn < turns / 2):
             results.setdefault(name, []).append(load(site))
             print(" ", time.strftime("%T"), name, *(f"{figure:.0f}" for figure in results[name][-1]), file=sys.stderr, flush=True)
     columns = {name: list(zip(*each)) for name, each in results.items()}
@@ -123,7 +126,7 @@ def share_of_lossless(table):
 
 
 def measure(server, turns):
-    """Two tables, each a head and rows."""
+    """Two tables, each a head and rows. The other settings and the slower network get half the turns."""
     head = ["transactions a second", "ratio", "99th percentile, ms", "commit of 5000 inserts, ms"]
     with tempfile.TemporaryDirectory() as folder:
         site = size.Site(folder, server)
@@ -131,5 +134,5 @@ def measure(server, turns):
         near = rows_of(site, turns, with_settings=True)
         for node in set(site.nodes) - {site.writer()}:
             site.lab("net", node, "delay", "0.5")
-        far = rows_of(site, turns, with_settings=False)
+        far = rows_of(site, math.ceil(turns / 2), with_settings=False)
     return ([server, *head], near), ([f"{server}, 1 ms to each replica and back", *head], far)

@@ -56,7 +56,8 @@ def measure_throughput(systems, times):
 def measure(times, labs):
     systems = [kind(f"{os.environ['LAB']}{number}", tuned) for number, (kind, tuned) in enumerate(SYSTEMS)]
     with concurrent.futures.ThreadPoolExecutor(labs) as pool:
-        results = list(pool.map(lambda system: measure_faults(system, times), systems))
+        # The slowest begin first.
+        results = list(pool.map(lambda system: measure_faults(system, times), systems[::-1]))[::-1]
     rates = measure_throughput([system for system in systems if not system.tuned], times)
     return [dataclasses.replace(each, rates=rates.get(each.title, [])) for each in results]
 
@@ -80,6 +81,16 @@ def table(results):
     return (["seconds without writes", *EVENTS, "lost rows", "transactions a second"],
             [[each.title, *(cell(each.gaps[event], seconds) for event in EVENTS), lost_rows(each.lost),
               cell(each.rates, "{:.0f}".format) if each.rates else ""] for each in results])
+
+
+def headline(results):
+    """For README: the medians of mmm-ha and of the tuned rivals."""
+    def rounded(value):
+        return f"{value:.1f}" if 0.1 <= value < 10 else seconds(value)
+
+    return (["seconds without writes", *EVENTS],
+            [[each.title, *(rounded(statistics.median(each.gaps[event])) for event in EVENTS)]
+             for each in results if each.title == MmmHa.name or each.title.endswith("tuned")])
 
 
 def plot(results):

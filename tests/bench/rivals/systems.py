@@ -152,8 +152,9 @@ class GroupReplication(System):
 
 class HeartbeatMariadb(System):
     name = "ocf:heartbeat:mariadb"
-    TUNING = ("op monitor interval=2s timeout=5s role=Promoted monitor interval=3s timeout=5s role=Unpromoted "
-              "demote timeout=10s stop timeout=15s notify timeout=10s meta migration-threshold=1")
+    # Without on-fail=fence each further action on a frozen server has to time out first.
+    TUNING = ("op monitor interval=2s timeout=5s role=Promoted on-fail=fence "
+              "monitor interval=3s timeout=5s role=Unpromoted")
 
     def set_up(self):
         self.bare_hosts(lambda _: ("read_only=1", "slave_net_timeout=4"))
