@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 # Agents link this one and nothing of libxml2.
 mmm_library(mmm_cluster_tools broker_client.cpp broker_message.cpp corosync_times.cpp pacemaker_tools.cpp)
-target_link_libraries(mmm_cluster_tools PUBLIC mmm_base)
+target_link_libraries(mmm_cluster_tools PUBLIC mmm_model)
 
 mmm_library(mmm_cluster_view
     cib_description.cpp constraint_xml.cpp crm_mon_xml.cpp read_cluster_view.cpp role_preference.cpp tool_time.cpp xml_document.cpp)
