@@ -1,6 +1,7 @@
 # SPDX-FileCopyrightText: mmm-ha contributors
 # SPDX-License-Identifier: GPL-2.0-or-later
 """The machines' switch: a bridge in a network namespace that has no way out. The test itself is at OWN_ADDRESS."""
+import contextlib
 import ctypes
 import os
 
@@ -51,3 +52,14 @@ def enter():
 
 def plug(name, is_plugged):
     _ip("link", "set", f"tap-{name}", "up" if is_plugged else "down")
+
+
+@contextlib.contextmanager
+def silenced(port):
+    """Nothing answers at this UDP port of OWN_ADDRESS, not even with a refusal."""
+    nft = ["ip", "netns", "exec", NAMESPACE, "nft"]
+    run([*nft, f"table ip silence {{ chain in {{ type filter hook input priority 0; udp dport {port} drop; }}; }}"])
+    try:
+        yield
+    finally:
+        run([*nft, "delete table ip silence"])

@@ -46,7 +46,7 @@ def expect_move(site, writes, former, kind):
     writes.wait_for_more()
 
     def probe():
-        moves = [line for line in other.type("mmm_control history").splitlines() if re.match(r"\s*\d+ ", line)]
+        moves = [line for line in other.type("mmm_control history").splitlines() if re.match(r"\s*\d+ +\d+/", line)]
         return None if moves and re.search(rf"{former.name} -> {other.name} +{kind} ", moves[-1]) else "\n".join(moves[-2:])
     wait_until(probe, 60, f"a move from {former.name} that is {kind}", 3)
     return other
@@ -206,11 +206,25 @@ def the_writers_power_is_pulled(site, writes, writer):
 
 
 @scenario("lost")
+def the_writers_controller_is_lost_with_it(site, writes, writer):
+    """IPMI does not answer, so the second fencing level, the watchdog, takes over."""
+    with network.silenced(writer.controller_port):
+        writer.pull_power()
+        other = expect_move(site, writes, writer, "failover")
+    expect(not writer.is_on(), "the controller has answered")
+    site.type(other, "mmm_control history")
+    writer.power_on()
+
+
+@scenario("lost")
 def the_writer_freezes_with_ipmi(site, writes, writer):
+    boot = writer.boot_id()
     writer.freeze()
     other = expect_move(site, writes, writer, "failover")
     expect(re.search(rf"reboot of {writer.name} .*successful", site.type(other, "crm_mon -1 --fence-history=2 --include=none,fencing")),
            "Pacemaker tells of no fencing")
+    site.wait_for_servers([writer])
+    expect(writer.boot_id() != boot, "the controller has not reset the machine")
 
 
 @scenario()

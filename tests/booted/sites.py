@@ -14,6 +14,7 @@ from booted import clients, image, network, readme
 from booted.machine import RUN, Machine
 
 QUORUM_PACKAGES = {"M1": "corosync-qdevice", "M2": "corosync-qdevice", "arbiter": "corosync-qnetd"}
+TIMING = "--max-silence 7 --watchdog-timeout 23"  # emulated hosts stall
 # A master that is lost four times within an hour would rightly wait for an operator. And while an emulated machine boots, the servers
 # of the others stand still for longer than the default time-outs.
 PARAMETERS = {"flap_duration": 300, "check_timeout": 15, "disk_timeout": 60}
@@ -43,7 +44,7 @@ def remove():
 
 
 class Site:
-    """`three`: README's cluster, with IPMI. Otherwise two servers with watchdogs, and a quorum device."""
+    """`three`: README's cluster, with IPMI and watchdogs. Otherwise two servers with watchdogs, and a quorum device."""
 
     def __init__(self, three):
         self.three = three
@@ -110,9 +111,9 @@ class Site:
             elif step.comment.startswith("and on "):
                 on_each(self.machines, lambda machine, step=step: self.type(machine, step.command))
             else:
-                command = step.command.replace("mmm_config new", "mmm_config new --max-silence 7")  # emulated hosts stall
+                command = step.command.replace("mmm_config new", f"mmm_config new {TIMING}")
                 pair = re.sub(r"--slaves \S+", f"--quorum-device arbiter={network.ADDRESSES['arbiter']}", command)
-                self.type_again_if_told(self[step.host], command.replace(" --watchdog /dev/watchdog", "") if self.three else pair)
+                self.type_again_if_told(self[step.host], command if self.three else pair)
         self[self.wait_until_online()].type(f'mariadb -e "{clients.ACCOUNT}"')
         for name, value in PARAMETERS.items():
             self.hosts[0].type(f"crm_resource --resource mysql --set-parameter {name} --parameter-value {value}")
