@@ -19,6 +19,8 @@ from support.restores import in_the_long_run
 
 APT = ("apt-get -y -q -o Dir::Etc::SourceList=/etc/apt/mmm-ha.list -o Dir::Etc::SourceParts=- -o Dir::Cache=/run/apt "
        "-o Dir::Log=/run/apt")
+TIMING = ("cat /etc/corosync/corosync.conf; corosync-cmapctl -g runtime.config.totem.token runtime.config.totem.consensus; "
+          "cibadmin --query --scope resources | sed -n '/name=.lease/p'")
 MARKS = "SELECT GROUP_CONCAT(name ORDER BY name) FROM app.marks"
 
 
@@ -33,7 +35,7 @@ def released_packages(checkout):
 
 @in_the_long_run
 class AClusterOfTheLastRelease(LabCluster, unittest.TestCase):
-    release, version = RELEASE, "0.2.0"
+    release, version = RELEASE, "0.3.0"
     has_archive = has_description = True
 
     @classmethod
@@ -83,6 +85,7 @@ class AClusterOfTheLastRelease(LabCluster, unittest.TestCase):
         """What `mmm_config` has made of cluster.conf."""
         return (self.run_on("M1", "crm_resource", "--resource", "mysql", "--get-parameter", "durability"),
                 self.run_on("M1", "cibadmin", "--query").count("without_replica"),
+                [self.shell(node, TIMING) for node in NODES],
                 [self.sql(node, "SELECT @@sync_relay_log, @@sync_binlog, @@innodb_flush_log_at_trx_commit, @@server_id, @@skip_name_resolve")
                  for node in NODES],
                 [self.run_on(node, "cat", "/etc/mmm-ha/cluster.conf") for node in NODES if self.has_description])
@@ -143,6 +146,10 @@ class AClusterOfTheLastRelease(LabCluster, unittest.TestCase):
 
 
 class AClusterOfTheReleaseBefore(AClusterOfTheLastRelease):
+    release, version = "9624d3a", "0.2.0"
+
+
+class AClusterOfTheSecondRelease(AClusterOfTheLastRelease):
     release, version = "b6d790f", "0.1.0"
     has_archive = has_description = False  # that lab sets its cluster up by hand, without a cluster.conf
 
