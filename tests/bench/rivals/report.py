@@ -84,13 +84,14 @@ def table(results):
 
 
 def headline(results):
-    """For README: the medians of mmm-ha and of the tuned rivals."""
+    """For README: the medians of mmm-ha and of its quickest rivals."""
     def rounded(value):
         return f"{value:.1f}" if 0.1 <= value < 10 else seconds(value)
 
     return (["seconds without writes", *EVENTS],
             [[each.title, *(rounded(statistics.median(each.gaps[event])) for event in EVENTS)]
-             for each in results if each.title == MmmHa.name or each.title.endswith("tuned")])
+             for each in results
+             if each.title in (MmmHa.name, f"{Galera.name}, tuned", f"{GroupReplication.name}, tuned")])
 
 
 def plot(results):
