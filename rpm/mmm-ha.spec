@@ -160,7 +160,7 @@ install -d -m 755 %{buildroot}%{_sharedstatedir}/mmm-ha
 install -d -m 755 %{buildroot}%{_localstatedir}/log/mmm-ha
 # They name each other, from where they are in the source.
 install -d -m 755 %{buildroot}%{_docdir}/%{name}/docs
-install -p -m 644 docs/*.md docs/*.png %{buildroot}%{_docdir}/%{name}/docs
+install -p -m 644 docs/*.md docs/*.png docs/*.svg %{buildroot}%{_docdir}/%{name}/docs
 
 %if %{with check}
 # Only what needs neither root nor a network.
