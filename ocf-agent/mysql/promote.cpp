@@ -114,7 +114,7 @@ void drop_failed_writer(db::Server& server, const model::PromotionInputs& inputs
     const auto& facts = *inputs.self.facts;
     const auto& last = inputs.rules.record;
     if (facts.family != model::ServerFamily::mysql || facts.semi_sync.source_enabled ||
-        !facts.link || !last) {
+        !facts.link || !last || last->writer == inputs.self.name) {
         return;
     }
     const auto writer = std::ranges::find(inputs.peers, last->writer, &model::HostFacts::name);
