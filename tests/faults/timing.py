@@ -37,6 +37,7 @@ def hosts_stall_twenty_times(scene):
 @scenario(moves=1, lab=AS_INSTALLED, servers=BOTH, longest=10)
 def the_history_tells_what_a_lost_host_has_cost(scene):
     """The writer's host is lost: the history has the time that the client has waited, and status the fencing."""
+    scene.assert_replicates(scene.writer_, scene.other)
     began = time.time()
     scene.power(scene.writer_, "off")
     scene.wait(f"writer={scene.other}")
