@@ -1,6 +1,7 @@
 # SPDX-FileCopyrightText: mmm-ha contributors
 # SPDX-License-Identifier: GPL-2.0-or-later
 """lab up and lab down."""
+import contextlib
 import concurrent.futures
 import os
 import shutil
@@ -176,5 +177,6 @@ def down(lab):
             disk.await_free(lab)
             _umount_below(lab.dir)
             shutil.rmtree(lab.dir)
-        if lab.base == DEFAULT_BASE and os.path.isdir(lab.base) and not os.listdir(lab.base):
-            os.rmdir(lab.base)
+        if lab.base == DEFAULT_BASE:
+            with contextlib.suppress(OSError):  # it has other labs, or is a mount point
+                os.rmdir(lab.base)
