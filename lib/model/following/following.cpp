@@ -25,7 +25,8 @@ Following judge_following(const ServerFacts& self, const LastPointed& last)
 {
     const auto& link = self.link;
     if (link && !last.address.empty() && link->source_host != last.address) {
-        return Following::elsewhere;
+        // The agent forgets the source before it turns the receiver to the next writer.
+        return last.source.empty() ? Following::lost : Following::elsewhere;
     }
     if (!link || last.source != last.writer) {
         return Following::lost;

@@ -29,6 +29,8 @@ TEST(AReplica, IsPointedAgainWhereItLostItsWriter)
     EXPECT_EQ(judged(Host("m2").follows("m1"), {"m1", "", ""}), Following::lost)
         << "the agent was ended between two steps";
     EXPECT_EQ(judged(Host("m2").follows("m3")), Following::elsewhere);
+    EXPECT_EQ(judged(Host("m2").follows("m3"), {"m1", "", "addr-m1"}), Following::lost)
+        << "the agent itself has turned it to the next writer";
 }
 
 TEST(AReplica, ThatWasStoppedByHandIsKnownFromOneThatFailed)
