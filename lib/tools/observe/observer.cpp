@@ -105,6 +105,11 @@ void Observer::complete(
 {
     const auto answer_by = Deadline::after(patience);
     auto answers = begin_queries(seen, ask, answer_by);
+    // First: on a busy host, where lag matters most, the scheduler may use up all the time.
+    const auto lags = answers.empty()
+                          ? model::NameValues()
+                          : cluster::PacemakerTools(tools_).read_attribute_of_all(
+                                model::attribute_name("behind", seen.roles.database), answer_by);
     seen.votes = read_votes(deadline);
     add_fence_targets(seen.cluster, deadline);
     const std::vector lost{seen.roles.writer()};
@@ -120,10 +125,7 @@ void Observer::complete(
             seen.servers[i].error = cat("no answer within ", patience.count(), " ms");
         }
     }
-    if (!answers.empty()) {
-        const auto name = model::attribute_name("behind", seen.roles.database);
-        correct_lags(seen, cluster::PacemakerTools(tools_).read_attribute_of_all(name, deadline));
-    }
+    correct_lags(seen, lags);
     if (foresees) {
         seen.writer_loss = model::forecast_loss(seen, lost, scheduled, local_time_and_zone);
     }

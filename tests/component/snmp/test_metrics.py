@@ -103,6 +103,15 @@ class Printing(MetricsTest):
         self.assertIn("chmod 640", done.stderr)
         self.assertNotIn("S3cret", done.stderr)
 
+    def test_reads_the_lag_although_the_scheduler_takes_all_the_time(self):
+        self.cluster.write("monitor.cnf", "[mmm_monitor]\npassword=S3cret\n", 0o640)
+        self.cluster.change("status", "192.168.0.", "127.0.0.")
+        self.cluster.install("crm_simulate", "exec sleep 60")
+        self.cluster.install("attrd_updater", "true")
+        self.run_it()
+        with open(self.cluster.path("calls"), encoding="utf-8") as file:
+            self.assertRegex(file.read(), r"(?s)attrd_updater.*crm_simulate")
+
     def test_asks_the_servers_at_the_port_of_the_cluster(self):
         self.cluster.write("monitor.cnf", "[mmm_monitor]\npassword=S3cret\n", 0o640)
         self.cluster.change("status", "192.168.0.", "127.0.0.")
