@@ -4,6 +4,7 @@
 
 #include "lib/base/cat.h"
 #include "lib/base/text.h"
+#include "lib/db/system_certificates.h"
 #include "lib/tools/model/control/move_plan.h"
 #include "mmm-compat/mmm_control/move_role.h"
 #include "mmm-compat/mmm_control/plan_lose.h"
@@ -309,6 +310,7 @@ private:
 
 Reply drill(const CommandLine& line, const CommandContext& context, const Limits& limits)
 {
+    db::skip_system_certificates(); // in a pause the test client logs in dozens of times a second
     return Drill(line, context, limits).run();
 }
 

@@ -3,6 +3,7 @@
 // mmm_agentx: MMM-HA-MIB for the snmpd of this node.
 #include "lib/base/log.h"
 #include "lib/command/command_frame.h"
+#include "lib/db/system_certificates.h"
 #include "lib/tools/observe/snapshot_reader.h"
 #include "snmp/agentx/agentx_agent.h"
 #include "snmp/agentx/agentx_command_line.h"
@@ -12,6 +13,7 @@ namespace {
 mmm::command::Outcome run(const mmm::monitoring::AgentxCommand& command)
 {
     mmm::log::open_for_agent("mmm_agentx");
+    mmm::db::skip_system_certificates();
     mmm::monitoring::SnapshotReader cache(command.resource, command.max_age);
     unsigned rendered = 0;
     mmm::model::MibValues values;

@@ -5,6 +5,7 @@
 #include "lib/base/log.h"
 #include "lib/base/replace_file.h"
 #include "lib/command/command_frame.h"
+#include "lib/db/system_certificates.h"
 #include "lib/http/http_server.h"
 #include "lib/tools/model/monitoring/metric_text.h"
 #include "lib/tools/observe/snapshot_reader.h"
@@ -28,6 +29,7 @@ Outcome run(const MetricsCommand& command)
 {
     mmm::log::open_for_agent("mmm_metrics");
     const auto memo_file = command.kind == Kind::write_file ? command.file + ".schedule" : "";
+    mmm::db::skip_system_certificates();
     mmm::monitoring::SnapshotReader cache(command.resource, command.max_age, memo_file);
     mmm::monitoring::StatusSite site(cache, MMM_VERSION);
     const auto page = [&cache] { return mmm::model::render_metrics(cache.get(), MMM_VERSION); };

@@ -12,6 +12,7 @@
 #include "lib/db/account_expiry.h"
 #include "lib/db/grants.h"
 #include "lib/db/log_events.h"
+#include "lib/db/system_certificates.h"
 #include "lib/model/host/failed_logins.h"
 #include "lib/model/host/host_report.h"
 #include "lib/model/server/privileges.h"
@@ -50,6 +51,7 @@ public:
 
     void run()
     {
+        db::skip_system_certificates();
         // A failover that is under way may keep the cluster from answering. The last findings stay
         // then.
         const auto states = read_of_all("state");

@@ -1,0 +1,18 @@
+// SPDX-FileCopyrightText: mmm-ha contributors
+// SPDX-License-Identifier: GPL-2.0-or-later
+#pragma once
+
+#include <cstdlib>
+
+namespace mmm::db {
+
+/// For each TLS login without a CA file, MariaDB's library parses all of the system's certificates,
+/// although it verifies nothing with them. With OpenSSL 3.0 that takes 50 ms of a processor. The
+/// library has no option against it, so this changes the environment. Call it while the process has
+/// one thread, and only if it starts no program of the user's.
+inline void skip_system_certificates()
+{
+    ::setenv("SSL_CERT_FILE", "/dev/null", 1);
+}
+
+} // namespace mmm::db
