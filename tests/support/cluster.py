@@ -14,6 +14,7 @@ from support.lab_cluster import ADDRESSES, NODES, PROGRAM, RATE, REPOSITORY, WRI
 from support.shared_lab import LOGS
 
 os.environ.setdefault("LAB", f"c{os.getpid()}")  # nobody else's: tests take it down
+LIGHT_RATE = 100  # writes a second. The fault catalogue writes faster, which takes a processor for each lab.
 
 
 class ClusterTest(LabCluster, unittest.TestCase):
@@ -93,7 +94,7 @@ class ClusterTest(LabCluster, unittest.TestCase):
     # Writes through the writer address
 
     @contextlib.contextmanager
-    def writes(self, rate=RATE, patience_ms=250, to=None):
+    def writes(self, rate=LIGHT_RATE, patience_ms=250, to=None):
         """Writes while the block runs, from when the first one is acknowledged. A client waits so long for an answer."""
         run = Writes(self.folder, rate, patience_ms=patience_ms, to=to)
         try:
