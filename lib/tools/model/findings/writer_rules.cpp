@@ -200,10 +200,11 @@ void check_writable(Review& at, const Host& host)
 {
     const auto* server = at.seen.server(host.name);
     if (host.promoted && server != nullptr && server->facts && server->facts->read_only) {
-        at.add({host.name,
-                "the host is the writer, but its server is read-only",
-                "wait if a switchover is running; otherwise: crm_mon -1rf",
-                {"no_quorum"}})
+        at.add(unfinished_hand_back(at).value_or(Remark{
+                   host.name,
+                   "the host is the writer, but its server is read-only",
+                   "wait if a switchover is running; otherwise: crm_mon -1rf",
+                   {"no_quorum"}}))
             .headline = at.writer_but("its server is read-only");
     }
 }

@@ -1,6 +1,7 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "lib/base/cat.h"
+#include "lib/model/stored/stored_state.h"
 #include "lib/tools/model/control/prospects.h"
 #include "tests/unit/model/cluster/a_cluster.h"
 #include "tests/unit/tools/model/findings/observed.h"
@@ -505,6 +506,19 @@ TEST(AFirstGlance, WarnsOfAHostThatKeepsItsAgentOut)
     EXPECT_THAT(
         shown_warnings(cluster.view),
         ElementsAre("host M2 waits for access to its server: denied"));
+}
+
+TEST(AHandBack, ThatHasStalledIsNamedBeforeTheWriterIsDemoted)
+{
+    ACluster cluster;
+    const auto writer = view_roles(cluster.view, {})->writer();
+    cluster.view.configuration.permanent_attributes[writer][attribute_name("hand-back", "mysql")] =
+        "1";
+    ServerFacts closed;
+    closed.read_only = true;
+    EXPECT_THAT(
+        a_snapshot(cluster.view, {{writer, closed}}, {}, 0).assessment.about({}),
+        testing::Contains(testing::Field(&Finding::next, "mmm_site hand-back")));
 }
 
 } // namespace
