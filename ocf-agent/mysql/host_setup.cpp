@@ -119,7 +119,15 @@ Result<std::vector<std::string>> run_preflight(const ocf::Call& call, const Sett
 
 std::vector<std::string> cluster_warnings(const ocf::Call& call)
 {
-    const auto configuration = read_cluster_settings(call.deadline.within(tool_budget));
+    // A tool is called for each setting of each resource.
+    constexpr std::chrono::seconds settings_budget{12};
+    const auto configuration = read_cluster_settings(call.deadline.within(settings_budget));
+    if (!configuration && configuration.error().code == Errc::timeout) {
+        return {
+            cat("not checked: the cluster's settings (",
+                configuration.error().message,
+                "); mmm_control status checks them too")};
+    }
     if (!configuration) {
         log::debug(configuration.error().message);
         return {};
