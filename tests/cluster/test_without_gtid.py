@@ -14,7 +14,7 @@ PORT = 3306
 
 
 class WithoutGtidTest(ClusterTest):
-    lab_arguments = ("--server", "mysql-5.6")
+    lab_arguments = ("--server", "mysql-5.6", "--param", "flap_count=0")
 
 
 class WithoutGtid(WithoutGtidTest):
