@@ -59,12 +59,15 @@ Result<model::CutOverSituation> observe_cut_over(const ThisSite& site)
     const auto is_of_cluster =
         term ? db::has_local_agent(*connection, settings.agent_user) : term.error();
     if (!is_of_cluster) {
+        const auto code = is_of_cluster.error().code;
         return refusal(
             cat("could not check the source ",
                 settings.source,
                 ": ",
                 is_of_cluster.error().message,
-                "; type the statements of \"mmm_site grants\" on the source"));
+                code == Errc::timeout || code == Errc::unreachable
+                    ? "; type the command again"
+                    : "; type the statements of \"mmm_site grants\" on the source"));
     }
     seen.is_of_cluster = *is_of_cluster;
     seen.has_handover = term->is_handover;

@@ -136,6 +136,16 @@ bool follows_this_site(const ThisSite& site, const model::ServerFacts& source)
             std::ranges::count(hosts, source.link->source_host, &model::Host::address) != 0);
 }
 
+std::string left_to_itself(const std::string& source)
+{
+    return cat(
+        "whether ",
+        source,
+        " replicates from this cluster is unknown: an mmm-ha cluster of this version does so "
+        "by itself (check with mmm_control show on that cluster); for any other source type "
+        "the command again when it answers");
+}
+
 /// The cluster is open. Gives what has become of the source, as a sentence.
 Result<std::string> turn_source(const ThisSite& site)
 {
@@ -146,12 +156,7 @@ Result<std::string> turn_source(const ThisSite& site)
     RETURN_IF_ERROR(seen);
     const auto& source = seen->source.facts;
     if (!source || seen->is_of_cluster) {
-        return cat(
-            "whether ",
-            name,
-            " replicates from this cluster is unknown: an mmm-ha cluster of this version does so "
-            "by itself (check with mmm_control show on that cluster); for any other source type "
-            "the command again when it answers");
+        return left_to_itself(name);
     }
     if (follows_this_site(site, *source)) {
         return cat(name, " replicates from this cluster");
@@ -195,9 +200,8 @@ Result<std::string> turn_source(const ThisSite& site)
     return cat(name, " replicates from this cluster");
 }
 
-Result<> finish(const ThisSite& site, const std::string& writer)
+Result<> finish(const std::string& writer, const Result<std::string>& source)
 {
-    const auto source = turn_source(site);
     if (!source) {
         return refusal(cat(writer, " is the writer, but ", source.error().message));
     }
@@ -245,7 +249,7 @@ Result<> promote(const ThisSite& site, const SiteWish& wish)
 {
     if (const auto writer = open_master(site); !writer.empty()) {
         say(cat("# ", writer, " is writable already"));
-        return wish.dry_run ? Result<>() : finish(site, writer);
+        return wish.dry_run ? Result<>() : finish(writer, turn_source(site));
     }
     const auto last = last_term(site);
     if (last && !(*last && model::is_outside((*last)->writer))) {
@@ -287,7 +291,9 @@ Result<> promote(const ThisSite& site, const SiteWish& wish)
                 " on the source, unless this cluster already has the Pacemaker ticket that allows "
                 "a writer)"));
     }
-    return finish(site, *writer);
+    // Another cluster is demoting its writer just now, which would end a session that asks it.
+    return finish(
+        *writer, seen->is_of_cluster ? left_to_itself(site.settings.source) : turn_source(site));
 }
 
 } // namespace mmm::site
