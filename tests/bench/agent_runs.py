@@ -19,6 +19,8 @@ HEARTBEAT = "/usr/lib/ocf/resource.d/heartbeat"
 PROCESS_CLOCK = 2  # of another process: clock_getcpuclockid(3)
 NODE = os.uname().nodename
 NOTHING = os.open("/dev/null", os.O_RDWR)
+with open("/run/home/.my.cnf", encoding="utf-8") as options:
+    ROOT_PASSWORD = re.search(r"password *= *(.*)", options.read())[1].strip("\"'")
 
 COMMON = {
     "PATH": "/usr/sbin:/usr/bin:/sbin:/bin", "LC_ALL": "C", "OCF_ROOT": "/usr/lib/ocf",
@@ -34,13 +36,14 @@ RIVAL = {
     "OCF_RESOURCE_INSTANCE": "rival", "OCF_RESKEY_binary": "/usr/sbin/mysqld",
     "OCF_RESKEY_config": "/etc/mysql/my.cnf", "OCF_RESKEY_datadir": "/var/lib/mysql",
     "OCF_RESKEY_pid": "/run/mysqld/mysqld.pid", "OCF_RESKEY_socket": "/run/mysqld/mysqld.sock",
-    # Over the socket, as the one account that may see everything without a password.
     "OCF_RESKEY_test_user": "root", "OCF_RESKEY_replication_user": "root",
+    "OCF_RESKEY_test_passwd": ROOT_PASSWORD, "OCF_RESKEY_replication_passwd": ROOT_PASSWORD,
     "OCF_RESKEY_node_list": "M1 M2 slave1",
 }
 AGENTS = {
     "ocf:mmm:mysql": ("/usr/lib/ocf/resource.d/mmm/mysql",
-                      {"OCF_RESOURCE_INSTANCE": "mysql", "OCF_RESKEY_masters": "M1 M2"}),
+                      {"OCF_RESOURCE_INSTANCE": "mysql", "OCF_RESKEY_masters": "M1 M2",
+                       "OCF_RESKEY_durability": "lossless", "OCF_RESKEY_flap_count": "0"}),
     "ocf:heartbeat:mysql level 0": (f"{HEARTBEAT}/mysql", RIVAL),
     "ocf:heartbeat:mysql level 10": (f"{HEARTBEAT}/mysql", {**RIVAL, "OCF_CHECK_LEVEL": "10"}),
     "ocf:heartbeat:mariadb": (f"{HEARTBEAT}/mariadb", RIVAL),
