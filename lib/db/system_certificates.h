@@ -1,5 +1,6 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
+// Makes TLS logins cheap for a process that repeats them.
 #pragma once
 
 #include <cstdlib>
