@@ -9,8 +9,10 @@ from . import network
 from .base import CLEAN_ENV, PATIENCE, LabError, wait_until
 from .lab import SOURCE_DIR
 
+BOOT_SECONDS = 150  # many nodes boot at once; a node whose Corosync does not start says so sooner
 
-def ask(lab, *words, within=60):
+
+def ask(lab, *words, within=BOOT_SECONDS + 30):
     """One request to the switch; returns the lines of its answer."""
     lab.topology  # a lab that is not up says so, rather than that its switch is silent
     try:

@@ -27,9 +27,9 @@ from . import disk, network, procs
 from .base import CLEAN_ENV, LabError, wait_until
 from .lab import SOURCE_DIR, Lab
 from .node import Node
+from .power import BOOT_SECONDS
 from .topology import CLIENT
 
-BOOT_SECONDS = 30
 # What firmware and kernel of a real host take at the very least. One that is back before the fencing that ended it
 # was announced hears of it, and shuts its Pacemaker down for good.
 FIRMWARE_SECONDS = 3
