@@ -5,12 +5,15 @@ import dataclasses
 import os
 
 from runner.steps import CTest, PyTest
+from support.waiting import PATIENCE
 
 CONFIGURED = ("tests/build --configure",)
 PROGRAMS = ("tests/build --probes",)
 ONE_BUILD = ("tests/build --all",)
 SANITIZED_CHECKS = ("tests/build --checks asan",)
-SANITIZED_STAGE = {"MMM_STAGE": os.path.abspath("build/stage-asan"), "MMM_SANITIZED": "1"}
+# These programs are not optimised either, so a move of the writer takes several times as long.
+SANITIZED_STAGE = {"MMM_STAGE": os.path.abspath("build/stage-asan"), "MMM_SANITIZED": "1",
+                   "MMM_PATIENCE": f"{4 * PATIENCE:g}"}
 COMPILE_SECONDS = 3 * 3600
 
 # One test of each part of the product, as it is installed, through a real cluster.
