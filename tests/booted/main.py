@@ -29,7 +29,7 @@ def make_image():
         root.run([os.path.join(root.REPOSITORY, argv[0]), *argv[1:]])
     repository = os.path.join(network.FOLDER, "repository")
     shutil.rmtree(repository, ignore_errors=True)
-    call("tests/runner/install-packages", "debian/tests/control:Depends", "debian/tests/control:X-Machines-Depends")
+    call("tests/runner/install-packages", "debian/tests/control:Depends", "debian/tests/extra-packages:Machines")
     call("tests/build")
     call("tests/packages/build", "--stage", "--debian")
     call("debian/make-repository", "--of", os.path.join(root.OUTPUT, "deb"), repository)

@@ -22,7 +22,7 @@ class TheStatusPage(ClusterTest):
     def setUpClass(cls):
         # Chromium is large, so it is not among the packages that each run installs.
         if not shutil.which("chromium"):
-            subprocess.run([os.path.join(REPOSITORY, "tests", "runner", "install-packages"), "debian/tests/control:X-Browser-Depends"],
+            subprocess.run([os.path.join(REPOSITORY, "tests", "runner", "install-packages"), "debian/tests/extra-packages:Browser"],
                            stdin=subprocess.DEVNULL, check=False)
         if not shutil.which("chromium"):
             raise unittest.SkipTest("Debian's package chromium is not installed")

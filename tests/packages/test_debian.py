@@ -39,7 +39,7 @@ class TheDebianPackages(Packages):
         found = [line for line in said if line[:2] not in ("N:", "O:")]
         if packages.STAGED:
             found = [line for line in found if ": hardening-no-" not in line]
-        self.assertEqual(found, [])
+        self.assertFalse(found, "\n".join(found))
         self.assertIn("O: mmm-ha-resource-agents: spare-manual-page [usr/share/man/man8/mmm_mond.8.gz]", said)
 
     def test_have_the_projects_version(self):
