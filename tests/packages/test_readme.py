@@ -67,6 +67,7 @@ class OnACleanDebian12(unittest.TestCase):
         self.assertIn("lost 0, duplicated 0, longest interruption", self.typed(block_behind("**See it**")[0]))
 
     def test_3_the_installed_packages_make_a_cluster_that_fails_over(self):
+        self.typed("tests/runner/install-packages debian/tests/control:Depends")
         self.assertRegex(self.typed("debian/tests/cluster test_first_steps.TheShortWay"), r"(?m)^[1-9]\d* passed, 0 failed")
 
 

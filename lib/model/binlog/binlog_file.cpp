@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "lib/model/binlog/binlog_file.h"
 
+#include "lib/base/encoded_field.h"
 #include "lib/base/text.h"
 #include "lib/model/binlog/binlog_event.h"
 #include "lib/model/gtid/closed_domain.h"
