@@ -13,6 +13,7 @@
 #include "lib/node/term_store.h"
 #include "ocf-agent/mysql/memory/recorder.h"
 #include "ocf-agent/mysql/server/budgets.h"
+#include "ocf-agent/mysql/server/server_log.h"
 #include "ocf-agent/mysql/server/start_budget.h"
 
 #include <optional>

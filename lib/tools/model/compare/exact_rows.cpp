@@ -3,6 +3,7 @@
 #include "lib/tools/model/compare/exact_rows.h"
 
 #include "lib/base/cat.h"
+#include "lib/base/text.h"
 
 #include <algorithm>
 #include <array>
