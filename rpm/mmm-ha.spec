@@ -199,6 +199,10 @@ install -p -m 644 docs/*.md docs/*.png docs/*.svg %{buildroot}%{_docdir}/%{name}
 
 %postun metrics
 %systemd_postun_with_restart mmm-metrics.timer mmm-metrics.service mmm-metrics-listener.service
+# The node exporter would go on reporting the last figures.
+if [ "$1" -eq 0 ]; then
+    rm -f /run/mmm-ha-metrics/mmm_ha.prom
+fi
 
 %post health
 %systemd_post mmm-health.service
