@@ -208,9 +208,17 @@ private:
     void release()
     {
         if (std::exchange(renew_hold_at_, std::nullopt)) {
-            log::failure(
-                mysql::release_clients(settings_.port, Deadline::after(guard_step_budget)));
-            log::notice("the clients are no longer held back");
+            const auto released =
+                mysql::release_clients(settings_.port, Deadline::after(guard_step_budget));
+            if (released) {
+                log::notice("the clients are no longer held back");
+            } else {
+                log::warning(
+                    cat("the clients may be held back for up to ",
+                        mysql::hold_lifetime.count(),
+                        " s more: ",
+                        released.error().message));
+            }
         }
     }
 

@@ -70,17 +70,43 @@ def the_writer_is_cut_off_under_a_jdbc_client(scene):
     assert not lost, lost
 
 
-@scenario(longest=15, lab=(*LOSSLESS, "--param", "lease=21"), cancel_ms=1000, spoils=True)
-def a_short_break_only_holds_the_clients_back(scene):
-    """The writer is cut off for less than Corosync's token: no failover, and the firewall is as it was."""
+@contextlib.contextmanager
+def a_short_hold(scene):
     for node in scene.nodes:
         scene.shell(node, r"sed -i -E 's/^( *token:).*/\1 8000/' /etc/corosync/corosync.conf")
     scene.run_on("slave1", "corosync-cfgtool", "-R")
     scene.writes_for(1)
     with only_clients_reach(scene, scene.writer_):
         scene.wait_for("the hold", lambda: "mmm_hold" in scene.shell(scene.writer_, "nft list tables"), 3)
+        yield
+
+
+@scenario(longest=15, lab=(*LOSSLESS, "--param", "lease=21"), cancel_ms=1000, spoils=True)
+def a_short_break_only_holds_the_clients_back(scene):
+    """The writer is cut off for less than Corosync's token: no failover, and the firewall is as it was."""
+    with a_short_hold(scene):
+        pass
     scene.writes_go_on()
     assert "mmm_hold" not in scene.shell(scene.writer_, "nft list tables")
+
+
+@scenario(longest=40, lab=(*LOSSLESS, "--param", "lease=21"), spoils=True)
+def nft_hangs_when_a_hold_should_end(scene):
+    """The kernel lets the clients in again. The log does not claim that earlier, nor that nftables is missing."""
+    def replace_nft(node):
+        scene.shell(node, r"printf '#!/bin/sh\nexec sleep 60\n' >/usr/sbin/nft.new; chmod 755 /usr/sbin/nft.new; "
+                          "mv --backup /usr/sbin/nft.new /usr/sbin/nft")
+
+    with a_short_hold(scene):
+        replace_nft(scene.writer_)
+    scene.logs(scene.writer_, "may be held back for up to 10 s more", 15)
+    scene.writes_go_on()
+    replace_nft(scene.other)
+    scene.control("restart", scene.other)
+    scene.why_says("not checked: whether clients can be held back")
+    for node in (scene.writer_, scene.other):
+        scene.run_on(node, "mv", "/usr/sbin/nft~", "/usr/sbin/nft")
+    scene.why_is_silent_on("held back")
 
 
 @scenario(moves=range(0, 2), servers=(MARIADB, "mariadb-10.5"), longest=150, cancel_ms=1000)

@@ -101,10 +101,12 @@ void look_at_host(const ocf::Call& call, const Settings& settings, model::Server
     const bool needs_hold = family == model::ServerFamily::mariadb &&
                             settings.is_master(call.environment.node) &&
                             model::commits_need_replica(settings.durability);
-    if (const auto held = needs_hold
-                              ? check_client_hold(settings.port, Deadline::after(tool_budget))
-                              : Result<>();
-        !held) {
+    const auto held =
+        needs_hold ? check_client_hold(settings.port, Deadline::after(tool_budget)) : Result<>();
+    if (!held && held.error().code == Errc::timeout) {
+        doubts.push_back(
+            {cat("not checked: whether clients can be held back: ", held.error().message)});
+    } else if (!held) {
         doubts.push_back({cat(
             "if this host is cut off as the writer, it cannot hold back its clients, and commits "
             "that they cancel can be lost (",
