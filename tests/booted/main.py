@@ -136,7 +136,7 @@ def run_all(options, chosen):
 
 def parse(argv):
     parser = argparse.ArgumentParser(prog="tests/machines", description=__doc__)
-    parser.add_argument("--only", action="append", metavar="NAME", help="scenarios with NAME in their name; may be repeated")
+    parser.add_argument("--only", action="append", metavar="NAME", help="that scenario, or all with NAME in their name; may be repeated")
     parser.add_argument("--list", action="store_true", help="list the scenarios")
     parser.add_argument("--keep", action="store_true", help="leave the machines running")
     parser.add_argument("--resume", action="store_true", help="use the machines that --keep has left")
@@ -145,9 +145,16 @@ def parse(argv):
     return parser.parse_args(argv)
 
 
+def choose(words):
+    """A whole name stands for that scenario alone."""
+    names = [scenario.name for scenario in SCENARIOS]
+    return [scenario for scenario in SCENARIOS
+            if scenario.name in words or any(word in scenario.name for word in words if word not in names)]
+
+
 def main(argv):
     options = parse(argv)
-    chosen = [scenario for scenario in SCENARIOS if not options.only or any(word in scenario.name for word in options.only)]
+    chosen = choose(options.only or [""])
     if options.list:
         print(*(scenario.name for scenario in chosen), sep="\n")
         return 0

@@ -177,10 +177,14 @@ def the_power_of_all_is_pulled_and_the_writer_stays_away(site, writes, writer):
     writer.set_broken(False)
     writer.power_on()
     site.wait_for_servers([writer])
-    verdict = rf"{writer.name}\(.*/ONLINE|mmm_clone {writer.name}"
-    wait_until(lambda: None if re.search(verdict, told := other.attempt("mmm_control show; mmm_control why").stdout) else told,
-               300, f"a verdict on {writer.name}", 5)
-    if not re.search(rf"{writer.name}\(.*/ONLINE", other.type("mmm_control show")):
+    online, told = rf"{writer.name}\(.*/ONLINE", ""
+
+    def probe():
+        nonlocal told
+        told = other.attempt("mmm_control show; mmm_control why").stdout
+        return None if re.search(f"{online}|mmm_clone {writer.name}", told) else told
+    wait_until(probe, 300, f"a verdict on {writer.name}", 5)
+    if not re.search(online, told):
         site.type(other, f"mmm_clone {writer.name}")
 
 
