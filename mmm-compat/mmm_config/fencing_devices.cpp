@@ -51,8 +51,10 @@ void complete_device(const model::ResourceDefinition& device, bool has_watchdog,
                     value)),
             change);
     };
-    if (!device.meta.contains("failure-timeout")) {
-        set("failure-timeout", model::device_failure_timeout, " --meta");
+    for (const auto& setting : model::device_settings) {
+        if (model::value_of(device.meta, setting.name).empty()) {
+            set(setting.name, setting.value, " --meta");
+        }
     }
     for (const auto& [name, value] : parameters_before_watchdog(device)) {
         if (has_watchdog && model::can_switch_off(device) && !device.parameters.contains(name)) {

@@ -27,7 +27,7 @@ bool has_fencing(const model::ClusterDescription& current);
 std::vector<std::string>
 missing_devices(const model::MmmConfig& config, const model::ClusterDescription& current);
 
-/// Adds the steps that complete the devices, whoever has made them: a failure expires, and with a
+/// Adds the steps that complete the devices, whoever has made them: they get their settings. With a
 /// watchdog in the description each node without levels gets its devices as the first levels, and
 /// the watchdog as the last. No value is replaced.
 void plan_fencing(

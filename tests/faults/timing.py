@@ -5,6 +5,7 @@ import json
 import time
 
 from faults.host import switch_on
+from faults.process import kill_the_writers_server
 from faults.scenario import BOTH, LOSSLESS, scenario
 from mmmlab import configure, power
 from mmmlab.lab import Lab
@@ -81,3 +82,20 @@ def the_fencing_device_comes_back(scene):
     scene.finds_no_more("fencing_faulty", within=90)
     scene.shell("slave1", f"pcs stonith update power socket={configure.POWER_SOCKET} pcmk_reboot_retries=")
     switch_on(scene, scene.writer_)
+
+
+@scenario(moves=1, lab=AS_INSTALLED, longest=5, spoils=True)
+def a_failover_waits_for_no_slow_fencing_device(scene):
+    """Each host has a device that needs 10 s to start, and the writer's server is killed: no device is moved."""
+    def stops_of_devices():
+        return sum(scene.lab("logs", node).count("Result of stop operation for power") for node in scene.nodes)
+
+    for node in scene.nodes:
+        scene.shell("slave1", f"pcs stonith create power-{node} fence_lab monitor_takes=10 pcmk_host_list={node} "
+                              "op monitor interval=1h")
+    scene.shell("slave1", "mmm_config apply --yes && crm_resource --wait", within=180)
+    before, began = stops_of_devices(), time.time()
+    kill_the_writers_server(scene)
+    assert stops_of_devices() == before, f"devices were moved; {scene.run.interruption(began):.0f} ms without writes"
+    for node in scene.nodes:
+        scene.shell("slave1", f"pcs stonith delete power-{node}")

@@ -8,7 +8,8 @@ from mmmlab import configure
 from support.cluster import NODES, REPOSITORY
 
 # Fencing belongs to a site: the document's devices are not here, the lab's stands in for them.
-DEVICE = ("power", "stonith", "fence_lab", f"socket={configure.POWER_SOCKET}", f"pcmk_host_list={' '.join(NODES)}", "meta", "failure-timeout=60s")
+DEVICE = ("power", "stonith", "fence_lab", f"socket={configure.POWER_SOCKET}", f"pcmk_host_list={' '.join(NODES)}",
+          "meta", "failure-timeout=60s", "resource-stickiness=1")
 
 
 def document():

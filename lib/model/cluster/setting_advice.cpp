@@ -61,16 +61,17 @@ void advise_on_fence_devices(const ClusterConfiguration& configuration, Advice& 
              property_command("stonith-max-attempts", documented_fencing_attempts)});
     }
     for (const auto& device : configuration.resources) {
-        if (is_fence_device(device) && !device.meta.contains("failure-timeout")) {
-            advice.push_back(
-                {cat("if the fencing device ",
-                     device.id,
-                     " is away for a while, Pacemaker never monitors it again (no "
-                     "failure-timeout)"),
-                 cat("crm_resource --resource ",
-                     device.id,
-                     " --meta --set-parameter failure-timeout --parameter-value ",
-                     device_failure_timeout)});
+        for (const auto& [name, value, otherwise] : device_settings) {
+            if (is_fence_device(device) && value_of(device.meta, name).empty()) {
+                advice.push_back(
+                    {cat("if the fencing device ", device.id, " ", otherwise, " (no ", name, ")"),
+                     cat("crm_resource --resource ",
+                         device.id,
+                         " --meta --set-parameter ",
+                         name,
+                         " --parameter-value ",
+                         value)});
+            }
         }
         if (waits_for_ever(device)) {
             advice.push_back(

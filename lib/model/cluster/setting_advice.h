@@ -6,6 +6,7 @@
 
 #include "lib/model/cluster/cluster_view.h"
 
+#include <array>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -27,10 +28,25 @@ constexpr std::string_view documented_transition_delay = "20ms";
 constexpr std::string_view writer_failure_timeout = "20s";
 constexpr std::string_view reader_failure_timeout = "60s";
 
-/// By default Pacemaker stops fencing after ten failures, and never starts a device again that has
-/// failed to start.
+/// By default Pacemaker stops fencing after ten failures.
 constexpr std::string_view documented_fencing_attempts = "1000000";
-constexpr std::string_view device_failure_timeout = "60s";
+
+/// A meta attribute that each fencing device should have.
+struct DeviceSetting {
+    std::string_view name;
+    std::string_view value;
+    std::string_view otherwise; ///< continues "if the fencing device NAME"
+};
+
+/// Without stickiness Pacemaker moves devices to even out the hosts whenever a server stops, and
+/// makes no new plan before each of them has answered from its new host.
+constexpr std::array device_settings{
+    DeviceSetting{
+        "failure-timeout", "60s", "is away for a while, Pacemaker never monitors it again"},
+    DeviceSetting{
+        "resource-stickiness",
+        "1",
+        "is moved to another host during a failover, the failover may wait for it"}};
 
 /// The parameter of ocf:mmm:vip that names the database whose writer has the address.
 constexpr std::string_view writer_of = "writer_of";

@@ -399,6 +399,8 @@ class Explaining(MmmControlTest):
             "when it is back (no stonith-max-attempts). Next: pcs property set stonith-max-attempts=1000000\n"
             "cluster: if the fencing device power is away for a while, Pacemaker never monitors it again (no failure-timeout). "
             "Next: crm_resource --resource power --meta --set-parameter failure-timeout --parameter-value 60s\n"
+            "cluster: if the fencing device power is moved to another host during a failover, the failover may wait for it (no "
+            "resource-stickiness). Next: crm_resource --resource power --meta --set-parameter resource-stickiness --parameter-value 1\n"
             "writer: M2 is the writer and has the role writer\n"
             "writer: M1 would be promoted if M2 were lost: score 100, it is more than max_backlog behind\n"
             "readers: slave1 has no address of the role reader: its state is ADMIN_OFFLINE\n\n")

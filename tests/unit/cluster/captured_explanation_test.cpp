@@ -26,6 +26,9 @@ std::string explained(
     configured->orderings.clear();
     for (auto& resource : configured->resources) {
         resource.meta.try_emplace("failure-timeout", "20s");
+        if (resource.agent.starts_with("stonith:")) {
+            resource.meta["resource-stickiness"] = "1";
+        }
     }
     const model::ClusterView view{*status, *configured};
     const auto roles = model::view_roles(view, {});

@@ -56,6 +56,7 @@ public:
         cib.insert(
             cib.find(end),
             R"(<primitive id="power" class="stonith" type="fence_lab"><meta_attributes id="m">)"
+            R"(<nvpair id="s" name="resource-stickiness" value="1"/>)"
             R"(<nvpair id="n" name="failure-timeout" value="60s"/></meta_attributes></primitive>)");
     }
 

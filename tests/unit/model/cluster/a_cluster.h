@@ -213,7 +213,7 @@ public:
              .meta = {}});
         if (auto& added = view.configuration.resources.back();
             added.agent.starts_with("stonith:")) {
-            added.meta["failure-timeout"] = "60s";
+            added.meta = {{"failure-timeout", "60s"}, {"resource-stickiness", "1"}};
         }
     }
 

@@ -135,6 +135,23 @@ TEST(ResourcesOfOthers, AreNoneOfOurBusiness)
     EXPECT_THAT(setting_advice(configuration), IsEmpty());
 }
 
+TEST(AFencingDevice, ShouldStayOnItsHostUnlessTheOperatorHasDecided)
+{
+    auto configuration = documented();
+    configuration.properties["stonith-max-attempts"] = "1000000";
+    configuration.resources.push_back(
+        resource("power", "stonith:fence_lab", {{"failure-timeout", "60s"}}));
+    EXPECT_THAT(
+        setting_advice(configuration),
+        ElementsAre(advice(
+            "the failover may wait",
+            "crm_resource --resource power --meta --set-parameter resource-stickiness "
+            "--parameter-value 1")));
+
+    configuration.resources.back().meta["resource-stickiness"] = "0";
+    EXPECT_THAT(setting_advice(configuration), IsEmpty());
+}
+
 TEST(ADatabaseWithoutMetaAttributes, IsToldOfThoseForAFailover)
 {
     auto configuration = documented();
