@@ -33,8 +33,21 @@ def released_packages(checkout):
     return folder
 
 
+class EarlierLab(LabCluster):
+    """It is asked through its own program, since today's modules cannot read the files of every earlier lab."""
+
+    def run_on(self, node, *argv, within=120):
+        return self.lab("exec", node, "--", *argv, within=within)
+
+    def sql(self, node, statement):
+        return self.lab("sql", node, statement).strip()
+
+    def wait(self, condition, within=60):
+        self.lab("wait", condition, "--within", str(within), within=within + 60)
+
+
 @in_the_long_run
-class AClusterOfTheLastRelease(LabCluster, unittest.TestCase):
+class AClusterOfTheLastRelease(EarlierLab, unittest.TestCase):
     release, version = RELEASE, "0.3.0"
     has_archive = has_description = True
 
