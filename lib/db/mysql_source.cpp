@@ -86,7 +86,9 @@ std::string change_source_statement(const MysqlDialect& dialect, const SourceOpt
     add("USER", options.user);
     add("PASSWORD", options.password);
     add("CONNECT_RETRY", "1");
-    add("RETRY_COUNT", "0");
+    // 0 means "for ever" only for logins. If the source lets the replica in twice in a row and
+    // sends no event, 0 ends the I/O thread, often without an error, as if a DBA had stopped it.
+    add("RETRY_COUNT", "2147483647");
     add("HEARTBEAT_PERIOD", "1");
     if (options.at_once) {
         add("DELAY", "0");

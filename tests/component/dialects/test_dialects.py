@@ -227,6 +227,30 @@ class Dialect:
         self.at_replica("start_applier")
         self.assertTrue(self.wait_applied())
 
+    def test_a_replica_keeps_trying_a_source_that_lets_it_in_and_sends_no_events(self):
+        with session(self.writer, "root") as root:
+            def ask(statement, *values):
+                root.execute(statement, values)
+                return [tuple(row.values()) for row in root.fetchall()]
+
+            def logins():
+                return int(ask("SHOW GLOBAL STATUS LIKE 'Connections'")[0][1])
+            write(self.writer)
+            self.assertTrue(self.wait_applied())
+            ask("SET sql_log_bin = 0")
+            (account,) = ask("SELECT user, host FROM mysql.user WHERE user = %s", REPLICATION)
+            ask("REVOKE REPLICATION SLAVE ON *.* FROM %s@%s", *account)
+            try:
+                before = logins()
+                for (sender,) in ask("SELECT id FROM information_schema.processlist WHERE user = %s", REPLICATION):
+                    with contextlib.suppress(pymysql.err.OperationalError):  # that of an earlier test may just have ended
+                        ask("KILL %s", sender)
+                wait_until(lambda: logins() >= before + 5, "several attempts of the replica", 15)
+            finally:
+                ask("GRANT REPLICATION SLAVE ON *.* TO %s@%s", *account)
+        write(self.writer)
+        self.assertTrue(self.wait_applied())
+
     def test_a_source_is_forgotten(self):
         self.at_replica("stop")
         self.at_replica("forget")

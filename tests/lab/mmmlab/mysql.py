@@ -48,7 +48,7 @@ class MySQL(Dialect):
         word, replica = self.words[0].upper(), self.words[1].upper()
         options = {"HOST": address, "USER": account[0], "PASSWORD": account[1],
                    "LOG_FILE": first_log, "LOG_POS": FIRST_POSITION,
-                   "CONNECT_RETRY": 1, "RETRY_COUNT": 0, "HEARTBEAT_PERIOD": 1}
+                   "CONNECT_RETRY": 1, "RETRY_COUNT": 2**31 - 1, "HEARTBEAT_PERIOD": 1}
         cursor.execute(f"{self.change_source} " + ", ".join(f"{word}_{n} = %s" for n in options),
                        tuple(options.values()))
         cursor.execute(f"START {replica}")
