@@ -14,15 +14,18 @@ from faults.everyday.own_log import follows_on
 from faults.scenario import MARIADB, MYSQL, scenario
 
 
+def set_standby(scene, node, on):
+    helper = next(other for other in scene.nodes if other != node)
+    scene.run_on(helper, "pcs", "node", "standby" if on else "unstandby", node)
+    scene.wait(f"mysqld={node}:{'down' if on else 'up'}", 180)
+
+
 @contextlib.contextmanager
 def standby(scene, node):
     """docs/runbooks.md, rolling upgrade."""
-    helper = next(other for other in scene.nodes if other != node)
-    scene.run_on(helper, "pcs", "node", "standby", node)
-    scene.wait(f"mysqld={node}:down")
+    set_standby(scene, node, on=True)
     yield
-    scene.run_on(helper, "pcs", "node", "unstandby", node)
-    scene.wait(f"mysqld={node}:up", 180)
+    set_standby(scene, node, on=False)
 
 
 @scenario(servers=(MYSQL,), longest=10, moves=2)
@@ -70,9 +73,20 @@ LATER_SERIES = {"mariadb-10.5": ("mariadb-10.11",), "mariadb-10.11": ("mariadb-1
 OLD_LOGINS = "printf '[mysqld]\\nloose_mysql_native_password = ON\\n' >/etc/mysql/mysql.conf.d/zzz-logins.cnf"
 
 
+def has_shut_down_cleanly(scene, node):
+    log = scene.lab("logs", node)
+    return log.rfind("Shutdown complete") > log.rindex("ready for connections")
+
+
 def upgrade_host(scene, node, series):
     """docs/runbooks.md, rolling upgrade of the database."""
     with standby(scene, node):
+        if scene.server == "mysql-5.7" and not has_shut_down_cleanly(scene, node):  # it sometimes hangs in its shutdown, and is killed
+            scene.note(f"{node} was not shut down cleanly, and is restarted before the upgrade to {series}")
+            set_standby(scene, node, on=False)
+            scene.wait(f"state={node}:ONLINE")
+            set_standby(scene, node, on=True)
+        assert has_shut_down_cleanly(scene, node), f"the server of {node} was killed"
         scene.lab("upgrade", node, series, within=900)
         if series == "mysql-8.4":
             scene.shell(node, OLD_LOGINS)
@@ -106,7 +120,8 @@ def a_new_release_host_by_host(scene):
 
 @scenario(servers=("mysql-5.7",), longest=10, moves=2, spoils=True)
 def two_new_releases_host_by_host(scene):
-    """MySQL 5.7 to 8.0, and on to 8.4 with the accounts of 5.7. In the end a host can be cloned."""
+    """MySQL 5.7 to 8.0, and on to 8.4 with the accounts of 5.7. The slave's server hangs at its first stop. In the end a host can be cloned."""
+    scene.lab("mysqld", "slave1", "freeze")
     for series in LATER_SERIES[scene.server]:
         upgrade_cluster(scene, series)
     scene.run_on(scene.writer(), "mmm_clone", "slave1", within=300)
