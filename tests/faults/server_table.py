@@ -23,6 +23,8 @@ def verdict(results, state):
         return "-"
     passed = sum(1 for entry in results if not entry.failed)
     said = "passed" if passed == len(results) else f"{passed} of {len(results)} scenarios passed" if passed else "failed"
+    if len(results) == 1 and results[0].failed and results[0].passed:
+        said = f"{results[0].failed} of {results[0].failed + results[0].passed} runs failed"
     return said if all(entry.state == state for entry in results) else f"{said} earlier"
 
 

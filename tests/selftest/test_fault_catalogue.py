@@ -186,7 +186,7 @@ class TheTableOfServers(unittest.TestCase):
                    entry("a-reboot", "mariadb-11.8@machines"), entry("a-power-cut", "mariadb-11.8@machines", failed=1)]
         lines = server_table.table(entries, ["mysql-5.7", "mariadb-11.8"], {"mysql-5.7": ("mysql-8.0", "mysql-8.4")}, "now")
         self.assertEqual(lines.splitlines()[2:], [
-            "| MySQL 5.7 | Debian 12 | failed | to 8.0 and 8.4: passed earlier | - |",
+            "| MySQL 5.7 | Debian 12 | 1 of 2 runs failed | to 8.0 and 8.4: passed earlier | - |",
             "| MariaDB 11.8 | Debian 12 | - | - | 1 of 2 scenarios passed |",
             "| MariaDB 11.8 | Debian 13 | passed | - | - |"])
 
