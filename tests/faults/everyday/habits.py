@@ -23,8 +23,10 @@ def reconnect(scene):
 @contextlib.contextmanager
 def on_all_hosts(scene, **settings):
     """In the running servers, and for their next start where the variable is an option, too."""
+    # The server would ignore these, and status would take their removal from the file for a change.
+    no_options = ("sql_select_limit",) if scene.is_mariadb else ("sql_select_limit", "sql_safe_updates")
     lines = "".join(f"loose_{name.replace('tx_', 'transaction_')} = {value}\\n" for name, value in settings.items()
-                    if name != "sql_select_limit")  # no option, though status would take its removal for a change
+                    if name not in no_options)
     before = {}
     for node in scene.nodes:
         scene.shell(node, f"printf '[mysqld]\\n{lines}' >{HABIT_FILE}")
