@@ -16,6 +16,7 @@ class Kills:
         interruptions = []
         for number in range(rounds(1)):
             with self.writes() as run:
+                self.wait_for("a hundred writes", lambda run=run: len(run.acknowledged()) > 100)
                 killed, successor = self.kill_writer_under_writes(run)
             acknowledged, lost, duplicated, longest = self.verdict(run, (successor, "slave1"))
             interruptions.append(longest)
@@ -57,7 +58,7 @@ class AvailableMariaDB(MovesOnAServer):
             self.wait_for_writes(run, time.time())
             self.cut_replication(writer, other, "slave1")
             cut = time.time()
-            self.wait_for("writes without a replica", lambda: run.acknowledged()[-1] > cut + 4, 20)
+            self.wait_for("writes without a replica", lambda: sum(at > cut + 4 for at in run.acknowledged()) > 100, 20)
             lab("mysqld", writer, "kill")
             self.wait(f"writer={other}")
             self.heal_replication(writer)
