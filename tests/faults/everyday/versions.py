@@ -78,11 +78,11 @@ def has_shut_down_cleanly(scene, node):
     return log.rfind("Shutdown complete") > log.rindex("ready for connections")
 
 
-def upgrade_host(scene, node, series):
+def upgrade_host(scene, node, series, is_frozen):
     """docs/runbooks.md, rolling upgrade of the database."""
     with standby(scene, node):
-        if scene.server == "mysql-5.7" and not has_shut_down_cleanly(scene, node):  # it sometimes hangs in its shutdown, and is killed
-            scene.note(f"{node} was not shut down cleanly, and is restarted before the upgrade to {series}")
+        if is_frozen:
+            assert not has_shut_down_cleanly(scene, node), f"the log of {node} does not show that its server was killed"
             set_standby(scene, node, on=False)
             scene.wait(f"state={node}:ONLINE")
             set_standby(scene, node, on=True)
@@ -97,14 +97,14 @@ def upgrade_host(scene, node, series):
     follows_on(scene, node)
 
 
-def upgrade_cluster(scene, series):
+def upgrade_cluster(scene, series, frozen=None):
     """The slave, the other master, then the writer after a move. Each pair of versions replicates under writes for a while."""
     writer, other = scene.masters()
     for node in ("slave1", other, writer):
         with scene.work(f"upgrade to {series}", node):
             if node == writer:
                 scene.move_to(other)
-            upgrade_host(scene, node, series)
+            upgrade_host(scene, node, series, is_frozen=node == frozen)
     versions = {scene.sql(node, "SELECT VERSION()") for node in scene.nodes}
     assert all(version.startswith(f"{series.partition('-')[2]}.") for version in versions), f"versions: {versions}"
     for node in scene.nodes:
@@ -122,8 +122,9 @@ def a_new_release_host_by_host(scene):
 def two_new_releases_host_by_host(scene):
     """MySQL 5.7 to 8.0, and on to 8.4 with the accounts of 5.7. The slave's server hangs at its first stop. In the end a host can be cloned."""
     scene.lab("mysqld", "slave1", "freeze")
-    for series in LATER_SERIES[scene.server]:
-        upgrade_cluster(scene, series)
+    first, second = LATER_SERIES[scene.server]
+    upgrade_cluster(scene, first, frozen="slave1")
+    upgrade_cluster(scene, second)
     scene.run_on(scene.writer(), "mmm_clone", "slave1", within=300)
 
 

@@ -96,7 +96,8 @@ class MySQL57(MySQL80):
     wait_for_position = "MASTER_POS_WAIT"
 
     def small_settings(self):
-        return {"innodb_log_file_size": "8M"}
+        # The shutdown of 5.7.20 waits for ever for a connection that was just being handed to a cached thread.
+        return {"innodb_log_file_size": "8M", "thread_cache_size": 0}
 
 
 class MySQL56(MySQL57):
@@ -112,7 +113,7 @@ class MySQL56(MySQL57):
                 "character-sets-dir": f"{self.prefix}/share/charsets"}
 
     def small_settings(self):
-        return {**super().small_settings(), "table_definition_cache": 400}
+        return {"innodb_log_file_size": "8M", "table_definition_cache": 400}
 
     def bare_settings(self):
         return {**self.small_settings(), "explicit_defaults_for_timestamp": 1}
