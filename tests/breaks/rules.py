@@ -47,7 +47,7 @@ BREAKS = (
           "model_writer_test.",
           (never("lib/model/writer/killed_commits.cpp", "has_kills && is_stalled_ && !has_replies"),)),
     Break("clients-held-back", "A writer that is cut off holds its clients back before they cancel.",
-          "under-a-cancelling-client",
+          "faults/the-writer-is-cut-off-under-a-cancelling-client",
           (("ocf-agent/mond/commit_guard.cpp", "is_cut_off_ ? hold() : release();", ""),)),
     Break("old-records", "Records that a pushed configuration has brought back prove nothing.",
           "model_promotion_test.",
