@@ -2,6 +2,9 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "tests/simulation/attributes.h"
 
+#include "tests/simulation/world.h"
+
+#include <iterator>
 #include <utility>
 
 namespace simulation {
@@ -46,6 +49,7 @@ void Attributes::update(
     bool is_private,
     Time dampening)
 {
+    world().earlier_values.note_text(node, name, value);
     auto& attribute = attributes_[name];
     attribute.is_private = is_private;
     // As daemons/attrd of Pacemaker: another dampening writes what is there at once, and each new
@@ -105,15 +109,78 @@ void Attributes::forget(const std::string& node)
 void Attributes::set_permanent(
     const std::string& node, const std::string& name, const std::string& value)
 {
-    if (put(permanent_[node], name, value)) {
-        ++configuration_;
-        changed_();
+    world().earlier_values.note_text(node, name, value);
+    if (put(cib_.permanent[node], name, value)) {
+        reconfigured();
     }
 }
 
 std::string Attributes::permanent(const std::string& node, const std::string& name) const
 {
-    return value_in(permanent_, node, name);
+    return value_in(cib_.permanent, node, name);
+}
+
+void Attributes::set_property(const std::string& name, const std::string& value)
+{
+    world().earlier_values.note_text("", name, value);
+    if (put(cib_.properties, name, value)) {
+        save_copy();
+    }
+}
+
+void Attributes::set_admin_epoch(const std::string& number)
+{
+    cib_.admin_epoch = number;
+    save_copy();
+}
+
+void Attributes::save_copy()
+{
+    if (world().rules.is_administered) {
+        copies_[(scheduler_.now() / millisecond + 1) * millisecond] = cib_;
+    }
+}
+
+void Attributes::reconfigured()
+{
+    save_copy();
+    ++configuration_;
+    changed_();
+}
+
+void Attributes::delete_permanent_values()
+{
+    cib_.permanent.clear();
+    cib_.properties.clear();
+    reconfigured();
+}
+
+void Attributes::remove_node(const std::string& node)
+{
+    forget(node);
+    cib_.permanent.erase(node);
+    drop_saved_copies();
+    reconfigured();
+}
+
+void Attributes::restore(Time saved_at)
+{
+    cib_ = std::prev(copies_.upper_bound(saved_at))->second;
+    reconfigured();
+}
+
+void Attributes::drop_saved_copies()
+{
+    copies_ = {{0, cib_}};
+}
+
+std::vector<Time> Attributes::moments_of_copies() const
+{
+    std::vector<Time> moments;
+    for (const auto& [moment, copy] : copies_) {
+        moments.push_back(moment);
+    }
+    return moments;
 }
 
 } // namespace simulation

@@ -10,6 +10,7 @@
 #include <map>
 #include <string>
 #include <unordered_map>
+#include <vector>
 
 namespace simulation {
 
@@ -44,8 +45,26 @@ public:
     void set_permanent(const std::string& node, const std::string& name, const std::string& value);
     [[nodiscard]] std::string permanent(const std::string& node, const std::string& name) const;
 
-    /// What the agents last wrote. Nobody pushes an old configuration here.
-    std::string epoch_xml = "<cib admin_epoch=\"0\"/>";
+    /// An empty value deletes. Unlike in a real cluster, no transition is broken off.
+    void set_property(const std::string& name, const std::string& value);
+
+    [[nodiscard]] const ByName& properties() const { return cib_.properties; }
+
+    void set_admin_epoch(const std::string& number);
+
+    [[nodiscard]] const std::string& admin_epoch() const { return cib_.admin_epoch; }
+
+    // What an administrator does
+
+    /// All permanent attributes and properties; admin_epoch stays.
+    void delete_permanent_values();
+    void remove_node(const std::string& node);
+    /// The whole configuration as it was then, or the oldest saved copy.
+    void restore(Time saved_at);
+    /// They have other nodes or another resource, which restore() cannot bring back.
+    void drop_saved_copies();
+    /// When the configuration changed, rounded up to milliseconds.
+    [[nodiscard]] std::vector<Time> moments_of_copies() const;
 
     /// Rises with each change of the configuration.
     [[nodiscard]] unsigned configuration() const { return configuration_; }
@@ -58,13 +77,22 @@ private:
         unsigned changes = 0;
     };
 
+    struct Cib {
+        std::map<std::string, ByName, std::less<>> permanent;
+        ByName properties;
+        std::string admin_epoch = "0";
+    };
+
+    void save_copy();
+    void reconfigured();
     void write(const std::string& name);
 
     Scheduler& scheduler_;
     std::function<void()> changed_;
     std::unordered_map<std::string, Attribute> attributes_;
     std::map<std::string, ByName, std::less<>> status_;
-    std::map<std::string, ByName, std::less<>> permanent_;
+    Cib cib_;
+    std::map<Time, Cib> copies_{{0, cib_}};
     unsigned configuration_ = 1;
 };
 

@@ -4,6 +4,8 @@
 
 #include "tests/simulation/world.h"
 
+#include <algorithm>
+
 namespace simulation {
 
 namespace {
@@ -19,6 +21,13 @@ void Clients::begin()
         write();
         begin();
     });
+}
+
+void Clients::expect_only(std::vector<int> writes)
+{
+    std::ranges::sort(writes);
+    std::erase_if(
+        acknowledged_, [&](int number) { return !std::ranges::binary_search(writes, number); });
 }
 
 void Clients::write()

@@ -28,6 +28,9 @@ public:
     /// The numbers of the writes whose commit a client was told of, in that order.
     [[nodiscard]] const std::vector<int>& acknowledged() const { return acknowledged_; }
 
+    /// The loss of all other writes has been judged, and counts against no later writer.
+    void expect_only(std::vector<int> writes);
+
     [[nodiscard]] Time last_acknowledged_at() const { return last_acknowledged_at_; }
 
 private:

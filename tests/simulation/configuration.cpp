@@ -42,11 +42,13 @@ Environment known_environment(std::string_view action, const Variables& variable
 
 Environment known_environment(std::string_view action, const Variables& variables)
 {
-    static std::map<std::string, Environments> known; // by the action
+    static std::map<std::string, Environments> known; // by the action and the resource
     const auto& sent = variables.target<simulation::SentVariables>()->variables;
     const auto look_up = [&]() -> const Environment& {
         const simulation::UseMemory use(simulation::Memory::lasting);
-        auto& of_action = known.try_emplace(std::string(action)).first->second;
+        auto& of_action =
+            known.try_emplace(std::string(action) + simulation::world().rules.resource)
+                .first->second;
         const auto found = of_action.find(sent);
         return found != of_action.end()
                    ? found->second
@@ -81,7 +83,7 @@ std::optional<std::string> SentVariables::operator()(std::string_view name) cons
 {
     constexpr std::string_view prefix = "OCF_RESKEY_CRM_meta_";
     if (!name.starts_with(prefix)) {
-        return name == "OCF_RESOURCE_INSTANCE" ? std::optional(std::string(resource))
+        return name == "OCF_RESOURCE_INSTANCE" ? std::optional(world().rules.resource)
                                                : std::nullopt;
     }
     const auto found =
@@ -97,7 +99,7 @@ mmm::ocf::Parameters read_parameters(const Rules& rules)
     return mmm::ocf::Parameters::read(
         mmm::mysql::agent().parameters, [&](std::string_view name) -> std::optional<std::string> {
             if (!name.starts_with(prefix)) {
-                return std::string(resource); // OCF_RESOURCE_INSTANCE
+                return rules.resource; // OCF_RESOURCE_INSTANCE
             }
             const auto found = rules.parameters.find(name.substr(prefix.size()));
             return found == rules.parameters.end() ? std::nullopt : std::optional(found->second);

@@ -106,6 +106,16 @@ void Database::lose_power()
     replica.lose_unsynced();
 }
 
+void Database::erase()
+{
+    log = {};
+    log.close_file();
+    committed_ = noted_ = 0;
+    has_kept_its_own_ = has_opened_unnoted = false;
+    erased();
+    replica.forget_source();
+}
+
 void Database::gone()
 {
     ++life_;

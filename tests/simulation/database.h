@@ -74,6 +74,8 @@ public:
     /// SIGKILL.
     void crash();
     void lose_power();
+    /// While it does not run: it is as after its installation.
+    void erase();
 
     // Writes
 
@@ -137,6 +139,8 @@ protected:
     Database(Host& host, std::unique_ptr<Replica> its_replica);
 
     // What each family does in its own way
+
+    virtual void erased() = 0;
 
     /// After a crash: takes back what is not to be committed.
     virtual void take_back_unacknowledged() {}

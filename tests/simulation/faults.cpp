@@ -4,6 +4,7 @@
 
 #include "lib/base/cat.h"
 #include "lib/base/text.h"
+#include "tests/simulation/administrator.h"
 #include "tests/simulation/mond.h"
 #include "tests/simulation/world.h"
 
@@ -28,7 +29,9 @@ struct NamedTarget {
 constexpr std::array targets{
     NamedTarget{Target::writer, "writer"},
     NamedTarget{Target::other_master, "other_master"},
-    NamedTarget{Target::slave, "slave"}};
+    NamedTarget{Target::slave, "slave"},
+    NamedTarget{Target::all, "all"}};
+constexpr std::size_t single_targets = 3;
 
 struct NamedKind {
     Kind kind;
@@ -62,8 +65,31 @@ constexpr std::array kinds{
     NamedKind{
         Kind::fail_tools, "fail_tools", "some calls of Pacemaker's tools fail for a while", true},
     NamedKind{Kind::fail_notes, "fail_notes", "no note can be written for a while", true},
-    NamedKind{Kind::set_clock, "set_clock", "the clock is set wrong", true}};
+    NamedKind{Kind::set_clock, "set_clock", "the clock is set wrong", true},
+    NamedKind{Kind::switch_off, "switch_off", "the power is cut for a while", true},
+    NamedKind{Kind::restart_cluster, "restart_cluster", "all hosts are shut down and booted"},
+    NamedKind{
+        Kind::delete_attributes,
+        "delete_attributes",
+        "all permanent attributes and properties are deleted"},
+    NamedKind{Kind::remove_node, "remove_node", "the node is removed from the cluster"},
+    NamedKind{Kind::reinstall, "reinstall", "the host is reinstalled with an empty server"},
+    NamedKind{Kind::rename_host, "rename_host", "the host gets a new name"},
+    NamedKind{
+        Kind::rename_resource, "rename_resource", "the resource is made again under a new name"},
+    NamedKind{
+        Kind::restore_cib,
+        "restore_cib",
+        "all hosts get a saved cib.xml, and this one boots last",
+        true},
+    NamedKind{Kind::empty_notes, "empty_notes", "/var/lib/mmm-ha is emptied"},
+    NamedKind{Kind::fill_disk, "fill_disk", "/var/lib/mmm-ha is full for a while", true},
+    NamedKind{Kind::delete_row, "delete_row", "a stored value is deleted"},
+    NamedKind{Kind::set_back, "set_back", "a stored value is set back"},
+    NamedKind{Kind::accept_loss, "accept_loss", "an operator overrides a refusal, if there is one"},
+    NamedKind{Kind::expect_writer, "expect_writer", "there must be a writer now"}};
 constexpr std::size_t frequent_kinds = 4;
+constexpr auto kinds_without_acts = static_cast<std::size_t>(Kind::switch_off);
 
 constexpr std::array<std::string_view, 8> programs{
     "promote", "demote", "start", "stop", "notify", "monitor", "mmm-follower", "mmm-recorder"};
@@ -151,6 +177,69 @@ void move_writer()
     }
 }
 
+/// Some replicas fall behind, and then the writer is away for long: few hosts have its last
+/// commits.
+std::vector<Fault> choose_risky_faults(Chance& chance, Time at)
+{
+    constexpr std::array hindrances{
+        Kind::stop_receiver, Kind::stop_receiver, Kind::stand_by, Kind::switch_off};
+    constexpr std::array blows{Kind::cut_power, Kind::cut_power, Kind::stand_by, Kind::kill_server};
+    std::vector<Fault> faults;
+    const auto add = [&](Kind kind, Target target, Time longest_pause) {
+        at += chance.between(0, longest_pause);
+        const auto lasts = named(kind).lasts ? chance.between(10, 60) * second : 0;
+        faults.push_back({at, kind, target, lasts});
+    };
+    if (chance.percent(40)) {
+        add(Kind::move_writer, Target::writer, 4 * second);
+    }
+    at += 3 * second;
+    const bool is_master_behind = chance.percent(60);
+    add(any_of_first(hindrances, hindrances.size(), chance),
+        is_master_behind ? Target::other_master : Target::slave,
+        4 * second);
+    if (chance.percent(50)) {
+        add(Kind::long_statement, Target::writer, second);
+    }
+    at += chance.between(0, 8 * second);
+    if (chance.percent(60)) {
+        add(any_of_first(blows, blows.size(), chance),
+            is_master_behind ? Target::slave : Target::other_master,
+            second);
+    }
+    add(chance.percent(50) ? Kind::lose_host : Kind::switch_off, Target::writer, second);
+    return faults;
+}
+
+Fault choose_act(Chance& chance, Time first_at, Time last_at)
+{
+    constexpr std::array acts{
+        Kind::delete_attributes,
+        Kind::remove_node,
+        Kind::reinstall,
+        Kind::rename_host,
+        Kind::rename_resource,
+        Kind::restore_cib,
+        Kind::empty_notes,
+        Kind::fill_disk};
+    Fault act;
+    act.kind = any_of_first(acts, acts.size(), chance);
+    act.target = any_of_first(targets, single_targets, chance).target;
+    const bool is_afterwards = chance.percent(act.kind == Kind::fill_disk ? 20 : 70);
+    act.at = is_afterwards ? last_at + chance.between(0, 20 * second)
+                           : chance.between(first_at, last_at);
+    act.lasts = named(act.kind).lasts ? chance.between(1, 60) * second : 0;
+    for (const auto& option : options_of(act.kind)) {
+        if (chance.percent(50)) {
+            act.details.push_back(option);
+        }
+    }
+    if (act.kind == Kind::restore_cib) {
+        act.details = {cat(chance.between(0, act.at / millisecond))};
+    }
+    return act;
+}
+
 } // namespace
 
 std::string Fault::to_text() const
@@ -162,7 +251,8 @@ std::string Fault::to_text() const
         " ",
         named(kind).word,
         lasts == 0 ? "" : cat(" ", lasts / millisecond),
-        program.empty() ? "" : cat(" ", program, " ", wait));
+        program.empty() ? "" : cat(" ", program, " ", wait),
+        details.empty() ? "" : cat(" ", mmm::join(details, " ")));
 }
 
 mmm::Result<Fault> Fault::parse(std::string_view text)
@@ -185,6 +275,13 @@ mmm::Result<Fault> Fault::parse(std::string_view text)
         fault.program = word(3);
         fault.wait = mmm::parse_number<int>(word(4)).value_or(1);
     }
+    for (std::size_t i = known_kind->lasts ? 4 : 3; fault.is_act() && i < words.size(); ++i) {
+        fault.details.push_back(words[i]);
+    }
+    if (!is_well_formed(fault)) {
+        return mmm::Error{
+            mmm::Errc::malformed_input, cat("\"", text, "\" has a wrong target or wrong details")};
+    }
     return fault;
 }
 
@@ -199,10 +296,10 @@ std::vector<Fault> choose_faults(Chance& chance, Time first_at)
         fault.at = at;
         // Often in the middle of what the one before has begun.
         at += chance.percent(60) ? chance.between(0, 3 * second) : chance.between(0, 12 * second);
-        const auto choices = chance.percent(60) ? frequent_kinds : kinds.size();
+        const auto choices = chance.percent(60) ? frequent_kinds : kinds_without_acts;
         const auto& kind = any_of_first(kinds, choices, chance);
         fault.kind = kind.kind;
-        fault.target = any_of_first(targets, targets.size(), chance).target;
+        fault.target = any_of_first(targets, single_targets, chance).target;
         if (kind.lasts) {
             fault.lasts = chance.between(100, chance.percent(50) ? 5000 : 60000) * millisecond;
             if (fault.kind == Kind::long_statement && chance.percent(20)) {
@@ -217,9 +314,29 @@ std::vector<Fault> choose_faults(Chance& chance, Time first_at)
     return faults;
 }
 
+std::vector<Fault> choose_faults_and_acts(Chance& chance, Time first_at, unsigned acts)
+{
+    auto faults = chance.percent(60) ? choose_risky_faults(chance, first_at)
+                                     : choose_faults(chance, first_at);
+    const auto last_at = faults.back().at;
+    for (unsigned i = 0; i < acts; ++i) {
+        faults.push_back(choose_act(chance, first_at, last_at));
+    }
+    if (chance.percent(15)) {
+        faults.push_back(
+            {last_at + chance.between(0, 40 * second), Kind::accept_loss, Target::all});
+    }
+    std::ranges::stable_sort(faults, {}, &Fault::at);
+    return faults;
+}
+
 void let_happen(const Fault& fault)
 {
     auto& now = world();
+    if (fault.is_act()) {
+        now.administrator.begin(fault, named(fault.kind).sentence);
+        return;
+    }
     auto& host = host_of(fault.target);
     now.outline.begin();
     now.story.tell(host.name, cat("*** ", named(fault.kind).sentence));
@@ -286,6 +403,21 @@ void let_happen(const Fault& fault)
     case Kind::set_clock:
         host.clock_ahead = fault.target == Target::other_master ? -fault.lasts : fault.lasts;
         break;
+    case Kind::switch_off:
+    case Kind::restart_cluster:
+    case Kind::delete_attributes:
+    case Kind::remove_node:
+    case Kind::reinstall:
+    case Kind::rename_host:
+    case Kind::rename_resource:
+    case Kind::restore_cib:
+    case Kind::empty_notes:
+    case Kind::fill_disk:
+    case Kind::delete_row:
+    case Kind::set_back:
+    case Kind::accept_loss:
+    case Kind::expect_writer:
+        break; // acts
     }
 }
 

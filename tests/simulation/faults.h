@@ -14,8 +14,8 @@
 
 namespace simulation {
 
-/// Who is hit is known when it happens.
-enum class Target { writer, other_master, slave };
+/// Who is hit is known when it happens. For an act, the writer is the host that opened last.
+enum class Target { writer, other_master, slave, all };
 
 struct Fault {
     enum class Kind {
@@ -37,7 +37,23 @@ struct Fault {
         kill_mond,
         fail_tools, ///< one call in five of Pacemaker's tools
         fail_notes, ///< the file system of the host's durable notes is full
-        set_clock   ///< by as much as the fault lasts: back on the other master, else ahead
+        set_clock,  ///< by as much as the fault lasts: back on the other master, else ahead
+
+        // The acts of administrator.h; README.md has their details.
+        switch_off,
+        restart_cluster,
+        delete_attributes,
+        remove_node,
+        reinstall,
+        rename_host,
+        rename_resource,
+        restore_cib,
+        empty_notes,
+        fill_disk,
+        delete_row,
+        set_back,
+        accept_loss,
+        expect_writer
     };
 
     Time at = 0; ///< since the cluster was set up
@@ -46,6 +62,11 @@ struct Fault {
     Time lasts = 0;
     std::string program = {};
     int wait = 0;
+    std::vector<std::string> details = {}; ///< of an act
+
+    [[nodiscard]] bool is_act() const { return kind >= Kind::switch_off; }
+
+    bool operator==(const Fault&) const = default;
 
     /// "3573 writer cut_network 7359", times in milliseconds; "10278 slave kill_program start 14".
     [[nodiscard]] std::string to_text() const;
@@ -55,6 +76,9 @@ struct Fault {
 };
 
 std::vector<Fault> choose_faults(Chance& chance, Time first_at);
+
+/// Faults with so many acts among them that make the cluster forget something.
+std::vector<Fault> choose_faults_and_acts(Chance& chance, Time first_at, unsigned acts);
 
 void let_happen(const Fault& fault);
 

@@ -64,6 +64,20 @@ namespace mmm {
 
 using simulation::world;
 
+namespace {
+
+Result<> check_room_for(const std::string& path)
+{
+    if (world().here().full_until > world().scheduler.now() &&
+        path.starts_with(model::lasting_directory)) {
+        return Error{
+            Errc::no_permission, cat("could not write \"", path, "\": No space left on device")};
+    }
+    return {};
+}
+
+} // namespace
+
 // lib/base/state_file.h
 
 StateValues read_state_file(const std::string& path)
@@ -85,6 +99,8 @@ Result<> write_state_file(const std::string& path, const StateValues& values, La
         return Error{
             Errc::no_permission, cat("could not write \"", path, "\": No space left on device")};
     }
+    RETURN_IF_ERROR(check_room_for(path));
+    world().earlier_values.note(world().here().name, path, values);
     auto& file = world().here().files[path];
     file.written = world().scheduler.now();
     file.is_durable = lasting == Lasting::durable;
@@ -191,6 +207,8 @@ Result<> HistoryFile::append(const model::HistoryEntry& entry, Deadline deadline
     if (!lock) {
         return lock.error();
     }
+    world().judge.read_history(entry);
+    RETURN_IF_ERROR(check_room_for(path_));
     auto& here = world().here();
     auto& text = here.history_texts[path_];
     auto changed = model::add_to_history(text, entry, history_limit);
@@ -203,6 +221,7 @@ Result<> HistoryFile::append(const model::HistoryEntry& entry, Deadline deadline
         entries.push_back(std::move(read));
     }
     text = std::move(changed);
+    world().earlier_values.note_text(here.name, path_, text);
     return {};
 }
 
@@ -290,6 +309,12 @@ change_agent_state(const std::string& resource, const std::function<void(AgentSt
     auto& state = state_of_host(resource);
     const auto flaps = state.host.flaps;
     change(state);
+    if (world().rules.keeps_earlier_values) {
+        world().earlier_values.note(
+            world().here().name,
+            model::stored_path("mysql-R.state", resource),
+            print_agent_state(state));
+    }
     if (state.host.flaps != flaps) {
         log::failure(write_flap_window(resource, state.host.flaps));
     }
@@ -311,7 +336,7 @@ bool is_mysql()
 
 std::string mark_of_data(const std::string& /*datadir*/)
 {
-    return cat(world().here().name, ":1");
+    return world().here().data_mark;
 }
 
 Result<> remove_server_uuid(const std::string& /*datadir*/)
@@ -424,6 +449,7 @@ copy_log(const fs::path& from, const fs::path& to, const std::optional<model::Lo
     if (original == nullptr) {
         return Error{Errc::no_permission, cat("could not read \"", from.string(), "\"")};
     }
+    RETURN_IF_ERROR(check_room_for(to));
     const auto part = log.part_of(*original);
     here.copied_logs[to] = {{part.begin(), part.end()}, log.size_of(*original)};
     return {};

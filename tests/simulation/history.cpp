@@ -21,6 +21,7 @@ constexpr std::string_view of_mysql = "server=mysql";
 constexpr std::string_view with_recovery = "relay_log_recovery=1";
 constexpr std::string_view continuing = "without_replica=continue";
 constexpr std::string_view with_voter = "voters=slave1";
+constexpr std::string_view administered = "administered";
 
 std::optional<std::uint64_t> number_in(std::string_view line, std::string_view name)
 {
@@ -42,12 +43,21 @@ Rules parse_rules(std::string_view line)
     if (has(continuing)) {
         rules.continue_alone(has(with_voter));
     }
+    rules.is_administered = has(administered);
     return rules;
 }
 
 } // namespace
 
-History History::of_seed(std::uint64_t seed, mmm::model::ServerFamily server, bool continues_alone)
+std::string Family::to_text() const
+{
+    return cat(
+        server == mmm::model::ServerFamily::mysql ? " --server mysql" : "",
+        continues_alone ? " --continue yes" : "",
+        acts > 0 ? cat(" --acts ", acts) : "");
+}
+
+History History::of_seed(std::uint64_t seed, const Family& family)
 {
     Chance shared(~(seed / seeds_of_a_beginning));
     History history;
@@ -59,16 +69,18 @@ History History::of_seed(std::uint64_t seed, mmm::model::ServerFamily server, bo
     const auto lasts = shared.percent(70) ? shared.between(2500 * millisecond, 4 * second)
                                           : shared.between(0, 12 * second);
     history.beginning = {shared.next(), lasts};
-    if (server == mmm::model::ServerFamily::mysql) {
-        history.rules.server = server;
+    if (family.server == mmm::model::ServerFamily::mysql) {
+        history.rules.server = family.server;
         history.rules.recovers_relay_log = shared.percent(50);
     }
-    if (continues_alone) {
+    if (family.continues_alone) {
         history.rules.continue_alone(shared.percent(80));
     }
     Chance own(seed);
     const auto first_at = lasts + own.between(0, 100 * millisecond);
-    history.faults = choose_faults(own, first_at);
+    history.rules.is_administered = family.acts > 0;
+    history.faults = family.acts > 0 ? choose_faults_and_acts(own, first_at, family.acts)
+                                     : choose_faults(own, first_at);
     history.luck = own.next();
     return history;
 }
@@ -85,6 +97,12 @@ History History::varied(std::uint64_t seed) const
     history.rules = Rules(is_lossless, syncs_relay_log);
     history.rules.server = server;
     history.rules.recovers_relay_log = rules.recovers_relay_log;
+    history.rules.is_administered = rules.is_administered;
+    history.rules.keeps_earlier_values = rules.keeps_earlier_values;
+    // With another fault an operator may be needed.
+    std::erase_if(history.faults, [](const Fault& fault) {
+        return fault.kind == Fault::Kind::expect_writer;
+    });
     if (rules.continues_alone) {
         history.rules.continue_alone(rules.is_pair);
     }
@@ -126,6 +144,7 @@ std::string History::to_text() const
     if (rules.continues_alone) {
         text += cat(" ", continuing, rules.is_pair ? cat(" ", with_voter) : "");
     }
+    text += rules.is_administered ? cat(" ", administered) : "";
     text += "\n";
     for (const auto& fault : faults) {
         text += fault.to_text() + "\n";
@@ -149,6 +168,8 @@ mmm::Result<History> History::parse(std::string_view text)
             if (!fault) {
                 return std::move(fault).error();
             }
+            history.rules.is_administered |= fault->is_act();
+            history.rules.keeps_earlier_values |= fault->kind == Fault::Kind::set_back;
             history.faults.push_back(std::move(*fault));
         }
     }

@@ -23,6 +23,16 @@ struct Beginning {
     bool operator==(const Beginning&) const = default;
 };
 
+/// A seed has another history in each family.
+struct Family {
+    mmm::model::ServerFamily server = mmm::model::ServerFamily::mariadb;
+    bool continues_alone = false;
+    unsigned acts = 0; ///< of an administrator, in each history
+
+    /// The options that choose it, each behind a blank.
+    [[nodiscard]] std::string to_text() const;
+};
+
 struct History {
     Rules rules;
     std::optional<Beginning> beginning;
@@ -31,18 +41,17 @@ struct History {
     std::optional<std::uint64_t> found_by;   ///< the seed, where a file names one
     std::optional<std::uint64_t> found_with; ///< the luck, where a file names one
 
-    /// The same faults with each family, and with without_replica=continue: then as a rule in a
-    /// cluster of two servers and a voter.
-    static History
-    of_seed(std::uint64_t seed, mmm::model::ServerFamily server, bool continues_alone);
+    /// The same faults with each kind of server, and with without_replica=continue: then as a rule
+    /// in a cluster of two servers and a voter.
+    static History of_seed(std::uint64_t seed, const Family& family);
 
     /// One like this: faults come a bit earlier or later, often another one is among them, and the
     /// servers may be of the other family.
     [[nodiscard]] History varied(std::uint64_t seed) const;
 
     /// Without the luck: "durability=lossless sync_relay_log=1", of MySQL with "server=mysql" and
-    /// perhaps "relay_log_recovery=1", perhaps "without_replica=continue" and "voters=slave1", then
-    /// a fault a line.
+    /// perhaps "relay_log_recovery=1", perhaps "without_replica=continue" and "voters=slave1",
+    /// perhaps "administered", then a fault a line.
     [[nodiscard]] std::string to_text() const;
 
     /// Text of to_text(), with comments behind "#" and perhaps a line "seed=4711" or "luck=4711".

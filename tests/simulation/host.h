@@ -47,10 +47,14 @@ struct Host {
     std::string name;
     std::string address;
     std::uint32_t server_id;
-    Chance luck; ///< how long its server and its network take
+    std::string data_mark = name + ":1"; ///< changes with the data files
+    Chance luck;                         ///< how long its server and its network take
 
     bool powered = true;
-    bool is_lost = false;  ///< for good
+    bool is_lost = false;           ///< for good
+    bool is_removed = false;        ///< from the cluster's nodes
+    bool is_being_serviced = false; ///< an administrator keeps it off
+    Time off_until = 0;
     bool connected = true; ///< to the network
     Time booted_at = 0;
     unsigned boot = 1;
@@ -60,6 +64,7 @@ struct Host {
 
     Time tools_fail_until = 0; ///< some calls of Pacemaker's tools
     Time notes_fail_until = 0; ///< each write below /var/lib
+    Time full_until = 0;       ///< the history and the archive cannot be written either
     Time clock_ahead = 0;      ///< of the calendar; negative: behind
 
     [[nodiscard]] bool executor_works(Time now) const

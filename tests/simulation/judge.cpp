@@ -9,6 +9,7 @@
 #include "tests/simulation/world.h"
 
 #include <algorithm>
+#include <array>
 #include <utility>
 #include <variant>
 #include <vector>
@@ -165,7 +166,7 @@ std::string told(const Host& host, const std::string& attribute)
 std::uint64_t last_term(const Host& host)
 {
     const auto record = mmm::model::WriterRecord::parse(
-        world().attributes.permanent(host.name, "mmm-writer-mysql"));
+        world().attributes.permanent(host.name, world().attribute("writer")));
     return record ? record->move : 0;
 }
 
@@ -179,7 +180,7 @@ const Host* writer_alone()
 {
     for (const auto& host : world().hosts) {
         const auto record = mmm::model::WriterRecord::parse(
-            world().attributes.permanent(host->name, "mmm-writer-mysql"));
+            world().attributes.permanent(host->name, world().attribute("writer")));
         if (record && record->move == last_term() && record->is_alone()) {
             return host.get();
         }
@@ -193,7 +194,9 @@ bool can_go_alone()
     return world().rules.continues_alone &&
            std::ranges::all_of(world().hosts, [](const auto& host) {
                return world().only_votes(*host) ||
-                      !world().attributes.permanent(host->name, "mmm-continue-mysql").empty();
+                      !world()
+                           .attributes.permanent(host->name, world().attribute("continue"))
+                           .empty();
            });
 }
 
@@ -201,8 +204,8 @@ bool can_go_alone()
 HostReason told_reason(const Host& host)
 {
     return mmm::model::parse_reason(
-        mmm::model::parse_host_state(told(host, "mmm-state-mysql")),
-        told(host, "mmm-reason-mysql"));
+        mmm::model::parse_host_state(told(host, world().attribute("state"))),
+        told(host, world().attribute("reason")));
 }
 
 /// It followed a host on which an administrator wrote, until another one became the writer.
@@ -229,15 +232,12 @@ bool is_set_apart(const Host& host)
 std::string left_behind()
 {
     for (const auto& host : world().hosts) {
-        if (told(*host, "mmm-state-mysql") != "ONLINE") {
+        if (told(*host, world().attribute("state")) != "ONLINE") {
             continue;
         }
-        for (const auto* name :
-             {"mmm-progress-mysql",
-              "mmm-unproven-mysql",
-              "mmm-unreached-mysql",
-              "mmm-refusal-mysql",
-              "mmm-gone-mysql"}) {
+        for (const auto row : std::to_array<mmm::model::Stored>(
+                 {"progress", "unproven", "unreached", "refusal", "gone"})) {
+            const auto name = world().attribute(row);
             if (!told(*host, name).empty() ||
                 !world().attributes.permanent(host->name, name).empty()) {
                 return cat(name, " is left at ", host->name);
@@ -266,17 +266,64 @@ void Judge::opened(Host& host)
             blame(cat("two servers accept writes: ", other->name, " and ", host.name));
         }
     }
-    const auto lost = world().rules.is_lossless ? first_lost(host.database) : 0;
-    if (lost != 0) {
+    const auto& rules = world().rules;
+    const auto lost = first_lost(host.database);
+    const bool is_accepted = std::exchange(accepted_for_, nullptr) == &host;
+    if (lost != 0 && rules.is_lossless && !is_accepted) {
         blame(cat(
             host.name, " has become the writer without write ", lost, ", which was acknowledged"));
     }
     const auto move = last_term(host);
-    if (move != last_term() || (!tenures_.empty() && move <= tenures_.back().move) || move == 0) {
+    const bool is_new = move == last_term() && move > (tenures_.empty() ? 0 : tenures_.back().move);
+    if (!is_new && !rules.is_administered) { // an act may have taken the numbers away
         blame(cat(host.name, " has opened without a new term on record"));
     }
     last_opened_ = &host;
     tenures_.push_back({&host, move, world().scheduler.now()});
+    if (rules.is_administered) {
+        lost_at_opening_ = lost;
+        world().clients.expect_only(host.database.writes());
+    }
+}
+
+void Judge::read_history(const mmm::model::HistoryEntry& entry)
+{
+    const auto* move = std::get_if<mmm::model::MoveEntry>(&entry);
+    if (lost_at_opening_ != 0 && move != nullptr && move->to == last_opened_->name &&
+        move->number == tenures_.back().move &&
+        (move->possible_loss.empty() || !move->settled.empty())) {
+        blame(
+            cat(move->to,
+                " has become the writer without write ",
+                lost_at_opening_,
+                ", and the history says that nothing is lost"));
+    }
+}
+
+bool Judge::has_writer()
+{
+    const auto* writer = world().pacemaker.promoted();
+    return writer != nullptr && is_open(*writer);
+}
+
+bool Judge::lacks_writes(const Host& host)
+{
+    return first_lost(host.database) != 0;
+}
+
+bool Judge::has_all_it_needs() const
+{
+    using enum Fault::Kind;
+    return !has_accepted_loss_ && std::ranges::none_of(world().hosts, [this](const auto& host) {
+        return host->is_lost ||
+               was_hit(*host, {reinstall, rename_host, write_by_hand, open_by_hand});
+    });
+}
+
+void Judge::accept_loss(const Host& host)
+{
+    accepted_for_ = &host;
+    has_accepted_loss_ = true;
 }
 
 bool Judge::was_last_to_open(const Host& host) const
@@ -288,7 +335,7 @@ void Judge::promoted(Host& host)
 {
     // A promotion that is put off succeeds, too. What somebody opens meanwhile the next monitor
     // closes.
-    const auto score = world().attributes.in_status(host.name, "master-mysql");
+    const auto score = world().attributes.in_status(host.name, "master-" + world().rules.resource);
     const bool is_put_off = score == std::to_string(mmm::model::score::never);
     if (host.database.is_opened_by_hand && is_open(host) && !is_put_off &&
         (tenures_.empty() || tenures_.back().move != last_term(host))) {
@@ -413,7 +460,7 @@ std::string Judge::why_not_well() const
         }
         // One that has failed too often gets no role for a while.
         const bool may_wait_longer = told_reason(*host) == HostReason::flapping;
-        if (told(*host, "mmm-state-mysql") != "ONLINE" && !may_wait_longer) {
+        if (told(*host, world().attribute("state")) != "ONLINE" && !may_wait_longer) {
             return cat(host->name, " is not ONLINE");
         }
     }
@@ -471,7 +518,9 @@ void Judge::settle()
     }
     for (const auto& host : world().hosts) {
         const auto& theirs = host->database.log.transactions();
-        if (host.get() == &writer || host->is_lost || is_set_apart(*host)) {
+        const bool is_out =
+            world().rules.is_administered && told(*host, world().attribute("state")) != "ONLINE";
+        if (host.get() == &writer || host->is_lost || is_out || is_set_apart(*host)) {
             continue;
         }
         for (const auto& transaction : theirs) {

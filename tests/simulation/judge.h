@@ -4,6 +4,7 @@
 // history has come to its end.
 #pragma once
 
+#include "lib/model/history/move_history.h"
 #include "tests/simulation/faults.h"
 #include "tests/simulation/scheduler.h"
 #include "tests/simulation/told_moves.h"
@@ -33,6 +34,21 @@ public:
     /// Faults excuse some things.
     void hit(const Host& host, Fault::Kind kind);
     void lost_quorum();
+
+    void allow_moves() { may_move_any_ = true; }
+
+    /// If that host is the next to open, it may lack acknowledged writes.
+    void accept_loss(const Host& host);
+    /// A host is about to write this into its history, which an act may delete later.
+    void read_history(const mmm::model::HistoryEntry& entry);
+
+    [[nodiscard]] const Host* last_opened() const { return last_opened_; }
+
+    [[nodiscard]] static bool has_writer();
+    /// Of those that were acknowledged.
+    [[nodiscard]] static bool lacks_writes(const Host& host);
+    /// Each host is there with its name and its data, and no person has made them diverge.
+    [[nodiscard]] bool has_all_it_needs() const;
 
     /// Each second: no writer outlasts its lease (docs/fencing.md).
     void look_at_leases();
@@ -65,6 +81,9 @@ private:
     std::map<const Host*, Time> without_quorum_;
     std::vector<Tenure> tenures_;
     const Host* last_opened_ = nullptr;
+    const Host* accepted_for_ = nullptr;
+    bool has_accepted_loss_ = false;
+    int lost_at_opening_ = 0; ///< the first write that the last opening has lost
 };
 
 } // namespace simulation

@@ -79,6 +79,7 @@ int unlink(const char* path) noexcept
         return static_cast<int>(::syscall(SYS_unlink, path));
     }
     world().here().files.erase(path);
+    world().earlier_values.note(world().here().name, path, {});
     return 0;
 }
 

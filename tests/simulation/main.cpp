@@ -64,7 +64,8 @@ std::size_t digest(const std::vector<simulation::Story::Line>& story)
 using Options = std::map<std::string, std::string, std::less<>>;
 
 constexpr auto known_options = std::to_array<std::string_view>(
-    {"--continue",
+    {"--acts",
+     "--continue",
      "--coverage",
      "--digests",
      "--failures",
@@ -189,20 +190,22 @@ mmm::model::ServerFamily server_of(const Options& options)
                                                    : mmm::model::ServerFamily::mariadb;
 }
 
+simulation::Family family_of(const Options& options)
+{
+    return {
+        server_of(options),
+        options.contains("--continue"),
+        static_cast<unsigned>(number_of(options, "--acts", 0))};
+}
+
 int run_seeds(const Options& options)
 {
     Round round(options);
     const auto first = number_of(options, "--first", 1);
-    const bool is_mysql = server_of(options) == mmm::model::ServerFamily::mysql;
-    const bool continues = options.contains("--continue");
+    const auto family = family_of(options);
     const auto seeds = number_of(options, "--seeds", options.contains("--for") ? UINT64_MAX : 1000);
     for (std::uint64_t i = 0; i < seeds && !round.is_over(); ++i) {
-        round.run(
-            History::of_seed(first + i, server_of(options), continues),
-            cat("seed ",
-                first + i,
-                is_mysql ? " --server mysql" : "",
-                continues ? " --continue yes" : ""));
+        round.run(History::of_seed(first + i, family), cat("seed ", first + i, family.to_text()));
     }
     return round.finish();
 }
@@ -230,8 +233,10 @@ int run_file(const Options& options)
     }
     Round round(options);
     if (const auto seed = history->found_by) {
+        const auto& rules = history->rules;
         round.run(
-            History::of_seed(*seed, history->rules.server, history->rules.continues_alone),
+            History::of_seed(
+                *seed, {rules.server, rules.continues_alone, rules.is_administered ? 1U : 0U}),
             cat(path, ", luck of seed ", *seed));
     }
     if (const auto luck = history->found_with) {
@@ -249,8 +254,7 @@ int run_file(const Options& options)
 
 int run_seed(const Options& options)
 {
-    const auto history = History::of_seed(
-        number_of(options, "--seed", 1), server_of(options), options.contains("--continue"));
+    const auto history = History::of_seed(number_of(options, "--seed", 1), family_of(options));
     const bool fails = !simulation::run(history, Telling::nothing).verdict.empty();
     tell(fails && !options.contains("--whole") ? made_smaller(history) : history);
     return fails ? 1 : 0;

@@ -56,6 +56,11 @@ void MariadbDatabase::begin_closed(bool rolls_back)
     counted_ = slave_position;
 }
 
+void MariadbDatabase::erased()
+{
+    slave_position.clear();
+}
+
 Gtid MariadbDatabase::next_gtid()
 {
     const auto last_of = [this](const Position& position) {

@@ -25,6 +25,7 @@ public:
 private:
     void take_back_unacknowledged() override;
     void recovered(const Transaction& transaction) override;
+    void erased() override;
     void begin_closed(bool rolls_back) override;
     [[nodiscard]] Gtid next_gtid() override;
 

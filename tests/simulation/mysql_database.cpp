@@ -58,6 +58,13 @@ void MysqlDatabase::begin_closed(bool /*rolls_back*/)
     }
 }
 
+void MysqlDatabase::erased()
+{
+    unlogged_.clear();
+    logged_late_ = {};
+    take_new_uuid();
+}
+
 void MysqlDatabase::committed(const Transaction& transaction)
 {
     executed_.add(transaction.gtid);

@@ -46,6 +46,7 @@ private:
         return kind == Transaction::Kind::client || kind == Transaction::Kind::administrator;
     }
 
+    void erased() override;
     void begin_closed(bool rolls_back) override;
     void committed(const Transaction& transaction) override;
     [[nodiscard]] Gtid next_gtid() override;

@@ -33,7 +33,7 @@ std::string with_masters_exchanged(std::string text)
 
 std::string state_of(const Host& host)
 {
-    const auto& states = world().attributes.of_all("mmm-state-mysql");
+    const auto& states = world().attributes.of_all(world().attribute("state"));
     const auto state = states.find(host.name);
     return state == states.end() ? "UNKNOWN" : state->second;
 }

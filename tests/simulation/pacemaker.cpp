@@ -124,6 +124,33 @@ void Pacemaker::stand_by(const Host& host, Time lasts)
     look_again();
 }
 
+void Pacemaker::set_disabled(bool is_disabled)
+{
+    is_disabled_ = is_disabled;
+    look_again();
+}
+
+void Pacemaker::forget_node(const Host& host)
+{
+    auto& instance = instance_of(host);
+    instance.is_unclean = instance.has_failed = false;
+    instance.role = Role::stopped;
+    look_again();
+}
+
+bool Pacemaker::is_down(const Host& host) const
+{
+    return !is_member(host) && !instance_of(host).is_unclean;
+}
+
+bool Pacemaker::has_stopped_all() const
+{
+    return is_idle() && std::ranges::all_of(instances_, [](const Instance& instance) {
+               return instance.host->database.pid() == 0 &&
+                      (!instance.is_member || instance.role == Role::stopped);
+           });
+}
+
 // Who belongs to the cluster
 
 void Pacemaker::notice(Host& host)
@@ -257,7 +284,9 @@ void Pacemaker::elect()
 
 bool Pacemaker::is_quorate() const
 {
-    return 2 * std::ranges::count(instances_, true, &Instance::is_member) > std::ssize(instances_);
+    // pcs sets two_node when it removes the third one.
+    const bool has_two_nodes = std::ranges::any_of(world().hosts, &Host::is_removed);
+    return std::ranges::count(instances_, true, &Instance::is_member) >= (has_two_nodes ? 1 : 2);
 }
 
 // What it wants
@@ -271,14 +300,15 @@ bool Pacemaker::Transition::empty() const
 bool Pacemaker::may_run(const Instance& instance) const
 {
     const auto allowed_from = std::max(instance.banned_until, instance.stands_by_until);
-    return is_quorate() && instance.is_member && allowed_from <= scheduler_.now() &&
-           !world().only_votes(*instance.host);
+    return !is_disabled_ && is_quorate() && instance.is_member &&
+           allowed_from <= scheduler_.now() && !world().only_votes(*instance.host);
 }
 
 int Pacemaker::score_of(const Instance& instance) const
 {
     constexpr int none = -1;
-    const auto score = world().attributes.in_status(instance.host->name, "master-mysql");
+    const auto score =
+        world().attributes.in_status(instance.host->name, "master-" + world().rules.resource);
     return mmm::parse_number<int>(score).value_or(none);
 }
 
@@ -358,6 +388,9 @@ void Pacemaker::add_lists(Transition& transition) const
     std::vector<const Instance*> promoted;
     std::vector<const Instance*> unpromoted;
     for (const auto& instance : instances_) {
+        if (instance.host->is_removed) {
+            continue;
+        }
         all.push_back(&instance);
         if (instance.role == Role::promoted) {
             promoted.push_back(&instance);

@@ -52,11 +52,19 @@ public:
     void move_writer(const std::string& host);
     /// An operator does not want the host to run anything for so long.
     void stand_by(const Host& host, Time lasts);
+    /// target-role=Stopped, or not.
+    void set_disabled(bool is_disabled);
+    /// "crm_node --remove" of a host that is off: nobody fences it any more.
+    void forget_node(const Host& host);
 
     // What the tools and clients see
 
     [[nodiscard]] bool is_member(const Host& host) const;
     [[nodiscard]] bool has_quorum(const Host& host) const;
+
+    /// It is fenced.
+    [[nodiscard]] bool is_down(const Host& host) const;
+    [[nodiscard]] bool has_stopped_all() const;
 
     /// None during an election.
     [[nodiscard]] const Host* coordinator() const { return coordinator_; }
@@ -150,6 +158,7 @@ private:
     std::deque<Instance> instances_;
     bool changed_ = true;
     bool works_ = false;
+    bool is_disabled_ = false;
     std::function<void()> wake_;
     Host* address_ = nullptr;
     std::string wanted_writer_;

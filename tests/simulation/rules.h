@@ -1,18 +1,14 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
-// What holds for the whole of a history: how the cluster is set up.
+// How the cluster of a history is set up. Only an administrator changes it.
 #pragma once
 
 #include "lib/model/server/server_facts.h"
 
 #include <map>
 #include <string>
-#include <string_view>
 
 namespace simulation {
-
-/// The one that the cluster has.
-constexpr std::string_view resource = "mysql";
 
 struct Rules {
     Rules() = default;
@@ -36,6 +32,7 @@ struct Rules {
         }
     }
 
+    std::string resource = "mysql";
     /// Of the agent, as the cluster's configuration has them.
     std::map<std::string, std::string, std::less<>> parameters{{"masters", "M1 M2"}};
     bool is_lossless = true;
@@ -45,6 +42,10 @@ struct Rules {
     /// What runs on each host.
     mmm::model::ServerFamily server = mmm::model::ServerFamily::mariadb;
     bool recovers_relay_log = false; ///< relay_log_recovery = 1, which matters to MySQL only
+    /// The acts of administrator.h are among the faults, so the cluster may need a person in the
+    /// end.
+    bool is_administered = false;
+    bool keeps_earlier_values = false; ///< for the act set_back; it costs time
 
     bool operator==(const Rules&) const = default;
 };

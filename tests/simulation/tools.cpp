@@ -6,7 +6,6 @@
 #include "lib/base/subprocess.h"
 #include "lib/base/text.h"
 #include "lib/cluster/broker_client.h"
-#include "tests/simulation/mond.h"
 #include "tests/simulation/world.h"
 
 #include <algorithm>
@@ -102,25 +101,73 @@ ProgramOutput attrd_updater(const Options& options, const Host& here)
     return {};
 }
 
+/// None if the cluster has no such node.
+const Host* find_node(std::string_view name)
+{
+    const auto found = std::ranges::find(world().hosts, name, &Host::name);
+    return found == world().hosts.end() || (*found)->is_removed ? nullptr : found->get();
+}
+
+ProgramOutput cluster_property(const Options& options, const std::string& name)
+{
+    auto& attributes = world().attributes;
+    if (!options.has("--query")) {
+        attributes.set_property(name, options.value("update").value_or(""));
+        return {};
+    }
+    if (attributes.properties().contains(name)) {
+        return answer(attributes.properties().at(name));
+    }
+    return answer(name == "stonith-enabled" ? "true" : "");
+}
+
+/// The element cib, and the properties that the path names.
+ProgramOutput query_epoch(const std::string& xpath)
+{
+    auto xml = cat("<cib admin_epoch=\"", world().attributes.admin_epoch(), "\"/>");
+    for (const auto& [name, value] : world().attributes.properties()) {
+        if (xpath.find(cat("'", name, "'")) != std::string::npos) {
+            xml += cat("\n<nvpair id=\"", name, "\" name=\"", name, "\" value=\"", value, "\"/>");
+        }
+    }
+    return answer(xml);
+}
+
+/// Without a broker the agent changes only admin_epoch and properties in this way.
+ProgramOutput modify_cib(const std::string& xml)
+{
+    for (const auto& element : mmm::split(xml, "<")) {
+        const auto value_of = [&](std::string_view name) {
+            const auto begin = element.find('"', element.find(cat(" ", name, "="))) + 1;
+            return element.substr(begin, element.find('"', begin) - begin);
+        };
+        if (element.starts_with("cib admin_epoch=")) {
+            world().attributes.set_admin_epoch(value_of("admin_epoch"));
+        } else if (element.starts_with("nvpair ")) {
+            world().attributes.set_property(value_of("name"), value_of("value"));
+        }
+    }
+    return {};
+}
+
 ProgramOutput crm_attribute(const Options& options)
 {
     const auto name = options.value("name").value();
     if (options.value("type") == "crm_config") {
-        return answer(name == "stonith-enabled" ? "true" : "");
+        return cluster_property(options, name);
     }
     auto& attributes = world().attributes;
     const auto node = options.value("node").value();
+    if (find_node(node) == nullptr) {
+        return with_exit_status(no_such_object);
+    }
     if (options.has("--query")) {
         return answer(
             options.value("lifetime") == "reboot" ? attributes.in_status(node, name)
                                                   : attributes.permanent(node, name));
     }
     attributes.set_permanent(node, name, options.value("update").value_or(""));
-    for (const auto& host : world().hosts) {
-        if (host->mond) {
-            host->mond->configuration_changed();
-        }
-    }
+    world().configuration_changed();
     return {};
 }
 
@@ -128,6 +175,9 @@ ProgramOutput list_nodes()
 {
     ProgramOutput output;
     for (const auto& host : world().hosts) {
+        if (host->is_removed) {
+            continue;
+        }
         output.standard_output +=
             cat(host->server_id,
                 " ",
@@ -147,14 +197,12 @@ ProgramOutput crmadmin(const Options& options, const Host& here)
         return {0, cat("Designated Controller is: ", coordinator->name, "\n"), {}};
     }
     const auto& pacemaker = world().pacemaker;
-    const auto& node =
-        **std::ranges::find(world().hosts, options.value("status").value(), [](const auto& host) {
-            return host->name;
-        });
-    if (!pacemaker.is_member(node) || !node.runs_cluster || !world().reaches(here, node)) {
+    const auto* node = find_node(options.value("status").value());
+    if (node == nullptr || !pacemaker.is_member(*node) || !node->runs_cluster ||
+        !world().reaches(here, *node)) {
         return with_exit_status(no_answer);
     }
-    if (pacemaker.coordinator() != &node) {
+    if (pacemaker.coordinator() != node) {
         return {0, pacemaker.coordinator() == nullptr ? "S_ELECTION\n" : "S_NOT_DC\n", {}};
     }
     return {0, pacemaker.is_idle() ? "S_IDLE\n" : "S_TRANSITION_ENGINE\n", {}};
@@ -172,11 +220,15 @@ ProgramOutput run_tool(const std::vector<std::string>& argv, const Host& here)
     }
     if (program.ends_with("/cibadmin") &&
         options.value("xpath").value_or("").starts_with("/cib|")) {
-        return answer(world().attributes.epoch_xml);
+        return query_epoch(*options.value("xpath"));
+    }
+    if (program.ends_with("/cibadmin") &&
+        options.value("xpath").value_or("").ends_with("[@expected='down']")) {
+        const auto* node = find_node(mmm::split(*options.value("xpath"), "'").at(1));
+        return answer(node != nullptr && world().pacemaker.is_down(*node) ? "<node_state/>" : "");
     }
     if (program.ends_with("/cibadmin") && options.has("--modify")) {
-        world().attributes.epoch_xml = options.value("xml-text").value();
-        return {};
+        return modify_cib(options.value("xml-text").value());
     }
     if (program.ends_with("/crmadmin")) {
         return crmadmin(options, here);
@@ -191,7 +243,8 @@ ProgramOutput run_tool(const std::vector<std::string>& argv, const Host& here)
         world().pacemaker.server_failed(here);
         return {};
     }
-    world().give_up(cat("the agent calls a program that nobody has simulated: ", program));
+    world().give_up(
+        cat("the agent calls a program that nobody has simulated: ", mmm::join(argv, " ")));
 }
 
 } // namespace

@@ -4,6 +4,7 @@
 
 #include "lib/base/cat.h"
 #include "ocf-agent/mysql/actions.h"
+#include "tests/simulation/mond.h"
 
 #include <algorithm>
 #include <cstdio>
@@ -96,8 +97,47 @@ void World::change_luck(std::uint64_t luck)
     }
 }
 
+void World::arrange(const std::vector<Fault>& faults)
+{
+    for (const auto& fault : faults) {
+        if (fault.at >= scheduler.now()) {
+            scheduler.after(fault.at - scheduler.now(), [fault] { let_happen(fault); });
+        }
+    }
+}
+
+/// True when a writer has been open for so long that hosts have come back, and the history has its
+/// move.
+bool World::runs_until_writer(Time limit)
+{
+    constexpr int open_for = 20;
+    const auto deadline = scheduler.now() + limit;
+    int open = 0;
+    while (judge.verdict().empty() && open < open_for && (open > 0 || scheduler.now() < deadline)) {
+        run_until(scheduler.now() + second);
+        open = Judge::has_writer() && !administrator.is_busy() ? open + 1 : 0;
+    }
+    return open == open_for;
+}
+
+/// After an act the cluster may refuse, but a refusal that offers --accept-loss must yield to it.
+void World::end_with_operator(Time limit)
+{
+    if (!runs_until_writer(limit) && judge.verdict().empty()) {
+        if (judge.has_all_it_needs()) {
+            judge.blame("there is no writer, though all hosts are there with their data");
+        } else if (accept_loss(hosts_of(Target::all)) && !runs_until_writer(limit)) {
+            judge.blame("there is no writer, though an operator has accepted the loss");
+        }
+    }
+    if (judge.verdict().empty() && Judge::has_writer()) {
+        judge.settle();
+    }
+}
+
 void World::run(const std::vector<Fault>& faults)
 {
+    arrange(faults);
     Time last = 0;
     Time longest_statement = 0;
     Time all_statements = 0;
@@ -107,12 +147,15 @@ void World::run(const std::vector<Fault>& faults)
             longest_statement = std::max(longest_statement, fault.lasts);
             all_statements += fault.lasts;
         }
-        scheduler.after(fault.at - scheduler.now(), [fault] { let_happen(fault); });
     }
     run_until(last);
     // A master may have to wait until a slave has applied them, and then applies them itself. The
     // time of one has passed already.
     const auto deadline = last + longest_recovery + 2 * all_statements - longest_statement;
+    if (rules.is_administered) {
+        end_with_operator(deadline - last);
+        return;
+    }
     constexpr Time time_to_be_well = 10 * second;
     Time waits_until = 0;
     int well = 0;
@@ -228,6 +271,11 @@ void World::power_off(Host& host)
     }
     network_changed();
     pacemaker.notice(host);
+    boot_soon(host);
+}
+
+void World::boot_soon(Host& host)
+{
     scheduler.after(chance.between(5 * second, 15 * second), [this, &host] { power_on(host); });
 }
 
@@ -241,7 +289,11 @@ void World::lose(Host& host)
 
 void World::power_on(Host& host)
 {
-    if (host.is_lost) {
+    if (host.is_lost || host.is_being_serviced || host.powered) {
+        return;
+    }
+    if (scheduler.now() < host.off_until) {
+        scheduler.after(host.off_until - scheduler.now(), [this, &host] { power_on(host); });
         return;
     }
     host.powered = true;
@@ -265,6 +317,15 @@ void World::cut_network(Host& host, Time lasts)
         network_changed();
         pacemaker.notice(host);
     });
+}
+
+void World::configuration_changed() const
+{
+    for (const auto& host : hosts) {
+        if (host->mond) {
+            host->mond->configuration_changed();
+        }
+    }
 }
 
 /// Connections find out by themselves.

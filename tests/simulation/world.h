@@ -4,6 +4,7 @@
 // place of the operating system and of the database's client library find it here.
 #pragma once
 
+#include "tests/simulation/administrator.h"
 #include "tests/simulation/attributes.h"
 #include "tests/simulation/chance.h"
 #include "tests/simulation/clients.h"
@@ -15,6 +16,7 @@
 #include "tests/simulation/pacemaker.h"
 #include "tests/simulation/rules.h"
 #include "tests/simulation/scheduler.h"
+#include "tests/simulation/stored_values.h"
 #include "tests/simulation/story.h"
 
 #include <cstdint>
@@ -43,6 +45,9 @@ public:
     /// For all that has not been decided yet.
     void change_luck(std::uint64_t luck);
 
+    /// Those whose time has not passed will happen.
+    void arrange(const std::vector<Fault>& faults);
+
     /// Lets the faults happen, and looks whether all is well afterwards.
     void run(const std::vector<Fault>& faults);
 
@@ -57,6 +62,17 @@ public:
     Clients clients;
     Judge judge;
     Outline outline;
+    Administrator administrator;
+    EarlierValues earlier_values;
+
+    /// The whole name of one of the resource's attributes.
+    [[nodiscard]] std::string attribute(mmm::model::Stored what) const
+    {
+        return mmm::model::attribute_name(what, rules.resource);
+    }
+
+    /// Each mmm_mond hears of it.
+    void configuration_changed() const;
 
     /// How long something takes that as a rule takes so long; now and then much longer.
     Time delay(Time least, Time most);
@@ -78,6 +94,7 @@ public:
     int perform(const std::string& action, const MetaVariables& variables);
 
     void power_off(Host& host);
+    void boot_soon(Host& host);
     /// For good, unless another one is lost already.
     void lose(Host& host);
     void cut_network(Host& host, Time lasts);
@@ -109,6 +126,8 @@ public:
 private:
     World(std::uint64_t seed, Rules its_rules, bool tells_story);
 
+    bool runs_until_writer(Time limit);
+    void end_with_operator(Time limit);
     void power_on(Host& host);
     void network_changed();
 
