@@ -57,7 +57,7 @@ add_executable(simulation EXCLUDE_FROM_ALL
     mariadb_replica.cpp mariadb_statements.cpp memory.cpp mond.cpp mond_parts.cpp mysql_database.cpp mysql_log.cpp mysql_replica.cpp
     mysql_statements.cpp network.cpp outline.cpp pacemaker.cpp processes.cpp replica.cpp scheduler.cpp
     stack_switch.cpp statement_parts.cpp statements.cpp story.cpp told_moves.cpp tools.cpp world.cpp
-    administrator.cpp stored_values.cpp)
+    administrator.cpp forgetting.cpp stored_values.cpp)
 set_target_properties(simulation PROPERTIES UNITY_BUILD_BATCH_SIZE 10)
 # Its functions have the same names as those for MariaDB.
 set_source_files_properties(mysql_statements.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
@@ -88,6 +88,7 @@ foreach(server mariadb mysql)
     mmm_simulation_test(seeds.${server}-continue simulation --server ${server} --continue yes --first 1 --seeds 1000)
     mmm_simulation_test(acts.${server} simulation --server ${server} --acts 1 --first 1 --seeds 500)
     mmm_simulation_test(acts.${server}-continue simulation --server ${server} --continue yes --acts 1 --first 1 --seeds 500)
+    mmm_simulation_test(forget.${server} simulation --server ${server} --forget ${CMAKE_CURRENT_SOURCE_DIR}/refused)
 endforeach()
 mmm_simulation_test(real ${CMAKE_CURRENT_SOURCE_DIR}/compare)
 mmm_simulation_test(repeatable ${CMAKE_CURRENT_SOURCE_DIR}/repeatable)

@@ -14,11 +14,12 @@ namespace simulation {
 
 namespace {
 
-/// All that the world depends on before the first fault.
+/// All that the world depends on until the end of the beginning.
 struct Origin {
     Rules rules;
     Beginning beginning;
     Telling telling;
+    std::vector<Fault> faults;
 
     bool operator==(const Origin&) const = default;
 };
@@ -36,6 +37,7 @@ Snapshot live_through(const Origin& origin)
     make_world(origin.rules, origin.beginning.luck, origin.telling);
     {
         const UseMemory use(Memory::of_history);
+        world().arrange(origin.faults);
         world().run_until(origin.beginning.lasts);
     }
     return Snapshot(world().scheduler.used_stacks());
@@ -49,7 +51,9 @@ void make_ready_for_faults(const History& history, Telling telling)
         make_world(history.rules, history.luck, telling);
         return;
     }
-    const Origin origin{history.rules, *history.beginning, telling};
+    Origin origin{history.rules, *history.beginning, telling, history.faults};
+    std::erase_if(
+        origin.faults, [&](const Fault& fault) { return fault.at >= origin.beginning.lasts; });
     if (last && last->first == origin) {
         last->second.restore();
     } else {
@@ -66,7 +70,13 @@ Course run(const History& history, Telling telling)
     std::vector<std::string> outline;
     {
         const UseMemory use(Memory::of_history);
-        world().run(history.faults);
+        if (history.ends_at) {
+            world().rules.keeps_earlier_values = false; // those of the beginning are enough
+            world().arrange(history.faults);
+            world().run_until(*history.ends_at);
+        } else {
+            world().run(history.faults);
+        }
         if (telling == Telling::outline) {
             outline = world().outline.finish();
         }

@@ -21,7 +21,7 @@ struct Course {
 };
 
 /// A history with the same beginning as the one before goes on from a snapshot of that beginning.
-/// Its course is the same either way.
+/// Its course is the same either way. Until the next run, world() is as this one has left it.
 Course run(const History& history, Telling telling);
 
 /// Without the faults that it goes as badly without.

@@ -15,7 +15,7 @@
 
 namespace simulation {
 
-/// A time without faults, which neighbouring seeds have in common.
+/// A time that several histories have in common. That of neighbouring seeds has no faults.
 struct Beginning {
     std::uint64_t luck = 0;
     Time lasts = 0;
@@ -37,7 +37,8 @@ struct History {
     Rules rules;
     std::optional<Beginning> beginning;
     std::vector<Fault> faults;
-    std::uint64_t luck = 0; ///< decides how long everything takes after the beginning
+    std::uint64_t luck = 0;      ///< decides how long everything takes after the beginning
+    std::optional<Time> ends_at; ///< if set, nobody asks whether the cluster recovers
     std::optional<std::uint64_t> found_by;   ///< the seed, where a file names one
     std::optional<std::uint64_t> found_with; ///< the luck, where a file names one
 

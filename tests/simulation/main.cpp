@@ -6,6 +6,7 @@
 #include "lib/base/text.h"
 #include "tests/simulation/course.h"
 #include "tests/simulation/coverage.h"
+#include "tests/simulation/forgetting.h"
 #include "tests/simulation/frequency.h"
 #include "tests/simulation/history.h"
 
@@ -71,8 +72,10 @@ constexpr auto known_options = std::to_array<std::string_view>(
      "--failures",
      "--first",
      "--for",
+     "--forget",
      "--history",
      "--luck",
+     "--only",
      "--outlines",
      "--seed",
      "--seeds",
@@ -268,6 +271,13 @@ int main(int argc, char** argv)
     if (!options) {
         print(cat(options.error().message, "; tests/simulation/run --help tells them all"));
         return 2;
+    }
+    if (options->contains("--forget")) {
+        return simulation::search_by_forgetting(
+            {text_of(*options, "--forget"),
+             server_of(*options),
+             text_of(*options, "--only"),
+             options->contains("--whole")});
     }
     return options->contains("--seed")      ? run_seed(*options)
            : options->contains("--history") ? run_file(*options)
