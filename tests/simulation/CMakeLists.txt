@@ -37,7 +37,7 @@ set_source_files_properties(${PROJECT_SOURCE_DIR}/lib/node/agent_state.cpp PROPE
 set_source_files_properties(${PROJECT_SOURCE_DIR}/lib/node/settings.cpp PROPERTIES
     COMPILE_DEFINITIONS "settings_of=settings_from_parameters;read_accounts=accounts_from_file")
 
-mmm_simulated(simulated_mond ocf-agent/mond writer_task.cpp daemon_call.cpp failure_report.cpp judging.cpp lease_keeper.cpp server_life.cpp)
+mmm_simulated(simulated_mond ocf-agent/mond commit_guard.cpp writer_task.cpp daemon_call.cpp failure_report.cpp judging.cpp lease_keeper.cpp server_life.cpp)
 
 mmm_simulated(simulated_runtime ocf-agent/runtime environment.cpp metadata.cpp run_agent.cpp)
 target_compile_definitions(simulated_runtime PRIVATE MMM_VERSION="${PROJECT_VERSION}")
@@ -46,7 +46,7 @@ set_source_files_properties(${PROJECT_SOURCE_DIR}/ocf-agent/runtime/run_agent.cp
 
 mmm_simulated(simulated_adapters lib
     base/cat.cpp base/field_table.cpp base/ip_address.cpp base/json.cpp cluster/corosync_times.cpp cluster/pacemaker_tools.cpp
-    db/grants.cpp db/held_commits.cpp db/hold_ups.cpp db/link_options.cpp db/log_events.cpp db/mariadb_answers.cpp db/mariadb_domain.cpp
+    db/commit_counters.cpp db/grants.cpp db/held_commits.cpp db/hold_ups.cpp db/link_options.cpp db/log_events.cpp db/mariadb_answers.cpp db/mariadb_domain.cpp
     db/mariadb_position.cpp db/named_connections.cpp db/mariadb_server.cpp db/mariadb_source.cpp db/mysql_answers.cpp db/mysql_dialect.cpp db/mysql_relay_log.cpp
     db/mysql_cut_transaction.cpp db/mysql_semi_sync.cpp db/mysql_server.cpp db/mysql_source.cpp db/mysql_wait.cpp db/preflight_queries.cpp
     db/relay_log_reader.cpp db/relay_log_scan.cpp db/scheduled_events.cpp db/server.cpp db/sessions.cpp db/site_statements.cpp)
@@ -90,6 +90,8 @@ foreach(server mariadb mysql)
     mmm_simulation_test(acts.${server}-continue simulation --server ${server} --continue yes --acts 1 --first 1 --seeds 500)
     mmm_simulation_test(forget.${server} simulation --server ${server} --forget ${CMAKE_CURRENT_SOURCE_DIR}/refused)
 endforeach()
+mmm_simulation_test(cancel simulation --cancel yes --first 1 --seeds 1000)
+mmm_simulation_test(cancel-continue simulation --cancel yes --continue yes --first 1 --seeds 500)
 mmm_simulation_test(real ${CMAKE_CURRENT_SOURCE_DIR}/compare)
 mmm_simulation_test(repeatable ${CMAKE_CURRENT_SOURCE_DIR}/repeatable)
 file(GLOB histories CONFIGURE_DEPENDS found/*)

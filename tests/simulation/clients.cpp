@@ -13,6 +13,22 @@ namespace {
 /// Sessions that wait for a commit; no more clients come then.
 constexpr std::size_t most_waiting = 20;
 
+/// The shortest that docs/mysql.md allows.
+constexpr Time query_timeout = second;
+constexpr Time retransmission = 200 * millisecond;
+/// The commit guard has so long to record a cancelled commit.
+constexpr Time time_to_record = second;
+
+bool is_within_reach(const Host& host)
+{
+    return host.connected || world().rules.clients_cancel;
+}
+
+bool holds_clients(const Host& host)
+{
+    return host.holds_clients_until > world().scheduler.now();
+}
+
 } // namespace
 
 void Clients::begin()
@@ -33,7 +49,7 @@ void Clients::expect_only(std::vector<int> writes)
 void Clients::write()
 {
     auto* host = world().pacemaker.writers_address();
-    if (host == nullptr || !host->powered || !host->connected) {
+    if (host == nullptr || !host->powered || !is_within_reach(*host) || holds_clients(*host)) {
         return;
     }
     auto& database = host->database;
@@ -49,6 +65,39 @@ void Clients::write()
         if (fate == Fate::acknowledged) {
             const auto latency = World::delay(luck_, 50, millisecond);
             scheduler_.after(latency, [this, number, host] { hear(number, *host); });
+        } else if (fate == Fate::cancelled) {
+            hear_of_cancelled(number, *host);
+        }
+    });
+    if (world().rules.clients_cancel) {
+        scheduler_.after(query_timeout, [this, number, host, sent_at = scheduler_.now()] {
+            cancel(number, *host, sent_at);
+        });
+    }
+}
+
+void Clients::cancel(int number, Host& host, Time sent_at)
+{
+    if (host.ended_connections_at >= sent_at) {
+        return;
+    }
+    if (holds_clients(host)) {
+        scheduler_.after(
+            retransmission, [this, number, &host, sent_at] { cancel(number, host, sent_at); });
+    } else {
+        host.database.cancel(number);
+    }
+}
+
+/// The guard rests on time. So the commit counts as acknowledged unless a fault got in the guard's
+/// way.
+void Clients::hear_of_cancelled(int number, const Host& from)
+{
+    world().story.tell(
+        from.name, mmm::cat("confirms write ", number, ", which its client has cancelled"));
+    scheduler_.after(time_to_record, [this, number, &from, at = scheduler_.now()] {
+        if (!world().judge.was_guard_hindered(from, at)) {
+            acknowledged_.push_back(number);
         }
     });
 }
@@ -56,7 +105,7 @@ void Clients::write()
 /// An answer that was sent arrives, unless the network is gone.
 void Clients::hear(int number, const Host& from)
 {
-    if (!from.connected) {
+    if (!is_within_reach(from)) {
         return;
     }
     acknowledged_.push_back(number);

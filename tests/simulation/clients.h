@@ -35,6 +35,8 @@ public:
 
 private:
     void write();
+    void cancel(int number, Host& host, Time sent_at);
+    void hear_of_cancelled(int number, const Host& from);
     void hear(int number, const Host& from);
 
     Scheduler& scheduler_;

@@ -166,7 +166,8 @@ void Database::go_on()
 {
     const auto may_commit = [this](const Commit& commit) {
         return !semi_sync.enabled || !semi_sync.active ||
-               (commit.killed && is_released_by_kill()) || commit.end <= acknowledged_to_;
+               ((commit.killed || commit.is_cancelled) && is_released_by_kill()) ||
+               commit.end <= acknowledged_to_;
     };
     while (!waiting_.empty() && may_commit(waiting_.front())) {
         auto commit = std::move(waiting_.front());
@@ -174,10 +175,14 @@ void Database::go_on()
         noted_ = committed_; // with the next group at the latest
         committed_ = commit.end;
         committed(log.transactions()[commit.end - 1]);
+        auto fate = Fate::acknowledged;
         if (commit.end <= acknowledged_to_) {
             ++semi_sync.acknowledged;
+        } else if (semi_sync.enabled) {
+            ++semi_sync.unacknowledged;
+            fate = semi_sync.active ? Fate::cancelled : fate;
         }
-        commit.answer(commit.killed ? Fate::untold : Fate::acknowledged);
+        commit.answer(commit.killed ? Fate::untold : fate);
     }
 }
 
@@ -217,6 +222,7 @@ unsigned Database::semi_sync_replicas() const
 
 void Database::acknowledged_up_to(std::size_t end)
 {
+    ++semi_sync.replies;
     acknowledged_to_ = std::max(acknowledged_to_, end);
     if (end == log.size()) {
         semi_sync.active = semi_sync.enabled; // a replica has caught up
@@ -260,6 +266,15 @@ void Database::end_session(int session)
         found->killed = true;
         go_on();
     }
+}
+
+void Database::cancel(int write)
+{
+    for (auto& commit : waiting_) {
+        commit.is_cancelled |=
+            commit.is_clients && log.transactions()[commit.end - 1].write == write;
+    }
+    go_on();
 }
 
 void Database::cut_log(std::size_t end)

@@ -23,6 +23,7 @@ struct Host;
 /// What becomes of a commit.
 enum class Fate {
     acknowledged, ///< whoever wrote it is told of it
+    cancelled,    ///< the same, but because a query was killed: no replica has acknowledged it
     untold,       ///< it is committed, but the session was ended
     unknown       ///< the server is gone: its recovery decides
 };
@@ -34,7 +35,9 @@ struct SemiSync {
     bool waits_alone = true;
     std::uint64_t timeout_ms = 10000;
     bool replica_enabled = false;
-    std::uint64_t acknowledged = 0; ///< commits so far
+    std::uint64_t acknowledged = 0;   ///< commits so far
+    std::uint64_t unacknowledged = 0; ///< commits that went on without a replica
+    std::uint64_t replies = 0;        ///< of replicas
 };
 
 /// Of a client whose commit waits.
@@ -115,6 +118,8 @@ public:
     void look_at_semi_sync();
     [[nodiscard]] std::vector<ClientSession> sessions() const;
     void end_session(int session);
+    /// KILL QUERY for the client's write, if its commit still waits.
+    void cancel(int write);
 
     // Settings and positions
 
@@ -176,6 +181,7 @@ private:
         bool is_clients; ///< not the applier's
         bool killed;
         Answer answer;
+        bool is_cancelled = false;
     };
 
     void go_on();

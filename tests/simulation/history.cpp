@@ -22,6 +22,7 @@ constexpr std::string_view with_recovery = "relay_log_recovery=1";
 constexpr std::string_view continuing = "without_replica=continue";
 constexpr std::string_view with_voter = "voters=slave1";
 constexpr std::string_view administered = "administered";
+constexpr std::string_view cancelling = "clients=cancel";
 
 std::optional<std::uint64_t> number_in(std::string_view line, std::string_view name)
 {
@@ -44,6 +45,7 @@ Rules parse_rules(std::string_view line)
         rules.continue_alone(has(with_voter));
     }
     rules.is_administered = has(administered);
+    rules.clients_cancel = has(cancelling);
     return rules;
 }
 
@@ -54,7 +56,8 @@ std::string Family::to_text() const
     return cat(
         server == mmm::model::ServerFamily::mysql ? " --server mysql" : "",
         continues_alone ? " --continue yes" : "",
-        acts > 0 ? cat(" --acts ", acts) : "");
+        acts > 0 ? cat(" --acts ", acts) : "",
+        clients_cancel ? " --cancel yes" : "");
 }
 
 History History::of_seed(std::uint64_t seed, const Family& family)
@@ -63,7 +66,7 @@ History History::of_seed(std::uint64_t seed, const Family& family)
     History history;
     // One by one, here and elsewhere: compilers differ in which argument they evaluate first.
     const bool syncs_relay_log = shared.percent(50);
-    const bool is_lossless = shared.percent(70);
+    const bool is_lossless = shared.percent(70) || family.clients_cancel;
     history.rules = Rules(is_lossless, syncs_relay_log);
     // As a rule the cluster has just got its first writer.
     const auto lasts = shared.percent(70) ? shared.between(2500 * millisecond, 4 * second)
@@ -78,6 +81,7 @@ History History::of_seed(std::uint64_t seed, const Family& family)
     }
     Chance own(seed);
     const auto first_at = lasts + own.between(0, 100 * millisecond);
+    history.rules.clients_cancel = family.clients_cancel;
     history.rules.is_administered = family.acts > 0;
     history.faults = family.acts > 0 ? choose_faults_and_acts(own, first_at, family.acts)
                                      : choose_faults(own, first_at);
@@ -97,6 +101,7 @@ History History::varied(std::uint64_t seed) const
     history.rules = Rules(is_lossless, syncs_relay_log);
     history.rules.server = server;
     history.rules.recovers_relay_log = rules.recovers_relay_log;
+    history.rules.clients_cancel = rules.clients_cancel;
     history.rules.is_administered = rules.is_administered;
     history.rules.keeps_earlier_values = rules.keeps_earlier_values;
     // With another fault an operator may be needed.
@@ -145,6 +150,7 @@ std::string History::to_text() const
         text += cat(" ", continuing, rules.is_pair ? cat(" ", with_voter) : "");
     }
     text += rules.is_administered ? cat(" ", administered) : "";
+    text += rules.clients_cancel ? cat(" ", cancelling) : "";
     text += "\n";
     for (const auto& fault : faults) {
         text += fault.to_text() + "\n";

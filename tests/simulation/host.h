@@ -65,7 +65,9 @@ struct Host {
     Time tools_fail_until = 0; ///< some calls of Pacemaker's tools
     Time notes_fail_until = 0; ///< each write below /var/lib
     Time full_until = 0;       ///< the history and the archive cannot be written either
-    Time clock_ahead = 0;      ///< of the calendar; negative: behind
+    Time holds_clients_until = 0;
+    Time ended_connections_at = 0; ///< those of all clients
+    Time clock_ahead = 0;          ///< of the calendar; negative: behind
 
     [[nodiscard]] bool executor_works(Time now) const
     {

@@ -291,7 +291,7 @@ void Judge::read_history(const mmm::model::HistoryEntry& entry)
     const auto* move = std::get_if<mmm::model::MoveEntry>(&entry);
     if (lost_at_opening_ != 0 && move != nullptr && move->to == last_opened_->name &&
         move->number == tenures_.back().move &&
-        (move->possible_loss.empty() || !move->settled.empty())) {
+        ((move->possible_loss.empty() && move->overrides.empty()) || !move->settled.empty())) {
         blame(
             cat(move->to,
                 " has become the writer without write ",
@@ -373,6 +373,20 @@ void Judge::hit(const Host& host, Fault::Kind kind)
 bool Judge::was_hit(const Host& host, std::initializer_list<Fault::Kind> kinds) const
 {
     return std::ranges::any_of(kinds, [&](auto kind) { return hits_.contains({&host, kind}); });
+}
+
+bool Judge::was_guard_hindered(const Host& host, Time cancelled_at) const
+{
+    using enum Fault::Kind;
+    constexpr Time time_to_hold = 500 * millisecond;
+    return was_hit(host, {kill_mond}) || host.tools_fail_until > cancelled_at ||
+           std::ranges::any_of(hits_, [&](const auto& hit) {
+               const auto [where, kind] = hit.first;
+               const bool stops_corosync = kind == cut_power || kind == lose_host ||
+                                           kind == cut_network || kind == kill_cluster;
+               return hit.second > cancelled_at - time_to_hold &&
+                      (stops_corosync || (where == &host && kind == kill_server));
+           });
 }
 
 void Judge::demoted(const Host& host)

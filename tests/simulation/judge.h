@@ -50,6 +50,9 @@ public:
     /// Each host is there with its name and its data, and no person has made them diverge.
     [[nodiscard]] bool has_all_it_needs() const;
 
+    /// A fault may have kept the commit guard from recording a commit that was cancelled then.
+    [[nodiscard]] bool was_guard_hindered(const Host& host, Time cancelled_at) const;
+
     /// Each second: no writer outlasts its lease (docs/fencing.md).
     void look_at_leases();
 

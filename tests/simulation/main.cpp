@@ -66,6 +66,7 @@ using Options = std::map<std::string, std::string, std::less<>>;
 
 constexpr auto known_options = std::to_array<std::string_view>(
     {"--acts",
+     "--cancel",
      "--continue",
      "--coverage",
      "--digests",
@@ -198,7 +199,8 @@ simulation::Family family_of(const Options& options)
     return {
         server_of(options),
         options.contains("--continue"),
-        static_cast<unsigned>(number_of(options, "--acts", 0))};
+        static_cast<unsigned>(number_of(options, "--acts", 0)),
+        options.contains("--cancel")};
 }
 
 int run_seeds(const Options& options)
@@ -239,7 +241,11 @@ int run_file(const Options& options)
         const auto& rules = history->rules;
         round.run(
             History::of_seed(
-                *seed, {rules.server, rules.continues_alone, rules.is_administered ? 1U : 0U}),
+                *seed,
+                {rules.server,
+                 rules.continues_alone,
+                 rules.is_administered ? 1U : 0U,
+                 rules.clients_cancel}),
             cat(path, ", luck of seed ", *seed));
     }
     if (const auto luck = history->found_with) {

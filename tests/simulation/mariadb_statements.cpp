@@ -69,6 +69,8 @@ Rows semi_sync_status(Session& session, std::string_view /*sql*/)
         {{"Rpl_semi_sync_master_status", semi_sync.active ? "ON" : "OFF"},
          {"Rpl_semi_sync_master_clients", std::to_string(database.semi_sync_replicas())},
          {"Rpl_semi_sync_master_wait_sessions", std::to_string(database.waiting())},
+         {"Rpl_semi_sync_master_no_tx", std::to_string(semi_sync.unacknowledged)},
+         {"Rpl_semi_sync_master_get_ack", std::to_string(semi_sync.replies)},
          {"Rpl_semi_sync_master_yes_tx", std::to_string(semi_sync.acknowledged)}});
 }
 

@@ -5,6 +5,7 @@
 #include "lib/base/cat.h"
 #include "lib/base/clock.h"
 #include "lib/base/log.h"
+#include "ocf-agent/mond/commit_guard.h"
 #include "ocf-agent/mysql/host/judge.h"
 #include "ocf-agent/mysql/mond_process.h"
 #include "ocf-agent/mysql/writer/going_alone.h"
@@ -47,6 +48,7 @@ Mond::Mond(Host& host, const mmm::ocf::Call& call)
           policy_,
           {[this] { return life_.server().has_value(); }, [this] { host_.database.crash(); }})
     , alone_(loop_, call_, settings_)
+    , commit_guard_(loop_, call_, settings_)
     , server_look_(loop_)
     , executor_look_(loop_)
     , configuration_look_(loop_)
@@ -59,6 +61,9 @@ void Mond::begin()
     lease_.start();
     if (settings_.continues_alone) {
         alone_.start("mmm-alone", mmm::mysql::watch_acknowledgements);
+    }
+    if (world().rules.clients_cancel && world().rules.is_lossless) {
+        commit_guard_.start("mmm-commits", mmm::mond::guard_commits);
     }
     mmm::log::failure(mmm::mysql::note_lost_hosts(call_.environment.resource, lost_));
     look_for_server();

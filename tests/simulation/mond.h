@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
-// mmm_mond on a simulated host. The parts that judge the host, report a failure and keep the lease
-// are the real ones, joined as ocf-agent/mond/daemon.cpp joins them.
+// mmm_mond on a simulated host. The parts that judge the host, report a failure, keep the lease and
+// guard commits are the real ones, joined as ocf-agent/mond/daemon.cpp joins them.
 #pragma once
 
 #include "ocf-agent/mond/cluster_policy.h"
@@ -54,6 +54,7 @@ private:
     mmm::mond::Judging judging_;
     mmm::mond::LeaseKeeper lease_;
     mmm::mond::WriterTask alone_;
+    mmm::mond::WriterTask commit_guard_;
     mmm::mond::Timer server_look_;
     mmm::mond::Timer executor_look_;
     mmm::mond::Timer configuration_look_;

@@ -2,6 +2,10 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 // The parts of mmm_mond that reach the system, as instead/ocf-agent/mond declares them.
 #include "lib/base/clock.h"
+#include "lib/base/wait.h"
+#include "lib/cluster/process_group.h"
+#include "lib/cluster/quorum.h"
+#include "lib/node/client_hold.h"
 #include "ocf-agent/mond/child_task.h"
 #include "ocf-agent/mond/event_loop.h"
 #include "ocf-agent/mond/manager_watch.h"
@@ -111,5 +115,69 @@ bool ManagerWatch::lives() const
 }
 
 } // namespace mond
+
+// What the commit guard asks of Corosync and of nftables.
+
+namespace cluster {
+
+struct ProcessGroup::Member {};
+
+ProcessGroup::ProcessGroup(std::unique_ptr<Member> member)
+    : member_(std::move(member))
+{
+}
+
+ProcessGroup::ProcessGroup(ProcessGroup&&) noexcept = default;
+ProcessGroup::~ProcessGroup() = default;
+
+Result<ProcessGroup> ProcessGroup::join(const std::string& /*name*/)
+{
+    return ProcessGroup(nullptr);
+}
+
+Result<bool> ProcessGroup::passes_messages(Deadline deadline)
+{
+    if (!world().here().runs_cluster) {
+        return Error{Errc::unreachable, "Corosync does not run"};
+    }
+    return wait_for(deadline, std::chrono::milliseconds(50), [] {
+        return world().pacemaker.hears_all_members();
+    });
+}
+
+Quorum::Quorum(Quorum&& other) noexcept = default;
+Quorum::~Quorum() = default;
+
+Result<Quorum> Quorum::connect()
+{
+    return Quorum(0);
+}
+
+Result<bool> Quorum::is_quorate() const
+{
+    return world().pacemaker.has_quorum(world().here());
+}
+
+} // namespace cluster
+
+namespace mysql {
+
+Result<> hold_clients(
+    unsigned /*port*/, const std::vector<net::IpAddress>& /*exempt*/, Deadline /*deadline*/)
+{
+    auto& now = world();
+    now.scheduler.wait(now.delay(5 * simulation::millisecond, 15 * simulation::millisecond));
+    now.here().holds_clients_until =
+        now.scheduler.now() + hold_lifetime.count() * simulation::second;
+    return {};
+}
+
+Result<> release_clients(unsigned /*port*/, Deadline /*deadline*/)
+{
+    world().here().holds_clients_until = 0;
+    return {};
+}
+
+} // namespace mysql
 
 } // namespace mmm

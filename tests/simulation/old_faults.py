@@ -16,8 +16,17 @@ PROOF = "lib/model/promotion/proof.cpp"
 DECIDE = "lib/model/promotion/decide.cpp"
 PROMOTE = "ocf-agent/mysql/promote.cpp"
 AGENT = "ocf-agent/mysql/"
+GUARD = "ocf-agent/mond/commit_guard.cpp"
 
 OLD_FAULTS = (
+    OldFault(
+        "cancelled-commit-is-not-recorded",
+        "MariaDB confirms a commit that its client cancels, and the other master is promoted without it",
+        ((GUARD, "mysql::record_killed_commits(call, settings_);", "Result<bool>(true);"),)),
+    OldFault(
+        "clients-are-not-held-back",
+        "a writer that is cut off confirms the commits that its clients cancel",
+        ((GUARD, "is_cut_off_ ? hold() : release();", "release();"),)),
     OldFault(
         "failed-promotion-is-followed",
         "the notification after a refused promotion is believed, replicas set themselves apart, and the next try leaves them out",

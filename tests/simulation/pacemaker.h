@@ -62,6 +62,7 @@ public:
     [[nodiscard]] bool is_member(const Host& host) const;
     [[nodiscard]] bool has_quorum(const Host& host) const;
 
+    [[nodiscard]] bool hears_all_members() const;
     /// It is fenced.
     [[nodiscard]] bool is_down(const Host& host) const;
     [[nodiscard]] bool has_stopped_all() const;
@@ -146,7 +147,6 @@ private:
     void judge_monitor(Instance& instance, int code);
     void fail(Instance& instance);
     void form_membership();
-    [[nodiscard]] bool hears_all_members() const;
     void lose(Instance& instance);
     void join(Instance& instance);
     void elect_after(Time delay);

@@ -270,6 +270,7 @@ void end_connections_left_behind(unsigned /*port*/)
 
 void end_all_connections(unsigned /*port*/)
 {
+    world().here().ended_connections_at = world().scheduler.now();
 }
 
 EndedAttempts::EndedAttempts(const std::string& /*address*/, unsigned /*port*/)

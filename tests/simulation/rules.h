@@ -42,6 +42,9 @@ struct Rules {
     /// What runs on each host.
     mmm::model::ServerFamily server = mmm::model::ServerFamily::mariadb;
     bool recovers_relay_log = false; ///< relay_log_recovery = 1, which matters to MySQL only
+    /// Clients have a query time-out, and reach a host that is cut off. Only then does the commit
+    /// guard run.
+    bool clients_cancel = false;
     /// The acts of administrator.h are among the faults, so the cluster may need a person in the
     /// end.
     bool is_administered = false;

@@ -299,6 +299,7 @@ void World::power_on(Host& host)
     host.powered = true;
     host.runs_cluster = true;
     host.frozen_until = 0;
+    host.holds_clients_until = 0;
     host.booted_at = scheduler.now();
     ++host.boot;
     story.tell(host.name, "boots");
