@@ -122,9 +122,8 @@ std::vector<Time> moments_of(const StoredRow& row, Target target)
     return is_repetition ? std::vector<Time>() : std::vector(moments.begin(), moments.end());
 }
 
-std::vector<Fault> acts_on_row(const StoredRow& row, bool is_whole)
+std::vector<Fault> acts_on_row(const StoredRow& row)
 {
-    constexpr std::size_t runtime_samples = 4;
     const std::string name(row.name);
     std::vector<Fault> acts;
     for (const auto target : {Target::writer, Target::other_master, Target::slave, Target::all}) {
@@ -132,19 +131,17 @@ std::vector<Fault> acts_on_row(const StoredRow& row, bool is_whole)
         if (!moments.empty()) {
             acts.push_back(act_of(target, Fault::Kind::delete_row, {name}));
         }
-        const auto step =
-            is_whole || row.kind != stored::runtime ? 1 : moments.size() / runtime_samples + 1;
-        for (auto i = step / 2; i < moments.size(); i += step) {
+        for (const auto moment : moments) {
             const bool changes_something =
                 std::ranges::any_of(hosts_of(target), [&](const Host* host) {
                     const auto& earlier = world().earlier_values;
-                    return moments[i] < host->booted_at ||
-                           earlier.at(moments[i], row, *host) !=
+                    return moment < host->booted_at ||
+                           earlier.at(moment, row, *host) !=
                                earlier.at(world().scheduler.now(), row, *host);
                 });
             if (changes_something) {
                 acts.push_back(
-                    act_of(target, Fault::Kind::set_back, {name, cat(moments[i] / millisecond)}));
+                    act_of(target, Fault::Kind::set_back, {name, cat(moment / millisecond)}));
             }
         }
     }
@@ -239,7 +236,6 @@ public:
                 cat("for a story: tests/simulation/run --forget ",
                     search_.folder,
                     Family{search_.server}.to_text(),
-                    search_.is_whole ? " --whole yes" : "",
                     " --only 'NAME'"));
         }
         print_line(cat(done_, " trials, ", failed_, " failed"));
@@ -288,7 +284,7 @@ private:
             if (occasion.restarts_cluster && ends_with_boot(row)) {
                 continue;
             }
-            for (auto& act : acts_on_row(row, search_.is_whole)) {
+            for (auto& act : acts_on_row(row)) {
                 used_rows_.insert(row.name);
                 acts.push_back(std::move(act));
             }

@@ -16,7 +16,6 @@ struct ForgettingSearch {
     /// A shell pattern for the names of the trials; empty for all. A whole name tells that trial's
     /// story.
     std::string only;
-    bool is_whole = false; ///< also each earlier value of the runtime files, which have hundreds
 };
 
 /// Prints each trial that fails, and returns the exit status.

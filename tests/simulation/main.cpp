@@ -280,10 +280,7 @@ int main(int argc, char** argv)
     }
     if (options->contains("--forget")) {
         return simulation::search_by_forgetting(
-            {text_of(*options, "--forget"),
-             server_of(*options),
-             text_of(*options, "--only"),
-             options->contains("--whole")});
+            {text_of(*options, "--forget"), server_of(*options), text_of(*options, "--only")});
     }
     return options->contains("--seed")      ? run_seed(*options)
            : options->contains("--history") ? run_file(*options)
