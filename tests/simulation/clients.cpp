@@ -96,7 +96,9 @@ void Clients::hear_of_cancelled(int number, const Host& from)
     world().story.tell(
         from.name, mmm::cat("confirms write ", number, ", which its client has cancelled"));
     scheduler_.after(time_to_record, [this, number, &from, at = scheduler_.now()] {
-        if (!world().judge.was_guard_hindered(from, at)) {
+        if (world().judge.was_guard_hindered(from, at)) {
+            unguarded_.insert(&from);
+        } else {
             acknowledged_.push_back(number);
         }
     });

@@ -7,6 +7,7 @@
 #include "tests/simulation/scheduler.h"
 
 #include <cstdint>
+#include <set>
 #include <vector>
 
 namespace simulation {
@@ -28,6 +29,12 @@ public:
     /// The numbers of the writes whose commit a client was told of, in that order.
     [[nodiscard]] const std::vector<int>& acknowledged() const { return acknowledged_; }
 
+    /// The host has confirmed a cancelled commit that its guard had no chance to record.
+    [[nodiscard]] bool has_unguarded_commit(const Host& host) const
+    {
+        return unguarded_.contains(&host);
+    }
+
     /// The loss of all other writes has been judged, and counts against no later writer.
     void expect_only(std::vector<int> writes);
 
@@ -42,6 +49,7 @@ private:
     Scheduler& scheduler_;
     Chance luck_;
     int writes_ = 0;
+    std::set<const Host*> unguarded_;
     std::vector<int> acknowledged_;
     Time last_acknowledged_at_ = 0;
 };

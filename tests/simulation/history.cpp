@@ -85,6 +85,14 @@ History History::of_seed(std::uint64_t seed, const Family& family)
     history.rules.is_administered = family.acts > 0;
     history.faults = family.acts > 0 ? choose_faults_and_acts(own, first_at, family.acts)
                                      : choose_faults(own, first_at);
+    if (family.clients_cancel &&
+        own.percent(50)) { // only a commit that no replica gets is cancelled
+        for (const auto target : {Target::other_master, Target::slave}) {
+            history.faults.insert(
+                history.faults.begin(),
+                {first_at, Fault::Kind::stand_by, target, own.between(2, 15) * second});
+        }
+    }
     history.luck = own.next();
     return history;
 }

@@ -220,12 +220,13 @@ bool has_got_what_the_writer_lacks(const Host& host)
 
 /// A host may wait for an operator's decision about what it alone has: what an administrator wrote
 /// there, or where it came from, what it kept as the last writer before another host took over all
-/// the same, or with durability=available what nobody else got in time.
+/// the same, a cancelled commit, or with durability=available what nobody else got in time.
 bool is_set_apart(const Host& host)
 {
     return told_reason(host) == HostReason::quarantine &&
            (!world().rules.is_lossless || host.database.has_administrators_writes() ||
-            host.database.has_kept_its_own() || has_got_what_the_writer_lacks(host));
+            host.database.has_kept_its_own() || world().clients.has_unguarded_commit(host) ||
+            has_got_what_the_writer_lacks(host));
 }
 
 /// I8: what an ONLINE host tells the cluster only while something is wrong, or under way.
