@@ -320,7 +320,15 @@ std::vector<Fault> choose_faults_and_acts(Chance& chance, Time first_at, unsigne
                                      : choose_faults(chance, first_at);
     const auto last_at = faults.back().at;
     for (unsigned i = 0; i < acts; ++i) {
-        faults.push_back(choose_act(chance, first_at, last_at));
+        auto act = choose_act(chance, first_at, last_at);
+        // A full disk matters when the host has something to note.
+        if (act.kind == Kind::fill_disk && chance.percent(70)) {
+            act.at = first_at;
+            act.lasts = (last_at - first_at) / second * second + chance.between(1, 20) * second;
+            act.target = chance.percent(50) ? Target::writer : act.target;
+            faults.push_back({first_at + second, Kind::move_writer});
+        }
+        faults.push_back(act);
     }
     if (chance.percent(15)) {
         faults.push_back(
