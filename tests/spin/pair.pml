@@ -190,7 +190,7 @@ end:
                 (has_commit[other] || !has_commit[me] || !keeps(RULE_COPY_BEFORE_UNMARKING)) ->
         tell("removes the mark"); cib[me].alone[me] = false; publish(1) }
 
-    // Replication, and mark_current() at its earliest
+    // follow_known_writer(), and mark_current() at its earliest
     :: d_step { role[me] == closed && role[other] == writer && are_joined &&
                 (cib[me].term[other] == last_term || !keeps(RULE_FOLLOW_THE_RECORD)) ->
         tell("follows"); follows[me] = true; is_last[me] = false; is_current[me] = true }
