@@ -5,6 +5,7 @@
 #include "lib/base/cat.h"
 #include "lib/base/text.h"
 #include "lib/cluster/broker_client.h"
+#include "lib/model/stored/stored_state.h"
 
 #include <algorithm>
 #include <array>
@@ -121,15 +122,33 @@ void add_node(std::vector<std::string>& options, std::string_view node)
     }
 }
 
-std::string epoch_change(const model::RecordEpoch& epoch, std::string_view further_sections)
+std::string property_xml(std::string_view name, std::string_view value)
 {
+    return cat("<nvpair id=\"", name, "\" name=\"", name, "\" value=\"", value, "\"/>");
+}
+
+/// The value of the property `name` in a list of elements; empty if it is not there.
+std::string property_in(std::string_view xml, std::string_view name)
+{
+    const auto at = xml.find(cat(" name=\"", name, "\""));
+    if (at == std::string_view::npos) {
+        return {};
+    }
+    const auto begin = std::min(xml.rfind('<', at), at);
+    return quoted_value(xml.substr(begin, xml.find('>', at) - begin), " value");
+}
+
+std::string epoch_change(
+    const model::RecordEpoch& epoch, std::string_view resource, const std::string& further_sections)
+{
+    const auto term = model::attribute_name("mmm-term-R", resource);
     return cat(
         "<cib admin_epoch=\"",
         epoch.admin_epoch,
-        R"("><configuration><crm_config><cluster_property_set id="mmm-records">)"
-        R"(<nvpair id="mmm-epoch" name="mmm-epoch" value=")",
-        epoch.stamp,
-        "\"/></cluster_property_set></crm_config>",
+        R"("><configuration><crm_config><cluster_property_set id="mmm-records">)",
+        property_xml("mmm-epoch", epoch.stamp),
+        epoch.last_term.empty() ? "" : property_xml(term, epoch.last_term),
+        "</cluster_property_set></crm_config>",
         further_sections,
         "</configuration></cib>");
 }
@@ -684,9 +703,12 @@ Result<> PacemakerTools::delete_meta_attribute(
                : tool_error(call.purpose, call.tool, *output);
 }
 
-Result<model::RecordEpoch> PacemakerTools::read_epoch(Deadline deadline) const
+Result<model::RecordEpoch>
+PacemakerTools::read_epoch(std::string_view resource, Deadline deadline) const
 {
-    const std::string path = "/cib|/cib/configuration/crm_config/*/nvpair[@id='mmm-epoch']";
+    const auto term = model::attribute_name("mmm-term-R", resource);
+    const auto path =
+        cat("/cib|/cib/configuration/crm_config/*/nvpair[@id='mmm-epoch' or @id='", term, "']");
     const auto known = ask_first({.kind = Kind::read_elements, .name = path}, deadline);
     const Call call{
         .tool = "cibadmin",
@@ -698,8 +720,9 @@ Result<model::RecordEpoch> PacemakerTools::read_epoch(Deadline deadline) const
     if (!number) {
         return Error{Errc::tool_failed, "the cluster's configuration has no admin_epoch"};
     }
-    // The stamp stays escaped, as write_epoch() needs it. Resource names have nothing to escape.
-    return model::RecordEpoch{*number, quoted_value(*xml, " value")};
+    // The stamp stays escaped, as write_epoch() needs it. Names of resources and hosts have nothing
+    // to escape.
+    return model::RecordEpoch{*number, property_in(*xml, "mmm-epoch"), property_in(*xml, term)};
 }
 
 bool PacemakerTools::set_with_epoch(
@@ -708,6 +731,7 @@ bool PacemakerTools::set_with_epoch(
     std::string_view node,
     model::EpochStep step,
     std::string_view resource,
+    const model::TermMark& last_term,
     Deadline deadline) const
 {
     const auto draft = ask_first(
@@ -719,18 +743,21 @@ bool PacemakerTools::set_with_epoch(
     if (!draft) {
         return false;
     }
-    const auto epoch = read_epoch(deadline.within(deadline.remaining() / 2));
+    const auto epoch = read_epoch(resource, deadline.within(deadline.remaining() / 2));
     if (!epoch) {
         return false;
     }
     const auto xml = epoch_change(
-        raised(*epoch, step, resource), cat("<nodes>", value_of(*draft, ""), "</nodes>"));
+        raised(*epoch, step, resource, last_term.to_text()),
+        resource,
+        cat("<nodes>", value_of(*draft, ""), "</nodes>"));
     return ask_first({.kind = Kind::modify_document, .value = xml}, deadline).has_value();
 }
 
-Result<> PacemakerTools::write_epoch(const model::RecordEpoch& epoch, Deadline deadline) const
+Result<> PacemakerTools::write_epoch(
+    const model::RecordEpoch& epoch, std::string_view resource, Deadline deadline) const
 {
-    const auto xml = epoch_change(epoch, "");
+    const auto xml = epoch_change(epoch, resource, "");
     if (!ask_first({.kind = Kind::modify_document, .value = xml}, deadline)) {
         const Call call{
             .tool = "cibadmin",

@@ -193,9 +193,12 @@ public:
     [[nodiscard]] Result<> delete_meta_attribute(
         std::string_view resource, std::string_view name, Deadline deadline) const;
 
-    /// The CIB's admin_epoch and the cluster property mmm-epoch, both in one step.
-    [[nodiscard]] Result<model::RecordEpoch> read_epoch(Deadline deadline) const;
-    [[nodiscard]] Result<> write_epoch(const model::RecordEpoch& epoch, Deadline deadline) const;
+    /// The CIB's admin_epoch and the cluster properties mmm-epoch and mmm-term-RESOURCE, all in one
+    /// step. An empty RecordEpoch::last_term is not written.
+    [[nodiscard]] Result<model::RecordEpoch>
+    read_epoch(std::string_view resource, Deadline deadline) const;
+    [[nodiscard]] Result<> write_epoch(
+        const model::RecordEpoch& epoch, std::string_view resource, Deadline deadline) const;
 
     /// Writes a permanent attribute and raises the epoch in one change of the CIB, which only
     /// mmm_broker can do. After false, write them one by one.
@@ -205,6 +208,7 @@ public:
         std::string_view node,
         model::EpochStep step,
         std::string_view resource,
+        const model::TermMark& last_term,
         Deadline deadline) const;
 
     /// Creates a constraint, or replaces the one with the same id, in one step.

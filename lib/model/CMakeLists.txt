@@ -12,15 +12,15 @@ mmm_library(mmm_model
     host/client_troubles.cpp host/replica_lag.cpp
     log/event_groups.cpp log/log_relocation.cpp log/own_writes.cpp log/placed_events.cpp
     binlog/binlog_event.cpp binlog/binlog_file.cpp
-    term/record_epoch.cpp term/site_terms.cpp term/terms.cpp term/writer_record.cpp
-    notes/host_notes.cpp notes/power_loss.cpp
+    term/record_epoch.cpp term/site_terms.cpp term/term_mark.cpp term/terms.cpp term/writer_record.cpp
+    notes/host_notes.cpp notes/own_data.cpp notes/power_loss.cpp
     recovery/crashed_start.cpp
     writer/alone.cpp writer/backlog.cpp writer/host_facts.cpp writer/plan.cpp writer/survey.cpp writer/writer_lease.cpp
     writer/writer_plans.cpp writer/killed_commits.cpp
     following/chores.cpp following/follow_by_gtid.cpp following/follow_source.cpp following/following.cpp following/hold_up.cpp
     following/place_links.cpp following/place_plans.cpp following/repair.cpp
     promotion/catch_up_by_gtid.cpp promotion/catch_up_by_place.cpp promotion/decide.cpp promotion/late_records.cpp
-    promotion/obstacles.cpp promotion/proof.cpp promotion/verdict.cpp promotion/witnesses.cpp
+    promotion/last_term.cpp promotion/obstacles.cpp promotion/proof.cpp promotion/verdict.cpp promotion/witnesses.cpp
     cluster/cluster_fencing.cpp cluster/cluster_timing.cpp cluster/fence_devices.cpp
     cluster/host_list.cpp cluster/mmm_view.cpp cluster/setting_advice.cpp cluster/watchdog.cpp
     cluster/without_replica.cpp

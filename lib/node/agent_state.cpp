@@ -42,6 +42,7 @@ void list_role_fields(auto& table, auto& role)
     table.field("heard_closing", role.heard_closing);
     table.field("bystander", role.bystander);
     table.field("told_bound", role.has_told_bound);
+    table.field_if_set("without_notes", role.cannot_keep_notes);
     table.field("emptied_relay_log", role.has_emptied_relay_log);
 }
 
@@ -103,6 +104,11 @@ void list_watch_fields(auto& table, auto& state)
     table.field("alone.confirmed_at_ms", state.alone.confirmed_at_ms);
     table.field("alone.obstacle", state.alone.obstacle);
     table.field("alone.settled_commits", state.alone.settled_commits);
+    table.field_if_set("notes.written_at_ms", state.notes.written_at_ms);
+    table.field_if_set("notes.compared", state.notes.compared);
+    table.field_if_set("notes.report", state.notes.report);
+    table.field_if_set("notes.files", state.notes.files);
+    table.field_if_set("notes.doubts", state.notes.doubts);
     table.field("chance.move", state.writers_chance.move);
     table.field("chance.until_ms", state.writers_chance.until_ms);
     table.field("promise.variables_at_ms", state.promise.variables_at_ms);
@@ -264,6 +270,11 @@ Result<FileLock> lock_record(const std::string& resource, Deadline deadline)
 Result<FileLock> lock_neighbours(const std::string& resource, Deadline deadline)
 {
     return FileLock::take(model::lock_or_socket(resource, ".neighbour-lock"), deadline);
+}
+
+Result<FileLock> lock_upkeep(const std::string& resource, Deadline deadline)
+{
+    return FileLock::take(model::lock_or_socket(resource, ".upkeep-lock"), deadline);
 }
 
 Result<FileLock> lock_logins(const std::string& resource, Deadline deadline)

@@ -185,6 +185,18 @@ struct AloneWatch {
     bool operator==(const AloneWatch&) const = default;
 };
 
+/// The upkeep of the host's notes (notes_watch.h).
+struct NotesWatch {
+    std::int64_t written_at_ms = 0; ///< of uptime
+    /// The configuration and the writer at the last comparison with the cluster.
+    std::string compared = {};
+    std::string report = {}; ///< model::NotesReport, as last told to the cluster
+    std::string files = {};  ///< model::OwnData::files of the data that `report` is about
+    std::string doubts = {}; ///< model::encode_doubts()
+
+    bool operator==(const NotesWatch&) const = default;
+};
+
 /// How long a candidate waits for the last writer's server to come back.
 struct WritersChance {
     std::uint64_t move = 0;    ///< the number of that writer's term
@@ -233,6 +245,7 @@ struct AgentState {
     model::CommitWatch commits;
     AloneWatch alone;
     PromiseWatch promise;
+    NotesWatch notes;
     LoginWatch logins;
     ClientView clients;
     /// Since when the server has been too busy for every monitor, in uptime; 0 if it has answered.
@@ -309,6 +322,9 @@ Result<FileLock> lock_logins(const std::string& resource, Deadline deadline);
 
 /// Held while writing this host's report to the cluster.
 Result<FileLock> lock_publication(const std::string& resource, Deadline deadline);
+
+/// Held while comparing the notes with the cluster's configuration.
+Result<FileLock> lock_upkeep(const std::string& resource, Deadline deadline);
 
 /// Held while changing the durable notes (note_store.h).
 Result<FileLock> lock_notes(const std::string& resource, Deadline deadline);

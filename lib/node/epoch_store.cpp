@@ -2,32 +2,34 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "lib/node/epoch_store.h"
 
-#include "lib/base/log.h"
 #include "lib/cluster/pacemaker_tools.h"
 
 namespace mmm::mysql {
 
-Result<bool> are_records_current(const std::string& resource, Deadline deadline)
+Result<model::RecordEpoch> read_epoch(const std::string& resource, Deadline deadline)
 {
-    const auto epoch = cluster::PacemakerTools().read_epoch(deadline);
-    RETURN_IF_ERROR(epoch);
-    return epoch->is_current(resource);
+    return cluster::PacemakerTools().read_epoch(resource, deadline);
 }
 
-void raise_epoch(const std::string& resource, model::EpochStep step, Deadline deadline)
+Result<> raise_epoch(
+    const std::string& resource,
+    model::EpochStep step,
+    Deadline deadline,
+    std::string_view last_term)
 {
     const cluster::PacemakerTools tools;
     Result<> written;
     // Pacemaker refuses the number if another host has just written a higher one.
     for (int tries_left = 3; tries_left > 0; --tries_left) {
-        const auto epoch = tools.read_epoch(deadline);
+        const auto epoch = tools.read_epoch(resource, deadline);
         written =
-            epoch ? tools.write_epoch(raised(*epoch, step, resource), deadline) : epoch.error();
+            epoch ? tools.write_epoch(raised(*epoch, step, resource, last_term), resource, deadline)
+                  : epoch.error();
         if (written) {
-            return;
+            break;
         }
     }
-    log::failure(written);
+    return written;
 }
 
 } // namespace mmm::mysql

@@ -12,10 +12,14 @@
 namespace mmm::mysql {
 
 /// Errors: those of Pacemaker's tools.
-Result<bool> are_records_current(const std::string& resource, Deadline deadline);
+Result<model::RecordEpoch> read_epoch(const std::string& resource, Deadline deadline);
 
-/// Call this after each change that a promotion must not miss. A failure is logged: the change
-/// itself is in force, and the next one raises the epoch.
-void raise_epoch(const std::string& resource, model::EpochStep step, Deadline deadline);
+/// Call this after each change that a promotion must not miss. Callers may just log a failure: the
+/// change itself is in force, and the next one raises the epoch.
+Result<> raise_epoch(
+    const std::string& resource,
+    model::EpochStep step,
+    Deadline deadline,
+    std::string_view last_term = {});
 
 } // namespace mmm::mysql

@@ -144,6 +144,18 @@ std::string mark_of_data(const std::string& datadir)
     return ::stat(path.c_str(), &status) == 0 ? cat(status.st_dev, ":", status.st_ino) : "";
 }
 
+std::string identity_of_files(const std::string& datadir)
+{
+    struct statx status {};
+
+    const auto path = cat(datadir, "/ibdata1");
+    if (::statx(AT_FDCWD, path.c_str(), 0, STATX_INO | STATX_BTIME, &status) != 0) {
+        return {};
+    }
+    const bool knows_birth = (status.stx_mask & STATX_BTIME) != 0;
+    return cat(status.stx_ino, "-", knows_birth ? status.stx_btime.tv_sec : 0);
+}
+
 Result<> remove_server_uuid(const std::string& datadir)
 {
     const auto path = fs::path(datadir) / "auto.cnf";

@@ -22,6 +22,10 @@ namespace mmm::mysql {
 /// there is no data.
 std::string mark_of_data(const std::string& datadir);
 
+/// model::OwnData::files. Unlike mark_of_data() it differs when a new installation gets the old
+/// inode, and stays when a boot gives the disk another number.
+std::string identity_of_files(const std::string& datadir);
+
 /// Durably removes auto.cnf, so that MySQL generates a new server_uuid for its GTIDs at the next
 /// start. Does nothing on MariaDB, which has no such file. Errors: the system's.
 Result<> remove_server_uuid(const std::string& datadir);

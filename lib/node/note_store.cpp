@@ -27,7 +27,8 @@ constexpr std::array note_files{
     NoteFile{"mysql-R.binlog", &NoteFiles::binlog},
     NoteFile{"mysql-R.power", &NoteFiles::power},
     NoteFile{"mysql-R.own", &NoteFiles::own},
-    NoteFile{"mysql-R.host", &NoteFiles::host}};
+    NoteFile{"mysql-R.host", &NoteFiles::host},
+    NoteFile{"mysql-R.kept", &NoteFiles::kept}};
 
 // Released versions take any text for a flag that is set. So all fields here are left out unless
 // set.
@@ -45,6 +46,7 @@ void list_binlog_fields(auto& table, auto& notes)
     table.field_if_set("gap", term.has_left_gap);
     table.field_if_set("successor", term.successor);
     table.field_if_set("crashed_in", term.crashed_in);
+    table.field_if_set("seen_term", notes.seen_term);
     table.field_if_set("lost_own", notes.has_lost_own);
     table.field_if_set("taken_back", notes.rolled_back);
     table.field_if_set("other_data", notes.has_other_data);
@@ -73,6 +75,14 @@ void list_power_fields(auto& table, auto& notes)
     table.field_if_set("boot", notes.running_in_boot);
     table.field_if_set("relay_log", notes.unsynced_relay_log);
     table.field_if_set("new_data", notes.is_data_new);
+    table.field_if_set("unknown_data", notes.is_data_unknown);
+    if (table.has("data_host", notes.data)) {
+        table.field("data_host", notes.data->host);
+        table.field_if_set("data_files", notes.data->files);
+        table.field_if_set("data_executed", notes.data->executed);
+        table.field_if_set("data_final", notes.data->is_final);
+        table.field_if_set("data_seen_at", notes.data->seen_at);
+    }
     if (table.has("had", notes.unproven)) {
         table.field("had", notes.unproven->had, with_words("unknown", ""));
         table.field_if_set("goal", notes.unproven->goal, with_words("", no_transactions_yet));
@@ -106,7 +116,7 @@ void list_host_fields(auto& table, auto& notes)
 
 NoteFiles print_notes(const model::HostNotes& notes)
 {
-    std::array<FieldWriter, note_files.size()> writers;
+    std::array<FieldWriter, 4> writers;
     auto& [binlog, power, own, host] = writers;
     list_binlog_fields(binlog, notes);
     list_power_fields(power, notes);
@@ -116,7 +126,7 @@ NoteFiles print_notes(const model::HostNotes& notes)
     if (notes.term.is_last) {
         binlog.field("log_base", notes.term.can_roll_back ? notes.term.log : std::string());
     }
-    return {binlog.values(), power.values(), own.values(), host.values()};
+    return {binlog.values(), power.values(), own.values(), host.values(), notes.attributes};
 }
 
 model::HostNotes parse_notes(const NoteFiles& files)
@@ -130,6 +140,7 @@ model::HostNotes parse_notes(const NoteFiles& files)
     list_power_fields(power, notes);
     list_own_fields(own, notes);
     list_host_fields(host, notes);
+    notes.attributes = files.kept;
     auto& term = notes.term;
     term.is_last = files.binlog.contains("log_base");
     term.can_roll_back = !binlog.text_of("log_base").empty();

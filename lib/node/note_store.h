@@ -41,6 +41,7 @@ struct NoteFiles {
     StateValues power;
     StateValues own;
     StateValues host;
+    StateValues kept = {};
 };
 
 NoteFiles print_notes(const model::HostNotes& notes);

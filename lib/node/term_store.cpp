@@ -4,6 +4,7 @@
 
 #include "lib/base/cat.h"
 #include "lib/base/in_parallel.h"
+#include "lib/base/log.h"
 #include "lib/base/text.h"
 #include "lib/base/wait.h"
 #include "lib/config/history_file.h"
@@ -114,13 +115,14 @@ TermStore::record(const model::WriterRecord& term, Deadline deadline, model::Epo
     const auto name = model::attribute_name("writer", resource_);
     // Clients wait for this, and each change of the configuration is validated and saved by all
     // nodes.
-    if (tools_.set_with_epoch(name, term.to_text(), term.writer, step, resource_, deadline)) {
+    if (tools_.set_with_epoch(
+            name, term.to_text(), term.writer, step, resource_, term.mark(), deadline)) {
         return {};
     }
     for (int tries = 1;; ++tries) {
         auto written = tools_.set_permanent_attribute(name, term.to_text(), term.writer, deadline);
         if (written) {
-            raise_epoch(resource_, step, deadline);
+            log::failure(raise_epoch(resource_, step, deadline, term.mark().to_text()));
         }
         if (written || tries == most_tries || deadline.passed()) {
             return written;
@@ -134,7 +136,8 @@ Result<> TermStore::record_source(
 {
     RETURN_IF_ERROR(tools_.set_permanent_attribute(
         model::attribute_name("standby", resource_), term.to_text(), master, deadline));
-    raise_epoch(resource_, model::EpochStep::promotion, deadline);
+    log::failure(
+        raise_epoch(resource_, model::EpochStep::promotion, deadline, term.mark().to_text()));
     return {};
 }
 
@@ -158,7 +161,15 @@ Result<> TermStore::amend(
     }
     auto term = **before;
     change(term);
-    return term == **before ? Result<>() : record(term, deadline);
+    if (term == **before) {
+        return {};
+    }
+    // An old version that somebody has put back must not become the latest one by this change.
+    const auto epoch = read_epoch(resource_, deadline);
+    RETURN_IF_ERROR(epoch);
+    const auto again = model::term_to_record_again(term, {{term}}, {epoch->last_mark()});
+    ++term.revision;
+    return record(again.value_or(term), deadline);
 }
 
 Result<std::optional<model::WriterRecord>>

@@ -12,6 +12,8 @@
 #include "ocf-agent/mond/configuration_watch.h"
 #include "ocf-agent/mysql/host/judge.h"
 
+#include <sys/wait.h>
+
 #include <algorithm>
 #include <chrono>
 #include <string>
@@ -77,6 +79,9 @@ void read_on(int socket, const ocf::Call& call)
     ConfigurationWatch configuration;
     while (send_message(socket, read_policy(call))) {
         configuration.wait();
+        while (::waitpid(-1, nullptr, WNOHANG) >
+               0) { // those that have copied an order into the notes
+        }
     }
 }
 

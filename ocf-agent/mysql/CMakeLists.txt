@@ -6,7 +6,7 @@ mmm_agent(mysql
         server/check_settings.cpp server/disk_room.cpp server/first_statements.cpp server/hung_server.cpp server/killed_process.cpp
         server/server_log.cpp server/server_process.cpp server/server_work.cpp server/link_tls.cpp server/waiting_commits.cpp
         memory/cluster_memory.cpp memory/homecoming.cpp memory/lease_notes.cpp memory/lost_hosts.cpp memory/openings.cpp memory/record_safety.cpp
-        memory/first_commit.cpp memory/recorder.cpp
+        memory/first_commit.cpp memory/kept_attributes.cpp memory/notes_watch.cpp memory/recorder.cpp
         host/defects.cpp host/failed_server.cpp host/judge.cpp host/neighbours.cpp host/power_notes.cpp host/progress.cpp host/promise_watch.cpp
         host/data_doubts.cpp host/login_watch.cpp host/option_watch.cpp host/reach.cpp host/report.cpp host/report_check.cpp host/versions.cpp
         recovery/launch.cpp recovery/roll_back.cpp recovery/slow_start.cpp
@@ -14,7 +14,7 @@ mmm_agent(mysql
         steps/stop_replication.cpp
         following/admission.cpp following/decisions.cpp following/early_turn.cpp following/follow.cpp following/next_writer.cpp
         following/other_site.cpp following/own_log.cpp following/reconcile.cpp following/salvage.cpp
-        writer/going_alone.cpp writer/ring_pause.cpp writer/writers_chores.cpp writer/writers_survey.cpp
+        writer/going_alone.cpp writer/own_term.cpp writer/ring_pause.cpp writer/writers_chores.cpp writer/writers_survey.cpp
         promotion/lost_writer.cpp promotion/promotion.cpp promotion/promotion_inputs.cpp promotion/put_off.cpp promotion/refusal.cpp
         promotion/unopened.cpp
     LIBRARIES mmm_node)

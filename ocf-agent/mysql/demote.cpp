@@ -44,6 +44,11 @@ void tell_closing(const ocf::Call& call, const model::Transactions& had)
     };
     if (contains(call.environment.lists.stop, call.environment.node)) {
         tell(call.deadline.within(tell_budget));
+        // By this note the host recognises a copy of its data, on a new disk for example.
+        log::failure(run_in_background("mmm-notes", {}, [=] {
+            log::failure(
+                change_notes(resource, [&](model::HostNotes& notes) { notes.closed(had); }));
+        }));
         return;
     }
     log::failure(

@@ -18,6 +18,7 @@
 #include "ocf-agent/mysql/host/reach.h"
 #include "ocf-agent/mysql/host/report_check.h"
 #include "ocf-agent/mysql/memory/lease_notes.h"
+#include "ocf-agent/mysql/memory/notes_watch.h"
 #include "ocf-agent/mysql/memory/record_safety.h"
 #include "ocf-agent/mysql/memory/recorder.h"
 #include "ocf-agent/mysql/promotion/refusal.h"
@@ -130,11 +131,13 @@ void tend_host(
     } else if (read_agent_state(resource).role.writer.empty()) {
         resume_salvage(call, settings, facts);
     }
+    keep_notes(call, settings, server, facts);
     confirm_continue(call, settings, facts);
     finish_history(resource);
     look_at_promise(call, settings, server, self);
     keep_replication(call, settings, server, self);
     settle_power_loss(call, facts);
+    report_notes(call, settings);
     judge_server(call, settings, server, facts, {});
     look_at_neighbours(call, settings, facts);
     check_report(call);

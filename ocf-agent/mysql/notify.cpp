@@ -9,6 +9,7 @@
 #include "lib/model/stored/stored_state.h"
 #include "lib/node/observe.h"
 #include "lib/node/server_connections.h"
+#include "lib/node/term_store.h"
 #include "ocf-agent/mysql/actions.h"
 #include "ocf-agent/mysql/following/next_writer.h"
 #include "ocf-agent/mysql/host/power_notes.h"
@@ -17,6 +18,7 @@
 #include "ocf-agent/mysql/memory/lost_hosts.h"
 #include "ocf-agent/mysql/memory/recorder.h"
 #include "ocf-agent/mysql/server/budgets.h"
+#include "ocf-agent/mysql/server/insist.h"
 #include "ocf-agent/mysql/server/server_process.h"
 #include "ocf-agent/mysql/writer/ring_pause.h"
 
@@ -134,6 +136,15 @@ void note_departures(const ocf::Call& call)
             log::warning(noted.error().message);
         }
     }
+    const auto note_in_term = [&](model::WriterRecord& term) {
+        for (const auto& host : environment.lists.stop) {
+            term.note_departure(host, facts->executed);
+        }
+    };
+    log::failure(insist(call.deadline.within(tool_budget), [&] {
+        return TermStore(settings).amend(
+            environment.node, note_in_term, call.deadline.within(tool_budget));
+    }));
 }
 
 /// A host that came back has found out by now what it had that nobody else has.

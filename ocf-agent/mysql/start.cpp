@@ -13,6 +13,7 @@
 #include "ocf-agent/mysql/host/power_notes.h"
 #include "ocf-agent/mysql/host/versions.h"
 #include "ocf-agent/mysql/memory/homecoming.h"
+#include "ocf-agent/mysql/memory/notes_watch.h"
 #include "ocf-agent/mysql/memory/recorder.h"
 #include "ocf-agent/mysql/mond_process.h"
 #include "ocf-agent/mysql/recovery/launch.h"
@@ -111,7 +112,14 @@ Result<std::optional<model::WriterRecord>> welcome(
         note_silence(call, settings); // until now, whether or not anybody saw the server end
     }
     done = done ? begin_new_life(call.environment.resource, writer) : std::move(done);
-    done = done ? look_for_power_loss(call, settings, server) : std::move(done);
+    if (done) {
+        const auto checked = check_started_server(call, settings, server);
+        if (model::needs_proof(settings.durability)) {
+            RETURN_IF_ERROR(checked);
+        }
+        log::failure(checked);
+        report_notes(call, settings);
+    }
     done = done ? let_applications_in(settings, server) : std::move(done);
     if (!done || !call.environment.promotable) {
         RETURN_IF_ERROR(done);
@@ -191,6 +199,7 @@ Outcome start_failed(Error error)
 Outcome start_server(const ocf::Call& call, const Settings& settings)
 {
     const auto running = find_server(settings);
+    withdraw_notes_report(call);
     const auto recalled = recall_quarantine(call.environment.resource);
     auto arrival = recalled ? bring_up_server(call, settings, running) : recalled.error();
     if (!arrival) {

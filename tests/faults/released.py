@@ -9,7 +9,7 @@ from faults.host import switch_on
 from faults.scenario import BOTH, scenario
 from support.stage import REPOSITORY, STAGE
 
-RELEASE = "49ad09e"
+RELEASE = "1f7250c"
 AGENT = "usr/lib/ocf/resource.d/mmm/mysql"
 PROGRAMS = ("usr/sbin", "usr/lib/mmm-ha", "usr/lib/ocf/resource.d/mmm")
 

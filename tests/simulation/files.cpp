@@ -339,6 +339,11 @@ std::string mark_of_data(const std::string& /*datadir*/)
     return world().here().data_mark;
 }
 
+std::string identity_of_files(const std::string& datadir)
+{
+    return mark_of_data(datadir);
+}
+
 Result<> remove_server_uuid(const std::string& /*datadir*/)
 {
     if (is_mysql()) {

@@ -46,6 +46,7 @@ case "$*" in
 --quorum) echo 1 ;;
 *mmm-epoch*) echo '<cib admin_epoch="0"/>' ;;
 *--name=mmm-admin-mysql*--query*) cat /run/admin-order 2>/dev/null ;;
+*--name=mmm-kept-mysql*--query*) ! test -e /run/admin-order || echo 1 ;;
 *--node=m1*--name=mmm-writer-mysql*--query*) ! test -e /run/slow-record || sleep 6; cat /run/writer-record 2>/dev/null ;;
 *--name=mmm-unproven-mysql*--query*) cat /run/unproven 2>/dev/null ;;
 *--name=mmm-opened-mysql*--query*) grep -qx mmm-follower "/proc/$PPID/comm" && cat /run/opening 2>/dev/null ;;
@@ -373,6 +374,7 @@ class Host:
 
     def cluster_calls(self):
         """The calls of cluster tools since the last time this was asked."""
+        wait_until(lambda: not any(_name(pid) == "mmm-notes" for pid in self.processes()), "the notes are renewed")
         with contextlib.suppress(FileNotFoundError):
             path = self.root("/run/cluster-calls")
             with open(path, encoding="utf-8") as file:
@@ -380,6 +382,14 @@ class Host:
             os.unlink(path)
             return calls
         return []
+
+
+def _name(pid):
+    """Of a process that has not ended."""
+    with contextlib.suppress(OSError), open(f"/proc/{pid}/stat", encoding="utf-8") as file:
+        name, _, rest = file.read().partition("(")[2].rpartition(") ")
+        return None if rest.startswith("Z") else name
+    return None
 
 
 def _inode(path):

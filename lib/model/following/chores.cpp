@@ -74,7 +74,7 @@ Reconciliation reconcile_receiver(const ReplicaSituation& at)
         }
     } else if (role.has_told_bound) {
         return {Chore::take_back_bound};
-    } else if (receives_silently(self)) {
+    } else if (receives_silently(self) && !role.cannot_keep_notes) {
         return {
             Chore::restart_receiver,
             "the replica sends no semi-sync acknowledgements: restarting its replication I/O "
@@ -108,6 +108,12 @@ Reconciliation plan_reconcile(const ReplicaSituation& situation)
     }
     if (role.quarantine) {
         return reconcile_quarantine(situation);
+    }
+    // First, because the host cannot follow without its notes, and its old link may run on.
+    if (const auto& link = self.facts->link; role.cannot_keep_notes &&
+                                             self.facts->semi_sync.replica_enabled && link &&
+                                             link->running()) {
+        return {Chore::restart_receiver};
     }
     switch (judge_following(*self.facts, {role.writer, role.followed, role.followed_address})) {
     case Following::as_set:

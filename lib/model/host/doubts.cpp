@@ -17,7 +17,7 @@ namespace {
 
 constexpr std::string_view login_prefix = "login:";
 /// In the order of Trouble.
-constexpr std::array<std::string_view, 9> trouble_words{
+constexpr std::array<std::string_view, 10> trouble_words{
     "risk",
     "unreachable",
     "no_connections",
@@ -26,7 +26,8 @@ constexpr std::array<std::string_view, 9> trouble_words{
     "blocked",
     "failing",
     "damage",
-    "stall"};
+    "stall",
+    "no_notes"};
 
 /// Older versions read every kind but "gap" as a risk.
 std::string kind_of_doubt(const Doubt& doubt)

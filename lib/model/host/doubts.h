@@ -20,7 +20,8 @@ enum class Trouble {
     blocked,
     failing,
     damage,
-    stall
+    stall,
+    no_notes ///< the host cannot write its notes, so it does not acknowledge
 };
 
 struct Doubt {

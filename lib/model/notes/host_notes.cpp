@@ -14,10 +14,26 @@ void HostNotes::opened(OwnTerm begun)
     rolled_back = {};
     crashed_log.reset();
     has_other_data = false;
+    is_data_unknown = false;
+    if (const auto& record = term.record) {
+        seen_term = record->mark();
+        data = OwnData{record->writer, record->files, record->opened.of_writers()};
+    }
+}
+
+void HostNotes::closed(const Transactions& had)
+{
+    if (data && term.is_last) {
+        data->executed = had.of_writers();
+        data->is_final = true;
+    }
 }
 
 void HostNotes::followed()
 {
+    if (data) {
+        data->is_final = false;
+    }
     term = {.move = term.move, .record = std::move(term.record), .has_left_gap = term.has_left_gap};
     if (unproven) {
         unproven->goal.reset(); // the next writer may never have it
@@ -40,11 +56,17 @@ void HostNotes::cluster_restored()
     is_data_new = false;
     term = {};
     rolled_back = {};
+    data.reset();
+    is_data_unknown = false;
+    seen_term = {};
     unproven.reset();
 }
 
 void HostNotes::begins_roll_back()
 {
+    if (data) {
+        data->executed = {};
+    }
     if (!term.whole_data.empty()) {
         term.recovered_data = std::exchange(term.whole_data, {});
     }
@@ -59,15 +81,28 @@ void HostNotes::rolled_back_harmlessly(const Transactions& transactions)
 void HostNotes::server_started(const ServerStart& start)
 {
     const bool is_lossless = start.durability == Durability::lossless;
-    const bool lost_end = has_lost_power(start.boot) && term.is_last && !start.syncs_commits;
+    const bool was_writer = start.part == PartInTerm::writer;
+    const bool lost_end =
+        has_lost_power(start.boot) && (term.is_last || was_writer) && !start.syncs_commits;
+    // A former writer acknowledges through the ring before it can note that it follows.
+    const bool has_only_written = term.is_last && start.part != PartInTerm::replica;
     has_lost_own = has_lost_own || lost_end;
     if (lost_end && start.uses_gtid) {
         unproven = Unproven{};
-    } else if (is_lossless && (term.is_last || !start.uses_gtid)) {
+    } else if (is_lossless && (has_only_written || !start.uses_gtid)) {
         // The host's promotion has decided about what the host had acknowledged before.
         unproven = has_lost_own && start.uses_gtid ? unproven : std::nullopt;
     } else if (is_lossless && (start.doubts_relay_log || (is_data_new && start.departure))) {
         unproven = Unproven{start.departure};
+    }
+    is_data_unknown = !start.has_same_data && start.part != PartInTerm::none &&
+                      (is_lossless || was_writer || start.part == PartInTerm::unknown);
+    if (!is_data_unknown) {
+        data = start.data ? start.data : data;
+    } else if (!was_writer && start.departure) {
+        accepts_data(start.data, *start.departure, is_lossless && start.uses_gtid);
+    } else if (!was_writer && is_lossless && start.uses_gtid) {
+        unproven = Unproven{}; // if the earlier data comes back, a power cut would go unnoticed
     }
     is_data_new = false;
     running_in_boot = start.boot;
@@ -96,6 +131,39 @@ void HostNotes::saw_writer(const Transactions& executed)
     if (unproven) {
         unproven->goal = executed.of_writers();
     }
+}
+
+void HostNotes::accepts_data(
+    std::optional<OwnData> present, const Transactions& had, bool needs_proof)
+{
+    data = std::move(present);
+    is_data_unknown = false;
+    term.whole_data.clear();
+    term.recovered_data.clear();
+    unproven = needs_proof && !had.empty() ? std::optional(Unproven{had}) : std::nullopt;
+}
+
+bool HostNotes::are_missing() const
+{
+    // Up to version 0.4.0 a clean stop could leave nothing but the host's own term.
+    const bool has_older_format = term.move != 0 && seen_term.move == 0;
+    return !data && running_in_boot.empty() && unsynced_relay_log.empty() && !has_older_format;
+}
+
+bool HostNotes::recognises(const OwnData& present) const
+{
+    return data ? present.continues(*data) : !are_missing() && !is_data_unknown && !is_data_new;
+}
+
+std::string HostNotes::doubt() const
+{
+    return is_data_unknown ? Unproven().to_text() : unproven ? unproven->to_text() : "";
+}
+
+NotesReport HostNotes::report() const
+{
+    const bool has_only_own = seen_term.move == 0 && term.is_last && term.record;
+    return {!is_data_unknown, unproven.has_value(), has_only_own ? term.record->mark() : seen_term};
 }
 
 bool HostNotes::was_just_rebuilt(std::int64_t now) const

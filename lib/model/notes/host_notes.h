@@ -3,10 +3,12 @@
 // What a host remembers of its own data, durably, and the events that change it. Pure.
 #pragma once
 
+#include "lib/model/notes/own_data.h"
 #include "lib/model/server/server_facts.h"
 #include "lib/model/term/writer_record.h"
 
 #include <cstdint>
+#include <map>
 #include <optional>
 #include <string>
 
@@ -79,6 +81,15 @@ struct Quarantine {
     bool operator==(const Quarantine&) const = default;
 };
 
+/// What the cluster's records say of a host's part in the last term.
+enum class PartInTerm {
+    none,    ///< no host of this cluster has been the writer
+    unknown, ///< there have been terms, and their records are gone
+    writer,
+    replica, ///< the writer counts on its acknowledgements
+    other
+};
+
 /// What the agent sees of a server that has just started.
 struct ServerStart {
     std::string boot;
@@ -91,6 +102,10 @@ struct ServerStart {
     std::optional<Transactions> departure = std::nullopt;
     /// The directory of a relay log that the server does not sync; empty when the server does.
     std::string unsynced_relay_log = {};
+    std::optional<OwnData> data = std::nullopt; ///< nothing if the server could not be queried
+    /// The host has recognised the data as that with which its server last ran.
+    bool has_same_data = true;
+    PartInTerm part = PartInTerm::other;
 };
 
 struct HostNotes {
@@ -112,6 +127,16 @@ struct HostNotes {
     /// ServerStart::unsynced_relay_log, where commits wait for this host.
     std::string unsynced_relay_log;
     std::optional<Unproven> unproven;
+    /// The data as last seen. It stays while `is_data_unknown`, since that data may come back.
+    std::optional<OwnData> data;
+    /// The server runs with data that the host does not recognise, and nobody knows what the
+    /// earlier data had. Its answers then show nothing about the last term.
+    bool is_data_unknown = false;
+
+    /// The latest record of a term that the host has seen, whoever was the writer.
+    TermMark seen_term;
+    /// Copies of the host's permanent attributes, by their whole names.
+    std::map<std::string, std::string> attributes;
 
     HarmlessWrites harmless;
     std::optional<Quarantine> quarantine;
@@ -127,6 +152,9 @@ struct HostNotes {
 
     /// The term is on record, and the server is about to open.
     void opened(OwnTerm begun);
+    /// The writer has become read-only with these transactions, and its server is stopped next.
+    void closed(const Transactions& had);
+
     /// The host is about to follow another writer. From then on the host's log has nothing of its
     /// own to roll back.
     void followed();
@@ -148,7 +176,22 @@ struct HostNotes {
     /// The host follows a writer that has these transactions.
     void saw_writer(const Transactions& executed);
 
+    /// The earlier data had at most `had`, so the host goes on with `present`. `needs_proof`: it is
+    /// unproven until it has those transactions.
+    void accepts_data(std::optional<OwnData> present, const Transactions& had, bool needs_proof);
+
     // Questions
+
+    /// True if nothing is noted of any earlier run of the server.
+    [[nodiscard]] bool are_missing() const;
+
+    /// True if the notes show that the server has last run with this data.
+    [[nodiscard]] bool recognises(const OwnData& present) const;
+
+    /// The value of the attribute "unproven"; empty if the host has all that it has acknowledged.
+    [[nodiscard]] std::string doubt() const;
+
+    [[nodiscard]] NotesReport report() const;
 
     /// By the cluster itself, less than a day before `now`.
     [[nodiscard]] bool was_just_rebuilt(std::int64_t now) const;

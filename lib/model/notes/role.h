@@ -37,6 +37,8 @@ struct Role {
     /// True if the cluster has recorded the last transaction that this bystander can have
     /// acknowledged.
     bool has_told_bound = false;
+    /// True while commits depend on replicas, and this host cannot write its notes.
+    bool cannot_keep_notes = false;
     /// True if the agent itself has emptied the relay log, and the receiver has not connected
     /// since.
     bool has_emptied_relay_log = false;
@@ -71,7 +73,7 @@ struct Role {
     /// for its transactions.
     [[nodiscard]] bool acknowledges() const
     {
-        return bystander.empty() && !has_told_bound && !is_outside(writer);
+        return bystander.empty() && !has_told_bound && !cannot_keep_notes && !is_outside(writer);
     }
 
     /// This host's server is about to become writable.

@@ -337,11 +337,17 @@ private:
     /// As in proof.h. A last writer that answers, closed, tells everything itself.
     void judge_silent()
     {
-        if (!rules_.record ||
-            (!was_writer_itself() && view_.answer_of(rules_.record->writer) != nullptr)) {
+        if (!rules_.record) {
             return;
         }
+        // Binlog positions mean nothing in the log of other data.
+        if (has_other_data(rules_.record->writer, view_)) {
+            verdict_.add(gap_of_other_data(rules_.record->writer, view_));
+        }
         if (!was_writer_itself()) {
+            if (view_.answer_of(rules_.record->writer) != nullptr) {
+                return;
+            }
             judge_silent_writer();
         }
         auto silent = rules_.hosts;
@@ -354,6 +360,11 @@ private:
             was_writer_itself() && rules_.has_all_it_wrote && (!rules_.late || silent.size() <= 1);
         if (rules_.durability != Durability::lossless || has_all) {
             return;
+        }
+        for (const auto& host : rules_.hosts) {
+            if (!was_writer_itself() && has_other_data(host, view_)) {
+                verdict_.add(gap_of_other_data(host, view_));
+            }
         }
         for (const auto& host : silent) {
             gap(cat(

@@ -7,6 +7,7 @@
 #include "lib/model/following/follow_by_gtid.h"
 #include "lib/model/promotion/catch_up.h"
 #include "lib/model/promotion/obstacles.h"
+#include "lib/model/promotion/witnesses.h"
 
 #include <algorithm>
 
@@ -62,14 +63,15 @@ Decision plan_promotion(
     if (auto open = open_host(self, peers)) {
         return Refusal{.reason = std::move(*open), .may_pass = true};
     }
-    const PromotionView observed{self, peers, rules};
+    const auto whole_rules = with_witnesses_of_term({self, peers, rules});
+    const PromotionView observed{self, peers, whole_rules};
     const auto candidate = without_relay_log_of_last_writer(self, observed);
     std::vector<HostFacts> others;
     others.reserve(peers.size());
     for (const auto& peer : peers) {
         others.push_back(without_relay_log_of_last_writer(peer, observed));
     }
-    const PromotionView view{candidate, others, rules};
+    const PromotionView view{candidate, others, whole_rules};
     return self.facts->uses_gtid ? plan_promotion_by_gtid(view) : plan_promotion_by_place(view);
 }
 
@@ -166,6 +168,22 @@ absent_hosts(const PromotionInputs& inputs, const ClusterTransition& transition)
                (asked != inputs.peers.end() && (asked->facts || !has_ended));
     });
     return absent;
+}
+
+std::vector<KnownReplica> replicas_of_new_term(const PromotionInputs& inputs)
+{
+    const PromotionView view{inputs.self, inputs.peers, inputs.rules};
+    std::vector<KnownReplica> replicas;
+    for (const auto& host : inputs.rules.hosts) {
+        if (view.is_lossless() && host != inputs.self.name && !is_outside(host)) {
+            const auto* answer = view.answer_of(host);
+            replicas.push_back(
+                answer == nullptr
+                    ? KnownReplica{host}
+                    : KnownReplica{host, answer->facts->identity, answer->bystander.empty()});
+        }
+    }
+    return replicas;
 }
 
 } // namespace mmm::model

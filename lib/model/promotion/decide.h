@@ -93,4 +93,7 @@ Decision decide_opening(const PromotionInputs& inputs, Plan plan, const OpeningF
 std::vector<std::string>
 absent_hosts(const PromotionInputs& inputs, const ClusterTransition& transition);
 
+/// WriterRecord::replicas of the term that the promotion begins.
+std::vector<KnownReplica> replicas_of_new_term(const PromotionInputs& inputs);
+
 } // namespace mmm::model

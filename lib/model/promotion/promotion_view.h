@@ -3,6 +3,7 @@
 // The inputs of a promotion other than the facts read from the servers. Pure.
 #pragma once
 
+#include "lib/model/notes/own_data.h"
 #include "lib/model/notes/power_loss.h"
 #include "lib/model/term/writer_record.h"
 #include "lib/model/writer/host_facts.h"
@@ -27,6 +28,16 @@ struct LateRecords {
     std::map<std::string, std::string, std::less<>> other_masters;
 };
 
+/// What speaks for or against the cluster's records being the latest (last_term.h).
+enum class Records {
+    current,
+    /// No member has seen a writer since it joined, so all may have started on a saved cib.xml.
+    unconfirmed,
+    outdated, ///< a record was removed, or a saved configuration has replaced it
+    none_yet, ///< nothing that is stored tells of any term
+    restored  ///< all hosts were restored from a backup, and no term has begun since
+};
+
 /// The durability setting, the cluster's records, and the operator's override.
 struct PromotionRules {
     Durability durability = Durability::available;
@@ -34,11 +45,14 @@ struct PromotionRules {
     std::optional<WriterRecord> record;
     /// Empty if every term is known to be recorded.
     std::optional<LateRecords> late = LateRecords{};
-    /// In a two-node cluster, the other node if `record` may be outdated; otherwise empty. That
-    /// node may have recorded more while `self` was out of the cluster (lib/model/writer/alone.h).
+    /// A host that does not answer, and may have committed alone although `record` does not say so
+    /// (lib/model/writer/alone.h); empty if there is none.
     std::string unheard_node;
-    /// True if a saved configuration has been pushed, so that `record` and `departed` may be old.
-    bool has_old_records = false;
+    Records records = Records::current;
+    /// The hosts that may have been the writer, whether they run or not.
+    std::vector<std::string> masters;
+    /// What hosts say by their notes. A host with version 0.4.0 or an earlier one says nothing.
+    std::map<std::string, NotesReport, std::less<>> reports;
     /// The last writer's GTID set when it was made read-only. Empty if it was not demoted cleanly,
     /// or has been restarted since.
     std::optional<Transactions> closed;

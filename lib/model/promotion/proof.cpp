@@ -3,6 +3,7 @@
 #include "lib/model/promotion/proof.h"
 
 #include "lib/base/cat.h"
+#include "lib/model/promotion/last_term.h"
 #include "lib/model/promotion/late_records.h"
 #include "lib/model/promotion/witnesses.h"
 
@@ -83,7 +84,9 @@ private:
 
     void hear_writer(const Witness& writer)
     {
-        if (writer.basis == Basis::alone) {
+        if (writer.basis == Basis::alone && has_other_data(writer.host, view_)) {
+            proof_.gaps.push_back(gap_of_other_data(writer.host, view_));
+        } else if (writer.basis == Basis::alone) {
             proof_.gaps.push_back(
                 {cat("the last writer ",
                      writer.host,
@@ -110,7 +113,9 @@ private:
 
     void hear_all()
     {
-        if (view_.rules.writer_lost_end && term_.durability == Durability::available) {
+        if (term_.durability == Durability::available && has_other_data(term_.writer, view_)) {
+            proof_.gaps.push_back(gap_of_other_data(term_.writer, view_));
+        } else if (view_.rules.writer_lost_end && term_.durability == Durability::available) {
             proof_.gaps.push_back({cat(
                 term_.writer,
                 " was the last writer and lost power, so it may have lost committed transactions "
@@ -166,6 +171,9 @@ private:
     {
         const auto& host = witness.host;
         const auto bring_writer = cat("bring ", term_.writer, " back");
+        if (witness.basis == Basis::other_data) {
+            return gap_of_other_data(host, view_);
+        }
         if (witness.basis == Basis::unproven) {
             return Gap{
                 cat(host,
@@ -211,18 +219,16 @@ private:
 
 Proof prove_completeness(const PromotionView& view, const Transactions& reach)
 {
-    return view.rules.record ? Prover(view, reach).make() : Proof{}; // the first writer needs none
+    return view.rules.record ? Prover(view, reach).make()
+                             : Proof{gaps_without_record(view, reach), {}};
 }
 
 std::vector<Gap> gaps_of_set_up(const PromotionView& view)
 {
     std::vector<Gap> gaps;
     const auto& term = view.rules.record;
-    if (term && view.rules.has_old_records) {
-        gaps.push_back(
-            {"somebody has pushed a saved configuration, so the cluster's record of the last "
-             "writer may be outdated",
-             "bring all masters back"});
+    if (auto gap = gap_of_records(view)) {
+        gaps.push_back(*std::move(gap));
     }
     if (!term || term->writer == view.self.name) {
         return gaps;
@@ -257,6 +263,19 @@ std::vector<Gap> gaps_of_set_up(const PromotionView& view)
              cat("bring ", term->writer, " back")});
     }
     return gaps;
+}
+
+Gap gap_of_other_data(const std::string& host, const PromotionView& view)
+{
+    const auto& writer = view.rules.record->writer;
+    return {
+        cat(host == writer ? "the last writer " : "",
+            host,
+            " may have had the only copy of the last commits, and nothing shows that its server "
+            "still has the same data (was it reinstalled or restored, or was /var/lib/mmm-ha "
+            "emptied?)"),
+        host == writer ? cat("start ", host, " with its old data directory")
+                       : cat("bring ", writer, " back")};
 }
 
 bool knows_the_last_writes(const PromotionView& view)

@@ -36,6 +36,9 @@ Proof prove_completeness(const PromotionView& view, const Transactions& reach);
 /// replicas.
 std::vector<Gap> gaps_of_set_up(const PromotionView& view);
 
+/// The gap that a host leaves if has_other_data() (witnesses.h).
+Gap gap_of_other_data(const std::string& host, const PromotionView& view);
+
 /// True if the last writer's own upper bound is known, so the other hosts need not answer.
 bool knows_the_last_writes(const PromotionView& view);
 

@@ -2,7 +2,11 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "lib/model/promotion/witnesses.h"
 
+#include "lib/base/text.h"
+#include "lib/model/promotion/last_term.h"
 #include "lib/model/promotion/late_records.h"
+
+#include <algorithm>
 
 namespace mmm::model {
 
@@ -26,6 +30,20 @@ Witness witness_of_whole_host(const std::string& host, const PromotionView& view
     return {host, answer->facts->held().without(answer->facts->fed_in), Basis::answered};
 }
 
+/// The servers themselves can show that the writer has gone back in time, together with its notes.
+bool lacks_its_term(const ServerFacts& writer, const PromotionView& view)
+{
+    const auto& term = *view.rules.record;
+    const auto has_more_of_it = [&](const HostFacts& host) {
+        const auto got = host.facts ? lacking(host.facts->held(), writer.logged()) : Transactions();
+        return got.beyond_has_writes_of(writer.identity, writer.logged());
+    };
+    // After a reset of its binary log the writer has more data than GTIDs.
+    return term.broken_log.empty() &&
+           (!lacking(term.opened, writer.logged()).empty() || has_more_of_it(view.self) ||
+            std::ranges::any_of(view.peers, has_more_of_it));
+}
+
 } // namespace
 
 std::optional<Witness> witness_of_writer(const PromotionView& view)
@@ -37,7 +55,7 @@ std::optional<Witness> witness_of_writer(const PromotionView& view)
     if (rules.closed && (is_the_last || !view.is_lossless() || writer != view.self.name)) {
         return Witness{writer, rules.closed, Basis::closed};
     }
-    if (rules.has_all_it_wrote && is_the_last) {
+    if (rules.has_all_it_wrote && is_the_last && !has_other_data(writer, view)) {
         return Witness{writer, view.self.facts->executed, Basis::own_log};
     }
     const bool has_told_all =
@@ -55,6 +73,9 @@ Witness witness_of(const std::string& host, const PromotionView& view)
     if (!view.is_lossless() || does_writer_answer(view) || !witness.acknowledged_at_most) {
         return witness;
     }
+    if (has_other_data(host, view)) {
+        return {host, std::nullopt, Basis::other_data};
+    }
     const auto unproven = view.rules.unproven.find(host);
     if (unproven == view.rules.unproven.end()) {
         return witness;
@@ -70,9 +91,58 @@ Witness witness_of(const std::string& host, const PromotionView& view)
         host, is_source ? *had : had->merged_with(*witness.acknowledged_at_most), Basis::unproven};
 }
 
+bool has_other_data(const std::string& host, const PromotionView& view)
+{
+    const auto* answer = view.answer_of(host);
+    const auto& term = *view.rules.record;
+    if (answer == nullptr || view.is_cut_over()) {
+        return false;
+    }
+    if (host == term.writer && !view.rules.writer_lost_end &&
+        lacks_its_term(*answer->facts, view)) {
+        return true;
+    }
+    // The host knows best: a server can get another server_id or server_uuid, and keep its data.
+    if (const auto report = view.rules.reports.find(host); report != view.rules.reports.end()) {
+        return !report->second.knows_data;
+    }
+    const auto* replica = term.find_replica(host);
+    const auto known = host == term.writer                              ? term.identity
+                       : replica != nullptr && replica->may_acknowledge ? replica->identity
+                                                                        : ServerIdentity();
+    return known.server_id != 0 && known != answer->facts->identity;
+}
+
+PromotionRules with_witnesses_of_term(const PromotionView& view)
+{
+    auto rules = view.rules;
+    if (!rules.record) {
+        return rules;
+    }
+    const auto& term = *rules.record;
+    const auto add = [&](const std::string& host) {
+        if (!contains(rules.hosts, host)) {
+            rules.hosts.push_back(host);
+        }
+    };
+    add(term.writer);
+    for (const auto& replica : term.replicas) {
+        add(replica.host);
+    }
+    const bool may_be_old = rules.records == Records::unconfirmed && !unheard_masters(view).empty();
+    std::erase_if(rules.departed, [&](const auto& departure) {
+        const auto& [host, had] = departure;
+        return view.answer_of(host) == nullptr &&
+               (may_be_old || !term.agrees_with_departure(host, had));
+    });
+    return rules;
+}
+
 bool does_writer_answer(const PromotionView& view)
 {
-    return view.answer_of(view.rules.record->writer) != nullptr && !view.rules.writer_lost_end;
+    const auto& writer = view.rules.record->writer;
+    return view.answer_of(writer) != nullptr && !view.rules.writer_lost_end &&
+           !has_other_data(writer, view);
 }
 
 std::string why_no_source(const HostFacts& host, const PromotionView& view)

@@ -37,20 +37,30 @@ bool RecordEpoch::is_current(std::string_view resource) const
     return !current || std::ranges::count(*current, resource) > 0;
 }
 
-RecordEpoch raised(const RecordEpoch& epoch, EpochStep step, std::string_view resource)
+bool RecordEpoch::has_had_terms() const
 {
+    return admin_epoch >= epochs_of_a_term || !stamp.empty();
+}
+
+RecordEpoch raised(
+    const RecordEpoch& epoch, EpochStep step, std::string_view resource, std::string_view last_term)
+{
+    const bool mark_stays =
+        step != EpochStep::promotion &&
+        epoch.last_mark().is_later_than(TermMark::parse(last_term).value_or({}));
+    const std::string mark(mark_stays ? "" : last_term);
     const auto base = std::clamp(epoch.admin_epoch, epochs_of_a_term, highest_epoch);
     const auto next =
         std::min(base + (step == EpochStep::promotion ? epochs_of_a_term : 1), highest_epoch);
     auto current = current_databases(epoch);
     if (!current) {
-        return {next, cat(next)};
+        return {next, cat(next), mark};
     }
     if (step != EpochStep::amendment && !epoch.is_current(resource)) {
         current->emplace_back(resource);
     }
     current->insert(current->begin(), cat(next, " only"));
-    return {next, join(*current, " ")};
+    return {next, join(*current, " "), mark};
 }
 
 } // namespace mmm::model

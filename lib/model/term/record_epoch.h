@@ -7,17 +7,29 @@
 // repeats the number, and after such a push the two differ.
 #pragma once
 
+#include "lib/model/term/term_mark.h"
+
 #include <cstdint>
 #include <string>
 #include <string_view>
 
 namespace mmm::model {
 
+/// RecordEpoch::last_term after all hosts have been restored from a backup.
+constexpr std::string_view terms_begin_anew = "restored";
+
 struct RecordEpoch {
     std::int64_t admin_epoch = 0;
     /// "2003". After an old push it lists the databases whose records have been renewed since:
     /// "2004 only mysql".
     std::string stamp = {};
+    /// The cluster property with the TermMark of one database. It outlasts the writer's node.
+    std::string last_term = {};
+
+    [[nodiscard]] TermMark last_mark() const { return TermMark::parse(last_term).value_or({}); }
+
+    /// True if a term has ever been recorded in this cluster, under whatever resource name.
+    [[nodiscard]] bool has_had_terms() const;
 
     /// False if the records of this database may be older than some that the cluster has had.
     [[nodiscard]] bool is_current(std::string_view resource) const;
@@ -31,6 +43,12 @@ enum class EpochStep {
     promotion ///< a renewal that outweighs the amendments of a writer that is cut off
 };
 
-RecordEpoch raised(const RecordEpoch& epoch, EpochStep step, std::string_view resource);
+/// `last_term` is the new value of that property. The result has none if the property is to stay:
+/// only a promotion replaces a later mark.
+RecordEpoch raised(
+    const RecordEpoch& epoch,
+    EpochStep step,
+    std::string_view resource,
+    std::string_view last_term = {});
 
 } // namespace mmm::model

@@ -22,12 +22,28 @@ std::optional<WriterRecord> Terms::last() const
     return latest;
 }
 
-std::optional<WriterRecord> Terms::unrecorded() const
+std::optional<WriterRecord> Terms::forgotten(const std::vector<TermMark>& marks) const
 {
-    const auto known = last();
-    const auto latest = std::ranges::max_element(told, {}, &WriterRecord::move);
-    return known && latest != told.end() && latest->move > known->move ? std::optional(*latest)
-                                                                       : std::nullopt;
+    auto term = last().value_or(WriterRecord());
+    const auto on_record = term.mark();
+    for (const auto& opening : told) {
+        if (opening.move > term.move) {
+            term = opening;
+        }
+    }
+    for (const auto& mark : marks) {
+        if (mark.move > term.move) {
+            term = {};
+            term.move = mark.move;
+            term.writer = mark.writer;
+            term.identity = mark.identity;
+        }
+        if (mark.is_later_than(term.mark())) {
+            term.revision = mark.revision;
+        }
+    }
+    return term.mark() == on_record ? std::nullopt
+                                    : std::optional(without_promises(std::move(term)));
 }
 
 bool Terms::are_written_first(const std::vector<std::string>& hosts) const
@@ -86,14 +102,24 @@ void inherit_untold_losses(
     add(next.accepted_loss, last.accepted_loss);
 }
 
-std::optional<WriterRecord> term_to_record_again(const WriterRecord& own, const Terms& terms)
+WriterRecord without_promises(WriterRecord term)
 {
-    const auto last = Terms{terms.recorded}.last();
-    if (!own.is_written_first || !last || last->move >= own.move) {
+    term.durability = Durability::available;
+    term.absent.clear();
+    for (auto& replica : term.replicas) {
+        replica.may_acknowledge = true;
+    }
+    return term;
+}
+
+std::optional<WriterRecord> term_to_record_again(
+    const WriterRecord& own, const Terms& terms, const std::vector<TermMark>& marks)
+{
+    auto again = Terms{terms.recorded, {own}}.forgotten(marks);
+    if (!own.is_written_first || !again || again->move != own.move || again->writer != own.writer) {
         return std::nullopt;
     }
-    auto again = own;
-    again.durability = Durability::available;
+    ++again->revision;
     return again;
 }
 

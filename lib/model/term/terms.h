@@ -23,9 +23,9 @@ struct Terms {
     /// Returns the term with the highest number; empty before the first writer.
     [[nodiscard]] std::optional<WriterRecord> last() const;
 
-    /// Returns the latest term in `told` if that term is later than last(). Either this node's
-    /// configuration is outdated, or an operator has removed the records since that term.
-    [[nodiscard]] std::optional<WriterRecord> unrecorded() const;
+    /// Returns the last term if it is later than last(), by `told` or by one of `marks`. Its record
+    /// was removed or replaced then, so the result is without_promises().
+    [[nodiscard]] std::optional<WriterRecord> forgotten(const std::vector<TermMark>& marks) const;
 
     /// True if each of these hosts is known to record its term before it becomes writable.
     [[nodiscard]] bool are_written_first(const std::vector<std::string>& hosts) const;
@@ -43,11 +43,14 @@ later_of(std::optional<WriterRecord> one, std::optional<WriterRecord> other);
 void inherit_untold_losses(
     WriterRecord& next, const WriterRecord& last, const std::vector<HistoryEntry>& history);
 
-/// Returns the record that an active writer must write again because an older configuration has
-/// replaced the one with its term `own`. Empty if the term is still recorded, or if an operator has
-/// removed all records. The writer's warnings were lost with the record, so the returned term
-/// guarantees nothing until the next survey (writer/survey.h).
-std::optional<WriterRecord> term_to_record_again(const WriterRecord& own, const Terms& terms);
+/// For a record that may be an older version: returns it without all that would allow a failover
+/// while its writer is away. The writer's next survey gives that back (writer/survey.h).
+WriterRecord without_promises(WriterRecord term);
+
+/// Returns the record that an active writer must write again, because the configuration has lost
+/// its term `own`, or has an older version than one of `marks`. Empty if nothing is lost.
+std::optional<WriterRecord> term_to_record_again(
+    const WriterRecord& own, const Terms& terms, const std::vector<TermMark>& marks = {});
 
 /// True if `record` is the move directly after `last_known`. Numbering restarts when an operator
 /// removes the records; a record from before that restart follows nothing.

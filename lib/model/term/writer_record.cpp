@@ -52,6 +52,45 @@ std::vector<std::string> names_in(std::string_view text)
     return names;
 }
 
+std::uint64_t number_written(const Transactions& transactions)
+{
+    return Transactions().missing_up_to(transactions.of_writers());
+}
+
+/// "HOST/on/LEFT_AT/SERVER_ID/UUID,..."
+std::string text_of_replicas(const std::vector<KnownReplica>& replicas)
+{
+    std::vector<std::string> words;
+    words.reserve(replicas.size());
+    for (const auto& [host, identity, may_acknowledge, left_at] : replicas) {
+        words.push_back(
+            cat(host,
+                may_acknowledge ? "/on/" : "/off/",
+                left_at,
+                "/",
+                identity.server_id,
+                "/",
+                identity.uuid));
+    }
+    return join(words, ",");
+}
+
+std::optional<std::vector<KnownReplica>> replicas_in(std::string_view text)
+{
+    std::vector<KnownReplica> replicas;
+    for (const auto& word : split(text, ",")) {
+        auto parts = split(word, "/");
+        parts.resize(5);
+        const auto left_at = parse_number<std::uint64_t>(parts[2]);
+        const auto id = parse_number<std::uint32_t>(parts[3]);
+        if (!left_at || !id) {
+            return std::nullopt;
+        }
+        replicas.push_back({parts[0], {*id, parts[4]}, parts[1] != "off", *left_at});
+    }
+    return replicas;
+}
+
 /// `durability` is the stored one, which may differ from the record's.
 void list_record_fields(auto& table, auto& record, auto& durability)
 {
@@ -90,9 +129,43 @@ void list_record_fields(auto& table, auto& record, auto& durability)
     table.field_if_set("site", record.site);
     table.field_if_set("alone", record.alone_since);
     table.field_if_set("data", record.whole_data);
+    table.field_if_set("revision", record.revision);
+    table.field_if_set("files", record.files);
+    table.field_if_set("replicas", record.replicas, FieldFormat{text_of_replicas, replicas_in});
 }
 
 } // namespace
+
+const KnownReplica* WriterRecord::find_replica(const std::string& host) const
+{
+    const auto found = std::ranges::find(replicas, host, &KnownReplica::host);
+    return found == replicas.end() ? nullptr : &*found;
+}
+
+KnownReplica& WriterRecord::replica(const std::string& host)
+{
+    const auto found = std::ranges::find(replicas, host, &KnownReplica::host);
+    return found == replicas.end() ? replicas.emplace_back(KnownReplica{host}) : *found;
+}
+
+void WriterRecord::note_departure(const std::string& host, const Transactions& had)
+{
+    auto& known = replica(host);
+    known.may_acknowledge = false;
+    known.left_at = number_written(had);
+}
+
+bool WriterRecord::agrees_with_departure(const std::string& host, const Transactions& had) const
+{
+    const auto* known = find_replica(host);
+    if (known == nullptr) {
+        return true;
+    }
+    // A host that is stopped after the writer was lost records its departure itself.
+    return known->may_acknowledge
+               ? number_written(had) > std::max(known->left_at, number_written(opened))
+               : number_written(had) >= known->left_at;
+}
 
 std::string WriterRecord::to_text() const
 {

@@ -8,6 +8,7 @@
 #include "lib/base/result.h"
 #include "lib/model/server/durability.h"
 #include "lib/model/server/server_facts.h"
+#include "lib/model/term/term_mark.h"
 
 #include <cstdint>
 #include <optional>
@@ -16,6 +17,18 @@
 #include <vector>
 
 namespace mmm::model {
+
+/// What the writer knows of another host, which may have the only other copy of a commit.
+struct KnownReplica {
+    std::string host;
+    ServerIdentity identity = {}; ///< zero if its server has not answered in this term
+    bool may_acknowledge = false;
+    /// How many transactions the writer had when the host last left; 0 if it has not left. The GTID
+    /// set itself can be too long to repeat for each host.
+    std::uint64_t left_at = 0;
+
+    bool operator==(const KnownReplica&) const = default;
+};
 
 struct WriterRecord {
     /// The term number: 1 for the cluster's first writer, incremented with each move.
@@ -33,7 +46,8 @@ struct WriterRecord {
     /// Without GTID: how far the new writer had executed the previous writer's binary log.
     LogPlace former_place;
     std::int64_t opened_at_ms = 0; ///< since the epoch
-    /// Hosts whose servers were not running when the term began, or that had just been fenced.
+    /// Hosts whose servers were not running when the term began, or that had just been fenced,
+    /// until the writer has seen them again.
     std::vector<std::string> absent;
     /// The scheduled events ("schema.name") that the writer runs; no value if not known yet.
     std::optional<std::vector<std::string>> events;
@@ -61,6 +75,28 @@ struct WriterRecord {
     std::int64_t alone_since = 0;
     /// OwnTerm::whole_data, for a writer that cannot write its notes.
     std::string whole_data;
+    /// Counts the versions of this record from 1; 0 if version 0.4.0 or an earlier one wrote it.
+    std::uint64_t revision = 0;
+    /// OwnData::files of the writer, by which it recognises its data without its notes.
+    std::string files;
+    /// With durability=lossless: the other hosts. One that is removed from the cluster stays here
+    /// until another replica has all that it can have acknowledged.
+    std::vector<KnownReplica> replicas;
+
+    [[nodiscard]] TermMark mark() const { return {move, revision, writer, identity}; }
+
+    /// Null for a host that is not in `replicas`.
+    [[nodiscard]] const KnownReplica* find_replica(const std::string& host) const;
+
+    /// Adds the host to `replicas` if it is not there.
+    KnownReplica& replica(const std::string& host);
+
+    /// The host has stopped, and had at most these transactions.
+    void note_departure(const std::string& host, const Transactions& had);
+
+    /// False if `had` may be of an earlier absence, after which the host has acknowledged again.
+    [[nodiscard]] bool
+    agrees_with_departure(const std::string& host, const Transactions& had) const;
 
     [[nodiscard]] bool is_alone() const { return alone_since != 0; }
 

@@ -13,6 +13,7 @@
 // A quorum device stores no configuration, so the surviving node of two has the only copy of the
 // record. That node therefore waits until the other node is fenced. A node that rejoins does not
 // trust its own configuration until it has met the other node (PromotionRules::unheard_node).
+// Nor do any nodes that have all been stopped: they may have started on a saved configuration.
 #pragma once
 
 #include "lib/model/writer/host_facts.h"

@@ -218,4 +218,28 @@ WriterRecord amend_term(
     return term;
 }
 
+bool update_replicas(WriterRecord& term, const WriterSurvey& survey, bool is_covered)
+{
+    auto hosts = survey.other_hosts;
+    for (const auto& member : survey.members) {
+        if (!member.facts) {
+            continue;
+        }
+        hosts.push_back(member.name);
+        std::erase(term.absent, member.name);
+        auto& known = term.replica(member.name);
+        // The agent switches semi-sync on only when it starts the replication.
+        const bool is_about_to =
+            (known.may_acknowledge || known.left_at != 0) && !is_connected(member, survey.self);
+        known.identity = member.facts->identity;
+        known.may_acknowledge = member.facts->semi_sync.replica_enabled || is_about_to;
+        known.left_at = known.may_acknowledge ? known.left_at : 0; // a bystander records its own
+    }
+    const auto is_removed = [&](const KnownReplica& known) { return !contains(hosts, known.host); };
+    if (is_covered) {
+        std::erase_if(term.replicas, is_removed);
+    }
+    return std::ranges::none_of(term.replicas, is_removed);
+}
+
 } // namespace mmm::model

@@ -83,4 +83,8 @@ WriterRecord amend_term(
     Waiting waiting,
     const std::string& log_fault);
 
+/// Updates WriterRecord::replicas by the hosts that have answered. A host that is not in the
+/// cluster any more is dropped only if `is_covered` (WriterFindings). False while one has to stay.
+bool update_replicas(WriterRecord& term, const WriterSurvey& survey, bool is_covered);
+
 } // namespace mmm::model

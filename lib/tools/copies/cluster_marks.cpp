@@ -6,6 +6,8 @@
 #include "lib/base/random_word.h"
 #include "lib/cluster/pacemaker_tools.h"
 #include "lib/model/stored/stored_state.h"
+#include "lib/node/epoch_store.h"
+#include "lib/node/note_store.h"
 #include "lib/node/term_store.h"
 #include "lib/tools/copies/steps.h"
 
@@ -29,6 +31,16 @@ std::vector<std::string> values_on_nodes(const ThisHost& host, model::Stored wha
             model::value_of(attributes, model::attribute_name(what, host.roles.database)));
     }
     values.erase("");
+    // Configuration management may just have removed the attributes, which the hosts put back.
+    const auto& database = host.roles.database;
+    if (values.empty() &&
+        host.view.configuration.permanent(host.name, model::attribute_name("kept", database))
+            .empty()) {
+        values.insert(mysql::read_host_notes(database)
+                          .value_or({})
+                          .attributes[model::attribute_name(what, database)]);
+        values.erase("");
+    }
     return {values.begin(), values.end()};
 }
 
@@ -98,6 +110,9 @@ Result<> forget_writers(const ThisHost& host)
     };
     mysql::Settings settings;
     settings.resource = host.roles.database;
+    // Without this word, missing records would make the first promotion wait for all masters.
+    RETURN_IF_ERROR(mysql::raise_epoch(
+        settings.resource, model::EpochStep::promotion, for_a_tool(), model::terms_begin_anew));
     return for_each_step(host.roles.hosts, [&](const model::Host& each) {
         if (auto terms = mysql::TermStore(settings).forget(each.name, each.reachable, for_a_tool());
             !terms) {
@@ -110,9 +125,10 @@ Result<> forget_writers(const ThisHost& host)
         if (!lasting || !each.reachable) {
             return lasting;
         }
-        return for_each_step(std::to_array<model::Stored>({"closed", "move"}), [&](auto what) {
-            return tools.set_private_attribute(name(what), "", for_a_tool(), each.name);
-        });
+        return for_each_step(
+            std::to_array<model::Stored>({"closed", "move", "notes"}), [&](auto what) {
+                return tools.set_private_attribute(name(what), "", for_a_tool(), each.name);
+            });
     });
 }
 

@@ -81,6 +81,8 @@ Result<> DataReplacement::exchange_and_finish(const Action& exchange) const
           model::attribute_name("written", database)}) {
         log::failure(cluster::PacemakerTools().delete_permanent_attribute(
             name, order_.host, Deadline::after(std::chrono::seconds(30))));
+        log::failure(mysql::change_notes(
+            database, [&](model::HostNotes& notes) { notes.attributes.erase(name); }));
     }
     if (order_.new_data == NewData::goes_back_on_all_hosts) {
         RETURN_IF_ERROR(mysql::change_notes(database, &model::HostNotes::cluster_restored));

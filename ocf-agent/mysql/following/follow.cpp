@@ -16,6 +16,7 @@
 #include "ocf-agent/mysql/following/own_log.h"
 #include "ocf-agent/mysql/following/salvage.h"
 #include "ocf-agent/mysql/host/power_notes.h"
+#include "ocf-agent/mysql/memory/notes_watch.h"
 #include "ocf-agent/mysql/memory/recorder.h"
 #include "ocf-agent/mysql/server/budgets.h"
 #include "ocf-agent/mysql/steps/plan_runner.h"
@@ -176,6 +177,7 @@ Result<> follow_by_plan(
     });
     // A host that takes itself for the last writer does not doubt its relay log after a power cut.
     if (!noted && model::needs_proof(settings.durability)) {
+        judge_notes(settings, noted);
         return noted;
     }
     log::failure(noted);
@@ -280,6 +282,7 @@ Result<> follow_writer(
     if (model::is_outside(writer)) {
         RETURN_IF_ERROR(check_source(call, server, self, writers.front()));
     }
+    RETURN_IF_ERROR(settle_unknown_data(call, settings, *self.facts, writers.front()));
     const auto ended = end_needless_salvage(call, server, *self.facts, writers.front());
     RETURN_IF_ERROR(ended);
     if (*ended) {

@@ -251,7 +251,7 @@ model::ReplicaSituation situation_of(
         .self = self,
         .has_new_own_writes = notes.has_new_own_writes(*self.facts),
         .is_unproven = notes.unproven.has_value(),
-        .needs_goal = notes.unproven && !notes.unproven->goal,
+        .needs_goal = notes.is_data_unknown || (notes.unproven && !notes.unproven->goal),
         .own_term = notes.term.record,
         .may_compare_quarantine = is_chore_due(state.quarantine_compared_at_ms),
         .may_renew_login = is_chore_due(state.login_renewed_at_ms),

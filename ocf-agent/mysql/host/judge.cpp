@@ -18,6 +18,7 @@
 #include "ocf-agent/mysql/host/reach.h"
 #include "ocf-agent/mysql/host/report.h"
 #include "ocf-agent/mysql/host/versions.h"
+#include "ocf-agent/mysql/memory/kept_attributes.h"
 #include "ocf-agent/mysql/server/budgets.h"
 #include "ocf-agent/mysql/server/disk_room.h"
 
@@ -369,7 +370,8 @@ model::AdminOrder current_order(const ocf::Call& call)
         log::warning(text.error().message);
         return known;
     }
-    const CachedOrder asked{stamp, model::parse_admin_order(*text), uptime_ms()};
+    const CachedOrder asked{
+        stamp, model::parse_admin_order(text->empty() ? swept_order(call) : *text), uptime_ms()};
     update_agent_state(resource, [&](AgentState& current) { current.order = asked; });
     return asked.order;
 }
@@ -386,12 +388,16 @@ std::string configuration_stamp()
 
 bool note_order(const ocf::Call& call, const std::string& stamp, const std::string& text)
 {
-    const CachedOrder read{stamp, model::parse_admin_order(text), uptime_ms()};
+    const CachedOrder read{
+        stamp, model::parse_admin_order(text.empty() ? swept_order(call) : text), uptime_ms()};
     bool is_new = false;
     update_agent_state(call.environment.resource, [&](AgentState& state) {
         is_new = last_known_order(state) != read.order;
         state.order = read;
     });
+    if (is_new) {
+        keep_attributes_soon(call);
+    }
     return is_new;
 }
 

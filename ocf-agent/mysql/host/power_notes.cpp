@@ -4,16 +4,20 @@
 
 #include "lib/base/background.h"
 #include "lib/base/cat.h"
+#include "lib/base/clock.h"
 #include "lib/base/log.h"
 #include "lib/model/following/chores.h"
 #include "lib/model/notes/power_loss.h"
+#include "lib/model/promotion/last_term.h"
 #include "lib/model/stored/stored_state.h"
 #include "lib/node/agent_state.h"
+#include "lib/node/epoch_store.h"
 #include "lib/node/log_files.h"
 #include "lib/node/note_store.h"
 #include "lib/node/term_store.h"
 #include "ocf-agent/mysql/host/report.h"
 #include "ocf-agent/mysql/memory/cluster_memory.h"
+#include "ocf-agent/mysql/memory/notes_watch.h"
 #include "ocf-agent/mysql/memory/recorder.h"
 #include "ocf-agent/mysql/server/budgets.h"
 #include "ocf-agent/mysql/server/insist.h"
@@ -32,13 +36,60 @@ Result<> forget_boot(const std::string& resource)
     return change_notes(resource, [](model::HostNotes& notes) { notes.server_ended(this_boot()); });
 }
 
-/// What the writer noted when the host left.
-std::optional<model::Transactions> had_at_most(const ocf::Call& call)
+/// Notes that are removed under a running server do not change what the host has found at its
+/// start.
+bool has_same_data(
+    const std::string& resource, const model::HostNotes& notes, const model::OwnData& data)
 {
-    const auto noted = ClusterMemory(call.environment.resource)
-                           .read_departure(call.environment.node, tool_deadline_of_start(call))
-                           .value_or(std::nullopt);
-    return noted && !noted->empty() ? noted : std::nullopt;
+    const auto& watch = read_agent_state(resource).notes;
+    const auto report = model::NotesReport::parse(watch.report);
+    return notes.recognises(data) ||
+           (!notes.data && watch.files == data.files && report.knows_data && !report.is_unproven);
+}
+
+/// The record of its own term tells a writer without notes that it has all its commits.
+bool is_data_of_term(
+    const Settings& settings, const model::ServerStart& start, const model::WriterRecord& term)
+{
+    return start.data && start.syncs_commits && !term.whole_data.empty() &&
+           (term.files.empty() ? term.whole_data == mark_of_data(settings.datadir)
+                               : term.files == start.data->files);
+}
+
+/// Adds what the cluster knows of the host: its part in the last term, and what it had when it
+/// left.
+Result<> add_part_in_term(
+    const ocf::Call& call,
+    const Settings& settings,
+    const model::HostNotes& notes,
+    model::ServerStart& start)
+{
+    using Part = model::PartInTerm;
+    const auto& node = call.environment.node;
+    const auto deadline = tool_deadline_of_start(call);
+    const auto epoch = read_epoch(settings.resource, deadline);
+    const auto terms =
+        epoch ? TermStore(settings).read(deadline, call.environment.lists.all) : epoch.error();
+    RETURN_IF_ERROR(terms);
+    const auto [term, records] =
+        model::find_last_term(*terms, *epoch, settings.resource, {notes.report().last_term});
+    if (!term || model::is_outside(term->writer)) {
+        start.part = !term && records == model::Records::outdated ? Part::unknown : Part::none;
+    } else if (term->writer == node) {
+        start.part = Part::writer;
+        start.has_same_data =
+            start.has_same_data || (!notes.data && is_data_of_term(settings, start, *term));
+    } else if (const auto* known = term->find_replica(node);
+               known != nullptr && (known->may_acknowledge || known->left_at != 0)) {
+        start.part = Part::replica;
+    }
+    const auto had =
+        ClusterMemory(settings.resource).read_departure(node, deadline).value_or(std::nullopt);
+    if (had && !had->empty() && records != model::Records::outdated &&
+        (!term || term->agrees_with_departure(node, *had))) {
+        start.departure = had;
+    }
+    return {};
 }
 
 /// Changes the notes, and tells the cluster of the doubt that they have then.
@@ -51,9 +102,9 @@ Result<> note_and_tell(
     bool had_doubt = false; // the cluster may still know of it
     std::string doubt;
     auto noted = change_notes(resource, [&](model::HostNotes& notes) {
-        had_doubt = notes.unproven.has_value();
+        had_doubt = !notes.doubt().empty();
         change(notes);
-        doubt = notes.unproven ? notes.unproven->to_text() : "";
+        doubt = notes.doubt();
     });
     auto told =
         had_doubt || !doubt.empty()
@@ -77,6 +128,12 @@ void warn_of_restart(
                 "another host is the writer, rebuild it: mmm_clone ",
                 node));
     }
+    if (!start.has_same_data && start.part == model::PartInTerm::writer) {
+        log::warning(
+            cat(node,
+                " was the last writer, but its server has started with data that it does not "
+                "recognise; if its old data directory still exists, start the server with that"));
+    }
     if (doubt == model::ReceivedDoubt::unopened) {
         log::warning(cat(
             "the server of ",
@@ -98,10 +155,20 @@ void warn_of_restart(
 bool may_have_lost_received(const std::string& resource)
 {
     const auto notes = read_host_notes(resource);
-    return !notes || notes->has_lost_power(this_boot()) || notes->unproven;
+    return !notes || notes->running_in_boot != this_boot() || !notes->doubt().empty();
 }
 
-Result<> look_for_power_loss(const ocf::Call& call, const Settings& settings, db::Server& server)
+model::OwnData
+own_data(const ocf::Call& call, const Settings& settings, const model::ServerFacts& facts)
+{
+    return {
+        .host = call.environment.node,
+        .files = identity_of_files(settings.datadir),
+        .executed = facts.executed.of_writers(),
+        .seen_at = wall_clock()};
+}
+
+Result<> check_started_server(const ocf::Call& call, const Settings& settings, db::Server& server)
 {
     const auto before = read_host_notes(call.environment.resource);
     RETURN_IF_ERROR(before);
@@ -116,8 +183,23 @@ Result<> look_for_power_loss(const ocf::Call& call, const Settings& settings, db
          .relay_synced = log && log->relay_synced && before->unsynced_relay_log.empty(),
          .relay_files = !log || has_relay_files(log->relay_base, settings.datadir)});
     start.doubts_relay_log = doubt != model::ReceivedDoubt::none;
-    start.departure =
-        start.doubts_relay_log || before->is_data_new ? had_at_most(call) : std::nullopt;
+    if (facts) {
+        start.data = own_data(call, settings, *facts);
+    }
+    // A server that cannot be queried is judged by its files. A writable one is the writer already.
+    const auto data = start.data.value_or(model::OwnData{
+        call.environment.node,
+        identity_of_files(settings.datadir),
+        before->data ? before->data->executed : model::Transactions()});
+    start.has_same_data =
+        (facts && !facts->read_only) || has_same_data(settings.resource, *before, data);
+    if (!call.environment.promotable) {
+        start.part = model::PartInTerm::none;
+    } else if (
+        !start.has_same_data || start.doubts_relay_log || before->is_data_new || before->unproven ||
+        before->has_lost_power(start.boot)) {
+        RETURN_IF_ERROR(add_part_in_term(call, settings, *before, start));
+    }
     if (log && !log->relay_synced) {
         // MariaDB tells that only of files that its options name; others are with the data.
         const auto named = std::filesystem::path(log->relay_base).parent_path().string();
@@ -127,12 +209,27 @@ Result<> look_for_power_loss(const ocf::Call& call, const Settings& settings, db
     if (before->is_data_new && before->rebuilt_at != 0) {
         tell_own_history(call.environment.resource, call.environment.node);
     }
-    auto noted = note_and_tell(
+    return note_and_tell(
         call, settings, [&](model::HostNotes& notes) { notes.server_started(start); });
-    if (model::needs_proof(settings.durability)) {
-        return noted;
+}
+
+Result<> settle_unknown_data(
+    const ocf::Call& call,
+    const Settings& settings,
+    const model::ServerFacts& self,
+    const model::HostFacts& writer)
+{
+    if (!writer.can_be_followed() ||
+        !read_host_notes(settings.resource).value_or({}).is_data_unknown) {
+        return {};
     }
-    log::failure(noted);
+    RETURN_IF_ERROR(note_and_tell(call, settings, [&](model::HostNotes& notes) {
+        notes.accepts_data(
+            own_data(call, settings, self),
+            writer.facts->logged().of_writers(),
+            model::needs_proof(settings.durability));
+    }));
+    report_notes(call, settings);
     return {};
 }
 
@@ -228,7 +325,7 @@ void settle_power_loss(const ocf::Call& call, const model::ServerFacts& facts)
     const auto goal = notes && notes->unproven ? notes->unproven->goal : std::nullopt;
     if (is_writer || (goal && facts.uses_gtid && facts.held().covers(*goal))) {
         forget_unproven(resource);
-    } else if (notes && !notes->unproven) {
+    } else if (notes && notes->doubt().empty()) {
         // The disk was full when the cluster was told. Without the note no goal would ever be set.
         log::failure(change_notes(resource, [](model::HostNotes& now) { now.unproven.emplace(); }));
     }

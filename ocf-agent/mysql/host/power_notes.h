@@ -1,11 +1,13 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
-// Records that the host went down while its server ran, or that the server dropped received
-// transactions. Reports that to the cluster until the server has them again
-// (lib/model/notes/power_loss.h).
+// Records that the host may lack transactions that it has acknowledged: it went down while its
+// server ran, the server dropped them, or it has other data. Reports that to the cluster until the
+// server has them again (lib/model/notes/power_loss.h).
 #pragma once
 
 #include "lib/db/server.h"
+#include "lib/model/notes/own_data.h"
+#include "lib/model/writer/host_facts.h"
 #include "lib/node/settings.h"
 #include "ocf-agent/runtime/agent.h"
 
@@ -13,13 +15,24 @@
 
 namespace mmm::mysql {
 
-/// True if the server may hold less than it has acknowledged, or if the notes cannot be read.
+/// True unless the notes show that the running server holds all that it has acknowledged.
 bool may_have_lost_received(const std::string& resource);
 
-/// Call this when the server has started, before this host is recorded as back. Errors, with
-/// durability=lossless: the host cannot record that its server runs, or cannot report a possible
-/// loss to the cluster. Such a host must not acknowledge, nor answer as if it had everything.
-Result<> look_for_power_loss(const ocf::Call& call, const Settings& settings, db::Server& server);
+/// The present data of this host, whose server has answered with `facts`.
+model::OwnData
+own_data(const ocf::Call& call, const Settings& settings, const model::ServerFacts& facts);
+
+/// Call this when the server has started, before this host is recorded as back. Errors: the host
+/// cannot record that its server runs, or cannot report a possible loss to the cluster. With
+/// durability=lossless such a host must not acknowledge, nor answer as if it had everything.
+Result<> check_started_server(const ocf::Call& call, const Settings& settings, db::Server& server);
+
+/// A host that does not recognise its data cannot have acknowledged more than a running writer has.
+Result<> settle_unknown_data(
+    const ocf::Call& call,
+    const Settings& settings,
+    const model::ServerFacts& self,
+    const model::HostFacts& writer);
 
 /// Records that the server has ended while the host is alive, so the kernel still flushes its
 /// writes. If commits wait for this host and the server did not sync its relay log, flushes that

@@ -268,6 +268,7 @@ void want_doubts(
         state.writer_watch.doubts,
         state.promise.variable_doubts,
         state.promise.host_doubts,
+        state.notes.doubts,
         state.logins.doubts,
         state.clients.doubts,
         state.site_doubts};

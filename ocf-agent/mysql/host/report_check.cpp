@@ -81,8 +81,10 @@ void have_all_written(const ocf::Call& call, const cluster::PacemakerTools& tool
     if (auto done = tools.refresh_attributes(call.deadline.within(tool_budget)); !done) {
         log::warning(done.error().message);
     }
-    update_agent_state(
-        call.environment.resource, [](AgentState& state) { state.published_at = 0; });
+    update_agent_state(call.environment.resource, [](AgentState& state) {
+        state.published_at = 0;
+        state.notes.report.clear();
+    });
 }
 
 std::string reported_state(const AgentState& state, const std::string& name)

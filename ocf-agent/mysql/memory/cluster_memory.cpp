@@ -3,6 +3,7 @@
 #include "ocf-agent/mysql/memory/cluster_memory.h"
 
 #include "lib/base/cat.h"
+#include "lib/base/log.h"
 #include "lib/base/text.h"
 #include "lib/model/stored/stored_state.h"
 #include "lib/node/epoch_store.h"
@@ -75,7 +76,7 @@ Result<> ClusterMemory::forget_departure(const std::string& host, Deadline deadl
     RETURN_IF_ERROR(there);
     if (!there->empty()) {
         RETURN_IF_ERROR(tools_.delete_permanent_attribute(name("gone"), host, deadline));
-        raise_epoch(resource_, model::EpochStep::amendment, deadline);
+        log::failure(raise_epoch(resource_, model::EpochStep::amendment, deadline));
     }
     return {};
 }
@@ -91,7 +92,7 @@ Result<>
 ClusterMemory::write_return(const std::string& host, std::uint64_t move, Deadline deadline) const
 {
     RETURN_IF_ERROR(tools_.set_permanent_attribute(name("back"), cat(move), host, deadline));
-    raise_epoch(resource_, model::EpochStep::amendment, deadline);
+    log::failure(raise_epoch(resource_, model::EpochStep::amendment, deadline));
     return {};
 }
 

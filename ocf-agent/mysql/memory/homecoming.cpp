@@ -17,27 +17,51 @@ namespace mmm::mysql {
 
 namespace {
 
-/// A power cut of all hosts can take the newest record out of the configuration, and a released
-/// version may not have written it yet. The others must not take the writer before for the last
-/// one.
-Result<> restore_own_record(const Settings& settings, const model::Terms& terms, Deadline deadline)
+/// The last writer was reinstalled, and its node made again. Its old identity is still needed:
+/// MySQL would silently skip the transactions that it wrote under the same server_id.
+Result<> restore_from_mark(
+    const std::string& node, const Settings& settings, const model::Terms& terms, Deadline deadline)
+{
+    const auto epoch = read_epoch(settings.resource, deadline);
+    RETURN_IF_ERROR(epoch);
+    const auto term = terms.forgotten({epoch->last_mark()});
+    return term && term->writer == node ? TermStore(settings).record(*term, deadline) : Result<>();
+}
+
+/// A power cut of all hosts can take the newest record out of the configuration, somebody may have
+/// removed it, and a released version may not have written it yet. The others must not take the
+/// writer before for the last one.
+Result<> restore_own_record(
+    const std::string& node, const Settings& settings, const model::Terms& terms, Deadline deadline)
 {
     const auto notes = read_host_notes(settings.resource);
-    const auto known = terms.last();
-    if (!notes || !notes->term.record || !known) {
-        RETURN_IF_ERROR(notes);
-        return {};
+    RETURN_IF_ERROR(notes);
+    if (!notes->term.record) {
+        return notes->is_data_unknown ? restore_from_mark(node, settings, terms, deadline)
+                                      : Result<>();
     }
+    const auto known = terms.last().value_or(model::WriterRecord());
     const auto& own = *notes->term.record;
     // This host may know of the move from its own history alone.
     const auto kept = std::ranges::find(terms.recorded, own.writer, &model::WriterRecord::writer);
-    const bool is_missing = known->writer == own.writer && known->move == own.move
+    const bool is_missing = known.writer == own.writer && known.move == own.move
                                 ? kept == terms.recorded.end() || kept->move < own.move
-                                : model::follows_directly(own, *known);
-    const auto is_current =
-        own.move > known->move ? are_records_current(settings.resource, deadline) : true;
-    RETURN_IF_ERROR(is_current);
-    return is_missing || !*is_current ? TermStore(settings).record(own, deadline) : Result<>();
+                                : model::follows_directly(own, known);
+    if (!is_missing) {
+        if (own.move <= known.move) {
+            return {};
+        }
+        // Without a sign that records were lost, the notes may be from before a restore of all
+        // hosts.
+        const auto epoch = read_epoch(settings.resource, deadline);
+        RETURN_IF_ERROR(epoch);
+        if (epoch->is_current(settings.resource) && epoch->last_mark().move != own.move) {
+            return {};
+        }
+    }
+    // The notes have the record as the term began, without the warnings that came later.
+    const bool was_amended = notes->seen_term.is_later_than(own.mark());
+    return TermStore(settings).record(was_amended ? model::without_promises(own) : own, deadline);
 }
 
 } // namespace
@@ -54,7 +78,7 @@ announce_return(const ocf::Call& call, const Settings& settings)
     const auto terms = TermStore(settings).read(deadline, call.environment.lists.all);
     RETURN_IF_ERROR(terms);
     auto last = terms->last();
-    auto done = restore_own_record(settings, *terms, deadline);
+    auto done = restore_own_record(node, settings, *terms, deadline);
     if (done && last && contains(last->absent, node)) {
         done = memory.write_return(node, last->move, deadline);
     }

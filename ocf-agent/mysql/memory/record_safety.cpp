@@ -14,6 +14,7 @@
 #include "lib/node/term_store.h"
 #include "ocf-agent/mysql/server/budgets.h"
 
+#include <algorithm>
 #include <chrono>
 
 namespace mmm::mysql {
@@ -66,35 +67,17 @@ Result<std::vector<NodeStanding>> ask_other_nodes(const ocf::Call& call)
     return standings;
 }
 
-/// This host has been the writer, or has followed the writer, since Pacemaker was started on its
-/// node. The attribute daemon forgets the mark when it ends, and fencing ends it before another
-/// host goes on alone.
-Result<bool> is_marked_current(const ocf::Call& call)
+/// The nodes that have had a writer since Pacemaker was started there. The attribute daemon forgets
+/// the mark when it ends, and fencing ends it before another host goes on alone.
+Result<Values> read_current_nodes(const ocf::Call& call)
 {
-    const auto mark = cluster::PacemakerTools().read_node_attribute(
+    auto marks = cluster::PacemakerTools().read_attribute_of_all(
         model::attribute_name("current", call.environment.resource),
-        call.environment.node,
         call.deadline.within(tool_budget));
-    RETURN_IF_ERROR(mark);
-    return !mark->empty();
-}
-
-/// False while the host has nothing to do with a writer. That the other node has joined is not
-/// enough: this node's older configuration may have replaced the newer one.
-Result<bool> mark_current(const ocf::Call& call, const model::ServerFacts& facts)
-{
-    const auto marked = is_marked_current(call);
-    const auto role = read_agent_state(call.environment.resource).role;
-    const bool follows =
-        !role.writer.empty() && role.followed == role.writer && facts.link && facts.link->running();
-    if (!marked || *marked || (facts.read_only && !follows)) {
-        return marked;
+    if (marks) {
+        std::erase_if(*marks, [](const auto& mark) { return mark.second.empty(); });
     }
-    RETURN_IF_ERROR(cluster::PacemakerTools().set_private_attribute(
-        model::attribute_name("current", call.environment.resource),
-        "1",
-        call.deadline.within(tool_budget)));
-    return true;
+    return marks;
 }
 
 Result<> set_confirmation(const ocf::Call& call, bool confirms)
@@ -126,6 +109,41 @@ Result<> check_quorum(const ocf::Call& call)
     return {};
 }
 
+bool sees_writer(const model::Role& role, const model::ServerFacts& facts)
+{
+    return !facts.read_only || (!role.writer.empty() && role.followed == role.writer &&
+                                facts.link && facts.link->running());
+}
+
+Result<bool>
+mark_current(const ocf::Call& call, const Settings& settings, const model::ServerFacts& facts)
+{
+    const auto marked = read_current_nodes(call);
+    RETURN_IF_ERROR(marked);
+    const auto lacks_mark = [&](const std::string& node) { return !marked->contains(node); };
+    if (!sees_writer(read_agent_state(settings.resource).role, facts)) {
+        return !lacks_mark(call.environment.node);
+    }
+    const cluster::PacemakerTools tools;
+    const auto name = model::attribute_name("current", settings.resource);
+    const auto deadline = call.deadline.within(tool_budget);
+    if (lacks_mark(call.environment.node)) {
+        RETURN_IF_ERROR(tools.set_private_attribute(name, "1", deadline));
+    }
+    // No agent runs on a voter, whose mark lets the only running master reboot.
+    if (!facts.read_only && std::ranges::any_of(settings.voters, lacks_mark)) {
+        const auto nodes = tools.read_nodes(deadline);
+        RETURN_IF_ERROR(nodes);
+        for (const auto& node : *nodes) {
+            if (node.is_member && contains(settings.voters, node.name) &&
+                !settings.is_master(node.name)) {
+                RETURN_IF_ERROR(tools.set_private_attribute(name, "1", deadline, node.name));
+            }
+        }
+    }
+    return true;
+}
+
 void confirm_continue(
     const ocf::Call& call, const Settings& settings, const model::ServerFacts& facts)
 {
@@ -137,7 +155,9 @@ void confirm_continue(
         return;
     }
     const auto set = set_confirmation(call, confirms);
-    const auto is_settled = !set ? set.error() : confirms ? mark_current(call, facts) : true;
+    const auto is_settled = !set       ? set.error()
+                            : confirms ? mark_current(call, settings, facts)
+                                       : true;
     if (!is_settled) {
         log::info(cat("could not confirm without_replica: ", is_settled.error().message));
     } else if (*is_settled) {
@@ -200,18 +220,18 @@ Result<> check_alone_is_known(const ocf::Call& call, const Settings& settings)
     return check_quorum(call);
 }
 
-Result<std::string> find_unheard_node(const ocf::Call& call, const Settings& settings)
+Result<bool> are_records_confirmed(const ocf::Call& call)
 {
-    const auto& all = call.environment.lists.all;
-    const auto& node = call.environment.node;
-    if (!model::commits_need_replica(settings.durability) || all.size() != 2) {
-        return std::string();
-    }
-    // The other node goes by this host's confirmation, and this node's parameters may be outdated.
-    const auto matters = settings.continues_alone ? Result(true) : has_confirmed(call, node);
-    const auto is_current = !matters ? matters.error() : *matters ? is_marked_current(call) : true;
-    RETURN_IF_ERROR(is_current);
-    return *is_current ? std::string() : all.at(all.front() == node ? 1 : 0);
+    const auto marked = read_current_nodes(call);
+    RETURN_IF_ERROR(marked);
+    return call.environment.lists.all.size() == 2 ? marked->contains(call.environment.node)
+                                                  : !marked->empty();
+}
+
+Result<bool> may_others_go_alone(const ocf::Call& call, const Settings& settings)
+{
+    // The others go by this host's confirmation, and this node's parameters may be outdated.
+    return settings.continues_alone ? Result(true) : has_confirmed(call, call.environment.node);
 }
 
 } // namespace mmm::mysql

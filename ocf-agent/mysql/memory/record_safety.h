@@ -4,6 +4,7 @@
 // same configuration as this one (lib/model/writer/alone.h).
 #pragma once
 
+#include "lib/model/notes/role.h"
 #include "lib/node/settings.h"
 #include "ocf-agent/runtime/agent.h"
 
@@ -14,6 +15,14 @@ namespace mmm::mysql {
 
 /// Errors: refused, without quorum; those of Pacemaker's tools.
 Result<> check_quorum(const ocf::Call& call);
+
+/// True if this host is the writer, or replicates from the writer.
+bool sees_writer(const model::Role& role, const model::ServerFacts& facts);
+
+/// Records that there has been a writer since this node joined. False while the host sees none.
+/// That other nodes have joined is not enough: an older configuration may have replaced theirs.
+Result<bool>
+mark_current(const ocf::Call& call, const Settings& settings, const model::ServerFacts& facts);
 
 /// For each monitor. Confirms in the configuration that this host uses the setting, or withdraws
 /// the confirmation. Also records when this host knows the present writer.
@@ -34,7 +43,11 @@ Result<> check_nodes_answer(const ocf::Call& call);
 /// missing; those of the tools.
 Result<> check_alone_is_known(const ocf::Call& call, const Settings& settings);
 
-/// Returns the node that is model::PromotionRules::unheard_node if its server does not answer.
-Result<std::string> find_unheard_node(const ocf::Call& call, const Settings& settings);
+/// False for model::Records::unconfirmed. Of two nodes, which have no majority that shares each
+/// change, only this node's own mark counts.
+Result<bool> are_records_confirmed(const ocf::Call& call);
+
+/// True if the other hosts may take without_replica=continue to be in force.
+Result<bool> may_others_go_alone(const ocf::Call& call, const Settings& settings);
 
 } // namespace mmm::mysql

@@ -10,7 +10,6 @@
 #include "lib/config/history_file.h"
 #include "lib/node/agent_state.h"
 #include "lib/node/log_files.h"
-#include "lib/node/note_store.h"
 #include "lib/node/term_store.h"
 #include "ocf-agent/mysql/following/decisions.h"
 #include "ocf-agent/mysql/following/other_site.h"
@@ -19,6 +18,7 @@
 #include "ocf-agent/mysql/promotion/promotion_inputs.h"
 #include "ocf-agent/mysql/server/budgets.h"
 #include "ocf-agent/mysql/writer/going_alone.h"
+#include "ocf-agent/mysql/writer/own_term.h"
 #include "ocf-agent/mysql/writer/writers_survey.h"
 
 #include <algorithm>
@@ -134,6 +134,9 @@ model::WriterRecord record_of(
     record.absent = model::absent_hosts(inputs, transition_of(call));
     record.events = inputs.rules.events;
     record.is_written_first = true;
+    record.revision = 1;
+    record.files = identity_of_files(settings.datadir);
+    record.replicas = model::replicas_of_new_term(inputs);
     record.broken_log = last && last->writer == record.writer ? last->broken_log : "";
     record.possible_loss = plan.possible_loss;
     record.accepted_loss = plan.accepted_loss;
@@ -215,17 +218,7 @@ Result<model::WriterRecord> begin_term(
     });
     // Without this note the host proves less after a crash, and is quarantined instead of rolling
     // back. That is no reason to leave the cluster without a writer.
-    log::failure(change_notes(resource, [&](model::HostNotes& notes) {
-        notes.opened(
-            {.move = record.move,
-             .record = record,
-             .boot = this_boot(),
-             .log = log->base,
-             .can_roll_back = log->can_roll_back,
-             .whole_data = record.whole_data,
-             .has_left_gap = has_left_gap});
-        notes.quarantine.reset();
-    }));
+    log::failure(note_own_term(resource, record, *log, has_left_gap));
     // The lease holds from here on.
     auto known = change_agent_state(resource, [&](AgentState& state) {
         state.role.opens(record.writer);

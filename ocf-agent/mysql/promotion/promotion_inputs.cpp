@@ -13,6 +13,8 @@
 #include "lib/model/host/host_reason.h"
 #include "lib/model/host/host_report.h"
 #include "lib/model/host/voters.h"
+#include "lib/model/promotion/last_term.h"
+#include "lib/model/promotion/witnesses.h"
 #include "lib/model/stored/stored_state.h"
 #include "lib/node/agent_state.h"
 #include "lib/node/epoch_store.h"
@@ -49,7 +51,8 @@ const model::HostFacts* answer_of(const PromotionInputs& inputs, const std::stri
     return found != inputs.peers.end() && found->facts ? &*found : nullptr;
 }
 
-/// The writer was demoted in this very transition and says itself what it has.
+/// The writer was demoted in this very transition and says itself what it has. A host whose
+/// promotion was refused is demoted too, so the writer must still have its data.
 void note_closing(const ocf::Call& call, PromotionInputs& inputs)
 {
     if (!inputs.rules.record) {
@@ -58,7 +61,8 @@ void note_closing(const ocf::Call& call, PromotionInputs& inputs)
     const auto& writer = inputs.rules.record->writer;
     const auto* host = answer_of(inputs, writer);
     if (host != nullptr && host->facts->read_only &&
-        contains(call.environment.lists.demote, writer)) {
+        contains(call.environment.lists.demote, writer) &&
+        model::does_writer_answer({inputs.self, inputs.peers, inputs.rules})) {
         inputs.rules.closed = host->facts->executed;
     }
 }
@@ -158,15 +162,17 @@ std::optional<model::LateRecords> late_records_of(
     const ocf::Call& call,
     const Settings& settings,
     const model::Terms& terms,
-    const model::HostNotes& notes)
+    const model::HostNotes& notes,
+    const model::PromotionRules& rules)
 {
     const auto& node = call.environment.node;
-    const auto last = terms.last();
+    const auto& last = rules.record;
+    const bool has_stayed =
+        notes.term.boot == this_boot() && rules.records == model::Records::current;
     const bool was_writer = last && last->writer == node;
     auto others = settings.masters;
     std::erase(others, node);
-    if (!last ||
-        (terms.are_written_first(others) && (!was_writer || notes.term.boot == this_boot()))) {
+    if (!last || (terms.are_written_first(others) && (!was_writer || has_stayed))) {
         return std::nullopt;
     }
     model::LateRecords late;
@@ -181,6 +187,78 @@ std::optional<model::LateRecords> late_records_of(
     return late;
 }
 
+/// What the cluster has stored, as far as each promotion needs it.
+struct StoredInputs {
+    Result<model::Terms> terms;
+    Result<model::RecordEpoch> epoch;
+    Result<bool> are_confirmed;
+    Result<Values> reports;
+    Result<Values> unproven;
+    Result<Values> bystanders;
+
+    [[nodiscard]] Result<> all_read() const
+    {
+        RETURN_IF_ERROR(epoch);
+        RETURN_IF_ERROR(terms);
+        RETURN_IF_ERROR(are_confirmed);
+        RETURN_IF_ERROR(reports);
+        RETURN_IF_ERROR(unproven);
+        RETURN_IF_ERROR(bystanders);
+        return {};
+    }
+};
+
+void add_reports_of_hosts(
+    const StoredInputs& stored, const model::HostNotes& notes, PromotionInputs& inputs)
+{
+    auto& rules = inputs.rules;
+    for (auto& peer : inputs.peers) {
+        if (const auto told = stored.bystanders->find(peer.name);
+            told != stored.bystanders->end() && !peer.is_master && !told->second.empty()) {
+            peer.bystander = decode_field(told->second);
+        }
+    }
+    for (const auto& [host, text] : *stored.reports) {
+        if (!text.empty()) {
+            rules.reports[host] = model::NotesReport::parse(text);
+        }
+    }
+    rules.reports[inputs.self.name] = notes.report();
+    rules.unproven = model::parse_unproven(*stored.unproven);
+    for (const auto& [host, report] : rules.reports) {
+        if (report.is_unproven &&
+            (host == inputs.self.name || answer_of(inputs, host) != nullptr)) {
+            rules.unproven.try_emplace(host);
+        }
+    }
+}
+
+/// Finds the last term, and how far the records can be trusted.
+Result<> weigh_records(
+    const ocf::Call& call,
+    const Settings& settings,
+    const StoredInputs& stored,
+    PromotionInputs& inputs)
+{
+    auto& rules = inputs.rules;
+    std::vector<model::TermMark> seen;
+    for (const auto& [host, report] : rules.reports) {
+        seen.push_back(report.last_term);
+    }
+    auto last = model::find_last_term(*stored.terms, *stored.epoch, settings.resource, seen);
+    rules.record = std::move(last.record);
+    rules.records = last.records;
+    if (rules.records != model::Records::current || *stored.are_confirmed) {
+        return {};
+    }
+    rules.records = model::Records::unconfirmed;
+    const auto may_go_alone = may_others_go_alone(call, settings);
+    RETURN_IF_ERROR(may_go_alone);
+    rules.unheard_node =
+        model::find_unheard_node({inputs.self, inputs.peers, rules}, *may_go_alone);
+    return {};
+}
+
 void add_last_term(
     const ocf::Call& call,
     const Settings& settings,
@@ -191,12 +269,12 @@ void add_last_term(
     auto& rules = inputs.rules;
     const auto history = config::HistoryFile(settings.resource).read().value_or({});
     inputs.next_move = std::max(terms.next_number(history), notes.term.move + 1);
-    rules.record = terms.last();
-    rules.late = late_records_of(call, settings, terms, notes);
+    rules.late = late_records_of(call, settings, terms, notes, rules);
     if (!rules.record) {
         return;
     }
     const auto& last = *rules.record;
+    inputs.next_move = std::max(inputs.next_move, last.move + 1);
     rules.events = last.events;
     if (last.writer != call.environment.node) {
         rules.writer_lost_end = rules.unproven.contains(last.writer);
@@ -206,6 +284,7 @@ void add_last_term(
     const auto own = host_address(settings, last.writer).value_or(std::string());
     rules.last_writer_address = is_loopback(own) ? "" : own;
     rules.writer_lost_end = notes.has_lost_own;
+    rules.has_lost_own = rules.has_lost_own || notes.is_data_unknown;
     rules.has_all_it_wrote = notes.has_all_written_in(last, mark_of_data(settings.datadir));
 }
 
@@ -264,20 +343,16 @@ Result<PromotionInputs> gather_promotion_inputs(
             name, call.deadline.within(tool_budget));
     };
     PromotionInputs inputs;
-    Result<model::Terms> terms;
-    Result<Values> unproven;
-    Result<Values> bystanders;
-    Result<std::string> unheard;
-    Result<bool> is_current;
+    StoredInputs stored;
+    auto& terms = stored.terms;
     std::vector<std::function<void()>> tasks{
         [&] { inputs.peers = ask(call, settings, peers); },
         [&] { terms = TermStore(settings).read(call.deadline, call.environment.lists.all); },
-        [&] { is_current = are_records_current(resource, call.deadline.within(tool_budget)); },
-        [&] { unproven = read_of_all(model::attribute_name("unproven", resource)); },
-        [&] { bystanders = read_of_all(model::attribute_name("bystander", resource)); }};
-    if (call.environment.lists.all.size() == 2) {
-        tasks.emplace_back([&] { unheard = find_unheard_node(call, settings); });
-    }
+        [&] { stored.epoch = read_epoch(resource, call.deadline.within(tool_budget)); },
+        [&] { stored.are_confirmed = are_records_confirmed(call); },
+        [&] { stored.reports = read_of_all(model::attribute_name("notes", resource)); },
+        [&] { stored.unproven = read_of_all(model::attribute_name("unproven", resource)); },
+        [&] { stored.bystanders = read_of_all(model::attribute_name("bystander", resource)); }};
     for_each_in_parallel(tasks, [](const std::function<void()>& task) { task(); });
     const auto notes = read_host_notes(resource);
     if (!notes || (!terms && terms.error().code == Errc::malformed_input)) {
@@ -297,33 +372,17 @@ Result<PromotionInputs> gather_promotion_inputs(
         settings.masters,
         call.environment.lists.active);
     inputs.rules.has_lost_own = notes->must_leave_gap(inputs.self.facts->executed);
-    if (!is_current) {
-        terms = is_current.error();
+    inputs.rules.masters = settings.masters;
+    auto read = stored.all_read();
+    if (read) {
+        add_reports_of_hosts(stored, *notes, inputs);
+        read = weigh_records(call, settings, stored, inputs);
     }
-    if (!terms || !bystanders || !unproven || !unheard) {
-        inputs.unread_memory = (!terms      ? terms.error()
-                                : !unproven ? unproven.error()
-                                : !unheard  ? unheard.error()
-                                            : bystanders.error())
-                                   .message;
+    if (!read) {
+        inputs.unread_memory = read.error().message;
         return inputs;
     }
-    // A host whose server the cluster has started has put its own last term back on record.
-    inputs.rules.unheard_node = answer_of(inputs, *unheard) == nullptr ? *std::move(unheard) : "";
-    for (auto& peer : inputs.peers) {
-        if (const auto told = bystanders->find(peer.name);
-            told != bystanders->end() && !peer.is_master && !told->second.empty()) {
-            peer.bystander = decode_field(told->second);
-        }
-    }
-    inputs.rules.unproven = model::parse_unproven(*unproven);
     add_last_term(call, settings, *terms, *notes, inputs);
-    // Each master's start has put its own last term back on record.
-    const auto answers = [&](const std::string& master) {
-        return master == inputs.self.name || answer_of(inputs, master) != nullptr;
-    };
-    inputs.rules.has_old_records =
-        !*is_current && (terms->unrecorded() || !std::ranges::all_of(settings.masters, answers));
     note_closing(call, inputs);
     add_source(call, settings, inputs);
     return inputs;

@@ -7,6 +7,7 @@
 #include "lib/base/log.h"
 #include "lib/model/recovery/crashed_start.h"
 #include "lib/node/binlog_archive.h"
+#include "lib/node/epoch_store.h"
 #include "lib/node/log_files.h"
 #include "lib/node/note_store.h"
 #include "lib/node/observe.h"
@@ -191,6 +192,14 @@ Result<Recovery> prepare_recovery(const ocf::Call& call, const Settings& setting
     const auto term = TermStore(settings).read_last(tool_deadline_of_start(call));
     if (!term && environment.promotable) { // without a cluster to ask, everything is kept
         return term.error();
+    }
+    // The cluster counts a refused promotion as done. If the records are gone, nothing tells.
+    if (environment.promotable && !*term) {
+        const auto epoch = read_epoch(environment.resource, tool_deadline_of_start(call));
+        RETURN_IF_ERROR(epoch);
+        if (epoch->has_had_terms()) {
+            return Recovery::commit;
+        }
     }
     const model::StartSituation situation{
         environment.node,

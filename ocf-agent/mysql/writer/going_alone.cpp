@@ -288,7 +288,7 @@ Result<bool> record_killed_commits(const ocf::Call& call, const Settings& settin
     const auto term = TermStore(settings).read_record(call.environment.node, call.deadline);
     RETURN_IF_ERROR(term);
     if (!*term) {
-        return true; // an operator has removed the records, and with them every verification
+        return true; // without its record no host is promoted while this one is away
     }
     if (!(*term)->is_alone()) {
         RETURN_IF_ERROR(record_alone(call, settings));

@@ -8,19 +8,16 @@
 #include "lib/base/text.h"
 #include "lib/model/writer/writer_plans.h"
 #include "lib/node/agent_state.h"
-#include "lib/node/epoch_store.h"
-#include "lib/node/note_store.h"
 #include "lib/node/observe.h"
 #include "lib/node/term_store.h"
 #include "ocf-agent/mysql/following/admission.h"
 #include "ocf-agent/mysql/following/decisions.h"
-#include "ocf-agent/mysql/memory/cluster_memory.h"
-#include "ocf-agent/mysql/memory/homecoming.h"
 #include "ocf-agent/mysql/server/budgets.h"
 #include "ocf-agent/mysql/server/link_tls.h"
 #include "ocf-agent/mysql/server/waiting_commits.h"
 #include "ocf-agent/mysql/steps/plan_runner.h"
 #include "ocf-agent/mysql/writer/going_alone.h"
+#include "ocf-agent/mysql/writer/own_term.h"
 #include "ocf-agent/mysql/writer/writers_survey.h"
 
 #include <algorithm>
@@ -32,94 +29,6 @@ namespace {
 
 constexpr std::chrono::milliseconds ring_budget{1000};
 constexpr std::int64_t ring_interval_ms = 10000;
-constexpr std::int64_t term_check_interval_ms = 30000;
-
-/// A configuration that was pushed, or that a node has brought along, may be of the time before
-/// this host opened. The other master would then take itself for the last writer, and follow
-/// nobody.
-Result<> restore_term(const ocf::Call& call, const Settings& settings)
-{
-    const auto notes = read_host_notes(settings.resource);
-    if (!notes || !notes->term.is_last || !notes->term.record) {
-        RETURN_IF_ERROR(notes);
-        return {};
-    }
-    const TermStore store(settings);
-    const auto terms = store.read(call.deadline.within(tool_budget));
-    const auto again =
-        terms ? model::term_to_record_again(*notes->term.record, *terms) : std::nullopt;
-    if (!again) {
-        RETURN_IF_ERROR(terms);
-        return {};
-    }
-    log::warning(
-        cat("the cluster's configuration is older than writer change number ",
-            again->move,
-            ": recording that change again; check that none of your own configuration changes is "
-            "lost (pcs config): somebody pushed a saved configuration, or a returning node brought "
-            "its own"));
-    update_agent_state(settings.resource, [](AgentState& state) {
-        state.writer_watch.surveyed.clear();
-        state.told_events.reset();
-    });
-    return store.record(*again, call.deadline.within(tool_budget));
-}
-
-/// After an old push nobody knows which of the records are still true. The survey gives the term
-/// its durability back.
-Result<> renew_old_records(const ocf::Call& call, const Settings& settings)
-{
-    const auto deadline = call.deadline.within(tool_budget);
-    const auto is_current = are_records_current(settings.resource, deadline);
-    if (!is_current || *is_current) {
-        RETURN_IF_ERROR(is_current);
-        return {};
-    }
-    log::warning("somebody has pushed a saved configuration, or changed admin_epoch: renewing the "
-                 "cluster's records of the writer");
-    const auto nodes = cluster::PacemakerTools().read_nodes(deadline);
-    RETURN_IF_ERROR(nodes);
-    update_agent_state(
-        settings.resource, [](AgentState& state) { state.writer_watch.surveyed.clear(); });
-    RETURN_IF_ERROR(TermStore(settings).amend(
-        call.environment.node,
-        [](model::WriterRecord& term) {
-            term.durability = model::Durability::available;
-            term.absent.clear();
-        },
-        deadline));
-    for (const auto& node : *nodes) {
-        RETURN_IF_ERROR(ClusterMemory(settings.resource).forget_departure(node.name, deadline));
-    }
-    raise_epoch(settings.resource, model::EpochStep::renewal, deadline);
-    return {};
-}
-
-void keep_term(const ocf::Call& call, const Settings& settings)
-{
-    const auto state = read_agent_state(settings.resource);
-    const auto configuration = state.order ? state.order->configuration : "";
-    // Pacemaker does not write its file for a change of admin_epoch alone.
-    const bool is_due = uptime_ms() - state.writer_sought_at_ms >= term_check_interval_ms ||
-                        (!configuration.empty() && configuration != state.compared_configuration);
-    if (!call.environment.promotable || !is_due) {
-        return;
-    }
-    auto kept = restore_term(call, settings);
-    kept = kept ? forget_outdated_departure(call) : std::move(kept);
-    kept = kept ? renew_old_records(call, settings) : std::move(kept);
-    if (!kept) {
-        log::info(
-            cat("could not check the cluster's record of the current writer: ",
-                kept.error().message,
-                "; the agent checks again later"));
-        return;
-    }
-    update_agent_state(settings.resource, [&](AgentState& now) {
-        now.compared_configuration = configuration;
-        now.writer_sought_at_ms = uptime_ms();
-    });
-}
 
 /// True if host_map names all of these masters, and none with the address that the link uses. Only
 /// host_map counts, because the name service must not delay every monitor.
@@ -284,7 +193,7 @@ void do_writers_chores(
     db::Server& server,
     const model::HostFacts& seen)
 {
-    keep_term(call, settings);
+    keep_term(call, settings, server, *seen.facts);
     // Commits may have returned without a replica between the monitor's look and its lock.
     const auto state = read_agent_state(settings.resource);
     const bool may_be_alone =

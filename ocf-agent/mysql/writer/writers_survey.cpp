@@ -79,22 +79,18 @@ Result<> add_other_hosts(
     WriterWatch& watch,
     model::WriterSurvey& survey)
 {
-    const bool is_any_away = std::ranges::any_of(watch.server_ids, [&](const auto& known) {
-        return std::ranges::count(survey.members, known.first, &model::HostFacts::name) == 0;
-    });
-    if (is_any_away || !survey.before_reset.empty()) {
-        const auto nodes = cluster::PacemakerTools().read_nodes(call.deadline.within(tool_budget));
-        RETURN_IF_ERROR(nodes);
-        for (const auto& node : *nodes) {
-            if (node.name != survey.self.name &&
-                (!contains(settings.voters, node.name) || watch.server_ids.contains(node.name))) {
-                survey.other_hosts.push_back(node.name);
-            }
+    const auto nodes = cluster::PacemakerTools().read_nodes(call.deadline.within(tool_budget));
+    RETURN_IF_ERROR(nodes);
+    for (const auto& node : *nodes) {
+        if (node.name != survey.self.name &&
+            (!contains(settings.voters, node.name) || watch.server_ids.contains(node.name))) {
+            survey.other_hosts.push_back(node.name);
         }
-        std::erase_if(watch.server_ids, [&](const auto& known) {
-            return !contains(survey.other_hosts, known.first);
-        });
     }
+    std::erase_if(watch.server_ids, [&](const auto& known) {
+        return !contains(survey.other_hosts, known.first) &&
+               std::ranges::count(survey.members, known.first, &model::HostFacts::name) == 0;
+    });
     for (const auto& [host, id] : watch.server_ids) {
         survey.host_ids.push_back(parse_number<std::uint32_t>(id).value_or(0));
     }
@@ -200,9 +196,13 @@ Result<std::optional<std::vector<model::Doubt>>> judge_and_record(
     const auto log_fault = read_agent_state(settings.resource).promise.log_fault;
     const auto confirmed = watch.is_suspicious ? model::WriterFindings{} : findings;
     model::WriterRecord term;
+    bool are_replicas_settled = true;
     RETURN_IF_ERROR(TermStore(settings).amend(
         survey.self.name,
         [&](model::WriterRecord& record) {
+            if (model::needs_proof(settings.durability)) {
+                are_replicas_settled = model::update_replicas(record, survey, confirmed.is_covered);
+            }
             term = record =
                 model::amend_term(record, confirmed, {settings.durability, waits}, log_fault);
         },
@@ -213,8 +213,8 @@ Result<std::optional<std::vector<model::Doubt>>> judge_and_record(
     }
     watch.is_alone = term.is_alone();
     auto doubts = doubts_of_writer(confirmed, term);
-    watch.is_unsettled =
-        !doubts.empty() || term.durability != settings.durability || findings.is_inconclusive;
+    watch.is_unsettled = !doubts.empty() || term.durability != settings.durability ||
+                         findings.is_inconclusive || !are_replicas_settled;
     return watch.is_suspicious ? std::nullopt : std::optional(std::move(doubts));
 }
 

@@ -81,6 +81,8 @@ class Writes(AnOldWriter):
         self.come_back()
         self.assert_follows_again()
         self.do(self.m2, "demote", lists=self.move_lists("m2", "m1"))
+        with open(self.m1.root("/run/writer-record"), "w", encoding="utf-8") as file:
+            file.write("move=2;writer=m2;durability=lossless;first=1")
         for action in ("promote", "demote", "stop", "start", "promote"):
             self.do(self.m1, action, lists=self.move_lists("m2", "m1"))
         self.told_of_writer(self.m2, "m1")

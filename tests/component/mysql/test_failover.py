@@ -398,7 +398,7 @@ class AfterAPowerCut(Replication):
 
     def test_a_former_writer_is_no_doubtful_replica(self):
         self.m1.parameters["durability"] = "lossless"
-        self.promote(self.m1)
+        self.promote(self.m1, peers="m2")
         self.m1.sql(f"CHANGE MASTER TO MASTER_HOST='{self.m2.address}', MASTER_USE_GTID=slave_pos")
         self.m1.signal(signal.SIGKILL)
         with open(self.m1.root("/var/lib/mmm-ha/mysql-mysql.power"), "w", encoding="utf-8") as file:

@@ -32,7 +32,7 @@ mmm_unit_test(model_term_test
     ALONE term/site_terms_test.cpp
     LIBRARIES mmm_model)
 mmm_unit_test(model_notes_test
-    SOURCES notes/host_notes_test.cpp notes/power_loss_test.cpp
+    SOURCES notes/host_notes_test.cpp notes/power_loss_test.cpp notes/own_data_test.cpp
     LIBRARIES mmm_model)
 mmm_unit_test(model_writer_test
     SOURCES writer/backlog_test.cpp writer/killed_commits_test.cpp writer/survey_test.cpp writer/writer_lease_test.cpp writer/writer_plans_test.cpp
@@ -43,7 +43,7 @@ mmm_unit_test(model_following_test
     ALONE following/place_plans_test.cpp
     LIBRARIES mmm_model)
 mmm_unit_test(model_promotion_test
-    SOURCES promotion/promotion_plan_test.cpp promotion/witnesses_test.cpp
+    SOURCES promotion/promotion_plan_test.cpp promotion/witnesses_test.cpp promotion/last_term_test.cpp
     ALONE promotion/place_promotion_test.cpp promotion/promotion_refusal_test.cpp
         promotion/proof_test.cpp
     LIBRARIES mmm_model)

@@ -4,6 +4,7 @@
 
 #include "lib/base/cat.h"
 #include "lib/base/text.h"
+#include "lib/model/promotion/last_term.h"
 #include "lib/model/stored/stored_state.h"
 #include "lib/model/term/terms.h"
 
@@ -27,9 +28,23 @@ public:
         rules.durability = durability;
         for (const auto& host : roles_.hosts) {
             rules.hosts.push_back(host.name);
+            if (host.mode == HostMode::master) {
+                rules.masters.push_back(host.name);
+            }
         }
         const auto terms = read_terms();
-        rules.record = terms.last();
+        // The view lacks admin_epoch, so an old push shows only when the writer renews its record.
+        const RecordEpoch epoch{
+            .last_term = value_of(
+                view_.configuration.properties, attribute_name("mmm-term-R", roles_.database))};
+        auto last = find_last_term(terms, epoch, roles_.database, {});
+        // The terms of a standby's source are not read here.
+        if (!last.record || !is_outside(last.record->writer)) {
+            rules.record = std::move(last.record);
+            rules.records = last.records;
+        } else {
+            rules.record = terms.last();
+        }
         rules.events = rules.record ? rules.record->events : std::nullopt;
         rules.late = late_records(terms, candidate);
         NameValues unproven;

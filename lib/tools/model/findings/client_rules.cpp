@@ -63,6 +63,11 @@ void check_stalls(Review& at, const Host& host)
     add_trouble(at, host, Trouble::stall, "");
 }
 
+void check_state_files(Review& at, const Host& host)
+{
+    add_trouble(at, host, Trouble::no_notes, "");
+}
+
 void check_damage(Review& at, const Host& host)
 {
     add_trouble(at, host, Trouble::damage, "");
@@ -102,6 +107,10 @@ std::vector<Rule> client_rules()
          warning,
          check_damage,
          "InnoDB has logged corruption since the server's start"},
+        {"state_files_unwritable",
+         warning,
+         check_state_files,
+         "A host cannot write to `/var/lib/mmm-ha`, and so does not acknowledge commits"},
         {"host_stalls", advice, check_stalls, "A host stood still for nearly as long as it may"},
     };
 }

@@ -109,6 +109,18 @@ TEST_F(AFollower, AcknowledgesOnlyWhileNoOtherChannelReceives)
     EXPECT_EQ(chore(), Chore::restart_receiver);
 }
 
+TEST_F(AFollower, AcknowledgesOnlyWhileItCanKeepItsNotes)
+{
+    auto& semi_sync = at_.self.facts->semi_sync;
+    semi_sync.available = semi_sync.replica_enabled = at_.role.cannot_keep_notes = true;
+    EXPECT_FALSE(at_.role.acknowledges());
+    EXPECT_EQ(chore(), Chore::restart_receiver);
+    semi_sync.replica_enabled = false;
+    EXPECT_EQ(chore(), Chore::nothing);
+    at_.role.cannot_keep_notes = false;
+    EXPECT_EQ(chore(), Chore::restart_receiver);
+}
+
 TEST(ABystander, IsASlaveThatCannotHandOnAllThatItGets)
 {
     EXPECT_EQ(why_bystander(Host("s1").follows("m1"), ""), "");

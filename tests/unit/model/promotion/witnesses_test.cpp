@@ -172,7 +172,7 @@ TEST_F(AWitness, ProvesNothingByALogThatDoesNotBringTheData)
 TEST_F(AWitness, ProvesNothingByRecordsThatMayBeOld)
 {
     EXPECT_THAT(decision(), opens());
-    rules_.has_old_records = true;
+    rules_.records = Records::outdated;
     EXPECT_THAT(decision(), refuses("pushed a saved configuration"));
 }
 

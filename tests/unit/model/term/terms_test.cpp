@@ -51,14 +51,29 @@ TEST(TheLastTerm, MayBeOneThatAReleasedVersionHasOnlyToldOf)
     EXPECT_EQ((Terms{{written_first(1, "m1")}, {written_first(5, "m2")}}.last()->writer), "m1");
 }
 
-TEST(AnUnrecordedTerm, IsTheLatestOpeningBehindTheLastRecord)
+TEST(AForgottenTerm, IsTheLatestOpeningBehindTheLastRecord)
 {
     const auto m1 = written_first(4, "m1");
-    EXPECT_EQ((Terms{{m1}, {written_first(5, "m2"), m1}}.unrecorded()), written_first(5, "m2"));
-    EXPECT_FALSE((Terms{{m1}, {m1, written_first(3, "m2")}}.unrecorded()));
-    EXPECT_FALSE((Terms{{m1}}.unrecorded()));
-    EXPECT_FALSE((Terms{{m1}, {record(5, "m2", 0)}}.unrecorded())) << "last() has that term";
-    EXPECT_FALSE((Terms{{}, {m1}}.unrecorded())) << "an operator has removed all records";
+    EXPECT_EQ(
+        (Terms{{m1}, {written_first(5, "m2"), m1}}.forgotten({})),
+        without_promises(written_first(5, "m2")));
+    EXPECT_EQ((Terms{{}, {m1}}.forgotten({})), without_promises(m1));
+    EXPECT_FALSE((Terms{{m1}, {m1, written_first(3, "m2")}}.forgotten({})));
+    EXPECT_FALSE((Terms{{m1}, {record(5, "m2", 0)}}.forgotten({}))) << "last() has that term";
+}
+
+TEST(AForgottenTerm, IsRecordedAgainByItsWriterAboveAllItsVersions)
+{
+    auto own = written_first(4, "m1");
+    own.durability = Durability::lossless;
+    own.revision = 1;
+    EXPECT_FALSE(term_to_record_again(own, {{own}}, {own.mark()}));
+    EXPECT_FALSE(term_to_record_again(own, {}, {{5, 1, "m2"}})) << "another host has opened since";
+    for (const auto& left : {Terms{}, Terms{{own}}, Terms{{written_first(3, "m2")}}}) {
+        const auto again = term_to_record_again(own, left, {{4, 7, "m1"}}).value();
+        EXPECT_EQ(again.mark(), (TermMark{4, 8, "m1"}));
+        EXPECT_EQ(again.durability, Durability::available);
+    }
 }
 
 TEST(TheNextNumber, IsAboveEveryRecordOpeningAndMove)

@@ -1,0 +1,42 @@
+// SPDX-FileCopyrightText: mmm-ha contributors
+// SPDX-License-Identifier: GPL-2.0-or-later
+#include "lib/model/notes/own_data.h"
+
+#include "lib/base/field_table.h"
+
+namespace mmm::model {
+
+namespace {
+
+void list_notes_report_fields(auto& table, auto& report)
+{
+    table.field("known", report.knows_data);
+    table.field_if_set("unproven", report.is_unproven);
+    table.field_if_set("term", report.last_term);
+}
+
+} // namespace
+
+bool OwnData::continues(const OwnData& earlier) const
+{
+    const bool is_whole_copy = earlier.is_final && !earlier.executed.empty();
+    return host == earlier.host && executed.covers(earlier.executed) &&
+           (files == earlier.files || is_whole_copy);
+}
+
+std::string NotesReport::to_text() const
+{
+    FieldWriter table;
+    list_notes_report_fields(table, *this);
+    return table.line();
+}
+
+NotesReport NotesReport::parse(std::string_view text)
+{
+    NotesReport report;
+    FieldReader table(text);
+    list_notes_report_fields(table, report);
+    return report;
+}
+
+} // namespace mmm::model

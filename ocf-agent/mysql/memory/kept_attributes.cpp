@@ -1,0 +1,122 @@
+// SPDX-FileCopyrightText: mmm-ha contributors
+// SPDX-License-Identifier: GPL-2.0-or-later
+#include "ocf-agent/mysql/memory/kept_attributes.h"
+
+#include "lib/base/background.h"
+#include "lib/base/cat.h"
+#include "lib/base/log.h"
+#include "lib/cluster/pacemaker_tools.h"
+#include "lib/model/stored/stored_state.h"
+#include "lib/node/agent_state.h"
+#include "lib/node/note_store.h"
+#include "ocf-agent/mysql/memory/record_safety.h"
+#include "ocf-agent/mysql/server/budgets.h"
+
+#include <array>
+
+namespace mmm::mysql {
+
+namespace {
+
+/// The others are renewed by the writer or the monitor, or belong to a command that is running.
+constexpr auto kept_attributes = std::to_array<model::Stored>(
+    {"admin", "compared", "crashed", "written", "hand-back", "backups", "restored"});
+
+Result<std::string> read_own_attribute(const ocf::Call& call, model::Stored what)
+{
+    return cluster::PacemakerTools().read_permanent_attribute(
+        model::attribute_name(what, call.environment.resource),
+        call.environment.node,
+        call.deadline.within(tool_budget));
+}
+
+/// An empty value removes the attribute.
+Result<> write_own_attribute(const ocf::Call& call, const std::string& name, std::string_view value)
+{
+    // Without quorum this node's configuration could replace a newer one later.
+    RETURN_IF_ERROR(check_quorum(call));
+    const cluster::PacemakerTools tools;
+    const auto& node = call.environment.node;
+    const auto deadline = call.deadline.within(tool_budget);
+    return value.empty() ? tools.delete_permanent_attribute(name, node, deadline)
+                         : tools.set_permanent_attribute(name, value, node, deadline);
+}
+
+Result<StateValues> read_kept_attributes(const ocf::Call& call)
+{
+    StateValues present;
+    for (const auto what : kept_attributes) {
+        const auto value = read_own_attribute(call, what);
+        RETURN_IF_ERROR(value);
+        if (!value->empty()) {
+            present[model::attribute_name(what, call.environment.resource)] = *value;
+        }
+    }
+    return present;
+}
+
+/// Returns all attributes that the host has then. One that was set again meanwhile stays.
+Result<StateValues> put_attributes_back(const ocf::Call& call, const StateValues& copies)
+{
+    auto present = read_kept_attributes(call);
+    RETURN_IF_ERROR(present);
+    for (const auto& [name, value] : copies) {
+        if (present->emplace(name, value).second) {
+            log::notice(
+                cat("somebody has removed this host's node attributes: setting ", name, " again"));
+            RETURN_IF_ERROR(write_own_attribute(call, name, value));
+        }
+    }
+    return present;
+}
+
+} // namespace
+
+Result<> keep_attributes(const ocf::Call& call)
+{
+    const auto& resource = call.environment.resource;
+    const auto notes = read_host_notes(resource);
+    RETURN_IF_ERROR(notes);
+    auto present = read_kept_attributes(call);
+    RETURN_IF_ERROR(present);
+    // Read last, so that a sweep between the reads shows.
+    const auto kept = read_own_attribute(call, "kept");
+    RETURN_IF_ERROR(kept);
+    if (kept->empty() && !notes->attributes.empty()) {
+        present = put_attributes_back(call, notes->attributes);
+        RETURN_IF_ERROR(present);
+    }
+    // "kept" is set before there are copies, and removed after them.
+    const auto name = model::attribute_name("kept", resource);
+    if (kept->empty() && !present->empty()) {
+        RETURN_IF_ERROR(write_own_attribute(call, name, "1"));
+    }
+    RETURN_IF_ERROR(
+        change_notes(resource, [&](model::HostNotes& now) { now.attributes = *present; }));
+    return !kept->empty() && present->empty() ? write_own_attribute(call, name, "") : Result<>();
+}
+
+void keep_attributes_soon(const ocf::Call& call)
+{
+    log::failure(run_in_background("mmm-notes", {}, [=] {
+        const ocf::Call later{call.environment, call.parameters, Deadline::after(2 * tool_budget)};
+        const auto lock = lock_upkeep(later.environment.resource, later.deadline);
+        if (const auto kept = lock ? keep_attributes(later) : lock.error(); !kept) {
+            log::info(kept.error().message); // the next monitor does it
+        }
+    }));
+}
+
+std::string swept_order(const ocf::Call& call)
+{
+    const auto& resource = call.environment.resource;
+    auto copy =
+        read_host_notes(resource).value_or({}).attributes[model::attribute_name("admin", resource)];
+    const ocf::Call now{call.environment, call.parameters, Deadline::after(hearsay_budget)};
+    if (copy.empty() || read_own_attribute(now, "kept").value_or("").empty()) {
+        return copy;
+    }
+    return read_own_attribute(now, "admin").value_or(copy); // both may just have been put back
+}
+
+} // namespace mmm::mysql
