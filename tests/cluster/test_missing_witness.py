@@ -1,0 +1,130 @@
+# SPDX-FileCopyrightText: mmm-ha contributors
+# SPDX-License-Identifier: GPL-2.0-or-later
+"""An administrator removes or empties the only host that has the last commits, or renames the resource. The promotion
+stays refused until somebody accepts the loss. The cases that end without a loss are in tests/faults/forgetting.py."""
+import json
+import os
+import pathlib
+import re
+
+from faults.forgetting import (TWO_AND_A_VOTER, await_refusal, is_open, let_the_writer_commit_alone, section,
+                               stays_refused)
+from faults.scenario import LOSSLESS, MARIADB, MYSQL
+from faults.scene import Scene
+from faults.two_servers import await_two_copies
+from mmmlab.topology import ARBITER
+from support.cluster import ClusterTest
+
+RATE = 50  # writes a second
+
+
+class MissingWitness(ClusterTest):
+    def setUp(self):
+        super().setUp()
+        type(self).broken = True  # each case leaves a host or the resource behind
+        self.scene = Scene(os.environ["LAB"], self.lab_arguments[1], self.folder, 1, self.nodes)
+        self.wait_until_whole()
+        self.scene.writer_, self.scene.other = self.masters()
+        self.scene.run = self.enterContext(self.writes(RATE))
+
+    def remove_from_the_cluster(self, node, running):
+        """What `pcs cluster node remove` does through pcsd."""
+        for host in running:
+            path = pathlib.Path(self.scene.root(host, "/etc/corosync/corosync.conf"))
+            path.write_text(re.sub(rf" *node {{[^}}]*name: {node}\n[^}}]*}}\n", "", path.read_text()))
+        self.run_on(running[0], "corosync-cfgtool", "-R")
+        self.run_on(running[0], "crm_node", "--force", "--remove", node)
+        self.wait_for(f"a configuration without {node}",
+                      lambda: f'uname="{node}"' not in section(self, running[0], "nodes"))
+
+    def opens_only_with_an_accepted_loss(self, missing):
+        def moves():
+            return json.loads(self.run_on(candidate, "mmm_control", "history", "--json"))["moves"]
+
+        candidate = self.scene.other
+        stays_refused(self.scene, candidate, missing)
+        earlier = moves()
+        self.run_on(candidate, "mmm_control", "--strict", "promote", "--accept-loss", candidate)
+        self.wait_for(f"{candidate} to open", lambda: is_open(self.scene, candidate))
+        move = self.wait_for("the move in the history", lambda: [move for move in moves() if move not in earlier])[-1]
+        self.assertEqual(move["to"], candidate)
+        self.assertTrue(move["possible_loss"] or move["overrides"], f"the history says that nothing was lost: {move}")
+
+
+class LoneWriter(MissingWitness):
+    """Two servers and a voter."""
+
+    nodes = ("M1", "M2")
+    lab_arguments = ("--server", MARIADB, *TWO_AND_A_VOTER)
+
+    def lose_the_lone_writer(self):
+        scene = self.scene
+        await_two_copies(scene)
+        let_the_writer_commit_alone(scene)
+        scene.power(scene.writer_, "off")
+        await_refusal(scene, scene.other, scene.writer_)
+        return scene.writer_, scene.other
+
+    def test_is_removed_from_the_cluster(self):
+        scene = self.scene
+        scene.move_to(scene.other)  # so the remaining master has the record of an earlier term
+        scene.writer_, scene.other = scene.masters()
+        writer, other = self.lose_the_lone_writer()
+        self.remove_from_the_cluster(writer, (other, ARBITER))
+        self.opens_only_with_an_accepted_loss(writer)
+        scene.writes_go_on()
+
+    def test_comes_back_reinstalled(self):
+        writer, other = self.lose_the_lone_writer()
+        self.run_on(other, "pcs", "node", "standby", writer)
+        self.scene.power(writer, "on")
+        self.wait(f"node={writer}:standby")
+        self.lab("rebuild", writer)
+        self.opens_only_with_an_accepted_loss(writer)
+        self.scene.writes_go_on()
+
+    def test_is_missed_by_a_resource_with_a_new_name(self):
+        writer, other = self.lose_the_lone_writer()
+        self.run_on(other, "pcs", "resource", "disable", "mysql-clone")
+        self.wait(f"mysqld={other}:down")
+        self.run_on(other, "crm_resource", "--wait")
+        head, start, rest = section(self, other, "configuration").partition("<resources>")
+        renamed = re.sub(r'(?<!type=")(?<=["-])mysql(?=["-])', "orders", rest)
+        self.run_on(other, "cibadmin", "--replace", "--scope", "configuration", "--xml-text", head + start + renamed)
+        self.run_on(other, "pcs", "resource", "enable", "orders-clone")
+        self.wait(f"mysqld={other}:up")
+        self.opens_only_with_an_accepted_loss(writer)
+
+
+class LoneWriterOfMySQL80(LoneWriter):
+    lab_arguments = ("--server", MYSQL, *TWO_AND_A_VOTER)
+
+
+class SlaveWithTheLastCommits(MissingWitness):
+    """With a second slave and a voter, the cluster keeps its quorum without the writer and the first slave."""
+
+    nodes = ("M1", "M2", "slave1", "slave2")
+    options = ("--nodes", ",".join(nodes), "--third-vote", "voter", *LOSSLESS)
+    lab_arguments = ("--server", MARIADB, *options)
+
+    def test_is_removed_from_the_cluster(self):
+        scene = self.scene
+        for node in (scene.other, "slave2"):
+            scene.cut_replication(node, scene.writer_, "slave1")
+        scene.writes_go_on()
+        for node in (scene.writer_, "slave1"):
+            scene.power(node, "off")
+        self.wait("node=slave1:fenced")
+        await_refusal(scene, scene.other, "slave1")
+        self.remove_from_the_cluster("slave1", (scene.other, "slave2", ARBITER))
+        # After a restart Pacemaker tries the promotion again, with its new list of nodes.
+        self.run_on("slave2", "pcs", "node", "standby", scene.other)
+        self.wait(f"mysqld={scene.other}:down")
+        self.run_on("slave2", "pcs", "node", "unstandby", scene.other)
+        self.wait(f"mysqld={scene.other}:up")
+        self.opens_only_with_an_accepted_loss("slave1")
+        scene.writes_go_on()
+
+
+class SlaveWithTheLastCommitsOfMySQL80(SlaveWithTheLastCommits):
+    lab_arguments = ("--server", MYSQL, *SlaveWithTheLastCommits.options)
