@@ -4,7 +4,7 @@
 import contextlib
 import time
 
-from faults.truth import NO_ANSWER
+from faults.status_answers import StatusAnswers
 from support.waiting import patient
 
 FATAL = {"kill", "freeze", "stop", "off", "pause", "cut", "stall", "fail"}
@@ -18,7 +18,12 @@ class PromisedFailover:
         self._scene = scene
         self._last_fault = 0
         self._promised_at = None
-        self.broken = []
+        self._answers = StatusAnswers(scene, "I12")
+        self._broken = []
+
+    @property
+    def broken(self):
+        return self._broken + self._answers.broken
 
     @contextlib.contextmanager
     def around(self, node, word):
@@ -34,10 +39,8 @@ class PromisedFailover:
         self._last_fault = time.time()
 
     def _is_promised(self, node):
-        with contextlib.suppress(*NO_ANSWER):
-            status = self._scene.status()
-            return status["writer"] == node and status["failover"]["outcome"] == "survives"
-        return False
+        status = self._answers.first()
+        return status is not None and status["writer"] == node and status["failover"]["outcome"] == "survives"
 
     def settle(self):
         """A failover that is still on its way when something else happens has broken no promise."""
@@ -46,8 +49,7 @@ class PromisedFailover:
             return
         back = next((at for at in self._scene.run.acknowledged() if at > since + 0.5), None)
         if (back or time.time()) > since + patient(FAILOVER):
-            self.broken.append(f"I12 status promised a failover, and there was none for {FAILOVER} s")
-        elif not back:
-            with contextlib.suppress(*NO_ANSWER):
-                self.broken += [f"I12 status promised a failover, and then: {each['cause']}"
-                                for each in self._scene.findings("promotion_refused")]
+            self._broken.append(f"I12 status promised a failover, and there was none for {FAILOVER} s")
+        elif not back and (status := self._answers.first()) is not None:
+            self._broken += [f"I12 status promised a failover, and then: {each['cause']}"
+                             for each in status["warnings"] if each["code"] == "promotion_refused"]

@@ -90,9 +90,10 @@ class Lane:
             scenario.act(scene)
             self._converge(scene)
         finally:
-            promise.settle()
-            run.broken += truth.stop() + promise.broken
+            run.broken += truth.stop()
             scene.stop()
+            promise.settle()
+            run.broken += promise.broken
             run.notes, run.works = scene.notes, scene.works
             judge_watch(scene, scenario, run)
         judge(scene, scenario, run, before)

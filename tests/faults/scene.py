@@ -5,16 +5,24 @@ import contextlib
 import json
 import os
 import random
+import signal
 import subprocess
 import time
 
 from support.lab_cluster import ADDRESSES, NODES, PROGRAM, RATE, LabCluster, LabError, Writes, environment
+from support.lab_queries import LabQueries
 
 from faults.new_words import as_taken_by
 from faults.watched import Watch
 
 FOLDER = os.path.dirname(os.path.realpath(__file__))
 STEP = 0.1
+STATUS_SECONDS = 30  # status gives the cluster 10 s, and the servers and the scheduler 10 s more
+CRASHES = {str(128 + each): each.name for each in (signal.SIGILL, signal.SIGABRT, signal.SIGBUS, signal.SIGFPE, signal.SIGSEGV)}
+
+
+class StatusCrashed(LabError):
+    """No fault of its host excuses that."""
 
 
 class Scene(LabCluster):
@@ -29,10 +37,13 @@ class Scene(LabCluster):
         self.kept_apart = []
         self.notes = []
         self.works = []
+        self._hit = set()
+        self._first_boots = {}
         self.around_fault = lambda node, word: contextlib.nullcontext()
 
     def begin(self, rate=RATE, cancel_ms=0):
         self.writer_, self.other = self.masters()
+        self._first_boots = {node: self.boot_of(node) for node in self.nodes}
         self.watch = Watch(f"{self.folder}/watch.jsonl", self.environment())
         self.run = Writes(self.folder, rate, self.lab_name, cancel_ms=cancel_ms)
         self.wait_for("a first acknowledged write", self.run.acknowledged)
@@ -79,7 +90,18 @@ class Scene(LabCluster):
     def lab(self, *arguments, within=180):
         is_fault = arguments[0] in ("mysqld", "power", "net", "disk")
         with self.around_fault(*arguments[1:3]) if is_fault else contextlib.nullcontext():
+            if arguments[0] in ("power", "net", "disk"):
+                self._hit.add(arguments[1])
             return super().lab(*arguments, within=within)
+
+    def boot_of(self, node):
+        return LabQueries(self.lab_name).init_pid(node)
+
+    def was_hit(self, node):
+        """Whether the scenario has broken the host's power, network or disk, or got it fenced. A broken server does not count."""
+        with contextlib.suppress(LabError):  # the first process of a fenced host is the last to go
+            return node in self._hit or self.wait_for("a fencing", lambda: self.boot_of(node) != self._first_boots[node], 2)
+        return False
 
     def kill(self, node):
         self.lab("mysqld", node, "kill")
@@ -151,7 +173,14 @@ class Scene(LabCluster):
 
     def status(self, node=None):
         """`mmm_control status --json`, whatever its exit code is."""
-        return json.loads(self.shell(node or self.member(), "mmm_control status --json; true", within=15))
+        printed = self.shell(node or self.member(), r"mmm_control status --json; printf '\n%s' $?", within=STATUS_SECONDS)
+        text, _, exit_code = printed.rpartition("\n")
+        if exit_code in CRASHES:
+            raise StatusCrashed(f"mmm_control status has crashed with {CRASHES[exit_code]}")
+        try:
+            return json.loads(text)
+        except ValueError:
+            raise LabError(f"mmm_control status has ended with {exit_code}, and printed no JSON: {text!r}") from None
 
     def findings(self, code, *words):
         return [each for each in self.status()["warnings"] if each["code"] == code and all(word in str(each) for word in words)]
@@ -279,4 +308,4 @@ class Scene(LabCluster):
         return environment(self.lab_name)
 
 
-__all__ = ["LabError", "Scene"]
+__all__ = ["LabError", "Scene", "StatusCrashed"]

@@ -2,12 +2,12 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 """Holds `mmm_control status` to what the client gets (I11)."""
 import contextlib
-import subprocess
 import threading
 import time
+import traceback
 
 from faults.hook import Hook
-from faults.scene import LabError
+from faults.status_answers import NO_ANSWER, StatusAnswers
 from support.waiting import patient
 
 SILENCE = 15   # seconds without an acknowledged write
@@ -16,8 +16,6 @@ RECOVERY = 30  # seconds after all hosts serve again
 STALE = 85     # seconds: max_backlog and trap_period, and the time to look and to move an address
 # Only a comparison or new data ends these.
 LASTING = {"data_unchecked", "data_differs"}
-# A host may be off, frozen or without a cluster.
-NO_ANSWER = (LabError, ValueError, KeyError, OSError, subprocess.TimeoutExpired)
 
 
 class Truth(threading.Thread):
@@ -30,31 +28,35 @@ class Truth(threading.Thread):
         self._hook = Hook(scene)
         self._usual = {each["code"] for each in scene.status()["warnings"]}
         self._broken = {}
+        self._answers = StatusAnswers(scene, "I11")
 
-    def _new_findings(self, node=None):
-        return [each for each in self._scene.status(node)["warnings"] if each["code"] not in self._usual]
+    def _new_findings(self, status):
+        return [each for each in status["warnings"] if each["code"] not in self._usual]
 
     def _last_write(self):
-        return self._scene.run.acknowledged()[-1]
+        """A scenario may have just started another client."""
+        return max(self._scene.run.acknowledged(), default=time.time())
 
     def _hold(self, trouble, still_lasts):
         for node in self._scene.nodes:
-            with contextlib.suppress(*NO_ANSWER):
-                # A client needs a moment to notice that a trouble has ended.
-                if not self._new_findings(node) and not self._ended.wait(patient(3)) and still_lasts():
-                    self._broken[trouble] = f"I11 {trouble}, and status on {node} had no finding"
+            status = self._answers.of(node)
+            finds_nothing = status is not None and not self._new_findings(status)
+            # A client needs a moment to notice that a trouble has ended.
+            if finds_nothing and not self._ended.wait(patient(3)) and still_lasts():
+                self._broken[trouble] = f"I11 {trouble}, and status on {node} had no finding"
         if not self._is_told() and not self._ended.wait(patient(TELLING)) and still_lasts() and not self._is_told():
             self._broken["hook"] = f"I11 {trouble}, and no hook was told"
 
     def _is_told(self):
         """Without a running cluster there is nobody to tell."""
-        with contextlib.suppress(*NO_ANSWER):
-            return self._hook.has_bad_news(self._usual) or not self._scene.status()["reachable"]
-        return True
+        if self._hook.has_bad_news(self._usual):
+            return True
+        status = self._answers.first()
+        return status is None or not status["reachable"]
 
     def _has_stale_readers(self):
         scene = self._scene
-        with contextlib.suppress(*NO_ANSWER):
+        with contextlib.suppress(*NO_ANSWER):  # there is no writer, or a server is down
             writer = scene.writer()
             for node in scene.nodes:
                 if node != writer and scene.readers_of(node):
@@ -65,6 +67,12 @@ class Truth(threading.Thread):
         return False
 
     def run(self):
+        try:
+            self._watch()
+        except Exception:  # it belongs to the run's result, and so to the ledger
+            self._broken["check"] = f"I11 could not be checked: {traceback.format_exc()}"
+
+    def _watch(self):
         readers_due = time.monotonic() + STALE
         while not self._ended.wait(5):
             last = self._last_write()
@@ -80,11 +88,11 @@ class Truth(threading.Thread):
         self._ended.set()
         if self.is_alive():
             self.join()
-        return list(self._broken.values())
+        return [*self._broken.values(), *self._answers.broken]
 
     def check_recovery(self):
         deadline = time.monotonic() + patient(RECOVERY)
-        while left := [each for each in self._new_findings() if each["code"] not in LASTING]:
+        while left := [each for each in self._new_findings(self._scene.status()) if each["code"] not in LASTING]:
             if time.monotonic() > deadline:
                 return [f"I11 all is well again, and status still has {each['code']}: {each['cause']}" for each in left]
             time.sleep(0.5)

@@ -35,6 +35,10 @@ class LabQueries:
     def wait(self, condition, within):
         self._done(f"wait {condition}", lambda: conditions.wait(self._lab(), condition, within))
 
+    def init_pid(self, node):
+        """Another one after each boot; None while the node is off."""
+        return self._node(node).init_pid()
+
     def _lab(self):
         """A new one each time, since a Lab keeps its topology and an upgrade changes the topology."""
         named = Lab.from_environment()
