@@ -2,6 +2,7 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 """Clusters of Debian 13, with its Pacemaker 3 and MariaDB 11.8, and the way there from Debian 12. Without the programs of
 `tests/build debian-13` a short test runs those of this machine there."""
+import json
 import os
 import subprocess
 import time
@@ -58,6 +59,23 @@ class OnDebian13(SystemTest):
     """The cluster's usual troubles."""
 
     lab_arguments = ("--system", SYSTEM, *LOSSLESS)
+
+    def test_status_foretells_a_failover(self):
+        def verdict():
+            return self.run_on("slave1", "sh", "-c", "mmm_control status --check || true")
+
+        def forecast(*lost):
+            return json.loads(self.run_on("slave1", "mmm_control", "plan", "lose", "--json", *lost))["forecasts"][0]
+
+        self.assertIn("Pacemaker 3.", self.run_on("M1", "pacemakerd", "--version"))
+        with self.writes() as run:
+            writer, other = self.masters()
+            self.wait_for(lambda: f"the status OK: {verdict()}", lambda: verdict().startswith("MMM OK"))
+            self.assertEqual(forecast(writer)["outcome"], "survives")
+            self.assertEqual(forecast(writer)["fenced"], [writer])
+            self.assertEqual(forecast(other, "slave1")["outcome"], "stops")
+            self.lose(run, "power", "off", "on")
+        self.assert_nothing_lost(run)
 
     def test_the_writer_moves_and_is_lost(self):
         self.assertEqual({self.release_of(node) for node in NODES}, {"13"})

@@ -2,8 +2,10 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 // The one place that writes XML: a CIB with some of its elements replaced.
 #include "lib/base/cat.h"
+#include "lib/base/text.h"
 #include "lib/cluster/cib_description.h"
 #include "lib/tools/adapters/cib_tools.h"
+#include "lib/tools/adapters/scheduler.h"
 #include "lib/tools/model/configuration/cluster_commands.h"
 
 #include <libxml/parser.h>
@@ -41,12 +43,17 @@ Document parse(std::string_view bytes)
         bytes.data(), static_cast<int>(bytes.size()), nullptr, nullptr, parse_options));
 }
 
-std::string id_of(xmlNode* node)
+std::string attribute_text(xmlNode* node, const std::string& name)
 {
-    xmlChar* value = xmlGetNoNsProp(node, xml("id"));
+    xmlChar* value = xmlGetNoNsProp(node, xml(name));
     auto text = plain(value);
     xmlFree(value);
     return text;
+}
+
+std::string id_of(xmlNode* node)
+{
+    return attribute_text(node, "id");
 }
 
 xmlNode* child(xmlNode* parent, std::string_view name)
@@ -194,6 +201,27 @@ Result<std::string> change_cib(std::string_view bytes, const model::ClusterDiffe
             cat("could not make the new configuration: the cluster uses the id \"",
                 twice,
                 "\" for something else; rename the existing object")};
+    }
+    return text_of(document.get());
+}
+
+Result<std::string> cib_after_loss(std::string_view cib, const model::LossQuestion& question)
+{
+    const auto document = parse(cib);
+    auto* root = document ? xmlDocGetRootElement(document.get()) : nullptr;
+    if (root == nullptr) {
+        return Error{Errc::malformed_input, "not the CIB of a cluster"};
+    }
+    xmlSetProp(root, xml("have-quorum"), xml(question.quorate ? "1" : "0"));
+    for (auto* node = xmlFirstElementChild(provide(root, "status")); node != nullptr;
+         node = xmlNextElementSibling(node)) {
+        if (contains(question.failing, attribute_text(node, "uname"))) {
+            // A full member that Corosync has lost, as with crm_simulate --node-fail.
+            xmlSetProp(node, xml("in_ccm"), xml("false"));
+            xmlSetProp(node, xml("crmd"), xml("online"));
+            xmlSetProp(node, xml("join"), xml("member"));
+            xmlSetProp(node, xml("expected"), xml("member"));
+        }
     }
     return text_of(document.get());
 }

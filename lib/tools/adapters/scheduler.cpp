@@ -17,19 +17,20 @@ Result<std::string> simulate_loss(
     Deadline deadline)
 {
     constexpr std::string_view purpose = "could not ask the scheduler";
+    // Since Pacemaker 2.1.8, the XML of crm_simulate lacks the result if it is given --node-fail.
+    const auto after_loss = cib_after_loss(cib, question);
+    if (!after_loss) {
+        return Error(after_loss.error()).during(purpose);
+    }
     // crm_simulate needs a file to work in. Its input is one without a name, so no copy of the CIB,
     // which may have passwords of fencing devices, is left when either program is killed.
-    std::vector<std::string> argv{
+    const std::vector<std::string> argv{
         cat(tools, "/crm_simulate"),
         "--xml-pipe",
         "--save-output=/proc/self/fd/0",
         "--simulate",
-        "--output-as=xml",
-        cat("--quorum=", question.quorate ? 1 : 0)};
-    for (const auto& node : question.failing) {
-        argv.push_back(cat("--node-fail=", node));
-    }
-    auto output = run_program(argv, deadline, cib);
+        "--output-as=xml"};
+    auto output = run_program(argv, deadline, *after_loss);
     if (!output) {
         return std::move(output).error().during(purpose);
     }

@@ -12,8 +12,11 @@
 
 namespace mmm::cluster {
 
+/// The CIB at the moment when the nodes of the question have failed. Errors: malformed_input.
+Result<std::string> cib_after_loss(std::string_view cib, const model::LossQuestion& question);
+
 /// What the cluster of `cib` would do, as XML for parse_schedule(). `tools` is the directory of
-/// Pacemaker's programs. Errors: missing_software, timeout, tool_failed.
+/// Pacemaker's programs. Errors: malformed_input, missing_software, timeout, tool_failed.
 Result<std::string> simulate_loss(
     const std::string& tools,
     std::string_view cib,

@@ -47,6 +47,25 @@ TEST(CorosyncsVotes, AreNotGuessed)
     EXPECT_FALSE(parse_votes("Cannot initialize CMAP service\n", cib_of_two));
 }
 
+TEST(ASimulation, BeginsWithTheLostNodesOutOfTheMembership)
+{
+    const auto cib = cib_after_loss(
+        R"(<cib have-quorum="1"><status>
+        <node_state uname="M1" in_ccm="1700" crmd="0" join="down" expected="down"><lrm/></node_state>
+        <node_state uname="M10" in_ccm="1700"/></status></cib>)",
+        {.failing = {"M1"}, .quorate = false});
+
+    ASSERT_TRUE(cib);
+    for (const auto* part :
+         {R"(have-quorum="0")",
+          R"("M1" in_ccm="false" crmd="online" join="member" expected="member">)",
+          "<lrm/>",
+          R"("M10" in_ccm="1700"/>)"}) {
+        EXPECT_THAT(*cib, testing::HasSubstr(part));
+    }
+    EXPECT_FALSE(cib_after_loss("<cib", {}));
+}
+
 TEST(ASimulation, TellsWhoIsFencedAndWhatRunsInTheEnd)
 {
     const auto schedule = parse_schedule(R"(<pacemaker-result>
