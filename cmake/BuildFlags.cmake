@@ -35,6 +35,16 @@ if(MMM_SANITIZER_REPORTS)
     target_sources(mmm_build_flags INTERFACE $<$<STREQUAL:$<TARGET_PROPERTY:TYPE>,EXECUTABLE>:${options}>)
 endif()
 
+# A target with the precompiled headers; further arguments are compiler options.
+function(mmm_precompile_headers name)
+    add_library(${name} OBJECT ${PROJECT_SOURCE_DIR}/cmake/common_headers.cpp)
+    target_link_libraries(${name} PRIVATE mmm_build_flags)
+    target_compile_options(${name} PRIVATE ${ARGN})
+    target_precompile_headers(${name} PRIVATE
+        <algorithm> <array> <chrono> <filesystem> <functional> <map> <memory> <optional> <set> <span> <string> <vector>
+        ${PROJECT_SOURCE_DIR}/lib/base/cat.h ${PROJECT_SOURCE_DIR}/lib/base/result.h)
+endfunction()
+
 # Headers that nearly every source includes are compiled once. Only in a unity build: the others show a missing include.
 if(CMAKE_UNITY_BUILD)
     # Some libraries ask for -pthread, and a precompiled header needs the same options everywhere.
@@ -42,16 +52,13 @@ if(CMAKE_UNITY_BUILD)
     # With a precompiled header, g++ 12 warns of overflows in std::string that cannot happen.
     target_compile_options(mmm_build_flags INTERFACE
         "$<$<CXX_COMPILER_ID:GNU>:-Wno-array-bounds;-Wno-stringop-overflow;-Wno-stringop-overread>")
-    add_library(mmm_common_headers OBJECT ${PROJECT_SOURCE_DIR}/cmake/common_headers.cpp)
-    target_link_libraries(mmm_common_headers PRIVATE mmm_build_flags)
-    target_precompile_headers(mmm_common_headers PRIVATE
-        <algorithm> <array> <chrono> <filesystem> <functional> <map> <memory> <optional> <set> <span> <string> <vector>
-        ${PROJECT_SOURCE_DIR}/lib/base/cat.h ${PROJECT_SOURCE_DIR}/lib/base/result.h)
+    mmm_precompile_headers(mmm_common_headers)
 endif()
+set(MMM_HEADERS mmm_common_headers)
 
 function(mmm_use_common_headers name)
-    if(TARGET mmm_common_headers)
-        target_precompile_headers(${name} REUSE_FROM mmm_common_headers)
+    if(TARGET ${MMM_HEADERS})
+        target_precompile_headers(${name} REUSE_FROM ${MMM_HEADERS})
     endif()
 endfunction()
 
@@ -76,4 +83,13 @@ endfunction()
 set(MMM_TOOL_FLAGS "" CACHE STRING "Compiler options for the tools, which follow those of the build type")
 macro(mmm_tool_code)
     add_compile_options(${MMM_TOOL_FLAGS})
+    if(TARGET mmm_tool_headers)
+        set(MMM_HEADERS mmm_tool_headers)
+    endif()
 endmacro()
+
+# Newer versions of g++ refuse a header that was precompiled with -O2 for a source with -O1.
+if(CMAKE_UNITY_BUILD AND MMM_TOOL_FLAGS
+        AND CMAKE_CXX_COMPILER_ID STREQUAL "GNU" AND CMAKE_CXX_COMPILER_VERSION VERSION_GREATER_EQUAL 13)
+    mmm_precompile_headers(mmm_tool_headers ${MMM_TOOL_FLAGS})
+endif()
