@@ -35,6 +35,8 @@ FAILOVERS = (
     "faults/a-planned-move.mysql-8.0",
     "faults/kill-the-writers-server.mysql-8.0",
 )
+# With the programs of this machine. Their mmm_broker finds no library there, so the agents call Pacemaker's tools.
+ON_PACEMAKER_3 = "systems/test_debian_13.OnDebian13.test_status_foretells_a_failover"
 # The rules of safety that neither a unit test nor the simulation can reach (tests/breaks).
 GUARDS = (
     "component/copies/test_restores.OfMariadb.test_names_*",
@@ -71,12 +73,20 @@ SANITIZED_CLUSTER = dataclasses.replace(SANITIZED_COMPONENT, name="sanitized-clu
                                         tests=("cluster/test_failures.*", *FAILOVERS))
 SANITIZE = (SANITIZED_UNIT, SANITIZED_COMPONENT, SANITIZED_CLUSTER)
 
-WITHOUT_SERVERS = (dataclasses.replace(UNIT, builds=ONE_BUILD), LINT, SELFTEST, SIMULATION)
+UNIT_OF_ONE_BUILD = dataclasses.replace(UNIT, builds=ONE_BUILD)
+WITHOUT_SERVERS = (UNIT_OF_ONE_BUILD, LINT, SELFTEST, SIMULATION)
 SHORT_CLUSTER = dataclasses.replace(CLUSTER, name="parts-and-failovers", tests=(*PARTS, *FAILOVERS))
+
+
+def in_full(step):
+    """Nobody reads the skips of a green CI, so there a missing linter, history or server is a failure."""
+    return dataclasses.replace(step, may_skip=False)
+
 
 LISTS = {
     "usual": (*WITHOUT_SERVERS, dataclasses.replace(COMPONENT, name="guards", tests=GUARDS), SHORT_CLUSTER),
-    "ci": (*WITHOUT_SERVERS, NEW_FILES, SANITIZED_UNIT, COMPONENT, SHORT_CLUSTER),
+    "ci": (UNIT_OF_ONE_BUILD, in_full(LINT), SELFTEST, SIMULATION, in_full(NEW_FILES), SANITIZED_UNIT, COMPONENT,
+           in_full(dataclasses.replace(SHORT_CLUSTER, tests=(ON_PACEMAKER_3, *SHORT_CLUSTER.tests)))),
     "all": (*WITHOUT_SERVERS, NEW_FILES, COMPONENT, CLUSTER, FAULTS, SOURCES, BUILDS, *SANITIZE, PACKAGES,
             dataclasses.replace(SYSTEMS, builds=(*PROGRAMS, "tests/build debian-13"))),
 }

@@ -72,6 +72,7 @@ class Step:
     environment: dict = dataclasses.field(default_factory=dict)
     sanitized: bool = False
     is_split: bool = False  # among shards; another step goes to one shard, and only that one needs its build
+    may_skip: bool = True
 
     def run(self, scope, journal):
         if not self.has_tests(scope, journal):
@@ -85,6 +86,9 @@ class Step:
             self.test_with_sanitizers(scope, journal)
         else:
             self.test(scope, journal)
+        for result in () if self.may_skip else journal.read():
+            if result.outcome == SKIPPED:
+                add_failure(journal, result.name, f"this list needs the test, which could not run: {result.text}")
 
     def test_with_sanitizers(self, scope, journal):
         """A report of any program is a failure, whatever the tests say."""

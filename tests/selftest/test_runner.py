@@ -67,6 +67,40 @@ def test_each_kind_of_failure_is_red_and_skips_count_by_case(step_with, record):
                                        "test_one": SKIPPED, "test_two": SKIPPED})
 
 
+def test_an_exception_in_a_thread_is_red(step_with, record):
+    step = step_with("""
+        import threading
+        def test_thread():
+            thread = threading.Thread(target=lambda: 1 / 0)
+            thread.start()
+            thread.join()
+        """)
+    assert run(step, record) == (RED, {"test_thread": FAILED})
+
+
+def step_of_ci(name):
+    return next(step for step in lists.LISTS["ci"] if step.name == name)
+
+
+def test_ci_is_red_without_mysql(tmp_path, record, monkeypatch):
+    monkeypatch.chdir(TESTS.parent)
+    without = {"PATH": str(tmp_path), "MMM_LAB_SERVERS": str(tmp_path)}
+    step = dataclasses.replace(step_of_ci("parts-and-failovers"), environment=without)
+    assert run(step, record, Scope(only="faults/a-planned-move.mysql-8.0", lanes=1, builds=False))[0] == RED
+    (result,) = record.journal(step).read()
+    assert result.outcome == FAILED and "could not run" in result.text
+
+
+@pytest.mark.parametrize("name", ["lint", "new-files"])
+def test_ci_is_red_when_a_linter_cannot_run(tmp_path, record, name):
+    (tmp_path / "CTestTestfile.cmake").write_text(f"""
+        add_test(good true)
+        add_test(shallow sh -c "exit 77")
+        set_tests_properties(good shallow PROPERTIES LABELS {name} SKIP_RETURN_CODE 77)""")
+    step = dataclasses.replace(step_of_ci(name), folder=str(tmp_path), builds=())
+    assert run(step, record) == (RED, {"good": PASSED, "shallow": FAILED})
+
+
 def test_a_run_goes_on_after_a_crash_and_tries_no_failure_again(step_with, record):
     step = step_with("""
         import os, pathlib
