@@ -27,6 +27,9 @@ namespace {
 
 constexpr int answer_ms = 1000;
 constexpr const char* our_name = "mmm_broker";
+/// The tool whose work the broker does. Since Pacemaker 2.1.7, a change of a node's attribute by a
+/// client with an unknown name starts an election, after which all nodes have to join again.
+constexpr const char* cib_client_name = "crm_attribute";
 constexpr const char* constraints_section = "constraints";
 
 /// "The request has arrived", which is all that the attribute daemon says of an update.
@@ -178,7 +181,7 @@ private:
     bool connect()
     {
         cib_.reset(cib_new());
-        if (cib_ && cib_->cmds->signon(cib_.get(), our_name, cib_command) != 0) {
+        if (cib_ && cib_->cmds->signon(cib_.get(), cib_client_name, cib_command) != 0) {
             cib_.reset();
         }
         return cib_ != nullptr;

@@ -88,6 +88,8 @@ class OnDebian13(SystemTest):
             self.lose(run, "mysqld", "kill", "start")
             self.lose(run, "power", "off", "on")
         self.assert_nothing_lost(run)
+        if IS_BUILT:  # without the broker, cibadmin records the terms
+            self.assertNotRegex(lab("logs"), "starting an election after .* triggered by (mmm_broker|crm_attribute)")
         self.assertNotIn("Warning", self.run_on("M1", "mmm_control", "show"))
 
 
