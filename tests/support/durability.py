@@ -7,6 +7,7 @@ import re
 import subprocess
 import time
 
+from mmmlab import servers, topology
 from support.cluster import NODES, PROGRAM, ClusterTest, lab
 
 VERDICT = re.compile(r"acknowledged (\d+), lost (\d+), duplicated (\d+), longest interruption (\d+) ms")
@@ -20,7 +21,7 @@ def rounds(usual):
 class MovesOnAServer(ClusterTest):
     """Subclasses name the server and the profile."""
 
-    server = "mariadb-10.11"
+    server = servers.default(os.environ.get("MMM_LAB_SYSTEM") or topology.HOST)  # another system has its own MariaDB
     profile = "lossless"
     more_arguments = ()
 
