@@ -43,11 +43,12 @@ On success the command prints one line. *mmm_restore*(8) restores the data.
 
 *--keep* _N_
 	After the backup, keeps only the last _N_ backups, the backups that they build on, and the archived logs that they
-	need. Backups of other clusters stay.
+	need. Renamed backups and those of other clusters stay. A partial backup never displaces a whole one.
 
 *--if-spared*
 	Backs up only if this host is the best one for the job: a slave that is ONLINE, else the master that is not the
-	writer. A host in which *mmm_control compare* has found differences comes last. So every host can have the same line in its crontab.
+	writer. So every host can have the same line in its crontab. A bystander, a filtered host, or one in which
+	*mmm_control compare* has found differences comes last, and its backup is marked as partial.
 
 *--writer*
 	Backs up even if this host is the writer.

@@ -41,7 +41,8 @@ std::string json_of(const Backup& backup)
                          {"base", backup.base},
                          {"position", backup.position.to_text()},
                          {"taken_at", backup.taken_at},
-                         {"bytes", backup.data.bytes}})
+                         {"bytes", backup.data.bytes},
+                         {"partial", Json::text_or_null(backup.partial)}})
         .compact();
 }
 
@@ -56,7 +57,8 @@ std::string line_of(const Backup& backup)
         backup.is_incremental() ? cat("  since ", backup.base) : "  full",
         "  up to ",
         backup.position.to_text(),
-        backup.is_apart ? "  (quarantined)" : "");
+        backup.is_apart && backup.partial.empty() ? "  (quarantined)" : "",
+        backup.partial.empty() ? "" : "  (partial)");
 }
 
 /// Why this host's data is not copied; empty when it is.
@@ -83,28 +85,32 @@ Outcome tell_plan(const BackupContext& context, const copies::BackupPlan& plan)
             .text = Json::object({{"host", context.host.name},
                                   {"way", model::to_text(plan.choice.way)},
                                   {"base", plan.base},
+                                  {"partial", Json::text_or_null(plan.partial)},
                                   {"data", plan.source.bytes},
                                   {"directory", context.store.where()}})
                         .line()};
     }
     return {
-        .text =
-            cat("Plan: back up ",
-                context.host.name,
-                " (",
-                size_text(plan.source.bytes),
-                ") to ",
-                context.store.where(),
-                ". Nothing is changed.\n",
-                join(plan.choice.reasons, "\n"),
-                "\n",
-                plan.base.empty() ? "a full backup"
-                                  : cat("an incremental backup that builds on ", plan.base),
-                "\n")};
+        .text = cat(
+            "Plan: back up ",
+            context.host.name,
+            " (",
+            size_text(plan.source.bytes),
+            ") to ",
+            context.store.where(),
+            ". Nothing is changed.\n",
+            join(plan.choice.reasons, "\n"),
+            "\n",
+            plan.base.empty() ? "a full backup"
+                              : cat("an incremental backup that builds on ", plan.base),
+            plan.partial.empty()
+                ? ""
+                : cat("\nit will be marked as partial. ", context.host.name, ": ", plan.partial),
+            "\n")};
 }
 
 /// Old backups go only after the new one is there, and the logs with the last one that needs them.
-Result<> remove_old(const BackupContext& context, const std::string& mark)
+Result<> remove_old(const BackupContext& context, const Backup& taken)
 {
     const auto& store = context.store;
     const auto lock = copies::lock_backups(store);
@@ -114,10 +120,15 @@ Result<> remove_old(const BackupContext& context, const std::string& mark)
     auto& backups = list->backups;
     const auto marks = copies::marks_of_cluster(context.host);
     const auto is_foreign = [&](const std::string& cluster) {
-        return !cluster.empty() && cluster != mark && !contains(marks, cluster);
+        return !cluster.empty() && cluster != taken.cluster && !contains(marks, cluster);
     };
     std::erase_if(backups, [&](const Backup& backup) { return is_foreign(backup.cluster); });
-    const auto old = model::backups_to_remove(backups, context.command.keep);
+    // A backup of version 0.1 has no mark, and tells only its host.
+    auto own = backups;
+    std::erase_if(own, [&](const Backup& backup) {
+        return backup.cluster.empty() && context.host.roles.find_host(backup.host) == nullptr;
+    });
+    const auto old = model::backups_to_remove(std::move(own), taken, context.command.keep);
     const auto removed = copies::for_each_step(
         old, [&](const std::string& name) { return copies::remove_backup(store, name); });
     const auto archive = removed ? copies::read_archive(store) : removed.error();
@@ -159,11 +170,19 @@ take_planned(const BackupContext& context, copies::BackupWish wish, const copies
                                               " s, up to ",
                                               backup->position.to_text(),
                                               "\n");
+    if (!backup->partial.empty()) {
+        outcome.messages.push_back(
+            cat("warning: this backup is partial, so it replaces no whole one, and is restored "
+                "only with --version. ",
+                backup->host,
+                ": ",
+                backup->partial));
+    }
     context.note(outcome, [&](model::BackupTimes& times) {
-        times.backed_up_at = wish.is_apart ? times.backed_up_at : backup->taken_at;
+        times.backed_up_at = backup->is_apart ? times.backed_up_at : backup->taken_at;
         times.verified_at = times.verified_at.value_or(0);
     });
-    if (const auto removed = context.command.keep == 0 ? Result<>() : remove_old(context, *mark);
+    if (const auto removed = context.command.keep == 0 ? Result<>() : remove_old(context, *backup);
         !removed) {
         outcome.messages.push_back(cat("warning: ", removed.error().message));
     }
@@ -175,14 +194,15 @@ Outcome take(const BackupContext& context)
     if (const auto reason = why_not_here(context); !reason.empty()) {
         return {.messages = {cat("nothing was backed up: ", reason)}, .exit_status = exit_not_here};
     }
+    const auto& self = *context.host.roles.find_host(context.host.name);
     const copies::BackupWish wish{
         .host = context.host.name,
         .compression = context.command.compress && context.command.compression.empty()
                            ? copies::best_compression()
                            : context.command.compression,
         .incremental = context.command.incremental,
-        .is_apart = context.host.roles.find_host(context.host.name)->why() ==
-                    model::HostReason::quarantine};
+        .is_apart = self.why() == model::HostReason::quarantine,
+        .partial = model::why_data_is_partial(self)};
     const auto mounted = context.check_mount();
     const auto plan =
         mounted ? copies::plan_backup(context.host.server, context.store, wish) : mounted.error();
@@ -236,7 +256,9 @@ Outcome verify(const BackupContext& context)
     for (const auto& warning : restoration->warnings()) {
         outcome.messages.push_back(cat("warning: ", warning));
     }
-    context.note(outcome, [](model::BackupTimes& times) { times.verified_at = wall_clock(); });
+    if (restoration->backup().partial.empty()) {
+        context.note(outcome, [](model::BackupTimes& times) { times.verified_at = wall_clock(); });
+    }
     return outcome;
 }
 

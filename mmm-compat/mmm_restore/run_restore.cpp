@@ -139,11 +139,20 @@ Outcome list(const RestoreContext& context)
     for (const auto& backup : found->backups) {
         const auto position = backup.position.to_text();
         if (context.command.json) {
-            text +=
-                Json::object({{"name", backup.name}, {"host", backup.host}, {"position", position}})
-                    .line();
+            text += Json::object({{"name", backup.name},
+                                  {"host", backup.host},
+                                  {"position", position},
+                                  {"partial", Json::text_or_null(backup.partial)}})
+                        .line();
         } else {
-            text += cat(backup.name, "  ", backup.host, "  up to ", position, "\n");
+            text +=
+                cat(backup.name,
+                    "  ",
+                    backup.host,
+                    "  up to ",
+                    position,
+                    backup.partial.empty() ? "" : "  (partial)",
+                    "\n");
         }
     }
     return {.text = std::move(text)};

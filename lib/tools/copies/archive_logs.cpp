@@ -163,7 +163,8 @@ private:
 
     [[nodiscard]] std::optional<Transactions> last_backed_up() const
     {
-        const auto backups = list_backups(store_).value_or({}).backups;
+        auto backups = list_backups(store_).value_or({}).backups;
+        std::erase_if(backups, [](const model::Backup& backup) { return backup.is_apart; });
         return backups.empty() ? std::nullopt : std::optional(backups.back().position.transactions);
     }
 

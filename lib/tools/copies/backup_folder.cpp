@@ -4,6 +4,7 @@
 
 #include "lib/base/cat.h"
 #include "lib/base/clock.h"
+#include "lib/base/encoded_field.h"
 #include "lib/base/state_file.h"
 #include "lib/model/stored/stored_state.h"
 #include "lib/tools/copies/steps.h"
@@ -49,6 +50,10 @@ StateValues values_of(const Backup& backup)
         {"cluster", backup.cluster},
         {"own", backup.own.to_text()},
         {"data_mark", backup.data_mark},
+        {"name", backup.name},
+        {"sequence", cat(backup.sequence)},
+        {"partial", encode_field(backup.partial)},
+        // Set for a partial backup too, so that older versions do not take it for a whole one.
         {"quarantined", backup.is_apart ? "1" : "0"}};
 }
 
@@ -102,6 +107,9 @@ std::optional<Backup> backup_of(const std::string& name, std::string_view about)
     backup.data_mark = value_of(values, "data_mark");
     backup.own = std::move(*own);
     backup.is_apart = number("quarantined") != 0;
+    backup.partial = decode_field(value_of(values, "partial"));
+    backup.sequence = number_of(values, "sequence");
+    backup.first_name = value_of(values, "name");
     return backup;
 }
 
@@ -113,12 +121,24 @@ bool has_form_of_backup(std::string_view name)
     });
 }
 
+bool was_renamed(const Backup& backup)
+{
+    if (!backup.first_name.empty()) {
+        return backup.name != backup.first_name;
+    }
+    // begin_backup() adds a few seconds if a name is taken.
+    constexpr std::int64_t leeway_seconds = 60;
+    return !has_form_of_backup(backup.name) ||
+           backup.name > backup_name(backup.taken_at + leeway_seconds);
+}
+
 Result<> add_backup(const Store& store, const std::string& name, BackupList& list)
 {
     const auto path = cat(name, "/about");
     const auto about = store.read_text(path);
     RETURN_IF_ERROR(about);
     if (auto backup = backup_of(name, about->value_or(""))) {
+        backup->is_renamed = was_renamed(*backup);
         list.backups.push_back(std::move(*backup));
     } else if (has_form_of_backup(name)) {
         const auto files = store.list(name).value_or({});
@@ -166,6 +186,7 @@ Result<BackupList> list_backups(const Store& store)
                 : !name.ends_with(old_unfinished) && store.has(cat(name, "/data")).value_or(false);
         return may_be_one || has_form_of_backup(name) ? add_backup(store, name, list) : Result<>();
     }));
+    std::ranges::sort(list.backups, model::is_older);
     return list;
 }
 

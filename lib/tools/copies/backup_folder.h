@@ -18,7 +18,7 @@
 namespace mmm::copies {
 
 struct BackupList {
-    std::vector<model::Backup> backups; ///< the complete ones, in the order of time
+    std::vector<model::Backup> backups; ///< the complete ones, the oldest first
     /// By the name of a backup that cannot be used: why not.
     std::map<std::string, std::string> damaged;
 };

@@ -94,8 +94,17 @@ Result<> Restoration::choose()
         return Error{plan.error().code, join(warnings_, "; ")};
     }
     plan_ = std::move(*plan);
+    if (!backup().partial.empty()) {
+        warnings_.push_back(
+            cat(backup().name,
+                " is partial, and may lack data. ",
+                backup().host,
+                ": ",
+                backup().partial));
+    }
     // With logs an older backup leads to the same data; without, it does not.
-    const auto later = list->damaged.upper_bound(backup().name);
+    const auto later = list->damaged.upper_bound(
+        backup().is_renamed ? backup_name(backup().taken_at) : backup().name);
     if (later != list->damaged.end() && wish.backup.empty() && !has_end && plan_.pieces.empty()) {
         return Error{
             Errc::malformed_input,

@@ -6,6 +6,7 @@
 #include "lib/base/clock.h"
 #include "lib/base/random_word.h"
 #include "lib/model/stored/stored_state.h"
+#include "lib/model/writer/host_facts.h"
 #include "lib/node/log_files.h"
 #include "lib/tools/copies/backup_folder.h"
 #include "lib/tools/copies/copy.h"
@@ -88,6 +89,9 @@ write_backup(const LocalServer& server, const Store& store, const BackupPlan& pl
     });
     RETURN_IF_ERROR(inventory);
     backup.inventory = std::move(*inventory);
+    const auto earlier = list_backups(store);
+    RETURN_IF_ERROR(earlier);
+    backup.sequence = model::next_sequence(earlier->backups, backup.taken_at);
     return complete_backup(store, backup);
 }
 
@@ -106,6 +110,9 @@ plan_backup(const LocalServer& server, const Store& store, const BackupWish& wis
         return Error{Errc::refused, choice->reasons.front()};
     }
     BackupPlan plan{std::move(*source), std::move(*choice), {}, {}, std::move(*facts)};
+    // The cluster hears of a new filter only at the next monitor.
+    plan.partial = wish.partial.empty() && plan.facts.read_only ? model::why_no_source(plan.facts)
+                                                                : wish.partial;
     auto earlier =
         wish.incremental ? list_backups(store).value_or({}).backups : std::vector<Backup>();
     // The pages of other data have numbers of their own: this host may have been given such.
@@ -141,7 +148,8 @@ Result<Backup> take_backup(
     backup.data_bytes = plan.source.bytes;
     backup.data_mark = mysql::mark_of_data(server.datadir);
     backup.cluster = wish.cluster;
-    backup.is_apart = wish.is_apart;
+    backup.is_apart = wish.is_apart || !plan.partial.empty();
+    backup.partial = wish.is_apart ? "" : plan.partial;
     auto written = write_backup(server, store, plan, backup);
     for (int tries = 1;
          !written && written.error().code == Errc::conflict && tries < most_backup_tries;

@@ -20,6 +20,7 @@ struct BackupWish {
     bool incremental = false;
     std::string cluster = {}; ///< the mark of this cluster
     bool is_apart = false;    ///< this host is quarantined
+    std::string partial = {}; ///< model::why_data_is_partial()
 };
 
 struct BackupPlan {
@@ -28,6 +29,7 @@ struct BackupPlan {
     std::string base; ///< the backup that it will build on; empty for a full one
     std::string after_lsn;
     model::ServerFacts facts;
+    std::string partial = {}; ///< as in the wish, or as the server itself says
 };
 
 /// Looks, and changes nothing. Errors: those of choose_copy_way(); refused when the server would

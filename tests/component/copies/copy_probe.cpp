@@ -175,10 +175,9 @@ Result<> expire(const Call& /*call*/, const Store& store)
     if (!archived) {
         return archived.error();
     }
-    const auto removed =
-        for_each_step(model::backups_to_remove(list->backups, 1), [&](const auto& name) {
-            return remove_backup(store, name);
-        });
+    const auto removed = for_each_step(
+        model::backups_to_remove(list->backups, list->backups.back(), 1),
+        [&](const auto& name) { return remove_backup(store, name); });
     return removed ? expire_pieces(
                          store, model::first_needed_piece({list->backups.back()}, archived->index))
                    : removed;

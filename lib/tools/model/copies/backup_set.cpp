@@ -7,6 +7,7 @@
 #include <algorithm>
 #include <optional>
 #include <set>
+#include <tuple>
 
 namespace mmm::model {
 
@@ -14,20 +15,36 @@ namespace {
 
 const Backup* find_backup(const std::vector<Backup>& backups, std::string_view name)
 {
-    const auto found = std::ranges::find(backups, name, &Backup::name);
+    auto found = std::ranges::find(backups, name, &Backup::name);
+    if (found == backups.end()) {
+        found = std::ranges::find(backups, name, &Backup::first_name);
+    }
     return found == backups.end() ? nullptr : &*found;
 }
 
-/// The less, the more easily the host can be spared; nothing for one whose data is not whole.
+/// A replica that has stopped takes new backups of old data. `backups` has the newest first.
+const Backup& with_latest_data(const std::vector<Backup>& backups, const Backup& taken)
+{
+    const auto* latest = &taken;
+    for (const auto& backup : backups) {
+        if (!backup.is_apart && backup.shared().covers(latest->shared()) &&
+            !latest->position.transactions.covers(backup.shared())) {
+            latest = &backup;
+        }
+    }
+    return *latest;
+}
+
+/// The less, the more easily the host can be spared; nothing for one that is out of service.
 std::optional<int> cost_of_copy(const Host& host)
 {
     constexpr int lags = 2;
-    constexpr int differs = 4; // the last choice, but better than no backup
+    constexpr int partial = 4; // the last choice, but better than no backup
     if (!host.running || !host.reachable || host.promoted) {
         return std::nullopt;
     }
     const int cost =
-        (host.mode == HostMode::slave ? 0 : 1) + (host.is_known_to_differ() ? differs : 0);
+        (host.mode == HostMode::slave ? 0 : 1) + (why_data_is_partial(host).empty() ? 0 : partial);
     if (host.state == HostState::online) {
         return cost;
     }
@@ -48,20 +65,52 @@ std::string why_not_spared(const Host& self, const std::string& better)
 
 } // namespace
 
+bool is_older(const Backup& one, const Backup& other)
+{
+    return std::tie(std::max(one.sequence, one.taken_at), one.name) <
+           std::tie(std::max(other.sequence, other.taken_at), other.name);
+}
+
+std::int64_t next_sequence(const std::vector<Backup>& backups, std::int64_t now)
+{
+    for (const auto& backup : backups) {
+        now = std::max({now, backup.sequence + 1, backup.taken_at + 1});
+    }
+    return now;
+}
+
+std::string why_data_is_partial(const Host& host)
+{
+    if (host.promoted) {
+        return {};
+    }
+    if (!host.bystander.empty()) {
+        return cat(
+            "is a bystander (it replicates, but is no source for other hosts): ", host.bystander);
+    }
+    // A master is never a bystander, and warns of its filter instead.
+    for (const auto& doubt : host.doubts) {
+        if (doubt.is_gap && doubt.text.starts_with("its replication filters out changes")) {
+            return cause_and_step(doubt).first;
+        }
+    }
+    return host.is_known_to_differ() ? describe_difference(*host.comparison) : "";
+}
+
 Result<std::vector<Backup>> chain_of(const std::vector<Backup>& backups, std::string_view name)
 {
     if (backups.empty()) {
         return Error{Errc::bad_parameter, "there is no backup"};
     }
-    const auto* last = name.empty() ? &*std::ranges::max_element(backups, {}, &Backup::name)
-                                    : find_backup(backups, name);
+    const auto* last =
+        name.empty() ? &*std::ranges::max_element(backups, is_older) : find_backup(backups, name);
     if (last == nullptr) {
         return Error{
             Errc::bad_parameter,
             cat("there is no backup \"",
                 name,
                 "\"; the last one is ",
-                std::ranges::max(backups, {}, &Backup::name).name)};
+                std::ranges::max(backups, is_older).name)};
     }
     std::vector<Backup> chain{*last};
     while (chain.front().is_incremental()) {
@@ -90,24 +139,29 @@ std::vector<Backup> backups_before(std::vector<Backup> backups, const RestoreEnd
     return backups;
 }
 
-std::vector<std::string> backups_to_remove(const std::vector<Backup>& backups, std::size_t keep)
+std::vector<std::string>
+backups_to_remove(std::vector<Backup> backups, const Backup& taken, std::size_t keep)
 {
+    std::sort(backups.rbegin(), backups.rend(), is_older);
+    const auto& latest = with_latest_data(backups, taken);
     std::vector<std::string> names;
-    names.reserve(backups.size());
+    std::set<std::string> needed;
+    std::size_t newer = 0;
     for (const auto& backup : backups) {
-        names.push_back(backup.name);
-    }
-    std::ranges::sort(names, std::greater<>());
-    std::set<std::string> kept;
-    for (std::size_t i = 0; i < std::min(keep, names.size()); ++i) {
-        keep += find_backup(backups, names[i])->is_apart ? 1U : 0U; // it stands in for no other
-        const auto chain = chain_of(backups, names[i]);
-        kept.insert(names[i]);
-        for (const auto& backup : chain ? *chain : std::vector<Backup>()) {
-            kept.insert(backup.name);
+        const bool is_alike = taken.is_apart ? !taken.partial.empty() && !backup.partial.empty() &&
+                                                   backup.host == taken.host
+                                             : !backup.is_apart;
+        if (newer >= keep && (is_alike || !taken.is_apart) && !backup.is_renamed &&
+            backup.name != taken.name && backup.name != latest.name) {
+            names.push_back(backup.name);
+        } else if (const auto chain = chain_of(backups, backup.name)) {
+            newer += is_alike && !backup.is_renamed ? 1U : 0U;
+            for (const auto& link : *chain) {
+                needed.insert(link.name);
+            }
         }
     }
-    std::erase_if(names, [&](const std::string& name) { return kept.contains(name); });
+    std::erase_if(names, [&](const std::string& name) { return needed.contains(name); });
     return names;
 }
 
@@ -117,8 +171,8 @@ base_for(const std::vector<Backup>& backups, std::string_view host, std::string_
     const Backup* last = nullptr;
     for (const auto& backup : backups) {
         const bool fits = backup.host == host && backup.version == version && !backup.lsn.empty() &&
-                          chain_of(backups, backup.name).has_value();
-        if (fits && (last == nullptr || last->name < backup.name)) {
+                          !backup.is_renamed && chain_of(backups, backup.name).has_value();
+        if (fits && (last == nullptr || is_older(*last, backup))) {
             last = &backup;
         }
     }

@@ -22,7 +22,7 @@ namespace mmm::model {
 
 /// What a backup says of itself.
 struct Backup {
-    std::string name; ///< of its directory; names are in the order of time
+    std::string name; ///< of its directory
     std::string host;
     std::string version; ///< of the server
     CopyWay way = CopyWay::mariadb_backup;
@@ -38,7 +38,13 @@ struct Backup {
     std::string cluster;          ///< the mark of its cluster; empty in the backups of version 0.1
     /// What the server wrote by itself, if it was closed: the writer may not have that.
     Transactions own;
-    bool is_apart = false; ///< its host was quarantined
+    /// It is partial, or its host was quarantined. It is restored only if it is named.
+    bool is_apart = false;
+    std::string partial; ///< why its host may have lacked data; empty otherwise
+    /// Its place among the backups (next_sequence()); 0 up to version 0.4.
+    std::int64_t sequence = 0;
+    std::string first_name; ///< that mmm_backup gave it; empty up to version 0.4
+    bool is_renamed = false;
 
     /// What the writer had of its position, too.
     [[nodiscard]] Transactions shared() const
@@ -48,6 +54,16 @@ struct Backup {
 
     [[nodiscard]] bool is_incremental() const { return !base.empty(); }
 };
+
+/// The order in which the backups were taken, whatever they are called now.
+bool is_older(const Backup& one, const Backup& other);
+
+/// For a new backup: the time, or more if the clock of an earlier backup was ahead of this one.
+std::int64_t next_sequence(const std::vector<Backup>& backups, std::int64_t now);
+
+/// Why a host's data may not be the writer's even when it has caught up; empty if nothing suggests
+/// that. Such a host is no source of a clone, and its backups are partial.
+std::string why_data_is_partial(const Host& host);
 
 /// The backup with all that it builds on, the full one first. `name` empty: the last one. Errors:
 /// bad_parameter for an unknown name, conflict when one of them is missing.
@@ -62,8 +78,11 @@ struct RestoreEnd {
 /// Those that have nothing from beyond that end, so that logs can go on from them to there.
 std::vector<Backup> backups_before(std::vector<Backup> backups, const RestoreEnd& end);
 
-/// The names of those that go when the last `keep` stay, with all that these build on.
-std::vector<std::string> backups_to_remove(const std::vector<Backup>& backups, std::size_t keep);
+/// The names of those that go, now that `taken` is among these backups of one cluster. The last
+/// `keep` whole ones stay, and so do those that were renamed, the one with the latest data, and all
+/// that these build on. A partial backup displaces only partial ones of its own host.
+std::vector<std::string>
+backups_to_remove(std::vector<Backup> backups, const Backup& taken, std::size_t keep);
 
 /// The last backup of this host that an incremental one can build on; a null pointer for none.
 const Backup*

@@ -5,6 +5,7 @@
 #include "lib/base/cat.h"
 #include "lib/base/json.h"
 #include "lib/base/text.h"
+#include "lib/tools/model/copies/backup_set.h"
 #include "lib/tools/model/copies/cluster_restore_plan.h"
 #include "lib/tools/model/copies/copy_way.h"
 #include "lib/tools/model/copies/transfer_state.h"
@@ -119,12 +120,8 @@ std::string obstacle(const Host& host, const Looks& looks, const model::Transfer
     if (!host.running) {
         return "its server does not run";
     }
-    if (!host.bystander.empty()) {
-        return cat(
-            "is a bystander (it replicates, but is no source for other hosts): ", host.bystander);
-    }
-    if (host.is_known_to_differ() && !host.promoted) {
-        return model::describe_difference(*host.comparison);
+    if (auto partial = model::why_data_is_partial(host); !partial.empty()) {
+        return partial;
     }
     if (look == looks.end()) {
         return "did not report on its data (is mmm-ha up to date on that host?)";

@@ -31,10 +31,10 @@ bool is_of_era(const Backup& backup, const ArchiveLine& line)
     return last != line.steps.rend() && last->withdrawals.leave(backup.shared());
 }
 
-/// The first step of the line that goes on from the backup; nothing when the line does not.
-std::optional<std::size_t> step_behind(const Backup& backup, const ArchiveLine& line)
+/// The first step of the line that goes on from the backup's position; nothing when none does.
+std::optional<std::size_t> step_at_position(const Backup& backup, const ArchiveLine& line)
 {
-    if (!is_of_era(backup, line) || !line.passes(backup.shared())) {
+    if (!line.passes(backup.shared())) {
         return std::nullopt;
     }
     const auto& position = backup.position.transactions;
@@ -52,6 +52,12 @@ std::optional<std::size_t> step_behind(const Backup& backup, const ArchiveLine& 
     return at;
 }
 
+/// The same for a backup whose time fits the line too.
+std::optional<std::size_t> step_behind(const Backup& backup, const ArchiveLine& line)
+{
+    return is_of_era(backup, line) ? step_at_position(backup, line) : std::nullopt;
+}
+
 /// The newest first.
 std::vector<Backup> candidates_for(const std::vector<Backup>& backups, const RestoreWish& wish)
 {
@@ -59,7 +65,7 @@ std::vector<Backup> candidates_for(const std::vector<Backup>& backups, const Res
     std::erase_if(found, [&](const Backup& backup) {
         return wish.backup.empty() ? backup.is_apart : backup.name != wish.backup;
     });
-    std::ranges::sort(found, std::greater<>(), &Backup::name);
+    std::sort(found.rbegin(), found.rend(), is_older);
     return found;
 }
 
@@ -210,7 +216,9 @@ plan_restore_with_logs(const std::vector<Backup>& backups, const RestoreWish& wi
                   " already has changes from after the requested point; only an older backup can "
                   "be restored to that point")
             : cat(last.name,
-                  " was taken from a quarantined host; use --version ",
+                  last.partial.empty() ? " was taken from a quarantined host"
+                                       : cat(" is partial (", last.host, ": ", last.partial, ")"),
+                  "; use --version ",
                   last.name,
                   " if you want its data")};
 }
@@ -287,7 +295,8 @@ std::uint64_t first_needed_piece(const std::vector<Backup>& backups, const Archi
     auto first = archive.pieces.back().number;
     for (const auto& line : lines_of(archive)) {
         for (const auto& backup : backups) {
-            if (const auto step = step_behind(backup, line)) {
+            // The backup's time may be wrong, and must not cost it its logs.
+            if (const auto step = step_at_position(backup, line)) {
                 first = std::min(first, line.steps[*step].piece->number);
             }
         }

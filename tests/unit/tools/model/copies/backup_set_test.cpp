@@ -81,9 +81,62 @@ TEST(ABackup, ThatBuildsOnItselfIsNone)
 
 TEST(OldBackups, GoUnlessNewOnesBuildOnThem)
 {
-    EXPECT_THAT(backups_to_remove(week, 1), UnorderedElementsAre("1", "2", "3"));
-    EXPECT_THAT(backups_to_remove(week, 3), IsEmpty());
-    EXPECT_THAT(backups_to_remove(week, 9), IsEmpty());
+    EXPECT_THAT(backups_to_remove(week, week.back(), 1), UnorderedElementsAre("1", "2", "3"));
+    EXPECT_THAT(backups_to_remove(week, week.back(), 3), IsEmpty());
+    EXPECT_THAT(backups_to_remove(week, week.back(), 9), IsEmpty());
+}
+
+TEST(OldBackups, StayWithTheirBaseIfRenamedAndDisplaceNone)
+{
+    std::vector all{
+        backup("1"), backup("before-upgrade", "1"), backup("3"), backup("4"), backup("5")};
+    all[1].is_renamed = true;
+    EXPECT_THAT(backups_to_remove(all, all.back(), 2), ElementsAre("3"));
+}
+
+TEST(OldBackups, GoInTheOrderOfTakingWhateverTheClockSaid)
+{
+    std::vector<Backup> all;
+    for (const std::int64_t clock : {2026, 2099, 2027, 1970}) {
+        auto next = backup(std::to_string(clock));
+        next.taken_at = clock;
+        next.sequence = next_sequence(all, clock);
+        all.push_back(next);
+    }
+    EXPECT_THAT(backups_to_remove(all, all.back(), 2), ElementsAre("2099", "2026"));
+    EXPECT_THAT(names_of(*chain_of(all, "")), ElementsAre("1970"));
+}
+
+TEST(OldBackups, AreNotDisplacedByPartialOnes)
+{
+    std::vector all{backup("1"), backup("2"), backup("3"), backup("4")};
+    all[2].is_apart = all[3].is_apart = true;
+    all[2].partial = all[3].partial = "its replication is filtered";
+    EXPECT_THAT(backups_to_remove(all, all.back(), 1), ElementsAre("3"));
+    all.push_back(backup("5"));
+    EXPECT_THAT(backups_to_remove(all, all.back(), 2), ElementsAre("1"));
+}
+
+TEST(OldBackups, AreNotDisplacedByOneThatLacksItsBase)
+{
+    const std::vector all{backup("1"), backup("3", "2"), backup("4")};
+    EXPECT_THAT(backups_to_remove(all, all.back(), 2), IsEmpty());
+}
+
+TEST(OldBackups, LeaveTheLatestDataWhenAStoppedReplicaIsBackedUp)
+{
+    std::vector all{backup("1"), backup("2"), backup("3")};
+    all[0].position.transactions = *Transactions::parse("0-1-80");
+    all[1].position.transactions = *Transactions::parse("0-1-90");
+    all[2].position.transactions = *Transactions::parse("0-1-50");
+    EXPECT_THAT(backups_to_remove(all, all.back(), 1), ElementsAre("1"));
+}
+
+TEST(AnIncrementalBackup, FindsItsBaseUnderAnotherName)
+{
+    std::vector all{backup("kept"), backup("2", "1")};
+    all[0].first_name = "1";
+    EXPECT_THAT(names_of(*chain_of(all, "2")), ElementsAre("kept", "2"));
 }
 
 TEST(AnIncrementalBackup, BuildsOnTheLastOneOfTheSameHostAndServer)
@@ -151,6 +204,17 @@ TEST(TheHostThatCanBeSpared, IsNeverTheWriter)
     const auto choice = choose_spare_host(roles, "M1");
     EXPECT_THAT(choice.host, IsEmpty());
     EXPECT_THAT(choice.reason, HasSubstr("M1 is the writer"));
+}
+
+TEST(TheHostThatCanBeSpared, HasAllTheData)
+{
+    auto roles = three_hosts();
+    roles.hosts[2].bystander = "its replication is filtered (replicate_ignore_table=app.payments)";
+    roles.hosts[1].doubts = {{"a table is MyISAM; convert it"}};
+    EXPECT_EQ(choose_spare_host(roles, "slave1").host, "M2");
+    EXPECT_EQ(why_data_is_partial(roles.hosts[1]), "");
+    roles.hosts[1].doubts = {{"its replication filters out changes (app.log); remove that", true}};
+    EXPECT_THAT(why_data_is_partial(roles.hosts[1]), HasSubstr("app.log"));
 }
 
 } // namespace

@@ -121,6 +121,11 @@ TEST(ARestore, BeginsWithTheLastBackupBeforeItsEnd)
     EXPECT_EQ(first_needed_piece({backups.back()}, three_pieces()), 2U);
 }
 
+TEST(ArchivedLogs, StayForABackupWhoseClockWasAhead)
+{
+    EXPECT_EQ(first_needed_piece({taken(9000, "0-2-35")}, three_pieces().restore("0-1-25", 2)), 3U);
+}
+
 TEST(ARestore, IsRefusedWhereTheArchiveDoesNotGo)
 {
     const std::vector backups{taken(50, "0-1-15")};

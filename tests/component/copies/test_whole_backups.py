@@ -1,0 +1,27 @@
+# SPDX-FileCopyrightText: mmm-ha contributors
+# SPDX-License-Identifier: GPL-2.0-or-later
+"""A backup has all the data or says that it has not, and the last whole one is never removed."""
+import os
+
+from support.copied_server import run_step
+from support.restores import TwoServers
+
+
+class OfMariadb(TwoServers):
+    def test_outlast_renamed_ones_and_those_of_a_filtered_replica(self):
+        store = self.new_folder()
+
+        def back_up(server):
+            name = run_step(server, "back-up", store).split("\n")[0]
+            run_step(server, "expire", store)
+            return name
+        self.follow(self.replica, self.writer)
+        os.rename(os.path.join(store, back_up(self.writer)), os.path.join(store, "20990101T030000Z"))
+        self.writer.sql("INSERT INTO app.t (s) VALUES ('in the whole backup')")
+        whole, position = back_up(self.writer), self.position(self.writer)
+        self.replica.sql("STOP SLAVE", "SET GLOBAL replicate_ignore_table = 'app.t'", "START SLAVE")
+        self.writer.sql("INSERT INTO app.t (s) VALUES ('filtered out')")
+        self.wait_for_replica(self.replica, self.writer)
+        partial = back_up(self.replica)
+        self.assertLessEqual({"20990101T030000Z", whole, partial}, set(os.listdir(store)))
+        self.assertEqual(self.restore(store)[0], position)
