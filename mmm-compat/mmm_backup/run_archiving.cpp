@@ -27,6 +27,7 @@ Result<std::string> claim_archive(const BackupContext& context, const std::strin
         return copies::own_mark(context.host);
     }
     if (contains(copies::marks_of_cluster(context.host), mark)) {
+        RETURN_IF_ERROR(copies::own_mark(context.host)); // a host may have a new address
         return mark;
     }
     return Error{
@@ -34,7 +35,7 @@ Result<std::string> claim_archive(const BackupContext& context, const std::strin
         cat("the archived logs in ",
             context.store.where(),
             " belong to another cluster; choose another destination. If this is the same cluster, "
-            "only reinstalled, type: ",
+            "only reinstalled or renumbered, type: ",
             copies::adoption_command(context.host, mark))};
 }
 

@@ -195,12 +195,14 @@ Outcome take(const BackupContext& context)
         return {.messages = {cat("nothing was backed up: ", reason)}, .exit_status = exit_not_here};
     }
     const auto& self = *context.host.roles.find_host(context.host.name);
+    const auto marks = copies::marks_of_cluster(context.host);
     const copies::BackupWish wish{
         .host = context.host.name,
         .compression = context.command.compress && context.command.compression.empty()
                            ? copies::best_compression()
                            : context.command.compression,
         .incremental = context.command.incremental,
+        .cluster = marks.empty() ? "" : marks.front(),
         .is_apart = self.why() == model::HostReason::quarantine,
         .partial = model::why_data_is_partial(self)};
     const auto mounted = context.check_mount();

@@ -94,6 +94,7 @@ inline constexpr auto table = std::to_array<Value>({
     {"written", permanent, "a write on a read-only master, until a comparison or new data"},
     {"hand-back", permanent, "an unfinished hand-back, until either site is writable"},
     {"backups", permanent, "the mark of this cluster's backups"},
+    {"backups-home", permanent, "the hosts' addresses for which that mark holds"},
     {"restored", permanent, "the cluster's last restore"},
     {"kept",
      permanent,

@@ -4,13 +4,16 @@
 
 #include "lib/base/cat.h"
 #include "lib/base/random_word.h"
+#include "lib/base/text.h"
 #include "lib/cluster/pacemaker_tools.h"
 #include "lib/model/stored/stored_state.h"
 #include "lib/node/epoch_store.h"
 #include "lib/node/note_store.h"
 #include "lib/node/term_store.h"
 #include "lib/tools/copies/steps.h"
+#include "lib/tools/model/copies/backup_set.h"
 
+#include <algorithm>
 #include <array>
 #include <set>
 
@@ -53,25 +56,44 @@ Result<> set_on_nodes(const ThisHost& host, model::Stored what, const std::strin
     });
 }
 
+std::vector<std::string> recorded_home(const ThisHost& host)
+{
+    return split(join(values_on_nodes(host, "backups-home"), ","), ",");
+}
+
 } // namespace
 
 std::vector<std::string> marks_of_cluster(const ThisHost& host)
 {
-    return values_on_nodes(host, "backups");
+    return model::is_copied_cluster(host.roles, recorded_home(host))
+               ? std::vector<std::string>()
+               : values_on_nodes(host, "backups");
 }
 
 Result<std::string> own_mark(const ThisHost& host)
 {
-    if (const auto marks = marks_of_cluster(host); !marks.empty()) {
-        return marks.front();
+    auto marks = marks_of_cluster(host);
+    if (marks.empty()) {
+        marks.push_back(random_word(12));
+        RETURN_IF_ERROR(set_on_nodes(host, "backups", marks.front()));
     }
-    auto mark = random_word(12);
-    RETURN_IF_ERROR(set_on_nodes(host, "backups", mark));
-    return mark;
+    // After the mark, or an interruption would give a copied cluster the mark of its original.
+    const auto home = model::home_of(host.roles);
+    const auto recorded = recorded_home(host);
+    if (!std::ranges::all_of(home, [&](const auto& each) { return contains(recorded, each); })) {
+        RETURN_IF_ERROR(set_on_nodes(host, "backups-home", join(home, ",")));
+    }
+    return marks.front();
 }
 
 std::string adoption_command(const ThisHost& host, const std::string& mark)
 {
+    const auto home = model::is_copied_cluster(host.roles, recorded_home(host))
+                          ? cat(" ",
+                                model::attribute_name("backups-home", host.roles.database),
+                                "=",
+                                join(model::home_of(host.roles), ","))
+                          : "";
     std::vector<std::string> commands;
     for (const auto& each : host.roles.hosts) {
         commands.push_back(
@@ -80,7 +102,8 @@ std::string adoption_command(const ThisHost& host, const std::string& mark)
                 " ",
                 model::attribute_name("backups", host.roles.database),
                 "=",
-                mark));
+                mark,
+                home));
     }
     return join(commands, "; ");
 }

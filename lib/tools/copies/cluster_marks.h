@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 // What backups and restores keep in the cluster's configuration, as attributes of its nodes:
 //     mmm-backups-RESOURCE    a random word that tells this cluster's backups from those of others
+//     mmm-backups-home-RESOURCE   the addresses of the hosts to which that word belongs
 //     mmm-restored-RESOURCE   the last restore of the whole cluster (model::RestoreNote)
 #pragma once
 
@@ -15,10 +16,11 @@
 
 namespace mmm::copies {
 
-/// Sorted; none before the first backup.
+/// Sorted; none before the first backup, and none that was copied with another cluster's machines.
 std::vector<std::string> marks_of_cluster(const ThisHost& host);
 
-/// The first of these, which is made when there is none. Errors: those of the tools.
+/// The first of these, which is made when there is none. Records the hosts' present addresses.
+/// Errors: those of the tools.
 Result<std::string> own_mark(const ThisHost& host);
 
 /// The command by which an operator says that this cluster is the one with that mark.

@@ -118,7 +118,8 @@ plan_backup(const LocalServer& server, const Store& store, const BackupWish& wis
     // The pages of other data have numbers of their own: this host may have been given such.
     const auto data = mysql::mark_of_data(server.datadir);
     std::erase_if(earlier, [&](const Backup& backup) {
-        return backup.host == wish.host && backup.data_mark != data;
+        return backup.host == wish.host &&
+               (backup.data_mark != data || backup.cluster != wish.cluster);
     });
     if (const auto* base = model::base_for(earlier, wish.host, plan.source.version)) {
         plan.base = base->name;

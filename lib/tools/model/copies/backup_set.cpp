@@ -198,4 +198,22 @@ SpareChoice choose_spare_host(const MmmView& roles, std::string_view self)
     return choice;
 }
 
+std::vector<std::string> home_of(const MmmView& roles)
+{
+    std::vector<std::string> addresses;
+    for (const auto& host : roles.hosts) {
+        if (!host.address.empty() && !host.address.starts_with("127.") && host.address != "::1") {
+            addresses.push_back(host.address);
+        }
+    }
+    return addresses;
+}
+
+bool is_copied_cluster(const MmmView& roles, const std::vector<std::string>& recorded)
+{
+    const auto home = home_of(roles);
+    return !home.empty() && !recorded.empty() &&
+           std::ranges::find_first_of(home, recorded) == home.end();
+}
+
 } // namespace mmm::model

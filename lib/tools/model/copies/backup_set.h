@@ -97,4 +97,11 @@ struct SpareChoice {
 
 SpareChoice choose_spare_host(const MmmView& roles, std::string_view self);
 
+/// The addresses of the hosts, as far as they are known.
+std::vector<std::string> home_of(const MmmView& roles);
+
+/// True if the configuration comes from machines with other addresses, as when they were cloned
+/// for staging. `recorded` is an earlier home_of().
+bool is_copied_cluster(const MmmView& roles, const std::vector<std::string>& recorded);
+
 } // namespace mmm::model

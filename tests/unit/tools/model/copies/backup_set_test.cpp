@@ -217,4 +217,17 @@ TEST(TheHostThatCanBeSpared, HasAllTheData)
     EXPECT_THAT(why_data_is_partial(roles.hosts[1]), HasSubstr("app.log"));
 }
 
+TEST(AClustersMark, DoesNotHoldOnMachinesThatAllHaveOtherAddresses)
+{
+    auto roles = three_hosts();
+    const std::vector<std::string> production{"10.0.0.1", "10.0.0.2"};
+    EXPECT_FALSE(is_copied_cluster(roles, production));
+    roles.hosts[0].address = "10.9.0.1";
+    roles.hosts[1].address = "10.0.0.2";
+    EXPECT_FALSE(is_copied_cluster(roles, production));
+    roles.hosts[1].address = "10.9.0.2";
+    EXPECT_TRUE(is_copied_cluster(roles, production));
+    EXPECT_FALSE(is_copied_cluster(roles, {}));
+}
+
 } // namespace
