@@ -3,10 +3,14 @@
 #include "lib/node/log_files.h"
 
 #include "lib/base/cat.h"
+#include "lib/base/clock.h"
 #include "lib/base/errno_text.h"
 #include "lib/base/fd.h"
 #include "lib/base/guarded_path.h"
+#include "lib/base/log.h"
+#include "lib/base/state_file.h"
 #include "lib/base/text.h"
+#include "lib/model/recovery/kept_time.h"
 #include "lib/model/stored/stored_state.h"
 
 #include <fcntl.h>
@@ -358,6 +362,10 @@ Result<> remove_files_behind(const fs::path& file, const std::string& named_inde
 
 std::vector<std::string> remove_archives_older_than(std::chrono::hours age)
 {
+    const auto before = read_state_file(model::stored_path("archive-ages"));
+    const auto now_ms = uptime_ms();
+    const auto passed_ms = model::kept_between(number_of(before, "uptime_ms"), now_ms);
+    StateValues ages;
     std::vector<std::string> old;
     std::error_code failed;
     for (fs::directory_iterator entry(model::stored_path("archive"), failed), end;
@@ -366,10 +374,22 @@ std::vector<std::string> remove_archives_older_than(std::chrono::hours age)
         const auto name = entry->path().filename().string();
         std::error_code unseen;
         const auto changed = entry->last_write_time(unseen);
-        if ((name.starts_with("crash-") || name.starts_with("tail-")) && !unseen &&
-            fs::file_time_type::clock::now() - changed > age) {
-            old.push_back(entry->path());
+        if (!name.starts_with("crash-") && !name.starts_with("tail-")) {
+            continue;
         }
+        const std::chrono::milliseconds kept(
+            before.contains(name) ? number_of(before, name) + passed_ms : 0);
+        if (kept > age && !unseen && fs::file_time_type::clock::now() - changed > age) {
+            old.push_back(entry->path());
+        } else {
+            ages[name] = cat(kept.count());
+        }
+    }
+    if (!ages.empty()) {
+        ages["uptime_ms"] = cat(now_ms);
+    }
+    if (ages != before) {
+        log::failure(write_state_file(model::stored_path("archive-ages"), ages));
     }
     std::ranges::for_each(old, remove_archive);
     return old;

@@ -61,7 +61,8 @@ void look_into(
 Result<std::filesystem::path> make_archive(const std::string& name);
 void remove_archive(const std::filesystem::path& directory);
 
-/// Removes the directories for copies that have not changed for `age`. Returns their paths.
+/// Removes the directories for copies that have not changed for `age`, and that regular calls of
+/// this function have seen for as long (model::kept_between()). Returns their paths.
 std::vector<std::string> remove_archives_older_than(std::chrono::hours age);
 
 /// Copies a log so that every event keeps its offset. The part left out takes no disk space.

@@ -116,6 +116,7 @@ inline constexpr auto table = std::to_array<Value>({
     {"mysql-R.backups", lasting, "the times of its last backups", reported},
     {"mysql-R.transfer", lasting, "the steps of a transfer, until it ends", reported},
     {"backup-mounts", lasting, "where backup directories were mounted", reported},
+    {"archive-ages", lasting, "for how long each folder of `archive` has been kept"},
     {"archive", lasting, "transactions that were rolled back or quarantined, for 30 days"},
 
     {"mysql-R.state", runtime, "the role, the last judgement, the published values", reported},

@@ -93,7 +93,8 @@ def a_crash_with_a_large_log(scene):
     writer, archive = scene.writer_, "/var/lib/mmm-ha/archive"
     fill_log(scene, writer, 100)
     scene.shell(writer, f"mkdir -p {archive} && mount -t tmpfs -o size=30M none {archive}")
-    scene.shell(writer, f"mkdir {archive}/tail-old && touch -d '31 days ago' {archive}/tail-old")
+    scene.shell(writer, f"cd {archive} && mkdir tail-old tail-misdated && touch -d '31 days ago' tail-* && "
+                        f"echo tail-old={31 * 86400 * 1000} >{archive}-ages")
     scene.cut_replication(writer, scene.other, "slave1")
     scene.wait_for("commits that wait", lambda: time.time() - scene.run.acknowledged()[-1] > 0.5)
     with agents_peak(scene, writer) as peak:
@@ -105,6 +106,7 @@ def a_crash_with_a_large_log(scene):
     assert not scene.kept_apart and 0 < peak["MB"] < 32, peak
     assert "Write_rows" in scene.shell(writer, f"mysqlbinlog --no-defaults {archive}/crash-*/* >/run/read && grep Write_rows /run/read")
     scene.wait_for("the old copy to expire", lambda: "tail-old" not in scene.run_on(writer, "ls", archive))
+    assert "tail-misdated" in scene.run_on(writer, "ls", archive)
     scene.shell(writer, f"rm /run/read; umount {archive}")
 
 

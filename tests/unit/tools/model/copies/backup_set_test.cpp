@@ -1,5 +1,6 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
+#include "lib/model/recovery/kept_time.h"
 #include "lib/tools/model/copies/backup_set.h"
 
 #include <gmock/gmock.h>
@@ -228,6 +229,14 @@ TEST(AClustersMark, DoesNotHoldOnMachinesThatAllHaveOtherAddresses)
     roles.hosts[1].address = "10.9.0.2";
     EXPECT_TRUE(is_copied_cluster(roles, production));
     EXPECT_FALSE(is_copied_cluster(roles, {}));
+}
+
+TEST(SavedTransactions, AgeNeitherInAQuarantineNorByABoot)
+{
+    constexpr std::int64_t minute = 60000;
+    EXPECT_EQ(kept_between(minute, 16 * minute), 15 * minute);
+    EXPECT_EQ(kept_between(minute, minute * 60 * 24 * 40), 0);
+    EXPECT_EQ(kept_between(500 * minute, minute), 0);
 }
 
 } // namespace
