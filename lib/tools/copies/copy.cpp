@@ -97,6 +97,12 @@ Result<> take_by_tool(
         cat("--stream=", tool->format),
         cat("--datadir=", server.datadir),
         cat("--socket=", server.socket)};
+    if (way == CopyWay::xtrabackup) {
+        const auto version = installed_version(server.binary);
+        RETURN_IF_ERROR(version);
+        const auto own = model::xtrabackup_options(*version);
+        argv.insert(argv.end(), own.begin(), own.end());
+    }
     if (*notes_source) {
         argv.emplace_back("--slave-info");
     }

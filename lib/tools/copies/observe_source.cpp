@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "lib/base/cat.h"
 #include "lib/base/text.h"
+#include "lib/db/grants.h"
 #include "lib/db/server.h"
 #include "lib/tools/copies/backup_tool.h"
 #include "lib/tools/copies/copy.h"
@@ -34,6 +35,37 @@ add_tablespaces_elsewhere(const LocalServer& server, model::CopySource& source, 
         }
     }
     RETURN_IF_ERROR(rows);
+    return {};
+}
+
+/// Listing all tables can take long, so that is done only if an uncommon engine is loaded.
+Result<> add_other_engines(const LocalServer& server, model::CopySource& source, Deadline deadline)
+{
+    auto connection = server.connect(deadline);
+    RETURN_IF_ERROR(connection);
+    const auto engines = connection->query("SELECT ENGINE AS name FROM information_schema.ENGINES "
+                                           "WHERE SUPPORT IN ('YES', 'DEFAULT')");
+    RETURN_IF_ERROR(engines);
+    for (std::size_t row = 0; row < engines->size(); ++row) {
+        const auto& engine = engines->text(row, "name");
+        if (model::is_common_engine(engine)) {
+            continue;
+        }
+        const auto tables = connection->query(
+            cat("SELECT CONCAT(TABLE_SCHEMA, '.', TABLE_NAME) AS name FROM "
+                "information_schema.TABLES WHERE ENGINE = ",
+                connection->quoted(engine),
+                " LIMIT 1"));
+        RETURN_IF_ERROR(tables);
+        const auto granted = db::read_privileges(*connection);
+        RETURN_IF_ERROR(granted);
+        if (!tables->empty()) {
+            source.other_engines[engine] = tables->text(0, "name");
+        } else if (!contains(*granted, "SELECT") && !contains(*granted, "ALL PRIVILEGES")) {
+            source.other_engines[engine] =
+                "or may have: the agent's account sees all tables only after mmm_config host";
+        }
+    }
     return {};
 }
 
@@ -92,6 +124,7 @@ observe_source(const LocalServer& server, const std::string& host, Deadline dead
         source.elsewhere.insert(file);
     }
     RETURN_IF_ERROR(add_tablespaces_elsewhere(server, source, deadline));
+    RETURN_IF_ERROR(add_other_engines(server, source, deadline));
     return source;
 }
 

@@ -16,11 +16,15 @@ namespace {
 
 constexpr std::chrono::milliseconds defaults_limit{10000};
 
-constexpr std::array<std::string_view, 4> data_options{
+constexpr std::array<std::string_view, 8> data_options{
     "innodb_data_home_dir",
     "innodb_log_group_home_dir",
     "innodb_undo_directory",
-    "aria_log_dir_path"};
+    "aria_log_dir_path",
+    "rocksdb_datadir",
+    "rocksdb_wal_dir",
+    "tokudb_data_dir",
+    "tokudb_log_dir"};
 
 /// Where the program has its own files, and what is fixed for good when data is made.
 constexpr std::array<std::string_view, 7> options_for_good{

@@ -25,3 +25,13 @@ class OfMariadb(TwoServers):
         partial = back_up(self.replica)
         self.assertLessEqual({"20990101T030000Z", whole, partial}, set(os.listdir(store)))
         self.assertEqual(self.restore(store)[0], position)
+
+
+class OfMysql(TwoServers):
+    kind = "mysql-8.0"
+
+    def test_are_refused_for_an_unknown_engine_only_if_a_table_has_it(self):
+        self.writer.sql("INSTALL PLUGIN example SONAME 'ha_example.so'")
+        self.assertEqual(run_step(self.writer, "choose"), "clone")
+        self.writer.sql("CREATE TABLE app.other (i INT) ENGINE=EXAMPLE")
+        self.assertIn("the engine EXAMPLE (app.other)", self.refusal(self.writer, "back-up", self.new_folder()))

@@ -129,6 +129,27 @@ CopyChoice choose_for_mysql(const CopySource& source)
         true};
 }
 
+Result<> check_engines(const CopySource& source, CopyWay way)
+{
+    for (const auto& [engine, table] : source.other_engines) {
+        if (way != CopyWay::files &&
+            (way != CopyWay::mariadb_backup || to_lower(engine) != "rocksdb")) {
+            return Error{
+                Errc::refused,
+                cat(source.host,
+                    " has tables of the engine ",
+                    engine,
+                    " (",
+                    table,
+                    "), whose rows a copy by ",
+                    to_text(way),
+                    " would leave out; convert them (ALTER TABLE ... ENGINE=InnoDB), or copy the "
+                    "server with that engine's own tool")};
+        }
+    }
+    return {};
+}
+
 } // namespace
 
 std::string_view to_text(CopyWay way)
@@ -143,12 +164,34 @@ std::optional<CopyWay> parse_copy_way(std::string_view name)
     return found == names.end() ? std::nullopt : std::optional(found->first);
 }
 
+bool is_common_engine(std::string_view engine)
+{
+    constexpr std::string_view copied = "innodb myisam mrg_myisam aria csv archive";
+    constexpr std::string_view without_own_rows =
+        "memory blackhole performance_schema sequence ndbinfo federated spider connect s3 sphinx "
+        "oqgraph";
+    return contains(split(cat(copied, " ", without_own_rows)), to_lower(engine));
+}
+
+std::vector<std::string> xtrabackup_options(std::string_view version)
+{
+    // The version check puts the password into the environment of a Perl program.
+    std::vector<std::string> options{"--no-version-check"};
+    // On Percona Server, 2.4 otherwise leaves the binlog position out. 8.0 has no such option.
+    if (series(version).first < 8) {
+        options.emplace_back("--binlog-info=ON");
+    }
+    return options;
+}
+
 Result<CopyChoice> choose_copy_way(const CopySource& source)
 {
     if (is_mariadb(source.version)) {
+        RETURN_IF_ERROR(check_engines(source, CopyWay::mariadb_backup));
         return choose_for_mariadb(source);
     }
     auto choice = choose_for_mysql(source);
+    RETURN_IF_ERROR(check_engines(source, choice.way));
     if (choice.way != CopyWay::xtrabackup && !source.elsewhere.empty()) {
         return Error{
             Errc::refused,

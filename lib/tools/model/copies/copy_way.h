@@ -8,6 +8,7 @@
 #include "lib/tools/model/copies/data_files.h"
 
 #include <cstdint>
+#include <map>
 #include <optional>
 #include <string>
 #include <vector>
@@ -37,6 +38,8 @@ struct CopySource {
     std::optional<std::string> xtrabackup = std::nullopt;
     TableFiles not_innodb = {}; ///< those for which is_left_out_by_clone() holds
     TableFiles elsewhere = {};  ///< outside of the data directory (DATA DIRECTORY)
+    /// The engines in use for which is_common_engine() does not hold, each with one of its tables.
+    std::map<std::string, std::string> other_engines = {};
 };
 
 struct CopyChoice {
@@ -47,6 +50,12 @@ struct CopyChoice {
     /// The server runs, but commits nothing for a while: neither of clients nor of its source.
     bool holds_commits = false;
 };
+
+/// True if every way copies the engine's tables, or if the server does not store their rows.
+bool is_common_engine(std::string_view engine);
+
+/// The options that XtraBackup needs for a server of this version, and mariadb-backup does not.
+std::vector<std::string> xtrabackup_options(std::string_view version);
 
 /// The way that costs the server least. Errors: missing_software with the package to install,
 /// unsupported when the tool is of another series than the server; refused when no way would

@@ -96,4 +96,27 @@ TEST(CopyWay, IsReadAsItIsWritten)
     EXPECT_FALSE(parse_copy_way("rsync"));
 }
 
+TEST(CopyWay, IsRefusedIfItLeavesAnEngineOut)
+{
+    const auto copies = [](const std::string& version, const std::string& engine) {
+        auto server = source(version);
+        server.mariadb_backup = "10.11.19-MariaDB";
+        server.xtrabackup = "2.4.28";
+        server.other_engines[engine] = "app.log";
+        return choose_copy_way(server).has_value();
+    };
+    EXPECT_FALSE(copies("8.0.36-28", "ROCKSDB"));
+    EXPECT_FALSE(copies("5.7.44-48", "TokuDB"));
+    EXPECT_FALSE(copies("10.11.6-MariaDB", "Mroonga"));
+    EXPECT_TRUE(copies("10.11.6-MariaDB", "ROCKSDB"));
+}
+
+TEST(Xtrabackup, NotesTheBinlogPositionAndChecksNoVersion)
+{
+    EXPECT_THAT(
+        xtrabackup_options("5.7.44-48"),
+        testing::ElementsAre("--no-version-check", "--binlog-info=ON"));
+    EXPECT_THAT(xtrabackup_options("8.0.16"), testing::ElementsAre("--no-version-check"));
+}
+
 } // namespace
