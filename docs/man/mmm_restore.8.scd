@@ -63,7 +63,7 @@ command that lets the server start.
 	and then started again. After an interruption the same command continues, whatever its other options are.
 
 *--remove-old*
-	Removes the data that a restore has replaced on this host.
+	Removes the data that a restore has replaced on this host, and all that rebuilds have kept.
 
 *--discard*
 	Removes the old data first if the disk cannot hold both, but only after the backup and the logs have been read.

@@ -88,6 +88,9 @@ private:
             const auto* more = has_more_than_writer(*at)
                                    ? ", with unconfirmed transactions that are saved first"
                                    : "";
+            // No GTID shows the rows that were written here, or lost elsewhere, without the binary
+            // log.
+            command_.wish.keeps_old = !at->is_empty;
             obstacle = copy({defect.kind, cat(defect.cause, more)});
         }
         if (obstacle) {
@@ -99,7 +102,6 @@ private:
     std::optional<RebuildObstacle> copy(const model::Defect& defect)
     {
         command_.wish.cause = defect.cause;
-        command_.wish.keeps_old = defect.kind == model::Defect::Kind::rows_in_the_way;
         std::optional<RebuildObstacle> rival;
         std::optional<RebuildObstacle> obstacle;
         const auto done = run_clone(command_, cluster_, [&](const ClonePlan& plan) -> Result<> {

@@ -5,6 +5,7 @@
 #include "lib/base/cat.h"
 #include "lib/base/file_lock.h"
 #include "lib/base/json.h"
+#include "lib/cluster/pacemaker_tools.h"
 #include "lib/model/stored/stored_state.h"
 #include "lib/node/half_exchange.h"
 #include "lib/tools/copies/backup_folder.h"
@@ -122,9 +123,22 @@ Outcome remove_old(const RestoreContext& context)
         return failed({Errc::conflict, "the data of this host is being replaced"});
     }
     if (context.command.dry_run) {
-        return planned(context, cat(places->outgoing, " would be removed"));
+        const auto kept = copies::place_of_kept_data(*places);
+        return planned(
+            context,
+            cat(places->outgoing,
+                copies::is_there(kept) ? cat(" and ", kept) : "",
+                " would be removed"));
     }
-    const auto removed = copies::remove_old_data(*places);
+    const auto removed = copies::run_steps(
+        {[&] { return copies::remove_old_data(*places); },
+         [&] { return copies::remove_kept_data(*places); },
+         [&] {
+             return cluster::PacemakerTools().delete_permanent_attribute(
+                 model::attribute_name("old-data", context.host.roles.database),
+                 context.host.name,
+                 Deadline::after(cluster_limit));
+         }});
     return removed ? Outcome{.text = cat("OK: ", context.host.name, " has no old data any more\n")}
                    : failed(removed.error());
 }

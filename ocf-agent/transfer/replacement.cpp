@@ -4,8 +4,11 @@
 
 #include "lib/base/cat.h"
 #include "lib/base/clock.h"
+#include "lib/base/encoded_field.h"
 #include "lib/base/log.h"
+#include "lib/cluster/pacemaker_tools.h"
 #include "lib/config/history_file.h"
+#include "lib/model/stored/stored_state.h"
 #include "lib/node/binlog_archive.h"
 #include "lib/node/note_store.h"
 #include "lib/tools/replace/data_replacement.h"
@@ -94,6 +97,19 @@ bool Replacement::keeps_old_data() const
            replace::read_journal(order_.database.resource).keeps_old;
 }
 
+Result<> Replacement::keep_old_data() const
+{
+    RETURN_IF_ERROR(copies::keep_old_data(places_));
+    if (const auto bytes = copies::bytes_of_kept_data(places_); bytes > 0) {
+        log::failure(cluster::PacemakerTools().set_permanent_attribute(
+            model::attribute_name("old-data", order_.database.resource),
+            encode_field(cat(model::size_text(bytes), " in ", copies::place_of_kept_data(places_))),
+            order_.to,
+            Deadline::after(cluster_budget)));
+    }
+    return {};
+}
+
 void Replacement::remove_old_data() const
 {
     if (!keeps_old_data()) {
@@ -113,7 +129,7 @@ replace::ReplacementOrder Replacement::replacement_order()
                                             : replace::confirm_rebuild(order_.database.resource);
             },
         .stop = [this] { return cluster_.ban().stop_server(Deadline::after(server_stop_budget)); },
-        .old_data_directory = order_.discard ? "" : places_.outgoing,
+        .old_data_directory = order_.discard ? "" : copies::place_of_kept_data(places_),
         .transfer = order_.transfer};
 }
 
@@ -131,8 +147,8 @@ Result<> Replacement::exchange()
         return {};
     }
     if (state == copies::Exchange::incoming) {
-        // Kept by an earlier transfer, after which this host was not well.
-        RETURN_IF_ERROR(copies::remove_old_data(places_));
+        // Left by a restore, or by an earlier transfer after which this host was not well.
+        RETURN_IF_ERROR(keep_old_data());
     }
     return copies::exchange_data(places_);
 }
@@ -151,12 +167,15 @@ void Replacement::record_rebuild() const
         order_.to,
         order_.from,
         order_.cause,
-        keeps_old_data() ? places_.outgoing : ""};
+        keeps_old_data() ? copies::place_of_kept_data(places_) : ""};
     log::failure(config::HistoryFile(database).append(entry, Deadline::after(cluster_budget)));
 }
 
 Result<> Replacement::let_server_join()
 {
+    if (keeps_old_data()) {
+        log::failure(keep_old_data());
+    }
     if (!order_.cause.empty()) {
         record_rebuild();
     }
@@ -174,9 +193,11 @@ Result<> Replacement::join()
         stopped_,
         [this](model::HostState state) { return is_so(state); },
         [this](std::string what) { progress_.tell(TransferPhase::joining, std::move(what)); });
-    return joined ? joined
-                  : Result<>(std::move(joined).error().during(cat(
-                        "the new data is installed, and the old data is in ", places_.outgoing)));
+    return joined
+               ? joined
+               : Result<>(std::move(joined).error().during(cat(
+                     "the new data is installed, and the old data is in ",
+                     keeps_old_data() ? copies::place_of_kept_data(places_) : places_.outgoing)));
 }
 
 /// The cluster may still have the state from before the server was stopped.

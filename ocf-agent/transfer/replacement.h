@@ -55,6 +55,7 @@ private:
     [[nodiscard]] replace::ReplacementOrder replacement_order();
     [[nodiscard]] Result<> check_not_writer() const;
     [[nodiscard]] bool keeps_old_data() const;
+    [[nodiscard]] Result<> keep_old_data() const;
     void record_rebuild() const;
     Result<> exchange();
     Result<> let_server_join();

@@ -16,7 +16,8 @@ TIMED_OUT = re.compile(r"Result of \w+ operation for \S+ on \S+: Timed Out")
 CRASHED = re.compile(r"(?:mysql|writer|reader(?::\d+)?)_[a-z]+_\d+\b.*signal (?:4|6|8|11)\b")
 SECTIONS = ("constraints", "resources", "crm_config", "nodes")
 # Records, not settings. mmm-settings rightly stays after a scenario has put back the option file of a running server.
-CHANGING = ("mmm-writer", "mmm-back", "mmm-compared", "mmm-epoch", "mmm-reason", "mmm-settings", "last-lrm-refresh", "cib-last-written")
+CHANGING = ("mmm-writer", "mmm-back", "mmm-compared", "mmm-epoch", "mmm-term", "mmm-kept", "mmm-events",
+            "mmm-old-data", "mmm-reason", "mmm-settings", "last-lrm-refresh", "cib-last-written")
 
 
 @dataclasses.dataclass

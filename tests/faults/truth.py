@@ -14,8 +14,8 @@ SILENCE = 15   # seconds without an acknowledged write
 TELLING = 10   # seconds more for a hook: a finding is told at its second look
 RECOVERY = 30  # seconds after all hosts serve again
 STALE = 85     # seconds: max_backlog and trap_period, and the time to look and to move an address
-# Only a comparison or new data ends these.
-LASTING = {"data_unchecked", "data_differs"}
+# Only a comparison or new data ends the first two, and only a person the third.
+LASTING = {"data_unchecked", "data_differs", "old_data_kept"}
 
 
 class Truth(threading.Thread):

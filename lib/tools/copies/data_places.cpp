@@ -216,6 +216,22 @@ LogBases logs_elsewhere(const ServerFiles& files)
     return logs;
 }
 
+/// The data directory's own part comes last.
+std::vector<std::string> parts_of_old_data(const DataPlaces& places)
+{
+    auto parts = places_of_old_logs(places.logs);
+    for (const auto& name : places.mounts) {
+        parts.push_back(old_part_of(cat(places.datadir, "/", name)));
+    }
+    parts.push_back(places.outgoing);
+    return parts;
+}
+
+std::string kept_place_of(const std::string& part)
+{
+    return cat(part, "-kept");
+}
+
 } // namespace
 
 Result<DataPlaces> places_of(const LocalServer& server)
@@ -297,6 +313,55 @@ Result<> remove_old_data(const DataPlaces& places)
                  places, [](auto mount) { return remove_tree(old_part_of(mount)); });
          },
          [&] { return remove_tree(places.outgoing); }});
+}
+
+std::string place_of_kept_data(const DataPlaces& places)
+{
+    return kept_place_of(places.outgoing);
+}
+
+Result<> keep_old_data(const DataPlaces& places)
+{
+    auto parts = parts_of_old_data(places);
+    std::erase_if(parts, [](const std::string& part) { return !is_there(part); });
+    int number = 1;
+    const auto folder_of = [&](const std::string& part) {
+        return cat(kept_place_of(part), "/", number);
+    };
+    while (std::ranges::any_of(parts, is_there, folder_of)) {
+        ++number;
+    }
+    return for_each_step(parts, [&](const std::string& part) -> Result<> {
+        RETURN_IF_ERROR(make_directory(kept_place_of(part)));
+        return rename_file(part, folder_of(part));
+    });
+}
+
+std::uint64_t bytes_of_kept_data(const DataPlaces& places)
+{
+    std::uint64_t bytes = 0;
+    for (const auto& part : parts_of_old_data(places)) {
+        std::error_code failed;
+        for (fs::recursive_directory_iterator entry(kept_place_of(part), failed), end;
+             !failed && entry != end;
+             entry.increment(failed)) {
+            std::error_code no_file;
+            const auto size = entry->file_size(no_file);
+            bytes += no_file ? 0 : size;
+        }
+    }
+    return bytes;
+}
+
+Result<> remove_kept_data(const DataPlaces& places)
+{
+    const auto kept = place_of_kept_data(places);
+    RETURN_IF_ERROR(for_each_step(names_in(kept).value_or({}), [&](const std::string& number) {
+        return remove_tables_elsewhere(cat(kept, "/", number), places.datadir);
+    }));
+    return for_each_step(parts_of_old_data(places), [](const std::string& part) {
+        return remove_tree(kept_place_of(part));
+    });
 }
 
 Result<> empty_data(const DataPlaces& places)

@@ -12,6 +12,7 @@
 #include "lib/tools/copies/local_server.h"
 #include "lib/tools/copies/log_places.h"
 
+#include <cstdint>
 #include <string>
 
 namespace mmm::copies {
@@ -55,6 +56,18 @@ Result<> check_no_old_data(const DataPlaces& places);
 
 /// Removes the old data of an exchange that is done, and its logs.
 Result<> remove_old_data(const DataPlaces& places);
+
+/// The directory that has the old data of each keep_old_data() in a numbered folder.
+std::string place_of_kept_data(const DataPlaces& places);
+
+/// Moves the old data of an exchange out of the way of the next one. Parts on other file systems
+/// stay on these. Again does no harm.
+Result<> keep_old_data(const DataPlaces& places);
+
+std::uint64_t bytes_of_kept_data(const DataPlaces& places);
+
+/// Only on an operator's order.
+Result<> remove_kept_data(const DataPlaces& places);
 
 /// Removes the data that is in its place, for want of room for both, but for the host's own files.
 /// No server may run on it.

@@ -6,6 +6,7 @@
 #include "lib/tools/copies/file_moves.h"
 #include "lib/tools/copies/steps.h"
 
+#include <algorithm>
 #include <filesystem>
 
 namespace mmm::copies {
@@ -74,6 +75,13 @@ Result<> place_log_states(const LogBases& logs, const std::string& data)
 Result<> remove_old_logs(const LogBases& logs)
 {
     return for_each_step(logs, [](const std::string& log) { return remove_tree(aside(log)); });
+}
+
+std::vector<std::string> places_of_old_logs(const LogBases& logs)
+{
+    auto places = logs;
+    std::ranges::transform(logs, places.begin(), aside);
+    return places;
 }
 
 } // namespace mmm::copies

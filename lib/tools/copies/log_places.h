@@ -23,4 +23,7 @@ Result<> place_log_states(const LogBases& logs, const std::string& data);
 
 Result<> remove_old_logs(const LogBases& logs);
 
+/// The directories into which set_logs_aside() moves them.
+std::vector<std::string> places_of_old_logs(const LogBases& logs);
+
 } // namespace mmm::copies

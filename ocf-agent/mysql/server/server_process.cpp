@@ -235,6 +235,7 @@ std::vector<std::string> role_arguments(Recovery recovery)
         // Where the data directory is a file system, a host's former data lies in it for a while.
         "--loose-ignore-db-dirs=.mmm-new",
         "--loose-ignore-db-dirs=.mmm-old",
+        "--loose-ignore-db-dirs=.mmm-old-kept",
         // Nobody waits for acknowledgements before promotion has said so.
         "--loose-rpl-semi-sync-master-enabled=OFF",
         "--loose-rpl-semi-sync-source-enabled=OFF",

@@ -256,6 +256,8 @@ const std::map<std::string_view, std::function<Result<>(const Call&)>> steps{
     {"can-give", can_give},
     {"places", places},
     {"exchange", [](const Call& call) { return with_places(call, exchange_data); }},
+    {"keep-old", [](const Call& call) { return with_places(call, keep_old_data); }},
+    {"remove-kept", [](const Call& call) { return with_places(call, remove_kept_data); }},
     {"remove-old", [](const Call& call) { return with_places(call, remove_old_data); }},
 };
 

@@ -136,6 +136,18 @@ class OfMariadb(Copies):
         run_step(self.replica, "remove-old")
         self.assertFalse(os.path.exists(outgoing))
 
+    def test_leaves_kept_data_through_later_exchanges(self):
+        kept = run_step(self.replica, "places").split("\n")[1] + "-kept"
+        for number, step in enumerate(("keep-old", "keep-old", "remove-old"), 1):
+            self.replica.sql(f"CREATE DATABASE old{number}")
+            transfer(self.writer, self.replica, self.incoming(self.replica))
+            self.exchange(self.replica)
+            run_step(self.replica, step)
+            run_step(self.replica, step)
+        self.assertEqual(sorted(glob.glob(f"{kept}/*/old*")), [f"{kept}/1/old1", f"{kept}/2/old2"])
+        run_step(self.replica, "remove-kept")
+        self.assertFalse(os.path.exists(kept))
+
     def test_between_old_and_new_data_is_finished(self):
         """Whoever exchanged them was killed right when the old data was out of its place."""
         incoming, outgoing = run_step(self.replica, "places").split("\n")[:2]

@@ -1,6 +1,8 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
 // Risks to the data: the hosts' own warnings, comparisons and backups.
+#include "lib/base/encoded_field.h"
+#include "lib/model/stored/stored_state.h"
 #include "lib/tools/model/findings/rule.h"
 
 #include <algorithm>
@@ -119,6 +121,20 @@ void check_comparison(Review& at, const Host& host)
     }
 }
 
+void check_old_data(Review& at, const Host& host)
+{
+    const auto kept =
+        at.view.configuration.permanent(host.name, attribute_name("old-data", at.roles.database));
+    if (!kept.empty()) {
+        at.add(
+            {host.name,
+             cat("keeps its data from before a rebuild, which may have rows that no other host "
+                 "has: ",
+                 decode_field(kept)),
+             cat("if nothing is missing, on ", host.name, ": mmm_restore --remove-old")});
+    }
+}
+
 /// An old or missing record is no finding: another host or another tool may take the backups.
 void check_backups(Review& at)
 {
@@ -153,6 +169,10 @@ std::vector<Rule> data_rules()
          check_unchecked_tables,
          "A crash with MyISAM tables, or a write on a read-only master, may have changed rows"},
         {"data_differs", warning, check_comparison, "The last comparison has found differences"},
+        {"old_data_kept",
+         advice,
+         check_old_data,
+         "A rebuild has kept the host's former data, and only a person removes it"},
         {"backup_failing", advice, check_backups, "`mmm_backup` has only failed on this node"},
     };
 }

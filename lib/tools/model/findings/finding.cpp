@@ -19,6 +19,7 @@ void name_database(std::string& step, const std::string& database)
          {"mmm_control",
           "mmm_clone",
           "mmm_backup",
+          "mmm_restore",
           "mmm_site hand-back",
           "mmm_site reopen",
           "mmm_site fill"}) {
