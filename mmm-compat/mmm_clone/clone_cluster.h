@@ -5,6 +5,8 @@
 
 #include "lib/base/result.h"
 #include "lib/model/cluster/cluster_view.h"
+#include "lib/model/cluster/mmm_view.h"
+#include "lib/model/writer/host_facts.h"
 #include "lib/tools/adapters/temporary_resources.h"
 
 #include <chrono>
@@ -27,6 +29,8 @@ public:
     virtual ~CloneCluster() = default;
 
     virtual Result<model::ClusterView> read_view() = 0;
+    /// What the running servers say of themselves.
+    virtual std::vector<model::HostFacts> read_servers(const model::MmmView& roles) = 0;
     virtual Result<HostValues> read_attribute(const std::string& name) = 0;
     virtual void forget_attribute(const std::string& name, const std::string& host) = 0;
 

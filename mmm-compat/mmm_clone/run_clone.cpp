@@ -5,6 +5,7 @@
 #include "lib/base/cat.h"
 #include "lib/base/growing_pause.h"
 #include "lib/base/json.h"
+#include "lib/model/following/stopped_replicas.h"
 #include "lib/model/stored/stored_state.h"
 #include "lib/tools/model/copies/copy_way.h"
 #include "lib/tools/model/copies/transfer_state.h"
@@ -65,6 +66,7 @@ public:
             }
         }
         RETURN_IF_ERROR(check_target(view_, roles_, wish_));
+        warn_of_suspect_writer();
         RETURN_IF_ERROR(wake_target());
         auto plan = make_plan(approve);
         auto begun = plan ? begin(*plan) : Result<bool>(std::move(plan).error());
@@ -112,6 +114,24 @@ private:
             RETURN_IF_ERROR(look_at_cluster());
         }
         return false;
+    }
+
+    void warn_of_suspect_writer()
+    {
+        const auto replicas =
+            model::replicas_against_writer(cluster_.read_servers(roles_), roles_.writer());
+        if (replicas.empty()) {
+            return;
+        }
+        wish_.keeps_old = true;
+        const auto text =
+            cat(model::describe_suspicion(replicas, roles_.writer()),
+                "; mmm_control compare ",
+                join(replicas, " "),
+                " lists the rows that differ");
+        cluster_.say(
+            command_.json ? Json::object({{"event", "warning"}, {"text", text}}).compact()
+                          : cat("Warning: ", text));
     }
 
     /// For people only.
@@ -265,7 +285,7 @@ private:
             {"from_standby", was_in_standby_ ? "true" : "false"},
             {"limit_rate", std::to_string(wish_.limit_rate)},
             {"port", std::to_string(wish_.port)}};
-        if (!wish_.cause.empty()) {
+        if (!wish_.cause.empty() || wish_.keeps_old) {
             own["cause"] = wish_.cause;
             own["keep_old"] = wish_.keeps_old ? "true" : "false";
         }

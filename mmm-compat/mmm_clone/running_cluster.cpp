@@ -6,6 +6,8 @@
 #include "lib/base/text.h"
 #include "lib/cluster/constraint_xml.h"
 #include "lib/cluster/read_cluster_view.h"
+#include "lib/node/configured_settings.h"
+#include "lib/node/observe.h"
 
 #include <unistd.h>
 
@@ -57,6 +59,19 @@ RunningCluster::RunningCluster()
 Result<model::ClusterView> RunningCluster::read_view()
 {
     return cluster::read_cluster_view(tools_, soon());
+}
+
+std::vector<model::HostFacts> RunningCluster::read_servers(const model::MmmView& roles)
+{
+    constexpr std::chrono::seconds answer_limit{5};
+    std::vector<std::string> names;
+    for (const auto& host : roles.hosts) {
+        if (host.running && host.reachable && host.why() != model::HostReason::quarantine) {
+            names.push_back(host.name);
+        }
+    }
+    return mysql::observe_hosts(
+        mysql::configured_settings(roles.definition), names, Deadline::after(answer_limit));
 }
 
 Result<HostValues> RunningCluster::read_attribute(const std::string& name)

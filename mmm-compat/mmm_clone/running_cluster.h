@@ -15,6 +15,7 @@ public:
     RunningCluster();
 
     Result<model::ClusterView> read_view() override;
+    std::vector<model::HostFacts> read_servers(const model::MmmView& roles) override;
     Result<HostValues> read_attribute(const std::string& name) override;
     void forget_attribute(const std::string& name, const std::string& host) override;
     Result<>

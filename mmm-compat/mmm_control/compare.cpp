@@ -5,6 +5,7 @@
 #include "lib/base/cat.h"
 #include "lib/base/json.h"
 #include "lib/base/text.h"
+#include "lib/model/following/stopped_replicas.h"
 #include "lib/model/server/outside_source.h"
 #include "lib/model/stored/stored_state.h"
 #include "lib/node/configured_settings.h"
@@ -101,6 +102,11 @@ Result<> fill_report(
             found.covers_crash = false;
             report.hosts.push_back(std::move(found));
             continue;
+        }
+        if (!found.is_apart && !command.arguments.empty()) {
+            found.has_stopped =
+                model::has_failed_applier(server->replication->read_facts().value_or({}));
+            found.is_apart = found.has_stopped;
         }
         server->is_apart = found.is_apart;
         note_missing_privileges(*reference, command, found);

@@ -124,4 +124,7 @@ BREAKS = (
     Break("rebuild-of-errant-writes", "The cluster rebuilds no host that has confirmed transactions of its own.",
           "mmm_clone_test.",
           (never("lib/tools/model/copies/rebuild_plan.cpp", "has_more_than_writer(at)"),)),
+    Break("rebuild-from-a-wrong-writer", "A stopped replica is rebuilt only if another has applied the transaction.",
+          "mmm_clone_test.",
+          (("lib/tools/model/copies/rebuild_plan.cpp", "!model::has_failed_applier(*own)", "true"),)),
 )

@@ -9,7 +9,7 @@ from faults.breakages import (AUTO, DATA, a_day_passes, after_a_kill, at_full_st
                               purge_log, rebuilds_of, rebuilt, stop_appliers, stopped)
 from faults.scenario import ANY, BOTH, scenario
 
-OLD_DATA = "ls -d /var/lib/.mmm-mysql-old /var/lib/mysql/.mmm-old 2>/dev/null; true"
+OLD_DATA = "ls -d /var/lib/.mmm-mysql-old* /var/lib/mysql/.mmm-old* 2>/dev/null; true"
 
 
 def is_refused(scene, node, words):
@@ -21,6 +21,7 @@ def is_refused(scene, node, words):
 @scenario(servers=BOTH, lab=AUTO, longest=10)
 def an_empty_replica_is_rebuilt_once_a_day(scene):
     """The slave loses its data twice. Status, hooks and every history tell of the first rebuild; the second waits."""
+    scene.run_on("slave1", "mmm_restore", "--remove-old")
     a_day_passes(scene)
     with rebuilt(scene, "slave1", "no system tables"):
         empty(scene, "slave1")
@@ -45,9 +46,28 @@ def a_replica_that_lacks_a_tables_file_is_rebuilt(scene):
         scene.sql(scene.writer_, "INSERT INTO app.gone VALUES (1); DROP TABLE app.gone")
 
 
-@scenario(lab=AUTO, longest=10)
+@scenario(servers=BOTH, lab=AUTO, longest=10)
+def replicas_that_agree_are_not_rebuilt(scene):
+    """Both SQL threads stop at a row that only the writer lacks. Nor does a clone of one vouch against the other."""
+    a_day_passes(scene)
+    stop_appliers(scene, (scene.other, "slave1"), "INSERT INTO app.drift VALUES (2)")
+    scene.finds("writer_suspect", "mmm_control compare")
+    assert "app.drift" in scene.shell("slave1", f"mmm_control compare {scene.other} slave1; true")
+    assert "Warning: " in scene.run_on(scene.writer_, "mmm_clone", "slave1", within=240)
+    scene.finds("old_data_kept", "slave1", "iB in /var/lib/")
+    is_refused(scene, scene.other, "no other replica")
+    by_hand(scene, scene.other, "SET sql_log_bin = 0; DELETE FROM app.drift WHERE id = 2")
+    scene.replica_sql(scene.other, "START REPLICA SQL_THREAD")
+    at_full_strength(scene)
+    assert scene.shell("slave1", "find /var/lib/mysql /var/lib/.mmm* -path '*-kept/*' -name drift.ibd; true")
+    for node in scene.nodes:
+        scene.run_on(node, "mmm_restore", "--remove-old")
+    scene.finds_no_more("old_data_kept")
+
+
+@scenario(lab=(*AUTO, "--nodes", "M1,M2,slave1,slave2"), longest=10)
 def two_broken_replicas_are_rebuilt_in_turn(scene):
-    """Both SQL threads stop at a row that somebody has put there: one copy at a time, and the old data stays."""
+    """Two of three SQL threads stop at a row that somebody has put there: one copy at a time, and the old data stays."""
     a_day_passes(scene)
     nodes = (scene.other, "slave1")
     counts = {node: len(rebuilds_of(scene, node)) for node in nodes}

@@ -6,6 +6,7 @@
 #include "lib/base/log.h"
 #include "lib/base/text.h"
 #include "lib/config/history_file.h"
+#include "lib/model/following/stopped_replicas.h"
 #include "lib/node/agent_state.h"
 #include "lib/node/binlog_archive.h"
 #include "lib/node/configured_settings.h"
@@ -20,6 +21,7 @@
 #include "lib/tools/copies/file_moves.h"
 #include "lib/tools/copies/server_files.h"
 #include "lib/tools/copies/transaction_reader.h"
+#include "lib/tools/model/copies/backup_set.h"
 
 #include <algorithm>
 #include <filesystem>
@@ -136,6 +138,86 @@ model::HostFacts look_at_own_server(const mysql::Settings& settings, const std::
     return self;
 }
 
+Result<db::Connection>
+connect_to(const mysql::Settings& settings, const std::string& name, const db::Account& account)
+{
+    const auto endpoint = mysql::endpoint_of(settings, name);
+    RETURN_IF_ERROR(endpoint);
+    return db::Connection::open(*endpoint, account, time_for_a_look());
+}
+
+/// MariaDB has no gtid_purged.
+Result<model::Transactions> read_start_of_log(Result<db::Connection> connection)
+{
+    RETURN_IF_ERROR(connection);
+    const auto logs = connection->query("SHOW BINARY LOGS");
+    RETURN_IF_ERROR(logs);
+    const auto start = connection->query(
+        cat("SELECT IFNULL(BINLOG_GTID_POS(",
+            connection->quoted(logs->text(0, "Log_name")),
+            ", 4), 'unknown') AS start"));
+    RETURN_IF_ERROR(start);
+    return model::Transactions::parse(start->text(0, "start"));
+}
+
+std::vector<clone::OtherReplica>
+look_at_other_replicas(const mysql::Settings& settings, const copies::ThisHost& host)
+{
+    std::vector<std::string> names;
+    for (const auto& other : host.roles.hosts) {
+        if (other.name != host.name && other.running && !other.promoted &&
+            other.why() != model::HostReason::quarantine &&
+            model::why_data_is_partial(other).empty()) {
+            names.push_back(other.name);
+        }
+    }
+    std::vector<clone::OtherReplica> replicas;
+    for (const auto& other : mysql::observe_hosts(settings, names, time_for_a_look())) {
+        if (!other.facts) {
+            continue;
+        }
+        const auto start =
+            other.facts->family == model::ServerFamily::mysql
+                ? other.facts->purged
+                : read_start_of_log(connect_to(settings, other.name, host.server.account));
+        replicas.push_back({other, start ? std::optional(*start) : std::nullopt});
+    }
+    return replicas;
+}
+
+Result<std::vector<std::string>> read_databases(Result<db::Connection> connection)
+{
+    RETURN_IF_ERROR(connection);
+    const auto rows = connection->query("SHOW DATABASES");
+    RETURN_IF_ERROR(rows);
+    std::vector<std::string> names;
+    for (std::size_t row = 0; row < rows->size(); ++row) {
+        // Older servers list any directory, such as "#mysql50#lost+found".
+        if (const auto& name = rows->text(row, "Database"); model::may_be_schema(name)) {
+            names.push_back(name);
+        }
+    }
+    return names;
+}
+
+Result<> look_at_differences(
+    const mysql::Settings& settings, const copies::ThisHost& host, clone::RebuildSituation& at)
+{
+    if (!at.self.facts || !at.writer.facts) {
+        return {};
+    }
+    if (model::has_failed_applier(*at.self.facts)) {
+        at.replicas = look_at_other_replicas(settings, host);
+    }
+    const auto own = read_databases(host.server.connect(time_for_a_look()));
+    RETURN_IF_ERROR(own);
+    const auto shared = read_databases(connect_to(settings, at.writer.name, host.server.account));
+    RETURN_IF_ERROR(shared);
+    at.own_databases = *own;
+    std::erase_if(at.own_databases, [&](const auto& name) { return contains(*shared, name); });
+    return {};
+}
+
 } // namespace
 
 Result<clone::RebuildSituation> look_for_rebuild(const copies::ThisHost& host)
@@ -162,6 +244,7 @@ Result<clone::RebuildSituation> look_for_rebuild(const copies::ThisHost& host)
     if (const auto writer = host.roles.writer(); !writer.empty()) {
         at.writer = mysql::observe_hosts(settings, {writer}, time_for_a_look()).front();
     }
+    RETURN_IF_ERROR(look_at_differences(settings, host, at));
     for (const auto& entry : config::HistoryFile(settings.resource).read().value_or({})) {
         if (const auto* move = std::get_if<model::MoveEntry>(&entry)) {
             at.last_known_move = move->number;

@@ -21,6 +21,10 @@ protected:
     {
         own_.executed = gtids("0-1-90");
         own_.link.emplace().receiver = model::Receiver::running;
+        other_ = own_;
+        other_.executed = gtids("0-1-95");
+        own_.link->applier_errno = 1032;
+        at_.replicas.emplace_back().before_log.emplace();
         own_.semi_sync.replica_enabled = true;
         writer_.read_only = false;
         writer_.executed = gtids("0-2-50").merged_with(gtids("0-1-100"));
@@ -43,6 +47,7 @@ protected:
         at_.roles = model::view_roles(cluster_.view, "").value_or({});
         at_.self.facts = is_down_ ? std::nullopt : std::optional(own_);
         at_.writer.facts = writer_;
+        at_.replicas.front().host.facts = other_;
         at_.term = term_;
         return obstacle_to_rebuild(at_).value_or(RebuildObstacle{}).cause;
     }
@@ -64,6 +69,7 @@ protected:
 
     model::ACluster cluster_;
     model::ServerFacts own_;
+    model::ServerFacts other_;
     model::ServerFacts writer_;
     model::WriterRecord term_;
     RebuildSituation at_;
@@ -81,6 +87,51 @@ TEST_F(ABrokenReplica, IsLeftAloneWhileAnOperatorIsAtWork)
     cluster_ = {};
     cluster_.node("M2").standby = true;
     expect_refusal("operator");
+}
+
+TEST_F(ABrokenReplica, KeepsItsDataUntilAnotherHasAppliedTheTransaction)
+{
+    other_.executed = gtids("0-1-90");
+    expect_refusal("no other replica");
+    other_.executed = gtids("0-1-91");
+    EXPECT_EQ(obstacle(), "");
+}
+
+TEST_F(ABrokenReplica, BelievesNoReplicaThatHasCopiedOrFilteredTheTransaction)
+{
+    at_.replicas.front().before_log = gtids("0-1-91");
+    expect_refusal("no other replica");
+    at_.replicas.front().before_log.reset();
+    expect_refusal("no other replica");
+    at_.replicas.front().before_log = gtids("0-1-90");
+    EXPECT_EQ(obstacle(), "");
+    other_.link.emplace().filter = "replicate_ignore_table=app.carts";
+    expect_refusal("no other replica");
+}
+
+TEST_F(ABrokenReplica, BelievesNoParallelApplierThatHasTheSameGap)
+{
+    const std::string source = "3e11fa47-71ca-11e1-9e33-c80aa9429562:";
+    writer_.family = model::ServerFamily::mysql;
+    term_.opened = gtids(source + "1");
+    writer_.executed = gtids(source + "1-100");
+    own_.executed = gtids(source + "1-90:92");
+    other_.executed = gtids(source + "1-90:92-95");
+    expect_refusal("no other replica");
+    other_.executed = gtids(source + "1-95");
+    EXPECT_EQ(obstacle(), "");
+}
+
+TEST_F(ABrokenReplica, KeepsWhatAnAdministratorMayHaveDone)
+{
+    // STOP SLAVE, a dropped table, an added index, an added account.
+    for (const int error : {0, 1146, 1061, 1396}) {
+        own_.link.emplace().applier_errno = error;
+        expect_refusal("on purpose");
+    }
+    own_.link.emplace().applier_errno = 1032;
+    at_.own_databases = {"reports"};
+    expect_refusal("a database that the writer lacks");
 }
 
 TEST_F(ABrokenReplica, IsRebuiltOnceADay)
@@ -132,7 +183,7 @@ TEST_F(ABrokenReplica, KeepsRunningWhileOnlyItAcknowledges)
     at_.is_place_purged = true;
     EXPECT_EQ(obstacle(), "");
     at_.is_place_purged = false;
-    own_.link.emplace();
+    own_.link.emplace().applier_errno = 1032;
     EXPECT_EQ(obstacle(), "");
 }
 

@@ -56,6 +56,8 @@ public:
         return values;
     }
 
+    std::vector<model::HostFacts> read_servers(const model::MmmView&) override { return servers; }
+
     void forget_attribute(const std::string&, const std::string&) override {}
 
     Result<>
@@ -112,6 +114,7 @@ public:
     bool ask(const std::string&) override { return answer; }
 
     model::ACluster world;
+    std::vector<model::HostFacts> servers;
     Looks looks = looks_of_all();
     std::string transfer = "1797-12";
     std::deque<TransferPhase> phases{
@@ -161,6 +164,19 @@ TEST(ATransfer, IsOnlyPlannedWhenThatIsAll)
     EXPECT_TRUE(run_clone(command, cluster));
     EXPECT_THAT(cluster.resources, IsEmpty());
     EXPECT_THAT(cluster.said, ElementsAre(HasSubstr("slave1 gets the data of M2")));
+}
+
+TEST(ATransfer, WarnsAndKeepsTheOldDataIfAllReplicasContradictTheWriter)
+{
+    AFakeCluster cluster;
+    for (const auto* name : {"M1", "M2", "slave1"}) {
+        cluster.servers.emplace_back().name = name;
+        cluster.servers.back().facts.emplace().link.emplace().applier_errno = 1032;
+    }
+    cluster.servers.front().facts.emplace().read_only = false;
+    ASSERT_TRUE(run_clone(for_slave1(), cluster));
+    EXPECT_THAT(cluster.said.front(), HasSubstr("the writer M1 is probably wrong"));
+    EXPECT_EQ(cluster.resources["mmm-clone-slave1-to"].parameters["keep_old"], "true");
 }
 
 TEST(ATransfer, ThatFailsSaysWhy)

@@ -77,7 +77,8 @@ std::string host_lines(const ComparisonReport& report, const HostComparison& hos
     if (host.is_apart && !host.differences.empty()) {
         text += report_line(
             cat(host.host,
-                " is quarantined, so later changes on ",
+                host.has_stopped ? " has stopped replicating" : " is quarantined",
+                ", so later changes on ",
                 report.reference,
                 " are among these"));
     }
@@ -107,6 +108,17 @@ std::string comparison_verdict(const ComparisonReport& report)
         return cat("UNKNOWN: No difference was found, but parts of ", hosts, " were not compared.");
     case DataResult::differs:
         break;
+    }
+    if (names.size() > 1 && std::ranges::all_of(report.hosts, &HostComparison::has_stopped)) {
+        return cat(
+            "ERROR: The data of ",
+            hosts,
+            " differs from ",
+            report.reference,
+            ".\nNext: look at these rows on all servers. Where the replicas agree, and no later "
+            "write explains the difference, correct ",
+            report.reference,
+            " with sql_log_bin=0");
     }
     const bool is_all = names.size() == report.hosts.size();
     return cat(
@@ -153,7 +165,7 @@ Json host_comparison_json(const HostComparison& host)
     return Json::object(
         {{"host", host.host},
          {"result", to_text(host.result())},
-         {"quarantined", host.is_apart},
+         {"quarantined", host.is_apart && !host.has_stopped},
          {"tables", host.tables},
          {"rows", host.rows},
          {"differences", Json::array(host.differences, difference_json)},

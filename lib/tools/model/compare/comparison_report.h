@@ -29,13 +29,15 @@ struct Omission {
 
 struct HostComparison {
     std::string host;
-    /// The host is quarantined and does not replicate, so the writer's later changes differ, too.
+    /// The host does not replicate, so the writer's later changes differ, too.
     bool is_apart = false;
     std::vector<DataDifference> differences = {};
     std::vector<Omission> omissions = {};
     std::set<std::string> equal = {}; ///< SchemaObject::to_text() of what was found equal
     std::uint64_t tables = 0;         ///< whose rows were read to the end
     std::uint64_t rows = 0;
+    bool has_stopped =
+        false; ///< it is apart because its SQL thread has failed, not by a quarantine
     /// False if a MyISAM or Aria table was left out.
     bool covers_crash = true;
 

@@ -191,7 +191,12 @@ std::string room_text(const ClonePlan& plan, const CloneWish& wish)
     }
     if (plan.has_room) {
         return cat(
-            free, "; its old data (", old, ") is kept until the host replicates with the new data");
+            free,
+            "; its old data (",
+            old,
+            ") is kept until ",
+            wish.keeps_old ? "you type mmm_restore --remove-old there"
+                           : "the host replicates with the new data");
     }
     return cat(
         free,

@@ -5,6 +5,7 @@
 #include "lib/base/cat.h"
 #include "lib/base/text.h"
 #include "lib/model/following/follow_by_gtid.h"
+#include "lib/model/following/stopped_replicas.h"
 #include "lib/model/stored/stored_state.h"
 #include "lib/tools/model/copies/transfer_state.h"
 
@@ -188,12 +189,57 @@ Hindrance in_the_data(const RebuildSituation& at)
     return loss.empty() ? Hindrance() : for_a_person(std::move(loss), at.self.name);
 }
 
+Hindrance at_the_other_replicas(const RebuildSituation& at)
+{
+    const auto& own = at.self.facts;
+    const auto has_applied_it = [&](const OtherReplica& other) {
+        return model::has_got_past(other.host, *own, *at.writer.facts) && other.before_log &&
+               own->executed.covers(other.before_log->of_writers());
+    };
+    if (!own || at.self.quarantined || !model::has_failed_applier(*own) ||
+        std::ranges::any_of(at.replicas, has_applied_it)) {
+        return std::nullopt;
+    }
+    return RebuildObstacle{
+        "no other replica has applied that transaction, so the writer's data may be the wrong one",
+        cat("mmm_control compare ", at.self.name)};
+}
+
+Hindrance in_an_administrators_work(const RebuildSituation& at)
+{
+    const auto& own = at.self.facts;
+    if (!own || at.self.quarantined) {
+        return std::nullopt;
+    }
+    if (model::has_stopped_at_definition(*own)) {
+        return for_a_person(
+            "a definition or an account differs, and somebody may have changed it on purpose",
+            at.self.name);
+    }
+    if (!at.own_databases.empty()) {
+        return for_a_person(
+            "it has a database that the writer lacks, perhaps on purpose", at.self.name);
+    }
+    if (own->link && !own->link->applier_running && own->link->applier_errno == 0 &&
+        !at.is_place_purged) {
+        return for_a_person(
+            "its SQL thread was stopped without an error, perhaps on purpose", at.self.name);
+    }
+    return std::nullopt;
+}
+
 } // namespace
 
 std::optional<RebuildObstacle> obstacle_to_rebuild(const RebuildSituation& at)
 {
     // Each relies on those before it.
-    for (const auto look : {in_the_cluster, on_the_disk, at_the_writer, in_the_data}) {
+    for (const auto look :
+         {in_the_cluster,
+          on_the_disk,
+          at_the_writer,
+          in_the_data,
+          at_the_other_replicas,
+          in_an_administrators_work}) {
         if (auto found = look(at)) {
             return found;
         }

@@ -12,6 +12,7 @@
 #include <cstdint>
 #include <optional>
 #include <string>
+#include <vector>
 
 namespace mmm::clone {
 
@@ -19,6 +20,13 @@ namespace mmm::clone {
 struct LoggedSpan {
     model::Transactions before;
     model::Transactions after;
+};
+
+struct OtherReplica {
+    model::HostFacts host;
+    /// What it had before its oldest binary log; empty if unknown. These transactions may have come
+    /// with a copy of the writer's data, so they show nothing.
+    std::optional<model::Transactions> before_log;
 };
 
 /// What the broken host sees. Its own server is read before the writer's.
@@ -34,6 +42,8 @@ struct RebuildSituation {
     bool is_bystander = false;
     /// The writer refuses its receiver, which runs for a moment at each of the agent's tries.
     bool is_place_purged = false;
+    std::vector<OtherReplica> replicas;     ///< asked only if its SQL thread has failed
+    std::vector<std::string> own_databases; ///< that its running server has, and the writer lacks
 
     bool is_empty = false; ///< the host has neither tables nor a binary log
     /// The last file of the binary log, if the server does not answer.

@@ -4,6 +4,7 @@
 // problem explains its own.
 #include "lib/model/cluster/cluster_fencing.h"
 #include "lib/model/following/repair.h"
+#include "lib/model/following/stopped_replicas.h"
 #include "lib/model/stored/stored_state.h"
 #include "lib/tools/model/control/restart_plan.h"
 #include "lib/tools/model/control/running_transfers.h"
@@ -62,6 +63,25 @@ void otherwise(Review& at, const Host& host)
     }
 }
 
+std::vector<std::string> suspecting_replicas(const Review& at)
+{
+    return replicas_against_writer(at.seen.servers, at.roles.writer());
+}
+
+void check_writers_data(Review& at)
+{
+    if (const auto replicas = suspecting_replicas(at); !replicas.empty()) {
+        auto& found = at.add(
+            {"writer",
+             describe_suspicion(replicas, at.roles.writer()),
+             cat("replace no host's data; mmm_control compare ",
+                 join(replicas, " "),
+                 " lists the rows that differ")});
+        found.host = at.roles.writer();
+        found.headline = at.writer_but("its data differs from that of all its replicas");
+    }
+}
+
 void check_copying(Review& at, const Host& host)
 {
     if (is_in_transfer(at, host)) {
@@ -94,14 +114,16 @@ void check_automatic_rebuild(Review& at, const Host& host)
 void check_refused_rebuild(Review& at, const Host& host)
 {
     if (const auto report = rebuild_report_of(at, host);
-        !report.obstacle.empty() && !is_in_transfer(at, host)) {
+        !report.obstacle.empty() && !is_in_transfer(at, host) &&
+        !contains(suspecting_replicas(at), host.name)) {
         at.add(
             {host.name,
              cat("needs new data, because ",
                  report.cause,
                  ". The cluster does not rebuild it: ",
                  report.obstacle),
-             report.next});
+             report.next,
+             {"writer_suspect"}});
     }
 }
 
@@ -185,6 +207,14 @@ std::string way_to_replicate(const Review& at, const Host& host)
                          found.defect->kind == Defect::Kind::damage)) {
         return cat("mmm_clone ", host.name);
     }
+    if (found.defect && std::ranges::none_of(at.seen.servers, [&](const HostFacts& other) {
+            return has_got_past(other, *own->facts, *writer->facts);
+        })) {
+        return cat(
+            "mmm_control compare ",
+            host.name,
+            ", since no other replica shows whether this host or the writer is wrong");
+    }
     if (host.why() != HostReason::failed_applier || !host.series) {
         return cat(
             "on ", host.name, ", unless a backup is running: SHOW ", word, " STATUS; START ", word);
@@ -207,6 +237,13 @@ void check_replication(Review& at, const Host& host)
     const auto source = at.roles.standby_of();
     if (const auto too_old = obstacle_of(at, host, Obstacle::version)) {
         at.add(*too_old);
+    } else if (contains(suspecting_replicas(at), host.name)) {
+        at.add(
+            {host.name,
+             host.state == HostState::online ? "replication is not running"
+                                             : state_with_reason(host),
+             "",
+             {"writer_suspect"}});
     } else if (host.state == HostState::replication_fail && !is_in_transfer(at, host)) {
         at.add({host.name, state_with_reason(host), way_to_replicate(at, host)});
     } else if (host.state != HostState::online || host.promoted) {
@@ -297,6 +334,11 @@ std::vector<Rule> host_rules()
 {
     using enum Weight;
     return {
+        {"writer_suspect",
+         critical,
+         check_writers_data,
+         "All replicas have [stopped at the same "
+         "transaction](operations.md#all-replicas-have-stopped)"},
         {"host_rebuilding",
          warning,
          check_copying,

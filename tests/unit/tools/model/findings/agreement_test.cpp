@@ -231,6 +231,26 @@ TEST(OneCause, ThatAllHostsReportIsOneFinding)
     EXPECT_EQ(to_text(problems.front()), "every host: a table (x; y) is MyISAM. Next: ALTER; soon");
 }
 
+TEST(OneCause, ThatStopsAllReplicasPutsTheWriterUnderSuspicion)
+{
+    ALossSituation at;
+    at.server("M1").facts->executed = *Transactions::parse("0-1-100");
+    for (const auto* host : {"M2", "slave1"}) {
+        troubles().front().strike(at, host);
+        auto& facts = *at.server(host).facts;
+        facts.executed = *Transactions::parse("0-1-90");
+        facts.link->applier_running = false;
+        facts.link->applier_errno = 1032;
+    }
+    const auto judged = assess(observe(at, ""), time_as_number);
+    ASSERT_EQ(judged.problems().size(), 1U) << all_text(judged);
+    EXPECT_THAT(all_text(judged), HasSubstr("critical writer_suspect"));
+    EXPECT_THAT(all_text(judged), testing::Not(HasSubstr("mmm_clone")));
+
+    at.server("M2").facts->executed = *Transactions::parse("0-1-95");
+    EXPECT_EQ(assess(observe(at, ""), time_as_number).level, StatusLevel::warning);
+}
+
 TEST(ANextStep, NamesTheDatabaseWhereThereAreSeveral)
 {
     ALossSituation at;
