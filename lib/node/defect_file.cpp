@@ -21,6 +21,7 @@ void list_defect_fields(auto& table, auto& defect)
     table.field("kind", defect.kind, as_words<model::Defect::Kind>(kinds));
     table.required_field("cause", defect.cause);
     table.field("seen_at_ms", defect.seen_at_ms);
+    table.field("ended_server", defect.has_ended_server);
 }
 
 } // namespace

@@ -84,6 +84,9 @@ private:
         const auto at = replace::look_for_rebuild(host);
         auto obstacle = at ? obstacle_to_rebuild(*at) : after_failure(at.error());
         obstacle = obstacle ? obstacle : other_rebuild(host.view, host.name);
+        if (!obstacle && is_only_logged(defect, *at)) {
+            obstacle = doubt_about_damage(host);
+        }
         if (!obstacle) {
             const auto* more = has_more_than_writer(*at)
                                    ? ", with unconfirmed transactions that are saved first"
@@ -97,6 +100,26 @@ private:
             tell({defect.cause, obstacle->cause, obstacle->next});
         }
         return !obstacle;
+    }
+
+    std::optional<RebuildObstacle> doubt_about_damage(const copies::ThisHost& host)
+    {
+        const auto table = suspected_table(host.roles.find_host(host.name)->doubts);
+        if (table != checked_table_ || next_check_.passed()) {
+            const auto confirmed = replace::confirms_damage(host);
+            if (!confirmed) {
+                return after_failure(confirmed.error());
+            }
+            if (*confirmed) {
+                return std::nullopt;
+            }
+            checked_table_ = table;
+            next_check_ = Deadline::after(std::chrono::days(1)); // it reads the whole table
+        }
+        return RebuildObstacle{
+            "only its error log says so, and no CHECK TABLE confirms it",
+            cat("read that log and check the tables; if they are sound: mmm_control restart ",
+                host.name)};
     }
 
     std::optional<RebuildObstacle> copy(const model::Defect& defect)
@@ -157,6 +180,8 @@ private:
     cluster::PacemakerTools tools_;
     model::RebuildReport told_;
     int looks_ = 0;
+    std::vector<std::string> checked_table_;
+    Deadline next_check_ = Deadline::after({});
     Deadline next_look_ = Deadline::after({});
     Deadline next_copy_ = Deadline::after({});
     std::chrono::seconds failure_pause_ = first_failure_pause;

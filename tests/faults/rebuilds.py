@@ -1,6 +1,7 @@
 # SPDX-FileCopyrightText: mmm-ha contributors
 # SPDX-License-Identifier: GPL-2.0-or-later
 """With rebuild=auto the cluster gets back to full strength by itself, when that is safe."""
+import contextlib
 import os
 import statistics
 import time
@@ -8,6 +9,7 @@ import time
 from faults.breakages import (AUTO, DATA, a_day_passes, after_a_kill, at_full_strength, by_hand, damage, empty,
                               purge_log, rebuilds_of, rebuilt, stop_appliers, stopped)
 from faults.scenario import ANY, BOTH, scenario
+from faults.scene import LabError
 
 OLD_DATA = "ls -d /var/lib/.mmm-mysql-old* /var/lib/mysql/.mmm-old* 2>/dev/null; true"
 
@@ -83,6 +85,27 @@ def two_broken_replicas_are_rebuilt_in_turn(scene):
         assert scene.shell(node, OLD_DATA).strip() == rebuilds_of(scene, node)[-1]["kept"]
         scene.run_on(node, "mmm_restore", "--remove-old")
         assert not scene.shell(node, OLD_DATA)
+
+
+@scenario(servers=BOTH, lab=AUTO, longest=10)
+def damage_counts_when_the_server_confirms_it(scene):
+    """The slave's error log calls a sound table corrupted: no rebuild. Then a page of that table is overwritten."""
+    a_day_passes(scene)
+    rows = ", ".join(f"({number})" for number in range(2000))
+    scene.sql(scene.writer_, "CREATE TABLE app.pages (id INT PRIMARY KEY, pad BINARY(200) DEFAULT 'x'); "
+                             f"INSERT INTO app.pages (id) VALUES {rows}; CREATE TABLE app.ready (id INT PRIMARY KEY)")
+    scene.wait_for("the rows", lambda: scene.sql("slave1", "SHOW TABLES FROM app LIKE 'ready'"))
+    line = "0 [ERROR] InnoDB: File './app/pages.ibd' is corrupted"
+    scene.shell("slave1", f'echo "{line}" >>/var/log/mmm-ha/mysql-mysql.log')
+    is_refused(scene, "slave1", "no CHECK TABLE confirms it")
+    with rebuilt(scene, "slave1", "damaged"):
+        with stopped(scene, "slave1"):
+            scene.shell("slave1", f": >/var/log/mmm-ha/mysql-mysql.log; cd {DATA}; rm -f ib_buffer_pool *.dblwr; "
+                                  f"printf damaged | dd of=app/pages.ibd bs=1 seek={12 * 16384 + 5000} conv=notrunc")
+        scene.wait_back("slave1")
+        with contextlib.suppress(LabError):
+            scene.sql("slave1", "SELECT MAX(pad) FROM app.pages")
+    scene.sql(scene.writer_, "DROP TABLE app.pages, app.ready")
 
 
 @scenario(servers=BOTH, lab=AUTO, longest=10)

@@ -27,7 +27,8 @@ struct Defect {
     };
 
     Kind kind = Kind::no_data;
-    std::string cause = {}; ///< without rows, because everybody may read the history
+    std::string cause = {};        ///< without rows, because everybody may read the history
+    bool has_ended_server = false; ///< damage that needs no further check
 
     bool operator==(const Defect&) const = default;
 };

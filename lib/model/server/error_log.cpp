@@ -7,6 +7,7 @@
 
 #include <algorithm>
 #include <array>
+#include <utility>
 
 namespace mmm::model {
 
@@ -34,15 +35,35 @@ constexpr std::array<std::string_view, 12> errors_without_cause{
 constexpr std::array<std::string_view, 5> untagged_errors{
     "error", "got signal", "assertion", "not found", "could not open"};
 
-/// In errors of InnoDB, in lower case. All but the first come only from a start.
-constexpr std::array<std::string_view, 7> words_of_damage{
-    "corrupt",
-    "checksum mismatch",
-    "consists of zero bytes",
-    "missing file_checkpoint",
-    "no valid checkpoint",
-    "invalid log header checksum",
-    "cannot create redo log files because data files"};
+/// How InnoDB's errors about damage begin, and what follows later, in lower case. A single word
+/// would also match the name of a table in any other error.
+constexpr auto messages_of_damage = std::to_array<std::pair<std::string_view, std::string_view>>(
+    {{"database page corruption on disk", ""},
+     {"failed to read ", " is corrupted"},
+     {"file '", "' is corrupted"},
+     {"datafile '", "' is corrupted"},
+     {"table ", " is corrupted. please drop"},
+     {"the first page of file ", " is corrupted"},
+     {"corrupt", ""},
+     {"index corruption", ""},
+     {"apparent corruption", ""},
+     {"flagged corruption of ", ""},
+     {"we detected index corruption", ""},
+     {"your database may be corrupt", ""},
+     {"unable to apply log to corrupted page", ""},
+     {"plugin initialization aborted", "data structure corruption"},
+     {"checksum mismatch", ""},
+     {"header page consists of zero bytes", ""},
+     {"missing file_checkpoint", ""},
+     {"no valid checkpoint", ""},
+     {"invalid log header checksum", ""},
+     {"cannot create redo log files because data files", ""}});
+
+constexpr std::array<std::string_view, 5> last_words{
+    "] Aborting", "[FATAL]", "Assertion failure", "got signal", "Plugin initialization aborted"};
+
+/// What follows a user's name in the messages about a refused or lost connection.
+constexpr std::array<std::string_view, 2> ends_of_user_names{"'@'", "' host: '"};
 
 template<std::size_t Size>
 bool has_any(std::string_view line, const std::array<std::string_view, Size>& parts)
@@ -106,6 +127,29 @@ bool is_error_of_innodb(std::string_view line)
     line.remove_prefix(std::min(line.find('['), line.size()));
     return line.starts_with("[ERROR] InnoDB:") ||
            (line.starts_with("[ERROR] [MY-") && line.find("[InnoDB]") == numbered.size());
+}
+
+bool tells_of_damage(std::string_view line)
+{
+    constexpr std::string_view engine = "innodb: ";
+    if (!is_error_of_innodb(line) || has_any(line, ends_of_user_names)) {
+        return false;
+    }
+    auto message = to_lower(behind_tags(line));
+    message.erase(0, message.starts_with(engine) ? engine.size() : 0);
+    return std::ranges::any_of(messages_of_damage, [&](const auto& known) {
+        return message.starts_with(known.first) && message.find(known.second) != std::string::npos;
+    });
+}
+
+/// The phrase follows the program's path, which is the message's first word.
+bool tells_of_start(std::string_view line)
+{
+    const auto phrase = line.find(": ready for connections");
+    const auto before = line.substr(0, phrase);
+    return phrase != std::string_view::npos &&
+           before.find_first_of("'`\"") == std::string_view::npos &&
+           before.substr(0, before.rfind(' ')).ends_with(']') && !has_any(line, ends_of_user_names);
 }
 
 /// The last value of an option; empty for one without a value.
@@ -193,10 +237,10 @@ std::optional<LoggedDamage> damage_in_log(std::string_view text, std::optional<L
 {
     for (const auto& line : split(text, "\n")) {
         // Crash recovery repairs torn pages, and has finished by then.
-        if (line.find(": ready for connections") != std::string::npos) {
+        if (tells_of_start(line)) {
             known.reset();
         }
-        if (!is_error_of_innodb(line) || !has_any(to_lower(line), words_of_damage)) {
+        if (!tells_of_damage(line)) {
             continue;
         }
         known = known.value_or(LoggedDamage{});
@@ -209,6 +253,19 @@ std::optional<LoggedDamage> damage_in_log(std::string_view text, std::optional<L
         }
     }
     return known;
+}
+
+bool has_died_of_damage(std::string_view text)
+{
+    bool is_damaged = false;
+    bool has_died = false;
+    for (const auto& line : split(text, "\n")) {
+        // The lines so far may have been a user's name with line breaks.
+        const bool begins_anew = tells_of_start(line) || has_any(line, ends_of_user_names);
+        is_damaged = !begins_anew && (is_damaged || tells_of_damage(line));
+        has_died = is_damaged && (has_died || has_any(line, last_words));
+    }
+    return has_died;
 }
 
 } // namespace mmm::model

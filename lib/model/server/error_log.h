@@ -32,7 +32,11 @@ struct LoggedDamage {
 };
 
 /// The corruption that InnoDB has reported since the server's last start. `known` is the result
-/// for the log before `text`.
+/// for the log before `text`. This is only a reason to look, because clients can write whole lines
+/// into the log.
 std::optional<LoggedDamage> damage_in_log(std::string_view text, std::optional<LoggedDamage> known);
+
+/// For a server that has ended: true if it reported damage, and then crashed or gave up its start.
+bool has_died_of_damage(std::string_view text);
 
 } // namespace mmm::model

@@ -22,6 +22,7 @@
 #include "lib/tools/copies/server_files.h"
 #include "lib/tools/copies/transaction_reader.h"
 #include "lib/tools/model/copies/backup_set.h"
+#include "lib/tools/model/stranded/sql_text.h"
 
 #include <algorithm>
 #include <filesystem>
@@ -251,6 +252,30 @@ Result<clone::RebuildSituation> look_for_rebuild(const copies::ThisHost& host)
         }
     }
     return at;
+}
+
+Result<bool> confirms_damage(const copies::ThisHost& host)
+{
+    auto names = clone::suspected_table(host.roles.find_host(host.name)->doubts);
+    if (names.empty()) {
+        return false;
+    }
+    auto connection = host.server.connect(Deadline::after(std::chrono::days(1)));
+    RETURN_IF_ERROR(connection);
+    for (auto& name : names) {
+        if (name.find('@') != std::string::npos) { // "@002d" is a hyphen
+            const auto decoded = connection->query(
+                cat("SELECT CONVERT(CONVERT(BINARY ",
+                    connection->quoted(name),
+                    " USING filename) USING utf8) AS name"));
+            RETURN_IF_ERROR(decoded);
+            name = decoded->text(0, "name");
+        }
+    }
+    const auto rows = connection->query(
+        cat("CHECK TABLE ", model::sql_name(names.front()), ".", model::sql_name(names.back())));
+    RETURN_IF_ERROR(rows);
+    return !rows->empty() && rows->text(rows->size() - 1, "Msg_text") == "Corrupt";
 }
 
 Result<> confirm_rebuild(const std::string& database)

@@ -55,8 +55,8 @@ std::optional<model::Defect> defect_of_data(const Settings& settings)
     }
     for (auto log : ends_of_logs(settings)) {
         log.size = 0;
-        if (model::damage_in_log(read_new_lines(settings, log), {})) {
-            return model::Defect{model::Defect::Kind::damage, "InnoDB reports damaged data"};
+        if (model::has_died_of_damage(read_new_lines(settings, log))) {
+            return model::Defect{model::Defect::Kind::damage, "InnoDB reports damaged data", true};
         }
     }
     return std::nullopt;
@@ -81,8 +81,8 @@ void report_defect(
         return;
     }
     const auto noted = settings.rebuilds ? read_defect(settings) : std::nullopt;
-    const bool lasts = noted && noted->kind == model::Defect::Kind::damage &&
-                       uptime_ms() - noted->seen_at_ms < damage_lasts_ms;
+    const bool lasts =
+        noted && noted->has_ended_server && uptime_ms() - noted->seen_at_ms < damage_lasts_ms;
     if (!lasts && remove_defect(resource) && !has_rebuilder()) {
         log::failure(cluster::PacemakerTools().delete_node_attribute(
             model::attribute_name("rebuild", resource), call.deadline.within(report_budget)));

@@ -283,4 +283,24 @@ bool has_more_than_writer(const RebuildSituation& at)
     return !held_by_host(at).within(known_to_writer(at));
 }
 
+bool is_only_logged(const model::Defect& defect, const RebuildSituation& at)
+{
+    return defect.kind == model::Defect::Kind::damage && !defect.has_ended_server &&
+           !(at.self.facts && model::diagnose(*at.self.facts).defect);
+}
+
+std::vector<std::string> suspected_table(const std::vector<model::Doubt>& doubts)
+{
+    for (const auto& doubt : doubts) {
+        const auto end = doubt.text.find(".ibd ");
+        const auto words = split(doubt.text.substr(0, end), " /");
+        if (doubt.trouble == model::Trouble::damage && end != std::string::npos &&
+            words.size() > 1) {
+            // A partition's file is "orders#P#p0.ibd".
+            return {words[words.size() - 2], words.back().substr(0, words.back().find('#'))};
+        }
+    }
+    return {};
+}
+
 } // namespace mmm::clone

@@ -74,4 +74,11 @@ std::optional<RebuildObstacle> obstacle_in_plan(const ClonePlan& plan);
 /// of them; they have to be saved all the same.
 bool has_more_than_writer(const RebuildSituation& at);
 
+/// True if nothing but a line in the error log speaks for the defect.
+bool is_only_logged(const model::Defect& defect, const RebuildSituation& at);
+
+/// The schema and the table in a host's warning of damage, spelled as in the names of files. Empty
+/// if the warning names no table.
+std::vector<std::string> suspected_table(const std::vector<model::Doubt>& doubts);
+
 } // namespace mmm::clone

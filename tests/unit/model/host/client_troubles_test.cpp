@@ -66,6 +66,27 @@ TEST(Damage, LastsFromItsReportUntilTheNextStart)
         damage_in_log("0 [ERROR] [MY-011906] [InnoDB] Database page corruption on disk\n", {}));
 }
 
+TEST(Damage, IsNeitherFoundNorForgottenByAName)
+{
+    EXPECT_FALSE(damage_in_log(
+        "7 [ERROR] InnoDB: Cannot add field `c32` in table `app`.`corrupt_uploads` because after "
+        "adding it, the row size is 8190\n",
+        {}));
+    EXPECT_TRUE(damage_in_log(
+        "7 [Warning] Access denied for user 'x: ready for connections'@'web1'\n", LoggedDamage{}));
+}
+
+TEST(Damage, HasEndedAServerOnlyIfItsLastWordsSaySo)
+{
+    const std::string damage = "0 [ERROR] InnoDB: File './app/orders.ibd' is corrupted\n";
+    const std::string death = damage + "0 [ERROR] Aborting\n";
+    EXPECT_TRUE(has_died_of_damage(death));
+    EXPECT_FALSE(has_died_of_damage(damage));
+    EXPECT_FALSE(has_died_of_damage(death + "0 [Note] mariadbd: ready for connections.\n"));
+    EXPECT_FALSE(
+        has_died_of_damage("7 [Warning] Access denied for user '\n" + death + "'@'web1'\n"));
+}
+
 } // namespace
 
 } // namespace mmm::model
