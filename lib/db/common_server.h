@@ -111,7 +111,7 @@ public:
         return db::read_blockers(connection_);
     }
 
-    Result<std::vector<model::ScheduledEvent>> read_scheduled_events() override
+    Result<std::vector<model::EventState>> read_scheduled_events() override
     {
         return db::read_scheduled_events(connection_);
     }

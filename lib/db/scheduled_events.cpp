@@ -3,6 +3,7 @@
 #include "lib/db/scheduled_events.h"
 
 #include "lib/base/cat.h"
+#include "lib/base/text.h"
 
 #include <utility>
 
@@ -30,6 +31,7 @@ struct EventLanguage {
     std::string collation;
     std::string own_character_set; ///< of this session
     std::string own_collation;
+    std::string altered_at; ///< which it replaces with the session's time
 };
 
 Result<EventLanguage> read_language(Connection& connection, const model::ScheduledEvent& event)
@@ -37,7 +39,8 @@ Result<EventLanguage> read_language(Connection& connection, const model::Schedul
     auto rows = connection.query(
         cat("SELECT CHARACTER_SET_CLIENT AS charset, COLLATION_CONNECTION AS collation,"
             " @@session.character_set_client AS own_charset,"
-            " @@session.collation_connection AS own_collation"
+            " @@session.collation_connection AS own_collation,"
+            " UNIX_TIMESTAMP(LAST_ALTERED) AS altered"
             " FROM information_schema.EVENTS WHERE EVENT_SCHEMA=",
             connection.quoted(event.schema),
             " AND EVENT_NAME=",
@@ -50,7 +53,8 @@ Result<EventLanguage> read_language(Connection& connection, const model::Schedul
         rows->text(0, "charset"),
         rows->text(0, "collation"),
         rows->text(0, "own_charset"),
-        rows->text(0, "own_collation")};
+        rows->text(0, "own_collation"),
+        rows->text(0, "altered")};
 }
 
 /// The bytes of a statement as a client with that character set sends them.
@@ -84,30 +88,41 @@ alter_quietly(Connection& connection, std::string_view statement, const EventLan
     auto text = encoded(connection, statement, language.character_set);
     RETURN_IF_ERROR(text);
     RETURN_IF_ERROR(connection.execute(session(0, language.character_set, language.collation)));
+    // MariaDB's secure_timestamp may forbid this. A later time only makes older records void.
+    const auto dated = connection.execute(cat("SET SESSION timestamp=", language.altered_at));
     auto done = connection.execute(*text);
+    const auto undated = dated ? connection.execute("SET SESSION timestamp=DEFAULT") : Result<>();
     auto as_before =
         connection.execute(session(1, language.own_character_set, language.own_collation));
     RETURN_IF_ERROR(done);
+    RETURN_IF_ERROR(undated);
     return as_before;
 }
 
 } // namespace
 
-Result<std::vector<model::ScheduledEvent>> read_scheduled_events(Connection& connection)
+Result<std::vector<model::EventState>> read_scheduled_events(Connection& connection)
 {
     auto rows = connection.query(
-        "SELECT EVENT_SCHEMA AS db, EVENT_NAME AS name, DEFINER AS definer, STATUS AS status"
+        "SELECT EVENT_SCHEMA AS db, EVENT_NAME AS name, DEFINER AS definer, STATUS AS status,"
+        " FLOOR(UNIX_TIMESTAMP(LAST_ALTERED)) AS altered, LAST_ALTERED = NOW() AS just_now,"
+        " EVENT_TYPE AS type, ORIGINATOR = @@global.server_id AS here"
         " FROM information_schema.EVENTS ORDER BY 1, 2");
     if (!rows) {
         return std::move(rows).error().during("reading the scheduled events");
     }
-    std::vector<model::ScheduledEvent> events;
+    std::vector<model::EventState> events;
     for (std::size_t row = 0; row < rows->size(); ++row) {
         events.push_back(
-            {rows->text(row, "db"),
-             rows->text(row, "name"),
-             rows->text(row, "definer"),
-             rows->text(row, "status") == "ENABLED"});
+            {{rows->text(row, "db"),
+              rows->text(row, "name"),
+              rows->text(row, "definer"),
+              rows->text(row, "status") == "ENABLED"},
+             rows->text(row, "status") == "DISABLED",
+             parse_number<std::int64_t>(rows->text(row, "altered")).value_or(0),
+             rows->text(row, "just_now") == "1",
+             rows->text(row, "type") == "ONE TIME",
+             rows->text(row, "here") == "1"});
     }
     return events;
 }

@@ -5,6 +5,7 @@
 
 #include "lib/base/result.h"
 #include "lib/db/connection.h"
+#include "lib/model/server/event_record.h"
 #include "lib/model/server/server_activity.h"
 
 #include <vector>
@@ -12,7 +13,7 @@
 namespace mmm::db {
 
 /// All events of the server.
-Result<std::vector<model::ScheduledEvent>> read_scheduled_events(Connection& connection);
+Result<std::vector<model::EventState>> read_scheduled_events(Connection& connection);
 
 /// Server::set_scheduled_event(). Needs the privileges EVENT, BINLOG ADMIN (to keep the change out
 /// of the binary log) and SET USER (to keep the definer), or the version's equivalents.

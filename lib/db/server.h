@@ -9,6 +9,7 @@
 #include "lib/db/connection.h"
 #include "lib/model/host/client_troubles.h"
 #include "lib/model/server/durability.h"
+#include "lib/model/server/event_record.h"
 #include "lib/model/server/preflight.h"
 #include "lib/model/server/server_activity.h"
 #include "lib/model/server/server_facts.h"
@@ -184,7 +185,7 @@ public:
     /// it runs without a replica ("alone").
     virtual Result<> commit_alone() = 0;
 
-    virtual Result<std::vector<model::ScheduledEvent>> read_scheduled_events() = 0;
+    virtual Result<std::vector<model::EventState>> read_scheduled_events() = 0;
 
     /// Enables or disables one event on this server only, bypassing the binary log. The rest of the
     /// event's definition is kept.

@@ -152,6 +152,7 @@ take_planned(const BackupContext& context, copies::BackupWish wish, const copies
     const auto begun = wall_clock();
     const auto mark = copies::own_mark(context.host);
     wish.cluster = mark.value_or("");
+    wish.events = copies::events_of_cluster(context.host);
     const auto backup =
         mark ? copies::take_backup(context.host.server, context.store, wish, plan) : mark.error();
     if (!backup) {

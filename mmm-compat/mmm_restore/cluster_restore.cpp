@@ -62,6 +62,7 @@ public:
         }
         hosts_ = std::move(*hosts);
         backup_ = restoration->backup().name;
+        events_ = restoration->backup().events;
         if (context_.command.dry_run) {
             return planned(
                 context_,
@@ -78,6 +79,7 @@ public:
         auto parameters = parameters_of("exchange");
         parameters.insert({{"position", note_.to_text()}, {"hosts", join(hosts_.present, " ")}});
         parameters["backup"] = backup_;
+        parameters["scheduled_events"] = events_;
         return exchange(put(RestoreStep::exchange, parameters));
     }
 
@@ -306,6 +308,7 @@ private:
         context_.tell("finishing the restore that was interrupted");
         name_ = model::value_of(parameters, "transfer");
         backup_ = model::value_of(parameters, "backup");
+        events_ = model::value_of(parameters, "scheduled_events");
         const auto note = model::RestoreNote::parse(model::value_of(parameters, "position"));
         note_ = note.value_or({});
         // A host that is lost now is one of those that were away.
@@ -340,6 +343,7 @@ private:
         note_.at = wall_clock();
         const auto done = copies::run_steps(
             {[&] { return words ? copies::forget_writers(host) : words.error(); },
+             [&] { return copies::restore_events(host, events_); },
              [&] { return copies::note_restore(host, note_); },
              [&] { return for_each_step(hosts_.present, let_back); },
              [&] {
@@ -402,6 +406,7 @@ private:
     model::RestoredHosts hosts_;
     std::string name_ = random_word(12);
     std::string backup_;
+    std::string events_;
     model::RestoreNote note_;
     bool is_disabled_ = false;
 };

@@ -65,6 +65,7 @@ Result<> begin_new_life(const std::string& resource, const std::string& writer)
                   "waiting",
                   "alone",
                   "refusal",
+                  "events-off",
                   "expires"})) {
             if (const auto told = state.published.find(model::attribute_name(what, resource));
                 told != state.published.end()) {

@@ -131,6 +131,10 @@ constexpr std::array transfer_parameters{
         .shortdesc = "Hosts that have restored data",
         .longdesc = "Lets mmm_restore resume an interrupted replacement of the data."},
     Parameter{
+        .name = "scheduled_events",
+        .shortdesc = "Scheduled events that ran at the time of the backup",
+        .longdesc = "Lets mmm_restore resume an interrupted replacement of the data."},
+    Parameter{
         .name = "attempt",
         .shortdesc = "Name of the attempt to replace the data",
         .longdesc = "When the value changes, the hosts try again."},

@@ -39,9 +39,8 @@ class Events:
                          "CREATE EVENT app.tick ON SCHEDULE EVERY 1 SECOND DO "
                          "INSERT INTO app.ticks (host) VALUES (@@global.server_id); "
                          "CREATE EVENT app.never ON SCHEDULE EVERY 1 SECOND DISABLE DO DELETE FROM app.ticks")
-        self.wait_for("the cluster knows of it", lambda: "events=app.tick" in self.run_on(
-            writer, "crm_attribute", "--node", writer, "--lifetime", "forever", "--name", "mmm-writer-mysql",
-            "--query", "--quiet"))
+        self.wait_for("the cluster knows of it", lambda: "app.tick:" in self.run_on(
+            writer, "cibadmin", "--query", "--scope", "nodes"))
         self.assert_runs_on(writer)
         self.run_on(writer, "mmm_control", "move_role", "writer", other)
         self.wait("settled")
@@ -50,6 +49,21 @@ class Events:
         self.wait(f"writer={writer}")
         self.make_whole(other)
         self.assert_runs_on(writer)
+        self.run_on(writer, "sh", "-ec", "mysql -e 'ALTER EVENT app.tick DISABLE; "
+                                         "CREATE EVENT app.fresh ON SCHEDULE EVERY 1 DAY DO DO 1'; "
+                                         f"mmm_control move_role writer {other}")
+        self.wait("settled")
+        self.assertNotEqual(self.state_of(other, "tick"), "ENABLED")
+        self.assertEqual(self.state_of(other, "fresh"), "ENABLED")
+        self.assert_only_an_unknown_one_is_reported(other)
+
+    def assert_only_an_unknown_one_is_reported(self, writer):
+        def status():
+            return " ".join(self.run_on(writer, "sh", "-c", "mmm_control status; true").split())
+        self.sql(writer, "CREATE EVENT app.unknown ON SCHEDULE EVERY 1 DAY DISABLE ON SLAVE DO DO 1")
+        self.wait_for("the finding", lambda: "former writer: app.unknown" in status())
+        self.sql(writer, "ALTER EVENT app.unknown DISABLE")
+        self.wait_for("the end of the finding", lambda: "scheduled events" not in status())
 
 
 @pytest.mark.lab("moves")

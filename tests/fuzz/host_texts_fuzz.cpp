@@ -14,6 +14,7 @@
 #include "lib/model/host/operator_request.h"
 #include "lib/model/notes/power_loss.h"
 #include "lib/model/server/error_log.h"
+#include "lib/model/server/event_record.h"
 #include "lib/model/server/version_rule.h"
 #include "lib/model/term/writer_record.h"
 #include "lib/node/agent_state_file.h"
@@ -40,6 +41,7 @@ void check_attributes(std::string_view text)
     const auto order = model::parse_admin_order(text);
     require(model::parse_admin_order(model::to_text(order)) == order);
     model::parse_interval(text);
+    model::EventRecord().add_text(text);
 }
 
 /// What a server prints, whose reason becomes a line in the cluster's status.

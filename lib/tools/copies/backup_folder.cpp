@@ -50,6 +50,7 @@ StateValues values_of(const Backup& backup)
         {"cluster", backup.cluster},
         {"own", backup.own.to_text()},
         {"data_mark", backup.data_mark},
+        {"events", backup.events},
         {"name", backup.name},
         {"sequence", cat(backup.sequence)},
         {"partial", encode_field(backup.partial)},
@@ -109,6 +110,7 @@ std::optional<Backup> backup_of(const std::string& name, std::string_view about)
     backup.is_apart = number("quarantined") != 0;
     backup.partial = decode_field(value_of(values, "partial"));
     backup.sequence = number_of(values, "sequence");
+    backup.events = value_of(values, "events");
     backup.first_name = value_of(values, "name");
     return backup;
 }

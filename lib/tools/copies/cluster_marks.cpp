@@ -6,9 +6,12 @@
 #include "lib/base/random_word.h"
 #include "lib/base/text.h"
 #include "lib/cluster/pacemaker_tools.h"
+#include "lib/model/server/event_record.h"
 #include "lib/model/stored/stored_state.h"
+#include "lib/node/configured_settings.h"
 #include "lib/node/epoch_store.h"
 #include "lib/node/note_store.h"
+#include "lib/node/observe.h"
 #include "lib/node/term_store.h"
 #include "lib/tools/copies/steps.h"
 #include "lib/tools/model/copies/backup_set.h"
@@ -123,6 +126,35 @@ std::optional<model::RestoreNote> last_restore(const ThisHost& host)
 Result<> note_restore(const ThisHost& host, const model::RestoreNote& note)
 {
     return set_on_nodes(host, "restored", note.to_text());
+}
+
+std::string events_of_cluster(const ThisHost& host)
+{
+    model::EventRecord recorded;
+    recorded.add_text(join(values_on_nodes(host, "events"), ","));
+    const auto name = host.roles.writer().empty() ? host.roles.standby_of() : host.roles.writer();
+    if (name.empty()) {
+        return recorded.to_text();
+    }
+    const auto writer =
+        mysql::connect_host(mysql::configured_settings(host.roles.definition), name, for_a_tool());
+    const auto events = writer ? (*writer)->read_scheduled_events() : writer.error();
+    return (events ? model::review_events(*events, recorded).record : recorded).to_text();
+}
+
+Result<> restore_events(const ThisHost& host, const std::string& events)
+{
+    model::EventRecord record;
+    record.add_text(events);
+    return for_each_step(host.roles.hosts, [&](const model::Host& each) {
+        return each.mode != model::HostMode::master
+                   ? Result<>()
+                   : cluster::PacemakerTools().set_permanent_attribute(
+                         model::attribute_name("events", host.roles.database),
+                         record.to_text(),
+                         each.name,
+                         for_a_tool());
+    });
 }
 
 Result<> forget_writers(const ThisHost& host)

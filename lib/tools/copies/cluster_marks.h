@@ -30,6 +30,12 @@ std::optional<model::RestoreNote> last_restore(const ThisHost& host);
 
 Result<> note_restore(const ThisHost& host, const model::RestoreNote& note);
 
+/// Which scheduled events run, as the text of a model::EventRecord. A replica's data does not tell.
+std::string events_of_cluster(const ThisHost& host);
+
+/// Puts such a text in the place of the masters' records, which are of a later time.
+Result<> restore_events(const ThisHost& host, const std::string& events);
+
 /// After all hosts have gone back to an earlier time, and before any server starts: what the
 /// cluster remembers of its writers would keep each host from being promoted.
 Result<> forget_writers(const ThisHost& host);

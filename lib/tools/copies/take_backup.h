@@ -21,6 +21,7 @@ struct BackupWish {
     std::string cluster = {}; ///< the mark of this cluster
     bool is_apart = false;    ///< this host is quarantined
     std::string partial = {}; ///< model::why_data_is_partial()
+    std::string events = {};  ///< events_of_cluster()
 };
 
 struct BackupPlan {

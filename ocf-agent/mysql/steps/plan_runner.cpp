@@ -13,6 +13,7 @@
 #include "ocf-agent/mysql/server/link_tls.h"
 #include "ocf-agent/mysql/server/waiting_commits.h"
 #include "ocf-agent/mysql/steps/client_locks.h"
+#include "ocf-agent/mysql/steps/event_takeover.h"
 #include "ocf-agent/mysql/steps/fault_point.h"
 #include "ocf-agent/mysql/steps/handover.h"
 #include "ocf-agent/mysql/steps/stop_replication.h"
@@ -34,28 +35,6 @@ constexpr std::chrono::seconds patience_with_source{10};
 
 /// How long statements and locks of clients are waited for again after each round of ending them.
 constexpr std::chrono::milliseconds kill_reserve{5000};
-
-/// Only what differs is changed. A server without events does not get a scheduler, which would only
-/// slow its shutdown down.
-Result<>
-take_over_events(db::Server& server, const std::optional<std::vector<std::string>>& enabled)
-{
-    auto events = server.read_scheduled_events();
-    if (!events || events->empty()) {
-        RETURN_IF_ERROR(events);
-        return {};
-    }
-    for (const auto& event : *events) {
-        const bool wanted = enabled
-                                ? std::ranges::find(*enabled, event.full_name()) != enabled->end()
-                                : event.enabled;
-        if (wanted == event.enabled) {
-            continue;
-        }
-        RETURN_IF_ERROR(server.set_scheduled_event(event, wanted));
-    }
-    return server.run_scheduled_events(true);
-}
 
 } // namespace
 
@@ -203,7 +182,8 @@ public:
     /// The server is open by then: an event that cannot be started is no reason to close it again.
     Result<> operator()(const model::TakeOverEvents& step) const
     {
-        auto done = settings_.events ? take_over_events(server_, step.enabled) : Result<>();
+        auto done = settings_.events ? take_over_events(call_, settings_, server_, step.enabled)
+                                     : Result<>();
         if (!done) {
             log::error(
                 cat("could not take over the scheduled events, start them by hand: ",

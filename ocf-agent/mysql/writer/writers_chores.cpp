@@ -15,6 +15,7 @@
 #include "ocf-agent/mysql/server/budgets.h"
 #include "ocf-agent/mysql/server/link_tls.h"
 #include "ocf-agent/mysql/server/waiting_commits.h"
+#include "ocf-agent/mysql/steps/event_takeover.h"
 #include "ocf-agent/mysql/steps/plan_runner.h"
 #include "ocf-agent/mysql/writer/going_alone.h"
 #include "ocf-agent/mysql/writer/own_term.h"
@@ -162,6 +163,7 @@ void tell_events(const ocf::Call& call, const Settings& settings, db::Server& se
         log::warning(events.error().message);
         return;
     }
+    record_events(call, *events);
     std::vector<std::string> enabled;
     for (const auto& event : *events) {
         if (event.enabled) {

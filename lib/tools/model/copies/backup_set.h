@@ -45,6 +45,7 @@ struct Backup {
     std::int64_t sequence = 0;
     std::string first_name; ///< that mmm_backup gave it; empty up to version 0.4
     bool is_renamed = false;
+    std::string events; ///< the writer's model::EventRecord; empty up to version 0.4
 
     /// What the writer had of its position, too.
     [[nodiscard]] Transactions shared() const

@@ -135,6 +135,23 @@ void check_old_data(Review& at, const Host& host)
     }
 }
 
+void check_events(Review& at, const Host& host)
+{
+    auto names = decode_field(
+        at.view.status.attribute(host.name, attribute_name("events-off", at.roles.database)));
+    std::ranges::replace_if(
+        names, [](unsigned char letter) { return letter < ' '; }, '?');
+    if (host.promoted && !names.empty() &&
+        parse_boolean(value_of(at.roles.definition.parameters, "events")).value_or(true)) {
+        at.add(
+            {host.name,
+             cat("these scheduled events are off, and may have run on the former writer: ", names),
+             cat("for each of them, on ",
+                 host.name,
+                 ": ALTER DEFINER=... EVENT ... ENABLE, or DISABLE")});
+    }
+}
+
 /// An old or missing record is no finding: another host or another tool may take the backups.
 void check_backups(Review& at)
 {
@@ -173,6 +190,10 @@ std::vector<Rule> data_rules()
          advice,
          check_old_data,
          "A rebuild has kept the host's former data, and only a person removes it"},
+        {"events_off",
+         advice,
+         check_events,
+         "It is unknown whether some [scheduled events](mysql.md#scheduled-events) should run"},
         {"backup_failing", advice, check_backups, "`mmm_backup` has only failed on this node"},
     };
 }
