@@ -152,7 +152,8 @@ private:
         for (const auto& [key, both] : options_) {
             const auto& [option, parsed] = both;
             option->times_given = parsed->count();
-            if (option->times_given > 1 && program_.repetition == Repetition::refused) {
+            if (option->times_given > 1 && !option->is_positional() &&
+                program_.repetition == Repetition::refused) {
                 return usage_error(cat(option->name, " is given twice"));
             }
         }

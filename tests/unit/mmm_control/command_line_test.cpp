@@ -33,6 +33,14 @@ TEST(ACommandLine, TakesAnAtSignLaterForAWord)
     EXPECT_FALSE(line.command);
 }
 
+TEST(ACommandLine, MayNameSeveralHostsToCompare)
+{
+    const auto line = parse_command_line({"compare", "M2", "slave1"});
+
+    ASSERT_TRUE(line.command);
+    EXPECT_THAT(line.command->arguments, ElementsAre("M2", "slave1"));
+}
+
 TEST(ACommandLine, IsEmptyWithoutAWord)
 {
     EXPECT_TRUE(parse_command_line({}).empty);
