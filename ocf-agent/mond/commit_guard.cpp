@@ -103,6 +103,7 @@ public:
             mysql::end_all_connections(settings_.port);
             release();
         }
+        take_last_look();
         // Else the daemon would start this again and again.
         while (is_writer() && is_needless_) {
             pause_for(std::chrono::minutes(1));
@@ -152,6 +153,19 @@ private:
                 contact_.is_there() &&
                 mysql::has_replica_with_all(within(call_, guard_step_budget), settings_);
             commits_.conclude(has_copy ? Unreplicated::no : Unreplicated::yes);
+        }
+    }
+
+    /// A client may have cancelled its commit just before the server became read-only.
+    void take_last_look()
+    {
+        // A kill shows at the first look, and that no acknowledgement has followed at the second.
+        for (int looks = 0; looks < 2 && server_; ++looks) {
+            look_at_server();
+        }
+        if (server_ && commits_.unreplicated() != Unreplicated::no) {
+            compare_with_replicas();
+            can_record();
         }
     }
 
