@@ -84,6 +84,7 @@ def failover_after_the_records_were_removed(scene):
     """All attributes of mmm-ha are deleted. Then the writer's host is lost while the only other server with the last
     commits is down. The other master is refused, also after another deletion, until these hosts are back."""
     delete_our_attributes(scene)
+    scene.wait_for("the term", lambda: "durability=lossless" in record_of(scene, scene.writer_), MONITORS)
     scene.cut_replication(scene.writer_, scene.other)
     scene.writes_go_on()
     with scene.around_fault("slave1", "stop"):  # a double fault, for which status has promised nothing
@@ -91,7 +92,7 @@ def failover_after_the_records_were_removed(scene):
         scene.power(scene.writer_, "off")
     stays_refused(scene, scene.other, "slave1")
     delete_our_attributes(scene)
-    stays_refused(scene, scene.other, "slave1")
+    stays_refused(scene, scene.other, scene.writer_)
     scene.lab("mysqld", "slave1", "start")
     switch_on(scene, scene.writer_)
     scene.writes_go_on(120)

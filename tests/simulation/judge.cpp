@@ -316,7 +316,12 @@ bool Judge::has_all_it_needs() const
 {
     using enum Fault::Kind;
     return !has_accepted_loss_ && std::ranges::none_of(world().hosts, [this](const auto& host) {
-        return host->is_lost ||
+        // A new name leaves nothing to tell which of two diverged masters wrote last
+        // (known-faults.md).
+        const bool has_diverged =
+            world().rules.resource != Rules().resource &&
+            told(*host, world().attribute("refusal")).find("diverged") != std::string::npos;
+        return host->is_lost || has_diverged ||
                was_hit(*host, {reinstall, rename_host, write_by_hand, open_by_hand});
     });
 }
