@@ -20,7 +20,16 @@ namespace {
 
 /// The others are renewed by the writer or the monitor, or belong to a command that is running.
 constexpr auto kept_attributes = std::to_array<model::Stored>(
-    {"admin", "compared", "crashed", "written", "hand-back", "backups", "restored"});
+    {"admin",
+     "compared",
+     "crashed",
+     "written",
+     "old-data",
+     "hand-back",
+     "events",
+     "backups",
+     "backups-home",
+     "restored"});
 
 Result<std::string> read_own_attribute(const ocf::Call& call, model::Stored what)
 {
