@@ -168,6 +168,8 @@ struct ClientView {
     bool may_move = false;
     /// On a replica: the writer itself reports that nobody reaches it.
     bool is_writer_shut_out = false;
+    /// model::LoggedDamage::file, while the error log tells of damage.
+    std::string damaged_file = {};
 
     bool operator==(const ClientView&) const = default;
 };

@@ -6,6 +6,7 @@
 #include "lib/base/process_lock.h"
 #include "lib/cluster/pacemaker_tools.h"
 #include "lib/model/stored/stored_state.h"
+#include "lib/node/agent_state.h"
 #include "lib/node/configured_settings.h"
 #include "lib/node/defect_file.h"
 #include "lib/tools/model/copies/transfer_state.h"
@@ -104,7 +105,8 @@ private:
 
     std::optional<RebuildObstacle> doubt_about_damage(const copies::ThisHost& host)
     {
-        const auto table = suspected_table(host.roles.find_host(host.name)->doubts);
+        const auto table =
+            suspected_table(mysql::read_agent_state(host.roles.database).clients.damaged_file);
         if (table != checked_table_ || next_check_.passed()) {
             const auto confirmed = replace::confirms_damage(host);
             if (!confirmed) {

@@ -96,9 +96,11 @@ public:
             look_inside(call);
         }
         auto doubts = inside_;
-        add_damage(call.environment.node, is_writer, doubts);
+        const auto damaged_file = add_damage(call.environment.node, is_writer, doubts);
         add_stall(call, doubts);
-        mysql::ClientView view{.is_writer_shut_out = !is_writer && probe_.is_writer_shut_out(call)};
+        mysql::ClientView view{
+            .is_writer_shut_out = !is_writer && probe_.is_writer_shut_out(call),
+            .damaged_file = damaged_file};
         if (!is_writer) {
             reach_.forget();
         } else if (const auto reach = reach_.run(call)) {
@@ -183,8 +185,11 @@ private:
         }
     }
 
-    void add_damage(const std::string& node, bool is_writer, std::vector<model::Doubt>& doubts)
+    /// Returns the file that a log names, if any.
+    std::string
+    add_damage(const std::string& node, bool is_writer, std::vector<model::Doubt>& doubts)
     {
+        std::string file;
         const auto& masters = settings_.masters;
         const auto other = std::ranges::find_if(
             masters, [&](const std::string& name) { return is_writer && name != node; });
@@ -192,8 +197,10 @@ private:
             if (const auto& damage = log.look(settings_)) {
                 doubts.push_back(model::doubt_of_damage(
                     *damage, log.file(), node, other == masters.end() ? "" : *other));
+                file = file.empty() ? damage->file : file;
             }
         }
+        return file;
     }
 
     void report(

@@ -61,6 +61,7 @@ Result<> begin_new_life(const std::string& resource, const std::string& writer)
                  {"progress",
                   "doubts",
                   "bystander",
+                  "filter",
                   "source",
                   "waiting",
                   "alone",

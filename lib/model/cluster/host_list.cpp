@@ -89,6 +89,7 @@ private:
             host.doubts = parse_doubts(reported("doubts"));
             host.expiries = parse_expiries(reported("expires"));
             host.bystander = decode_field(reported("bystander"));
+            host.filter = decode_field(reported("filter"));
         }
         if (host.running && host.promotion_score == score::never) {
             host.refusal = decode_field(reported("refusal"));

@@ -52,6 +52,8 @@ struct Host {
     std::vector<Doubt> doubts;
     /// Why the host sends no semi-sync acknowledgements and is no source or donor; else empty.
     std::string bystander;
+    /// The replication filter of a master, which is never a bystander; empty if it has none.
+    std::string filter = {};
     /// In a standby cluster: the external source that the host replicates from. Otherwise empty.
     std::string source = {};
     /// Seconds behind that source, after add_source_lags().

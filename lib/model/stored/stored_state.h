@@ -57,6 +57,7 @@ inline constexpr auto table = std::to_array<Value>({
     {"source", transient, "the external source that it follows as a standby"},
     {"settings", transient, "which of its options wait for a restart"},
     {"bystander", transient, "why it does not acknowledge, and is no source"},
+    {"filter", transient, "the replication filter of a master"},
     {"expires", transient, "when its passwords and certificates expire"},
     {"events-off",
      transient,

@@ -256,7 +256,8 @@ Result<clone::RebuildSituation> look_for_rebuild(const copies::ThisHost& host)
 
 Result<bool> confirms_damage(const copies::ThisHost& host)
 {
-    auto names = clone::suspected_table(host.roles.find_host(host.name)->doubts);
+    auto names =
+        clone::suspected_table(mysql::read_agent_state(host.roles.database).clients.damaged_file);
     if (names.empty()) {
         return false;
     }

@@ -5,10 +5,12 @@
 #include "lib/base/background.h"
 #include "lib/base/cat.h"
 #include "lib/base/clock.h"
+#include "lib/base/encoded_field.h"
 #include "lib/base/log.h"
 #include "lib/base/subprocess.h"
 #include "lib/base/text.h"
 #include "lib/model/server/preflight.h"
+#include "lib/model/stored/stored_state.h"
 #include "lib/model/writer/writer_lease.h"
 #include "lib/node/agent_state.h"
 #include "lib/node/binlog_archive.h"
@@ -50,10 +52,11 @@ void look_at_variables(
     const auto read = server.read_variables();
     auto doubts = read ? doubts_of({self.name, self.address, self.is_master, self.facts, *read})
                        : std::vector<model::Doubt>{{cat("not checked: ", read.error().message)}};
-    if (const auto& link = self.facts->link; self.is_master && link && !link->filter.empty()) {
+    const auto filter = self.is_master && self.facts->link ? self.facts->link->filter : "";
+    if (!filter.empty()) {
         doubts.push_back(
             {cat("its replication filters out changes (",
-                 link->filter,
+                 filter,
                  "), so it cannot take over without data loss; remove that setting, then "
                  "mmm_clone ",
                  self.name),
@@ -79,6 +82,7 @@ void look_at_variables(
         state.promise.variables_at_ms = uptime_ms();
         state.promise.log_fault = log_fault;
         state.promise.has_seen_log_filters |= has_filters;
+        want_if_any(model::attribute_name("filter", resource), encode_field(filter), state);
         want_doubts(resource, state.promise.variable_doubts, doubts, state);
     });
 }

@@ -1,6 +1,5 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
-#include "lib/model/host/client_troubles.h"
 #include "lib/tools/model/copies/rebuild_plan.h"
 #include "tests/unit/model/cluster/a_cluster.h"
 
@@ -269,13 +268,10 @@ TEST(AnAutomaticCopy, NeedsRoomForBothAndStopsNobody)
     }
 }
 
-TEST(LoggedDamage, IsCheckedInTheTableThatTheWarningNames)
+TEST(LoggedDamage, IsCheckedInTheTableThatTheLogNames)
 {
-    const auto table_of = [](const std::string& file) {
-        return suspected_table({model::doubt_of_damage({file}, "/var/log/error.log", "M2", "")});
-    };
-    EXPECT_THAT(table_of("app/orders#P#p0.ibd"), testing::ElementsAre("app", "orders"));
-    EXPECT_THAT(table_of(""), testing::IsEmpty());
+    EXPECT_THAT(suspected_table("app/orders#P#p0.ibd"), testing::ElementsAre("app", "orders"));
+    EXPECT_THAT(suspected_table("ibdata1"), testing::IsEmpty());
     EXPECT_TRUE(is_only_logged({model::Defect::Kind::damage}, {}));
     EXPECT_FALSE(
         is_only_logged({.kind = model::Defect::Kind::damage, .has_ended_server = true}, {}));

@@ -88,11 +88,8 @@ std::string why_data_is_partial(const Host& host)
         return cat(
             "is a bystander (it replicates, but is no source for other hosts): ", host.bystander);
     }
-    // A master is never a bystander, and warns of its filter instead.
-    for (const auto& doubt : host.doubts) {
-        if (doubt.is_gap && doubt.text.starts_with("its replication filters out changes")) {
-            return cause_and_step(doubt).first;
-        }
+    if (!host.filter.empty()) {
+        return cat("its replication filters out changes (", host.filter, ")");
     }
     return host.is_known_to_differ() ? describe_difference(*host.comparison) : "";
 }

@@ -289,18 +289,14 @@ bool is_only_logged(const model::Defect& defect, const RebuildSituation& at)
            !(at.self.facts && model::diagnose(*at.self.facts).defect);
 }
 
-std::vector<std::string> suspected_table(const std::vector<model::Doubt>& doubts)
+std::vector<std::string> suspected_table(const std::string& file)
 {
-    for (const auto& doubt : doubts) {
-        const auto end = doubt.text.find(".ibd ");
-        const auto words = split(doubt.text.substr(0, end), " /");
-        if (doubt.trouble == model::Trouble::damage && end != std::string::npos &&
-            words.size() > 1) {
-            // A partition's file is "orders#P#p0.ibd".
-            return {words[words.size() - 2], words.back().substr(0, words.back().find('#'))};
-        }
+    const auto parts = split(file, "/");
+    if (!file.ends_with(".ibd") || parts.size() < 2) {
+        return {};
     }
-    return {};
+    // A partition's file is "orders#P#p0.ibd".
+    return {parts[parts.size() - 2], parts.back().substr(0, parts.back().find_first_of("#."))};
 }
 
 } // namespace mmm::clone

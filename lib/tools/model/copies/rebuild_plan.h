@@ -77,8 +77,8 @@ bool has_more_than_writer(const RebuildSituation& at);
 /// True if nothing but a line in the error log speaks for the defect.
 bool is_only_logged(const model::Defect& defect, const RebuildSituation& at);
 
-/// The schema and the table in a host's warning of damage, spelled as in the names of files. Empty
-/// if the warning names no table.
-std::vector<std::string> suspected_table(const std::vector<model::Doubt>& doubts);
+/// The schema and the table of a file ("app/orders.ibd"), spelled as in its name. Empty if the file
+/// is not that of one table.
+std::vector<std::string> suspected_table(const std::string& file);
 
 } // namespace mmm::clone

@@ -214,7 +214,7 @@ TEST(TheHostThatCanBeSpared, HasAllTheData)
     roles.hosts[1].doubts = {{"a table is MyISAM; convert it"}};
     EXPECT_EQ(choose_spare_host(roles, "slave1").host, "M2");
     EXPECT_EQ(why_data_is_partial(roles.hosts[1]), "");
-    roles.hosts[1].doubts = {{"its replication filters out changes (app.log); remove that", true}};
+    roles.hosts[1].filter = "replicate_ignore_table=app.log";
     EXPECT_THAT(why_data_is_partial(roles.hosts[1]), HasSubstr("app.log"));
 }
 
