@@ -43,11 +43,17 @@ PromotionRules with(PromotionRules rules, const std::function<void(PromotionRule
     return rules;
 }
 
+void make_m2_the_last_writer(PromotionRules& rules)
+{
+    rules.record->writer = "m2";
+    rules.record->identity.server_id = 2;
+}
+
 /// m2 itself was the last writer, and nothing that it wrote got lost.
 PromotionRules of_the_last_writer()
 {
     return with(lossless(), [](PromotionRules& rules) {
-        rules.record->writer = "m2";
+        make_m2_the_last_writer(rules);
         rules.has_all_it_wrote = true;
     });
 }
@@ -178,8 +184,7 @@ INSTANTIATE_TEST_SUITE_P(
             "wait until 0-2-101 of m1 is applied\n" +
                 std::string(opens) +
                 "# the server of m2 cannot open its relay log, so the relay log is discarded\n"
-                "# m1 is 1 transaction ahead (0-2-101)\n"
-                "# m2 was the last writer and still has all its transactions\n"},
+                "# m1 is 1 transaction ahead (0-2-101)\n"},
         Scenario{
             "TheRelayLogOfTheLastWriterDoesNotMatterWhenAllAnswer",
             m2(),
@@ -190,7 +195,7 @@ INSTANTIATE_TEST_SUITE_P(
             "TheLastWriterOpensDespiteItsRelayLogWhenAllAnswer",
             with_lost_relay_log("m2", "m1"),
             {Host("m1").has("0-1-100").follows("m2"), s1("0-1-100")},
-            with(lossless(), [](PromotionRules& rules) { rules.record->writer = "m2"; }),
+            with(lossless(), make_m2_the_last_writer),
             "stop replication\n"
             "remove the replication settings\n" +
                 std::string(opens) +
@@ -199,7 +204,7 @@ INSTANTIATE_TEST_SUITE_P(
             "TheRelayLogOfTheLastWriterMattersWhileALaterWriterMayBeSilent",
             with_lost_relay_log("m2", "m1"),
             {silent("m1"), s1("0-1-100")},
-            with(lossless(), [](PromotionRules& rules) { rules.record->writer = "m2"; }),
+            with(lossless(), make_m2_the_last_writer),
             "refuse: the relay log of m2 was not read to its end, so it may hold unknown "
             "transactions (could not open it); if the relay log is just long, raise the time-out "
             "of promote (a third of it is for reading); or on that host apply the relay log (START "
@@ -237,7 +242,7 @@ INSTANTIATE_TEST_SUITE_P(
             "TheLastWriterWhoseDataMayLackSomethingProvesNothing",
             m2(),
             {silent("m1"), s1("0-1-100")},
-            with(lossless(), [](PromotionRules& rules) { rules.record->writer = "m2"; }),
+            with(lossless(), make_m2_the_last_writer),
             std::string("refuse: m1 does not answer and may hold acknowledged transactions that no "
                         "other host has") +
                 give_up},
@@ -388,7 +393,9 @@ INSTANTIATE_TEST_SUITE_P(
             "AHostThatHasWritesOfAnUnrecordedWriterCountsAllTheSame",
             Host("m2").has("0-2-91").with_semi_sync(),
             {silent("m1"), Host("s1").has("0-2-90,0-1-100").quarantined()},
-            of_the_last_writer(),
+            with(
+                of_the_last_writer(),
+                [](PromotionRules& rules) { rules.late->other_masters["m1"] = "addr-m1"; }),
             "refuse: m2 and s1 have diverged: only s1 has 0-1-91..100, only m2 has 0-2-91; decide "
             "which host's data to keep, rebuild the other host, then promote\n"},
         Scenario{
@@ -447,7 +454,9 @@ INSTANTIATE_TEST_SUITE_P(
                     rules.record->writer = "m3";
                     rules.record->identity.server_id = 3;
                 }),
-            std::string(opens) + "# m1 is quarantined and is ignored\n"},
+            std::string(opens) +
+                "# m1 is quarantined and is ignored\n"
+                "# every commit that the last writer m3 acknowledged is also on another host\n"},
         Scenario{
             "TheLastWriterDoesNotWaitForWhatSomebodyWroteElsewhere",
             Host("m1").has("0-1-100").with_semi_sync(),
@@ -505,7 +514,7 @@ INSTANTIATE_TEST_SUITE_P(
             with(
                 available(),
                 [](PromotionRules& rules) {
-                    rules.record->writer = "m2";
+                    make_m2_the_last_writer(rules);
                     rules.has_all_it_wrote = true;
                     rules.late->promoted_since = "m1";
                 }),
@@ -522,7 +531,7 @@ INSTANTIATE_TEST_SUITE_P(
             with(
                 available(),
                 [](PromotionRules& rules) {
-                    rules.record->writer = "m2";
+                    make_m2_the_last_writer(rules);
                     rules.has_all_it_wrote = true;
                 }),
             "replicate from s1 (addr-s1)\n"
@@ -589,7 +598,7 @@ INSTANTIATE_TEST_SUITE_P(
             with(
                 available(),
                 [](PromotionRules& rules) {
-                    rules.record->writer = "m2";
+                    make_m2_the_last_writer(rules);
                     rules.has_lost_own = true;
                     rules.writer_lost_end = true;
                 }),

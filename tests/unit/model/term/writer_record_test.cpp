@@ -116,7 +116,7 @@ TEST(ARecordOfAWriter, IsWrittenAgainWhenTheConfigurationIsOfTheTimeBefore)
     EXPECT_EQ(again->durability, Durability::available) << "its doubts are unknown";
     EXPECT_FALSE(term_to_record_again(own, {{before, own}}));
     EXPECT_FALSE(term_to_record_again(before, {{own}})) << "a later term stays the last";
-    EXPECT_FALSE(term_to_record_again(own, {})) << "an operator has removed the records";
+    EXPECT_TRUE(term_to_record_again(own, {})) << "somebody has removed the records";
 }
 
 TEST(APlaceInALog, IsOrderedByFileNumberThenPosition)
