@@ -32,7 +32,7 @@ class TheInstallation(ClusterTest):
         for number, node in enumerate(NODES, 1):
             self.set_up_server(number, node)
         for node in NODES:
-            self.assertIn("returned 0 (ok)", self.run_on(node, "sh", "-c", command))
+            self.assertIn("returned 0 (", self.run_on(node, "sh", "-c", command))
         for node in NODES:
             self.sql(node, "SHUTDOWN")
             self.wait(f"mysqld={node}:down")
@@ -89,11 +89,11 @@ class TheInstallation(ClusterTest):
     def test_pacemaker_finds_nothing_to_complain_of(self):
         self.assertEqual(self.run_on("M1", "sh", "-c", "crm_verify -L -V 2>&1"), "")
         for resource in ("mysql", "writer", "reader:0"):
-            self.assertIn("returned 0 (ok)", self.run_on("M1", "crm_resource", "--validate", "--resource", resource))
+            self.assertIn("returned 0 (", self.run_on("M1", "crm_resource", "--validate", "--resource", resource))
 
     def test_the_preflight_works_on_a_running_cluster(self):
         for node in NODES:
-            self.assertIn("returned 0 (ok)", self.run_on(node, "crm_resource", "--validate=10", "--resource", "mysql"))
+            self.assertIn("returned 0 (", self.run_on(node, "crm_resource", "--validate=10", "--resource", "mysql"))
 
     def test_pcs_and_crmsh_describe_the_agents(self):
         for agent, parameter in (("ocf:mmm:mysql", "masters"), ("ocf:mmm:vip", "cidr_netmask")):

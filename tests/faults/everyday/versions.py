@@ -109,7 +109,7 @@ def upgrade_cluster(scene, series, frozen=None):
     assert all(version.startswith(f"{series.partition('-')[2]}.") for version in versions), f"versions: {versions}"
     for node in scene.nodes:
         told = scene.shell(node, "crm_resource --resource mysql --validate=10 2>&1")
-        assert "returned 0 (ok)" in told and "WARNING" not in told, told
+        assert "returned 0 (" in told and "WARNING" not in told, told
 
 
 @scenario(servers=("mariadb-10.5", MARIADB, MYSQL), longest=10, moves=1, spoils=True)
