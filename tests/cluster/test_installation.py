@@ -40,7 +40,8 @@ class TheInstallation(ClusterTest):
     def set_up_server(self, number, node):
         """A host as Debian's packages leave it, and then the document's steps 2 to 4."""
         self.run_on(node, "sh", "-ec", "rm -r /etc/mysql/mariadb.conf.d/zz* /etc/mmm-ha")
-        self.write_on(node, SETTINGS, option_file(number, node))
+        for_newer_servers = "loose-slave_connections_needed_for_purge = 0\n"  # the document has it below the file
+        self.write_on(node, SETTINGS, option_file(number, node) + for_newer_servers)
         self.run_on(node, "sh", "-c", START)
         self.wait(f"mysqld={node}:up")
         self.sql(node, "SET sql_log_bin = 0; "
