@@ -290,7 +290,10 @@ Result<bool> record_killed_commits(const ocf::Call& call, const Settings& settin
     if (!*term) {
         return true; // without its record no host is promoted while this one is away
     }
-    if (!(*term)->is_alone()) {
+    // An earlier try may have written the record, and then failed to see that other nodes have it.
+    const auto wanted = read_agent_state(resource).wanted;
+    const auto told = wanted.find(model::attribute_name("alone", resource));
+    if (!(*term)->is_alone() || told == wanted.end() || told->second.empty()) {
         RETURN_IF_ERROR(record_alone(call, settings));
         log::warning("a commit was killed while it waited for a replica, and MariaDB has confirmed "
                      "it: no other host is promoted until a replica has that commit");
