@@ -576,6 +576,22 @@ Result<std::vector<ListedNode>> PacemakerTools::read_nodes(Deadline deadline) co
     if (nodes.empty()) {
         return Error{Errc::tool_failed, "crm_node --list has named no node"};
     }
+    if (std::ranges::all_of(nodes, &ListedNode::is_member)) {
+        return nodes;
+    }
+    // The controller can go on listing a node that "crm_node --remove" has removed.
+    const std::string path = "/cib/configuration/nodes/node";
+    const auto known = ask_first({.kind = Kind::read_elements, .name = path}, deadline);
+    const Call call{
+        .tool = "cibadmin",
+        .options = {"--query", "--no-children", cat("--xpath=", path)},
+        .purpose = "list the configuration's nodes"};
+    const auto xml = known ? value_of(*known, "") : run(call, deadline);
+    RETURN_IF_ERROR(xml);
+    std::erase_if(nodes, [configured = to_lower(*xml)](const ListedNode& node) {
+        return !node.is_member &&
+               configured.find(cat(" uname=\"", to_lower(node.name), "\"")) == std::string::npos;
+    });
     return nodes;
 }
 

@@ -128,3 +128,20 @@ class SlaveWithTheLastCommits(MissingWitness):
 
 class SlaveWithTheLastCommitsOfMySQL80(SlaveWithTheLastCommits):
     lab_arguments = ("--server", MYSQL, *SlaveWithTheLastCommits.options)
+
+
+class RetiredSlave(MissingWitness):
+    """Ordinary work that looks the same: the writer runs on while the slave is removed."""
+
+    nodes = SlaveWithTheLastCommits.nodes
+    lab_arguments = SlaveWithTheLastCommits.lab_arguments
+
+    def test_is_not_missed_by_a_later_failover(self):
+        scene = self.scene
+        scene.power("slave2", "off")
+        self.wait("node=slave2:fenced")
+        self.remove_from_the_cluster("slave2", ("M1", "M2", "slave1", ARBITER))
+        self.wait_for("a term without slave2", lambda: "slave2" not in section(self, "slave1", "nodes"))
+        scene.power(scene.writer_, "off")
+        self.wait(f"writer={scene.other}")
+        scene.writes_go_on()

@@ -171,13 +171,20 @@ ProgramOutput crm_attribute(const Options& options)
     return {};
 }
 
+ProgramOutput list_configured_nodes()
+{
+    std::string xml;
+    for (const auto& host : world().hosts) {
+        xml += host->is_removed ? "" : cat("<node uname=\"", host->name, "\"/>");
+    }
+    return answer(xml);
+}
+
+/// With the removed ones, as a real controller has done.
 ProgramOutput list_nodes()
 {
     ProgramOutput output;
     for (const auto& host : world().hosts) {
-        if (host->is_removed) {
-            continue;
-        }
         output.standard_output +=
             cat(host->server_id,
                 " ",
@@ -226,6 +233,10 @@ ProgramOutput run_tool(const std::vector<std::string>& argv, const Host& here)
         options.value("xpath").value_or("").ends_with("[@expected='down']")) {
         const auto* node = find_node(mmm::split(*options.value("xpath"), "'").at(1));
         return answer(node != nullptr && world().pacemaker.is_down(*node) ? "<node_state/>" : "");
+    }
+    if (program.ends_with("/cibadmin") &&
+        options.value("xpath") == "/cib/configuration/nodes/node") {
+        return list_configured_nodes();
     }
     if (program.ends_with("/cibadmin") && options.has("--modify")) {
         return modify_cib(options.value("xml-text").value());
