@@ -207,7 +207,8 @@ std::string way_to_replicate(const Review& at, const Host& host)
                          found.defect->kind == Defect::Kind::damage)) {
         return cat("mmm_clone ", host.name);
     }
-    if (found.defect && std::ranges::none_of(at.seen.servers, [&](const HostFacts& other) {
+    if (own != nullptr && found.defect &&
+        std::ranges::none_of(at.seen.servers, [&](const HostFacts& other) {
             return has_got_past(other, *own->facts, *writer->facts);
         })) {
         return cat(
