@@ -113,7 +113,12 @@ private:
 
     void hear_all()
     {
-        if (term_.durability == Durability::available && has_other_data(term_.writer, view_)) {
+        // Replication does not bring an emptied writer what it had before the binary logs begin.
+        const auto own = view_.rules.reports.find(view_.self.name);
+        const bool is_emptied_writer = view_.was_writer(view_.self.name) &&
+                                       own != view_.rules.reports.end() && !own->second.knows_data;
+        if (is_emptied_writer ||
+            (term_.durability == Durability::available && has_other_data(term_.writer, view_))) {
             proof_.gaps.push_back(gap_of_other_data(term_.writer, view_));
         } else if (view_.rules.writer_lost_end && term_.durability == Durability::available) {
             proof_.gaps.push_back({cat(

@@ -152,6 +152,16 @@ TEST(AWriterThatWasAlone, CountsOnlyWithItsData)
     EXPECT_THAT(cases[3].decision(), opens_without_loss()) << "only its server_id was changed";
 }
 
+TEST(AnEmptiedWriter, LeavesItsRoleToTheOtherMaster)
+{
+    Forgetful at;
+    at.writer = Host("m1").with_semi_sync();
+    at.rules.reports["m1"].knows_data = false;
+    EXPECT_THAT(at.decision(), opens_without_loss());
+    std::swap(at.self, at.writer);
+    EXPECT_THAT(at.decision(), AllOf(StartsWith("refuse: "), HasSubstr("its old data directory")));
+}
+
 TEST(AReplicaOfTheTerm, IsMissedWhenItWasEmptiedOrRemoved)
 {
     Forgetful at;
