@@ -21,7 +21,7 @@ protected:
     {
         own_.executed = gtids("0-1-90");
         own_.link.emplace().receiver = model::Receiver::running;
-        other_ = own_;
+        other_.link = own_.link;
         other_.executed = gtids("0-1-95");
         own_.link->applier_errno = 1032;
         at_.replicas.emplace_back().before_log.emplace();
