@@ -138,9 +138,14 @@ class RetiredSlave(MissingWitness):
 
     def test_is_not_missed_by_a_later_failover(self):
         scene = self.scene
+        self.run_on("slave1", "pcs", "node", "standby", "slave2")
+        self.wait("mysqld=slave2:down")
         scene.power("slave2", "off")
         self.wait("node=slave2:fenced")
         self.remove_from_the_cluster("slave2", ("M1", "M2", "slave1", ARBITER))
+        # Pacemaker 2.1.5's controllers can miss the removal, and would bring the node back at the next election.
+        self.wait_for("controllers without slave2",
+                      lambda: "slave2" not in scene.shell("M2", "crm_node --force --remove slave2; crm_node --list"))
         self.wait_for("a term without slave2", lambda: "slave2" not in section(self, "slave1", "nodes"))
         scene.power(scene.writer_, "off")
         self.wait(f"writer={scene.other}")
