@@ -176,6 +176,9 @@ private:
     {
         const auto& host = witness.host;
         const auto bring_writer = cat("bring ", term_.writer, " back");
+        if (witness.basis == Basis::unproven && has_other_data(term_.writer, view_)) {
+            return gap_of_other_data(term_.writer, view_);
+        }
         if (witness.basis == Basis::other_data) {
             return gap_of_other_data(host, view_);
         }

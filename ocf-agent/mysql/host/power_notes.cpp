@@ -56,6 +56,15 @@ bool is_data_of_term(
                                : term.files == start.data->files);
 }
 
+/// An operator has stopped the writer while each commit had two copies, and has typed mmm_restore.
+/// Nothing is lost then unless the replicas were restored too.
+bool was_restored_on_purpose(const model::HostNotes& notes, const model::WriterRecord& term)
+{
+    return notes.has_other_data && !notes.is_data_new && !notes.are_missing() &&
+           !notes.is_data_unknown && notes.running_in_boot.empty() &&
+           model::needs_proof(term.durability) && !term.is_alone();
+}
+
 /// Adds what the cluster knows of the host: its part in the last term, and what it had when it
 /// left.
 Result<> add_part_in_term(
@@ -77,8 +86,8 @@ Result<> add_part_in_term(
         start.part = !term && records == model::Records::outdated ? Part::unknown : Part::none;
     } else if (term->writer == node) {
         start.part = Part::writer;
-        start.has_same_data =
-            start.has_same_data || (!notes.data && is_data_of_term(settings, start, *term));
+        start.has_same_data = start.has_same_data || was_restored_on_purpose(notes, *term) ||
+                              (!notes.data && is_data_of_term(settings, start, *term));
     } else if (const auto* known = term->find_replica(node);
                known != nullptr && (known->may_acknowledge || known->left_at != 0)) {
         start.part = Part::replica;
