@@ -69,7 +69,7 @@ def replicas_that_agree_are_not_rebuilt(scene):
 
 @scenario(lab=(*AUTO, "--nodes", "M1,M2,slave1,slave2"), longest=10)
 def two_broken_replicas_are_rebuilt_in_turn(scene):
-    """Two of three SQL threads stop at a row that somebody has put there: one copy at a time, and the old data stays."""
+    """Two of three SQL threads stop at a row that somebody has added: one copy at a time, and the old data stays."""
     a_day_passes(scene)
     nodes = (scene.other, "slave1")
     counts = {node: len(rebuilds_of(scene, node)) for node in nodes}

@@ -24,7 +24,7 @@ mmm_simulated(simulated_agent ocf-agent/mysql
     following/other_site.cpp following/own_log.cpp following/reconcile.cpp following/salvage.cpp
     writer/going_alone.cpp writer/ring_pause.cpp writer/writers_chores.cpp writer/writers_survey.cpp
     promotion/lost_writer.cpp promotion/promotion.cpp promotion/promotion_inputs.cpp promotion/put_off.cpp promotion/refusal.cpp
-    promotion/unopened.cpp memory/kept_attributes.cpp memory/notes_watch.cpp writer/own_term.cpp)
+    promotion/unopened.cpp memory/kept_attributes.cpp host/notes_watch.cpp writer/own_term.cpp)
 set_target_properties(simulated_agent PROPERTIES UNITY_BUILD_BATCH_SIZE 6)
 
 mmm_simulated(simulated_node lib/node

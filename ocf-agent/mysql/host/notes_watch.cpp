@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
-#include "ocf-agent/mysql/memory/notes_watch.h"
+#include "ocf-agent/mysql/host/notes_watch.h"
 
 #include "lib/base/background.h"
 #include "lib/base/cat.h"
