@@ -95,6 +95,7 @@ class Backups(MovesOnAServer):
         self.wait_until_whole()
         for node in NODES:
             self.assertEqual(self.rows(node), wanted, node)
+            self.run_on(node, "mmm_restore", "--remove-old")  # a later clone in this lab would keep it
 
 
 @pytest.mark.lab("copies")
