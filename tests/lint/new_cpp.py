@@ -1,8 +1,13 @@
 # SPDX-FileCopyrightText: mmm-ha contributors
 # SPDX-License-Identifier: GPL-2.0-or-later
-"""New C++ sources and headers pass clang-tidy, with the settings of .clang-tidy. Each is compiled by itself."""
+"""New C++ sources and headers pass clang-tidy, with the settings of .clang-tidy."""
+import collections
 import concurrent.futures
+import json
 import os
+import pathlib
+import re
+import shlex
 
 from new_files import complaints, needed, only_new
 
@@ -11,7 +16,36 @@ def check(tree):
     paths = only_new(tree).cpp()
     if not paths:
         return []
-    return complaints(["cmake", "--preset", "tidy"], tree.root) or findings(tree.root, "build/tidy", paths)
+    return (complaints(["cmake", "--preset", "tidy"], tree.root)
+            or findings(tree.root, "build/tidy", suspects(pathlib.Path(tree.root), "build/tidy", paths)))
+
+
+def batches(root, build, paths):
+    """The paths by their target and its compiler options. A header goes with its source."""
+    entries = json.loads((root / build / "compile_commands.json").read_text())
+    commands = {each["file"]: each["command"] for each in entries}
+    found = collections.defaultdict(list)
+    for path in sorted(paths):
+        if command := commands.get(str((root / path).with_suffix(".cpp"))):
+            options, output = command.split(" -o ")
+            found[output.split(".dir/")[0], options].append(path)
+    return [(shlex.split(options)[1:], batch) for (_, options), batch in found.items()]
+
+
+def suspects(root, build, paths):
+    """Those that are not clean when a target's files are checked in one go. That reads the standard headers only
+    once, which takes most of the time."""
+    def clean(numbered):
+        number, (options, batch) = numbered
+        # Only with such a name does clang's analyzer look into the included sources.
+        unit = root / build / f"UnifiedSource{number}.cpp"
+        unit.write_text("".join(f'#include "{root / path}" // NOLINT\n' for path in batch))
+        tidy = [needed("clang-tidy"), "--quiet", f"--header-filter=/({'|'.join(map(re.escape, batch))})$"]
+        return [] if complaints([*tidy, unit, "--", *options], root) else batch
+
+    largest_first = sorted(batches(root, build, paths), key=lambda each: -len(each[1]))
+    with concurrent.futures.ThreadPoolExecutor(os.cpu_count()) as pool:
+        return sorted(set(paths).difference(*pool.map(clean, enumerate(largest_first))))
 
 
 def findings(root, build, paths):

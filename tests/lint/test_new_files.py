@@ -1,6 +1,7 @@
 # SPDX-FileCopyrightText: mmm-ha contributors
 # SPDX-License-Identifier: GPL-2.0-or-later
 """The linters for new files see the right files, and each finds a mistake with the project's settings."""
+import json
 import pathlib
 import shutil
 import subprocess
@@ -68,6 +69,13 @@ class AMistake(InAFolder):
     def test_in_javascript_is_found(self):
         self.assertEqual(new_javascript.findings(self.root, self.write("good.js", "document.body?.focus();\n")), [])
         self.assertIn("no-undef", str(new_javascript.findings(self.root, self.write("bad.js", "one();\n"))))
+
+    def test_in_cpp_is_found_among_the_files_of_a_target(self):
+        paths = [*self.write("good.cpp", "int one();\n"),
+                 *self.write("bad.cpp", "int two()\n{\n    int* none = nullptr;\n    return *none;\n}\n")]
+        self.write("compile_commands.json", json.dumps(
+            [{"file": str(self.root / path), "command": f"clang++ -o {path}.dir/o"} for path in paths]))
+        self.assertEqual(new_cpp.suspects(self.root, ".", paths), ["bad.cpp"])
 
     def test_in_cpp_is_found_but_not_in_an_included_header(self):
         self.write("compile_flags.txt", "-xc++\n")
