@@ -11,7 +11,7 @@ pcs resource meta writer failure-timeout=
 pcs resource meta reader failure-timeout= priority=
 pcs resource update writer writer_of=
 pcs constraint order promote mysql-clone then start writer symmetrical=false id=late"""
-ADDED = {"pcs property set load-threshold=0%", "pcs property set --force transition-delay=20ms", "pcs resource meta writer failure-timeout=20s",
+ADDED = {"pcs property set load-threshold=0%", "pcs property set --force transition-delay=60ms", "pcs resource meta writer failure-timeout=20s",
          "pcs resource meta reader failure-timeout=60s", "pcs resource meta mysql priority=1", "pcs resource meta reader priority=0",
          "pcs resource update writer writer_of=mysql && pcs constraint delete late"}
 

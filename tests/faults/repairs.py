@@ -41,7 +41,7 @@ def a_failure_expires_before_the_scheduler_sees_it(scene):
     scene.kill("slave1")
     scene.logs("slave1", "has overlooked that the server is gone", 90)
     scene.wait("mysqld=slave1:up", 90)
-    scene.shell("slave1", "crm_attribute --name transition-delay --update 20ms")
+    scene.shell("slave1", "crm_attribute --name transition-delay --update 60ms")
 
 
 @scenario(moves=1, servers=BOTH, lab=(*LOSSLESS, "--my-cnf", "log_bin_index=/var/log/mysql/list"), longest=30)

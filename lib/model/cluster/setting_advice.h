@@ -18,9 +18,9 @@ namespace mmm::model {
 constexpr std::string_view documented_load_threshold = "0%";
 
 /// When a host is lost, Pacemaker's controller finds its own latest CIB changes still pending. It
-/// then waits a whole second, often twice. This delay lets the changes finish first (tests/bench
-/// measures it: a longer delay gains nothing, and slows other moves down).
-constexpr std::string_view documented_transition_delay = "20ms";
+/// then waits a whole second, often twice. This delay lets the changes finish first. Each failover
+/// waits as long, so it is no longer than those changes need.
+constexpr std::string_view documented_transition_delay = "60ms";
 
 /// After a failed start Pacemaker keeps an address off the host for this long. The writer's address
 /// is retried soon, because a retry takes nothing from a working host. Each retry of a reader's

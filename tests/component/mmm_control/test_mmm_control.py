@@ -384,7 +384,7 @@ class Explaining(MmmControlTest):
             "which slows a failover (load-threshold is not set; its default is 80 %). Next: pcs property set "
             "load-threshold=0%\n"
             "cluster: when a host is lost, the cluster often takes one or two seconds longer than necessary to react (no "
-            "transition-delay). Next: pcs property set --force transition-delay=20ms\n"
+            "transition-delay). Next: pcs property set --force transition-delay=60ms\n"
             f"cluster: if writer fails to start on a host once (say, while a network switch restarts), {once}. "
             "Next: pcs resource meta writer failure-timeout=20s\n"
             f"cluster: if reader fails to start on a host once (say, while a network switch restarts), {once}. "

@@ -28,7 +28,7 @@ ClusterConfiguration documented()
 {
     ClusterConfiguration configuration;
     configuration.properties = {
-        {"load-threshold", "0%"}, {"transition-delay", "20ms"}, {"priority-fencing-delay", "15s"}};
+        {"load-threshold", "0%"}, {"transition-delay", "60ms"}, {"priority-fencing-delay", "15s"}};
     configuration.resources = {
         resource(
             "mysql",
@@ -62,7 +62,7 @@ TEST(AnOlderConfiguration, GetsACommandForEachSettingThatItLacks)
         setting_advice(configuration),
         ElementsAre(
             advice("only one action at a time", "pcs property set load-threshold=0%"),
-            advice("one or two seconds longer", "pcs property set --force transition-delay=20ms"),
+            advice("one or two seconds longer", "pcs property set --force transition-delay=60ms"),
             advice("writer fails to start", "pcs resource meta writer failure-timeout=20s"),
             advice("reader fails to start", "pcs resource meta reader failure-timeout=60s")));
 }

@@ -100,7 +100,7 @@ TEST_F(ADifference, IsWhatAnOlderConfigurationLacks)
         difference().lines,
         ElementsAre(
             "+ property load-threshold=0%",
-            "+ property transition-delay=20ms",
+            "+ property transition-delay=60ms",
             "+ property stonith-max-attempts=1000000",
             "+ meta attribute of writer: failure-timeout=\"20s\"",
             "+ meta attribute of reader: failure-timeout=\"60s\"",

@@ -59,7 +59,7 @@ TEST(ThePlan, HasTheDatabaseAndTheRoles)
         ElementsAre(
             Pair("stonith-enabled", "true"),
             Pair("load-threshold", "0%"),
-            Pair("transition-delay", "20ms"),
+            Pair("transition-delay", "60ms"),
             Pair("stonith-max-attempts", "1000000")));
     EXPECT_THAT(
         resource(made, "mysql").parameters,
