@@ -106,7 +106,7 @@ With the package bash-completion, Tab completes commands, hosts, roles, addresse
 
 *drill* [*--kill*|*--fence*] [*--account* _file_] [*--yes*] [*--json*]
 	Moves the writer to the next master and back, while a test client writes through the writer's address.
-	Prints the date, the time without writes and the writes lost. Asks first, unless *--yes* is given,
+	Prints the date, the time without writes, the writes lost and the failed requests. Asks first, unless *--yes* is given,
 	and refuses when the forecast of *plan lose* for the writer is not _survives_.
 
 	*--kill*, typed on the writer's host, kills its server in place of the first move. *--fence*, typed
@@ -176,7 +176,7 @@ Times are seconds since the epoch. An unknown value is null. The keys are:
 	committed transactions: holds, has_gaps, refused, not_needed or unknown.
 
 *drill*
-	passed, time, way, acknowledged, lost, steps (step, from, to, without_writes_ms, lost), writer and problems.
+	passed, time, way, acknowledged, failed_requests, lost, steps (step, from, to, without_writes_ms, lost), writer and problems.
 
 *history*
 	moves and losses; rebuilds, if the cluster has made any.

@@ -259,6 +259,7 @@ private:
                     probe_->table()));
         }
         result_.acknowledged = probe_->acknowledged().size();
+        result_.failed_requests = probe_->failed_requests();
         result_.writer = look() ? writer() : std::string();
         if (!result_.writer.empty() && result_.writer != plan.writer) {
             fail(

@@ -38,6 +38,9 @@ public:
     /// So far, in the order of time.
     virtual std::vector<model::ProbeWrite> acknowledged() = 0;
 
+    /// So far, of a client that connects for each request and never tries again.
+    virtual std::uint64_t failed_requests() = 0;
+
     /// The numbers that the writer has.
     virtual Result<std::vector<std::uint64_t>> read_rows() = 0;
 

@@ -241,6 +241,8 @@ std::string drill_reply(const model::DrillResult& result)
     for (const auto& step : result.steps) {
         text += cat("  ", step_in_words(step, result.plan), "\n");
     }
+    text +=
+        cat("  failed requests of a client that connects for each: ", result.failed_requests, "\n");
     for (const auto& problem : result.problems) {
         text += cat("  ", problem, "\n");
     }
@@ -255,6 +257,7 @@ std::string drill_json(const model::DrillResult& result)
                          {"time", result.begun_at},
                          {"way", result.way},
                          {"acknowledged", result.acknowledged},
+                         {"failed_requests", result.failed_requests},
                          {"lost", lost},
                          {"steps", Json::array(result.steps, step_as_json)},
                          {"writer", Json::text_or_null(result.writer)},

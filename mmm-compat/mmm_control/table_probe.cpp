@@ -96,6 +96,7 @@ public:
         for (int client = 0; client < probe_clients; ++client) {
             in_background(&TableProbe::write_on, client);
         }
+        in_background(&TableProbe::request_on, 0);
         for (int spare = 0; spare < spare_clients; ++spare) {
             in_background(&TableProbe::stand_in, spare);
         }
@@ -107,6 +108,8 @@ public:
         const std::scoped_lock lock(mutex_);
         return acknowledged_;
     }
+
+    std::uint64_t failed_requests() override { return failed_requests_; }
 
     Result<std::vector<std::uint64_t>> read_rows() override
     {
@@ -202,6 +205,17 @@ private:
         }
     }
 
+    /// As a web application does.
+    void request_on(int /*number*/)
+    {
+        for (; !is_stopping_; std::this_thread::sleep_for(between_probe_writes)) {
+            Result<db::Connection> connection = Error{};
+            if (write_once(connection, long_patience) != Attempt::acknowledged) {
+                ++failed_requests_;
+            }
+        }
+    }
+
     /// The clients may all hang for a second on connections that lead nowhere any more. Meanwhile
     /// the spares try in turn, so that the end of the pause is seen in time.
     void stand_in(int spare)
@@ -243,6 +257,7 @@ private:
     std::string table_;
     std::atomic<bool> is_stopping_ = false;
     std::atomic<std::uint64_t> last_number_ = 0;
+    std::atomic<std::uint64_t> failed_requests_ = 0;
     std::atomic<std::int64_t> last_acknowledged_ms_ = 0;
     std::mutex mutex_;
     std::vector<model::ProbeWrite> acknowledged_;

@@ -70,6 +70,7 @@ struct DrillResult {
     std::int64_t begun_at = 0; ///< seconds since the epoch
     std::string way;           ///< address and port of the probe's writes
     std::vector<DrillStep> steps;
+    std::uint64_t failed_requests = 0; ///< of a client that connects for each request
     std::uint64_t acknowledged = 0;
     std::string writer;                ///< in the end; empty for none
     std::vector<std::string> problems; ///< why it failed or ended early, with the next steps
