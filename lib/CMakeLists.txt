@@ -32,8 +32,9 @@ mmm_library(mmm_net
     net/address_removal.cpp net/announcer.cpp net/arp_packet.cpp net/duplicate_detection.cpp net/ethernet.cpp net/interface.cpp
     net/held_addresses.cpp net/known_clients.cpp net/late_segment.cpp net/link_settings.cpp net/lost_connections.cpp net/ndisc_packet.cpp net/netlink.cpp
     net/netlink_message.cpp net/netlink_socket.cpp net/network_namespace.cpp net/packet_socket.cpp net/parting.cpp
-    net/tcp_connection.cpp net/tcp_connections.cpp net/tcp_counters.cpp net/tcp_link.cpp)
-target_link_libraries(mmm_net PUBLIC mmm_icmp PRIVATE PkgConfig::NL)
+    net/tcp_connection.cpp net/tcp_connections.cpp net/tcp_counters.cpp net/tcp_link.cpp
+    net/connection_ages.cpp net/gate_rules.cpp net/packet_filter.cpp net/client_gate.cpp)
+target_link_libraries(mmm_net PUBLIC mmm_icmp PRIVATE PkgConfig::NL ${CMAKE_DL_LIBS})
 
 mmm_library(mmm_http http/http_server.cpp)
 target_link_libraries(mmm_http PUBLIC mmm_base PRIVATE PkgConfig::MICROHTTPD)

@@ -71,4 +71,11 @@ read_stalls(const std::string& tools, const std::string& pid_file, Deadline dead
     return stalls;
 }
 
+bool has_quorum_device(const std::string& tools, Deadline deadline)
+{
+    const auto output =
+        run_program({cat(tools, "/corosync-cmapctl"), "-g", "quorum.device.model"}, deadline);
+    return output && output->standard_output.starts_with("quorum.device.model (str) = ");
+}
+
 } // namespace mmm::cluster

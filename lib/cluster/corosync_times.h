@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
-// Corosync's time-outs and stalls, by corosync-cmapctl. `tools` is that program's directory.
+// Corosync's settings and stalls, by corosync-cmapctl. `tools` is that program's directory.
 #pragma once
 
 #include "lib/base/deadline.h"
@@ -19,5 +19,8 @@ read_notice_time(const std::string& tools, Deadline deadline);
 /// own start takes, when the host is no member yet. That is left out, by the age of its `pid_file`.
 Result<std::vector<model::Stall>>
 read_stalls(const std::string& tools, const std::string& pid_file, Deadline deadline);
+
+/// False also when Corosync does not say.
+bool has_quorum_device(const std::string& tools, Deadline deadline);
 
 } // namespace mmm::cluster

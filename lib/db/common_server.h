@@ -82,6 +82,11 @@ public:
 
     Result<int> end_client_sessions() override { return db::end_client_sessions(connection_); }
 
+    Result<std::vector<model::UnfinishedTransaction>> read_unfinished_transactions() override
+    {
+        return db::read_unfinished_transactions(connection_);
+    }
+
     Result<model::ShortTransactions> read_short_transactions() override
     {
         return db::read_short_transactions(connection_);

@@ -54,28 +54,80 @@ void count_transaction(std::string_view entry, model::ShortTransactions& seen)
     }
 }
 
-} // namespace
-
-model::ShortTransactions short_transactions_in(std::string_view status)
+std::vector<std::string_view> transaction_entries(std::string_view status)
 {
     constexpr std::string_view mark = "\n---TRANSACTION ";
-    model::ShortTransactions seen;
+    std::vector<std::string_view> entries;
     for (auto at = status.find(mark); at != std::string_view::npos;) {
         const auto begin = at + mark.size();
         at = status.find(mark, begin);
-        count_transaction(status.substr(begin, std::min(at, status.size()) - begin), seen);
+        entries.push_back(status.substr(begin, std::min(at, status.size()) - begin));
     }
-    return seen;
+    return entries;
+}
+
+template<typename Number>
+std::optional<Number> number_behind(std::string_view text, std::string_view words)
+{
+    const auto at = text.find(words);
+    const auto rest = at == std::string_view::npos ? "" : text.substr(at + words.size());
+    return parse_number<Number>(rest.substr(0, rest.find_first_of(", \n")));
 }
 
 /// Not by INNODB_TRX: that table stays as it is while somebody reads it ten times a second.
-Result<model::ShortTransactions> read_short_transactions(Connection& connection)
+Result<std::string> read_innodb_status(Connection& connection)
 {
     const auto status = connection.query("SHOW ENGINE INNODB STATUS");
     if (!status) {
         return Error(status.error()).during("looking for open transactions");
     }
-    return short_transactions_in(status->text(0, "Status"));
+    return status->text(0, "Status");
+}
+
+} // namespace
+
+model::ShortTransactions short_transactions_in(std::string_view status)
+{
+    model::ShortTransactions seen;
+    for (const auto entry : transaction_entries(status)) {
+        count_transaction(entry, seen);
+    }
+    return seen;
+}
+
+std::vector<model::UnfinishedTransaction> unfinished_transactions_in(std::string_view status)
+{
+    std::vector<model::UnfinishedTransaction> found;
+    for (const auto entry : transaction_entries(status)) {
+        // One that commits is "ACTIVE (PREPARED) 0 sec".
+        const auto age =
+            number_behind<std::uint32_t>(entry.substr(0, entry.find('\n')), ", ACTIVE ");
+        const auto session = number_behind<std::uint64_t>(entry, " thread id ");
+        if (age && session) {
+            found.push_back(
+                {.session = *session,
+                 .age = std::chrono::seconds(*age),
+                 .has_changes = entry.find(", undo log entries ") != std::string_view::npos,
+                 .is_between_statements =
+                     entry.find("\nmysql tables in use") == std::string_view::npos});
+        }
+    }
+    return found;
+}
+
+Result<model::ShortTransactions> read_short_transactions(Connection& connection)
+{
+    const auto status = read_innodb_status(connection);
+    RETURN_IF_ERROR(status);
+    return short_transactions_in(*status);
+}
+
+Result<std::vector<model::UnfinishedTransaction>>
+read_unfinished_transactions(Connection& connection)
+{
+    const auto status = read_innodb_status(connection);
+    RETURN_IF_ERROR(status);
+    return unfinished_transactions_in(*status);
 }
 
 Result<> hold_commits(Connection& connection, std::chrono::milliseconds time)

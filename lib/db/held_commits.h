@@ -11,14 +11,18 @@
 
 #include <chrono>
 #include <string_view>
+#include <vector>
 
 namespace mmm::db {
 
 /// Parses the output of SHOW ENGINE INNODB STATUS. Pure.
 model::ShortTransactions short_transactions_in(std::string_view status);
+std::vector<model::UnfinishedTransaction> unfinished_transactions_in(std::string_view status);
 
 /// These implement the methods of Server with the same names.
 Result<model::ShortTransactions> read_short_transactions(Connection& connection);
+Result<std::vector<model::UnfinishedTransaction>>
+read_unfinished_transactions(Connection& connection);
 Result<> hold_commits(Connection& connection, std::chrono::milliseconds time);
 Result<> refuse_new_writers(Connection& connection);
 Result<> release_commits(Connection& connection);

@@ -145,6 +145,8 @@ public:
 
     virtual Result<model::ShortTransactions> read_short_transactions() = 0;
 
+    virtual Result<std::vector<model::UnfinishedTransaction>> read_unfinished_transactions() = 0;
+
     /// Delays each commit by up to `time`, until this connection calls release_commits() or the
     /// server stops. Errors: unsupported on MySQL 5.6.
     virtual Result<> hold_commits(std::chrono::milliseconds time) = 0;

@@ -129,12 +129,16 @@ std::vector<model::ClientSession> client_sessions_in(const Rows& sessions, std::
         } else if (is_client_session(sessions, row)) {
             const std::chrono::seconds time(
                 parse_number<std::int64_t>(sessions.text(row, "Time")).value_or(0));
+            const std::string_view host = sessions.text(row, "Host");
+            const std::string statement(trim(sessions.text(row, "Info")));
             clients.push_back(
                 {.id = id,
                  .user = sessions.text(row, "User"),
                  .idle = command == "Sleep" ? std::optional(time) : std::nullopt,
-                 .commits = to_lower(trim(sessions.text(row, "Info"))).starts_with("commit"),
-                 .is_local = is_local_host(sessions.text(row, "Host"))});
+                 .commits = to_lower(statement).starts_with("commit"),
+                 .is_local = is_local_host(host),
+                 .port = parse_number<std::uint16_t>(host.substr(host.rfind(':') + 1)).value_or(0),
+                 .writes = !statement.empty() && !only_reads(statement)});
         }
     }
     for (auto& client : clients) {

@@ -41,11 +41,17 @@ bool can_add_again(
 } // namespace
 
 void note_held(
-    const InterfaceAddress& address, const std::string& link, const std::string& instance)
+    const InterfaceAddress& address,
+    const std::string& link,
+    const std::string& instance,
+    const std::string& writer_of)
 {
     const auto path = path_of_note(to_text(address.address));
     const StateValues note{
-        {"instance", instance}, {"link", link}, {"prefix", cat(address.prefix_length)}};
+        {"instance", instance},
+        {"link", link},
+        {"prefix", cat(address.prefix_length)},
+        {"writer_of", writer_of}};
     if (!instance.empty() && read_state_file(path) != note &&
         version_of(std::string(model::runtime_directory))) {
         log::failure(write_state_file(path, note));
@@ -57,26 +63,35 @@ void forget_held(const IpAddress& address)
     ::unlink(path_of_note(to_text(address)).c_str());
 }
 
-Result<std::vector<std::string>> take_instances_to_restart(Netlink& netlink)
+std::vector<HeldAddress> held_addresses()
 {
     const auto start = path_of_note("");
-    std::vector<std::string> instances;
+    std::vector<HeldAddress> held;
     std::error_code ignored; // without the directory nothing is held
     for (const auto& file :
          std::filesystem::directory_iterator(model::runtime_directory, ignored)) {
         const auto path = file.path().string();
         const auto address =
             path.starts_with(start) ? parse_ip_address(path.substr(start.size())) : std::nullopt;
-        if (!address) {
-            continue;
+        if (address) {
+            held.push_back({*address, value_of(read_state_file(path), "writer_of")});
         }
+    }
+    return held;
+}
+
+Result<std::vector<std::string>> take_instances_to_restart(Netlink& netlink)
+{
+    std::vector<std::string> instances;
+    for (const auto& held : held_addresses()) {
+        const auto path = path_of_note(to_text(held.address));
         // The note is written after the address and removed before it, so it is looked at before
         // and after.
         const auto note = read_state_file(path);
         const auto present = netlink.addresses();
         RETURN_IF_ERROR(present);
-        if (std::ranges::count(*present, *address, &InterfaceAddress::address) == 0 &&
-            can_add_again(netlink, *address, note, *present) && ::unlink(path.c_str()) == 0 &&
+        if (std::ranges::count(*present, held.address, &InterfaceAddress::address) == 0 &&
+            can_add_again(netlink, held.address, note, *present) && ::unlink(path.c_str()) == 0 &&
             !contains(instances, value_of(note, "instance"))) {
             instances.push_back(value_of(note, "instance"));
         }

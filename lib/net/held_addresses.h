@@ -15,7 +15,17 @@ namespace mmm::net {
 /// Does nothing on a host without a database, or without a name. `instance` is Pacemaker's name,
 /// like "reader:1".
 void note_held(
-    const InterfaceAddress& address, const std::string& link, const std::string& instance);
+    const InterfaceAddress& address,
+    const std::string& link,
+    const std::string& instance,
+    const std::string& writer_of);
+
+struct HeldAddress {
+    IpAddress address;
+    std::string writer_of; ///< the agent's parameter
+};
+
+std::vector<HeldAddress> held_addresses();
 
 /// Call this before the address is removed.
 void forget_held(const IpAddress& address);

@@ -104,6 +104,7 @@ std::optional<LateSegment> parse_late_segment(Octets frame)
     segment.sender = *ip_address_of(addresses.first(address_size));
     segment.sender_port =
         static_cast<std::uint16_t>(packet[tcp] * 256U + packet[tcp + 1]); // NOLINT: octets
+    segment.server_port = OctetReader(packet.subspan(tcp + 2)).read16();
     put16(headers, tcp + tcp_checksum_at, 0);
     put16(headers, tcp + tcp_checksum_at, tcp_checksum(addresses, Octets(headers).subspan(tcp)));
     if (v4) {

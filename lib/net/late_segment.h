@@ -19,6 +19,7 @@ struct LateSegment {
     std::uint16_t sender_port = 0;
     /// The headers of IP and TCP, with the lengths and checksums of a segment without data.
     std::vector<std::uint8_t> headers{};
+    std::uint16_t server_port = 0;
 };
 
 /// Empty for frames that are truncated, are not TCP over IP, are fragments, or have no hops left.

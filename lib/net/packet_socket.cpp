@@ -141,11 +141,25 @@ Result<PacketSocket> PacketSocket::hearing_neighbours(const Link& link)
     return socket;
 }
 
-Result<PacketSocket> PacketSocket::hearing_tcp_for(const IpAddress& address, const Link& link)
+Result<PacketSocket>
+PacketSocket::hearing_tcp_for(const IpAddress& address, const Link& link, Segments which)
 {
     auto socket = for_sending();
     RETURN_IF_ERROR(socket);
-    RETURN_IF_ERROR(socket->filter(tcp_filter(address)));
+    auto program = tcp_filter(address);
+    if (which == Segments::connection_attempts) {
+        constexpr std::uint32_t syn = 0x02;
+        const std::uint32_t flags_at = 14 + (address.family == Family::ipv4 ? 20 : 40) + 13;
+        program.insert(
+            program.begin(),
+            {{BPF_LD | BPF_B | BPF_ABS, 0, 0, flags_at},
+             {BPF_JMP | BPF_JSET | BPF_K, 1, 0, syn},
+             {BPF_RET | BPF_K, 0, 0, 0}});
+        // They are read only at the end of a drain.
+        const int room = 4 << 20;
+        ::setsockopt(socket->get(), SOL_SOCKET, SO_RCVBUFFORCE, &room, sizeof(room));
+    }
+    RETURN_IF_ERROR(socket->filter(program));
     const auto type = address.family == Family::ipv4 ? ethertype_ipv4 : ethertype_ipv6;
     RETURN_IF_ERROR(socket->bind(link, type));
     return socket;

@@ -17,6 +17,8 @@ struct sock_filter;
 
 namespace mmm::net {
 
+enum class Segments { all, connection_attempts };
+
 class PacketSocket {
 public:
     /// For sending only: it queues nothing that arrives.
@@ -27,7 +29,8 @@ public:
     static Result<PacketSocket> hearing_neighbours(const Link& link);
 
     /// Receives TCP segments for the address that arrive on the link.
-    static Result<PacketSocket> hearing_tcp_for(const IpAddress& address, const Link& link);
+    static Result<PacketSocket>
+    hearing_tcp_for(const IpAddress& address, const Link& link, Segments which = Segments::all);
 
     /// Lets frames to a multicast MAC through the interface for as long as the socket is open.
     Result<> join(const Link& link, const MacAddress& group);

@@ -6,6 +6,7 @@
 #include "lib/base/deadline.h"
 #include "lib/base/log.h"
 #include "lib/net/late_segment.h"
+#include "lib/net/lost_connections.h"
 #include "lib/net/ndisc_packet.h"
 #include "lib/net/netlink.h"
 
@@ -109,12 +110,12 @@ bool is_here(Netlink& netlink, const IpAddress& address)
 
 } // namespace
 
-void Parting::prepare(const AddressOnLink& leaving)
+void Parting::prepare(const AddressOnLink& leaving, Segments which)
 {
     if (!can_be_resolved(leaving.address, leaving.link)) {
         return;
     }
-    auto segments = PacketSocket::hearing_tcp_for(leaving.address, leaving.link);
+    auto segments = PacketSocket::hearing_tcp_for(leaving.address, leaving.link, which);
     auto holders = hear_holders(leaving);
     if (segments && holders) {
         all_.push_back({leaving, std::move(*segments), std::move(*holders)});
@@ -132,6 +133,34 @@ void Parting::begin()
         kept.push_back(one.holders.get());
     }
     log::failure(run_in_background("vip-parting", std::move(kept), [this] { pass_on(all_); }));
+}
+
+void Parting::forward()
+{
+    if (!all_.empty()) {
+        pass_on(all_);
+    }
+}
+
+/// To hand the kept segments to this host's own kernel would take them past its firewall.
+void Parting::call_back(const IpAddress& address)
+{
+    const auto one = std::ranges::find_if(
+        all_, [&](const Leaving& leaving) { return leaving.what.address == address; });
+    if (one == all_.end()) {
+        return;
+    }
+    std::vector<Client> clients;
+    for (auto frame = one->segments.receive(); frame && clients.size() < most_kept;
+         frame = one->segments.receive()) {
+        if (const auto segment = parse_late_segment(*frame)) {
+            clients.push_back(
+                {{address, segment->server_port}, {segment->sender, segment->sender_port}});
+        }
+    }
+    static_cast<void>(reset_lost_connections(clients)); // else they wait for TCP's own retry
+    staying_.push_back(std::move(*one));
+    all_.erase(one);
 }
 
 void Parting::pass_on(std::vector<Leaving>& all)

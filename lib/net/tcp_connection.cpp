@@ -28,6 +28,8 @@ constexpr std::uint8_t retransmission_timer = 1;
 
 /// After 0.2, 0.4 and 0.8 seconds at least (TCP_RTO_MIN, doubled each time).
 constexpr unsigned repeated_in_vain = 3;
+/// So many bytes leave without waiting for an acknowledgement (RFC 6928).
+constexpr std::uint32_t first_window = 14600;
 
 template<std::size_t Words>
 IpAddress address_of(Family family, const std::uint32_t (&words)[Words]) // NOLINT(*-avoid-c-arrays)
@@ -58,6 +60,19 @@ std::array<inet_diag_bc_op, 4> only_port(std::uint16_t port)
         {.code = INET_DIAG_BC_S_LE, .yes = 2 * word, .no = 3 * word},
         {.code = 0, .yes = 0, .no = port == 0 ? std::uint16_t{UINT16_MAX} : port},
     }};
+}
+
+/// The older of the kernel's two requests: it answers for both families while it goes through its
+/// table once. That costs a millisecond, however few connections there are.
+Message request_for_port(std::uint16_t port, std::uint32_t states)
+{
+    inet_diag_req header{};
+    header.idiag_ext = details;
+    header.idiag_states = states;
+    auto message = make_request(TCPDIAG_GETSOCK, NLM_F_DUMP, header);
+    const auto filter = only_port(port);
+    must(nla_put(message.get(), INET_DIAG_REQ_BYTECODE, sizeof(filter), filter.data()) == 0);
+    return message;
 }
 
 Message request_of(Family family, std::uint32_t states)
@@ -91,13 +106,17 @@ std::optional<TcpConnection> parse_tcp_connection(nlmsghdr* message)
     const auto info = octets_of(attributes[INET_DIAG_INFO]);
     constexpr auto needed = offsetof(tcp_info, tcpi_last_ack_recv) + sizeof(std::uint32_t);
     if ((header.idiag_family != AF_INET && header.idiag_family != AF_INET6) ||
-        info.size() < needed) {
+        (info.size() < needed && header.idiag_state != TCP_SYN_RECV)) {
         return std::nullopt;
     }
     const auto family = header.idiag_family == AF_INET ? Family::ipv4 : Family::ipv6;
     TcpConnection connection;
     connection.local = {address_of(family, header.id.idiag_src), ntohs(header.id.idiag_sport)};
     connection.remote = {address_of(family, header.id.idiag_dst), ntohs(header.id.idiag_dport)};
+    connection.cookie = {header.id.idiag_cookie[0], header.id.idiag_cookie[1]};
+    if (header.idiag_state == TCP_SYN_RECV) {
+        return connection;
+    }
     if (header.idiag_timer == retransmission_timer) {
         connection.retransmissions = header.idiag_retrans;
     }
@@ -107,25 +126,24 @@ std::optional<TcpConnection> parse_tcp_connection(nlmsghdr* message)
         return std::chrono::milliseconds(milliseconds);
     };
     connection.since_answer = time_at(offsetof(tcp_info, tcpi_last_ack_recv));
-    connection.is_busy = header.idiag_wqueue > 0 || header.idiag_rqueue > 0 ||
-                         time_at(offsetof(tcp_info, tcpi_last_data_recv)) <
-                             time_at(offsetof(tcp_info, tcpi_last_data_sent));
-    connection.cookie = {header.id.idiag_cookie[0], header.id.idiag_cookie[1]};
+    const auto since_received = time_at(offsetof(tcp_info, tcpi_last_data_recv));
+    const auto since_sent = time_at(offsetof(tcp_info, tcpi_last_data_sent));
+    connection.quiet = std::min(since_received, since_sent);
+    connection.awaits_answer = header.idiag_wqueue > first_window || header.idiag_rqueue > 0 ||
+                               since_received < since_sent;
+    connection.is_busy = connection.awaits_answer || header.idiag_wqueue > 0;
     return connection;
 }
 
-/// The older of the kernel's two requests: it answers for both families while it goes through its
-/// table once. That costs a millisecond, however few connections there are.
 Message tcp_connections_request(std::uint16_t port, bool with_unsent)
 {
     constexpr std::uint32_t sending = 1U << TCP_FIN_WAIT1 | 1U << TCP_CLOSING | 1U << TCP_LAST_ACK;
-    inet_diag_req header{};
-    header.idiag_ext = details;
-    header.idiag_states = open_states | (with_unsent ? sending : 0U);
-    auto message = make_request(TCPDIAG_GETSOCK, NLM_F_DUMP, header);
-    const auto filter = only_port(port);
-    must(nla_put(message.get(), INET_DIAG_REQ_BYTECODE, sizeof(filter), filter.data()) == 0);
-    return message;
+    return request_for_port(port, open_states | (with_unsent ? sending : 0U));
+}
+
+Message tcp_clients_request(std::uint16_t port)
+{
+    return request_for_port(port, open_states | 1U << TCP_SYN_RECV);
 }
 
 Message tcp_attempts_request(Family family)

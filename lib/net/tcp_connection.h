@@ -36,6 +36,10 @@ struct TcpConnection {
     bool is_busy = false;
     /// The kernel's unique id of this socket.
     std::array<std::uint32_t, 2> cookie{};
+    /// Like is_busy, but false for a short answer that only lacks its acknowledgement.
+    bool awaits_answer = false;
+    /// The time since either side last sent data.
+    std::chrono::milliseconds quiet{};
 
     bool operator==(const TcpConnection&) const = default;
 };
@@ -46,6 +50,9 @@ std::optional<TcpConnection> parse_tcp_connection(nlmsghdr* message);
 /// Requests all IPv4 and IPv6 connections to a local port that this side has not closed. Port 0
 /// stands for every port. `with_unsent` adds the closed ones that may still have data to send.
 Message tcp_connections_request(std::uint16_t port, bool with_unsent = false);
+/// The same with the connections whose handshake is under way.
+Message tcp_clients_request(std::uint16_t port);
+
 /// Requests this side's connection attempts that have not been answered.
 Message tcp_attempts_request(Family family);
 /// Requests that a connection be killed, as `ss --kill` does.

@@ -34,6 +34,16 @@ Result<std::vector<TcpConnection>> TcpConnections::to_port(std::uint16_t port, b
     return std::move(connections);
 }
 
+Result<std::vector<TcpConnection>> TcpConnections::clients_of(std::uint16_t port)
+{
+    auto [connections, failure] = socket_.dump<TcpConnection>(
+        [=] { return tcp_clients_request(port); }, parse_tcp_connection);
+    if (failure) {
+        return failure->during("list the TCP connections");
+    }
+    return std::move(connections);
+}
+
 Result<std::vector<TcpConnection>> TcpConnections::at(const std::vector<IpAddress>& addresses)
 {
     auto all = to_port(0);

@@ -19,6 +19,9 @@ public:
     /// `with_unsent` has not finished sending on.
     Result<std::vector<TcpConnection>> to_port(std::uint16_t port, bool with_unsent = false);
 
+    /// Like to_port(), with the connections whose handshake is under way.
+    Result<std::vector<TcpConnection>> clients_of(std::uint16_t port);
+
     /// Returns the connections whose local address is one of these.
     Result<std::vector<TcpConnection>> at(const std::vector<IpAddress>& addresses);
 

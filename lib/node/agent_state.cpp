@@ -104,6 +104,7 @@ void list_watch_fields(auto& table, auto& state)
     table.field("alone.confirmed_at_ms", state.alone.confirmed_at_ms);
     table.field("alone.obstacle", state.alone.obstacle);
     table.field("alone.settled_commits", state.alone.settled_commits);
+    table.field("alone.hold_doubts", state.alone.hold_doubts);
     table.field_if_set("notes.written_at_ms", state.notes.written_at_ms);
     table.field_if_set("notes.compared", state.notes.compared);
     table.field_if_set("notes.report", state.notes.report);

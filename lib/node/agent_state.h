@@ -183,6 +183,7 @@ struct AloneWatch {
     std::string obstacle = {};
     /// model::KilledCommits::settled()
     std::uint64_t settled_commits = 0;
+    std::string hold_doubts = {}; ///< model::encode_doubts(), while the commit guard holds clients
 
     bool operator==(const AloneWatch&) const = default;
 };

@@ -7,8 +7,10 @@
 #include "lib/base/deadline.h"
 #include "lib/base/ip_address.h"
 #include "lib/base/result.h"
+#include "lib/net/gate_rules.h"
 
 #include <chrono>
+#include <optional>
 #include <vector>
 
 namespace mmm::mysql {
@@ -16,8 +18,21 @@ namespace mmm::mysql {
 /// The kernel ends a hold after this time, so a killed process cannot lock the clients out.
 constexpr std::chrono::seconds hold_lifetime{10};
 
-/// Begins or renews the hold for all addresses but `exempt`. Errors: missing_software, tool_failed.
-Result<> hold_clients(unsigned port, const std::vector<net::IpAddress>& exempt, Deadline deadline);
+/// Begins or renews the hold for all addresses but `exempt`: of all connections, or `only` of some.
+/// Errors: missing_software, tool_failed.
+Result<> hold_clients(
+    unsigned port,
+    const std::vector<net::IpAddress>& exempt,
+    const std::optional<net::ClientPorts>& only,
+    Deadline deadline);
+
+/// TCP doubles its pause with each lost packet, so after a long hold a connection would stay silent
+/// for as long again. This resets those that have sent a statement in vain; call it during the
+/// hold.
+void reset_held_senders(unsigned port, Deadline deadline);
+
+/// Makes the kernel send the answers that a hold has kept back. Call it after the hold.
+void wake_held_clients(unsigned port);
 
 /// It is no error if there is no hold.
 Result<> release_clients(unsigned port, Deadline deadline);

@@ -372,6 +372,19 @@ constexpr std::array parameters{
         .highest = 60,
     },
     ocf::Parameter{
+        .name = "drain_timeout",
+        .type = integer,
+        .default_value = "1000",
+        .shortdesc = "Time for running requests at a switchover or a stop (ms)",
+        .longdesc = "Before a switchover or a stop of the server, new connections are kept "
+                    "waiting, and running requests get this many milliseconds to end. A switchover "
+                    "then gives open transactions as long again. This needs nftables; 0 turns it "
+                    "off. A failover never waits.",
+        .reloadable = true,
+        .lowest = 0,
+        .highest = 10000,
+    },
+    ocf::Parameter{
         .name = "max_kill_retries",
         .type = integer,
         .default_value = "3",

@@ -96,6 +96,7 @@ Settings settings_of(const ocf::Parameters& parameters)
     settings.ping_interval = std::chrono::seconds(parameters.number("ping_interval"));
     settings.check_timeout = std::chrono::seconds(parameters.number("check_timeout"));
     settings.disk_timeout = std::chrono::seconds(parameters.number("disk_timeout"));
+    settings.drain_time = std::chrono::milliseconds(parameters.number("drain_timeout"));
     settings.kill_grace = std::chrono::seconds(parameters.number("max_kill_retries"));
     settings.lease = std::chrono::seconds(parameters.number("lease"));
     settings.durability = model::parse_durability(parameters.text("durability"))

@@ -70,6 +70,8 @@ struct Settings {
     /// True if the writer runs the scheduled events.
     bool events = true;
     bool rebuilds = false; ///< rebuild=auto
+    /// How long planned work waits for running requests, and then for transactions; 0: no drain.
+    std::chrono::milliseconds drain_time{1000};
 
     [[nodiscard]] bool is_master(std::string_view host) const;
 

@@ -6,9 +6,11 @@
 #include "lib/base/clock.h"
 #include "lib/base/log.h"
 #include "lib/cluster/process_group.h"
+#include "lib/net/connection_ages.h"
 #include "lib/net/known_clients.h"
 #include "lib/net/tcp_connections.h"
 #include "lib/node/host_address.h"
+#include "ocf-agent/mond/untold_clients.h"
 #include "ocf-agent/mysql/memory/lost_hosts.h"
 
 #include <poll.h>
@@ -43,16 +45,16 @@ public:
         net::TcpConnections connections,
         int news,
         const std::string& node,
-        const std::string& resource,
-        std::uint16_t port,
+        const mysql::Settings& settings,
         const net::IpAddress& fixed)
         : group_(std::move(group))
         , connections_(std::move(connections))
         , news_(news)
         , node_(node)
-        , resource_(resource)
-        , port_(port)
+        , resource_(settings.resource)
+        , port_(static_cast<std::uint16_t>(settings.port))
         , fixed_(fixed)
+        , untold_(settings, node)
     {
     }
 
@@ -73,17 +75,31 @@ private:
     {
         const auto present = connections_.to_port(port_);
         RETURN_IF_ERROR(present);
-        const auto now = cat(node_, "\n", to_text(net::clients_among(*present, fixed_)));
+        if (ages_.update(*present, uptime_ms())) {
+            RETURN_IF_ERROR(ages_.store(resource_));
+        }
+        const auto clients = net::clients_among(*present, fixed_);
+        const auto now = cat(node_, "\n", to_text(clients));
         if (now != told_) {
             const auto taken = group_.send(now);
             RETURN_IF_ERROR(taken);
-            if (!*taken) {
+            if (!untold_.follow_up(clients, *taken, other_hosts())) {
+                told_.reset();
                 return {};
             }
             told_ = now;
         }
         is_due_ = false;
         return {};
+    }
+
+    [[nodiscard]] std::vector<std::string> other_hosts() const
+    {
+        std::vector<std::string> hosts;
+        for (const auto& [number, name] : names_) {
+            hosts.push_back(name);
+        }
+        return hosts;
     }
 
     /// For the daemon, for another host, or for the next try to tell.
@@ -148,6 +164,8 @@ private:
     const std::string& resource_;
     std::uint16_t port_;
     net::IpAddress fixed_;
+    UntoldClients untold_;
+    net::ConnectionAges ages_ = net::ConnectionAges::read();
     bool is_due_ = true;              ///< somebody may have connected since the last list
     std::optional<std::string> told_; ///< nothing while somebody does not know it
     std::map<std::uint32_t, std::string> names_; ///< by corosync's numbers
@@ -169,8 +187,7 @@ Result<> share(const ocf::Call& call, const mysql::Settings& settings, int news)
                std::move(*connections),
                news,
                call.environment.node,
-               resource,
-               static_cast<std::uint16_t>(settings.port),
+               settings,
                fixed.value_or(net::IpAddress{}))
         .run();
 }

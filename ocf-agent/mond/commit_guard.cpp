@@ -6,16 +6,19 @@
 #include "lib/base/log.h"
 #include "lib/base/text.h"
 #include "lib/base/wait.h"
-#include "lib/cluster/process_group.h"
-#include "lib/cluster/quorum.h"
+#include "lib/cluster/corosync_times.h"
 #include "lib/db/commit_counters.h"
+#include "lib/db/sessions.h"
+#include "lib/model/host/client_troubles.h"
 #include "lib/model/writer/killed_commits.h"
 #include "lib/node/agent_state.h"
 #include "lib/node/client_hold.h"
 #include "lib/node/observe.h"
 #include "lib/node/server_connections.h"
 #include "lib/node/site_store.h"
+#include "ocf-agent/mond/cluster_contact.h"
 #include "ocf-agent/mond/daemon_call.h"
+#include "ocf-agent/mysql/host/report.h"
 #include "ocf-agent/mysql/memory/record_safety.h"
 #include "ocf-agent/mysql/server/server_process.h"
 #include "ocf-agent/mysql/writer/going_alone.h"
@@ -32,50 +35,15 @@ using model::Unreplicated;
 
 // Clients are held back after two looks and one wait for Corosync.
 constexpr std::chrono::milliseconds commit_look_interval{100};
-constexpr std::chrono::milliseconds corosync_patience{150};
+/// After a shorter hold TCP sends again within two seconds by itself.
+constexpr std::chrono::milliseconds long_hold{2800};
 
 constexpr std::chrono::seconds guard_step_budget{2};
+/// While clients may send, the guard must soon be back at the counters.
+constexpr std::chrono::milliseconds short_look_budget{250};
 constexpr std::chrono::seconds hold_renewal{2};
 constexpr std::chrono::seconds pause_after_failed_login{5};
 static_assert(hold_renewal + 3 * guard_step_budget < mysql::hold_lifetime);
-
-/// Whether this node can change the cluster's configuration, as far as Corosync tells.
-class ClusterContact {
-public:
-    explicit ClusterContact(std::string group_name)
-        : group_name_(std::move(group_name))
-    {
-    }
-
-    bool is_there()
-    {
-        const auto answer = ask();
-        if (!answer) {
-            group_.reset();
-            quorum_.reset();
-        }
-        return answer.value_or(false);
-    }
-
-private:
-    Result<bool> ask()
-    {
-        if (!group_ || !quorum_) {
-            auto group = cluster::ProcessGroup::join(group_name_);
-            RETURN_IF_ERROR(group);
-            auto quorum = cluster::Quorum::connect();
-            RETURN_IF_ERROR(quorum);
-            group_.emplace(*std::move(group));
-            quorum_.emplace(*std::move(quorum));
-        }
-        const auto passes = group_->passes_messages(Deadline::after(corosync_patience));
-        return passes && *passes ? quorum_->is_quorate() : passes;
-    }
-
-    std::string group_name_;
-    std::optional<cluster::ProcessGroup> group_;
-    std::optional<cluster::Quorum> quorum_;
-};
 
 class CommitGuard {
 public:
@@ -89,6 +57,7 @@ public:
 
     void run()
     {
+        report_hold({}); // a guard that was killed may have left one
         while (is_writer() && look_at_server()) {
             const auto next_look = Deadline::after(commit_look_interval);
             // By counters that are younger than the finding: the commit may have gone through.
@@ -130,8 +99,11 @@ private:
         if (!server_) {
             return mysql::find_server(settings_).has_value();
         }
+        // Before the counters: a commit that was killed is in one of the two.
+        running_ = may_serve_reads_ ? running_statements() : std::nullopt;
         const auto counters = db::read_commit_counters(*server_);
         if (!counters) {
+            running_.reset();
             server_.reset();
             is_needless_ = counters.error().code == Errc::unsupported;
             return !is_needless_;
@@ -144,6 +116,38 @@ private:
             });
         }
         return true;
+    }
+
+    /// The clients' ports of the sessions that have run a statement at this look and the last one.
+    std::optional<net::ClientPorts> running_statements()
+    {
+        const auto sessions = db::read_client_sessions(*server_);
+        if (!sessions) {
+            return std::nullopt;
+        }
+        const auto before = std::exchange(busy_ports_, {});
+        net::ClientPorts running;
+        for (const auto& session : *sessions) {
+            if (!session.idle && session.port != 0) {
+                busy_ports_.insert(session.port);
+                if (!running_ || before.contains(session.port)) {
+                    running.insert(session.port);
+                }
+            }
+        }
+        return running;
+    }
+
+    /// Without a quorum device the other half of a pair can have quorum too. With the proxy
+    /// protocol the process list does not show a connection's real port.
+    bool can_tell_readers_apart()
+    {
+        if (!server_ ||
+            !cluster::has_quorum_device("/usr/sbin", Deadline::after(guard_step_budget))) {
+            return false;
+        }
+        const auto proxies = server_->query("SELECT @@global.proxy_protocol_networks AS networks");
+        return proxies && proxies->text(0, "networks").empty();
     }
 
     void compare_with_replicas()
@@ -159,7 +163,8 @@ private:
     /// A client may have cancelled its commit just before the server became read-only.
     void take_last_look()
     {
-        // A kill shows at the first look, and that no acknowledgement has followed at the second.
+        // A kill shows at the first look, and that no acknowledgement has followed at the
+        // second.
         for (int looks = 0; looks < 2 && server_; ++looks) {
             look_at_server();
         }
@@ -172,13 +177,21 @@ private:
     /// Also makes the record, if one is due.
     bool can_record()
     {
+        const bool has_served_reads = std::exchange(may_serve_reads_, false);
         if (!contact_.is_there()) {
             return false;
         }
         const auto call = within(call_, guard_step_budget);
         if (commits_.unreplicated() != Unreplicated::yes) {
+            if (!is_cut_off_) {
+                return true;
+            }
             // Each half of a pair can have quorum until one of them is fenced.
-            return !is_cut_off_ || mysql::check_nodes_answer(call).has_value();
+            const bool answer = mysql::check_nodes_answer(
+                                    has_served_reads ? within(call_, short_look_budget) : call)
+                                    .has_value();
+            may_serve_reads_ = !answer && (has_served_reads || can_tell_readers_apart());
+            return answer;
         }
         const auto is_final = mysql::record_killed_commits(call, settings_);
         if (is_final && *is_final) {
@@ -200,13 +213,30 @@ private:
         return addresses;
     }
 
+    /// The only half with quorum need not stop its readers. It keeps back the answers of the
+    /// statements that wait, and everything again once a commit was killed.
     void hold()
     {
-        if (renew_hold_at_ && !renew_hold_at_->passed()) {
+        const auto only = commits_.unreplicated() == Unreplicated::no ? running_ : std::nullopt;
+        if (renew_hold_at_ && !renew_hold_at_->passed() && only == held_only_) {
             return;
         }
+        if (!renew_hold_at_) {
+            is_long_from_ = Deadline::after(long_hold);
+        }
+        const bool reopens = only && !held_only_ && is_long_from_.passed();
+        if (reopens) {
+            mysql::reset_held_senders(settings_.port, Deadline::after(guard_step_budget));
+        }
         const auto held = mysql::hold_clients(
-            settings_.port, addresses_of_hosts(), Deadline::after(guard_step_budget));
+            settings_.port, addresses_of_hosts(), only, Deadline::after(guard_step_budget));
+        held_only_ = only;
+        if (reopens) {
+            mysql::wake_held_clients(settings_.port);
+        }
+        if (held && is_long_from_.passed()) {
+            report_hold({model::doubt_of_hold(only.has_value())});
+        }
         if (!held) {
             log::error(
                 cat("could not hold back the clients, so commits that they cancel can be lost: ",
@@ -221,10 +251,16 @@ private:
 
     void release()
     {
+        may_serve_reads_ = false;
         if (std::exchange(renew_hold_at_, std::nullopt)) {
+            if (is_long_from_.passed()) {
+                mysql::reset_held_senders(settings_.port, Deadline::after(guard_step_budget));
+            }
             const auto released =
                 mysql::release_clients(settings_.port, Deadline::after(guard_step_budget));
+            report_hold({});
             if (released) {
+                mysql::wake_held_clients(settings_.port);
                 log::notice("the clients are no longer held back");
             } else {
                 log::warning(
@@ -236,6 +272,17 @@ private:
         }
     }
 
+    /// The next monitor publishes it: this process must not wait for the cluster.
+    void report_hold(const std::vector<model::Doubt>& doubts) const
+    {
+        const auto& resource = settings_.resource;
+        if (mysql::read_agent_state(resource).alone.hold_doubts != model::encode_doubts(doubts)) {
+            mysql::update_agent_state(resource, [&](mysql::AgentState& state) {
+                mysql::want_doubts(resource, state.alone.hold_doubts, doubts, state);
+            });
+        }
+    }
+
     const ocf::Call& call_;
     const mysql::Settings& settings_;
     model::KilledCommits commits_;
@@ -243,6 +290,11 @@ private:
     std::optional<db::Connection> server_;
     Deadline log_in_at_ = Deadline::after({});
     std::optional<Deadline> renew_hold_at_; ///< set during a hold
+    Deadline is_long_from_ = Deadline::after({});
+    std::optional<net::ClientPorts> held_only_;
+    std::optional<net::ClientPorts> running_; ///< known while reads may be served
+    net::ClientPorts busy_ports_;
+    bool may_serve_reads_ = false;
     bool is_cut_off_ = false;
     bool is_needless_ = false; ///< MySQL goes on waiting in spite of a kill
 };
@@ -250,6 +302,7 @@ private:
 } // namespace
 
 void guard_commits(const ocf::Call& call, const mysql::Settings& settings)
+
 {
     CommitGuard(call, settings).run();
 }

@@ -4,8 +4,11 @@
 
 #include "lib/base/cat.h"
 #include "lib/base/log.h"
+#include "lib/base/wait.h"
+#include "lib/node/agent_state.h"
 #include "ocf-agent/mond/daemon_call.h"
 #include "ocf-agent/mysql/host/judge.h"
+#include "ocf-agent/mysql/host/report.h"
 #include "ocf-agent/mysql/server/hung_server.h"
 
 #include <string_view>
@@ -22,6 +25,20 @@ constexpr milliseconds pause_between{500};
 constexpr milliseconds told_again_after{10000};
 constexpr milliseconds tool_budget{5000};
 constexpr std::string_view said_told = "told";
+
+/// Only once there is a writer: a new attribute would delay the failover. The stop that follows
+/// reports the state in any case, but two seconds later.
+void send_readers_away(const ocf::Call& call)
+{
+    constexpr milliseconds usual_failover{900};
+    const bool has_writer = wait_for(call.deadline.within(usual_failover), milliseconds(10), [&] {
+        const auto& writer = mysql::read_agent_state(call.environment.resource).role.writer;
+        return !writer.empty() && writer != call.environment.node;
+    });
+    if (has_writer) {
+        log::failure(mysql::withdraw_from_readers(call));
+    }
+}
 
 /// In the child. The note of a hung server comes first: the cluster may be quicker than this
 /// process. The host's own memory has time.
@@ -48,7 +65,10 @@ void tell(
     if (urgency == mysql::Urgency::when_idle) {
         mysql::publish_silence(call, settings);
     } else {
-        mysql::note_silence(call, settings); // a new attribute would delay the failover
+        mysql::note_silence(call, settings);
+        if (told) {
+            send_readers_away(call);
+        }
     }
     send_message(socket, told ? said_told : told.error().message);
 }

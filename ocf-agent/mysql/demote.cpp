@@ -158,6 +158,7 @@ ocf::Outcome demote(const ocf::Call& call)
     if (outcome.code == ocf::ExitCode::success) {
         log::failure(change_agent_state(resource, [&](AgentState& state) {
             state.role.is_closing = false;
+            state.alone.hold_doubts.clear();
             want_doubts(resource, state.writer_watch.doubts, {}, state);
         }));
     }

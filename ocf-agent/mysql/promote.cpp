@@ -18,6 +18,7 @@
 #include "ocf-agent/mysql/server/disk_room.h"
 #include "ocf-agent/mysql/server/hung_server.h"
 #include "ocf-agent/mysql/server/server_process.h"
+#include "ocf-agent/mysql/steps/client_drain.h"
 #include "ocf-agent/mysql/steps/plan_runner.h"
 
 #include <algorithm>
@@ -132,6 +133,19 @@ void drop_failed_writer(db::Server& server, const model::PromotionInputs& inputs
     }
 }
 
+/// MariaDB's sessions are ended when it opens (mariadb_domain.h). In a switchover there is time to
+/// let their requests end first.
+bool drains_its_readers(const Settings& settings, const model::PromotionInputs& inputs)
+{
+    const auto& last = inputs.rules.record;
+    if (inputs.self.facts->family != model::ServerFamily::mariadb || !last) {
+        return false;
+    }
+    const auto writer = std::ranges::find(inputs.peers, last->writer, &model::HostFacts::name);
+    return (writer != inputs.peers.end() && writer->facts) ||
+           !read_agent_state(settings.resource).role.heard_closing.empty();
+}
+
 /// The whole promotion. Clients can write only from phase 4 on.
 Outcome become_writer(const ocf::Call& call, const Settings& settings, db::Server& server)
 {
@@ -167,6 +181,9 @@ Outcome become_writer(const ocf::Call& call, const Settings& settings, db::Serve
         return give_up(applied.error());
     }
 
+    auto gate = drains_its_readers(settings, promotion->inputs) ? drain_readers(settings, server)
+                                                                : std::nullopt;
+
     log_phase(3, "record this host as the writer in the cluster's configuration");
     const auto term = record_term(call, settings, server, *promotion, steps.is_done());
     if (!term) {
@@ -176,6 +193,10 @@ Outcome become_writer(const ocf::Call& call, const Settings& settings, db::Serve
     log_phase(4, "make the server writable");
     if (const auto opened = steps.run_before<model::TakeOverEvents>(); !opened) {
         return give_up(opened.error());
+    }
+
+    if (gate) { // before the writer's address arrives
+        log::failure(std::exchange(gate, std::nullopt)->allow({.new_connections = true}));
     }
 
     log_phase(5, "let the replicas replicate from this host");

@@ -16,7 +16,9 @@
 #include "ocf-agent/mysql/server/budgets.h"
 #include "ocf-agent/mysql/server/hung_server.h"
 #include "ocf-agent/mysql/server/server_process.h"
+#include "ocf-agent/mysql/steps/client_drain.h"
 #include "ocf-agent/mysql/steps/closing.h"
+#include "ocf-agent/mysql/writer/going_alone.h"
 #include "ocf-agent/runtime/open_server.h"
 
 #include <algorithm>
@@ -63,6 +65,24 @@ Result<> close_open_server(const ocf::Call& call, const Settings& settings)
     return {};
 }
 
+/// MySQL's shutdown waits eight seconds for connected replicas, even if they have everything. After
+/// `pcs node standby` the next writer is promoted only behind this stop.
+void send_replicas_away(const ocf::Call& call, const Settings& settings, db::Server& server)
+{
+    const auto role = read_agent_state(settings.resource).role;
+    if (!role.writer.empty() || role.told_promotion.empty()) {
+        return;
+    }
+    const auto facts = server.read_facts();
+    auto briefly = call;
+    briefly.deadline = call.deadline.within(settings.check_timeout);
+    if (facts && facts->family == model::ServerFamily::mysql && facts->uses_gtid &&
+        facts->read_only && has_replica_with_all(briefly, settings)) {
+        // After an error the shutdown only takes longer.
+        static_cast<void>(server.end_log_readers(server.read_log_readers().value_or({})));
+    }
+}
+
 /// One that hangs is not asked to end: it would not, and a failover would wait for the time-out.
 Result<> end_in_time(const ocf::Call& call, const Settings& settings, pid_t pid)
 {
@@ -94,6 +114,9 @@ Result<> end_in_time(const ocf::Call& call, const Settings& settings, pid_t pid)
         const auto server =
             connect_local(settings, time_to_kill(call).within(settings.check_timeout), {});
         log::failure(server ? (*server)->set_offline(true) : server.error());
+        if (server) {
+            send_replicas_away(call, settings, **server);
+        }
     }
     return end_server(settings, pid, time_to_kill(call), call.deadline);
 }
@@ -175,6 +198,11 @@ ocf::Outcome stop(const ocf::Call& call)
     const auto settings = settings_of(call.parameters);
     ocf::note_closed_server(call.environment.resource);
     finish_demotion(call, settings);
+    if (const auto pid = find_server(settings);
+        pid && !is_out_of_reach(settings, *pid) &&
+        !is_known_to_hang(call.environment.resource, settings, *pid)) {
+        drain_before_stop(settings, *pid);
+    }
     if (auto ended = end_mond(call.environment.resource, call.deadline); !ended) {
         log::warning(ended.error().message);
     }

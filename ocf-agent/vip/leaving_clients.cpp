@@ -35,6 +35,22 @@ Result<> end_each(net::TcpConnections& kernel, const Connections& connections)
     return {};
 }
 
+std::optional<net::ClientGate>
+drain_behind_gate(const std::vector<net::IpAddress>& addresses, std::chrono::milliseconds patience)
+{
+    constexpr std::chrono::seconds time_to_remove{5};
+    if (patience.count() == 0) {
+        return std::nullopt;
+    }
+    auto gate = net::ClientGate::install(
+        {.leaving = addresses}, {}, Deadline::after(patience + time_to_remove));
+    if (const auto drained = gate ? gate->drain(patience) : gate.error(); !drained) {
+        log::notice(drained.error().message);
+        return std::nullopt;
+    }
+    return *std::move(gate);
+}
+
 /// Gives the connections as they are in the end. Queries that begin meanwhile are not waited for:
 /// a busy server always has some.
 Result<Connections>
@@ -81,8 +97,12 @@ Result<> end_those_left(const std::vector<net::IpAddress>& addresses)
 
 } // namespace
 
-void end_sessions_at(const std::vector<net::IpAddress>& addresses, Deadline drained)
+std::optional<net::ClientGate>
+end_sessions_at(const std::vector<net::IpAddress>& addresses, std::chrono::milliseconds patience)
 {
+    const auto until = Deadline::after(patience);
+    auto gate = drain_behind_gate(addresses, patience);
+    const auto drained = gate ? Deadline::after({}) : until;
     auto kernel = net::TcpConnections::open();
     const auto present = kernel ? drain(*kernel, addresses, drained) : kernel.error();
     const auto ended = present ? end_each(*kernel, *present) : present.error();
@@ -90,6 +110,7 @@ void end_sessions_at(const std::vector<net::IpAddress>& addresses, Deadline drai
     if (ended && !present->empty()) {
         log::info(cat("ended ", present->size(), " connections"));
     }
+    return gate;
 }
 
 void end_sessions_left_at(const std::vector<net::IpAddress>& addresses)

@@ -128,10 +128,11 @@ constexpr std::array parameters{
         .name = "drain_timeout",
         .type = ParameterType::integer,
         .default_value = "1000",
-        .shortdesc = "Time for running queries at a stop (ms)",
+        .shortdesc = "Time for running requests at a stop (ms)",
         .longdesc = "A stop ends the TCP connections of the address on both sides. Before that it "
-                    "waits at most this many milliseconds for running queries to finish. With "
-                    "writer_of it never waits.",
+                    "waits at most this many milliseconds for running requests and queries, while "
+                    "new connections wait for the next host. With writer_of, drain_timeout of the "
+                    "database resource counts instead.",
         .reloadable = true,
         .lowest = 0,
         .highest = 600000},

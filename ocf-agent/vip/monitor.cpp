@@ -48,7 +48,7 @@ void note_again(const Settings& settings, const NetworkView& view)
     for (const auto& wanted : settings.addresses) {
         for (const auto& copy : copies_of(wanted.address, settings, view)) {
             if (const auto* link = view.find_link(copy.link_index)) {
-                net::note_held(copy, link->name, settings.watched_as);
+                net::note_held(copy, link->name, settings.watched_as, settings.writer_of);
             }
         }
     }

@@ -129,7 +129,7 @@ Result<> add_all(
         if (auto added = netlink.add(one.address); !added) {
             return std::move(added).error().during(cat("interface \"", one.link.name, "\""));
         }
-        net::note_held(one.address, one.link.name, settings.watched_as);
+        net::note_held(one.address, one.link.name, settings.watched_as, settings.writer_of);
     }
     return {};
 }

@@ -125,13 +125,12 @@ ocf::Outcome stop(const ocf::Call& call)
     const auto view = read_addresses_view(*netlink, read.settings);
     const auto leaving =
         view ? leaving_addresses(read.settings, *view) : std::vector<net::IpAddress>();
-    // Clients wait for the writer's address, and its server has closed.
-    if (!leaving.empty() && read.settings.writer_of.empty()) {
-        end_sessions_at(
-            leaving,
-            call.deadline.within(
-                std::min(read.settings.drain_time, call.deadline.remaining() / 2)));
-    }
+    // The demotion has drained the writer's address.
+    const auto gate =
+        leaving.empty() || !read.settings.writer_of.empty()
+            ? std::nullopt
+            : end_sessions_at(
+                  leaving, std::min(read.settings.drain_time, call.deadline.remaining() / 2));
     const auto removed = remove_all(*netlink, read.settings, call.deadline);
     if (!removed) {
         return ocf::Outcome::failure(removed.error());

@@ -122,6 +122,7 @@ void check_binary_log(std::string_view bytes)
     }
     require(model::gap_in(bytes).value_or(model::LogGap{}).end <= bytes.size());
     require(db::short_transactions_in(bytes).unfinished <= bytes.size());
+    require(db::unfinished_transactions_in(bytes).size() <= bytes.size());
     require(model::end_to_roll_back(bytes, {}).value_or(0) <= bytes.size());
     for (const auto offset :
          model::transactions_of(bytes, {1, ""}).value_or(std::vector<std::uint64_t>())) {

@@ -37,7 +37,7 @@ set_source_files_properties(${PROJECT_SOURCE_DIR}/lib/node/agent_state.cpp PROPE
 set_source_files_properties(${PROJECT_SOURCE_DIR}/lib/node/settings.cpp PROPERTIES
     COMPILE_DEFINITIONS "settings_of=settings_from_parameters;read_accounts=accounts_from_file")
 
-mmm_simulated(simulated_mond ocf-agent/mond commit_guard.cpp writer_task.cpp daemon_call.cpp failure_report.cpp judging.cpp lease_keeper.cpp server_life.cpp)
+mmm_simulated(simulated_mond ocf-agent/mond cluster_contact.cpp commit_guard.cpp writer_task.cpp daemon_call.cpp failure_report.cpp judging.cpp lease_keeper.cpp server_life.cpp)
 
 mmm_simulated(simulated_runtime ocf-agent/runtime environment.cpp metadata.cpp run_agent.cpp)
 target_compile_definitions(simulated_runtime PRIVATE MMM_VERSION="${PROJECT_VERSION}")

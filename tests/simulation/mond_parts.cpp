@@ -10,6 +10,7 @@
 #include "ocf-agent/mond/event_loop.h"
 #include "ocf-agent/mond/manager_watch.h"
 #include "ocf-agent/mond/quorum_watch.h"
+#include "ocf-agent/mysql/steps/client_drain.h"
 #include "tests/simulation/world.h"
 
 #include <utility>
@@ -163,7 +164,10 @@ Result<bool> Quorum::is_quorate() const
 namespace mysql {
 
 Result<> hold_clients(
-    unsigned /*port*/, const std::vector<net::IpAddress>& /*exempt*/, Deadline /*deadline*/)
+    unsigned /*port*/,
+    const std::vector<net::IpAddress>& /*exempt*/,
+    const std::optional<net::ClientPorts>& /*only*/,
+    Deadline /*deadline*/)
 {
     auto& now = world();
     now.scheduler.wait(now.delay(5 * simulation::millisecond, 15 * simulation::millisecond));
@@ -178,6 +182,50 @@ Result<> release_clients(unsigned /*port*/, Deadline /*deadline*/)
     return {};
 }
 
+// The simulated clients have no TCP, so there is nothing to reset, to wake or to drain.
+
+void reset_held_senders(unsigned /*port*/, Deadline /*deadline*/)
+{
+}
+
+void wake_held_clients(unsigned /*port*/)
+{
+}
+
+std::optional<net::ClientGate> mute_sessions(
+    const Settings& /*settings*/,
+    db::Server& /*server*/,
+    const std::vector<model::ClientSession>& /*sessions*/)
+{
+    return std::nullopt;
+}
+
+std::optional<DrainedWriter> drain_writer(
+    const Settings& /*settings*/,
+    db::Server& /*server*/,
+    const std::function<void(std::chrono::milliseconds)>& /*delay_commits*/)
+{
+    return std::nullopt;
+}
+
+std::optional<net::ClientGate> drain_readers(const Settings& /*settings*/, db::Server& /*server*/)
+{
+    return std::nullopt;
+}
+
+void drain_before_stop(const Settings& /*settings*/, pid_t /*server*/)
+{
+}
+
 } // namespace mysql
+
+Result<> net::ClientGate::allow(const Passage& /*passage*/)
+{
+    return {};
+}
+
+void net::ClientGate::keep_until_moved()
+{
+}
 
 } // namespace mmm

@@ -104,4 +104,15 @@ Doubt doubt_of_damage(
         .trouble = Trouble::damage};
 }
 
+Doubt doubt_of_hold(bool serves_reads)
+{
+    return {
+        .text =
+            cat("the writer holds back ",
+                serves_reads ? "the answers to waiting commits" : "all its clients, readers too",
+                ", because no replica acknowledges and a lost node is not fenced yet; bring that "
+                "node back, or have it fenced"),
+        .trouble = Trouble::held};
+}
+
 } // namespace mmm::model

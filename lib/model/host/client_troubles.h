@@ -65,4 +65,7 @@ Doubt doubt_of_damage(
     const std::string& host,
     const std::string& successor);
 
+/// The commit guard holds all clients back, or only the answers of those that wait.
+Doubt doubt_of_hold(bool serves_reads);
+
 } // namespace mmm::model

@@ -17,9 +17,10 @@ namespace {
 
 constexpr std::string_view login_prefix = "login:";
 /// In the order of Trouble.
-constexpr std::array<std::string_view, 10> trouble_words{
+constexpr std::array<std::string_view, 11> trouble_words{
     "risk",
     "unreachable",
+    "held",
     "no_connections",
     "few_connections",
     "slow_login",

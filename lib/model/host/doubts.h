@@ -14,6 +14,7 @@ namespace mmm::model {
 enum class Trouble {
     none,
     unreachable,
+    held, ///< by the commit guard
     no_connections,
     few_connections,
     slow_login,

@@ -38,6 +38,18 @@ struct ClientSession {
     bool shares_user = false;
     /// True if the session comes from the server's own host, as with most backup tools.
     bool is_local = false;
+    std::uint16_t port = 0; ///< the client's; 0 on the Unix socket
+    bool writes = false;    ///< a statement runs that is no read
+};
+
+/// A transaction of InnoDB that has not begun to commit.
+struct UnfinishedTransaction {
+    std::uint64_t session = 0;
+    std::chrono::seconds age{};
+    bool has_changes = false;
+    bool is_between_statements = false;
+
+    bool operator==(const UnfinishedTransaction&) const = default;
 };
 
 /// Clients' transactions that have changed something, and have begun within the last two seconds.

@@ -143,6 +143,7 @@ inline constexpr auto table = std::to_array<Value>({
     {"mysql-R.fault", runtime, "the step at which a test kills the agent"},
     {"transfer-R.done", runtime, "that a transfer's worker has finished"},
     {"clients-R", runtime, "the clients of another host; R is that host"},
+    {"connections-R", runtime, "since when each connection to the server exists, for a drain"},
     {"address-R", runtime, "the resource that has put the floating address R on this host"},
     {"health", runtime, "the reports for load balancers, for 3 s"},
 

@@ -4,6 +4,8 @@
 
 #include "lib/base/cat.h"
 
+#include <map>
+
 namespace mmm::model {
 
 Plan leave_open(const HostFacts& self, Durability durability)
@@ -49,6 +51,20 @@ std::vector<ClientSession> idle_sessions_to_end(std::vector<ClientSession> sessi
         return !session.idle || session.idle->count() < 2 || session.shares_user;
     });
     return sessions;
+}
+
+std::vector<ClientSession>
+still_idle(const std::vector<ClientSession>& chosen, std::vector<ClientSession> now)
+{
+    std::map<std::uint64_t, std::optional<std::chrono::seconds>> idle_before;
+    for (const auto& session : chosen) {
+        idle_before[session.id] = session.idle;
+    }
+    std::erase_if(now, [&](const ClientSession& session) {
+        const auto before = idle_before.find(session.id);
+        return before == idle_before.end() || session.idle < before->second;
+    });
+    return now;
 }
 
 bool acknowledgement_is_as_wanted(

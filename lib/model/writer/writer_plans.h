@@ -33,6 +33,10 @@ constexpr std::size_t few_sessions = 64;
 /// it is read-only.
 std::vector<ClientSession> idle_sessions_to_end(std::vector<ClientSession> sessions);
 
+/// Returns those of the `chosen` idle sessions that have run no statement until `now`.
+std::vector<ClientSession>
+still_idle(const std::vector<ClientSession>& chosen, std::vector<ClientSession> now);
+
 /// How long commits are blocked, in successive attempts, until all short transactions have reached
 /// their commit. A client whose commit is blocked starts nothing new. A server cannot end such a
 /// block early, so the first ones are short.

@@ -269,6 +269,7 @@ void want_doubts(
         state.promise.variable_doubts,
         state.promise.host_doubts,
         state.notes.doubts,
+        state.alone.hold_doubts,
         state.logins.doubts,
         state.clients.doubts,
         state.site_doubts};
@@ -285,6 +286,30 @@ void publish_score(const ocf::Call& call)
     if (lock && !changes.empty()) {
         static_cast<void>(write_changes(call, changes));
     }
+}
+
+Result<> withdraw_from_readers(const ocf::Call& call)
+{
+    const auto& resource = call.environment.resource;
+    const auto lock = lock_publication(resource, call.deadline.within(tool_budget));
+    RETURN_IF_ERROR(lock);
+    const auto name = model::ReportAttributes(resource).state;
+    const std::string offline(model::to_text(model::HostState::hard_offline));
+    bool is_offline = false;
+    update_agent_state(resource, [&](AgentState& state) {
+        is_offline = state.host.state == model::HostState::hard_offline;
+        if (is_offline) {
+            state.wanted[name] = offline;
+            state.published.erase(name); // the next report is written whatever becomes of this one
+        }
+    });
+    return is_offline ? cluster::PacemakerTools().set_node_attribute(
+                            name,
+                            offline,
+                            call.deadline.within(tool_budget),
+                            call.environment.node,
+                            milliseconds{0})
+                      : Result<>();
 }
 
 Result<> withdraw_score(const ocf::Call& call)

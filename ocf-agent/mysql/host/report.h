@@ -49,6 +49,9 @@ void want_doubts(
 /// Publishes only the promotion score, by which the cluster chooses the next writer.
 void publish_score(const ocf::Call& call);
 
+/// Publishes the host's state at once if that is HARD_OFFLINE, so that its reader addresses move.
+Result<> withdraw_from_readers(const ocf::Call& call);
+
 /// Withdraws the score, so that the cluster takes the writer's role from this host at once.
 Result<> withdraw_score(const ocf::Call& call);
 

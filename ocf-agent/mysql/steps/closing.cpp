@@ -5,6 +5,7 @@
 #include "lib/base/cat.h"
 #include "lib/base/log.h"
 #include "lib/model/writer/writer_plans.h"
+#include "lib/node/look_file.h"
 #include "ocf-agent/mysql/steps/plan_runner.h"
 
 #include <utility>
@@ -25,6 +26,7 @@ Result<model::Transactions> close_writer(
     if (!facts || !facts->read_only) {
         return Error{Errc::internal, "read_only was set, but the server does not report it as ON"};
     }
+    note_look(call.environment.resource, *facts); // load balancers keep sending reads here
     log::notice(cat(call.environment.node, " is read-only at ", facts->executed.to_text()));
     return std::move(facts->executed);
 }

@@ -108,6 +108,12 @@ void Handover::end_idle_sessions()
         auto idle = model::idle_sessions_to_end(sessions.value_or({}));
         has_more = idle.size() > at_once;
         idle.resize(std::min(idle.size(), at_once));
+        // A write that arrived just before the KILL would be executed, and its client get an error.
+        const auto gate = idle.empty() ? std::nullopt : mute_sessions(settings_, server_, idle);
+        if (gate) {
+            sessions = server_.read_client_sessions();
+            idle = model::still_idle(idle, sessions.value_or({}));
+        }
         const auto ended = sessions ? server_.end_sessions(idle) : sessions.error();
         log::failure(ended);
         has_more = has_more && ended;
@@ -119,6 +125,16 @@ void Handover::end_idle_sessions()
 }
 
 void Handover::let_transactions_finish()
+{
+    drained_ = drain_writer(settings_, server_, [this](milliseconds time) { hold_commits(time); });
+    if (!drained_ || drained_->has_other_writers) {
+        gather_commits();
+    }
+}
+
+/// For clients whose statements cannot be kept waiting: the server becomes read-only at a moment
+/// when all their transactions stand in a delayed commit.
+void Handover::gather_commits()
 {
     if (!has_short_transactions()) {
         return;
@@ -196,16 +212,27 @@ Result<> Handover::release_commits()
     return std::exchange(holds_commits_, false) ? server_.release_commits() : Result<>();
 }
 
+Result<> Handover::end_sessions()
+{
+    auto ended = end_all_sessions();
+    if (drained_) {
+        drained_->gate.keep_until_moved();
+    }
+    return ended;
+}
+
 /// Twice: one that was let in a moment before the closing may not be on the first list. Not until
 /// none is left, as clients connect again at once.
-Result<> Handover::end_sessions()
+Result<> Handover::end_all_sessions()
 {
     auto sessions = ask_until(
         call_.deadline.within(time_to_answer),
         between_looks,
         [this] { return server_.read_client_sessions(); },
-        [](const auto& read) {
-            return !read || std::ranges::none_of(*read, &model::ClientSession::commits);
+        [this](const auto& read) {
+            return !read || std::ranges::none_of(*read, [this](const model::ClientSession& one) {
+                return one.commits || (drained_ && one.writes);
+            });
         });
     if (!sessions || sessions->empty()) {
         RETURN_IF_ERROR(sessions);

@@ -7,9 +7,11 @@
 #include "lib/base/result.h"
 #include "lib/db/server.h"
 #include "lib/node/settings.h"
+#include "ocf-agent/mysql/steps/client_drain.h"
 #include "ocf-agent/runtime/agent.h"
 
 #include <chrono>
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -34,6 +36,8 @@ public:
 
 private:
     bool hold_commits(std::chrono::milliseconds time);
+    void gather_commits();
+    Result<> end_all_sessions();
     bool has_short_transactions();
     bool have_transactions_finished();
     void end_later(std::vector<model::ClientSession> sessions) const;
@@ -42,6 +46,7 @@ private:
     const Settings& settings_;
     db::Server& server_;
     bool holds_commits_ = false;
+    std::optional<DrainedWriter> drained_;
 };
 
 } // namespace mmm::mysql

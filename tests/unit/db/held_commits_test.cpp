@@ -24,6 +24,17 @@ TEST(InnodbsStatus, TellsOfATransactionBetweenItsStatements)
         (model::ShortTransactions{1, true}));
 }
 
+TEST(InnodbsStatus, NamesTheSessionsWhoseTransactionsDoNotCommitYet)
+{
+    EXPECT_EQ(
+        unfinished_transactions_in(
+            "\n---TRANSACTION 41, ACTIVE 3 sec" + one_change +
+            "\nMariaDB thread id 17, OS thread handle 1"
+            "\n---TRANSACTION 42, ACTIVE (PREPARED) 0 sec" +
+            one_change + "\nMySQL thread id 18, OS thread handle 2"),
+        (std::vector<model::UnfinishedTransaction>{{17, std::chrono::seconds(3), true, true}}));
+}
+
 TEST(InnodbsStatus, TellsASingleStatementFromATransaction)
 {
     EXPECT_EQ(

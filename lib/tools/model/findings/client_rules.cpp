@@ -22,6 +22,13 @@ void add_trouble(Review& at, const Host& host, Trouble trouble, std::string_view
     }
 }
 
+void check_hold(Review& at, const Host& host)
+{
+    if (host.promoted) {
+        add_trouble(at, host, Trouble::held, "it holds clients back");
+    }
+}
+
 void check_writer_reached(Review& at, const Host& host)
 {
     if (host.promoted) {
@@ -83,6 +90,10 @@ std::vector<Rule> client_rules()
          critical,
          check_writer_reached,
          "No other host can connect to the writer's server"},
+        {"clients_held_back",
+         critical,
+         check_hold,
+         "A MariaDB writer holds clients back until a lost node is fenced"},
         {"connections_exhausted",
          critical,
          check_writer_has_room,

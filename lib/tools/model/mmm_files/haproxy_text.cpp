@@ -25,10 +25,11 @@ global
 defaults
     mode tcp
     log global
-    retries 2
+    # A host that is drained leaves new connections unanswered; they are tried again for 10 s.
+    retries 100
     option redispatch 1
     option tcpka
-    timeout connect 1s
+    timeout connect 100ms
     timeout check 1s
     # As long as the servers' wait_timeout.
     timeout client 8h
@@ -92,14 +93,18 @@ std::string haproxy_text(const MmmConfig& config, const HaproxyPorts& ports)
         "\nlisten mmm-writer\n",
         bind_line(config, ports, ports.writer),
         "    option httpchk GET /primary\n"
-        "    # Clients wait for the first 200 of a new writer, so a host that is down is asked "
-        "often.\n"
+        "    # A former writer gets no new connections, and ends its sessions itself.\n"
+        "    http-check expect status 200 error-status L7OKC\n"
+        "    # Clients wait for the first 200 of a new writer, so each host is asked often.\n"
         "    default-server check port ",
         ports.health,
-        " inter 200ms fastinter 50ms downinter 50ms fall 3 rise 1 on-marked-down "
+        " inter 100ms downinter 50ms fall 3 rise 1 on-marked-down "
         "shutdown-sessions\n",
         server_lines(
             config, writer == nullptr ? std::vector<std::string>() : writer->list("hosts")),
+        "    # While there is no writer, connections are tried here in vain, instead of being "
+        "closed.\n"
+        "    server no-writer 127.0.0.1:1 backup no-check\n"
         "\nlisten mmm-readers\n",
         bind_line(config, ports, ports.reader),
         "    balance leastconn\n"

@@ -90,7 +90,8 @@ const MmmValues& values_of(const MmmConfig& config, const MmmParameter& row)
 }
 
 /// A description without such a line leaves the parameter to the operator.
-constexpr std::array parameters_if_given{"durability", "without_replica", "rebuild"};
+constexpr std::array parameters_if_given{
+    "durability", "without_replica", "rebuild", "drain_timeout"};
 
 class Planner {
 public:
@@ -284,6 +285,8 @@ private:
             .operations = address_operations()};
         if (&role == writer_) {
             vip.parameters.emplace_back(writer_of, database_id);
+        } else if (config_.top.given("drain_timeout")) {
+            vip.parameters.emplace_back("drain_timeout", config_.top.text("drain_timeout"));
         }
         add_interface(role, addresses, vip.parameters);
         if (balanced) {
@@ -412,7 +415,8 @@ private:
         const auto hosts = role.list("hosts");
         // MMM gives the next address to the host with the fewest. Pacemaker does that as long as no
         // host is liked less than another, so this is for roles that leave a host free only.
-        if (balanced && role.list("ips").size() < hosts.size()) {
+        const bool avoids_writer = config_.top.text("readers_on_writer") == "avoid";
+        if (balanced && (avoids_writer || role.list("ips").size() < hosts.size())) {
             constraints.emplace_back(ColocationSpec{
                 .id = cat(role.name(), "-beside-the-writer"),
                 .resource = resource,

@@ -83,16 +83,15 @@ constexpr std::array table{
         .type = choice,
         .default_value = "soft",
         .choices = "soft hard",
-        .here = "a demoted writer is made read-only and ends its connections; no packet filter is "
-                "touched"},
+        .here = "a demoted writer is made read-only and ends its connections"},
     MmmDirective{
         .section = Section::top,
         .name = "iptables_block_cmd",
-        .here = "no packet filter is touched: a demoted writer ends its connections"},
+        .here = "no command is run: a demoted writer ends its connections"},
     MmmDirective{
         .section = Section::top,
         .name = "iptables_unblock_cmd",
-        .here = "no packet filter is touched: a demoted writer ends its connections"},
+        .here = "no command is run: a demoted writer ends its connections"},
     MmmDirective{
         .section = Section::top,
         .name = "durability",
@@ -118,6 +117,23 @@ constexpr std::array table{
         .default_value = "manual",
         .choices = "manual auto",
         .here = "parameter rebuild of ocf:mmm:mysql",
+        .taken_over = true,
+        .is_ours = true},
+    MmmDirective{
+        .section = Section::top,
+        .name = "drain_timeout",
+        .type = number,
+        .default_value = "1000",
+        .here = "parameter drain_timeout of ocf:mmm:mysql, and of the readers' addresses",
+        .taken_over = true,
+        .is_ours = true},
+    MmmDirective{
+        .section = Section::top,
+        .name = "readers_on_writer",
+        .type = choice,
+        .default_value = "share",
+        .choices = "share avoid",
+        .here = "with avoid, the writer gets reader addresses only while no replica is ONLINE",
         .taken_over = true,
         .is_ours = true},
     MmmDirective{

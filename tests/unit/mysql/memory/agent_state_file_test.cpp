@@ -55,6 +55,7 @@ AgentState a_state()
     state.ring_tried_at_ms = 5000013;
     state.writer_sought_at_ms = 5000014;
     state.alone.settled_commits = 14;
+    state.alone.hold_doubts = "held=all";
     state.quarantine_compared_at_ms = 5000015;
     state.login_renewed_at_ms = 5000016;
     return state;
