@@ -12,6 +12,7 @@ from rivals import trials
 from rivals.systems import Galera, GroupReplication, HeartbeatMariadb, MmmHa, MmmHaOnMysql
 from rivals.trials import EVENTS, LIMIT
 
+FAILED = "failed requests in a switchover"
 SYSTEMS = [(MmmHa, False), (MmmHaOnMysql, False),
            *((kind, tuned) for kind in (Galera, GroupReplication, HeartbeatMariadb) for tuned in (False, True))]
 
@@ -22,6 +23,7 @@ class Figures:
     gaps: dict = dataclasses.field(default_factory=dict)  # event -> seconds
     lost: list = dataclasses.field(default_factory=list)  # rows of each trial; None without a writer to ask
     rates: list = dataclasses.field(default_factory=list)
+    failed: list = dataclasses.field(default_factory=list)  # requests of each switchover
 
 
 def measure_faults(system, times):
@@ -29,7 +31,8 @@ def measure_faults(system, times):
     try:
         trials.renew(system)
         for event in EVENTS * times:
-            gap, lost = trials.trial(system, event)
+            gap, lost, failed = trials.trial(system, event)
+            figures.failed += [failed] if event == "switchover" else []
             figures.gaps.setdefault(event, []).append(gap)
             figures.lost.append(lost)
     finally:
@@ -78,8 +81,9 @@ def lost_rows(counts):
 
 def table(results):
     """A head and rows."""
-    return (["seconds without writes", *EVENTS, "lost rows", "transactions a second"],
-            [[each.title, *(cell(each.gaps[event], seconds) for event in EVENTS), lost_rows(each.lost),
+    return (["seconds without writes", *EVENTS, FAILED, "lost rows", "transactions a second"],
+            [[each.title, *(cell(each.gaps[event], seconds) for event in EVENTS),
+              cell(each.failed, "{:.0f}".format), lost_rows(each.lost),
               cell(each.rates, "{:.0f}".format) if each.rates else ""] for each in results])
 
 
@@ -88,8 +92,9 @@ def headline(results):
     def rounded(value):
         return f"{value:.1f}" if 0.1 <= value < 10 else seconds(value)
 
-    return (["seconds without writes", *EVENTS],
-            [[each.title, *(rounded(statistics.median(each.gaps[event])) for event in EVENTS)]
+    return (["seconds without writes", *EVENTS, FAILED],
+            [[each.title, *(rounded(statistics.median(each.gaps[event])) for event in EVENTS),
+              f"{statistics.median(each.failed):.0f}"]
              for each in results
              if each.title in (MmmHa.name, f"{Galera.name}, tuned", f"{GroupReplication.name}, tuned")])
 

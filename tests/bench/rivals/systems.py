@@ -11,7 +11,7 @@ from mmmlab import configure, database, mysqld, passwords, template
 from mmmlab.base import LabError as CommandError
 from mmmlab.lab import Lab
 from mmmlab.node import Node
-from support.lab_cluster import ADDRESSES, NODES, LabCluster, LabError
+from support.lab_cluster import ADDRESSES, NODES, WRITER_IP, LabCluster, LabError
 
 COMMON = ("bind_address=0.0.0.0", "skip_name_resolve", "log_bin=binlog", "log_slave_updates", "binlog_format=ROW",
           "sync_binlog=1", "innodb_flush_log_at_trx_commit=1")
@@ -21,6 +21,7 @@ ACCOUNT = "SET sql_log_bin=0; CREATE USER rival IDENTIFIED BY 'rival'; GRANT ALL
 class System(LabCluster):
     name = ""
     has_pacemaker = True
+    entrances = tuple(ADDRESSES.values())  # where its users connect
     server = "mariadb-10.11"
 
     def __init__(self, lab_name, tuned=False):
@@ -76,6 +77,7 @@ class System(LabCluster):
 
 class MmmHa(System):
     name = "mmm-ha"
+    entrances = (WRITER_IP,)
 
     def set_up(self):
         self.lab("up", "--server", self.server, "--durability", "lossless", "--timing", "product",

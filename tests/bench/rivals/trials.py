@@ -15,7 +15,6 @@ import time
 from support.lab_cluster import ADDRESSES, NODES, LabError
 
 CLIENT = os.path.join(os.path.dirname(os.path.realpath(__file__)), "client.py")
-NODE_AT = {address: node for node, address in ADDRESSES.items()}
 EVENTS = ("switchover", "server killed", "server frozen", "host lost", "replica lost")
 LIMIT = 45  # seconds to wait for writes
 REPLICA_WATCH = 8  # seconds: a pause may come only when the others give the replica up
@@ -30,15 +29,18 @@ def renew(system):
 
 
 @contextlib.contextmanager
-def client(system):
-    """Gives a function that lists (number, seconds, node) of the acknowledged rows."""
-    def rows():
-        lines = pathlib.Path(log.name).read_text().split("\n")[:-1]
-        return [(number, float(at), NODE_AT[address]) for number, at, address in map(str.split, lines)]
+def client(system, requesters):
+    """Gives two functions: one lists (number, seconds, node) of the acknowledged rows, one counts failed requests."""
+    def lines():
+        return pathlib.Path(log.name).read_text().split("\n")[:-1]
 
-    with tempfile.NamedTemporaryFile("a") as log, system.on_client(sys.executable, CLIENT, *NODE_AT, stdout=log) as run:
+    def rows():
+        return [(words[0], float(words[1]), words[2]) for words in map(str.split, lines()) if words[0] != "request"]
+
+    argv = ("env", f"REQUESTS={requesters}", sys.executable, CLIENT, *system.entrances)
+    with tempfile.NamedTemporaryFile("a") as log, system.on_client(*argv, stdout=log) as run:
         try:
-            yield rows
+            yield rows, lambda: lines().count("request failed")
         finally:
             run.kill()
 
@@ -70,11 +72,13 @@ def restore(system, event, node):
 
 
 def trial(system, event):
-    """The longest time without an acknowledgement in seconds, and the lost rows. Without a failover: infinity, None."""
-    with client(system) as rows:
+    """The longest time without an acknowledgement in seconds, the lost rows (without a failover: infinity, None),
+    and the failed requests of a switchover."""
+    with client(system, 3 if event == "switchover" else 0) as (rows, failed_requests):
         enough = random.randint(30, 80)  # so that the fault meets the timers at any point
         system.wait_for("writes", lambda: rows()[enough:], 60)
         _, began, old = rows()[-1]
+        failed = -failed_requests()  # before the client had found the writer
         node = next(each for each in reversed(NODES) if each != old) if event == "replica lost" else old
         strike(system, event, node)
         calm = time.time() + (REPLICA_WATCH if event == "replica lost" else 0.1)
@@ -84,16 +88,17 @@ def trial(system, event):
 
         system.wait_for("writes", lambda: resumed() or time.time() > began + LIMIT, 2 * LIMIT)
         acknowledged, is_back = rows(), bool(resumed())
+        failed += failed_requests()
     gap, lost = math.inf, None
     if is_back:
         times = [at for _, at, _ in acknowledged if at >= began]
         gap = max(after - before for before, after in zip(times, times[1:]))
         kept = set(system.sql(acknowledged[-1][2], "SELECT n FROM app.numbers").split())
         lost = sum(number not in kept for number, _, _ in acknowledged)
-    print(f"  {system.title}; {event}: {gap:.2f} s, {lost} lost, load {os.getloadavg()[0]:.1f}",
+    print(f"  {system.title}; {event}: {gap:.2f} s, {lost} lost, {failed} failed, load {os.getloadavg()[0]:.1f}",
           file=sys.stderr, flush=True)
     restore(system, event, node)
-    return gap, lost
+    return gap, lost, failed
 
 
 def sysbench(system, *words):
