@@ -11,6 +11,7 @@ from mmmlab import passwords
 from mmmlab.lab import Lab
 from support import primary_watch
 from support.cluster import ADDRESSES, NODES, WRITER_IP, LabError
+from support.crowd import crowd
 from support.restores import EVERYTHING
 from support.typed_page import BALANCER, TypedPage
 
@@ -100,6 +101,14 @@ class BehindHaproxy(TypedPage):
         self.run_on("M1", "mmm_control", "set_online", "slave1")
         self.wait_for_check("slave1", "/read-only", "200")
 
+    def assert_switchovers_cost_no_request(self):
+        with crowd(self, "requests", 3, BALANCER_IP) as writes, crowd(self, "page_views", 3, BALANCER_IP, "3307") as reads:
+            for host in ("M1", "M2") * 2:
+                self.move_away(host)
+                self.wait_until_whole()
+        self.say(f"four switchovers: {writes}, {reads}")
+        self.assertEqual([(each["failed"], each["hanging"]) for each in (writes, reads)], [(0, 0)] * 2)
+
     def assert_the_resource_is_the_writers(self):
         self.assertIn("192.168.0.80", self.run_on("M2", "ip", "address"))
         self.assertIn('mmm_role_address_info{resource="mysql",role="writer",address="front",host="M2"} 1\n',
@@ -120,6 +129,7 @@ class BehindHaproxy(TypedPage):
         self.assertEqual(watch.writers(), ["M1", "M2", "M1"])
         if EVERYTHING:
             self.run_on("M1", "pcs", "alert", "delete", "mmm")
+            self.assert_switchovers_cost_no_request()
             self.assert_reads_go_to_hosts_that_serve()
             self.wait_until_whole()
             self.type_section(PAGE, "Resources that go with the writer")

@@ -27,7 +27,7 @@ PARTS = (
     "cluster/test_walk.TheWalk.*",  # mmm_control
 )
 FAILOVERS = (
-    "faults/a-planned-move.mariadb-10.11",
+    "faults/switchovers-cost-no-request.mariadb-10.11",
     "faults/kill-the-writers-server.mariadb-10.11",
     "faults/power-off-the-writers-host.mariadb-10.11",
     "faults/cut-off-the-writer.mariadb-10.11",

@@ -37,7 +37,7 @@ def telling(argv, env):
             yield outcome
         finally:
             program.terminate()
-        outcome.update(json.loads(program.communicate(timeout=patient(60))[0] or "{}"))
+            outcome.update(json.loads(program.communicate(timeout=patient(60))[0] or "{}"))
 
 
 def crowd(cluster, kind, count, *address):

@@ -3,11 +3,12 @@
 """Clients of a host when another one takes over its address: those that wait for an answer, and those that connect."""
 import os
 import socket
+import subprocess
 import threading
 import unittest
 
 from support.netns import LIMIT, connect
-from support.vip_net import QUIET, V4, V6, VipTest, inside
+from support.vip_net import AGENT, QUIET, V4, V6, VipTest, inside
 from support.waiting import patient, wait_until
 
 KEPT = f"/run/mmm-ha/clients-test-{os.getpid()}"
@@ -121,10 +122,23 @@ class AClientOfAnAddressThatLeaves(VipTest):
         client.sendall(b"?")
         answer = threading.Timer(0.3, lambda: served.sendall(served.recv(1)))  # the time that the query takes
         answer.start()
-        self.do("stop", ip=V4, drain_timeout="10000")
+        self.do("stop", ip=V4, drain_timeout="3000")
         answer.join()
         self.assertEqual(client.recv(1), b"?")
         self.assertRaises(ConnectionResetError, client.recv, 1)
+
+    def test_is_let_in_again_when_the_agent_is_killed_in_its_drain(self):
+        def is_drained():
+            return "mmm_drain" in self.host.run("nft", "list", "tables").stdout
+        client, _ = self.session(V4, socket.AF_INET)
+        client.sendall(b"?")
+        environment = {"OCF_RESKEY_ip": V4, "OCF_RESKEY_drain_timeout": "600000", "OCF_RESKEY_CRM_meta_timeout": "600000"}
+        with inside(self.host), subprocess.Popen([AGENT, "stop"], env=environment) as agent:
+            try:
+                wait_until(is_drained, "the drain has begun")
+            finally:
+                agent.kill()
+        wait_until(lambda: not is_drained(), "the drain has ended")
 
     def test_of_the_writer_leaves_no_session_behind(self):
         _, served = self.session(V4, socket.AF_INET, writer_of="another")
