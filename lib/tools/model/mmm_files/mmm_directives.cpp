@@ -197,14 +197,16 @@ constexpr std::array table{
         .section = Section::top,
         .name = "watchdog_timeout",
         .type = number,
-        .here = "SBD_WATCHDOG_TIMEOUT",
+        .here = "the seconds after which the watchdog resets a host (SBD_WATCHDOG_TIMEOUT); "
+                "without this line it follows from max_silence",
         .taken_over = true,
         .is_ours = true},
     MmmDirective{
         .section = Section::top,
         .name = "max_silence",
         .type = number,
-        .here = "Corosync's token and consensus, and lease",
+        .here = "the seconds for which a host may stall without being fenced; without this line "
+                "Corosync's time-outs and the parameter lease stay as they are",
         .taken_over = true,
         .is_ours = true},
 

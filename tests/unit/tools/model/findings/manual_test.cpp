@@ -1,37 +1,15 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
 // The tables that the manual takes from the code. With MMM_WRITE_TABLES=1 the tests rewrite them.
-#include "lib/base/surroundings.h"
-#include "lib/base/whole_file.h"
 #include "lib/model/stored/stored_state.h"
 #include "lib/tools/model/findings/rule.h"
+#include "tests/unit/generated_text.h"
 
 #include <gtest/gtest.h>
-
-#include <fstream>
 
 namespace mmm::model {
 
 namespace {
-
-/// The text stands between two marks of a file.
-void expect_in(
-    const std::string& file,
-    const std::string& begin,
-    const std::string& end,
-    const std::string& text)
-{
-    const auto path = cat(MMM_SOURCES, "/", file);
-    auto whole = read_whole_file(path);
-    ASSERT_NE(whole.find(begin), std::string::npos) << path;
-    const auto from = whole.find(begin) + begin.size();
-    const auto size = whole.find(end, from) - from;
-    if (environment_value("MMM_WRITE_TABLES") == "1") {
-        std::ofstream(path) << whole.replace(from, size, text);
-    } else {
-        EXPECT_EQ(whole.substr(from, size), text);
-    }
-}
 
 TEST(TheManual, ListsEachFinding)
 {
