@@ -8,13 +8,14 @@ mmm_config - set up a cluster from cluster.conf, or from MySQL-MMM's configurati
 
 *mmm_config* new --masters _NAME=ADDRESS_,... [--slaves _NAME=ADDRESS_,...] [--writer _ADDRESS_] [--readers _ADDRESS_,...] [_OPTION_]...++
 *mmm_config* new [--config-dir _DIRECTORY_] [--cluster _NAME_] [_OPTION_]...++
-*mmm_config* host|cluster [--yes|--dry-run] [--config-dir _DIRECTORY_] [--cluster _NAME_]++
+*mmm_config* host [--yes|--dry-run] [--json] [--config-dir _DIRECTORY_] [--cluster _NAME_]++
+*mmm_config* cluster [--yes|--dry-run] [--json] [--keep-nodes] [--config-dir _DIRECTORY_] [--cluster _NAME_]++
 *mmm_config* check [--json] [_FILE_|_DIRECTORY_]...++
 *mmm_config* pcs|crmsh|cib [--config-dir _DIRECTORY_] [--cluster _NAME_]++
 *mmm_config* haproxy [--bind _ADDRESS_] [--writer-port _PORT_] [--reader-port _PORT_] [--health-port _PORT_] [--config-dir _DIRECTORY_] [--cluster _NAME_]++
 *mmm_config* diff [--json] [--config-dir _DIRECTORY_] [--cluster _NAME_]++
-*mmm_config* apply [--yes|--dry-run] [--fencing-later] [--config-dir _DIRECTORY_] [--cluster _NAME_]++
-*mmm_config* alerts [--yes] [--dry-run]++
+*mmm_config* apply [--yes|--dry-run] [--json] [--wait [--timeout _SECONDS_]] [--fencing-later] [--config-dir _DIRECTORY_] [--cluster _NAME_]++
+*mmm_config* alerts|leave [--yes|--dry-run] [--json]++
 *mmm_config* credentials --output _FILE_ [--config-dir _DIRECTORY_] [--cluster _NAME_]++
 *mmm_config* grants --server _SERIES_ [--agent-user _NAME_] [--replication-user _NAME_] [--monitor-user _NAME_] [--from _NETWORK_] [--existing]++
 *mmm_config* grants --table++
@@ -44,6 +45,14 @@ that everybody may read or write are refused.
 
 *--cluster* _NAME_
 	Read mmm_mon_NAME.conf and mmm_agent_NAME.conf, as MMM's programs did for _@NAME_.
+
+*--dry-run*
+	Only shows what would be done. For a stopped server, *host* shows only that it would start it.
+
+*--json*
+	With *--yes* or *--dry-run*, the commands *host*, *cluster*, *apply*, *alerts* and *leave* print one object. It has _event_
+	(done or failed), _changed_ and _dry_run_ (true or false), the lists _changes_ and _messages_, and _text_ with the usual
+	output or the reason of a failure. After a failure, some of the changes may have been made.
 
 # COMMANDS
 
@@ -101,6 +110,9 @@ that everybody may read or write are refused.
 	Joins the hosts to a cluster with *pcs*(8), adds the quorum device and enables sbd if cluster.conf has them, starts
 	the cluster, and prints an example of a fencing device for each node that has none. It does only what is missing.
 
+	*--keep-nodes*
+		If a cluster runs already with other nodes, succeeds and changes nothing. *apply* adds and removes hosts.
+
 *check*
 	Lists all errors in the files. First come those that MMM refused, in MMM's words. Then come those that MMM accepted but no
 	cluster can use: invalid or duplicate addresses, masters that do not name each other, unknown hosts and invalid numbers. For a
@@ -142,6 +154,14 @@ that everybody may read or write are refused.
 	stopped, leaves the cluster, and keeps its data. That is refused for the writer, for this host, and for the last replica with
 	durability=lossless. No other server restarts. After an interruption, run *apply* again to continue.
 
+	A change that needs other steps first is refused with these steps: for instance a host's address, a password, or a quorum device.
+
+	*--wait*
+		Returns when clients can write; on a standby, when Pacemaker is idle.
+
+	*--timeout* _SECONDS_
+		The time after which *--wait* fails. Default: 300.
+
 	*--yes*
 		Does not ask. Required without a terminal.
 
@@ -151,6 +171,12 @@ that everybody may read or write are refused.
 *alerts*
 	Registers *mmm_alert*(8) with Pacemaker, for all databases and for each group of /etc/mmm-ha/alert.cnf, and enables
 	mmm-alert.service on this node. Run it on each node. It adds only what is missing, and needs no cluster.conf.
+
+*leave*
+	Hands the servers of all hosts back to systemd, as plain replication from the present writer. It checks each host, has
+	Pacemaker stop the servers, and removes the database, its addresses and its alerts from the cluster. Each host then writes
+	its role into zz-mmm.cnf, and enables and starts the server's unit. Other resources stay. It prints where clients must
+	connect. Run it on one host, and again after an interruption. It needs no cluster.conf, but mmm-ha-tools on each host.
 
 *credentials*
 	Writes the passwords of agent and replication into the option file that every host needs for itself, usually

@@ -40,8 +40,8 @@ target_link_libraries(mmm_tls PUBLIC mmm_base PRIVATE PkgConfig::OPENSSL)
 
 mmm_library(mmm_setup
     setup/account_change.cpp setup/application_effects.cpp setup/credentials_file.cpp setup/host_plan.cpp setup/machine_look.cpp
-    setup/server_settings.cpp setup/this_host.cpp)
-target_link_libraries(mmm_setup PUBLIC mmm_tool_adapters)
+    setup/server_settings.cpp setup/this_host.cpp setup/installation.cpp setup/leave_plan.cpp)
+target_link_libraries(mmm_setup PUBLIC mmm_tool_adapters PRIVATE PkgConfig::CRYPT)
 
 mmm_library(mmm_observe observe/observer.cpp observe/snapshot_reader.cpp)
 target_link_libraries(mmm_observe PUBLIC mmm_tool_adapters Threads::Threads)

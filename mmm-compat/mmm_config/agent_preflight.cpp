@@ -148,4 +148,14 @@ Result<Preflight::Comparison> AgentPreflight::compare_data(
     return comparison;
 }
 
+Result<model::ServerFacts>
+AgentPreflight::ask_server(const model::ResourceDefinition& database, const std::string& host)
+{
+    const auto settings = mysql::configured_settings(database);
+    const auto server =
+        mysql::connect_host(settings, host, Deadline::after(settings.login_timeout()));
+    RETURN_IF_ERROR(server);
+    return (*server)->read_facts();
+}
+
 } // namespace mmm::config_tool

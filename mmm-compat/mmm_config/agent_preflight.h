@@ -15,6 +15,8 @@ public:
     Result<Comparison> compare_data(
         const model::ClusterDescription& description,
         const std::vector<std::string>& hosts) override;
+    Result<model::ServerFacts>
+    ask_server(const model::ResourceDefinition& database, const std::string& host) override;
 };
 
 } // namespace mmm::config_tool

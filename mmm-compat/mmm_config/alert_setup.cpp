@@ -106,9 +106,13 @@ Outcome set_up_alerts(
     if (!steps) {
         return failed(steps.error());
     }
+    const bool watches = is_enabled_and_active(host, "mmm-alert");
     std::string text;
     for (const auto& step : *steps) {
         text += cat("+ ", step.what, "\n");
+        if (!watches || &step != &steps->back()) { // the last step starts that unit
+            confirm.note(step.what);
+        }
     }
     if (command.dry_run) {
         return {.text = text};

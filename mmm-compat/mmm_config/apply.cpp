@@ -13,6 +13,7 @@
 #include "lib/tools/setup/machine_look.h"
 #include "mmm-compat/mmm_config/fencing_devices.h"
 #include "mmm-compat/mmm_config/host_changes.h"
+#include "mmm-compat/mmm_config/manual_steps.h"
 #include "mmm-compat/mmm_config/time_out_look.h"
 
 #include <algorithm>
@@ -263,6 +264,8 @@ Outcome show_difference(const Wanted& wanted, ThisHost& host, ConfigCluster& clu
     auto difference = comparison->difference;
     add_new(difference.lines, further.lines);
     add_new(difference.obstacles, further.obstacles);
+    add_new(difference.obstacles, watchdog_obstacles(wanted.config, comparison->current, host));
+    add_manual_steps(wanted, comparison->current, host, difference);
     const bool differs = !difference.empty() || !difference.obstacles.empty();
     Outcome outcome{
         .messages = difference.obstacles, .exit_status = differs ? exit_different : exit_done};
@@ -286,10 +289,11 @@ Outcome apply(
     Preflight& preflight,
     const Confirm& confirm)
 {
-    const auto comparison = compare_with(wanted, cluster);
+    auto comparison = compare_with(wanted, cluster);
     if (!comparison) {
         return failed(comparison.error());
     }
+    add_manual_steps(wanted, comparison->current, host, comparison->difference);
     const auto status = cluster.read_status();
     if (!status) {
         return failed(status.error());
@@ -340,6 +344,8 @@ Outcome apply(
     if (!reasons.empty()) {
         return refused(std::move(text), std::move(reasons));
     }
+    std::ranges::for_each(hosts.lines, confirm.note);
+    std::ranges::for_each(comparison->difference.lines, confirm.note);
     if (command.dry_run) {
         return {.text = std::move(text), .messages = std::move(warnings)};
     }

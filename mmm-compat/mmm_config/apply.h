@@ -34,8 +34,23 @@ struct Wanted {
 
 Wanted plan_of(LoadedFiles files);
 
-/// Asks an operator with the text of the changes; true for yes.
-using Confirm = std::function<bool(const std::string& changes)>;
+/// Whoever has typed a command: is asked, and learns what the command changes.
+struct Confirm {
+    Confirm() = default;
+
+    template<typename Ask>
+    Confirm(Ask question) // NOLINT(google-explicit-constructor): most callers only answer
+        : ask(std::move(question))
+    {
+    }
+
+    /// Asks with the text of the changes; true for yes.
+    bool operator()(const std::string& changes) const { return ask(changes); }
+
+    std::function<bool(const std::string& changes)> ask;
+    /// Gets each change of a plan that is not refused, before any is made.
+    std::function<void(const std::string& change)> note = [](const std::string&) {};
+};
 
 /// Exit status 3 when there is a difference.
 Outcome show_difference(const Wanted& wanted, ThisHost& host, ConfigCluster& cluster, bool json);

@@ -46,9 +46,13 @@ public:
         add_printer("cib", "print the cluster's configuration as XML", Format::cib);
         add_haproxy();
         add_appliers();
-        add_yes_and_dry_run(add("alerts", "set up the traps and hooks of alert.cnf", [this] {
-            return Command(SetUpAlerts{yes_, dry_run_});
+        add_options_of_change(add("alerts", "set up the traps and hooks of alert.cnf", [this] {
+            return Command(SetUpAlerts{yes_, dry_run_, json_});
         }));
+        add_options_of_change(
+            add("leave", "hand all servers back to systemd, as plain replication", [this] {
+                return Command(Leave{yes_, dry_run_, json_});
+            }));
         add_credentials();
         add_grants();
         add("directives", "print what becomes of each directive of MMM's files, in Markdown", [] {
@@ -97,6 +101,12 @@ private:
     }
 
     void add_json(command::Command& to) { to.add("--json", &json_, "print the answer as JSON"); }
+
+    void add_options_of_change(command::Command& to)
+    {
+        add_yes_and_dry_run(to);
+        to.add("--json", &json_, "print the changes as JSON; needs --yes or --dry-run");
+    }
 
     void add_check()
     {
@@ -211,15 +221,19 @@ private:
             add("host",
                 "make this host ready: settings, accounts, passwords, then check the setup",
                 [this] {
-                    return Command(PrepareHost{files_, yes_, dry_run_});
+                    return Command(PrepareHost{files_, yes_, dry_run_, json_});
                 });
         auto& cluster = add("cluster", "make the cluster of the hosts, with pcs", [this] {
-            return Command(MakeCluster{files_, yes_, dry_run_});
+            return Command(MakeCluster{files_, yes_, dry_run_, json_, keeps_nodes_});
         });
         for (auto* each : {&host, &cluster}) {
             add_files(*each);
-            add_yes_and_dry_run(*each);
+            add_options_of_change(*each);
         }
+        cluster.add(
+            "--keep-nodes",
+            &keeps_nodes_,
+            "leave a running cluster alone if it has other nodes; apply adds and removes hosts");
     }
 
     void add_printer(const char* name, const char* help, Format format)
@@ -258,10 +272,17 @@ private:
         add_json(diff);
         auto& apply = add(
             "apply", "show the changes to the running cluster, and make them all at once", [this] {
-                return Command(Apply{files_, yes_, fencing_later_, dry_run_});
+                const auto wait =
+                    waits_ ? std::optional(std::chrono::seconds(timeout_)) : std::nullopt;
+                return Command(Apply{files_, yes_, fencing_later_, dry_run_, json_, wait});
             });
         add_files(apply);
-        add_yes_and_dry_run(apply);
+        add_options_of_change(apply);
+        const auto& wait = apply.add("--wait", &waits_, "return when clients can write");
+        apply
+            .add("--timeout", &timeout_, "the seconds after which --wait fails; 300 when not given")
+            .within(1, 86400)
+            .needs(wait);
         apply.add(
             "--fencing-later",
             &fencing_later_,
@@ -416,6 +437,9 @@ private:
     bool yes_ = false;
     bool dry_run_ = false;
     bool fencing_later_ = false;
+    bool keeps_nodes_ = false;
+    bool waits_ = false;
+    unsigned timeout_ = 300;
 };
 
 } // namespace

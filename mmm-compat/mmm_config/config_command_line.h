@@ -8,7 +8,9 @@
 #include "lib/tools/model/mmm_files/haproxy_text.h"
 #include "mmm-compat/mmm_config/new_description.h"
 
+#include <chrono>
 #include <cstdint>
+#include <optional>
 #include <string>
 #include <variant>
 #include <vector>
@@ -72,6 +74,8 @@ struct Apply {
     bool yes = false;           ///< do not ask
     bool fencing_later = false; ///< without a fencing device, too
     bool dry_run = false;       ///< only tell what would be done
+    bool json = false;
+    std::optional<std::chrono::seconds> wait = {}; ///< until clients can write, for so long at most
 };
 
 /// Writes the file of passwords.
@@ -94,6 +98,7 @@ struct PrepareHost {
     MmmFiles files;
     bool yes = false;
     bool dry_run = false;
+    bool json = false;
 };
 
 /// Makes the cluster of the hosts.
@@ -101,12 +106,22 @@ struct MakeCluster {
     MmmFiles files;
     bool yes = false;
     bool dry_run = false;
+    bool json = false;
+    bool keeps_nodes = false; ///< a running cluster with other nodes is no error
 };
 
 /// Makes Pacemaker and this node send traps and run hooks.
 struct SetUpAlerts {
     bool yes = false;
     bool dry_run = false;
+    bool json = false;
+};
+
+/// Hands the servers back to systemd.
+struct Leave {
+    bool yes = false;
+    bool dry_run = false;
+    bool json = false;
 };
 
 using Command = std::variant<
@@ -124,6 +139,7 @@ using Command = std::variant<
     PrintHaproxy,
     ShowDifference,
     Apply,
+    Leave,
     WriteCredentials>;
 
 /// Understands the arguments of the program, without its name. Errors: bad_parameter, in one line

@@ -239,10 +239,18 @@ Outcome make_cluster(
     ConfigCluster& cluster,
     const Confirm& confirm)
 {
-    const auto status = cluster.read_status();
+    const bool is_sample = present_cluster(host) == PresentCluster::sample;
+    // A dry run of "mmm_config host" has not removed the distribution's example.
+    const auto status = is_sample && wish.keeps_nodes && wish.dry_run ? model::ClusterStatus()
+                                                                      : cluster.read_status();
     const bool runs = status && !status->nodes.empty();
     if (runs) {
         const auto there = names_of(status->nodes);
+        if (there != names_of(wanted.config) && wish.keeps_nodes && !is_sample) {
+            return {
+                .text = cat(
+                    "the cluster exists already, with ", join(there, ", "), "; ", next_step({}))};
+        }
         if (there != names_of(wanted.config)) {
             return {
                 .messages = {cat(
@@ -268,6 +276,7 @@ Outcome make_cluster(
     std::string text;
     for (const auto& command : commands) {
         text += cat(shown(command), "\n");
+        confirm.note(shown(command));
     }
     if (wish.dry_run) {
         return {.text = text};

@@ -5,6 +5,7 @@
 
 #include "lib/base/result.h"
 #include "lib/model/configuration/cluster_description.h"
+#include "lib/model/server/server_facts.h"
 
 #include <string>
 #include <vector>
@@ -39,6 +40,10 @@ public:
     /// Of the data of these hosts.
     [[nodiscard]] virtual Result<Comparison> compare_data(
         const model::ClusterDescription& description, const std::vector<std::string>& hosts) = 0;
+
+    /// What a host's server says of itself, once the cluster runs it.
+    [[nodiscard]] virtual Result<model::ServerFacts>
+    ask_server(const model::ResourceDefinition& database, const std::string& host) = 0;
 };
 
 } // namespace mmm::config_tool

@@ -7,6 +7,7 @@
 #include "lib/model/server/local_changes.h"
 #include "lib/tools/model/mmm_files/votes_and_fencing.h"
 #include "lib/tools/setup/host_plan.h"
+#include "lib/tools/setup/installation.h"
 #include "lib/tools/setup/machine_look.h"
 #include "mmm-compat/mmm_config/server_places.h"
 
@@ -23,22 +24,6 @@ constexpr std::string_view all_accounts =
 Error bad_host(std::string message)
 {
     return Error{Errc::bad_on_this_host, std::move(message)};
-}
-
-/// How a server is installed: its unit, its client, and where its settings are.
-struct Installation {
-    std::string unit;
-    std::string client;
-    std::vector<std::string> folders;
-};
-
-const std::vector<Installation>& installations()
-{
-    static const std::vector<Installation> known{
-        {"mariadb", "mariadb", {"/etc/mysql/mariadb.conf.d", "/etc/my.cnf.d"}},
-        {"mysql", "mysql", {"/etc/mysql/mysql.conf.d", "/etc/mysql/conf.d", "/etc/my.cnf.d"}},
-        {"mysqld", "mysql", {"/etc/my.cnf.d"}}};
-    return known;
 }
 
 std::string local_unit_file(const std::string& unit)
@@ -63,13 +48,14 @@ Result<> start_unit(ThisHost& host, const std::string& verb, const std::string& 
 /// Looks at the host; the server runs, or is started.
 class Look {
 public:
-    Look(const model::MmmConfig& config, ThisHost& host)
+    Look(const model::MmmConfig& config, ThisHost& host, bool may_start)
         : config_(config)
         , host_(host)
+        , may_start_(may_start)
     {
     }
 
-    Result<HostSituation> take() &&
+    Result<HostSituation> take()
     {
         for (const auto step :
              {&Look::find_name,
@@ -90,6 +76,9 @@ public:
         }
         return std::move(situation_);
     }
+
+    /// The start of a server that take() has found stopped, in words; else empty.
+    [[nodiscard]] const std::string& start() const { return start_; }
 
 private:
     /// The directive "this", as MMM has it, or what the host calls itself.
@@ -124,22 +113,12 @@ private:
 
     Result<> check_programs() { return check_cluster_programs(config_, host_); }
 
-    [[nodiscard]] bool has_unit(const std::string& name)
-    {
-        return host_.exists(cat("/etc/systemd/system/", name)) ||
-               host_.exists(cat("/lib/systemd/system/", name));
-    }
-
     Result<> find_server()
     {
-        for (const auto& known : installations()) {
-            if (has_unit(cat(known.unit, ".service"))) {
-                installation_ = known;
-                return {};
-            }
-        }
-        return bad_host("there is no systemd unit of a database server on this host; install "
-                        "mariadb-server, or MySQL's server");
+        const auto found = find_installation(host_);
+        RETURN_IF_ERROR(found);
+        installation_ = *found;
+        return {};
     }
 
     Result<std::string> ask(const std::string& statement)
@@ -180,7 +159,9 @@ private:
                     installation_.unit));
         }
         situation_.unit = installation_.unit;
-        return start_unit(host_, "start", installation_.unit);
+        start_ = cat("start ", installation_.unit);
+        return may_start_ ? start_unit(host_, "start", installation_.unit)
+                          : bad_host("the database server is not running");
     }
 
     Result<> ask_server()
@@ -316,17 +297,9 @@ private:
 
     Result<> read_files()
     {
-        const auto& folders = installation_.folders;
-        const auto folder = std::ranges::find_if(
-            folders, [&](const std::string& path) { return host_.exists(path); });
-        if (folder == folders.end()) {
-            return bad_host(
-                cat("there is no directory for the server's settings: none of ",
-                    join(folders, ", "),
-                    " exists"));
-        }
-        // Behind what the distributions put there, whose values would count otherwise.
-        situation_.settings_path = cat(*folder, "/zz-mmm.cnf");
+        const auto path = find_settings_path(host_, installation_);
+        RETURN_IF_ERROR(path);
+        situation_.settings_path = *path;
         situation_.settings = host_.read(situation_.settings_path).value_or("");
         const auto option_file = option_file_of(*config_.host(situation_.name));
         if (const auto options = host_.read(option_file);
@@ -361,6 +334,7 @@ private:
         }
         add_watchdog_step(config_, host_, situation_.machine_steps);
         const auto shadow = split(host_.read("/etc/shadow").value_or(""), "\n");
+        situation_.has_cluster_password = has_cluster_password(config_, host_);
         // A site that uses crmsh needs no password there.
         situation_.is_hacluster_locked = host_.exists("/usr/sbin/pcs") &&
                                          std::ranges::any_of(shadow, [](const std::string& line) {
@@ -404,6 +378,8 @@ private:
 
     const model::MmmConfig& config_;
     ThisHost& host_;
+    bool may_start_;
+    std::string start_;
     HostSituation situation_;
     Installation installation_;
     std::string account_of_replicas_;
@@ -599,7 +575,15 @@ Outcome prepare_host(
     Preflight& preflight,
     const Confirm& confirm)
 {
-    const auto situation = Look(wanted.config, host).take();
+    Look look(wanted.config, host, !wish.dry_run);
+    const auto situation = look.take();
+    if (!look.start().empty()) {
+        confirm.note(look.start());
+        if (wish.dry_run) {
+            return {
+                .text = cat(look.start(), "; the further steps depend on the running server\n")};
+        }
+    }
     if (!situation) {
         return failed(situation.error());
     }
@@ -608,6 +592,7 @@ Outcome prepare_host(
         return failed(steps.error());
     }
     const auto text = text_of(*situation, *steps);
+    std::ranges::for_each(*steps, [&](const HostStep& step) { confirm.note(describe(step)); });
     if (wish.dry_run) {
         return {.text = text};
     }

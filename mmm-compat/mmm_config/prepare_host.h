@@ -14,6 +14,7 @@ namespace mmm::config_tool {
 struct HostWish {
     bool yes = false;
     bool dry_run = false;
+    bool keeps_nodes = false; ///< as in MakeCluster
 };
 
 Outcome prepare_host(

@@ -47,8 +47,7 @@ void add_device_steps(ThisHost& host, std::vector<MachineStep>& steps)
             {"make the certificates of corosync-qnetd",
              {"pcs", "qdevice", "setup", "model", "net"}});
     }
-    if (!host.run({"systemctl", "is-enabled", "--quiet", "corosync-qnetd"}) ||
-        !host.run({"systemctl", "is-active", "--quiet", "corosync-qnetd"})) {
+    if (!is_enabled_and_active(host, "corosync-qnetd")) {
         steps.push_back(
             {"start corosync-qnetd, now and at each boot",
              {"systemctl", "enable", "--now", "corosync-qnetd"}});
@@ -70,10 +69,12 @@ vote_steps(const model::MmmConfig& config, const model::ThirdVote& vote, ThisHos
     }
     if (config.top.given("cluster_password") && present != PresentCluster::real) {
         add_pcsd_step(host, steps);
-        steps.push_back(
-            {describe(SetClusterPassword{}),
-             {"chpasswd"},
-             cat("hacluster:", config.top.text("cluster_password"), "\n")});
+        if (!has_cluster_password(config, host)) {
+            steps.push_back(
+                {describe(SetClusterPassword{}),
+                 {"chpasswd"},
+                 cat("hacluster:", config.top.text("cluster_password"), "\n")});
+        }
     }
     return steps;
 }
@@ -98,6 +99,7 @@ Outcome prepare_third_vote(
         cat(vote.name, is_device(vote) ? ", the quorum device:\n" : ", which only votes:\n");
     for (const auto& step : steps) {
         text += cat("  ", step.what, "\n");
+        confirm.note(step.what);
     }
     text += steps.empty() ? "  nothing to do\n" : "";
     if (wish.dry_run) {

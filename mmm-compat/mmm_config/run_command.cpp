@@ -9,9 +9,11 @@
 #include "lib/tools/setup/credentials_file.h"
 #include "mmm-compat/mmm_config/alert_setup.h"
 #include "mmm-compat/mmm_config/create_description.h"
+#include "mmm-compat/mmm_config/leave.h"
 #include "mmm-compat/mmm_config/make_cluster.h"
 #include "mmm-compat/mmm_config/prepare_third_vote.h"
 #include "mmm-compat/mmm_config/privilege_table.h"
+#include "mmm-compat/mmm_config/wait_for_writes.h"
 
 namespace mmm::config_tool {
 
@@ -75,7 +77,7 @@ struct Runner {
         const auto wanted = plan_of(load_cluster_files(command.files, around.names));
         return wanted.errors.empty() ? make_cluster(
                                            wanted,
-                                           {command.yes, command.dry_run},
+                                           {command.yes, command.dry_run, command.keeps_nodes},
                                            around.host,
                                            around.cluster,
                                            confirm)
@@ -172,9 +174,28 @@ struct Runner {
     Outcome operator()(const Apply& command) const
     {
         const auto wanted = plan_of(load_cluster_files(command.files, around.names));
-        return wanted.errors.empty()
-                   ? apply(wanted, command, around.host, around.cluster, around.preflight, confirm)
-                   : not_usable(wanted);
+        if (!wanted.errors.empty()) {
+            return not_usable(wanted);
+        }
+        auto outcome =
+            apply(wanted, command, around.host, around.cluster, around.preflight, confirm);
+        if (!command.wait || command.dry_run || outcome.exit_status != exit_done) {
+            return outcome;
+        }
+        const auto ready =
+            wait_for_writes(around.host, around.cluster, around.preflight, *command.wait);
+        if (ready) {
+            outcome.text += cat(*ready, "\n");
+        } else {
+            outcome.messages.push_back(ready.error().message);
+            outcome.exit_status = exit_failed;
+        }
+        return outcome;
+    }
+
+    Outcome operator()(const Leave& command) const
+    {
+        return leave(command, around.host, around.cluster, confirm);
     }
 
     Outcome operator()(const WriteCredentials& command) const
@@ -194,11 +215,43 @@ struct Runner {
     }
 };
 
+/// Only the commands that change something answer in this way.
+template<typename Change>
+Outcome run_with_json(const Change& command, const Surroundings& around)
+{
+    std::vector<std::string> changes;
+    Confirm listener([](const std::string&) { return false; });
+    listener.note = [&](const std::string& change) { changes.push_back(change); };
+    auto outcome = command.yes || command.dry_run
+                       ? Runner{around, listener}(command)
+                       : Outcome{
+                             .messages = {"--json cannot ask; add --yes or --dry-run"},
+                             .exit_status = exit_usage};
+    const bool is_done = outcome.exit_status == exit_done;
+    outcome.text = Json::object({{"event", is_done ? "done" : "failed"},
+                                 {"changed", !changes.empty()},
+                                 {"dry_run", command.dry_run},
+                                 {"changes", changes},
+                                 {"messages", outcome.messages},
+                                 {"text", is_done ? outcome.text : join(outcome.messages, "; ")}})
+                       .line();
+    return outcome;
+}
+
 } // namespace
 
 Outcome run_command(const Command& command, const Surroundings& around, const Confirm& confirm)
 {
-    return std::visit(Runner{around, confirm}, command);
+    return std::visit(
+        [&](const auto& chosen) {
+            if constexpr (requires { chosen.json&& chosen.yes; }) {
+                if (chosen.json) {
+                    return run_with_json(chosen, around);
+                }
+            }
+            return Runner{around, confirm}(chosen);
+        },
+        command);
 }
 
 } // namespace mmm::config_tool

@@ -38,7 +38,8 @@ Outcome start(const ocf::Call& call)
     if (order.look) {
         return tell_look(order, call.deadline);
     }
-    if (!order.restore_step && order.self != order.to && order.self != order.from) {
+    if (!order.restore_step && order.leave_work.empty() && order.self != order.to &&
+        order.self != order.from) {
         return Outcome::failure(
             ocf::ExitCode::bad_arguments, cat(order.self, " has no part in this transfer"));
     }
@@ -55,6 +56,9 @@ Outcome stop(const ocf::Call& call)
         return Outcome::success();
     }
     forget_worker(order.resource);
+    if (!order.leave_work.empty()) {
+        return Outcome::success();
+    }
     if (order.restore_step) {
         settle_restore(order);
         return Outcome::success();

@@ -16,10 +16,12 @@ constexpr std::array transfer_parameters{
         .name = "work",
         .default_value = "copy",
         .shortdesc = "What is to be done",
-        .longdesc = "\"look\": the host reports how its data could be copied, the data's size, and "
-                    "its free disk space. \"copy\": the host does its part of the transfer. "
-                    "\"restore\": the host restores a backup beside its own data. \"exchange\": "
-                    "the host replaces its own data with the restored data."},
+        .longdesc =
+            "\"look\": the host reports how its data could be copied, the data's size, and "
+            "its free disk space. \"copy\": the host does its part of the transfer. "
+            "\"restore\": the host restores a backup beside its own data. \"exchange\": "
+            "the host replaces its own data with the restored data. \"leave-check\" and \"leave\": "
+            "the host checks that systemd can run its server, and hands the server over."},
     Parameter{
         .name = "transfer",
         .shortdesc = "Name of the transfer",
@@ -138,6 +140,10 @@ constexpr std::array transfer_parameters{
         .name = "attempt",
         .shortdesc = "Name of the attempt to replace the data",
         .longdesc = "When the value changes, the hosts try again."},
+    Parameter{
+        .name = "writer",
+        .shortdesc = "Host that stays writable",
+        .longdesc = "For mmm_config leave."},
 };
 
 constexpr std::array transfer_actions{
@@ -160,7 +166,7 @@ const ocf::Agent& agent()
             "host that gets the data is responsible for the transfer and for what is left of it. "
             "The data goes over one TLS connection, for which each host makes a key and sends the "
             "other host its certificate's fingerprint through the cluster. mmm_restore --cluster "
-            "creates such resources on all hosts.",
+            "and mmm_config leave create such resources on all hosts.",
         .parameters = transfer_parameters,
         .actions = transfer_actions};
     return description;

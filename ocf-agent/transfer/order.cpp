@@ -4,6 +4,7 @@
 
 #include "lib/base/text.h"
 #include "lib/node/settings.h"
+#include "lib/tools/setup/leave_plan.h"
 
 namespace mmm::transfer {
 
@@ -53,6 +54,11 @@ Order order_of(const ocf::Call& call)
         .database = mysql::settings_of(
             ocf::Parameters::read(mysql::parameter_table(), ocf::process_variables()))};
     order.database.resource = given.text("database");
+    if (const auto& work = given.text("work");
+        work == config_tool::leave_check || work == config_tool::leave_hand_over) {
+        order.leave_work = work;
+        order.writer = given.text("writer");
+    }
     if (given.text("work") == "restore" || given.text("work") == "exchange") {
         order.restore_step = given.text("work") == "restore" ? model::RestoreStep::prepare
                                                              : model::RestoreStep::exchange;

@@ -34,6 +34,9 @@ struct Order {
     Result<copies::RestoreOrder> restore = {};
     std::string backups = {};         ///< their directory; empty: as the settings say
     std::string backup_settings = {}; ///< their file; empty: the usual one
+    /// For "mmm_config leave": leave_check or leave_hand_over, and who stays writable. Else empty.
+    std::string leave_work = {};
+    std::string writer = {};
     /// The parameters of the database, which the transfer's resource has, too.
     mysql::Settings database;
 };

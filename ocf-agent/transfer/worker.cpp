@@ -10,6 +10,7 @@
 #include "lib/base/wait.h"
 #include "lib/model/stored/stored_state.h"
 #include "lib/tools/replace/journal.h"
+#include "ocf-agent/transfer/leaving.h"
 #include "ocf-agent/transfer/receiver.h"
 #include "ocf-agent/transfer/restoring.h"
 #include "ocf-agent/transfer/sender.h"
@@ -63,7 +64,10 @@ void work(const Order& order)
         return;
     }
     try {
-        if (order.restore_step) {
+        if (!order.leave_work.empty()) {
+            take_part_in_leaving(order);
+            mark_done(order.resource);
+        } else if (order.restore_step) {
             take_part_in_restore(order, is_told_to_end);
             mark_done(order.resource);
         } else if (order.self != order.to) {

@@ -189,10 +189,37 @@ class ANewSlave(Runbooks):
         self.describe(self.with_slave2)
 
 
+@in_the_long_run
+class AMovedHost(Runbooks):
+    lab_arguments = ("--durability", "lossless")
+
+    def test_another_address_for_a_host(self):
+        self.start_pcsd()
+        self.run_on("M1", "sh", "-c", "sed -n 's/^cluster_password *//p' /etc/mmm-ha/cluster.conf | pcs host auth -u hacluster M1 M2 slave1")
+        self.describe(self.description().replace("192.168.0.66", "192.168.0.80"))
+        for command in (["diff"], ["apply", "--yes"]):
+            with self.assertRaisesRegex(AssertionError, "but Corosync has 192.168.0.66"):
+                self.run_on("M1", "mmm_config", *command)
+        with self.writes(20) as run:
+            self.type_all("Another address for a host")
+            self.assertIn("nothing to do", self.run_on("M2", "mmm_config", "diff"))
+            self.wait_for("the ring", lambda: "192.168.0.80" in self.sql("M1", "SHOW SLAVE STATUS"), 60)
+            self.wait_for("a failover to be possible", lambda: "would work now" in self.control("M1", "status"), 60)
+            lab("power", "M1", "off")
+            self.wait_for_writes(run, time.time(), 90)
+        self.assert_nothing_lost(run, ["M2"])
+
+    def lab_renumber_M2(self):
+        self.run_on("M2", "sh", "-ec", "ip address del 192.168.0.66/24 dev eth0; ip address add 192.168.0.80/24 dev eth0")
+        for node in NODES:
+            self.run_on(node, "sed", "-i", "s/192.168.0.66/192.168.0.80/", "/etc/hosts")
+
+
 class ThePage(unittest.TestCase):
     def test_has_a_test_for_each_runbook(self):
-        tests = {name for name in dir(TheRunbooks) + dir(ANewSlave) if name.startswith("test_")}
+        tests = {name for name in dir(TheRunbooks) + dir(ANewSlave) + dir(AMovedHost) if name.startswith("test_")}
         tests.add("test_removing_a_slave")  # is the first half of adding one
+        tests.add("test_leaving_mmm_ha")  # is in test_leave.py
         self.assertGreater(len(runbooks()), 6)
         for name in runbooks():
             self.assertIn("test_" + re.sub(r"\W+", "_", name.lower()), tests)

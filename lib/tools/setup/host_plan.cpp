@@ -336,7 +336,7 @@ plan_host(const model::MmmConfig& config, const HostSituation& situation)
         steps.emplace_back(LeaveSampleCluster{});
     }
     steps.insert(steps.end(), situation.machine_steps.begin(), situation.machine_steps.end());
-    if (config.top.given("cluster_password") &&
+    if (config.top.given("cluster_password") && !situation.has_cluster_password &&
         (!situation.has_cluster || situation.is_hacluster_locked)) {
         steps.emplace_back(SetClusterPassword{config.top.text("cluster_password")});
     }

@@ -60,6 +60,7 @@ struct HostSituation {
     /// A host of the description on which the cluster runs already; asked on a host outside a
     /// cluster.
     std::string running_member = {};
+    bool has_cluster_password = false;
 };
 
 struct MakeAccounts {

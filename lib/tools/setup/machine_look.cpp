@@ -6,7 +6,11 @@
 #include "lib/base/text.h"
 #include "lib/tools/model/mmm_files/votes_and_fencing.h"
 
+#include <crypt.h>
+
+#include <algorithm>
 #include <cstddef>
+#include <memory>
 #include <vector>
 
 namespace mmm::config_tool {
@@ -95,14 +99,38 @@ PresentCluster present_cluster(ThisHost& host)
     if (text.empty()) {
         return PresentCluster::none;
     }
-    return text.find("cluster_name: debian") == std::string::npos ? PresentCluster::real
-                                                                  : PresentCluster::sample;
+    // A site may have made its cluster by adding nodes to the example.
+    const auto nodes = std::ranges::count_if(split(text, "\n"), [](const std::string& line) {
+        return trim(line).starts_with("ring0_addr");
+    });
+    return nodes > 1 || text.find("cluster_name: debian") == std::string::npos
+               ? PresentCluster::real
+               : PresentCluster::sample;
+}
+
+bool is_enabled_and_active(ThisHost& host, const std::string& unit)
+{
+    return host.run({"systemctl", "is-enabled", "--quiet", unit}) &&
+           host.run({"systemctl", "is-active", "--quiet", unit});
+}
+
+bool has_cluster_password(const model::MmmConfig& config, ThisHost& host)
+{
+    for (const auto& line : split(host.read("/etc/shadow").value_or(""), "\n")) {
+        if (line.starts_with("hacluster:$")) {
+            const auto stored = split(line, ":")[1];
+            const auto memory = std::make_unique<crypt_data>();
+            const char* hash = ::crypt_r(
+                config.top.text("cluster_password").c_str(), stored.c_str(), memory.get());
+            return hash != nullptr && stored == hash;
+        }
+    }
+    return false;
 }
 
 void add_pcsd_step(ThisHost& host, std::vector<MachineStep>& steps)
 {
-    if (!host.run({"systemctl", "is-enabled", "--quiet", "pcsd"}) ||
-        !host.run({"systemctl", "is-active", "--quiet", "pcsd"})) {
+    if (!is_enabled_and_active(host, "pcsd")) {
         steps.push_back(
             {"start pcsd, now and at each boot", {"systemctl", "enable", "--now", "pcsd"}});
     }

@@ -39,6 +39,11 @@ struct MachineStep {
     std::string input = {};
 };
 
+bool is_enabled_and_active(ThisHost& host, const std::string& unit);
+
+/// Whether the user hacluster has the description's cluster_password already.
+bool has_cluster_password(const model::MmmConfig& config, ThisHost& host);
+
 /// pcs reaches a machine through pcsd, which RPM systems do not start. No step when pcsd runs and
 /// is enabled.
 void add_pcsd_step(ThisHost& host, std::vector<MachineStep>& steps);

@@ -97,6 +97,13 @@ public:
         return comparison;
     }
 
+    Result<model::ServerFacts>
+    ask_server(const model::ResourceDefinition&, const std::string&) override
+    {
+        return server;
+    }
+
+    model::ServerFacts server;
     Findings findings;
     Comparison comparison;
     std::string asked_as;

@@ -107,6 +107,53 @@ protected:
     bool answer = false;
 };
 
+TEST_F(TheProgram, SaysInJsonWhetherApplyChangesAnything)
+{
+    EXPECT_THAT(
+        run_on("apply --json --yes").text, StartsWith(R"({"event":"failed","changed":false,)"));
+    cluster.add_fencing();
+    EXPECT_EQ(run_on("apply --json").exit_status, exit_usage);
+    EXPECT_THAT(
+        run_on("apply --json --dry-run").text,
+        StartsWith(R"({"event":"done","changed":true,"dry_run":true,"changes":["+ )"));
+    EXPECT_EQ(cluster.changes, 0);
+    EXPECT_THAT(run_on("apply --json --yes").text, HasSubstr(R"("changed":true,"dry_run":false)"));
+    EXPECT_THAT(
+        run_on("apply --json --yes").text, StartsWith(R"({"event":"done","changed":false,)"));
+}
+
+TEST_F(TheProgram, FailsWhenNoWriterComesInTime)
+{
+    cluster.add_fencing();
+    const auto outcome = run_on("apply --yes --json --wait --timeout 1");
+    EXPECT_EQ(outcome.exit_status, exit_failed);
+    EXPECT_THAT(outcome.text, StartsWith(R"({"event":"failed","changed":true,)"));
+    EXPECT_THAT(outcome.messages, Contains(HasSubstr("no host is the writer")));
+}
+
+TEST_F(TheProgram, TakesNoClusterOfSeveralNodesForTheExampleOfDebian)
+{
+    auto& corosync = host.files["/etc/corosync/corosync.conf"];
+    corosync = "cluster_name: debian\n ring0_addr: 192.168.0.65\n #ring0_addr: 192.168.0.66\n";
+    cluster.status.nodes.pop_back();
+    EXPECT_EQ(run_on("cluster --keep-nodes --yes").exit_status, exit_failed);
+    corosync += " ring0_addr: 192.168.0.66\n";
+    EXPECT_EQ(run_on("cluster --keep-nodes --yes").exit_status, exit_done);
+    EXPECT_EQ(run_on("cluster --yes").exit_status, exit_failed);
+}
+
+TEST_F(TheProgram, StartsNoServerInADryRun)
+{
+    const Error stopped{Errc::tool_failed, "stopped"};
+    host.files["/lib/systemd/system/mariadb.service"] = "";
+    host.answers = {
+        {"address show", std::string("2: eth0 inet 192.168.0.65/24")},
+        {"is-active", stopped},
+        {"SELECT 1", stopped}};
+    EXPECT_THAT(run_on("host --json --dry-run").text, HasSubstr(R"("changes":["start mariadb"])"));
+    EXPECT_THAT(host.commands(), Not(Contains("systemctl start mariadb")));
+}
+
 std::string golden(const std::string& name)
 {
     std::stringstream text;

@@ -1,0 +1,25 @@
+// SPDX-FileCopyrightText: mmm-ha contributors
+// SPDX-License-Identifier: GPL-2.0-or-later
+// How the database server is installed on this host.
+#pragma once
+
+#include "lib/tools/setup/this_host.h"
+
+#include <string>
+#include <vector>
+
+namespace mmm::config_tool {
+
+struct Installation {
+    std::string unit; ///< of systemd, without ".service"
+    std::string client;
+    std::vector<std::string> folders; ///< where its option files may be
+};
+
+/// Errors: bad_on_this_host without a unit of a server.
+Result<Installation> find_installation(ThisHost& host);
+
+/// The path of zz-mmm.cnf, which need not exist. Errors: bad_on_this_host without a folder for it.
+Result<std::string> find_settings_path(ThisHost& host, const Installation& installation);
+
+} // namespace mmm::config_tool

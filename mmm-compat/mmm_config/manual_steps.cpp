@@ -1,0 +1,322 @@
+// SPDX-FileCopyrightText: mmm-ha contributors
+// SPDX-License-Identifier: GPL-2.0-or-later
+#include "mmm-compat/mmm_config/manual_steps.h"
+
+#include "lib/base/cat.h"
+#include "lib/base/ip_address.h"
+#include "lib/base/text.h"
+#include "lib/config/option_file.h"
+#include "lib/model/cluster/watchdog.h"
+#include "lib/model/configuration/configuration_in_effect.h"
+#include "lib/node/configured_settings.h"
+#include "lib/tools/model/mmm_files/mmm_cluster_plan.h"
+#include "lib/tools/setup/host_plan.h"
+#include "lib/tools/setup/installation.h"
+#include "lib/tools/setup/leave_plan.h"
+#include "mmm-compat/mmm_config/fencing_devices.h"
+
+#include <algorithm>
+#include <map>
+
+namespace mmm::config_tool {
+
+namespace {
+
+struct CorosyncFile {
+    std::string cluster_name;
+    std::string quorum_device;
+    std::map<std::string, std::vector<std::string>> addresses; ///< of all links, by node
+};
+
+CorosyncFile parse_corosync(std::string_view text)
+{
+    CorosyncFile file;
+    std::string node;
+    std::vector<std::string> links;
+    for (const auto& line : split(text, "\n")) {
+        const auto colon = std::min(line.find(':'), line.size());
+        const auto key = trim(std::string_view(line).substr(0, colon));
+        const auto value = trim(std::string_view(line).substr(std::min(colon + 1, line.size())));
+        if (key == "cluster_name") {
+            file.cluster_name = value;
+        } else if (key == "host") {
+            file.quorum_device = value;
+        } else if (key == "name") {
+            node = value;
+        } else if (key.starts_with("ring") && key.ends_with("_addr")) {
+            links.emplace_back(value);
+        } else if (key == "}" && !links.empty()) {
+            file.addresses[node.empty() ? links.front() : node] = links;
+            node.clear();
+            links.clear();
+        }
+    }
+    return file;
+}
+
+/// The lines NAME=VALUE of a file; a name alone has the value 1.
+model::NameValues assignments_in(std::string text)
+{
+    std::erase_if(text, [](char c) { return c == '"' || c == '\'' || c == ' ' || c == '\t'; });
+    model::NameValues values;
+    for (const auto& line : split(text, "\r\n")) {
+        const auto sign = line.find('=');
+        values[line.substr(0, sign)] = sign == std::string::npos ? "1" : line.substr(sign + 1);
+    }
+    return values;
+}
+
+struct OutsideComparison {
+    const model::MmmConfig& config;
+    mysql::Settings running;
+    CorosyncFile corosync;
+    model::ClusterDifference& difference;
+
+    void refuse(const auto&... words) { difference.obstacles.push_back(cat(words...)); }
+
+    [[nodiscard]] bool has_link(const std::string& node, const std::string& address) const
+    {
+        const auto links = corosync.addresses.find(node);
+        const auto wanted = net::parse_ip_address(address);
+        return wanted && links != corosync.addresses.end() &&
+               std::ranges::any_of(links->second, [&](const std::string& link) {
+                   return net::parse_ip_address(link) == wanted;
+               });
+    }
+
+    /// Corosync may have a network of its own. It has not if it uses a host's former address. A
+    /// voter's former address is not stored, so there the other nodes tell.
+    void compare_addresses()
+    {
+        const auto nodes = model::nodes_of(config);
+        const auto matching = std::ranges::count_if(
+            nodes, [&](const auto& node) { return has_link(node.name, node.address); });
+        for (const auto& [name, address] : nodes) {
+            const auto links = corosync.addresses.find(name);
+            if (links == corosync.addresses.end() || has_link(name, address)) {
+                continue;
+            }
+            const auto former = model::value_of(running.host_map, name);
+            const auto known = join(links->second, ", ");
+            const bool is_odd_one = matching + 1 == std::ssize(nodes);
+            if (has_link(name, former) || (is_odd_one && config.host(name) == nullptr &&
+                                           net::parse_ip_address(links->second.front()))) {
+                refuse(
+                    "cluster.conf gives ",
+                    name,
+                    " the address ",
+                    address,
+                    ", but Corosync has ",
+                    known,
+                    ", and the host would be fenced when it loses that address; first: pcs cluster "
+                    "node remove ",
+                    name,
+                    ", give the machine its address, then pcs cluster node add ",
+                    name,
+                    " addr=",
+                    address,
+                    " (all steps: docs/runbooks.md, \"Another address for a host\")");
+            } else if (is_odd_one || (!former.empty() && former != address)) {
+                difference.notes.push_back(cat("stays: Corosync reaches ", name, " at ", known));
+            }
+        }
+    }
+
+    void compare_name()
+    {
+        const auto& name = corosync.cluster_name;
+        if (config.top.given("cluster_name") && config.top.text("cluster_name") != name) {
+            refuse(
+                "a running cluster cannot be renamed; write \"cluster_name ",
+                name,
+                "\" into cluster.conf, or stop the cluster and change the name in corosync.conf on "
+                "all nodes");
+        }
+    }
+
+    void compare_quorum_device()
+    {
+        const auto vote = model::third_vote_of(config);
+        const auto& device = corosync.quorum_device;
+        if (!vote || vote->kind != model::ThirdVote::Kind::quorum_device) {
+            if (!device.empty()) {
+                difference.notes.push_back(
+                    cat("stays: the quorum device ",
+                        device,
+                        "; to remove it: pcs quorum device remove"));
+            }
+        } else if (device != vote->address && !is_called(device, vote->name)) {
+            refuse(
+                "Corosync does not use the quorum device ",
+                vote->address,
+                "; first: ",
+                device.empty() ? "" : "pcs quorum device remove, ",
+                "\"mmm_config host\" on ",
+                vote->name,
+                ", then mmm_config cluster");
+        }
+    }
+
+    void compare_voter(const model::ClusterConfiguration& current)
+    {
+        const auto vote = model::third_vote_of(config);
+        const auto voter = vote && vote->kind == model::ThirdVote::Kind::voter ? vote->name : "";
+        if (vote && !voter.empty() && !corosync.addresses.contains(voter)) {
+            refuse(
+                "the voter ",
+                voter,
+                " is not a node; first: \"mmm_config host\" on it, pcs host auth ",
+                voter,
+                " addr=",
+                vote->address,
+                ", then pcs cluster node add ",
+                voter,
+                " addr=",
+                vote->address,
+                " --start --enable");
+        }
+        for (const auto& place : current.locations) {
+            if (place.id == cat("mmm-hosts-", model::database_id, "-", place.node) &&
+                place.node != voter && corosync.addresses.contains(place.node)) {
+                refuse(
+                    place.node,
+                    " is no voter in cluster.conf, but still a node; first: pcs cluster node "
+                    "remove ",
+                    place.node);
+            }
+        }
+    }
+
+    void compare_watchdog(ThisHost& host, const model::NameValues& properties)
+    {
+        const auto wish = model::watchdog_of(config);
+        if (!wish && model::fences_by_watchdog(properties)) {
+            difference.notes.emplace_back(
+                "stays: fencing by watchdog; to end it: pcs stonith sbd disable, remove the "
+                "watchdog's fencing levels, and restart the cluster");
+        }
+        if (!wish || !model::has_sbd(properties)) {
+            return;
+        }
+        const auto sbd = assignments_in(
+            host.read("/etc/default/sbd").value_or(host.read("/etc/sysconfig/sbd").value_or("")));
+        const auto differs = [&](const char* name, const std::string& value) {
+            return sbd.contains(name) && sbd.at(name) != value;
+        };
+        if (differs("SBD_WATCHDOG_DEV", wish->device) ||
+            (config.top.given("watchdog_timeout") &&
+             differs("SBD_WATCHDOG_TIMEOUT", cat(wish->timeout.count())))) {
+            refuse(
+                "sbd cannot change its watchdog or time-out while it runs; first: pcs cluster stop "
+                "--all, pcs stonith sbd enable watchdog=",
+                wish->device,
+                " SBD_WATCHDOG_TIMEOUT=",
+                wish->timeout.count(),
+                ", pcs cluster start --all");
+        }
+    }
+
+    /// The cluster would restart all servers, and find them at neither place.
+    void compare_places(const model::ResourceDefinition& database)
+    {
+        const auto& host = config.hosts.front();
+        const bool moves_data = host.given("mysql_datadir") &&
+                                trim(host.text("mysql_datadir"), "/") != trim(running.datadir, "/");
+        if ((moves_data || host.text("mysql_port") != cat(running.port)) &&
+            to_lower(model::value_of(database.meta, "target-role")) != "stopped") {
+            refuse(
+                moves_data ? "mysql_datadir" : "mysql_port",
+                " can only change while all servers are stopped: pcs resource disable --wait ",
+                database.clone,
+                ", ",
+                moves_data ? "move the data and set datadir" : "set port",
+                " in the option file on each host, mmm_config apply, pcs resource enable ",
+                database.clone);
+        }
+    }
+
+    /// A voter has no file of passwords.
+    void compare_accounts(const std::string& credentials)
+    {
+        auto groups = config::parse_option_file(credentials).value_or({});
+        for (const auto& account : model::mmm_accounts(config).accounts) {
+            if (!credentials.empty() && groups[account.user]["password"] != account.password) {
+                refuse(
+                    running.credentials,
+                    " lacks the password that cluster.conf has for ",
+                    account.user,
+                    "; first: \"mmm_config host\" on each host, beginning with the writer");
+            }
+        }
+    }
+
+    void compare_settings(const model::NameValues& settings)
+    {
+        const auto differs = [&](const char* name) {
+            return parse_boolean(config.top.text(name)) !=
+                   parse_boolean(model::value_of(settings, name)).value_or(false);
+        };
+        for (const auto* name : {"sync_relay_log", "skip_name_resolve"}) {
+            if (config.top.given(name) && differs(name)) {
+                refuse(
+                    name,
+                    " is a setting of the servers; first: \"mmm_config host\" on each host, then "
+                    "mmm_control restart --all");
+            }
+        }
+        if (settings.contains("gtid_mode") && differs("gtid_mode")) {
+            refuse("gtid_mode must change on all servers together; first: mmm_config leave, change "
+                   "it as MySQL's manual says, then \"mmm_config host\" on each host");
+        }
+        const auto id = parse_number<std::int64_t>(model::value_of(settings, "server_id"));
+        if (id && *id < config.top.number("first_server_id")) {
+            difference.notes.push_back(
+                cat("stays: server_id ", *id, "; first_server_id only numbers new servers"));
+        }
+    }
+};
+
+} // namespace
+
+void add_manual_steps(
+    const Wanted& wanted,
+    const model::ClusterDescription& current,
+    ThisHost& host,
+    model::ClusterDifference& difference)
+{
+    const auto installation = find_installation(host);
+    const auto path = installation ? find_settings_path(host, *installation) : installation.error();
+    const auto settings = path ? host.read(*path).value_or("") : "";
+    const auto configuration = model::in_effect(current);
+    if (find_hand_over(configuration) != nullptr) {
+        difference.obstacles.emplace_back(
+            "the servers are being handed back to systemd; first finish that: mmm_config leave");
+    } else if (is_plain_replication(settings)) {
+        difference.obstacles.emplace_back("the servers have been handed back to systemd; first: "
+                                          "\"mmm_config host\" on each host");
+    }
+    const auto database = std::ranges::find(
+        configuration.resources, model::database_id, &model::ResourceDefinition::id);
+    if (database == configuration.resources.end() || database->agent != "ocf:mmm:mysql") {
+        return;
+    }
+    OutsideComparison outside{
+        wanted.config,
+        mysql::configured_settings(*database),
+        parse_corosync(host.read(corosync_path).value_or("")),
+        difference};
+    if (!outside.corosync.addresses.empty()) {
+        outside.compare_addresses();
+        outside.compare_name();
+        outside.compare_quorum_device();
+        outside.compare_voter(configuration);
+    }
+    outside.compare_watchdog(host, configuration.properties);
+    outside.compare_places(*database);
+    outside.compare_accounts(host.read(outside.running.credentials).value_or(""));
+    if (!settings.empty()) {
+        outside.compare_settings(assignments_in(settings));
+    }
+}
+
+} // namespace mmm::config_tool
