@@ -26,6 +26,7 @@ BuildRequires:  gcc-c++ >= 11
 BuildRequires:  libmicrohttpd-devel >= 1:0.9.71
 BuildRequires:  libnl3-devel
 BuildRequires:  libqb-devel
+BuildRequires:  libxcrypt-devel
 BuildRequires:  libxml2-devel
 BuildRequires:  libxslt
 BuildRequires:  mariadb-connector-c-devel
@@ -244,6 +245,9 @@ fi
 %license LICENSE
 %{_sbindir}/mmm_config
 %{_sbindir}/mmm_control
+%dir %{_datadir}/ansible
+%dir %{_datadir}/ansible/roles
+%{_datadir}/ansible/roles/mmm_ha/
 %{_datadir}/bash-completion/completions/mmm_config
 %{_datadir}/bash-completion/completions/mmm_control
 %{_mandir}/man8/mmm_config.8*

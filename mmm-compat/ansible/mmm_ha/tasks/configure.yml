@@ -1,0 +1,46 @@
+# SPDX-FileCopyrightText: mmm-ha contributors
+# SPDX-License-Identifier: GPL-2.0-or-later
+---
+- name: Describe the cluster
+  ansible.builtin.import_tasks: describe.yml
+
+- name: Prepare each host
+  ansible.builtin.command: mmm_config host {{ mmm_ha_mode }} {{ mmm_ha_files }}
+  check_mode: false
+  register: mmm_ha_host
+  changed_when: (mmm_ha_host.stdout | default('{}', true) | from_json).changed | default(false)
+
+- name: Make the Pacemaker cluster
+  ansible.builtin.command: mmm_config cluster --keep-nodes {{ mmm_ha_mode }} {{ mmm_ha_files }}
+  check_mode: false
+  register: mmm_ha_cluster
+  changed_when: (mmm_ha_cluster.stdout | default('{}', true) | from_json).changed | default(false)
+  when: inventory_hostname == mmm_ha_first and mmm_ha_make_cluster | bool
+
+- name: Configure the running cluster
+  when: inventory_hostname == mmm_ha_first and not (ansible_check_mode and mmm_ha_cluster is changed)
+  block:
+    - name: Configure the fencing devices
+      ansible.builtin.import_tasks: fencing.yml
+      when: mmm_ha_fencing | length > 0
+
+    - name: Apply cluster.conf, and wait until clients can write
+      ansible.builtin.command: >-
+        mmm_config apply --wait --timeout {{ mmm_ha_timeout }} {{ mmm_ha_mode }} {{ mmm_ha_files }}
+        {{ '--fencing-later' if ansible_check_mode and mmm_ha_devices is changed else '' }}
+      check_mode: false
+      register: mmm_ha_apply
+      changed_when: (mmm_ha_apply.stdout | default('{}', true) | from_json).changed | default(false)
+      when: not (ansible_check_mode and mmm_ha_host is changed)
+
+- name: Set up the alerts
+  ansible.builtin.import_tasks: alerts.yml
+  when: mmm_ha_alerts | length > 0
+
+# Not in an "always" section, with which the other hosts would go on after a failure.
+- name: Remove the draft
+  ansible.builtin.file:
+    path: "{{ mmm_ha_draft }}"
+    state: absent
+  check_mode: false
+  changed_when: false

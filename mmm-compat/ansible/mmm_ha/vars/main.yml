@@ -1,0 +1,12 @@
+# SPDX-FileCopyrightText: mmm-ha contributors
+# SPDX-License-Identifier: GPL-2.0-or-later
+---
+mmm_ha_hosts: "{{ mmm_ha_masters + mmm_ha_slaves }}"
+# The commands for the whole cluster run on a host that has the passwords already, if there is one.
+mmm_ha_first: >-
+  {{ mmm_ha_hosts | map('extract', hostvars) | selectattr('mmm_ha_present.stat.exists')
+     | map(attribute='inventory_hostname') | first | default(mmm_ha_hosts[0]) }}
+# The wanted cluster.conf is made here, so that check mode can plan with it.
+mmm_ha_draft: /run/mmm-ha-ansible
+mmm_ha_mode: "--json {{ '--dry-run' if ansible_check_mode else '--yes' }}"
+mmm_ha_files: "--config-dir {{ mmm_ha_draft if ansible_check_mode else '/etc/mmm-ha' }}"
