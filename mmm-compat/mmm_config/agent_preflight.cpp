@@ -5,6 +5,7 @@
 #include "lib/base/cat.h"
 #include "lib/cluster/read_cluster_view.h"
 #include "lib/model/server/preflight_data.h"
+#include "lib/model/stored/stored_state.h"
 #include "lib/node/configured_settings.h"
 #include "lib/node/observe.h"
 #include "lib/node/settings.h"
@@ -61,17 +62,28 @@ database_call(const model::ClusterDescription& description, const std::string& n
     return call_of(*database, mysql::agent(), name);
 }
 
-/// No description has the lease: an operator sets it with pcs.
-void take_lease_of_cluster(const std::string& resource, mysql::Settings& settings)
+/// Takes the lease, which an operator may have set with pcs. Returns the hosts that "mmm_config
+/// apply" has yet to add to the running database.
+std::vector<std::string>
+look_at_running_database(const std::string& resource, mysql::Settings& settings)
 {
-    const auto configuration =
-        cluster::read_cluster_configuration(cluster::PacemakerTools(), Deadline::after(patience))
+    const auto view =
+        cluster::read_cluster_view(cluster::PacemakerTools(), Deadline::after(patience))
             .value_or({});
-    for (const auto& each : configuration.resources) {
-        if (each.id == resource) {
-            settings.lease = mysql::configured_settings(each).lease;
+    const auto database =
+        std::ranges::find(view.configuration.resources, resource, &model::ResourceDefinition::id);
+    if (database == view.configuration.resources.end()) {
+        return {};
+    }
+    settings.lease = mysql::configured_settings(*database).lease;
+    std::vector<std::string> joining;
+    for (const auto& [host, address] : settings.host_map) {
+        if (view.status.find_node(host) == nullptr ||
+            !view.configuration.permanent(host, model::attribute_name("mmm-joining")).empty()) {
+            joining.push_back(host);
         }
     }
+    return joining;
 }
 
 /// Whether this host could have the addresses of each role.
@@ -93,20 +105,23 @@ void look_at_roles(
 
 } // namespace
 
-Result<Preflight::Findings>
-AgentPreflight::look(const model::ClusterDescription& description, const std::string& name)
+Result<Preflight::Findings> AgentPreflight::look(
+    const model::ClusterDescription& description, const std::string& name, bool joins)
 {
     const auto call = database_call(description, name);
     RETURN_IF_ERROR(call);
     auto settings = mysql::settings_of(call->parameters);
-    take_lease_of_cluster(call->environment.resource, settings);
+    auto joining = look_at_running_database(call->environment.resource, settings);
+    if (joins) {
+        joining.push_back(name);
+    }
     Findings findings;
     const auto usable = mysql::check_settings(*call, settings);
     if (!usable) {
         findings.faults.push_back(cat(name, ": ", usable.error().message));
     }
     look_at_roles(description, name, findings);
-    auto report = mysql::look_at_setup(*call, settings);
+    auto report = mysql::look_at_setup(*call, settings, joining);
     if (!report && usable) {
         return std::move(report).error();
     }

@@ -9,8 +9,8 @@ namespace mmm::config_tool {
 
 class AgentPreflight final : public Preflight {
 public:
-    Result<Findings>
-    look(const model::ClusterDescription& description, const std::string& name) override;
+    Result<Findings> look(
+        const model::ClusterDescription& description, const std::string& name, bool joins) override;
 
     Result<Comparison> compare_data(
         const model::ClusterDescription& description,

@@ -28,9 +28,9 @@ public:
         std::vector<std::string> warnings;
     };
 
-    /// As the host `name` of the description.
+    /// As the host `name` of the description. If it `joins` a running cluster, it may lack data.
     [[nodiscard]] virtual Result<Findings>
-    look(const model::ClusterDescription& description, const std::string& name) = 0;
+    look(const model::ClusterDescription& description, const std::string& name, bool joins) = 0;
 
     struct Comparison {
         std::vector<std::string> differences; ///< that no replication makes the same, a line each

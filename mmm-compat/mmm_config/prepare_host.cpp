@@ -550,7 +550,7 @@ std::string next_step(const model::MmmConfig& config, const HostSituation& host)
 
 Outcome judge(const Wanted& wanted, const HostSituation& host, Preflight& preflight)
 {
-    const auto found = preflight.look(wanted.description, host.name);
+    const auto found = preflight.look(wanted.description, host.name, !host.running_member.empty());
     if (!found) {
         return failed(found.error());
     }

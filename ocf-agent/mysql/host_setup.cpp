@@ -4,6 +4,7 @@
 
 #include "lib/base/cat.h"
 #include "lib/base/log.h"
+#include "lib/base/text.h"
 #include "lib/model/cluster/setting_advice.h"
 #include "lib/node/observe.h"
 #include "ocf-agent/mysql/actions.h"
@@ -68,9 +69,19 @@ std::string why_unreachable(const ocf::Call& call, const Settings& settings)
     return server ? "" : server.error().message;
 }
 
+/// Whether `other` is known to have each table of `host`.
+bool has_no_other_tables(const model::PreflightHost& host, const model::PreflightHost& other)
+{
+    return host.settings && host.settings->tables && other.settings && other.settings->tables &&
+           std::ranges::all_of(*host.settings->tables, [&](const std::string& table) {
+               return contains(*other.settings->tables, table);
+           });
+}
+
 } // namespace
 
-Result<PreflightReport> look_at_setup(const ocf::Call& call, const Settings& settings)
+Result<PreflightReport> look_at_setup(
+    const ocf::Call& call, const Settings& settings, const std::vector<std::string>& joining)
 {
     auto server = connect_local(settings, call.deadline);
     RETURN_IF_ERROR(server);
@@ -87,8 +98,14 @@ Result<PreflightReport> look_at_setup(const ocf::Call& call, const Settings& set
         std::move(*read),
         address ? why_unreachable(call, settings) : "",
         !settings.source.empty() || settings.masters.size() > 2};
-    const auto peers = observe_for_preflight(
+    auto peers = observe_for_preflight(
         settings, known_peers(call, settings), call.deadline.within(peer_budget));
+    for (auto& peer : peers) {
+        if ((contains(joining, self.name) && has_no_other_tables(self, peer)) ||
+            (contains(joining, peer.name) && has_no_other_tables(peer, self))) {
+            peer.settings->tables.reset(); // so their data is not compared
+        }
+    }
     PreflightReport report;
     if (!address) {
         report.faults.push_back(address.error().message);

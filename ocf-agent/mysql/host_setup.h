@@ -20,7 +20,9 @@ struct PreflightReport {
 };
 
 /// Errors: the local server does not answer.
-Result<PreflightReport> look_at_setup(const ocf::Call& call, const Settings& settings);
+/// The hosts in `joining` are about to get a copy of the data, so they may lack tables.
+Result<PreflightReport> look_at_setup(
+    const ocf::Call& call, const Settings& settings, const std::vector<std::string>& joining = {});
 
 /// Returns one line for each documented setting that the cluster configuration lacks, with the
 /// command that adds it. Empty if there is no cluster yet.

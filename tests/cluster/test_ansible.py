@@ -48,10 +48,11 @@ class Playbook(TypedPage):
         for node in self.nodes:
             (folder / f"python-{node}").write_text(f'#!/bin/sh\nexec {PROGRAM} exec {node} -- /usr/bin/python3 "$@"\n')
             (folder / f"python-{node}").chmod(0o755)
-        for name, text in (("hosts", self.inventory), ("play.yml", documented("yaml")), ("lab.json", json.dumps(self.variables))):
-            (folder / name).write_text(text)
-        done = run_ansible("ansible-playbook", "-vvv", "--diff", "-i", folder / "hosts", "-e", f"@{folder}/lab.json", *options,
-                           folder / "play.yml", ANSIBLE_ROLES_PATH=ROLES, ANSIBLE_HOME=self.folder,
+        (folder / "hosts").write_text(self.inventory)
+        (folder / "play.yml").write_text(documented("yaml"))
+        (folder / "lab.json").write_text(json.dumps(self.variables))
+        done = run_ansible("ansible-playbook", "-vvv", "--diff", "-i", folder / "hosts", "-e", f"@{folder}/lab.json",
+                           *options, folder / "play.yml", ANSIBLE_ROLES_PATH=ROLES, ANSIBLE_HOME=self.folder,
                            ANSIBLE_REMOTE_TMP=self.folder, ANSIBLE_PIPELINING="1")
         self.log += done.stdout
         self.assertEqual(done.returncode, 0, done.stdout[-5000:])
@@ -59,8 +60,9 @@ class Playbook(TypedPage):
         return [task.split("]")[0] for task in done.stdout.split("TASK [mmm_ha : ")[1:] if "\nchanged: [" in task]
 
     def state(self):
-        return [self.shell(node, "find /etc/mmm-ha /etc/mysql /etc/corosync /etc/shadow /run/mysqld -type f -printf '%p %T@\\n'; "
-                                 "cibadmin --query --scope resources || true") for node in self.nodes]
+        look = ("find /etc/mmm-ha /etc/mysql /etc/corosync /etc/shadow /run/mysqld -type f -printf '%p %T@\\n'; "
+                "cibadmin --query --scope resources || true")
+        return [self.shell(node, look) for node in self.nodes]
 
     def play_without_effect(self, *options):
         before = self.state()
@@ -84,7 +86,8 @@ class BareHosts(Playbook):
 
     def test_become_a_cluster_that_grows_and_fails_over(self):
         self.make_all_fresh()
-        device = {"agent": "fence_lab", "socket": configure.POWER_SOCKET, "pcmk_host_list": " ".join(NODES), "password": f"{SECRET}<&"}
+        device = {"agent": "fence_lab", "socket": configure.POWER_SOCKET, "pcmk_host_list": " ".join(NODES),
+                  "password": f"{SECRET}<&"}
         self.variables.update(mmm_ha_fencing={"power": device},
                               mmm_ha_alerts=f"[nms]\naddress=127.0.0.1\nversion=2c\ncommunity={SECRET}\n")
         self.assertIn("Make the Pacemaker cluster", self.play_without_effect("--check"))
@@ -109,7 +112,8 @@ class TheClusterOfAnotherTool(Playbook):
     lab_arguments = ("--no-configure",)
 
     def make_fresh(self, node):
-        self.shell(node, "rm -f /etc/mmm-ha/* /etc/mysql/*.conf.d/zz*; systemctl enable --now mariadb; echo hacluster:own | chpasswd")
+        self.shell(node, "rm -f /etc/mmm-ha/* /etc/mysql/*.conf.d/zz*; systemctl enable --now mariadb")
+        self.shell(node, "echo hacluster:own | chpasswd")
         self.sql(node, ACCOUNTS)
 
     def test_gets_the_database(self):
@@ -130,5 +134,6 @@ class TheClusterOfAnotherTool(Playbook):
 @in_the_long_run
 class TheRole(unittest.TestCase):
     def test_passes_ansible_lint(self):
-        done = run_ansible("env", "-C", os.path.join(REPOSITORY, "mmm-compat/ansible"), "ansible-lint", "--offline", "mmm_ha")
+        folder = os.path.join(REPOSITORY, "mmm-compat/ansible")
+        done = run_ansible("env", "-C", folder, "ansible-lint", "--offline", "mmm_ha")
         self.assertEqual(done.returncode, 0, done.stdout)

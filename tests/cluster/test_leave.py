@@ -66,7 +66,8 @@ class LeavingMariadb(ChoreTest):
         for power in ("off", "on"):
             for node in NODES:
                 self.lab("power", node, power)
-        on_all(lambda node: self.run_on(node, "sh", "-ec", f"systemctl is-enabled {self.unit}; systemctl start {self.unit}"))
+        boot = f"systemctl is-enabled {self.unit}; systemctl start {self.unit}"
+        on_all(lambda node: self.run_on(node, "sh", "-ec", boot))
 
     def come_back(self):
         with self.assertRaisesRegex(LabError, "have been handed back to systemd"):
@@ -79,7 +80,7 @@ class LeavingMariadb(ChoreTest):
             self.assertIn("mmm-ha.init.sql", self.sql(node, "SELECT @@init_file"))
 
     def test_loses_no_commit_and_outlasts_a_reboot(self):
-        self.run_on("M1", "pcs", "resource", "create", "web", "ocf:pacemaker:Dummy", "meta", "resource-stickiness=INFINITY")
+        self.run_on("M1", *"pcs resource create web ocf:pacemaker:Dummy meta resource-stickiness=INFINITY".split())
         self.control("M1", "move_role", "writer", "M2")
         self.wait_until_whole()
         self.try_too_early()

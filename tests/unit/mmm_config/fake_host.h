@@ -84,7 +84,7 @@ public:
 
 class FakePreflight final : public Preflight {
 public:
-    Result<Findings> look(const model::ClusterDescription&, const std::string& name) override
+    Result<Findings> look(const model::ClusterDescription&, const std::string& name, bool) override
     {
         asked_as = name;
         return findings;
