@@ -9,12 +9,14 @@ namespace mmm::config_tool {
 
 class AgentPreflight final : public Preflight {
 public:
-    Result<Findings>
-    look(const model::ClusterDescription& description, const std::string& name) override;
+    Result<Findings> look(
+        const model::ClusterDescription& description, const std::string& name, bool joins) override;
 
     Result<Comparison> compare_data(
         const model::ClusterDescription& description,
         const std::vector<std::string>& hosts) override;
+    Result<model::ServerFacts>
+    ask_server(const model::ResourceDefinition& database, const std::string& host) override;
 };
 
 } // namespace mmm::config_tool

@@ -84,7 +84,7 @@ public:
 
 class FakePreflight final : public Preflight {
 public:
-    Result<Findings> look(const model::ClusterDescription&, const std::string& name) override
+    Result<Findings> look(const model::ClusterDescription&, const std::string& name, bool) override
     {
         asked_as = name;
         return findings;
@@ -97,6 +97,13 @@ public:
         return comparison;
     }
 
+    Result<model::ServerFacts>
+    ask_server(const model::ResourceDefinition&, const std::string&) override
+    {
+        return server;
+    }
+
+    model::ServerFacts server;
     Findings findings;
     Comparison comparison;
     std::string asked_as;
