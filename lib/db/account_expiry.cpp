@@ -5,6 +5,7 @@
 #include "lib/base/cat.h"
 #include "lib/base/text.h"
 #include "lib/db/mysql_answers.h"
+#include "lib/model/server/server_version.h"
 
 #include <chrono>
 
@@ -66,7 +67,7 @@ Result<ServerExpiries> read_expiries(Connection& connection, const std::vector<s
     for (const auto& user : users) {
         names.push_back(connection.quoted(user));
     }
-    const bool is_mariadb = connection.server_version().find("MariaDB") != std::string::npos;
+    const bool is_mariadb = model::is_mariadb(connection.server_version());
     const auto default_days =
         parse_number<std::int64_t>(variable_value(*variables, "default_password_lifetime"))
             .value_or(0);

@@ -3,12 +3,13 @@
 #include "lib/db/commit_counters.h"
 
 #include "lib/base/text.h"
+#include "lib/model/server/server_version.h"
 
 namespace mmm::db {
 
 Result<model::CommitCounters> read_commit_counters(Connection& connection)
 {
-    if (connection.server_version().find("MariaDB") == std::string::npos) {
+    if (!model::is_mariadb(connection.server_version())) {
         return Error{Errc::unsupported, "only MariaDB counts its replicas' acknowledgements"};
     }
     // With GLOBAL the server would add up the status of all sessions, for the same answer.

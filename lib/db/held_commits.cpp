@@ -4,7 +4,7 @@
 
 #include "lib/base/cat.h"
 #include "lib/base/text.h"
-#include "lib/db/mysql_dialect.h"
+#include "lib/model/server/server_version.h"
 
 #include <algorithm>
 #include <optional>
@@ -23,11 +23,10 @@ struct GroupDelay {
 
 std::optional<GroupDelay> group_delay_of(const Connection& connection)
 {
-    const auto version = parse_mysql_version(connection.server_version());
-    if (!version) {
+    if (model::is_mariadb(connection.server_version())) {
         return GroupDelay{"binlog_commit_wait_usec", "binlog_commit_wait_count", "1000000"};
     }
-    if (*version < MysqlVersion{5, 7, 5}) {
+    if (!model::version_has(connection.server_version(), model::Capability::group_commit_delay)) {
         return std::nullopt;
     }
     return GroupDelay{

@@ -5,6 +5,7 @@
 #include "lib/base/cat.h"
 #include "lib/base/text.h"
 #include "lib/db/sessions.h"
+#include "lib/model/server/server_version.h"
 
 #include <algorithm>
 #include <chrono>
@@ -236,8 +237,8 @@ Result<model::ClientLook> read_client_look(Connection& connection)
     RETURN_IF_ERROR(transactions);
     // Listing thousands of idle sessions is costly. Who waits for a lock counts as running, like
     // this session and MySQL's event scheduler.
-    const bool counts_scheduler = variables->text(0, "events") == "ON" &&
-                                  connection.server_version().find("MariaDB") == std::string::npos;
+    const bool counts_scheduler =
+        variables->text(0, "events") == "ON" && !model::is_mariadb(connection.server_version());
     const bool is_idle =
         transactions->size() == 0 && counter("Threads_running") == (counts_scheduler ? 2 : 1);
     if (is_idle && !look.is_nearly_full()) {

@@ -6,6 +6,7 @@
 #include "lib/base/text.h"
 #include "lib/db/error_codes.h"
 #include "lib/db/mysql_dialect.h"
+#include "lib/model/server/server_version.h"
 
 #include <algorithm>
 
@@ -14,9 +15,6 @@ namespace mmm::db {
 namespace {
 
 constexpr unsigned error_when_showing_events = 1220;
-/// From here on MySQL stores the GTID of each transaction of InnoDB with its data, also with a
-/// binary log (Reference Manual, "mysql.gtid_executed Table").
-constexpr MysqlVersion commits_noted_with_data{8, 0, 17};
 
 template<typename Number>
 Number number_in(const Rows& rows, std::size_t row, std::string_view column)
@@ -33,7 +31,7 @@ Result<model::Transactions> logged_before(Connection& connection, const std::str
                    ? events.error()
                    : Error{Errc::refused, cat("its binary log ", file, " cannot be read")};
     }
-    if (parse_mysql_version(connection.server_version())) {
+    if (!model::is_mariadb(connection.server_version())) {
         const auto previous = std::ranges::find(*events, "Previous_gtids", &model::LogEvent::type);
         return model::Transactions::parse(previous == events->end() ? "" : previous->info);
     }
@@ -88,8 +86,9 @@ Result<std::vector<model::LogEvent>> read_log_events(
 
 std::string_view log_end_statement(std::string_view server_version)
 {
-    const auto mysql = parse_mysql_version(server_version);
-    return mysql ? mysql_dialect(*mysql).show_binlog_status : "SHOW MASTER STATUS";
+    return mysql_dialect(
+               model::ServerVersion::parse(server_version).value_or(model::ServerVersion{}))
+        .show_binlog_status;
 }
 
 Result<BinaryLog> read_binary_log(Connection& connection)
@@ -102,12 +101,11 @@ Result<BinaryLog> read_binary_log(Connection& connection)
     if (!rows) {
         return std::move(rows).error().during("finding the binary log's files");
     }
-    const auto mysql = parse_mysql_version(connection.server_version());
     return BinaryLog{
         rows->text(0, "base"),
         rows->text(0, "synced") == "1",
         rows->text(0, "relay_synced") == "1",
-        !mysql || *mysql >= commits_noted_with_data,
+        model::version_has(connection.server_version(), model::Capability::gtids_stored_with_data),
         rows->text(0, "relay_base")};
 }
 

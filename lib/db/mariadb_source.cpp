@@ -3,18 +3,17 @@
 #include "lib/db/mariadb_source.h"
 
 #include "lib/model/server/privileges.h"
+#include "lib/model/server/server_version.h"
 
 namespace mmm::db {
 
 namespace {
 
-constexpr model::ServerSeries first_with_proof{model::ServerFamily::mariadb, 11, 4};
 constexpr std::chrono::milliseconds time_for_version{1000};
 
 bool knows_proof(std::string_view version)
 {
-    const auto series = model::series_of_version(version);
-    return series && *series >= first_with_proof;
+    return model::version_has(version, model::Capability::certificate_proved_by_password);
 }
 
 } // namespace

@@ -6,23 +6,13 @@
 // each major version, "SQL Statements" and "Features Removed").
 #pragma once
 
+#include "lib/model/server/server_version.h"
+
 #include <compare>
 #include <optional>
 #include <string_view>
 
 namespace mmm::db {
-
-struct MysqlVersion {
-    int major = 0;
-    int minor = 0;
-    int patch = 0;
-
-    auto operator<=>(const MysqlVersion&) const = default;
-};
-
-/// "8.0.36-28" is 8.0.36. Empty for text that does not begin with such a number, and for MariaDB
-/// versions, whose numbers mean something else.
-std::optional<MysqlVersion> parse_mysql_version(std::string_view text);
 
 /// The statements and names of one version.
 struct MysqlDialect {
@@ -60,7 +50,7 @@ struct MysqlDialect {
 };
 
 /// Supports 5.6 and later. Unknown newer versions are treated like the newest known one.
-MysqlDialect mysql_dialect(const MysqlVersion& version);
+MysqlDialect mysql_dialect(const model::ServerVersion& version);
 
 /// Returns MysqlDialect::own_channel for a MySQL or MariaDB version string.
 std::string_view own_channel_of(std::string_view version);

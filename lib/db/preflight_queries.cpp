@@ -4,7 +4,7 @@
 
 #include "lib/base/cat.h"
 #include "lib/db/grants.h"
-#include "lib/db/mysql_dialect.h"
+#include "lib/model/server/server_version.h"
 
 #include <algorithm>
 #include <charconv>
@@ -97,8 +97,10 @@ Result<> read_log_filters(
 
 Result<std::vector<std::string>> read_tables_without_key(Connection& connection)
 {
-    const auto version = parse_mysql_version(connection.server_version());
-    const auto* catalogue = version && version->major >= 8 ? "INNODB_" : "INNODB_SYS_";
+    const auto* catalogue =
+        model::version_has(connection.server_version(), model::Capability::data_dictionary)
+            ? "INNODB_"
+            : "INNODB_SYS_";
     // InnoDB makes an index of this name for a table that has no key of its own.
     const auto rows = connection.query(
         cat("SELECT DISTINCT REPLACE(SUBSTRING_INDEX(SUBSTRING_INDEX(t.NAME, '#P#', 1), '#p#', 1),"

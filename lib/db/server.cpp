@@ -7,24 +7,12 @@
 #include "lib/db/mariadb_server.h"
 #include "lib/db/mysql_dialect.h"
 #include "lib/db/mysql_server.h"
+#include "lib/model/server/server_version.h"
 
 #include <algorithm>
 #include <utility>
 
 namespace mmm::db {
-
-namespace {
-
-/// "10.11.6-MariaDB" -> {10, 11}
-std::pair<int, int> series(std::string_view version)
-{
-    const auto major = version.substr(0, version.find('.'));
-    const auto behind = version.substr(std::min(major.size() + 1, version.size()));
-    const auto minor = behind.substr(0, behind.find_first_of(".-"));
-    return {parse_number<int>(major).value_or(0), parse_number<int>(minor).value_or(0)};
-}
-
-} // namespace
 
 Result<std::unique_ptr<Server>>
 connect_server(const Endpoint& endpoint, const Account& account, Deadline deadline)
@@ -32,13 +20,11 @@ connect_server(const Endpoint& endpoint, const Account& account, Deadline deadli
     auto connection = Connection::open(endpoint, account, deadline);
     RETURN_IF_ERROR(connection);
     const auto& version = connection->server_version();
-    if (version.find("MariaDB") != std::string::npos) {
-        if (series(version) >= std::pair{10, 5}) {
-            return make_mariadb_server(std::move(*connection));
-        }
-    } else if (const auto mysql = parse_mysql_version(version);
-               mysql && *mysql >= MysqlVersion{5, 6, 0}) {
-        return make_mysql_server(std::move(*connection), mysql_dialect(*mysql));
+    if (const auto parsed = model::ServerVersion::parse(version);
+        parsed && parsed->has(model::Capability::supported)) {
+        return parsed->family == model::ServerFamily::mariadb
+                   ? make_mariadb_server(std::move(*connection))
+                   : make_mysql_server(std::move(*connection), mysql_dialect(*parsed));
     }
     return Error{
         Errc::unsupported,

@@ -7,6 +7,7 @@
 #include "lib/base/wait.h"
 #include "lib/db/preflight_queries.h"
 #include "lib/model/server/server_text.h"
+#include "lib/model/server/server_version.h"
 #include "lib/model/writer/writer_plans.h"
 
 #include <algorithm>
@@ -57,7 +58,7 @@ bool logs_in(const model::ClientSession& session)
 /// of a user whom the server refuses stay.
 void end_by_users(Connection& connection, std::vector<model::ClientSession>& sessions)
 {
-    if (connection.server_version().find("MariaDB") == std::string::npos) {
+    if (!model::is_mariadb(connection.server_version())) {
         return;
     }
     std::map<std::string, std::size_t> counts;

@@ -7,21 +7,11 @@
 #include "lib/db/error_codes.h"
 #include "lib/db/scheduled_events.h"
 #include "lib/model/server/privileges.h"
+#include "lib/model/server/server_version.h"
 
 #include <algorithm>
 
 namespace mmm::db {
-
-namespace {
-
-bool is_mysql_since(const Connection& connection, int major, int minor)
-{
-    const auto series = model::series_of_version(connection.server_version());
-    return series && series->family == model::ServerFamily::mysql &&
-           *series >= model::ServerSeries{model::ServerFamily::mysql, major, minor};
-}
-
-} // namespace
 
 Result<model::SiteTerm> read_site_term(Connection& connection)
 {
@@ -71,8 +61,9 @@ Result<> close_foreign_server(Connection& connection)
     const auto bounded = connection.execute("SET SESSION lock_wait_timeout=3");
     RETURN_IF_ERROR(bounded);
     return connection.execute(
-        is_mysql_since(connection, 5, 7) ? "SET GLOBAL super_read_only=ON"
-                                         : "SET GLOBAL read_only=ON");
+        model::version_has(connection.server_version(), model::Capability::super_read_only)
+            ? "SET GLOBAL super_read_only=ON"
+            : "SET GLOBAL read_only=ON");
 }
 
 Result<> stop_foreign_events(Connection& connection)
@@ -87,7 +78,8 @@ Result<> stop_foreign_events(Connection& connection)
 
 Result<std::vector<std::uint32_t>> read_replica_ids(Connection& connection)
 {
-    const bool has_new_names = is_mysql_since(connection, 8, 1);
+    const bool has_new_names =
+        model::version_has(connection.server_version(), model::Capability::replica_statements);
     const auto rows = connection.query(has_new_names ? "SHOW REPLICAS" : "SHOW SLAVE HOSTS");
     if (!rows) {
         return Error(rows.error()).during("listing the replicas");

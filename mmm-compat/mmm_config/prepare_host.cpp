@@ -254,8 +254,7 @@ private:
                 return std::ranges::find(lines, account) != lines.end();
             });
         // MySQL 8.4 has forgotten the older words.
-        const bool is_new =
-            situation_.series.family == model::ServerFamily::mysql && situation_.series.major >= 8;
+        const bool is_new = situation_.series.has(model::Capability::replica_statements);
         const auto link = ask(is_new ? "SHOW REPLICA STATUS" : "SHOW SLAVE STATUS");
         situation_.replicates = link && !trim(*link).empty();
         situation_.lets_agent_in = bool(host_.run(
@@ -271,8 +270,7 @@ private:
     Result<> find_privileges()
     {
         const auto& series = situation_.series;
-        const bool dislikes_native =
-            series >= model::ServerSeries{model::ServerFamily::mysql, 8, 4};
+        const bool dislikes_native = series.has(model::Capability::native_password_off);
         const auto native = dislikes_native
                                 ? ask(cat(all_accounts, " WHERE plugin = 'mysql_native_password'"))
                                 : Result(std::string());

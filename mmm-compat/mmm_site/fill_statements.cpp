@@ -4,6 +4,7 @@
 
 #include "lib/base/cat.h"
 #include "lib/model/server/account_statements.h"
+#include "lib/model/server/server_version.h"
 
 namespace mmm::site {
 
@@ -11,19 +12,16 @@ namespace {
 
 using model::ServerFamily;
 
-bool has_new_words(const model::ServerSeries& series)
-{
-    return series.family == ServerFamily::mysql &&
-           series >= model::ServerSeries{ServerFamily::mysql, 8, 2};
-}
-
 } // namespace
 
 std::string
 emptying_statements(const model::ServerSeries& series, const std::vector<std::string>& schemas)
 {
     // First: a server without a position is never taken for a replica.
-    auto text = cat(has_new_words(series) ? "RESET BINARY LOGS AND GTIDS" : "RESET MASTER", ";\n");
+    auto text =
+        cat(series.has(model::Capability::binary_log_statements) ? "RESET BINARY LOGS AND GTIDS"
+                                                                 : "RESET MASTER",
+            ";\n");
     if (series.family == ServerFamily::mariadb) {
         text += "SET GLOBAL gtid_slave_pos = '';\n";
     }
@@ -95,7 +93,8 @@ std::string definition_session(const model::ServerSeries& source, const model::S
     if (own.family == ServerFamily::mariadb) {
         return "/*M!110201 SET SESSION character_set_collations = '' */;\n";
     }
-    return source.major < 8 && own.major >= 8
+    return !source.has(model::Capability::unicode_9_collations) &&
+                   own.has(model::Capability::unicode_9_collations)
                ? "SET SESSION default_collation_for_utf8mb4 = utf8mb4_general_ci;\n"
                : "";
 }
@@ -116,7 +115,7 @@ std::vector<std::string> dump_options(const model::ServerSeries& series, DumpedD
     if (series.family == ServerFamily::mysql) {
         options.emplace_back("--set-gtid-purged=OFF");
     }
-    if (series.family == ServerFamily::mysql && series.major >= 8) {
+    if (series.has(model::Capability::column_statistics)) {
         options.emplace_back("--column-statistics=0"); // which an older source does not have
     }
     return options;
@@ -140,16 +139,17 @@ std::string obstacle_to_copying(
     const model::ServerSeries& source,
     const model::ServerSeries& own)
 {
-    constexpr model::ServerSeries loads_history{ServerFamily::mariadb, 10, 11};
-    constexpr model::ServerSeries later_end_of_time{ServerFamily::mariadb, 11, 5};
     std::string_view why;
     if (table.versioning == model::Versioning::by_transaction) {
         why = "is system-versioned by transaction ids, which mean nothing on another server";
-    } else if (table.versioning == model::Versioning::by_time && own < loads_history) {
+    } else if (
+        table.versioning == model::Versioning::by_time &&
+        !own.has(model::Capability::history_inserts)) {
         why = "has a system-versioned history, which only MariaDB 10.11 and later can load";
     } else if (
-        table.versioning == model::Versioning::by_time && source < later_end_of_time &&
-        own >= later_end_of_time) {
+        table.versioning == model::Versioning::by_time &&
+        !source.has(model::Capability::timestamps_until_2106) &&
+        own.has(model::Capability::timestamps_until_2106)) {
         why = "has a system-versioned history, and from 11.5 on MariaDB would take its current "
               "rows for old ones";
     }

@@ -58,7 +58,7 @@ void check_facts(std::string_view text)
         db::parse_filter(status, 0, variables);
         db::parse_tls(status, 0, "Master");
     }
-    if (const auto found = db::parse_mysql_version(version)) {
+    if (const auto found = model::ServerVersion::parse(version)) {
         const auto mysql = db::parse_mysql_facts(
             std::string(version),
             db::mysql_dialect(*found),

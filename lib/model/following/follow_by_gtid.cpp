@@ -6,6 +6,7 @@
 #include "lib/model/following/following.h"
 #include "lib/model/following/repair.h"
 #include "lib/model/server/privileges.h"
+#include "lib/model/server/server_version.h"
 
 #include <algorithm>
 
@@ -179,9 +180,8 @@ std::optional<Step> move_of_receiver(const HostFacts& self, const HostFacts& sou
 
 bool can_move_receiver(const ServerFacts& facts)
 {
-    const auto series = series_of_version(facts.version);
-    return facts.family == ServerFamily::mysql && series &&
-           *series >= ServerSeries{ServerFamily::mysql, 5, 7} && facts.link &&
+    return facts.family == ServerFamily::mysql &&
+           version_has(facts.version, Capability::receiver_changes_alone) && facts.link &&
            facts.link->uses_gtid && facts.link->applier_running;
 }
 

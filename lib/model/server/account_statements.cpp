@@ -4,6 +4,7 @@
 
 #include "lib/base/cat.h"
 #include "lib/model/server/local_changes.h"
+#include "lib/model/server/server_version.h"
 
 #include <algorithm>
 #include <map>
@@ -21,7 +22,7 @@ std::size_t longest_user_name(const ServerSeries& series)
     if (series.family == ServerFamily::mariadb) {
         return 80;
     }
-    return std::pair{series.major, series.minor} < std::pair{5, 7} ? 16 : 32;
+    return series.has(Capability::long_user_names) ? 32 : 16;
 }
 
 bool is_letter_or_digit(char letter)
@@ -140,13 +141,13 @@ monitor_statements(const ServerSeries& series, const Accounts& accounts, std::st
 
 std::string_view identified_by(const ServerSeries& series)
 {
-    const bool has_sha2 = series.family == ServerFamily::mysql && series.major >= 8;
+    const bool has_sha2 = series.has(Capability::caching_sha2_password);
     return has_sha2 ? " IDENTIFIED WITH caching_sha2_password BY " : " IDENTIFIED BY ";
 }
 
 std::string_view never_expires(const ServerSeries& series)
 {
-    return series == ServerSeries{ServerFamily::mysql, 5, 6} ? "" : " PASSWORD EXPIRE NEVER";
+    return series.has(Capability::password_expiry) ? " PASSWORD EXPIRE NEVER" : "";
 }
 
 std::string privilege_statements(const ServerSeries& series, const AccountNames& names)
@@ -197,12 +198,9 @@ std::string put_account_statements(
     const auto name = cat(sql_string(account.user), "@", sql_string(address));
     const auto password = cat(" IDENTIFIED BY ", sql_string(account.password), ";\n");
     // A source outside may be older than any server of a cluster.
-    const bool can_expire = series >= ServerSeries{
-                                          series.family,
-                                          series.family == ServerFamily::mysql ? 5 : 10,
-                                          series.family == ServerFamily::mysql ? 7 : 4};
+    const bool can_expire = series.has(Capability::password_expiry);
     const auto lasting = can_expire ? cat("ALTER USER ", name, " PASSWORD EXPIRE NEVER;\n") : "";
-    if (series.family == ServerFamily::mysql && series.major >= 8) {
+    if (series.has(Capability::grant_needs_account)) {
         return cat(
             "CREATE USER IF NOT EXISTS ", name, password, "ALTER USER ", name, password, lasting);
     }

@@ -4,21 +4,14 @@
 
 #include "lib/base/cat.h"
 #include "lib/base/text.h"
+#include "lib/model/server/server_version.h"
 
 namespace mmm::model {
-
-namespace {
-
-constexpr ServerSeries first_with_super_read_only{ServerFamily::mysql, 5, 7};
-constexpr ServerSeries first_series_with_clone{ServerFamily::mysql, 8, 0};
-constexpr int first_patch_with_clone = 17;
-
-} // namespace
 
 std::string on_this_server_only(const ServerSeries& series, std::string_view statements)
 {
     auto unlogged = cat("SET autocommit = 1;\nSET sql_log_bin = 0;\n", statements);
-    if (series < first_with_super_read_only) {
+    if (!series.has(Capability::super_read_only)) {
         return unlogged;
     }
     // The cluster may have opened the server meanwhile.
@@ -30,12 +23,7 @@ std::string on_this_server_only(const ServerSeries& series, std::string_view sta
 
 bool offers_clone(std::string_view version)
 {
-    const auto series = series_of_version(version);
-    if (series != first_series_with_clone) {
-        return series > first_series_with_clone;
-    }
-    const auto numbers = split(version, ".-");
-    return numbers.size() > 2 && parse_number<int>(numbers[2]) >= first_patch_with_clone;
+    return version_has(version, Capability::clone);
 }
 
 std::string load_clone_statements(const ServerSeries& series)

@@ -13,18 +13,16 @@ namespace mmm::model {
 
 namespace {
 
-using Version = std::pair<int, int>;
-
-constexpr Version always{0, 0};
-constexpr Version for_ever{1000, 0};
+constexpr std::optional<Capability> always;
+constexpr std::optional<Capability> for_ever;
 constexpr std::string_view everything = "*.*";
 
 struct Need {
     ServerFamily family;
     std::string_view name;
     std::string_view why;
-    Version since = always;
-    Version before = for_ever;
+    std::optional<Capability> since = always;
+    std::optional<Capability> before = for_ever;
     std::string_view object = everything;
 };
 
@@ -47,7 +45,7 @@ constexpr std::array<Need, 26> agent_needs{{
      "CONNECTION ADMIN",
      "ending clients' sessions, logging in when max_connections is reached"},
     {mariadb, "BINLOG ADMIN", "changes to events stay out of the binary log (sql_log_bin)"},
-    {mariadb, "SET USER", "an event keeps its definer", {11, 0}},
+    {mariadb, "SET USER", "an event keeps its definer", Capability::narrow_super},
     {mariadb, "SUPER", "switching the event scheduler; no lesser privilege does"},
 
     {mysql, "REPLICATION CLIENT", "state of replication, position of the binary log"},
@@ -60,39 +58,52 @@ constexpr std::array<Need, 26> agent_needs{{
      "read_only, replication, ending sessions, semi-sync, the event scheduler: all in one before "
      "8.0",
      always,
-     {8, 0}},
+     Capability::dynamic_privileges},
     {mysql,
      "REPLICATION_SLAVE_ADMIN",
      "starting and stopping replication, changing its source",
-     {8, 0}},
+     Capability::dynamic_privileges},
     {mysql,
      "SYSTEM_VARIABLES_ADMIN",
      "making the server writable or read-only (super_read_only), semi-sync, the event scheduler, "
      "sql_log_bin",
-     {8, 0}},
+     Capability::dynamic_privileges},
     {mysql,
      "CONNECTION_ADMIN",
      "ending clients' sessions, logging in when max_connections is reached",
-     {8, 0}},
-    {mysql, "SYSTEM_USER", "ending administrators' sessions, changing their events", {8, 0}},
-    {mysql, "SET_USER_ID", "an event keeps its definer", {8, 0}, {8, 2}},
-    {mysql, "SET_ANY_DEFINER", "an event keeps its definer", {8, 2}},
-    {mysql, "ALLOW_NONEXISTENT_DEFINER", "an event keeps a definer that was dropped", {8, 2}},
-    {mysql, for_copies, "copying the host's data (mmm_clone, mmm_backup)", {8, 0}},
+     Capability::dynamic_privileges},
+    {mysql,
+     "SYSTEM_USER",
+     "ending administrators' sessions, changing their events",
+     Capability::dynamic_privileges},
+    {mysql,
+     "SET_USER_ID",
+     "an event keeps its definer",
+     Capability::dynamic_privileges,
+     Capability::any_definer_privilege},
+    {mysql, "SET_ANY_DEFINER", "an event keeps its definer", Capability::any_definer_privilege},
+    {mysql,
+     "ALLOW_NONEXISTENT_DEFINER",
+     "an event keeps a definer that was dropped",
+     Capability::any_definer_privilege},
+    {mysql,
+     for_copies,
+     "copying the host's data (mmm_clone, mmm_backup)",
+     Capability::dynamic_privileges},
 }};
 
 constexpr Need filter_need{
     mysql,
     "SELECT",
     "replication filters, for the preflight",
-    {8, 0},
+    Capability::filter_table,
     for_ever,
     "performance_schema.replication_applier_global_filters"};
 
 constexpr std::string_view for_expiry = "when the passwords of the cluster's accounts expire";
 constexpr std::array<Need, 2> expiry_needs{{
     {mariadb, "SELECT", for_expiry, always, for_ever, "mysql.global_priv"},
-    {mysql, "SELECT", for_expiry, {5, 7}, for_ever, "mysql.user"},
+    {mysql, "SELECT", for_expiry, Capability::password_expiry, for_ever, "mysql.user"},
 }};
 
 constexpr std::string_view for_comparison =
@@ -106,7 +117,10 @@ constexpr std::array<Need, 4> replication_needs{{
     {mariadb, "REPLICATION SLAVE", "fetching the source's binary log"},
     {mariadb, "CONNECTION ADMIN", "logging in when max_connections is reached"},
     {mysql, "REPLICATION SLAVE", "fetching the source's binary log"},
-    {mysql, "CONNECTION_ADMIN", "logging in when max_connections is reached", {8, 0}},
+    {mysql,
+     "CONNECTION_ADMIN",
+     "logging in when max_connections is reached",
+     Capability::dynamic_privileges},
 }};
 
 constexpr std::array<Need, 2> monitor_needs{{
@@ -123,8 +137,8 @@ constexpr std::array<std::pair<std::string_view, std::string_view>, 3> aliases{{
 
 bool applies(const Need& need, const ServerSeries& series)
 {
-    const Version version{series.major, series.minor};
-    return need.family == series.family && version >= need.since && version < need.before;
+    return need.family == series.family && (!need.since || series.has(*need.since)) &&
+           (!need.before || !series.has(*need.before));
 }
 
 Privilege privilege_of(const Need& need)
@@ -159,26 +173,6 @@ bool is_granted(const Privilege& privilege, const std::vector<std::string>& gran
 
 } // namespace
 
-std::string ServerSeries::to_text() const
-{
-    return cat(family == mariadb ? "mariadb-" : "mysql-", major, ".", minor);
-}
-
-std::optional<ServerSeries> series_of_version(std::string_view version)
-{
-    const auto numbers = split(version.substr(0, version.find_first_not_of("0123456789.")), ".");
-    if (numbers.size() < 2) {
-        return std::nullopt;
-    }
-    const auto major = parse_number<int>(numbers[0]);
-    const auto minor = parse_number<int>(numbers[1]);
-    if (!major || !minor) {
-        return std::nullopt;
-    }
-    const bool is_mariadb = version.find("MariaDB") != std::string_view::npos;
-    return ServerSeries{is_mariadb ? mariadb : mysql, *major, *minor};
-}
-
 const std::vector<ServerSeries>& named_series()
 {
     static const std::vector<ServerSeries> all{
@@ -209,14 +203,12 @@ std::optional<ServerSeries> parse_series(std::string_view name)
     if (!series || numbers.find_first_not_of("0123456789.") != std::string::npos) {
         return std::nullopt;
     }
-    const Version version{series->major, series->minor};
-    if (family == "mariadb") {
-        series->family = mariadb;
-        return version >= Version{10, 5} ? series : std::nullopt;
-    }
-    const bool is_supported =
-        version == Version{5, 6} || version == Version{5, 7} || version >= Version{8, 0};
-    return family == "mysql" && is_supported ? series : std::nullopt;
+    series->family = family == "mariadb" ? mariadb : mysql;
+    // MySQL has no versions between 5.7 and 8.0.
+    const bool exists = family == "mariadb" ||
+                        (family == "mysql" && (series->has(Capability::data_dictionary) ||
+                                               std::ranges::count(named_series(), *series) != 0));
+    return exists && series->has(Capability::supported) ? series : std::nullopt;
 }
 
 std::string Privilege::to_text() const

@@ -5,7 +5,7 @@
 // For the lab's server versions they were found by testing; for the others they follow the manuals.
 #pragma once
 
-#include "lib/model/server/server_facts.h"
+#include "lib/model/server/server_version.h"
 
 #include <compare>
 #include <optional>
@@ -14,21 +14,6 @@
 #include <vector>
 
 namespace mmm::model {
-
-/// A major version of MySQL or MariaDB: "mariadb-10.11".
-struct ServerSeries {
-    ServerFamily family = ServerFamily::mariadb;
-    int major = 0;
-    int minor = 0;
-
-    /// "mysql-9.7"
-    [[nodiscard]] std::string to_text() const;
-
-    auto operator<=>(const ServerSeries&) const = default;
-};
-
-/// Parses the version that a server reports: "10.11.6-MariaDB", "8.0.36-28". Empty for other text.
-std::optional<ServerSeries> series_of_version(std::string_view version);
 
 /// Returns the major versions that have a column in the documentation's tables, oldest first.
 const std::vector<ServerSeries>& named_series();

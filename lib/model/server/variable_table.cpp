@@ -5,6 +5,7 @@
 #include "lib/base/cat.h"
 #include "lib/base/text.h"
 #include "lib/model/server/filters.h"
+#include "lib/model/server/server_version.h"
 
 #include <array>
 #include <utility>
@@ -16,7 +17,11 @@ namespace {
 using enum Treatment;
 
 constexpr bool watched = true;
-constexpr ServerSeries mysql_5_6{ServerFamily::mysql, 5, 6};
+
+bool is_known_to_lack(const SeenVariable& seen, Capability capability)
+{
+    return seen.series && !seen.series->has(capability);
+}
 
 bool is_on(const SeenVariable& seen)
 {
@@ -89,7 +94,7 @@ constexpr auto variable_rules = std::to_array<VariableRule>({
      [](const SeenVariable& seen) { return is_mysql_server(seen) && seen.value != "ON" && seen.value != "OFF"; },
      "neither ON nor OFF", "set it to ON on all hosts", watched},
     {"slave_parallel_workers", refused, "MySQL 5.6 may not be able to replicate any more after a crash",
-     [](const SeenVariable& seen) { return seen.series == mysql_5_6 && is_not_zero(seen); },
+     [](const SeenVariable& seen) { return is_known_to_lack(seen, Capability::crash_safe_workers) && is_not_zero(seen); },
      "above 0 on 5.6", "set {}=0 in my.cnf", watched},
     {"enforce_gtid_consistency", refused, "statements that are unsafe with GTIDs would be accepted",
      [](const SeenVariable& seen) { return is_off(seen) && other_variable(seen, "gtid_mode") == "ON"; },
@@ -156,7 +161,7 @@ constexpr auto variable_rules = std::to_array<VariableRule>({
      [](const SeenVariable& seen) { return seen.is_master && seen.value != "1"; },
      "above 1", "remove it from my.cnf, and SET GLOBAL {}=1", watched},
     {"binlog_error_action", warned, "after an error of its disk the server commits without a binary log, and no replica gets the writes",
-     [](const SeenVariable& seen) { return seen.value == "IGNORE_ERROR" && seen.series != mysql_5_6; },
+     [](const SeenVariable& seen) { return seen.value == "IGNORE_ERROR" && !is_known_to_lack(seen, Capability::aborts_at_binlog_error); },
      "IGNORE_ERROR, from 5.7 on", "set {}=ABORT_SERVER in my.cnf", watched},
     {"slave_type_conversions", warned, "the replication SQL thread truncates values that do not fit a column, without an error",
      [](const SeenVariable& seen) { return seen.value.find("ALL_LOSSY") != std::string_view::npos; },

@@ -5,6 +5,7 @@
 #include "lib/base/cat.h"
 #include "lib/base/text.h"
 #include "lib/model/server/privileges.h"
+#include "lib/model/server/server_version.h"
 
 #include <algorithm>
 #include <array>
@@ -186,8 +187,10 @@ private:
 
     Result<> read_parts(const PartQuery& query)
     {
-        const auto servers = is_mariadb() ? Servers::mariadb
-                                          : (series_.major >= 8 ? Servers::mysql_8 : Servers::all);
+        const auto servers =
+            is_mariadb() ? Servers::mariadb
+                         : (series_.has(model::Capability::data_dictionary) ? Servers::mysql_8
+                                                                            : Servers::all);
         if (query.servers != Servers::all && query.servers != servers) {
             return {};
         }
@@ -233,8 +236,7 @@ private:
 
     Result<> read_columns()
     {
-        const bool has_expressions =
-            series_ != model::ServerSeries{model::ServerFamily::mysql, 5, 6};
+        const bool has_expressions = series_.has(model::Capability::generated_columns);
         const auto rows = select(
             cat(column_fields,
                 ", TABLE_NAME AS owner, COLLATION_NAME AS sorting, COLUMN_DEFAULT AS usual, ",

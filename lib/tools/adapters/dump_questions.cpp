@@ -6,6 +6,7 @@
 #include "lib/base/text.h"
 #include "lib/base/wait.h"
 #include "lib/model/server/privileges.h"
+#include "lib/model/server/server_version.h"
 
 namespace mmm::db {
 
@@ -56,7 +57,7 @@ Result<SnapshotPosition> read_mariadb_snapshot(Connection& connection)
 Result<SnapshotPosition>
 read_mysql_snapshot(Connection& connection, const model::ServerSeries& series)
 {
-    const bool has_new_words = series >= model::ServerSeries{model::ServerFamily::mysql, 8, 2};
+    const bool has_new_words = series.has(model::Capability::binary_log_statements);
     const auto status =
         connection.query(has_new_words ? "SHOW BINARY LOG STATUS" : "SHOW MASTER STATUS");
     RETURN_IF_ERROR(status);
@@ -72,8 +73,7 @@ describe_account(Connection& connection, const model::ServerSeries& series, Copi
 {
     const auto user = connection.quoted(account.user);
     const auto name = account.is_role ? user : cat(user, "@", connection.quoted(account.host));
-    const bool shows_creation =
-        !account.is_role && series != model::ServerSeries{model::ServerFamily::mysql, 5, 6};
+    const bool shows_creation = !account.is_role && series.has(model::Capability::alter_user);
     const auto creation =
         shows_creation ? column_of(connection, cat("SHOW CREATE USER ", name))
                        : std::vector{cat(account.is_role ? "CREATE ROLE " : "CREATE USER ", name)};
@@ -104,8 +104,9 @@ read_accounts_to_copy(Connection& connection, const std::vector<std::string>& le
     const auto series =
         model::series_of_version(connection.server_version()).value_or(model::ServerSeries{});
     const bool is_mariadb = series.family == model::ServerFamily::mariadb;
-    const bool has_mysql_roles = !is_mariadb && series.major >= 8;
-    if (has_mysql_roles) { // the hash of a password has any bytes
+    const bool has_mysql_roles = series.has(model::Capability::roles_as_accounts);
+    // The hash of a password has any bytes.
+    if (model::version_has(connection.server_version(), model::Capability::hexadecimal_hashes)) {
         RETURN_IF_ERROR(connection.execute("SET SESSION print_identified_with_as_hex = ON"));
     }
     const auto rows = connection.query(cat(
@@ -134,7 +135,7 @@ read_accounts_to_copy(Connection& connection, const std::vector<std::string>& le
         RETURN_IF_ERROR(describe_account(connection, series, account));
         accounts.push_back(std::move(account));
     }
-    if (is_mariadb && series >= model::ServerSeries{model::ServerFamily::mariadb, 10, 11}) {
+    if (series.has(model::Capability::public_role)) {
         auto grants = column_of(connection, "SHOW GRANTS FOR PUBLIC");
         RETURN_IF_ERROR(grants);
         if (!grants->empty()) {

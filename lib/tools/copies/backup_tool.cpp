@@ -5,6 +5,7 @@
 #include "lib/base/cat.h"
 #include "lib/base/subprocess.h"
 #include "lib/base/text.h"
+#include "lib/model/server/server_version.h"
 
 #include <unistd.h>
 
@@ -78,6 +79,12 @@ Result<std::string> installed_version(const std::string& binary)
 bool has_tool(model::CopyWay way)
 {
     return way == model::CopyWay::mariadb_backup || way == model::CopyWay::xtrabackup;
+}
+
+bool needs_log_for_gtids(const LocalServer& server)
+{
+    const auto version = installed_version(server.binary);
+    return version && !model::version_has(*version, model::Capability::gtids_without_binary_log);
 }
 
 std::optional<std::string> version_in(std::string_view text)

@@ -30,6 +30,9 @@ std::optional<std::string> version_of_tool(const LocalServer& server, model::Cop
 /// The version of a server program: "10.11.6-MariaDB". Errors: missing_software, tool_failed.
 Result<std::string> installed_version(const std::string& binary);
 
+/// True if the installed server is known to have GTIDs only with a binary log.
+bool needs_log_for_gtids(const LocalServer& server);
+
 /// The way is that of one of these two programs.
 bool has_tool(model::CopyWay way);
 

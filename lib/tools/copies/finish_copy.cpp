@@ -4,6 +4,7 @@
 
 #include "lib/base/cat.h"
 #include "lib/base/text.h"
+#include "lib/model/server/server_version.h"
 #include "lib/tools/copies/backup_tool.h"
 #include "lib/tools/copies/copy.h"
 #include "lib/tools/copies/file_moves.h"
@@ -91,7 +92,7 @@ Result<> tell_mysql_its_position(const ScratchServer& scratch, const model::Tran
 /// MySQL 5.6 keeps its GTIDs in the binary log alone: the copy gets the first file of that.
 Result<ScratchWish> wish_to_keep_gtids(const LocalServer& server, const std::string& directory)
 {
-    if (!installed_version(server.binary).value_or("").starts_with("5.6.")) {
+    if (!needs_log_for_gtids(server)) {
         return ScratchWish();
     }
     const auto files = read_server_files(server);

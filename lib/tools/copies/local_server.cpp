@@ -13,11 +13,6 @@ Result<db::Connection> LocalServer::connect(Deadline deadline) const
     return db::Connection::open(endpoint, account, deadline);
 }
 
-bool is_mariadb(std::string_view version)
-{
-    return version.find("MariaDB") != std::string_view::npos;
-}
-
 Result<> run_statements(db::Connection& connection, const std::vector<std::string>& statements)
 {
     return for_each_step(

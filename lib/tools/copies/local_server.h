@@ -4,6 +4,7 @@
 #pragma once
 
 #include "lib/db/connection.h"
+#include "lib/model/server/server_version.h"
 
 #include <functional>
 #include <string>
@@ -29,8 +30,7 @@ struct LocalServer {
     [[nodiscard]] Result<db::Connection> connect(Deadline deadline) const;
 };
 
-/// By the version that a server names.
-bool is_mariadb(std::string_view version);
+using model::is_mariadb;
 
 /// Until one fails.
 Result<> run_statements(db::Connection& connection, const std::vector<std::string>& statements);

@@ -4,6 +4,7 @@
 #include "lib/base/text.h"
 #include "lib/db/grants.h"
 #include "lib/db/server.h"
+#include "lib/model/server/server_version.h"
 #include "lib/tools/copies/backup_tool.h"
 #include "lib/tools/copies/copy.h"
 #include "lib/tools/copies/mysql_clone.h"
@@ -20,7 +21,7 @@ namespace {
 Result<>
 add_tablespaces_elsewhere(const LocalServer& server, model::CopySource& source, Deadline deadline)
 {
-    if (is_mariadb(source.version) || source.version.starts_with("5.")) {
+    if (!model::version_has(source.version, model::Capability::data_dictionary)) {
         return {};
     }
     auto connection = server.connect(deadline);

@@ -7,6 +7,7 @@
 #include "lib/base/text.h"
 #include "lib/model/server/privileges.h"
 #include "lib/model/server/server_text.h"
+#include "lib/model/server/server_version.h"
 #include "lib/tools/copies/file_moves.h"
 #include "lib/tools/copies/finish_copy.h"
 #include "lib/tools/copies/host_files.h"
@@ -60,7 +61,7 @@ ReplayWords replay_words(const std::string& version)
              " GLOBAL replicate_wild_do_table='', GLOBAL replicate_wild_ignore_table=''"}};
     }
     const auto series = model::series_of_version(version).value_or(model::ServerSeries());
-    const bool has_new_words = std::pair(series.major, series.minor) > std::pair(8, 0);
+    const bool has_new_words = series.has(model::Capability::change_replication_source);
     return {
         has_new_words ? "REPLICA" : "SLAVE",
         has_new_words ? "CHANGE REPLICATION SOURCE TO SOURCE_HOST='none', SOURCE_AUTO_POSITION=0"

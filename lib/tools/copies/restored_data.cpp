@@ -5,6 +5,7 @@
 #include "lib/base/cat.h"
 #include "lib/base/guarded_path.h"
 #include "lib/base/text.h"
+#include "lib/model/server/server_version.h"
 #include "lib/tools/copies/archive_files.h"
 #include "lib/tools/copies/backup_folder.h"
 #include "lib/tools/copies/backup_tool.h"
@@ -127,7 +128,7 @@ Result<> Restoration::check_host() const
     if (!obstacle.empty()) {
         return Error{Errc::refused, obstacle};
     }
-    if (!logs_.empty() && !is_mariadb(taken.version) && taken.version.starts_with("5.6.")) {
+    if (!logs_.empty() && !model::version_has(taken.version, model::Capability::online_filters)) {
         return Error{Errc::unsupported, "replaying binary logs needs MySQL 5.7 or later"};
     }
     const auto tool = has_tool(taken.way) ? find_backup_tool(server_, taken.way) : BackupTool();

@@ -7,6 +7,7 @@
 #include "lib/base/guarded_path.h"
 #include "lib/base/random_word.h"
 #include "lib/base/text.h"
+#include "lib/model/server/server_version.h"
 #include "lib/tools/copies/backup_tool.h"
 #include "lib/tools/copies/file_moves.h"
 #include "lib/tools/copies/host_files.h"
@@ -69,7 +70,7 @@ arguments_of(const LocalServer& server, const std::string& place, const ScratchW
         "--loose-innodb-buffer-pool-dump-at-shutdown=OFF"};
     // MySQL 5.6 has GTIDs only with a binary log, and does not start without.
     const auto gtid =
-        installed_version(server.binary).value_or("").starts_with("5.6.")
+        needs_log_for_gtids(server)
             ? std::vector<std::string>{"--gtid-mode=OFF", "--enforce-gtid-consistency=OFF"}
             : std::vector<std::string>{};
     for (const auto& more : {server.additional_parameters, apart, gtid, wish.arguments}) {

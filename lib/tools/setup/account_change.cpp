@@ -6,6 +6,7 @@
 #include "lib/base/text.h"
 #include "lib/model/server/account_statements.h"
 #include "lib/model/server/local_changes.h"
+#include "lib/model/server/server_version.h"
 
 namespace mmm::config_tool {
 
@@ -15,7 +16,7 @@ constexpr std::string_view trial_account = "'mmm_trial'@'nowhere.invalid'";
 
 bool has_alter_user(const model::ServerSeries& series)
 {
-    return series != model::ServerSeries{model::ServerFamily::mysql, 5, 6};
+    return series.has(model::Capability::alter_user);
 }
 
 /// One statement for all accounts; empty for none. Accounts keep what else they may do.
@@ -83,7 +84,7 @@ AccountChange plan_account_change(
         .trial = unlogged(series, trial),
         .statements = unlogged(series, cat(created, grants, set_passwords(series, changed))),
         .undo = unlogged(series, set_passwords(series, as_before)),
-        .is_atomic = series.family == model::ServerFamily::mysql && series.major >= 8};
+        .is_atomic = series.has(model::Capability::data_dictionary)};
 }
 
 } // namespace mmm::config_tool

@@ -7,6 +7,7 @@
 #include "lib/config/option_file.h"
 #include "lib/model/server/account_statements.h"
 #include "lib/model/server/local_changes.h"
+#include "lib/model/server/server_version.h"
 #include "lib/tools/setup/credentials_file.h"
 
 #include <algorithm>
@@ -135,14 +136,18 @@ PlaceInCluster place_of(const model::MmmConfig& config, const HostSituation& sit
 
 std::string password_of_replica(const model::ServerSeries& series, const std::string& password)
 {
-    const bool says_source = series.family == model::ServerFamily::mysql && series.major >= 8;
-    return says_source
-               ? cat("STOP REPLICA IO_THREAD;\nCHANGE REPLICATION SOURCE TO SOURCE_PASSWORD = ",
-                     model::sql_string(password),
-                     ";\nSTART REPLICA IO_THREAD;\n")
-               : cat("STOP SLAVE;\nCHANGE MASTER TO MASTER_PASSWORD = ",
-                     model::sql_string(password),
-                     ";\nSTART SLAVE;\n");
+    const bool says_source = series.has(model::Capability::change_replication_source);
+    const auto threads =
+        cat(says_source ? "REPLICA" : "SLAVE",
+            series.has(model::Capability::receiver_changes_alone) ? " IO_THREAD;\n" : ";\n");
+    return cat(
+        "STOP ",
+        threads,
+        says_source ? "CHANGE REPLICATION SOURCE TO SOURCE_PASSWORD = "
+                    : "CHANGE MASTER TO MASTER_PASSWORD = ",
+        model::sql_string(password),
+        ";\nSTART ",
+        threads);
 }
 
 struct Description {

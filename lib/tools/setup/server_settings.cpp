@@ -3,6 +3,7 @@
 #include "lib/tools/setup/server_settings.h"
 
 #include "lib/base/cat.h"
+#include "lib/model/server/server_version.h"
 
 namespace mmm::config_tool {
 
@@ -11,12 +12,6 @@ namespace {
 using model::ServerFamily;
 using model::ServerSeries;
 
-bool is_mysql_from(const ServerSeries& series, int major, int minor)
-{
-    return series >= ServerSeries{ServerFamily::mysql, major, minor} &&
-           series.family == ServerFamily::mysql;
-}
-
 std::string mariadb_settings(const ServerSeries& series, const PlaceInCluster& place)
 {
     const bool keeps_log = would_keep_log_for_ever(series, place);
@@ -24,9 +19,8 @@ std::string mariadb_settings(const ServerSeries& series, const PlaceInCluster& p
         "log_slave_updates\n"
         "gtid_strict_mode = 1\n"
         "slave_net_timeout = 4\n",
-        // The workers of 10.5 stop with error 1950 at transactions that mix InnoDB and other
-        // engines.
-        series >= ServerSeries{ServerFamily::mariadb, 10, 6} ? "slave_parallel_threads = 4\n" : "",
+        series.has(model::Capability::workers_for_mixed_engines) ? "slave_parallel_threads = 4\n"
+                                                                 : "",
         "skip_slave_start\n",
         keeps_log
             ? cat("# Nobody replicates from a ",
@@ -50,7 +44,7 @@ std::string as_option(std::string_view base, std::string_view datadir)
 std::string mysql_settings(const ServerSeries& series, const LogNames& logs, bool uses_gtid)
 {
     // 8.4 has the new names only; 8.0 has them since 8.0.26, and still knows the old ones.
-    const bool has_new_names = is_mysql_from(series, 8, 4);
+    const bool has_new_names = series.has(model::Capability::replica_variables);
     return cat(
         uses_gtid ? "gtid_mode = ON\n"
                     "enforce_gtid_consistency = ON\n"
@@ -61,16 +55,19 @@ std::string mysql_settings(const ServerSeries& series, const LogNames& logs, boo
                       : "log_slave_updates\n"
                         "slave_net_timeout = 4\n"
                         "skip_slave_start\n",
-        is_mysql_from(series, 5, 7) ? "super_read_only = 1\n" : "",
+        series.has(model::Capability::super_read_only) ? "super_read_only = 1\n" : "",
         has_new_names ? "plugin_load_add = semisync_source.so;semisync_replica.so\n"
                       : "plugin_load_add = semisync_master.so;semisync_slave.so\n",
-        is_mysql_from(series, 8, 0)
+        series.gains(model::Capability::clone)
             ? "# mmm_clone and mmm_backup copy the data with it.\n"
               "plugin_load_add = mysql_clone.so\n"
+            : "",
+        series.has(model::Capability::places_in_tables)
+            ? ""
             : "# A replica's place outlasts a crash. \"loose\": 8.4 knows no other way.\n"
               "loose_master_info_repository = TABLE\n"
               "loose_relay_log_info_repository = TABLE\n",
-        is_mysql_from(series, 5, 7)
+        series.has(model::Capability::channels)
             ? cat("# Else it is named after the host, and lost with that name.\nrelay_log = ",
                   logs.relay,
                   "\n")
@@ -93,8 +90,7 @@ std::string keys_of_masters(const PlaceInCluster& place)
 bool would_keep_log_for_ever(const ServerSeries& series, const PlaceInCluster& place)
 {
     return (!place.master || place.masters > 2 || place.has_source) &&
-           series.family == ServerFamily::mariadb &&
-           series >= ServerSeries{ServerFamily::mariadb, 11, 4};
+           series.has(model::Capability::purge_waits_for_replicas);
 }
 
 bool syncs_relay_log(std::string_view settings)

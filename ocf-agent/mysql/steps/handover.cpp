@@ -6,7 +6,7 @@
 #include "lib/base/cat.h"
 #include "lib/base/log.h"
 #include "lib/base/wait.h"
-#include "lib/db/mysql_dialect.h"
+#include "lib/model/server/server_version.h"
 #include "lib/model/writer/writer_plans.h"
 #include "lib/node/catch_up_watch.h"
 #include "lib/node/observe.h"
@@ -42,8 +42,7 @@ constexpr milliseconds time_to_end_later{60000};
 bool is_closed_to_everybody(db::Server& server)
 {
     const auto facts = server.read_facts();
-    const auto version = facts ? db::parse_mysql_version(facts->version) : std::nullopt;
-    return version && db::mysql_dialect(*version).has_super_read_only;
+    return facts && model::version_has(facts->version, model::Capability::super_read_only);
 }
 
 } // namespace

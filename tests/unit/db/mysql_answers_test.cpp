@@ -105,7 +105,7 @@ Values replica_56()
 model::ServerFacts facts(std::string_view version, const MysqlAnswers& answers)
 {
     auto parsed = parse_mysql_facts(
-        std::string(version), mysql_dialect(*parse_mysql_version(version)), answers);
+        std::string(version), mysql_dialect(*model::ServerVersion::parse(version)), answers);
     EXPECT_TRUE(parsed) << (parsed ? "" : parsed.error().message);
     return parsed ? *parsed : model::ServerFacts{};
 }
@@ -226,7 +226,8 @@ TEST(AMysqlServer, WhoseLinkWasResetHasNone)
 
 TEST(AMysqlServer, ThatTellsNothingIsRefused)
 {
-    const auto facts = parse_mysql_facts("9.7.0", mysql_dialect({9, 7, 0}), {});
+    const auto facts =
+        parse_mysql_facts("9.7.0", mysql_dialect({model::ServerFamily::mysql, 9, 7, 0}), {});
 
     ASSERT_FALSE(facts);
     EXPECT_EQ(facts.error().code, Errc::malformed_input);
@@ -237,7 +238,10 @@ TEST(AMysqlServer, ReportsItsOwnCommitsThatAreUnderWay)
     const auto committing = [](const std::string& owned) {
         auto values = variables();
         values["gtid_owned"] = owned;
-        return parse_mysql_facts("9.7.4", mysql_dialect({9, 7, 4}), {rows_of({values}), {}, {}, {}})
+        return parse_mysql_facts(
+                   "9.7.4",
+                   mysql_dialect({model::ServerFamily::mysql, 9, 7, 4}),
+                   {rows_of({values}), {}, {}, {}})
             ->committing.to_text();
     };
     const std::string own = uuid_2;
@@ -254,8 +258,10 @@ TEST(AMysqlServer, WithASetThatCannotBeReadIsRefused)
 {
     auto broken = variables();
     broken["gtid_executed"] = "0-1-100";
-    const auto parsed =
-        parse_mysql_facts("9.7.4", mysql_dialect({9, 7, 4}), {rows_of({broken}), {}, {}, {}});
+    const auto parsed = parse_mysql_facts(
+        "9.7.4",
+        mysql_dialect({model::ServerFamily::mysql, 9, 7, 4}),
+        {rows_of({broken}), {}, {}, {}});
 
     ASSERT_FALSE(parsed);
     EXPECT_EQ(parsed.error().code, Errc::malformed_input);

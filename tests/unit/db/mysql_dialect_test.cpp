@@ -16,27 +16,9 @@ namespace {
 
 MysqlDialect of(std::string_view version)
 {
-    const auto parsed = parse_mysql_version(version);
+    const auto parsed = model::ServerVersion::parse(version);
     EXPECT_TRUE(parsed) << version;
-    return mysql_dialect(parsed.value_or(MysqlVersion{}));
-}
-
-TEST(AMysqlVersion, IsReadFromWhatTheServerSays)
-{
-    EXPECT_EQ(parse_mysql_version("9.7.4-2"), (MysqlVersion{9, 7, 4}));
-    EXPECT_EQ(parse_mysql_version("8.0.36-28"), (MysqlVersion{8, 0, 36}));
-    EXPECT_EQ(parse_mysql_version("8.4.0-0ubuntu0.24.04.1"), (MysqlVersion{8, 4, 0}));
-    EXPECT_EQ(parse_mysql_version("5.6.24-log"), (MysqlVersion{5, 6, 24}));
-    EXPECT_EQ(parse_mysql_version("9.7"), (MysqlVersion{9, 7, 0}));
-}
-
-TEST(AMysqlVersion, IsNotThatOfMariadbNorAnyOtherText)
-{
-    EXPECT_EQ(parse_mysql_version("10.11.6-MariaDB-0+deb12u1"), std::nullopt);
-    EXPECT_EQ(parse_mysql_version(""), std::nullopt);
-    EXPECT_EQ(parse_mysql_version("9"), std::nullopt);
-    EXPECT_EQ(parse_mysql_version("mysql"), std::nullopt);
-    EXPECT_EQ(parse_mysql_version("8.99999999999.1"), std::nullopt);
+    return mysql_dialect(parsed.value_or(model::ServerVersion{}));
 }
 
 TEST(TheEndOfTheBinaryLog, IsAskedForInTheServersWords)

@@ -4,10 +4,10 @@
 
 #include "lib/base/cat.h"
 #include "lib/base/text.h"
+#include "lib/model/server/server_version.h"
 
 #include <algorithm>
 #include <array>
-#include <tuple>
 #include <utility>
 
 namespace mmm::model {
@@ -22,30 +22,16 @@ constexpr std::array<std::pair<CopyWay, std::string_view>, 5> names{{
     {CopyWay::files, "files"},
 }};
 
-using Release = std::tuple<int, int, int>;
-
-constexpr Release first_with_clone{8, 0, 17};
-constexpr Release first_that_takes_later_data{8, 0, 35};
-constexpr Release first_that_clones_other_releases{8, 0, 37};
-
-Release release_of(std::string_view version)
+ServerVersion release_of(std::string_view version)
 {
-    const auto numbers = split(version.substr(0, version.find_first_not_of("0123456789.")), ".");
-    const auto number = [&](std::size_t i) {
-        return i < numbers.size() ? parse_number<int>(numbers[i]).value_or(0) : 0;
-    };
-    return {number(0), number(1), number(2)};
+    return ServerVersion::parse(version).value_or(ServerVersion{});
 }
 
-bool is_mariadb(std::string_view version)
-{
-    return version.find("MariaDB") != std::string_view::npos;
-}
-
+/// Without the family, which the version of a copying tool may not name.
 std::pair<int, int> series(std::string_view version)
 {
-    const auto [major, minor, patch] = release_of(version);
-    return {major, minor};
+    const auto release = release_of(version);
+    return {release.major, release.minor};
 }
 
 std::string series_text(std::string_view version)
@@ -57,8 +43,8 @@ std::string series_text(std::string_view version)
 /// XtraBackup 2.4 is for MySQL 5.6 and 5.7, later ones for the server's own series.
 bool xtrabackup_fits(std::string_view tool, std::string_view server)
 {
-    return std::get<0>(release_of(server)) < 8 ? series(tool) == std::pair{2, 4}
-                                               : series(tool) == series(server);
+    return !version_has(server, Capability::data_dictionary) ? series(tool) == std::pair{2, 4}
+                                                             : series(tool) == series(server);
 }
 
 Result<CopyChoice> choose_for_mariadb(const CopySource& source)
@@ -89,7 +75,7 @@ Result<CopyChoice> choose_for_mariadb(const CopySource& source)
 
 CopyChoice choose_for_mysql(const CopySource& source)
 {
-    if (release_of(source.version) >= first_with_clone && !source.not_innodb.empty()) {
+    if (version_has(source.version, Capability::clone) && !source.not_innodb.empty()) {
         return {
             .way = CopyWay::packed_clone,
             .reasons = {cat(
@@ -100,7 +86,7 @@ CopyChoice choose_for_mysql(const CopySource& source)
                 " first makes a full copy on its own disk, and blocks commits meanwhile")},
             .holds_commits = true};
     }
-    if (release_of(source.version) >= first_with_clone) {
+    if (version_has(source.version, Capability::clone)) {
         return {
             CopyWay::mysql_clone,
             {cat(
@@ -178,7 +164,7 @@ std::vector<std::string> xtrabackup_options(std::string_view version)
     // The version check puts the password into the environment of a Perl program.
     std::vector<std::string> options{"--no-version-check"};
     // On Percona Server, 2.4 otherwise leaves the binlog position out. 8.0 has no such option.
-    if (series(version).first < 8) {
+    if (!version_has(version, Capability::data_dictionary)) {
         options.emplace_back("--binlog-info=ON");
     }
     return options;
@@ -208,8 +194,8 @@ Result<CopyChoice> choose_copy_way(const CopySource& source)
 bool can_fetch_clone(std::string_view donor, std::string_view recipient)
 {
     return release_of(donor) == release_of(recipient) ||
-           (series(donor) == series(recipient) &&
-            std::min(release_of(donor), release_of(recipient)) >= first_that_clones_other_releases);
+           (series(donor) == series(recipient) && std::min(release_of(donor), release_of(recipient))
+                                                      .has(Capability::clone_between_patches));
 }
 
 std::string copy_obstacle(const CopySource& source, CopyWay way, std::string_view version)
@@ -220,8 +206,8 @@ std::string copy_obstacle(const CopySource& source, CopyWay way, std::string_vie
     }
     // A newer server upgrades the data when it starts on it, but CLONE wants its own series.
     const bool same = series(source.version) == series(version);
-    const bool is_too_new = !is_mariadb(version) && release_of(version) >= first_with_clone &&
-                            release_of(version) < first_that_takes_later_data &&
+    const bool is_too_new = version_has(version, Capability::clone) &&
+                            !version_has(version, Capability::data_of_later_patches) &&
                             release_of(version) < release_of(source.version);
     const bool fits = way == CopyWay::mysql_clone
                           ? can_fetch_clone(source.version, version)

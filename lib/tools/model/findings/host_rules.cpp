@@ -5,6 +5,7 @@
 #include "lib/model/cluster/cluster_fencing.h"
 #include "lib/model/following/repair.h"
 #include "lib/model/following/stopped_replicas.h"
+#include "lib/model/server/server_version.h"
 #include "lib/model/stored/stored_state.h"
 #include "lib/tools/model/control/restart_plan.h"
 #include "lib/tools/model/control/running_transfers.h"
@@ -189,8 +190,9 @@ void check_quarantine(Review& at, const Host& host)
 /// domains, and each read-only host has a domain of its own.
 std::string way_to_replicate(const Review& at, const Host& host)
 {
-    const bool is_mysql = host.series && host.series->family == ServerFamily::mysql;
-    const auto* word = is_mysql && host.series->major >= 8 ? "REPLICA" : "SLAVE";
+    const auto version =
+        at.view.status.attribute(host.name, attribute_name("version", at.roles.database));
+    const auto* word = version_has(version, Capability::replica_statements) ? "REPLICA" : "SLAVE";
     // A start can drop the relay log, which may be the only copy while the writer is down.
     const auto* writer = at.seen.server(at.roles.writer());
     if (writer == nullptr || !writer->facts) {
