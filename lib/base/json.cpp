@@ -2,6 +2,8 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "lib/base/json.h"
 
+#include "lib/base/foreign_text.h"
+
 #include <algorithm>
 
 namespace mmm {
@@ -10,15 +12,21 @@ std::string json_text(std::string_view text)
 {
     constexpr std::string_view hexadecimal = "0123456789abcdef";
     std::string out = "\"";
-    for (const char c : text) {
-        const auto byte = static_cast<unsigned char>(c);
-        if (c == '"' || c == '\\') {
-            out += {'\\', c};
-        } else if (byte < 0x20) {
-            out += cat("\\u00", hexadecimal[byte >> 4U], hexadecimal[byte & 0xfU]);
+    while (!text.empty()) {
+        const auto character = first_character(text);
+        if (character.size == 0) {
+            out += '?';
+        } else if (text.front() == '"' || text.front() == '\\') {
+            out += {'\\', text.front()};
+        } else if (character.is_printable()) {
+            out += text.substr(0, character.size);
         } else {
-            out += c;
+            out += "\\u";
+            for (const unsigned shift : {12U, 8U, 4U, 0U}) {
+                out += hexadecimal[(character.code >> shift) & 0xfU];
+            }
         }
+        text.remove_prefix(std::max<std::size_t>(character.size, 1));
     }
     return out + "\"";
 }

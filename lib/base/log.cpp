@@ -5,6 +5,7 @@
 #include "lib/base/cat.h"
 #include "lib/base/clock.h"
 #include "lib/base/fd.h"
+#include "lib/base/foreign_text.h"
 
 #include <fcntl.h>
 #include <syslog.h>
@@ -140,9 +141,7 @@ void write(Level level, const std::string& message)
     if (level == Level::debug && !to.debug) {
         return;
     }
-    std::string line = message;
-    std::ranges::replace(line, '\n', ' ');
-    line = cat(label(level), line);
+    auto line = cat(label(level), printable(message));
     if (to.to_syslog) {
         ::syslog(priority(level), "%s", line.c_str());
     }

@@ -3,6 +3,7 @@
 #include "lib/cluster/crm_mon_xml.h"
 
 #include "lib/base/cat.h"
+#include "lib/base/foreign_text.h"
 #include "lib/base/text.h"
 #include "lib/cluster/tool_time.h"
 #include "lib/cluster/xml_document.h"
@@ -77,7 +78,8 @@ void read_attributes(const XmlElement& section, model::ClusterStatus& status)
                 continue;
             }
             for (const auto& attribute : element.children("attribute")) {
-                node.attributes[attribute.text("name")] = attribute.text("value");
+                node.attributes[attribute.text("name")] =
+                    decode_from_pacemaker(attribute.text("value"));
             }
         }
     }
@@ -149,7 +151,7 @@ model::FailedAction read_failure(const XmlElement& failure)
     const auto suffix = key.rfind(cat("_", action.task, "_"));
     action.resource = key.substr(0, suffix);
     action.node = failure.text("node");
-    action.reason = without_entities(failure.text("exitreason"));
+    action.reason = printable(decode_from_pacemaker(without_entities(failure.text("exitreason"))));
     if (action.reason.empty()) {
         const auto status = failure.text("status", "complete");
         const bool is_through = status == "complete" || status == "Done"; // 2.1, and 3.0

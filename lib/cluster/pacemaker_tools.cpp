@@ -3,6 +3,7 @@
 #include "lib/cluster/pacemaker_tools.h"
 
 #include "lib/base/cat.h"
+#include "lib/base/foreign_text.h"
 #include "lib/base/text.h"
 #include "lib/cluster/broker_client.h"
 #include "lib/model/stored/stored_state.h"
@@ -106,7 +107,7 @@ std::string quoted_value(std::string_view line)
     for (auto at = value.find("\\\""); at != std::string::npos; at = value.find("\\\"", at + 1)) {
         value.erase(at, 1);
     }
-    return value;
+    return decode_from_pacemaker(value);
 }
 
 std::string value_of(const BrokerAnswer& values, std::string_view node)
@@ -158,7 +159,14 @@ std::string epoch_change(
 std::optional<BrokerAnswer>
 PacemakerTools::ask_first(const BrokerRequest& request, Deadline deadline) const
 {
-    return directory_ == usual_directory ? ask_broker(request, deadline) : std::nullopt;
+    auto answer = directory_ == usual_directory ? ask_broker(request, deadline) : std::nullopt;
+    if (answer &&
+        (request.kind == Kind::read_attribute || request.kind == Kind::read_configuration)) {
+        for (auto& [node, value] : *answer) {
+            value = decode_from_pacemaker(value);
+        }
+    }
+    return answer;
 }
 
 PacemakerTools::Call PacemakerTools::permanent_attribute_call(
@@ -210,7 +218,7 @@ Result<> PacemakerTools::set_node_attribute(
         .kind = Kind::update_attribute,
         .name = std::string(name),
         .node = std::string(node),
-        .value = std::string(value),
+        .value = encode_for_pacemaker(value),
         .dampening = dampening};
     if (ask_first(request, deadline)) {
         return {};
@@ -218,7 +226,8 @@ Result<> PacemakerTools::set_node_attribute(
     // "--update=" and not "-U": a value may begin with a minus sign.
     Call call{
         .tool = "attrd_updater",
-        .options = {cat("--name=", name), cat(dampening ? "--update-both=" : "--update=", value)},
+        .options =
+            {cat("--name=", name), cat(dampening ? "--update-both=" : "--update=", *request.value)},
         .purpose = cat("set the node attribute \"", name, "\"")};
     if (dampening) {
         call.options.push_back(cat("--delay=", dampening->count(), "ms"));
@@ -307,7 +316,7 @@ Result<> PacemakerTools::set_private_attribute(
         .node = std::string(node),
         .is_private = true};
     if (!value.empty()) {
-        request.value = value;
+        request.value = encode_for_pacemaker(value);
     }
     if (ask_first(request, deadline)) {
         return {};
@@ -316,7 +325,7 @@ Result<> PacemakerTools::set_private_attribute(
         .tool = "attrd_updater",
         .options =
             {cat("--name=", name),
-             value.empty() ? "--delete" : cat("--update=", value),
+             value.empty() ? "--delete" : cat("--update=", *request.value),
              "--private"},
         .purpose = cat("set the private attribute \"", name, "\"")};
     add_node(call.options, node);
@@ -331,11 +340,12 @@ Result<> PacemakerTools::set_permanent_attribute(
         .kind = Kind::write_configuration,
         .name = std::string(name),
         .node = std::string(node),
-        .value = std::string(value)};
+        .value = encode_for_pacemaker(value)};
     if (ask_first(request, deadline)) {
         return {};
     }
-    auto done = run(permanent_attribute_call("set", name, node, cat("--update=", value)), deadline);
+    auto done = run(
+        permanent_attribute_call("set", name, node, cat("--update=", *request.value)), deadline);
     return done ? Result<>{} : Result<>{std::move(done).error()};
 }
 
@@ -350,7 +360,7 @@ Result<std::string> PacemakerTools::query(const Call& call, Deadline deadline) c
     if (output->exit_status != 0) {
         return tool_error(call.purpose, call.tool, *output);
     }
-    return std::string(trim(output->standard_output));
+    return decode_from_pacemaker(trim(output->standard_output));
 }
 
 Result<std::string> PacemakerTools::read_permanent_attribute(
@@ -754,7 +764,7 @@ bool PacemakerTools::set_with_epoch(
         {.kind = Kind::draft_configuration,
          .name = std::string(name),
          .node = std::string(node),
-         .value = std::string(value)},
+         .value = encode_for_pacemaker(value)},
         deadline);
     if (!draft) {
         return false;

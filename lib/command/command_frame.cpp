@@ -3,6 +3,7 @@
 #include "lib/command/command_frame.h"
 
 #include "lib/base/cat.h"
+#include "lib/base/foreign_text.h"
 #include "lib/base/json.h"
 #include "lib/base/text.h"
 
@@ -59,7 +60,7 @@ Outcome with_json_failure(Outcome outcome, bool json)
 
 void print_message(std::string_view program, std::string_view message)
 {
-    std::fputs(cat(program, ": ", message, "\n").c_str(), stderr);
+    std::fputs(cat(program, ": ", printable_lines(message), "\n").c_str(), stderr);
 }
 
 int finish(std::string_view program, const Outcome& outcome, Messages messages)
@@ -71,8 +72,8 @@ int finish(std::string_view program, const Outcome& outcome, Messages messages)
     };
     print_messages_if(Messages::first);
     const bool is_printed =
-        outcome.text.empty() ||
-        (std::fputs(outcome.text.c_str(), stdout) >= 0 && std::fflush(stdout) == 0);
+        outcome.text.empty() || (std::fputs(printable_lines(outcome.text).c_str(), stdout) >= 0 &&
+                                 std::fflush(stdout) == 0);
     print_messages_if(Messages::last);
     return is_printed ? outcome.exit_status : exit_failed;
 }

@@ -3,6 +3,7 @@
 #include "lib/db/hold_ups.h"
 
 #include "lib/base/cat.h"
+#include "lib/base/foreign_text.h"
 #include "lib/base/text.h"
 #include "lib/db/sessions.h"
 #include "lib/model/server/server_version.h"
@@ -83,15 +84,13 @@ bool is_committing(const std::string& state)
            words == "waiting for handler commit" || words.starts_with("waiting for disk space");
 }
 
-/// "app@10.0.0.5". The cluster's XML takes no broken character, and a semicolon ends a warning's
-/// cause.
+/// "app@10.0.0.5". A semicolon would end a warning's cause.
 std::string client_in(const Rows& sessions, std::size_t row)
 {
     const auto& host = sessions.text(row, "Host");
     auto name = cat(sessions.text(row, "User"), "@", host.substr(0, host.rfind(':')));
-    std::ranges::replace_if(
-        name, [](char c) { return c < ' ' || c > '~' || c == ';'; }, '?');
-    return name;
+    std::ranges::replace(name, ';', '?');
+    return printable(name);
 }
 
 /// `transactions` begin with the oldest.

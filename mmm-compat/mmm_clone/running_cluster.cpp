@@ -3,6 +3,7 @@
 #include "mmm-compat/mmm_clone/running_cluster.h"
 
 #include "lib/base/cat.h"
+#include "lib/base/foreign_text.h"
 #include "lib/base/text.h"
 #include "lib/cluster/constraint_xml.h"
 #include "lib/cluster/read_cluster_view.h"
@@ -36,7 +37,7 @@ Deadline soon()
 
 void print_line(const std::string& line)
 {
-    std::fputs(line.c_str(), stdout);
+    std::fputs(printable_lines(line).c_str(), stdout);
     if (!line.ends_with('\n')) {
         std::fputs("\n", stdout);
     }
@@ -150,7 +151,7 @@ void RunningCluster::show_progress(const std::string& line)
 {
     if (terminal_) {
         // Back to the beginning of the line, and away with what it had.
-        std::fputs(cat("\r\033[K", line).c_str(), stdout);
+        std::fputs(cat("\r\033[K", printable(line)).c_str(), stdout);
         std::fflush(stdout);
     } else if (line.substr(0, line.find(':')) != shown_.substr(0, shown_.find(':'))) {
         print_line(line); // a log gets each phase once
@@ -163,7 +164,7 @@ bool RunningCluster::ask(const std::string& question)
     if (::isatty(STDIN_FILENO) == 0) {
         return false;
     }
-    std::fputs(cat(question, " [y/n] ").c_str(), stdout);
+    std::fputs(cat(printable_lines(question), " [y/n] ").c_str(), stdout);
     std::fflush(stdout);
     std::array<char, 16> answer{};
     return std::fgets(answer.data(), answer.size(), stdin) != nullptr &&

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 // mmm_config: what an installation needs, and what becomes of MySQL-MMM's files.
 #include "lib/base/cat.h"
+#include "lib/base/foreign_text.h"
 #include "lib/base/subprocess.h"
 #include "lib/base/text.h"
 #include "lib/cluster/crm_mon_xml.h"
@@ -67,7 +68,7 @@ std::string pcs_version()
 /// Only a terminal can say yes.
 bool ask(const std::string& changes)
 {
-    std::fputs(changes.c_str(), stdout);
+    std::fputs(mmm::printable_lines(changes).c_str(), stdout);
     if (::isatty(STDIN_FILENO) == 0) {
         std::fputs("add --yes to apply this\n", stderr);
         return false;

@@ -3,6 +3,7 @@
 #include "mmm-compat/mmm_control/commands.h"
 
 #include "lib/base/cat.h"
+#include "lib/base/foreign_text.h"
 #include "lib/base/text.h"
 #include "lib/model/stored/stored_state.h"
 #include "mmm-compat/mmm_control/accept_loss.h"
@@ -79,7 +80,8 @@ Reply watch_show(const CommandLine& line, const CommandContext& context, const L
         auto reply = answer(line, context.cluster, limits, show);
         if (reply.output != shown) {
             constexpr std::string_view home_and_clear = "\033[H\033[J";
-            context.cluster.say(cat(context.terminal ? home_and_clear : "", reply.output));
+            context.cluster.draw(
+                cat(context.terminal ? home_and_clear : "", printable_lines(reply.output)));
             shown = std::move(reply.output);
         }
         context.cluster.pause(*line.command->watch);

@@ -94,6 +94,9 @@ public:
     /// Shows a line at once, while a command goes on.
     virtual void say(const std::string& line) = 0;
 
+    /// Like say(), but the text steers the terminal, so the caller has filtered it.
+    virtual void draw(const std::string& screen) { say(screen); }
+
     /// Shows the progress of a command whose reply scripts match: on stderr.
     virtual void tell_progress(const std::string& line) = 0;
 

@@ -4,6 +4,7 @@
 
 #include "lib/base/cat.h"
 #include "lib/base/errno_text.h"
+#include "lib/base/foreign_text.h"
 #include "lib/base/in_parallel.h"
 #include "lib/base/process_handle.h"
 #include "lib/base/subprocess.h"
@@ -165,7 +166,8 @@ Result<std::unique_ptr<WriteProbe>> LiveRehearsal::prepare_probe(
 bool LiveRehearsal::confirm(const std::string& question)
 {
     const bool has_terminal = ::isatty(STDIN_FILENO) == 1;
-    std::fputs(cat(question, has_terminal ? "\nGo on? [y/n] " : "\n").c_str(), stderr);
+    std::fputs(
+        cat(printable_lines(question), has_terminal ? "\nGo on? [y/n] " : "\n").c_str(), stderr);
     std::array<char, 16> answer{};
     return has_terminal && std::fgets(answer.data(), answer.size(), stdin) != nullptr &&
            parse_boolean(trim(std::string_view(answer.data()))).value_or(false);

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 // mmm_control: MySQL-MMM's command on a Pacemaker cluster.
 #include "lib/base/cat.h"
+#include "lib/base/foreign_text.h"
 #include "lib/base/surroundings.h"
 #include "lib/base/text.h"
 #include "lib/command/command_frame.h"
@@ -127,7 +128,11 @@ int main(int argc, char** argv)
         .width = width_of_terminal()};
     const auto reply = mmm::control::run_command(line, context, read_limits());
     if (!reply.silent) {
-        print(stdout, reply.output);
+        // SQL for a file has to name its tables exactly.
+        const bool is_script = line.command && line.command->sql && !context.terminal;
+        print(
+            stdout,
+            reply.has_colours || is_script ? reply.output : mmm::printable_lines(reply.output));
     }
     if (!reply.error.empty()) {
         mmm::command::print_message("mmm_control", reply.error);

@@ -4,6 +4,7 @@
 
 #include "lib/base/cat.h"
 #include "lib/base/clock.h"
+#include "lib/base/foreign_text.h"
 #include "lib/base/surroundings.h"
 #include "lib/cluster/constraint_xml.h"
 #include "lib/cluster/read_cluster_view.h"
@@ -195,13 +196,18 @@ std::int64_t PacemakerCluster::wall_clock_ms()
 
 void PacemakerCluster::say(const std::string& line)
 {
-    std::puts(line.c_str());
+    draw(printable_lines(line));
+}
+
+void PacemakerCluster::draw(const std::string& screen)
+{
+    std::puts(screen.c_str());
     std::fflush(stdout);
 }
 
 void PacemakerCluster::tell_progress(const std::string& line)
 {
-    std::fputs(cat("mmm_control: ", line, "\n").c_str(), stderr);
+    std::fputs(cat("mmm_control: ", printable_lines(line), "\n").c_str(), stderr);
 }
 
 void PacemakerCluster::log(const std::string& line)

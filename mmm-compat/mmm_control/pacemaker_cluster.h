@@ -48,6 +48,7 @@ public:
     model::Requester requester() override;
     std::int64_t wall_clock_ms() override;
     void say(const std::string& line) override;
+    void draw(const std::string& screen) override;
     void tell_progress(const std::string& line) override;
     void log(const std::string& line) override;
     std::string resolve(const std::string& name) override;

@@ -4,6 +4,7 @@
 
 #include "lib/base/cat.h"
 #include "lib/base/clock.h"
+#include "lib/base/foreign_text.h"
 #include "lib/base/text.h"
 #include "mmm-compat/mmm_control/command_line.h"
 
@@ -22,12 +23,6 @@ std::string padded(std::string_view text, std::size_t width)
     std::string out(text);
     out.resize(std::max(out.size(), width), ' ');
     return out;
-}
-
-std::string one_line(std::string text)
-{
-    std::ranges::replace(text, '\n', ' ');
-    return text;
 }
 
 bool is_known(std::string_view check)
@@ -50,7 +45,7 @@ row(const model::Host& host, std::string_view name, const model::Check& check, c
         "  [last change: ",
         local_time(check.since),
         "]  ",
-        one_line(check.message));
+        printable(check.message));
 }
 
 std::string host_line(const model::MmmView& view, const model::Host& host)

@@ -18,6 +18,7 @@ struct Reply {
     std::string error = {};   ///< for stderr, one line; empty for none
     bool silent = false;      ///< all has been said; not even a line break is missing
     bool is_bad_news = false; ///< no refusal, and yet a failure for --strict
+    bool has_colours = false; ///< its text is filtered already, and main leaves it alone
 };
 
 constexpr std::string_view unreachable_reply = "ERROR: Can't connect to monitor daemon!";

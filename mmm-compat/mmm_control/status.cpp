@@ -53,6 +53,7 @@ Reply status_once(const CommandLine& line, const CommandContext& context, const 
                    environment_value("TERM") != "dumb";
     Reply reply{line.command->json ? model::status_json(view) : model::status_text(view, style)};
     reply.exit_status = look ? 0 : 1;
+    reply.has_colours = style.colour;
     reply.is_bad_news = snapshot.assessment.level != model::StatusLevel::ok;
     return reply;
 }
@@ -73,7 +74,7 @@ Reply watch_status(const CommandLine& line, const CommandContext& context, const
         } else if (context.terminal) {
             constexpr std::string_view clear_screen = "\033[H\033[J";
             const auto checked = local_time_and_zone(context.cluster.wall_clock_ms() / 1000);
-            context.cluster.say(
+            context.cluster.draw(
                 cat(clear_screen, text, "\n\nChecked at ", checked, ". Press Ctrl-C to stop."));
         } else if (text != shown) {
             context.cluster.say(cat(text, "\n"));

@@ -3,6 +3,7 @@
 #include "mmm-compat/mmm_site/this_site.h"
 
 #include "lib/base/cat.h"
+#include "lib/base/foreign_text.h"
 #include "lib/base/surroundings.h"
 #include "lib/base/text.h"
 #include "lib/base/wait.h"
@@ -133,7 +134,7 @@ std::string program_path(std::string_view name)
 
 void say(const std::string& line)
 {
-    std::puts(line.c_str());
+    std::puts(printable_lines(line).c_str());
     std::fflush(stdout);
 }
 

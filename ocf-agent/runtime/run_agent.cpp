@@ -1,6 +1,7 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "lib/base/cat.h"
+#include "lib/base/foreign_text.h"
 #include "lib/base/haste.h"
 #include "lib/base/log.h"
 #include "ocf-agent/runtime/agent.h"
@@ -36,11 +37,10 @@ void print(std::FILE* stream, const std::string& text)
 
 /// The last line on stderr with the prefix becomes the reason in the cluster's status
 /// (Pacemaker, services_linux.c); everything after a line break would be lost.
-void print_exit_reason(const Variables& variables, std::string reason)
+void print_exit_reason(const Variables& variables, std::string_view reason)
 {
-    std::ranges::replace(reason, '\n', ' ');
     const auto prefix = variables("OCF_EXIT_REASON_PREFIX").value_or("ocf-exit-reason:");
-    print(stderr, cat(prefix, reason, "\n"));
+    print(stderr, cat(prefix, encode_for_pacemaker(printable(reason)), "\n"));
 }
 
 int finish(const Variables& variables, const Outcome& outcome)

@@ -4,6 +4,7 @@
 
 #include "lib/base/cat.h"
 #include "lib/base/clock.h"
+#include "lib/base/foreign_text.h"
 #include "lib/base/subprocess.h"
 #include "lib/base/text.h"
 #include "lib/tools/model/monitoring/hook_event.h"
@@ -58,7 +59,7 @@ std::string last_words(const ProgramOutput& output)
 {
     constexpr std::size_t longest = 200;
     const auto lines = split(output.standard_error, "\r\n");
-    return lines.empty() ? "" : cat(": ", lines.back().substr(0, longest));
+    return lines.empty() ? "" : cat(": ", whole_characters(lines.back(), longest));
 }
 
 } // namespace

@@ -4,6 +4,7 @@
 // hook.
 #include "lib/base/background.h"
 #include "lib/base/cat.h"
+#include "lib/base/foreign_text.h"
 #include "lib/base/log.h"
 #include "lib/base/surroundings.h"
 #include "lib/base/text.h"
@@ -40,7 +41,7 @@ mmm::model::AlertCall read_call()
         .task = environment_value("CRM_alert_task"),
         .rc = mmm::parse_number<int>(environment_value("CRM_alert_rc")),
         .attribute = environment_value("CRM_alert_attribute_name"),
-        .value = environment_value("CRM_alert_attribute_value")};
+        .value = mmm::decode_from_pacemaker(environment_value("CRM_alert_attribute_value"))};
 }
 
 int fail(const mmm::Error& error)

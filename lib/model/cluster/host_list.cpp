@@ -4,6 +4,7 @@
 
 #include "lib/base/cat.h"
 #include "lib/base/encoded_field.h"
+#include "lib/base/foreign_text.h"
 #include "lib/base/text.h"
 #include "lib/model/cluster/waiting_promotion.h"
 #include "lib/model/host/promotion_score.h"
@@ -69,7 +70,7 @@ private:
             host.address = value_of(host_map_, node.name);
         }
         host.mode = contains(masters_, node.name) ? HostMode::master : HostMode::slave;
-        host.reason = value_of(node.attributes, attributes_.reason);
+        host.reason = printable(value_of(node.attributes, attributes_.reason));
         host.maintenance = node.maintenance;
         host.standby = node.standby;
         host.order = parse_admin_order(permanent("admin"));

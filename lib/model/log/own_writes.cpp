@@ -3,6 +3,7 @@
 #include "lib/model/log/own_writes.h"
 
 #include "lib/base/cat.h"
+#include "lib/base/foreign_text.h"
 #include "lib/base/text.h"
 #include "lib/model/server/server_text.h"
 
@@ -284,7 +285,7 @@ std::string to_text(const std::vector<OwnWrite>& writes)
         }
         auto text = join(write.statements, "; ");
         if (text.size() > longest) {
-            text = cat(text.substr(0, longest), "...");
+            text = cat(whole_characters(text, longest), "...");
         }
         parts.push_back(cat(text, " (", write.transaction.to_text(), ")"));
     }

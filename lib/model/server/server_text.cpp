@@ -3,6 +3,7 @@
 #include "lib/model/server/server_text.h"
 
 #include "lib/base/cat.h"
+#include "lib/base/foreign_text.h"
 #include "lib/base/text.h"
 
 #include <algorithm>
@@ -126,7 +127,9 @@ std::string statement_without_values(std::string_view statement)
             rest.starts_with("--") || rest.starts_with("/*") || rest.starts_with("$$")) {
             break;
         }
-        text += blanks.find(rest.front()) == no_place ? rest.front() : ' ';
+        const auto size = std::max<std::size_t>(first_character(rest).size, 1);
+        text += printable(rest.substr(0, size));
+        at += size - 1;
     }
     return at < statement.size()
                ? cat(text.substr(std::min(text.find_first_not_of(' '), text.size())), "...")
@@ -141,8 +144,9 @@ std::string error_without_values(int number, std::string_view message)
     const bool is_signal = number >= first_signal && number <= last_signal;
     const auto length = is_signal ? 0 : length_without_values(message);
     return length == message.size()
-               ? std::string(message)
-               : cat(message.substr(0, length), "[removed]", binlog_position_in(message));
+               ? printable(message)
+               : printable(
+                     cat(message.substr(0, length), "[removed]", binlog_position_in(message)));
 }
 
 } // namespace mmm::model

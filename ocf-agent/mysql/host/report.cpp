@@ -4,6 +4,7 @@
 
 #include "lib/base/cat.h"
 #include "lib/base/clock.h"
+#include "lib/base/foreign_text.h"
 #include "lib/base/in_parallel.h"
 #include "lib/base/log.h"
 #include "lib/base/text.h"
@@ -187,11 +188,9 @@ void want_host_state(
     const ocf::Call& call, const model::HostJudgement& judgement, AgentState& state)
 {
     const model::ReportAttributes names(call.environment.resource);
-    auto reason = judgement.reason;
-    std::ranges::replace(reason, '\n', ' '); // of a server's error message
     state.wanted[names.state] = model::to_text(judgement.state());
     state.wanted[names.since] = std::to_string(judgement.memory.since);
-    state.wanted[names.reason] = reason;
+    state.wanted[names.reason] = printable(judgement.reason);
     state.wanted[names.checks] = model::encode_checks(judgement.memory.checks.results);
 }
 

@@ -3,6 +3,7 @@
 #include "lib/tools/model/compare/comparison_report.h"
 
 #include "lib/base/cat.h"
+#include "lib/base/foreign_text.h"
 #include "lib/base/json.h"
 #include "lib/base/text.h"
 
@@ -17,12 +18,9 @@ std::string counted(std::uint64_t count, std::string_view thing)
     return cat(count, " ", thing, count == 1 ? "" : "s");
 }
 
-/// Names are clients' text, which must not steer a terminal.
-std::string report_line(std::string text)
+std::string report_line(std::string_view text)
 {
-    std::ranges::replace_if(
-        text, [](char c) { return static_cast<unsigned char>(c) < ' ' || c == '\x7f'; }, ' ');
-    return cat("  ", text, "\n");
+    return cat("  ", printable(text), "\n");
 }
 
 std::string run_text(const RowRun& run)

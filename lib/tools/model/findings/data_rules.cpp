@@ -137,10 +137,8 @@ void check_old_data(Review& at, const Host& host)
 
 void check_events(Review& at, const Host& host)
 {
-    auto names = decode_field(
+    const auto names = decode_field(
         at.view.status.attribute(host.name, attribute_name("events-off", at.roles.database)));
-    std::ranges::replace_if(
-        names, [](unsigned char letter) { return letter < ' '; }, '?');
     if (host.promoted && !names.empty() &&
         parse_boolean(value_of(at.roles.definition.parameters, "events")).value_or(true)) {
         at.add(

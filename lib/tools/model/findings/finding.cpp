@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "lib/tools/model/findings/finding.h"
 
+#include "lib/base/foreign_text.h"
 #include "lib/model/server/outside_source.h"
 #include "lib/tools/model/findings/rule.h"
 
@@ -124,6 +125,8 @@ std::vector<std::string> warnings_of_show(const ClusterView& cluster, const MmmV
 
 Finding& Review::add(Remark remark)
 {
+    remark.cause = printable(remark.cause);
+    remark.next = printable(remark.next);
     const bool is_consequence = cause(remark.because, rule->weight) != nullptr;
     if (is_consequence) {
         remark.next.clear();

@@ -3,6 +3,7 @@
 #include "lib/tools/model/monitoring/hook_event.h"
 
 #include "lib/base/cat.h"
+#include "lib/base/foreign_text.h"
 #include "lib/base/json.h"
 #include "lib/base/text.h"
 
@@ -82,7 +83,7 @@ HookEvent hook_event(const Notification& told, std::int64_t now)
         {"MMM_HOST", "host", told.host},
         {"MMM_STATE", "state", has_state ? std::string(to_text(told.state)) : ""},
         {"MMM_CHECK", "check", told.check},
-        {"MMM_REASON", "reason", told.reason},
+        {"MMM_REASON", "reason", printable_lines(told.reason)},
         {"MMM_CODE", "code", told.code},
         {"MMM_LEVEL", "level", told.code.empty() ? "" : std::string(to_text(told.level))},
         {"MMM_FROM", "from", told.from},

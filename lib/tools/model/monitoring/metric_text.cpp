@@ -3,6 +3,7 @@
 #include "lib/tools/model/monitoring/metric_text.h"
 
 #include "lib/base/cat.h"
+#include "lib/base/foreign_text.h"
 #include "lib/base/text.h"
 #include "lib/model/cluster/cluster_fencing.h"
 
@@ -20,7 +21,7 @@ using Labels = std::vector<std::pair<std::string_view, std::string>>;
 std::string escaped(std::string_view text)
 {
     std::string out;
-    for (const char c : text) {
+    for (const char c : printable_lines(text)) {
         if (c == '\n') {
             out += "\\n";
         } else {

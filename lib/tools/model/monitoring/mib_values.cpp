@@ -3,6 +3,7 @@
 #include "lib/tools/model/monitoring/mib_values.h"
 
 #include "lib/base/cat.h"
+#include "lib/base/foreign_text.h"
 
 #include <algorithm>
 #include <array>
@@ -342,17 +343,7 @@ std::int32_t mib_number(MoveKind kind)
 
 std::string mib_text(std::string_view text, std::size_t longest)
 {
-    if (text.size() <= longest) {
-        return std::string(text);
-    }
-    auto end = longest;
-    const auto continues = [&](std::size_t at) {
-        return (static_cast<unsigned char>(text[at]) & 0xc0U) == 0x80U;
-    };
-    while (end > 0 && continues(end)) {
-        --end;
-    }
-    return std::string(text.substr(0, end));
+    return printable(whole_characters(text, longest));
 }
 
 } // namespace mmm::model

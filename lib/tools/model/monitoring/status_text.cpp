@@ -3,6 +3,7 @@
 #include "lib/tools/model/monitoring/status_text.h"
 
 #include "lib/base/cat.h"
+#include "lib/base/foreign_text.h"
 #include "lib/base/text.h"
 #include "lib/tools/model/control/wrapped_text.h"
 
@@ -18,14 +19,6 @@ std::string_view heading(StatusLevel level)
 {
     constexpr std::array<std::string_view, 4> words{"OK", "UNKNOWN", "WARNING", "CRITICAL"};
     return words.at(static_cast<std::size_t>(level));
-}
-
-/// Text from servers must not steer the terminal.
-std::string printable(std::string text)
-{
-    std::ranges::replace_if(
-        text, [](char c) { return static_cast<unsigned char>(c) < ' ' || c == '\x7f'; }, ' ');
-    return text;
 }
 
 class StatusPrinter {

@@ -3,6 +3,7 @@
 #include "lib/tools/model/stranded/sql_text.h"
 
 #include "lib/base/cat.h"
+#include "lib/base/foreign_text.h"
 
 #include <iconv.h>
 
@@ -18,28 +19,8 @@ namespace {
 /// The size of the readable character at the beginning of `bytes`; 0 if there is none.
 std::size_t readable_size(std::string_view bytes)
 {
-    const auto first = static_cast<unsigned char>(bytes.front());
-    const auto size = static_cast<std::size_t>(std::countl_one(first));
-    if (size == 0) {
-        return first >= ' ' && first <= '~' && first != '\\' ? 1 : 0;
-    }
-    if (size == 1 || size > std::min<std::size_t>(4, bytes.size())) {
-        return 0;
-    }
-    std::uint32_t code = first & (0x7fU >> size);
-    for (const char each : bytes.substr(1, size - 1)) {
-        const auto byte = static_cast<unsigned char>(each);
-        if (byte >> 6U != 2) {
-            return 0;
-        }
-        code = code << 6U | (byte & 0x3fU);
-    }
-    constexpr std::array<std::uint32_t, 3> least_by_size{0xa0, 0x800, 0x10000};
-    const bool breaks_or_turns_line =
-        (code >= 0x2028 && code <= 0x202e) || (code >= 0x2066 && code <= 0x2069);
-    const bool is_character =
-        code >= least_by_size.at(size - 2) && code <= 0x10ffff && (code < 0xd800 || code > 0xdfff);
-    return is_character && !breaks_or_turns_line ? size : 0;
+    const auto character = first_character(bytes);
+    return character.is_printable() && bytes.front() != '\\' ? character.size : 0;
 }
 
 /// Most character sets have the same name in the server and in iconv.

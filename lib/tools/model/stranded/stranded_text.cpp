@@ -3,6 +3,7 @@
 #include "lib/tools/model/stranded/stranded_text.h"
 
 #include "lib/base/cat.h"
+#include "lib/base/foreign_text.h"
 #include "lib/base/json.h"
 
 #include <algorithm>
@@ -12,19 +13,10 @@ namespace mmm::model {
 namespace {
 
 /// Names and statements are clients' text: it must neither end a comment nor steer a terminal.
-std::string on_one_line(std::string text)
+std::string on_one_line(std::string_view text)
 {
     constexpr std::size_t longest = 300;
-    std::ranges::replace_if(
-        text, [](char c) { return static_cast<unsigned char>(c) < ' ' || c == '\x7f'; }, ' ');
-    if (text.size() > longest) {
-        auto end = longest;
-        while (end > 0 && (static_cast<unsigned char>(text[end]) & 0xc0U) == 0x80) {
-            --end; // not within a character
-        }
-        text = cat(text.substr(0, end), "...");
-    }
-    return text;
+    return cat(printable(whole_characters(text, longest)), text.size() > longest ? "..." : "");
 }
 
 std::string_view verb_of(const RowChange& change)
