@@ -2,6 +2,9 @@
 # The programs that report a cluster to monitoring systems.
 mmm_tool_code()
 
+mmm_library(mmm_listener listener/listener_process.cpp listener/seal.cpp)
+target_link_libraries(mmm_listener PUBLIC mmm_base)
+
 # The status page is part of the program, so a package has no files for it, and page and JSON are of one version.
 set(page_folder ${CMAKE_CURRENT_SOURCE_DIR}/metrics/status_page)
 file(READ ${page_folder}/index.html page_html)
@@ -13,7 +16,7 @@ configure_file(${page_folder}/files.cpp.in ${CMAKE_CURRENT_BINARY_DIR}/status_pa
 
 mmm_library(mmm_metrics_parts metrics/loss_outlook.cpp metrics/metrics_command_line.cpp metrics/status_site.cpp
     ${CMAKE_CURRENT_BINARY_DIR}/status_page_files.cpp)
-target_link_libraries(mmm_metrics_parts PUBLIC mmm_command mmm_observe mmm_http)
+target_link_libraries(mmm_metrics_parts PUBLIC mmm_command mmm_observe mmm_http mmm_listener)
 mmm_program(mmm_metrics metrics/mmm_metrics.cpp)
 target_link_libraries(mmm_metrics PRIVATE mmm_metrics_parts)
 install(TARGETS mmm_metrics DESTINATION ${CMAKE_INSTALL_SBINDIR})
@@ -21,8 +24,8 @@ install(FILES alert/mmm_alert.xml DESTINATION ${CMAKE_INSTALL_DATADIR}/mmm-ha)
 install(FILES metrics/mmm-ha.rules.yml metrics/mmm-ha-findings.rules.yml DESTINATION ${CMAKE_INSTALL_DATADIR}/mmm-ha/prometheus)
 install(FILES metrics/grafana.json DESTINATION ${CMAKE_INSTALL_DATADIR}/mmm-ha/grafana RENAME mmm-ha.json)
 
-mmm_library(mmm_agentx_parts agentx/agentx_agent.cpp agentx/agentx_command_line.cpp)
-target_link_libraries(mmm_agentx_parts PUBLIC mmm_command mmm_observe PRIVATE mmm_netsnmp_agent)
+mmm_library(mmm_agentx_parts agentx/agentx_agent.cpp agentx/agentx_command_line.cpp agentx/mib_document.cpp)
+target_link_libraries(mmm_agentx_parts PUBLIC mmm_command mmm_observe mmm_listener PRIVATE mmm_netsnmp_agent)
 mmm_program(mmm_agentx agentx/mmm_agentx.cpp)
 target_link_libraries(mmm_agentx PRIVATE mmm_agentx_parts)
 install(TARGETS mmm_agentx DESTINATION ${CMAKE_INSTALL_SBINDIR})

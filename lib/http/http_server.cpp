@@ -234,7 +234,8 @@ std::optional<Endpoint> parse_endpoint(std::string_view text)
     return address ? std::optional(Endpoint{address, *port}) : std::nullopt;
 }
 
-Result<> serve(const Endpoint& endpoint, const Handler& handler)
+Result<>
+serve(const Endpoint& endpoint, const Handler& handler, const std::function<Result<>()>& when_ready)
 {
     auto listener = open_listener(endpoint);
     RETURN_IF_ERROR(listener);
@@ -262,6 +263,9 @@ Result<> serve(const Endpoint& endpoint, const Handler& handler)
         ::MHD_stop_daemon);
     if (!daemon) {
         return Error{Errc::internal, "could not serve clients: libmicrohttpd did not start"};
+    }
+    if (when_ready) {
+        RETURN_IF_ERROR(when_ready());
     }
     return run_for_ever(daemon.get(), service.clients);
 }

@@ -54,7 +54,11 @@ struct Response {
 /// All clients wait while the handler runs.
 using Handler = std::function<Response(const Request& request)>;
 
-/// Serves until the process is ended. Errors: it could not listen.
-Result<> serve(const Endpoint& endpoint, const Handler& handler);
+/// Serves until the process is ended. `when_ready` runs once, before the first client is accepted.
+/// Errors: it could not listen, or those of `when_ready`.
+Result<> serve(
+    const Endpoint& endpoint,
+    const Handler& handler,
+    const std::function<Result<>()>& when_ready = {});
 
 } // namespace mmm::http

@@ -2,14 +2,19 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "snmp/agentx/agentx_agent.h"
 
+#include "lib/base/log.h"
+#include "snmp/listener/seal.h"
+
 // They want to be included in this order.
 // clang-format off
 #include <net-snmp/net-snmp-config.h>
 #include <net-snmp/net-snmp-includes.h>
 #include <net-snmp/agent/net-snmp-agent-includes.h>
+#include <net-snmp/agent/agent_callbacks.h>
 // clang-format on
 
-#include <csignal>
+#include <unistd.h>
+
 #include <cstdlib>
 #include <utility>
 
@@ -21,11 +26,20 @@ constexpr const char* program = "mmm_agentx";
 /// How long snmpd waits for an answer: more than a look takes at its worst (snapshot_reader.cpp).
 constexpr int patience_of_snmpd = 5;
 
-volatile std::sig_atomic_t ended = 0;
-
-extern "C" void note_end(int)
+/// net-snmp calls this when its session is open, and before it registers the subtree for requests.
+extern "C" int note_connection(int, int, void*, void*)
 {
-    ended = 1;
+    if (const auto sealed = seal_process(); !sealed) {
+        log::error(sealed.error().message);
+        ::_exit(EXIT_FAILURE);
+    }
+    return SNMPERR_SUCCESS;
+}
+
+extern "C" int note_disconnection(int, int, void*, void* has_ended)
+{
+    *static_cast<bool*>(has_ended) = true;
+    return SNMPERR_SUCCESS;
 }
 
 std::vector<oid> as_oids(const model::Oid& path)
@@ -172,20 +186,22 @@ Result<> serve_mib(const AgentxSettings& settings, Values values)
         NETSNMP_DS_AGENT_AGENTX_PING_INTERVAL,
         static_cast<int>(settings.ping_interval.count()));
     RETURN_IF_ERROR(register_subtree(values));
-    init_snmp(program);
-
-    struct sigaction action {};
-
-    action.sa_handler = note_end; // without SA_RESTART: it ends the wait
-    for (const int number : {SIGTERM, SIGINT}) {
-        ::sigaction(number, &action, nullptr);
+    bool has_ended = false;
+    if (netsnmp_register_callback(
+            SNMP_CALLBACK_APPLICATION,
+            SNMPD_CALLBACK_INDEX_START,
+            note_connection,
+            nullptr,
+            NETSNMP_CALLBACK_HIGHEST_PRIORITY) != SNMPERR_SUCCESS ||
+        snmp_register_callback(
+            SNMP_CALLBACK_APPLICATION, SNMPD_CALLBACK_INDEX_STOP, note_disconnection, &has_ended) !=
+            SNMPERR_SUCCESS) {
+        return Error{Errc::internal, "could not watch the connection to snmpd: no memory"};
     }
-    ::signal(SIGPIPE, SIG_IGN);
-    while (ended == 0) {
+    init_snmp(program);
+    while (!has_ended) {
         agent_check_and_process(1);
     }
-    snmp_shutdown(program);
-    shutdown_agent();
     return {};
 }
 

@@ -19,8 +19,9 @@ struct AgentxSettings {
     std::chrono::seconds ping_interval{5};
 };
 
-/// Serves what `values` gives at each request, until SIGTERM or SIGINT. It waits for an snmpd that
-/// is not there, and comes back to one that was restarted. Errors: net-snmp refused the subtree.
+/// Waits for snmpd, seals this process (seal.h) as soon as it is connected, and serves what
+/// `values` gives at each request. Returns when snmpd has gone, because a sealed process cannot
+/// connect again. Errors: net-snmp refused the subtree.
 Result<> serve_mib(const AgentxSettings& settings, std::function<const model::MibValues&()> values);
 
 } // namespace mmm::monitoring

@@ -9,12 +9,16 @@
 #include "lib/http/http_server.h"
 #include "lib/tools/model/monitoring/metric_text.h"
 #include "lib/tools/observe/snapshot_reader.h"
+#include "snmp/listener/listener_process.h"
+#include "snmp/listener/seal.h"
 #include "snmp/metrics/metrics_command_line.h"
 #include "snmp/metrics/status_site.h"
 
 namespace {
 
 using mmm::command::Outcome;
+using mmm::monitoring::Document;
+using mmm::monitoring::Documents;
 using mmm::monitoring::MetricsCommand;
 using Kind = MetricsCommand::Kind;
 
@@ -23,6 +27,21 @@ constexpr const char* metrics_type = "text/plain; version=0.0.4; charset=utf-8";
 Outcome told(const mmm::Result<>& done)
 {
     return done ? Outcome() : mmm::command::failed(done.error());
+}
+
+Outcome serve_documents(const mmm::http::Endpoint& endpoint, const Documents& read)
+{
+    const auto listen = [&](const Documents& ask) {
+        const auto answer = [&](const mmm::http::Request& request) {
+            return request.path == "/metrics"
+                       ? mmm::http::Response{200, metrics_type, ask(Document::metrics)}
+                       : mmm::monitoring::answer_for_page(request, ask);
+        };
+        return mmm::command::finish(
+            "mmm_metrics", told(mmm::http::serve(endpoint, answer, mmm::monitoring::seal_process)));
+    };
+    const auto status = mmm::monitoring::run_listener(listen, read);
+    return status ? Outcome{.exit_status = *status} : mmm::command::failed(status.error());
 }
 
 Outcome run(const MetricsCommand& command)
@@ -40,10 +59,9 @@ Outcome run(const MetricsCommand& command)
         return told(mmm::replace_file(
             command.file, page(), mmm::readable_by_all, mmm::Lasting::until_reboot));
     case Kind::listen:
-        return told(mmm::http::serve(command.endpoint, [&](const mmm::http::Request& request) {
-            return request.path == "/metrics" ? mmm::http::Response{200, metrics_type, page()}
-                                              : site.answer(request);
-        }));
+        return serve_documents(command.endpoint, [&](Document document) {
+            return document == Document::status ? site.json() : page();
+        });
     case Kind::table:
         break;
     }

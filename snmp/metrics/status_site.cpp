@@ -124,7 +124,7 @@ StatusSite::StatusSite(SnapshotReader& cache, std::string version)
 {
 }
 
-http::Response StatusSite::answer(const http::Request& request)
+http::Response answer_for_page(const http::Request& request, const Documents& ask)
 {
     const auto& path = request.path;
     if (path != "/" && path != "/status.css" && path != "/status.js" && path != "/status.json") {
@@ -135,7 +135,7 @@ http::Response StatusSite::answer(const http::Request& request)
         return page_response(403, "text/plain", "open the status page at localhost or 127.0.0.1\n");
     }
     if (path == "/status.json") {
-        return page_response(200, "application/json", json());
+        return page_response(200, "application/json", ask(Document::status));
     }
     if (path == "/status.js") {
         return page_response(200, "text/javascript", status_page_js());
