@@ -6,11 +6,10 @@
 #include "lib/base/cat.h"
 #include "lib/base/errno_text.h"
 #include "lib/base/fd.h"
+#include "lib/base/program_start.h"
 
 #include <fcntl.h>
-#include <grp.h>
 #include <poll.h>
-#include <pwd.h>
 #include <spawn.h>
 #include <sys/mman.h>
 #include <sys/resource.h>
@@ -89,73 +88,12 @@ struct Start {
     std::string user = {};    ///< empty: that of the caller
 };
 
-Error not_executed(const std::string& program, int number)
-{
-    return Error{
-        Errc::missing_software, cat("could not execute \"", program, "\": ", errno_text(number))};
-}
-
-std::vector<gid_t> groups_of(const passwd& account)
-{
-    std::vector<gid_t> groups(1);
-    int count = 1;
-    while (::getgrouplist(account.pw_name, account.pw_gid, groups.data(), &count) < 0) {
-        groups.resize(static_cast<std::size_t>(count));
-    }
-    groups.resize(static_cast<std::size_t>(count));
-    return groups;
-}
-
-/// posix_spawn() cannot change the user. Between fork() and execve() there are only system calls:
-/// another thread may have held a lock.
-Result<pid_t> spawn_as_user(const std::vector<std::string>& argv, const Start& start)
-{
-    const auto* account = ::getpwnam(start.user.c_str());
-    if (account == nullptr) {
-        return Error{
-            Errc::bad_on_this_host, cat("there is no account \"", start.user, "\" on this host")};
-    }
-    const auto user = account->pw_uid;
-    const auto group = account->pw_gid;
-    const auto groups = groups_of(*account);
-    auto arguments = argv;
-    auto variables = start.environment;
-    const auto argument_list = argument_pointers(arguments);
-    const auto variable_list = argument_pointers(variables);
-    auto failure = make_pipe();
-    RETURN_IF_ERROR(failure);
-    const pid_t pid = ::fork();
-    if (pid < 0) {
-        return system_error(cat("start \"", argv.front(), "\""));
-    }
-    if (pid == 0) {
-        for (std::size_t i = 0; i < start.files.size(); ++i) {
-            ::dup2(start.files.at(i), static_cast<int>(i));
-        }
-        // The account may have no right to the caller's directory.
-        if (::setsid() >= 0 && ::chdir("/") == 0 &&
-            ::setgroups(groups.size(), groups.data()) == 0 &&
-            ::setresgid(group, group, group) == 0 && ::setresuid(user, user, user) == 0) {
-            ::execve(argument_list.front(), argument_list.data(), variable_list.data());
-        }
-        const int number = errno;
-        [[maybe_unused]] const auto told =
-            ::write(failure->write_end.get(), &number, sizeof number);
-        ::_exit(127);
-    }
-    failure->write_end.reset();
-    int number = 0;
-    if (::read(failure->read_end.get(), &number, sizeof number) == sizeof number) {
-        ::waitpid(pid, nullptr, 0);
-        return not_executed(argv.front(), number);
-    }
-    return pid;
-}
-
+/// posix_spawn() is quicker than a fork, but cannot change the user.
 Result<pid_t> spawn(const std::vector<std::string>& argv, const Start& start)
 {
     if (!start.user.empty() && ::geteuid() == 0) {
-        return spawn_as_user(argv, start);
+        return start_program(
+            {argv, start.environment, {start.files.begin(), start.files.end()}, start.user});
     }
     posix_spawn_file_actions_t actions{};
     posix_spawn_file_actions_init(&actions);

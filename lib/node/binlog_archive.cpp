@@ -193,7 +193,7 @@ Result<std::vector<std::string>> cut_off_since(const CrashedLog& log)
     return cut;
 }
 
-Result<> cut_off(const CrashedLog& log, std::uintmax_t size)
+Result<> cut_off(const CrashedLog& log, std::uintmax_t size, const std::string& owner)
 {
     std::optional<model::LogGap> gap;
     look_into(log.copy, [&](const model::LogBytes& bytes) { gap = model::gap_in(bytes); });
@@ -206,7 +206,7 @@ Result<> cut_off(const CrashedLog& log, std::uintmax_t size)
                 "may hold transactions that an earlier start rolled back), then: pcs resource "
                 "cleanup. The next start makes a new copy")};
     }
-    return change_end(log.original, size, {});
+    return change_end(log.original, size, {}, owner);
 }
 
 bool lacks_committed(const CrashedLog& log, const model::Transactions& committed)
@@ -218,19 +218,21 @@ bool lacks_committed(const CrashedLog& log, const model::Transactions& committed
     return lacks;
 }
 
-Result<> put_back(const CrashedLog& log, const model::Transactions& committed)
+Result<>
+put_back(const CrashedLog& log, const model::Transactions& committed, const std::string& owner)
 {
     Result<> done;
     look_into(log.copy, [&](const model::LogBytes& copy) {
         const auto part = lost_part(log, copy, committed);
         if (!part.empty()) {
-            done = change_end(log.original, size_of(log.original).value_or(0), part);
+            done = change_end(log.original, size_of(log.original).value_or(0), part, owner);
         }
     });
     return done;
 }
 
-Result<> go_on_behind(const CrashedLog& log, const std::string& named_index)
+Result<>
+go_on_behind(const CrashedLog& log, const std::string& named_index, const std::string& owner)
 {
     const fs::path file = log.original;
     const auto files = files_of(fs::path(file).replace_extension().string());
@@ -243,7 +245,7 @@ Result<> go_on_behind(const CrashedLog& log, const std::string& named_index)
             return Error{Errc::refused, cat("\"", one->string(), "\" may contain transactions")};
         }
     }
-    return remove_files_behind(file, named_index);
+    return remove_files_behind(file, named_index, owner);
 }
 
 void drop_copy(const CrashedLog& log)

@@ -56,18 +56,21 @@ void expire_copies(const std::string& resource);
 Result<std::vector<std::string>> cut_off_since(const CrashedLog& log);
 
 /// Truncates the log to `size`, so that MySQL rolls back the uncommitted transactions after that
-/// point at its next start. Otherwise MySQL commits everything in the log. Errors: the system's.
-Result<> cut_off(const CrashedLog& log, std::uintmax_t size);
+/// point at its next start. Otherwise MySQL commits everything in the log. `owner`, here and below,
+/// is the server's account. Errors: those of change_end().
+Result<> cut_off(const CrashedLog& log, std::uintmax_t size, const std::string& owner);
 
 /// True if the log has lost a transaction that the server had committed.
 bool lacks_committed(const CrashedLog& log, const model::Transactions& committed);
 
 /// Appends those committed transactions to the log again. Errors: the system's.
-Result<> put_back(const CrashedLog& log, const model::Transactions& committed);
+Result<>
+put_back(const CrashedLog& log, const model::Transactions& committed, const std::string& owner);
 
 /// Removes the binlog files after this one, so that the log continues from it. The server must be
 /// stopped. Errors: refused if a later file may have transactions, or the system's error.
-Result<> go_on_behind(const CrashedLog& log, const std::string& named_index);
+Result<>
+go_on_behind(const CrashedLog& log, const std::string& named_index, const std::string& owner);
 
 /// Removes a copy that holds nothing that other hosts lack.
 void drop_copy(const CrashedLog& log);

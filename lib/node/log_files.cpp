@@ -14,6 +14,7 @@
 #include "lib/model/stored/stored_state.h"
 
 #include <fcntl.h>
+#include <pwd.h>
 #include <sys/mman.h>
 #include <sys/sendfile.h>
 #include <sys/stat.h>
@@ -99,6 +100,41 @@ Result<bool> remove_guarded(const fs::path& path)
     }
     return errno == ENOENT ? Result<bool>(false)
                            : file_error("remove", path, {errno, std::generic_category()});
+}
+
+Result<> check_owner(const Fd& opened, const fs::path& file, const std::string& owner)
+{
+    struct stat status {};
+
+    if (!opened.valid() || ::fstat(opened.get(), &status) != 0) {
+        return file_error("open", file, {errno, std::generic_category()});
+    }
+    const auto* account = ::getpwnam(owner.c_str());
+    if (account == nullptr || account->pw_uid != status.st_uid) {
+        return Error{
+            Errc::no_permission,
+            cat("\"",
+                file.string(),
+                "\" does not belong to ",
+                owner,
+                ", so the agent does not change it; if it is a file of the server, correct its "
+                "owner with chown")};
+    }
+    return {};
+}
+
+/// The directory stays open between the check and the removal, so that it cannot be exchanged.
+Result<> remove_file_of(const std::string& owner, const fs::path& path)
+{
+    const auto [directory, name] = entry_at(path);
+    const Fd file(::openat(directory.get(), name.c_str(), O_PATH | O_NOFOLLOW | O_CLOEXEC));
+    if (!file.valid() && errno == ENOENT) {
+        return {};
+    }
+    RETURN_IF_ERROR(check_owner(file, path, owner));
+    return ::unlinkat(directory.get(), name.c_str(), 0) == 0
+               ? Result<>()
+               : file_error("remove", path, {errno, std::generic_category()});
 }
 
 /// From `begin` to `end` of the log, to where the copy stands.
@@ -321,11 +357,13 @@ Result<> link_log(const fs::path& from, const fs::path& to)
     return linked ? Result<>() : copy_log(from, to);
 }
 
-Result<> change_end(const fs::path& file, std::uintmax_t size, std::string_view bytes)
+Result<> change_end(
+    const fs::path& file, std::uintmax_t size, std::string_view bytes, const std::string& owner)
 {
     const auto log = open_guarded(file, O_WRONLY);
+    RETURN_IF_ERROR(check_owner(log, file, owner));
     const auto end = static_cast<off_t>(size);
-    bool done = log.valid() && ::ftruncate(log.get(), end) == 0;
+    bool done = ::ftruncate(log.get(), end) == 0;
     for (std::size_t written = 0; done && written < bytes.size();) {
         const auto count = ::pwrite(
             log.get(),
@@ -339,7 +377,8 @@ Result<> change_end(const fs::path& file, std::uintmax_t size, std::string_view 
     return done ? Result<>() : system_error(cat("change the end of \"", file.string(), "\""));
 }
 
-Result<> remove_files_behind(const fs::path& file, const std::string& named_index)
+Result<>
+remove_files_behind(const fs::path& file, const std::string& named_index, const std::string& owner)
 {
     const auto base = fs::path(file).replace_extension().string();
     const auto files = files_of(base);
@@ -353,9 +392,9 @@ Result<> remove_files_behind(const fs::path& file, const std::string& named_inde
         }
     }
     // The index first: no server starts without a file that the index names.
-    RETURN_IF_ERROR(change_end(index, end, {}));
+    RETURN_IF_ERROR(change_end(index, end, {}, owner));
     for (auto one = files.rbegin(); one != files.rend() && *one != file; ++one) {
-        RETURN_IF_ERROR(remove_guarded(*one));
+        RETURN_IF_ERROR(remove_file_of(owner, *one));
     }
     return {};
 }

@@ -79,10 +79,17 @@ Result<> close_gap(const std::filesystem::path& copy, const model::LogGap& gap);
 Result<> link_log(const std::filesystem::path& from, const std::filesystem::path& to);
 
 /// Makes this file the last one of its binary log. The server must be stopped. `named_index` is
-/// empty unless an option names the index. Errors: the system's.
-Result<> remove_files_behind(const std::filesystem::path& file, const std::string& named_index);
+/// empty unless an option names the index. Errors: those of change_end().
+Result<> remove_files_behind(
+    const std::filesystem::path& file, const std::string& named_index, const std::string& owner);
 
-/// Durably replaces everything after the first `size` bytes of a log. Errors: the system's.
-Result<> change_end(const std::filesystem::path& file, std::uintmax_t size, std::string_view bytes);
+/// Durably replaces everything after the first `size` bytes of a log. The server has named the
+/// file, so it must belong to `owner`, the server's account. Errors: no_permission if it does not,
+/// or the system's.
+Result<> change_end(
+    const std::filesystem::path& file,
+    std::uintmax_t size,
+    std::string_view bytes,
+    const std::string& owner);
 
 } // namespace mmm::mysql

@@ -326,7 +326,7 @@ Result<> dump_definitions(const ThisSite& site, const model::ServerSeries& sourc
             continue;
         }
         const auto login =
-            copies::secret_file(copies::secret_options({}, "client", site.accounts.agent));
+            copies::secret_file(copies::secret_options("client", site.accounts.agent));
         RETURN_IF_ERROR(login);
         const auto gather = [&](int dump) {
             return copies::read_to_end(dump, copies::was_told_to_end, [&](std::string_view piece) {

@@ -465,7 +465,8 @@ Result<> link_log(const fs::path& from, const fs::path& to)
     return world().here().copied_logs.contains(to) ? Result<>() : copy_log(from, to);
 }
 
-Result<> change_end(const fs::path& file, std::uintmax_t size, std::string_view bytes)
+Result<> change_end(
+    const fs::path& file, std::uintmax_t size, std::string_view bytes, const std::string& /*owner*/)
 {
     auto& database = world().here().database;
     const auto* original = database.log.find(file.filename().string());
@@ -481,7 +482,8 @@ Result<> change_end(const fs::path& file, std::uintmax_t size, std::string_view 
                             cat("could not change the end of \"", file.string(), "\"")});
 }
 
-Result<> remove_files_behind(const fs::path& file, const std::string& /*named_index*/)
+Result<> remove_files_behind(
+    const fs::path& file, const std::string& /*named_index*/, const std::string& /*owner*/)
 {
     world().here().database.log.end_with(file.filename().string());
     return {};

@@ -2,17 +2,14 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "lib/tools/copies/child_program.h"
 
-#include "lib/base/argument_pointers.h"
 #include "lib/base/cat.h"
 #include "lib/base/errno_text.h"
 #include "lib/base/process_handle.h"
+#include "lib/base/program_start.h"
 #include "lib/base/text.h"
 
 #include <fcntl.h>
-#include <grp.h>
 #include <poll.h>
-#include <pwd.h>
-#include <sys/prctl.h>
 #include <sys/resource.h>
 #include <sys/wait.h>
 #include <unistd.h>
@@ -29,101 +26,26 @@ namespace {
 constexpr std::size_t said_limit = 16384;
 constexpr std::chrono::milliseconds look_interval{200};
 constexpr std::chrono::milliseconds time_to_end{10000};
-constexpr int options_fd = 3;
 
-struct Identity {
-    uid_t user = 0;
-    gid_t group = 0;
-};
-
-Result<std::optional<Identity>> identity_of(const std::string& user)
+/// The copying tools keep the file of every table open, and Pacemaker has room for 1024.
+void allow_many_files()
 {
-    if (user.empty() || ::geteuid() != 0) {
-        return std::optional<Identity>();
+    constexpr rlim_t many = 1U << 20U;
+    rlimit limit{many, many};
+    if (::setrlimit(RLIMIT_NOFILE, &limit) != 0 && ::getrlimit(RLIMIT_NOFILE, &limit) == 0) {
+        limit.rlim_cur = limit.rlim_max;
+        ::setrlimit(RLIMIT_NOFILE, &limit);
     }
-    const auto* found = ::getpwnam(user.c_str());
-    if (found == nullptr) {
-        return Error{
-            Errc::bad_on_this_host, cat("there is no account \"", user, "\" on this host")};
-    }
-    return std::optional(Identity{found->pw_uid, found->pw_gid});
 }
 
-/// What the child has to do before it is another program. Only system calls: other threads of ours
-/// may have held a lock when it was made.
-struct Preparation {
-    const ChildCommand& command;
-    std::optional<Identity> identity;
-    const OpenSandbox* sandbox;
-    pid_t parent;
-    int errors;
-    std::vector<char*> arguments;
-    std::vector<char*> variables;
-
-    /// Returns errno of what failed.
-    [[nodiscard]] int become_program() const
-    {
-        ::setpgid(0, 0);
-        allow_many_files();
-        if (const int failed = sandbox == nullptr ? 0 : sandbox->enter(); failed != 0) {
-            return failed;
-        }
-        if (identity && (::setgroups(0, nullptr) != 0 ||
-                         ::setresgid(identity->group, identity->group, identity->group) != 0 ||
-                         ::setresuid(identity->user, identity->user, identity->user) != 0)) {
-            return errno;
-        }
-        // Behind the change of the user, which would take it back.
-        ::prctl(PR_SET_PDEATHSIG, SIGKILL);
-        if (::getppid() != parent) {
-            return ESRCH;
-        }
-        sigset_t none;
-        ::sigemptyset(&none);
-        ::sigprocmask(SIG_SETMASK, &none, nullptr);
-        ::signal(SIGPIPE, SIG_DFL);
-        place_files();
-        ::execve(arguments.front(), arguments.data(), variables.data());
-        return errno;
-    }
-
-private:
-    /// The copying tools keep the file of every table open, and Pacemaker has room for 1024.
-    static void allow_many_files()
-    {
-        constexpr rlim_t many = 1U << 20U;
-        rlimit limit{many, many};
-        if (::setrlimit(RLIMIT_NOFILE, &limit) != 0 && ::getrlimit(RLIMIT_NOFILE, &limit) == 0) {
-            limit.rlim_cur = limit.rlim_max;
-            ::setrlimit(RLIMIT_NOFILE, &limit);
-        }
-    }
-
-    void place_files() const
-    {
-        // Copies beyond the places that they go to, so that none is overwritten by another.
-        const int null = ::open("/dev/null", O_RDWR | O_CLOEXEC);
-        const std::array<int, 4> sources{
-            command.input < 0 ? null : command.input,
-            command.output < 0 ? null : command.output,
-            errors,
-            command.options < 0 ? null : command.options};
-        std::array<int, 4> copies{};
-        for (std::size_t i = 0; i < sources.size(); ++i) {
-            copies.at(i) = ::fcntl(sources.at(i), F_DUPFD_CLOEXEC, options_fd + 1);
-        }
-        for (std::size_t i = 0; i < copies.size(); ++i) {
-            ::dup2(copies.at(i), static_cast<int>(i));
-        }
-    }
-};
-
-std::vector<std::string> environment()
+/// Root's TMPDIR may be closed to another user.
+std::vector<std::string> environment(bool is_for_other_user)
 {
     std::vector<std::string> variables{"LC_ALL=C"};
     for (char** variable = environ; *variable != nullptr; ++variable) {
         const std::string_view text = *variable;
-        if (!text.starts_with("LC_ALL=") && !text.starts_with("OCF_")) {
+        if (!text.starts_with("LC_ALL=") && !text.starts_with("OCF_") &&
+            !(is_for_other_user && text.starts_with("TMPDIR="))) {
             variables.emplace_back(text);
         }
     }
@@ -179,59 +101,34 @@ ChildProgram::~ChildProgram()
 {
     if (pid_ > 0) {
         ::kill(-pid_, SIGKILL);
-        ::kill(pid_, SIGKILL); // before it had a group of its own
         static_cast<void>(reap());
     }
 }
 
 Result<ChildProgram> ChildProgram::start(const ChildCommand& command)
 {
-    const auto identity = identity_of(command.user);
     const auto sandbox = OpenSandbox::open(command.sandbox.value_or(Sandbox()));
-    RETURN_IF_ERROR(identity);
     RETURN_IF_ERROR(sandbox);
     std::array<int, 2> errors{};
-    std::array<int, 2> failure{};
     if (::pipe2(errors.data(), O_CLOEXEC) != 0) {
         return system_error("create a pipe");
     }
     Fd errors_read(errors[0]);
     const Fd errors_write(errors[1]);
-    if (::pipe2(failure.data(), O_CLOEXEC) != 0) {
-        return system_error("create a pipe");
-    }
-    const Fd failure_read(failure[0]);
-    Fd failure_write(failure[1]);
-
-    auto arguments = command.argv;
-    auto variables = environment();
-    const Preparation preparation{
-        command,
-        *identity,
-        command.sandbox ? &*sandbox : nullptr,
-        ::getpid(),
-        errors_write.get(),
-        argument_pointers(arguments),
-        argument_pointers(variables)};
-    const auto pid = ::fork();
-    if (pid < 0) {
-        return system_error(cat("start \"", command.argv.front(), "\""));
-    }
-    if (pid == 0) {
-        const int failed = preparation.become_program();
-        [[maybe_unused]] const auto told = ::write(failure_write.get(), &failed, sizeof(failed));
-        ::_exit(127);
-    }
-    failure_write.reset();
+    const auto prepare = [&] {
+        allow_many_files();
+        return command.sandbox ? sandbox->enter() : 0;
+    };
+    const auto pid = start_program(
+        {.argv = command.argv,
+         .environment = environment(!command.user.empty()),
+         .files = {command.input, command.output, errors_write.get(), command.options},
+         .user = command.user,
+         .ends_with_caller = true,
+         .prepare = prepare});
+    RETURN_IF_ERROR(pid);
     ::fcntl(errors_read.get(), F_SETFL, O_NONBLOCK); // its other end is open here, too
-    ChildProgram child(pid, process_handle(pid), std::move(errors_read));
-    int failed = 0;
-    if (::read(failure_read.get(), &failed, sizeof(failed)) == sizeof(failed)) {
-        return Error{
-            Errc::missing_software,
-            cat("could not execute \"", command.argv.front(), "\": ", errno_text(failed))};
-    }
-    return child;
+    return ChildProgram(*pid, process_handle(*pid), std::move(errors_read));
 }
 
 void ChildProgram::read_errors()

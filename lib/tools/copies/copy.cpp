@@ -18,6 +18,9 @@
 #include "lib/tools/model/copies/data_files.h"
 
 #include <fcntl.h>
+#include <pwd.h>
+#include <sys/stat.h>
+#include <unistd.h>
 
 #include <cerrno>
 #include <chrono>
@@ -75,6 +78,37 @@ Result<> check_ddl_during_copy(const LocalServer& server)
             "time without such statements")};
 }
 
+/// The tools fail at a directory that they cannot read, such as lost+found.
+std::optional<Sandbox> without_directories_of_root(const std::string& datadir)
+{
+    Sandbox sandbox{.only_hides = true};
+    for (const auto& name : names_in(datadir).value_or({})) {
+        const auto path = cat(datadir, "/", name);
+        if (struct stat status{}; ::lstat(path.c_str(), &status) == 0 && S_ISDIR(status.st_mode) &&
+                                  status.st_uid == 0 &&
+                                  (status.st_mode & (S_IRWXG | S_IRWXO)) == 0) {
+            sandbox.hidden.push_back(path);
+        }
+    }
+    return sandbox.hidden.empty() ? std::nullopt : std::optional(sandbox);
+}
+
+/// The tools follow links, which the server's account can change at any time. So they get no more
+/// rights than it has.
+Result<> hand_to_account(const LocalServer& server, const std::string& notes, ChildCommand& command)
+{
+    if (::geteuid() != 0) {
+        return {};
+    }
+    const auto* account = ::getpwnam(server.user.c_str());
+    if (account == nullptr || ::fchown(command.options, account->pw_uid, account->pw_gid) != 0) {
+        return system_error(cat("pass the tool's options to the account ", server.user));
+    }
+    command.user = server.user;
+    command.sandbox = without_directories_of_root(server.datadir);
+    return notes.empty() ? Result<>() : make_directory_of(server.user, notes);
+}
+
 /// The tools log in by the socket, and read from the option file where the server's files are.
 Result<> take_by_tool(
     const LocalServer& server,
@@ -86,7 +120,9 @@ Result<> take_by_tool(
     const auto tool = find_backup_tool(server, way);
     RETURN_IF_ERROR(tool);
     const auto group = way == CopyWay::mariadb_backup ? "mariadb-backup" : "xtrabackup";
-    const auto options = secret_file(secret_options(server.config, group, server.account));
+    const auto settings = settings_for_tool(server.config);
+    RETURN_IF_ERROR(settings);
+    const auto options = secret_file(*settings + secret_options(group, server.account));
     RETURN_IF_ERROR(options);
     const auto notes_source = can_note_its_source(server, way);
     RETURN_IF_ERROR(notes_source);
@@ -102,6 +138,8 @@ Result<> take_by_tool(
         RETURN_IF_ERROR(version);
         const auto own = model::xtrabackup_options(*version);
         argv.insert(argv.end(), own.begin(), own.end());
+        // It wants this directory to exist even for a stream.
+        argv.emplace_back("--target-dir=/tmp");
     }
     if (*notes_source) {
         argv.emplace_back("--slave-info");
@@ -112,8 +150,9 @@ Result<> take_by_tool(
     if (!wishes.notes.empty()) {
         argv.push_back(cat("--extra-lsndir=", wishes.notes));
     }
-    RETURN_IF_ERROR(run_to_end(
-        {.argv = std::move(argv), .output = output, .options = options->get()}, stopped));
+    ChildCommand command{.argv = std::move(argv), .output = output, .options = options->get()};
+    RETURN_IF_ERROR(hand_to_account(server, wishes.notes, command));
+    RETURN_IF_ERROR(run_to_end(command, stopped));
     return way == CopyWay::mariadb_backup ? check_ddl_during_copy(server) : Result<>();
 }
 

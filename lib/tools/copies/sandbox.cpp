@@ -37,6 +37,7 @@ Result<OpenSandbox> OpenSandbox::open(const Sandbox& sandbox)
 {
     OpenSandbox opened;
     opened.hidden_ = sandbox.hidden;
+    opened.only_hides_ = sandbox.only_hides;
     for (const auto& [path, seen_at] : sandbox.writable) {
         const auto directory = open_guarded(path, O_PATH | O_DIRECTORY);
         auto mount = directory.valid() ? mount_of(directory) : Fd();
@@ -50,7 +51,9 @@ Result<OpenSandbox> OpenSandbox::open(const Sandbox& sandbox)
 
 int OpenSandbox::enter() const
 {
-    if (::unshare(CLONE_NEWNS) != 0 || !set_mount(AT_FDCWD, "/", AT_RECURSIVE, MOUNT_ATTR_RDONLY)) {
+    if (::unshare(CLONE_NEWNS) != 0 ||
+        !set_mount(
+            AT_FDCWD, "/", AT_RECURSIVE, only_hides_ ? MOUNT_ATTR_NOSUID : MOUNT_ATTR_RDONLY)) {
         return errno;
     }
     for (const auto& directory : hidden_) {

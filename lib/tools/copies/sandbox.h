@@ -21,6 +21,7 @@ struct Sandbox {
 
     std::vector<Directory> writable = {};
     std::vector<std::string> hidden = {}; ///< directories that the child finds empty
+    bool only_hides = false;              ///< nothing becomes read-only
 };
 
 /// What has to be opened before the child is made.
@@ -35,6 +36,7 @@ public:
 private:
     std::vector<std::pair<Fd, std::string>> mounts_;
     std::vector<std::string> hidden_;
+    bool only_hides_ = false;
 };
 
 } // namespace mmm::copies

@@ -4,7 +4,12 @@
 
 #include "lib/base/cat.h"
 #include "lib/base/errno_text.h"
+#include "lib/base/guarded_path.h"
+#include "lib/base/text.h"
+#include "lib/base/whole_file.h"
+#include "lib/tools/copies/file_moves.h"
 
+#include <fcntl.h>
 #include <sys/mman.h>
 #include <sys/stat.h>
 #include <unistd.h>
@@ -26,13 +31,61 @@ std::string option_value(std::string_view text)
     return out + "\"";
 }
 
+/// The files that a line "!include" or "!includedir" names.
+std::vector<std::string> files_included_by(std::string_view line)
+{
+    const auto word = line.substr(0, line.find_first_of(blanks));
+    const std::string path(trim(line.substr(word.size())));
+    if (word == "!include") {
+        return {path};
+    }
+    std::vector<std::string> files;
+    for (const auto& name : word == "!includedir" ? names_in(path).value_or({}) : files) {
+        if (name.ends_with(".cnf")) {
+            files.push_back(cat(path, "/", name));
+        }
+    }
+    return files;
+}
+
+/// Like the servers, passes over a file that is missing or that everybody may write. A file of
+/// another account is left for the tool to include, because it could name any file of root.
+std::string flattened_options(const std::string& path, int depth)
+{
+    constexpr int deepest = 10;
+    const auto file = open_guarded(path, O_RDONLY);
+
+    struct stat status {};
+
+    if (depth > deepest || ::fstat(file.get(), &status) != 0 || (status.st_mode & S_IWOTH) != 0) {
+        return {};
+    }
+    if (status.st_uid != 0) {
+        return cat("!include ", path, "\n");
+    }
+    std::string text;
+    std::string group;
+    for (const auto& whole : split(read_whole_file(cat("/proc/self/fd/", file.get())), "\n")) {
+        const auto line = trim(whole);
+        if (line.starts_with('!')) {
+            for (const auto& included : files_included_by(line)) {
+                text += flattened_options(included, depth + 1);
+            }
+            text += cat(group, "\n");
+        } else if (!line.starts_with("password") && !line.starts_with('#')) {
+            group = line.starts_with('[') ? std::string(line) : group;
+            text += cat(line, "\n");
+        }
+    }
+    return text;
+}
+
 } // namespace
 
-std::string
-secret_options(const std::string& included, const std::string& group, const db::Account& account)
+std::string secret_options(const std::string& group, const db::Account& account)
 {
     return cat(
-        included.empty() ? "" : cat("!include ", included, "\n"),
+
         "[",
         group,
         "]\nuser=",
@@ -40,6 +93,14 @@ secret_options(const std::string& included, const std::string& group, const db::
         "\npassword=",
         option_value(account.password),
         "\n");
+}
+
+Result<std::string> settings_for_tool(const std::string& path)
+{
+    if (!open_guarded(path, O_RDONLY).valid()) {
+        return system_error(cat("read \"", path, "\""));
+    }
+    return flattened_options(path, 0);
 }
 
 Result<Fd> secret_file(const std::string& text)

@@ -12,9 +12,12 @@
 
 namespace mmm::copies {
 
-/// The text of the file: that of another option file, then a group with the account. Pure.
-std::string
-secret_options(const std::string& included, const std::string& group, const db::Account& account);
+/// The text of the file: a group with the account. Pure.
+std::string secret_options(const std::string& group, const db::Account& account);
+
+/// The text of an option file with all that it includes, for a backup tool whose account may not
+/// read those files. The passwords of clients are left out. Errors: a file cannot be read.
+Result<std::string> settings_for_tool(const std::string& path);
 
 Result<Fd> secret_file(const std::string& text);
 

@@ -16,7 +16,7 @@ namespace mmm::copies {
 
 namespace {
 
-/// The copying tools run as root, and follow links.
+/// Names a link to another account's file before a copy fails at it.
 Result<> check_link(const std::string& path)
 {
     if (open_guarded(path, O_PATH).valid() || errno != ELOOP) {

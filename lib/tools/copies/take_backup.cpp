@@ -52,7 +52,8 @@ Result<> check_room(const Store& store, const BackupPlan& plan, const BackupWish
 Result<>
 write_data(const LocalServer& server, const Store& store, const BackupPlan& plan, Backup& backup)
 {
-    const auto folder = cat(model::runtime_directory, "/backup-notes-", random_word(8));
+    // Beside the runtime directory, which may be closed to the tool's account.
+    const auto folder = cat(model::runtime_directory, "-backup-notes-", random_word(8));
     RETURN_IF_ERROR(make_directory(folder));
     auto data =
         write_stored(store, cat(backup.name, "/data"), backup.data.compression, [&](int output) {

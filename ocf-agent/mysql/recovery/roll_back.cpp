@@ -41,12 +41,13 @@ writers_transactions(const ocf::Call& call, const Settings& settings)
 
 /// For a server that somebody else has started (stop_to_complete_log() otherwise). Clients may
 /// have been told of what it had committed.
-Result<> put_back_committed(db::Server& server, const CrashedLog& log)
+Result<> put_back_committed(const Settings& settings, db::Server& server, const CrashedLog& log)
 {
     const auto facts = server.read_facts();
     RETURN_IF_ERROR(facts);
-    return facts->family == model::ServerFamily::mysql ? put_back(log, facts->executed)
-                                                       : Result<>();
+    return facts->family == model::ServerFamily::mysql
+               ? put_back(log, facts->executed, settings.user)
+               : Result<>();
 }
 
 /// While the writer cannot be asked: with durability=lossless the last one had all that counts when
@@ -165,7 +166,7 @@ Result<bool> make_ready_to_roll_back(
         return true;
     }
     write_under_new_names(settings); // first: once the log is cut off, nothing tells that it was
-    const auto cut = cut_off(**kept, *end);
+    const auto cut = cut_off(**kept, *end, settings.user);
     RETURN_IF_ERROR(cut);
     return true;
 }
@@ -229,9 +230,10 @@ bool stop_to_complete_log(
         end_server(settings, pid, call.deadline.within(patience_with_closed_server), call.deadline);
     // In this order: a start that is killed in between leaves a log that still lacks something, and
     // the next one does it again.
+    completed = completed ? go_on_behind(*crashed, named_log_index(settings), settings.user)
+                          : std::move(completed);
     completed =
-        completed ? go_on_behind(*crashed, named_log_index(settings)) : std::move(completed);
-    completed = completed ? put_back(*crashed, facts->executed) : std::move(completed);
+        completed ? put_back(*crashed, facts->executed, settings.user) : std::move(completed);
     if (!completed) {
         log::warning(
             cat("after crash recovery the binary log still lacks transactions that the server had "
@@ -249,7 +251,7 @@ Result<> finish_recovery(const ocf::Call& call, const Settings& settings, db::Se
     if (!crashed) {
         return {};
     }
-    auto done = put_back_committed(server, *crashed);
+    auto done = put_back_committed(settings, server, *crashed);
     done = done ? tell_cut_off(call, settings, server, *crashed) : std::move(done);
     if (done) {
         forget_crashed_log(call.environment.resource, *crashed);

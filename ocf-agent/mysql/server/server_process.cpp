@@ -6,6 +6,7 @@
 #include "lib/base/confinement.h"
 #include "lib/base/errno_text.h"
 #include "lib/base/fd.h"
+#include "lib/base/guarded_path.h"
 #include "lib/base/log.h"
 #include "lib/base/process_handle.h"
 #include "lib/base/subprocess.h"
@@ -108,6 +109,28 @@ std::string_view file_name(std::string_view path)
     return path.substr(path.rfind('/') + 1);
 }
 
+/// Any user can run a program of the server's name in the data directory. But a server that was
+/// started by hand must not be overlooked, so every account counts to which that directory is
+/// given.
+bool has_account_of_server(pid_t pid, const Settings& settings)
+{
+    struct stat process {};
+
+    if (::stat(cat("/proc/", pid).c_str(), &process) != 0) {
+        return false;
+    }
+
+    struct stat data {};
+
+    if (process.st_uid == 0 || ::stat(settings.datadir.c_str(), &data) != 0 ||
+        process.st_uid == data.st_uid ||
+        (process.st_gid == data.st_gid && (data.st_mode & S_IWGRP) != 0)) {
+        return true;
+    }
+    const auto* account = ::getpwnam(settings.user.c_str());
+    return account == nullptr || account->pw_uid == process.st_uid;
+}
+
 /// The process runs the server's program. A package upgrade replaces the file under a running
 /// server, which the kernel shows as "... (deleted)"; the name stays.
 bool runs_server(pid_t pid, const Settings& settings)
@@ -117,7 +140,8 @@ bool runs_server(pid_t pid, const Settings& settings)
     if (program.ends_with(deleted)) {
         program.resize(program.size() - deleted.size());
     }
-    return !program.empty() && file_name(program) == file_name(real_path(settings.binary));
+    return !program.empty() && file_name(program) == file_name(real_path(settings.binary)) &&
+           has_account_of_server(pid, settings);
 }
 
 /// A server works in its data directory. The number in a pid file may by now be that of a process
@@ -135,7 +159,7 @@ bool works_in_datadir(pid_t pid, const Settings& settings)
 
 std::optional<pid_t> pid_from_file(const Settings& settings)
 {
-    const Fd file(::open(settings.pid_file.c_str(), O_RDONLY | O_CLOEXEC));
+    const auto file = open_guarded(settings.pid_file, O_RDONLY | O_NONBLOCK);
     std::array<char, 32> buffer{};
     const auto got = file.valid() ? ::read(file.get(), buffer.data(), buffer.size()) : -1;
     if (got <= 0) {

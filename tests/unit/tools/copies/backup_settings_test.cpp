@@ -5,9 +5,11 @@
 #include "lib/tools/copies/backup_settings.h"
 #include "lib/tools/copies/file_moves.h"
 #include "lib/tools/copies/local_time.h"
+#include "lib/tools/copies/secret_options.h"
 
 #include <gmock/gmock.h>
 
+#include <pwd.h>
 #include <unistd.h>
 
 #include <cstdlib>
@@ -91,10 +93,36 @@ protected:
     std::string root_ = testing::TempDir() + "mmm-links-" + std::to_string(::getpid());
 };
 
+TEST_F(ALinkOfAnotherAccount, IsNotNeededToNameAFileOfRootsAsALog)
+{
+    EXPECT_FALSE(mysql::change_end(root_ + "/secret", 0, "changed", "nobody"));
+    ASSERT_TRUE(write_file(root_ + "/log.index", "./log.000001\n./log.000002\n"));
+    ASSERT_TRUE(write_file(root_ + "/log.000001", "first"));
+    ASSERT_TRUE(write_file(root_ + "/log.000002", "second"));
+    ASSERT_EQ(::chown((root_ + "/log.index").c_str(), ::getpwnam("nobody")->pw_uid, 0), 0);
+    EXPECT_FALSE(mysql::remove_files_behind(root_ + "/log.000001", "", "nobody"));
+    EXPECT_EQ(read_guarded(root_ + "/log.000002"), "second");
+}
+
+TEST_F(ALinkOfAnotherAccount, BringsNothingOfRootsIntoTheOptionsOfABackupTool)
+{
+    const auto theirs = root_ + "/theirs/own.cnf";
+    ASSERT_TRUE(write_file(theirs, "!include " + root_ + "/secret\n"));
+    ASSERT_TRUE(make_directory(root_ + "/conf.d"));
+    ASSERT_TRUE(write_file(root_ + "/conf.d/a.cnf", "[client]\npassword = of root\nport=1\n"));
+    ASSERT_TRUE(write_file(
+        root_ + "/my.cnf",
+        "[mysqld]\n!includedir " + root_ + "/conf.d\nx=1\n!include " + root_ +
+            "/theirs/log.000001\n!include " + theirs));
+    EXPECT_EQ(
+        settings_for_tool(root_ + "/my.cnf").value_or(""),
+        "[mysqld]\n[client]\nport=1\n[mysqld]\nx=1\n[mysqld]\n!include " + theirs + "\n[mysqld]\n");
+}
+
 TEST_F(ALinkOfAnotherAccount, LeadsToNothingOfRoots)
 {
     const auto link = root_ + "/theirs/log.000001";
-    EXPECT_FALSE(mysql::change_end(link, 0, "changed"));
+    EXPECT_FALSE(mysql::change_end(link, 0, "changed", "root"));
     EXPECT_FALSE(mysql::copy_log(link, root_ + "/copy"));
     EXPECT_EQ(mysql::beginning_of(link), "");
     mysql::look_into(link, [](const model::LogBytes& bytes) { EXPECT_EQ(bytes.size(), 0U); });

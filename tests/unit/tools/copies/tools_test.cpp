@@ -28,7 +28,7 @@ TEST(TheVersionOfATool, IsFoundInWhatItSays)
 TEST(AnAccount, IsWrittenAsAnOptionFileWantsIt)
 {
     EXPECT_EQ(
-        secret_options("/etc/mysql/my.cnf", "mariadb-backup", {"mmm_agent", R"(a"b\c#d)"}),
+        secret_options("mariadb-backup", {"mmm_agent", R"(a"b\c#d)"}),
         "!include "
         "/etc/mysql/my.cnf\n[mariadb-backup]\nuser=\"mmm_agent\"\npassword=\"a\\\"b\\\\c#d\"\n");
 }
