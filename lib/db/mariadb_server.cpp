@@ -16,6 +16,7 @@
 #include "lib/db/relay_log_reader.h"
 #include "lib/db/scheduled_events.h"
 #include "lib/db/sessions.h"
+#include "lib/db/unlogged_queries.h"
 #include "lib/model/server/variable_table.h"
 #include "lib/model/writer/writer_plans.h"
 
@@ -86,7 +87,8 @@ public:
 
     Result<> change_source_account(const Account& account) override
     {
-        return connection().execute(
+        return execute_with_password(
+            connection(),
             cat("CHANGE MASTER TO MASTER_USER=",
                 connection().quoted(account.user),
                 ", MASTER_PASSWORD=",
@@ -336,12 +338,12 @@ Result<> MariadbServer::set_source(const Source& source)
                 ? tls_options(version, version_of_source(version, source))
                 : cat(", MASTER_SSL=1", tls_file_options(connection(), "MASTER_", source.tls)),
             source.at_once ? ", MASTER_DELAY=0" : "");
-    auto changed = connection().execute(change);
+    auto changed = execute_with_password(connection(), change);
     // A power cut may leave master.info or relay-log.info empty, and the server takes no source
     // before it has removed them. A new source drops the relay log anyway; the position stays.
     if (!changed && connection().last_error_number() == unreadable_source_files) {
         changed = forget_source();
-        changed = changed ? connection().execute(change) : std::move(changed);
+        changed = changed ? execute_with_password(connection(), change) : std::move(changed);
     }
     return changed ? std::move(changed)
                    : Result<>(std::move(changed).error().during(

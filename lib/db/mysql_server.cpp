@@ -17,6 +17,7 @@
 #include "lib/db/relay_log_reader.h"
 #include "lib/db/scheduled_events.h"
 #include "lib/db/sessions.h"
+#include "lib/db/unlogged_queries.h"
 #include "lib/model/server/variable_table.h"
 
 #include <algorithm>
@@ -80,7 +81,8 @@ public:
 
     Result<> change_source_account(const Account& account) override
     {
-        return connection().execute(
+        return execute_with_password(
+            connection(),
             cat(dialect_.change_source,
                 " ",
                 dialect_.source_option,

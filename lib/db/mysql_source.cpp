@@ -7,6 +7,7 @@
 #include "lib/db/link_options.h"
 #include "lib/db/mysql_answers.h"
 #include "lib/db/mysql_wait.h"
+#include "lib/db/unlogged_queries.h"
 
 #include <utility>
 #include <vector>
@@ -142,10 +143,10 @@ Result<> point_at_source(Connection& connection, const MysqlDialect& dialect, co
         options.log_position = source.place->position;
     }
     const auto statement = change_source_statement(dialect, options);
-    auto changed = connection.execute(statement);
+    auto changed = execute_with_password(connection, statement);
     if (!changed && connection.last_error_number() == workers_left_gaps) {
         auto filled = fill_gaps(connection, dialect);
-        changed = filled ? connection.execute(statement) : std::move(filled);
+        changed = filled ? execute_with_password(connection, statement) : std::move(filled);
     }
     return changed ? std::move(changed)
                    : Result<>(std::move(changed).error().during(

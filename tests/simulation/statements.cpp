@@ -65,6 +65,7 @@ constexpr std::array common_statements{
     Statement{"SELECT trx_mysql_thread_id", do_nothing},
     Statement{"SELECT DISTINCT REPLACE(", do_nothing},
     Statement{"SET @mmm_time=", do_nothing},
+    Statement{"SET sql_log_off", do_nothing},
     Statement{"SET GLOBAL TRANSACTION READ ", do_nothing},
     Statement{"SET GLOBAL binlog_", do_nothing},
     Statement{"SHOW SLAVE HOSTS", do_nothing},

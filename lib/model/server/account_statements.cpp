@@ -172,7 +172,8 @@ Result<std::string> account_statements(const ServerSeries& series, const Account
         series.to_text(),
         ". Put quoted passwords of your own in place of <...>,\n",
         "-- and run this on every host.\n",
-        "SET sql_log_bin = 0;\n",
+        query_logs_off,
+        ";\nSET sql_log_bin = 0;\n",
         create_statement(series, names.exist ? Accounts{agent.front()} : agent, names.agent),
         grant_statements(agent_privileges(series), agent),
         names.exist ? "" : create_statement(series, replication, names.replication),
@@ -229,7 +230,7 @@ std::string source_statements(
 {
     auto privileges = agent_privileges(series);
     privileges.push_back({"EXECUTE", "*.*", "dumping a view that calls a stored function"});
-    std::string text = "SET SESSION sql_mode = '';\n";
+    auto text = cat(query_logs_off, ";\nSET SESSION sql_mode = '';\n");
     for (const auto& address : addresses) {
         const auto at = cat("@", sql_string(address));
         text += cat(

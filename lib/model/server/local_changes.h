@@ -10,6 +10,12 @@
 
 namespace mmm::model {
 
+/// Keeps a session's further statements out of the general and the slow log. MariaDB logs passwords
+/// there as they are; MySQL does so with log_raw.
+constexpr std::string_view query_logs_off = "SET sql_log_off = 1 /*M! , slow_query_log = 0 */";
+constexpr std::string_view query_logs_as_usual =
+    "SET sql_log_off = DEFAULT /*M! , slow_query_log = DEFAULT */";
+
 /// Wraps the statements, one per line, so that they stay out of the binary log and run despite
 /// super_read_only. A writer stays writable, and a read-only server stays read-only.
 std::string on_this_server_only(const ServerSeries& series, std::string_view statements);

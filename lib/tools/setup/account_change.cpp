@@ -44,7 +44,8 @@ std::string unlogged(const model::ServerSeries& series, const std::string& state
 {
     return statements.empty()
                ? ""
-               : model::on_this_server_only(series, cat("SET sql_mode = '';\n", statements));
+               : model::on_this_server_only(
+                     series, cat(model::query_logs_off, ";\nSET sql_mode = '';\n", statements));
 }
 
 } // namespace

@@ -141,7 +141,8 @@ std::string password_of_replica(const model::ServerSeries& series, const std::st
         cat(says_source ? "REPLICA" : "SLAVE",
             series.has(model::Capability::receiver_changes_alone) ? " IO_THREAD;\n" : ";\n");
     return cat(
-        "STOP ",
+        model::query_logs_off,
+        ";\nSTOP ",
         threads,
         says_source ? "CHANGE REPLICATION SOURCE TO SOURCE_PASSWORD = "
                     : "CHANGE MASTER TO MASTER_PASSWORD = ",

@@ -224,9 +224,25 @@ TEST(AReplica, IsToldTheNewPassword)
 
     EXPECT_EQ(
         std::get<TellReplica>(steps.at(2)).statements,
-        "SET autocommit = 1;\nSET sql_mode = '';\nSTOP SLAVE;\nCHANGE MASTER TO MASTER_PASSWORD = "
+        "SET autocommit = 1;\nSET sql_mode = '';\nSET sql_log_off = 1 /*M! , slow_query_log = 0 "
+        "*/;\nSTOP SLAVE;\nCHANGE MASTER TO MASTER_PASSWORD = "
         "'secret-r';\nSTART "
         "SLAVE;\n");
+}
+
+TEST(AReplica, IsToldInWordsThatEveryReleaseOfItsSeriesKnows)
+{
+    const auto told = [](std::string_view series) {
+        auto host = new_host();
+        host.series = model::parse_series(series).value();
+        host.replicates = true;
+        host.credentials = "another";
+        return std::get<TellReplica>(plan_of_host(host).at(2)).statements;
+    };
+
+    EXPECT_THAT(told("mysql-8.0.22"), HasSubstr("STOP SLAVE IO_THREAD;\nCHANGE MASTER TO "));
+    EXPECT_THAT(
+        told("mysql-8.4"), HasSubstr("STOP REPLICA IO_THREAD;\nCHANGE REPLICATION SOURCE TO "));
 }
 
 TEST(ANewPassword, IsTriedFirstAndLeavesTheOtherAccountAlone)

@@ -138,6 +138,7 @@ TEST(Accounts, AreMadeByStatementsOfTheirSeries)
         *account_statements(series("mysql-9.7"), names),
         "-- Accounts for mysql-9.7. Put quoted passwords of your own in place of <...>,\n"
         "-- and run this on every host.\n"
+        "SET sql_log_off = 1 /*M! , slow_query_log = 0 */;\n"
         "SET sql_log_bin = 0;\n"
         "CREATE USER 'mmm_agent'@'localhost' IDENTIFIED WITH caching_sha2_password BY <password of "
         "mmm_agent>, 'mmm_agent'@'192.168.0.%' IDENTIFIED WITH caching_sha2_password BY <password "

@@ -29,8 +29,7 @@ TEST(AnAccount, IsWrittenAsAnOptionFileWantsIt)
 {
     EXPECT_EQ(
         secret_options("mariadb-backup", {"mmm_agent", R"(a"b\c#d)"}),
-        "!include "
-        "/etc/mysql/my.cnf\n[mariadb-backup]\nuser=\"mmm_agent\"\npassword=\"a\\\"b\\\\c#d\"\n");
+        "[mariadb-backup]\nuser=\"mmm_agent\"\npassword=\"a\\\"b\\\\c#d\"\n");
 }
 
 TEST(ABackup, IsNamedAfterItsTime)
