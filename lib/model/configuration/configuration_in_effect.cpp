@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "lib/model/configuration/configuration_in_effect.h"
 
+#include "lib/base/foreign_text.h"
 #include "lib/base/text.h"
 
 #include <algorithm>
@@ -127,6 +128,9 @@ ClusterConfiguration in_effect(const ClusterDescription& description)
     }
     for (const auto& [node, attributes] : description.node_attributes) {
         add(attributes, result.permanent_attributes[node]);
+        for (auto& [name, value] : result.permanent_attributes[node]) {
+            value = decode_from_pacemaker(value);
+        }
     }
     return result;
 }
