@@ -32,4 +32,11 @@ Result<model::CommitCounters> read_commit_counters(Connection& connection)
     return counters;
 }
 
+Result<unsigned> read_extra_port(Connection& connection)
+{
+    const auto rows = connection.query("SELECT @@global.extra_port AS port");
+    RETURN_IF_ERROR(rows);
+    return parse_number<unsigned>(rows->text(0, "port")).value_or(0);
+}
+
 } // namespace mmm::db

@@ -11,4 +11,7 @@ namespace mmm::db {
 /// Takes the same time with any number of sessions. Errors: unsupported on MySQL.
 Result<model::CommitCounters> read_commit_counters(Connection& connection);
 
+/// MariaDB's second port for clients; 0 if it has none.
+Result<unsigned> read_extra_port(Connection& connection);
+
 } // namespace mmm::db

@@ -24,7 +24,8 @@ std::string without_hold(unsigned port)
 }
 
 /// In both directions: no KILL gets in, and no OK gets out.
-std::string hold_rules(unsigned port, const std::vector<net::IpAddress>& exempt)
+std::string
+hold_rules(unsigned port, unsigned extra_port, const std::vector<net::IpAddress>& exempt)
 {
     std::string in = "chain requests { type filter hook input priority 0;\n";
     std::string out = "chain answers { type filter hook output priority 0;\n";
@@ -35,9 +36,11 @@ std::string hold_rules(unsigned port, const std::vector<net::IpAddress>& exempt)
     }
     in += "tcp dport @held drop\n}\n";
     out += "tcp sport @held drop\n}\n";
-    const auto element = cat(port, " timeout ", hold_lifetime.count(), "s");
+    const auto lifetime = cat(" timeout ", hold_lifetime.count(), "s");
+    const auto elements =
+        cat(port, lifetime, extra_port == 0 ? "" : cat(", ", extra_port, lifetime));
     const auto set =
-        cat("set held { type inet_service; flags timeout; elements = { ", element, " }; }\n");
+        cat("set held { type inet_service; flags timeout; elements = { ", elements, " }; }\n");
     return cat(without_hold(port), hold_table(port), " {\n", set, in, out, "}\n");
 }
 
@@ -54,9 +57,13 @@ Result<> run_nft(const std::vector<std::string>& argv, Deadline deadline)
 
 } // namespace
 
-Result<> hold_clients(unsigned port, const std::vector<net::IpAddress>& exempt, Deadline deadline)
+Result<> hold_clients(
+    unsigned port,
+    const std::vector<net::IpAddress>& exempt,
+    Deadline deadline,
+    unsigned extra_port)
 {
-    return run_nft({nft, hold_rules(port, exempt)}, deadline);
+    return run_nft({nft, hold_rules(port, extra_port, exempt)}, deadline);
 }
 
 Result<> release_clients(unsigned port, Deadline deadline)
@@ -66,7 +73,7 @@ Result<> release_clients(unsigned port, Deadline deadline)
 
 Result<> check_client_hold(unsigned port, Deadline deadline)
 {
-    return run_nft({nft, "--check", hold_rules(port, {})}, deadline);
+    return run_nft({nft, "--check", hold_rules(port, 0, {})}, deadline);
 }
 
 } // namespace mmm::mysql

@@ -16,8 +16,13 @@ namespace mmm::mysql {
 /// The kernel ends a hold after this time, so a killed process cannot lock the clients out.
 constexpr std::chrono::seconds hold_lifetime{10};
 
-/// Begins or renews the hold for all addresses but `exempt`. Errors: missing_software, tool_failed.
-Result<> hold_clients(unsigned port, const std::vector<net::IpAddress>& exempt, Deadline deadline);
+/// Begins or renews the hold for all addresses but `exempt`, also at MariaDB's `extra_port` unless
+/// that is 0. Errors: missing_software, tool_failed.
+Result<> hold_clients(
+    unsigned port,
+    const std::vector<net::IpAddress>& exempt,
+    Deadline deadline,
+    unsigned extra_port);
 
 /// It is no error if there is no hold.
 Result<> release_clients(unsigned port, Deadline deadline);

@@ -79,6 +79,13 @@ Result<std::vector<MachineStep>> plan_alerts(ThisHost& host, ConfigCluster& clus
             {"create /run/mmm-ha-alert",
              split("install -d -m 750 -o hacluster -g haclient /run/mmm-ha-alert")});
     }
+    // Pacemaker 2.1.7 and 2.1.8 overlook an alert that arrives together with its section.
+    if (cib->find("<alerts") == std::string::npos) {
+        steps.push_back(
+            {"create the section for alerts in Pacemaker's configuration",
+             {"cibadmin", "--modify", "--xml-pipe"},
+             "<configuration><alerts/></configuration>"});
+    }
     auto alerts = configuration->alerts;
     alerts.resize(std::max<std::size_t>(alerts.size(), 1));
     for (const auto& alert : alerts) {

@@ -101,6 +101,9 @@ public:
         if (renew_hold_at_) {
             // The kernel may still have answers to send.
             mysql::end_all_connections(settings_.port);
+            if (const auto port = extra_port_.value_or(0); port != 0) {
+                mysql::end_all_connections(port);
+            }
             release();
         }
         take_last_look();
@@ -135,6 +138,11 @@ private:
             server_.reset();
             is_needless_ = counters.error().code == Errc::unsupported;
             return !is_needless_;
+        }
+        if (!extra_port_) {
+            if (const auto port = db::read_extra_port(*server_)) {
+                extra_port_ = *port;
+            }
         }
         const auto settled = commits_.settled();
         commits_.look(*counters);
@@ -206,7 +214,10 @@ private:
             return;
         }
         const auto held = mysql::hold_clients(
-            settings_.port, addresses_of_hosts(), Deadline::after(guard_step_budget));
+            settings_.port,
+            addresses_of_hosts(),
+            Deadline::after(guard_step_budget),
+            extra_port_.value_or(0));
         if (!held) {
             log::error(
                 cat("could not hold back the clients, so commits that they cancel can be lost: ",
@@ -243,6 +254,7 @@ private:
     std::optional<db::Connection> server_;
     Deadline log_in_at_ = Deadline::after({});
     std::optional<Deadline> renew_hold_at_; ///< set during a hold
+    std::optional<unsigned> extra_port_;    ///< only a restart of the server changes it
     bool is_cut_off_ = false;
     bool is_needless_ = false; ///< MySQL goes on waiting in spite of a kill
 };

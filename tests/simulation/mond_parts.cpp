@@ -163,7 +163,10 @@ Result<bool> Quorum::is_quorate() const
 namespace mysql {
 
 Result<> hold_clients(
-    unsigned /*port*/, const std::vector<net::IpAddress>& /*exempt*/, Deadline /*deadline*/)
+    unsigned /*port*/,
+    const std::vector<net::IpAddress>& /*exempt*/,
+    Deadline /*deadline*/,
+    unsigned /*extra_port*/)
 {
     auto& now = world();
     now.scheduler.wait(now.delay(5 * simulation::millisecond, 15 * simulation::millisecond));

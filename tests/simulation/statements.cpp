@@ -61,6 +61,7 @@ Rows end_session(Session& session, std::string_view sql)
 constexpr std::array common_statements{
     Statement{"SELECT @@global.log_bin_basename", binary_log},
     Statement{"SELECT EVENT_SCHEMA", do_nothing},
+    Statement{"SELECT @@global.extra_port", do_nothing},
     Statement{"SHOW ENGINE INNODB STATUS", do_nothing},
     Statement{"SELECT trx_mysql_thread_id", do_nothing},
     Statement{"SELECT DISTINCT REPLACE(", do_nothing},
