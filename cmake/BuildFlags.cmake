@@ -3,13 +3,14 @@
 set(CMAKE_UNITY_BUILD ON CACHE BOOL "Compile many sources in one go")
 set(CMAKE_UNITY_BUILD_BATCH_SIZE 24 CACHE STRING "How many sources")
 
-# A plain "cmake -B build" gives programs that are fit to be installed.
+# A plain "cmake -B build" gives programs that are fit to be installed, and hardened as the packages are.
 if(NOT CMAKE_BUILD_TYPE AND NOT CMAKE_CXX_FLAGS)
-    set(CMAKE_CXX_FLAGS -O2)
-    set(MMM_TEST_FLAGS -O0 CACHE STRING "Compiler options for the unit tests")
+    set(CMAKE_CXX_FLAGS "-O2 -fPIE -fstack-protector-strong -fstack-clash-protection -U_FORTIFY_SOURCE -D_FORTIFY_SOURCE=2")
+    string(APPEND CMAKE_EXE_LINKER_FLAGS " -pie -Wl,-z,relro,-z,now")
+    set(MMM_TEST_FLAGS "-O0;-U_FORTIFY_SOURCE" CACHE STRING "Compiler options for the unit tests")
 endif()
 
-# Flags of our own code, as one target to link. Optimisation and hardening come from the caller
+# Flags of our own code, as one target to link. Otherwise optimisation and hardening come from the caller
 # (dpkg-buildflags, %optflags); -Werror stands in the dev preset only, so that a newer compiler
 # never breaks a user's build.
 add_library(mmm_build_flags INTERFACE)
