@@ -34,18 +34,11 @@ read_notice_time(const std::string& tools, Deadline deadline)
     return lines.size() == 2 ? std::optional(sum) : std::nullopt;
 }
 
-Result<std::vector<model::Stall>>
-read_stalls(const std::string& tools, const std::string& pid_file, Deadline deadline)
+std::vector<model::Stall> stalls_in(std::string_view statistics)
 {
-    const auto output =
-        run_program({cat(tools, "/corosync-cmapctl"), "-m", "stats", "stats.schedmiss"}, deadline);
-    RETURN_IF_ERROR(output);
-    if (!output->standard_error.empty()) { // its exit status is 1 without a stall too
-        return Error{Errc::tool_failed, cat("corosync-cmapctl: ", trim(output->standard_error))};
-    }
     std::vector<model::Stall> stalls;
     std::string last_number;
-    for (const auto& line : split(output->standard_output, "\n")) {
+    for (const auto& line : split(statistics, "\n")) {
         const auto words = split(line, ". "); // "stats.schedmiss.0.delay (flt) = 2712.5"
         constexpr std::size_t value_at = 6;
         if (words.size() <= value_at) {
@@ -62,6 +55,19 @@ read_stalls(const std::string& tools, const std::string& pid_file, Deadline dead
             stalls.back().at_ms = value;
         }
     }
+    return stalls;
+}
+
+Result<std::vector<model::Stall>>
+read_stalls(const std::string& tools, const std::string& pid_file, Deadline deadline)
+{
+    const auto output =
+        run_program({cat(tools, "/corosync-cmapctl"), "-m", "stats", "stats.schedmiss"}, deadline);
+    RETURN_IF_ERROR(output);
+    if (!output->standard_error.empty()) { // its exit status is 1 without a stall too
+        return Error{Errc::tool_failed, cat("corosync-cmapctl: ", trim(output->standard_error))};
+    }
+    auto stalls = stalls_in(output->standard_output);
     constexpr std::int64_t start_ms = 2000; // the file's time is read in whole seconds
     if (struct stat begun{}; ::stat(pid_file.c_str(), &begun) == 0) {
         std::erase_if(stalls, [&](const model::Stall& stall) {

@@ -20,4 +20,7 @@ read_notice_time(const std::string& tools, Deadline deadline);
 Result<std::vector<model::Stall>>
 read_stalls(const std::string& tools, const std::string& pid_file, Deadline deadline);
 
+/// Parses what corosync-cmapctl prints for read_stalls(). Pure.
+std::vector<model::Stall> stalls_in(std::string_view statistics);
+
 } // namespace mmm::cluster

@@ -14,6 +14,7 @@
 #include "lib/model/binlog/binlog_file.h"
 #include "lib/model/log/event_groups.h"
 #include "tests/fuzz/fuzz_input.h"
+#include "tests/fuzz/fuzz_rows.h"
 
 #include <array>
 
@@ -21,25 +22,7 @@ namespace {
 
 using namespace mmm;
 using fuzz::require;
-
-/// Lines of words between tabs; the first line has the names. A word "NULL" is one.
-db::Rows rows_of(std::string_view text)
-{
-    const auto lines = split(text, "\n");
-    if (lines.empty()) {
-        return {};
-    }
-    const auto columns = split(lines.front(), "\t");
-    std::vector<db::Rows::Row> rows;
-    for (std::size_t i = 1; i < lines.size(); ++i) {
-        auto& row = rows.emplace_back();
-        for (const auto& word : split(lines[i], "\t")) {
-            row.push_back(word == "NULL" ? std::nullopt : std::optional(word));
-        }
-        row.resize(columns.size());
-    }
-    return {columns, std::move(rows)};
-}
+using fuzz::rows_of;
 
 void check_facts(std::string_view text)
 {
