@@ -40,7 +40,7 @@ std::string advice_to_load_clone()
     return cat(
         "\"mmm_config host\" loads it; by hand: add plugin_load_add=mysql_clone.so to my.cnf, and "
         "run this SQL as root: ",
-        join(split(load_clone_statements(first_series_with_clone), "\n"), " "));
+        join(split(load_clone_statements({ServerFamily::mysql, 8, 0}), "\n"), " "));
 }
 
 } // namespace mmm::model

@@ -40,7 +40,7 @@ std::vector<std::string> files_included_by(std::string_view line)
         return {path};
     }
     std::vector<std::string> files;
-    for (const auto& name : word == "!includedir" ? names_in(path).value_or({}) : files) {
+    for (const auto& name : names_in(path).value_or({})) {
         if (name.ends_with(".cnf")) {
             files.push_back(cat(path, "/", name));
         }
@@ -85,7 +85,6 @@ std::string flattened_options(const std::string& path, int depth)
 std::string secret_options(const std::string& group, const db::Account& account)
 {
     return cat(
-
         "[",
         group,
         "]\nuser=",

@@ -226,11 +226,12 @@ std::string way_to_replicate(const Review& at, const Host& host)
         "mmm_clone ",
         host.name,
         ", or fix the rows; to skip the transaction instead, run on that host: ",
-        is_mysql ? "SET GLOBAL super_read_only=OFF; SET gtid_next='GTID OF THE ERROR'; BEGIN; "
-                   "COMMIT; SET gtid_next=AUTOMATIC; SET GLOBAL super_read_only=ON; START "
-                 : "STOP SLAVE; SET GLOBAL slave_parallel_mode=none, GLOBAL "
-                   "sql_slave_skip_counter=1; START SLAVE; and afterwards: STOP SLAVE; SET GLOBAL "
-                   "slave_parallel_mode=optimistic; START ",
+        host.series && host.series->family == ServerFamily::mysql
+            ? "SET GLOBAL super_read_only=OFF; SET gtid_next='GTID OF THE ERROR'; BEGIN; "
+              "COMMIT; SET gtid_next=AUTOMATIC; SET GLOBAL super_read_only=ON; START "
+            : "STOP SLAVE; SET GLOBAL slave_parallel_mode=none, GLOBAL "
+              "sql_slave_skip_counter=1; START SLAVE; and afterwards: STOP SLAVE; SET GLOBAL "
+              "slave_parallel_mode=optimistic; START ",
         word);
 }
 
