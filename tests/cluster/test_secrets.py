@@ -128,5 +128,44 @@ class Passwords(ClusterTest):
         self.assertIn("/run/planted", places)
 
 
+class PasswordsWithQueryLogs(ClusterTest):
+    """The servers log every statement, from before the set-up on."""
+    logs = ("/run/mysqld/general.log", "/run/mysqld/slow.log")
+    settings = ("general_log=1", f"general_log_file={logs[0]}", "slow_query_log=1", f"slow_query_log_file={logs[1]}", "long_query_time=0")
+    lab_arguments = tuple(word for setting in settings for word in ("--my-cnf", setting))
+
+    def change_passwords(self, old, new):
+        script = "".join(f"s/{before}/{after}/\n" for before, after in zip(old, new))
+        for node in (*self.masters(), "slave1"):
+            subprocess.run([PROGRAM, "exec", node, "--", "sed", "-i", "-f", "-", "/etc/mmm-ha/cluster.conf"], input=script, text=True, check=True)
+            self.run_on(node, "mmm_config", "host", "--yes")
+            self.assertIn(new[1], self.run_on(node, "cat", FILE))
+
+    def test_are_nowhere_after_a_set_up_a_move_a_clone_a_change_and_a_purge(self):
+        with open(os.path.join(LABS, os.environ["LAB"], "passwords.json"), encoding="utf-8") as file:
+            old = [password for user, password in json.load(file).items() if user.startswith("mmm_")]
+        new = ["N3w-of-the-agent", "N3w-of-replication"]
+        scans = {node: Scan(node, old + new) for node in NODES}
+        writer, other = self.masters()
+        self.run_on(writer, "mmm_control", "move_role", "writer", other)
+        self.wait(f"writer={other}")
+        self.wait_until_whole()
+        self.run_on(other, "mmm_clone", "--yes", "slave1", within=300)
+        self.wait_until_whole()
+        self.change_passwords(old, new)
+        self.wait_until_whole()
+        self.assertEqual({node: scan.places() for node, scan in scans.items()}, {node: [] for node in NODES})
+        for log in self.logs:
+            self.run_on("slave1", "grep", "-qE", "START (SLAVE|REPLICA)", log)
+
+        self.run_on("slave1", "systemctl", "stop", "pacemaker", "corosync")
+        self.run_on("slave1", "sh", os.path.join(REPOSITORY, "debian", "mmm-ha-resource-agents.postrm"), "purge")
+        self.assertEqual(self.run_on("slave1", "find", "/etc", "-path", "/etc/mmm-ha/*"), "")
+
+
+class PasswordsWithRawQueryLogsOfMysql(PasswordsWithQueryLogs):
+    lab_arguments = (*PasswordsWithQueryLogs.lab_arguments, "--my-cnf", "log_raw=1", "--server", "mysql-8.0")
+
+
 if __name__ == "__main__":
     unittest.main()

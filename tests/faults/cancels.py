@@ -81,11 +81,12 @@ def a_short_hold(scene):
         yield
 
 
-@scenario(longest=15, lab=(*LOSSLESS, "--param", "lease=21"), cancel_ms=1000, spoils=True)
+@scenario(longest=15, lab=(*LOSSLESS, "--param", "lease=21", "--my-cnf", "extra_port=3307"),
+          cancel_ms=1000, spoils=True)
 def a_short_break_only_holds_the_clients_back(scene):
     """The writer is cut off for less than Corosync's token: no failover, and the firewall is as it was."""
     with a_short_hold(scene):
-        pass
+        assert "3307 timeout" in scene.shell(scene.writer_, "nft list set inet mmm_hold_3306 held")
     scene.writes_go_on()
     assert "mmm_hold" not in scene.shell(scene.writer_, "nft list tables")
 

@@ -16,6 +16,7 @@ CREDENTIALS = "/etc/mmm-ha/credentials.cnf"
 # What the agents leave on a host, a password, and a database that is nobody's business.
 USED = f"""umask 077; echo secret >{CREDENTIALS}; echo secret >/etc/mmm-ha/monitor.cnf; echo secret >/etc/mmm-ha/alert.cnf; mkdir -p /run/mmm-ha /var/lib/mysql
 echo x >/run/mmm-ha/mysql-mysql.state; echo x >/var/lib/mmm-ha/mysql-mysql.history; echo x >/var/lib/mmm-ha/mysql-mysql.history.lock
+echo secret >/etc/mmm-ha/cluster.conf; echo secret >/etc/mmm-ha/drill.cnf
 echo x >/var/log/mmm-ha/mysql-mysql.log; echo data >/var/lib/mysql/ibdata1"""
 # A host that runs systemd, as far as packages' scripts ask, which lets services be started, and keeps what it was told.
 WITH_SYSTEMD = """mkdir -p /run/systemd/system; rm /usr/sbin/policy-rc.d
@@ -168,6 +169,12 @@ class InACleanDebian(Packages):
             added = {path for path in there if path not in self.before}
             self.assertEqual(added, {"/var/lib/mysql", "/var/lib/mysql/ibdata1"})
             self.assertEqual({path for path in self.before if path not in there}, set())
+
+    def test_a_purge_names_the_key_of_the_backups_and_keeps_it(self):
+        with root_over(self.installed) as host:
+            host.shell("echo key >/etc/mmm-ha/backup.key")
+            self.assertIn("kept /etc/mmm-ha/backup.key", host.run("dpkg", "--purge", *self.debs))
+            self.assertIn("/etc/mmm-ha/backup.key", host.files())
 
     def test_a_purge_keeps_transactions_that_were_set_apart(self):
         with root_over(self.installed) as host:

@@ -29,6 +29,8 @@ ASK_HEALTH = "exec 3<>/dev/tcp/127.0.0.1/8008; printf 'GET /health HTTP/1.0\\r\\
 # What mmm_mond would leave, with its modes.
 REPORT = ("install -d -m 711 /run/mmm-ha /run/mmm-ha/health; "
           "printf 'valid_until_ms=99999999999999\\nserver=answers\\nwriting=not_promoted\\n' >/run/mmm-ha/health/mysql")
+# The worst scores of "systemd-analyze security", in tenths.
+EXPOSURES = {"mmm-agentx": 20, "mmm-metrics-listener": 20, "mmm-metrics": 20, "mmm-archive-logs": 50, "mmm-alert": 80}
 OTHERS = ("corosync.service", "pacemaker.service", "snmpd.service")
 
 
@@ -73,6 +75,27 @@ class TheServices(unittest.TestCase):
             self.assertNotIn("0", status["Uid"].split())
             self.assertEqual(status["CapEff"].strip() + status["CapBnd"].strip(), "0" * 32)
             self.assertEqual(status["Seccomp"].strip(), "2")
+
+    def status_of(self, process, name):
+        return int(self.machine.run("sed", "-n", f"s/^{name}://p", f"/proc/{process}/status"))
+
+    def test_parse_requests_in_a_sealed_child_also_after_a_restart_of_snmpd(self):
+        self.wait_until_they_tell()
+        readers = self.processes(OURS)
+        self.machine.run("systemctl", "restart", "snmpd")
+        self.wait_until_they_tell()
+        self.assertEqual(self.processes(OURS), readers)
+        for reader in readers:
+            [listener] = self.machine.run("cat", f"/proc/{reader}/task/{reader}/children").split()
+            self.assertEqual(self.status_of(listener, "Seccomp_filters"), self.status_of(reader, "Seccomp_filters") + 1)
+
+    def test_are_confined_but_hooks_may_gain_a_group(self):
+        self.machine.run("systemctl", "start", "mmm-alert")
+        [watcher] = self.processes(["mmm-alert"])
+        self.machine.wait_for("the watcher", lambda: self.machine.run_in("cat", f"/proc/{watcher}/comm") == "mmm_alert\n")
+        self.assertEqual(self.status_of(watcher, "NoNewPrivs"), 0)
+        for unit, most in EXPOSURES.items():
+            print(self.machine.run("systemd-analyze", "security", f"--threshold={most}", unit).splitlines()[-1])
 
     def test_are_restarted_by_an_upgrade_and_stopped_by_a_removal(self):
         self.machine.run("systemctl", "start", HEALTH)

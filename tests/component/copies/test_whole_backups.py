@@ -2,8 +2,10 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 """A backup has all the data or says that it has not, and the last whole one is never removed."""
 import os
+import pathlib
+import subprocess
 
-from support.copied_server import run_step
+from support.copied_server import environment, option_file, run_step, step_argv
 from support.restores import TwoServers
 
 
@@ -25,6 +27,16 @@ class OfMariadb(TwoServers):
         partial = back_up(self.replica)
         self.assertLessEqual({"20990101T030000Z", whole, partial}, set(os.listdir(store)))
         self.assertEqual(self.restore(store)[0], position)
+
+    def test_are_taken_by_the_servers_account_beside_files_that_only_root_may_read(self):
+        os.mkdir(os.path.join(self.writer.datadir, "lost+found"), 0o700)
+        os.chmod(option_file(self.writer), 0o600)
+        with subprocess.Popen(step_argv(self.writer, "take"), env=environment(), stdout=subprocess.PIPE) as taking:
+            taking.stdout.read(1)  # the tool now waits at the full pipe
+            tool = pathlib.Path(f"/proc/{taking.pid}/task/{taking.pid}/children").read_text(encoding="ascii").strip()
+            owner = pathlib.Path("/proc", tool).owner()
+            taking.stdout.read()
+        self.assertEqual((taking.returncode, owner), (0, "mysql"))
 
 
 class OfMysql(TwoServers):

@@ -219,9 +219,9 @@ class APidFile(MysqlTest):
             file.write(f"{pid}\n")
         shutil.chown(path, "mysql", "mysql")
 
-    def sleeper(self):
+    def sleeper(self, command="sleep"):
         """Some other process of the host, and its pid there."""
-        process = subprocess.Popen(self.host.inside("sh", "-c", "echo $$; exec sleep 600"), text=True,
+        process = subprocess.Popen(self.host.inside("sh", "-c", f"echo $$; exec {command} 600"), text=True,
                                    stdout=subprocess.PIPE, preexec_fn=die_with_parent)
 
         def end():
@@ -240,6 +240,19 @@ class APidFile(MysqlTest):
         self.monitor(self.host)
         self.do(self.host, "stop")
         self.assertIsNone(process.poll(), "a process that is no server was ended")
+
+    def test_of_another_users_process_with_the_servers_name_is_not_believed(self):
+        namesake = shutil.copy("/bin/sleep", self.host.path(os.path.basename(os.path.realpath(SERVER))))
+        process, pid = self.sleeper(f"env -C {self.host.path('data')} setpriv --reuid=nobody --regid=nogroup --clear-groups {namesake}")
+        wait_until(lambda: self.host.run("readlink", f"/proc/{pid}/exe").stdout.strip() == namesake, "the namesake runs")
+        self.write_pid(pid)
+        self.do(self.host, "stop")
+        self.assertIsNone(process.poll(), "a process that is no server was ended")
+        self.probe(self.host, NOT_RUNNING)
+
+    def test_that_is_a_pipe_holds_no_stop_up(self):
+        os.mkfifo(self.host.root("/run/mysqld/mysqld.pid"))
+        self.do(self.host, "stop")
 
     def test_that_is_nonsense_is_not_believed(self):
         for text in ("", "x", "0", "-1", "1", "99999999999999999999"):

@@ -6,7 +6,7 @@ import re
 import signal
 import unittest
 
-from support import stage
+from support import listeners, stage
 from support.canned_cluster import HISTORY, CannedCluster
 from support.snmp_tools import MIB, STAND_INS, Daemon, Snmpd, environment
 from support.waiting import wait_until
@@ -101,13 +101,17 @@ class Failing(Served):
         self.cluster.install("crm_mon", 'cat "$here/status"')
         wait_until(lambda: self.get("mmmClusterReachable.0") == ["true(1)"], "the cluster is there again")
 
-    def test_a_restart_of_snmpd_is_survived(self):
+    def test_a_restart_of_snmpd_is_survived_and_each_listener_is_sealed(self):
+        self.cluster.write("monitor.cnf", listeners.ACCOUNT, 0o640)
+        self.cluster.change("status", "192.168.0.", "127.0.0.")
         self.serve()
+        listeners.assert_sealed(self, self.agent.process.pid)
         self.snmpd.stop()
         self.snmpd.start()
         self.snmpd.wait_until_served()
         self.assertEqual(self.get("mmmClusterWriter.0"), ["M2"])
         self.assertIsNone(self.agent.process.poll())
+        listeners.assert_sealed(self, self.agent.process.pid)
 
     def test_it_waits_for_an_snmpd_that_is_not_there_yet(self):
         self.snmpd.stop()

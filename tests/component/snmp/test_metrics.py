@@ -12,7 +12,7 @@ import tempfile
 import time
 import unittest
 
-from support import stage
+from support import listeners, stage
 from support.canned_cluster import HISTORY, CannedCluster
 from support.waiting import patient
 
@@ -197,6 +197,12 @@ class Listening(MetricsTest):
         self.assertEqual(self.get("/metrics")[2], text)
         self.assertEqual(self.cluster.looks(), 1)
         self.assertEqual(self.get("/other")[0], 404)
+
+    def test_parses_requests_in_a_sealed_child_without_the_password(self):
+        self.cluster.write("monitor.cnf", listeners.ACCOUNT, 0o640)
+        self.cluster.change("status", "192.168.0.", "127.0.0.")
+        self.assertIn("mmm_server_answers", self.get("/metrics")[2])
+        listeners.assert_sealed(self, self.process.pid)
 
     def test_is_not_held_up_by_a_client_that_says_nothing(self):
         with socket.create_connection(("127.0.0.1", self.port)):
