@@ -23,4 +23,7 @@ read_stalls(const std::string& tools, const std::string& pid_file, Deadline dead
 /// False also when Corosync does not say.
 bool has_quorum_device(const std::string& tools, Deadline deadline);
 
+/// Parses what corosync-cmapctl prints for read_stalls(). Pure.
+std::vector<model::Stall> stalls_in(std::string_view statistics);
+
 } // namespace mmm::cluster

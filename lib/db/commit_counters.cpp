@@ -3,12 +3,13 @@
 #include "lib/db/commit_counters.h"
 
 #include "lib/base/text.h"
+#include "lib/model/server/server_version.h"
 
 namespace mmm::db {
 
 Result<model::CommitCounters> read_commit_counters(Connection& connection)
 {
-    if (connection.server_version().find("MariaDB") == std::string::npos) {
+    if (!model::is_mariadb(connection.server_version())) {
         return Error{Errc::unsupported, "only MariaDB counts its replicas' acknowledgements"};
     }
     // With GLOBAL the server would add up the status of all sessions, for the same answer.
@@ -29,6 +30,13 @@ Result<model::CommitCounters> read_commit_counters(Connection& connection)
         }
     }
     return counters;
+}
+
+Result<unsigned> read_extra_port(Connection& connection)
+{
+    const auto rows = connection.query("SELECT @@global.extra_port AS port");
+    RETURN_IF_ERROR(rows);
+    return parse_number<unsigned>(rows->text(0, "port")).value_or(0);
 }
 
 } // namespace mmm::db

@@ -3,8 +3,10 @@
 #include "lib/db/hold_ups.h"
 
 #include "lib/base/cat.h"
+#include "lib/base/foreign_text.h"
 #include "lib/base/text.h"
 #include "lib/db/sessions.h"
+#include "lib/model/server/server_version.h"
 
 #include <algorithm>
 #include <chrono>
@@ -82,15 +84,13 @@ bool is_committing(const std::string& state)
            words == "waiting for handler commit" || words.starts_with("waiting for disk space");
 }
 
-/// "app@10.0.0.5". The cluster's XML takes no broken character, and a semicolon ends a warning's
-/// cause.
+/// "app@10.0.0.5". A semicolon would end a warning's cause.
 std::string client_in(const Rows& sessions, std::size_t row)
 {
     const auto& host = sessions.text(row, "Host");
     auto name = cat(sessions.text(row, "User"), "@", host.substr(0, host.rfind(':')));
-    std::ranges::replace_if(
-        name, [](char c) { return c < ' ' || c > '~' || c == ';'; }, '?');
-    return name;
+    std::ranges::replace(name, ';', '?');
+    return printable(name);
 }
 
 /// `transactions` begin with the oldest.
@@ -236,8 +236,8 @@ Result<model::ClientLook> read_client_look(Connection& connection)
     RETURN_IF_ERROR(transactions);
     // Listing thousands of idle sessions is costly. Who waits for a lock counts as running, like
     // this session and MySQL's event scheduler.
-    const bool counts_scheduler = variables->text(0, "events") == "ON" &&
-                                  connection.server_version().find("MariaDB") == std::string::npos;
+    const bool counts_scheduler =
+        variables->text(0, "events") == "ON" && !model::is_mariadb(connection.server_version());
     const bool is_idle =
         transactions->size() == 0 && counter("Threads_running") == (counts_scheduler ? 2 : 1);
     if (is_idle && !look.is_nearly_full()) {

@@ -30,6 +30,7 @@ std::string without_hold(unsigned port)
 /// acknowledgements that ask for one. A renewal keeps the set of senders.
 std::string hold_rules(
     unsigned port,
+    unsigned extra_port,
     const std::vector<net::IpAddress>& exempt,
     const std::optional<net::ClientPorts>& only)
 {
@@ -42,8 +43,12 @@ std::string hold_rules(
     rules += cat("add chain", table, "requests { type filter hook input priority 0; }\n");
     rules += cat("add chain", table, "answers { type filter hook output priority 0; }\n");
     rules += cat("flush ", hold_table(port), "\nflush set", table, "held\n");
-    rules +=
-        cat("add element", table, "held { ", port, " timeout ", hold_lifetime.count(), "s }\n");
+    for (const auto held : {port, extra_port}) {
+        if (held != 0) {
+            rules += cat(
+                "add element", table, "held { ", held, " timeout ", hold_lifetime.count(), "s }\n");
+        }
+    }
     for (const auto& address : exempt) {
         const auto* protocol = address.family == net::Family::ipv4 ? "ip" : "ip6";
         rules += cat(in, protocol, " saddr ", net::to_text(address), " accept\n");
@@ -75,11 +80,12 @@ Result<> run_nft(const std::vector<std::string>& argv, Deadline deadline)
 
 Result<> hold_clients(
     unsigned port,
+    unsigned extra_port,
     const std::vector<net::IpAddress>& exempt,
     const std::optional<net::ClientPorts>& only,
     Deadline deadline)
 {
-    return run_nft({nft, hold_rules(port, exempt, only)}, deadline);
+    return run_nft({nft, hold_rules(port, extra_port, exempt, only)}, deadline);
 }
 
 void reset_held_senders(unsigned port, Deadline deadline)
@@ -121,7 +127,7 @@ Result<> release_clients(unsigned port, Deadline deadline)
 
 Result<> check_client_hold(unsigned port, Deadline deadline)
 {
-    return run_nft({nft, "--check", hold_rules(port, {}, std::nullopt)}, deadline);
+    return run_nft({nft, "--check", hold_rules(port, 0, {}, std::nullopt)}, deadline);
 }
 
 } // namespace mmm::mysql

@@ -19,9 +19,10 @@ namespace mmm::mysql {
 constexpr std::chrono::seconds hold_lifetime{10};
 
 /// Begins or renews the hold for all addresses but `exempt`: of all connections, or `only` of some.
-/// Errors: missing_software, tool_failed.
+/// It covers MariaDB's `extra_port` unless that is 0. Errors: missing_software, tool_failed.
 Result<> hold_clients(
     unsigned port,
+    unsigned extra_port,
     const std::vector<net::IpAddress>& exempt,
     const std::optional<net::ClientPorts>& only,
     Deadline deadline);

@@ -70,6 +70,9 @@ public:
         if (renew_hold_at_) {
             // The kernel may still have answers to send.
             mysql::end_all_connections(settings_.port);
+            if (const auto port = extra_port_.value_or(0); port != 0) {
+                mysql::end_all_connections(port);
+            }
             release();
         }
         take_last_look();
@@ -107,6 +110,11 @@ private:
             server_.reset();
             is_needless_ = counters.error().code == Errc::unsupported;
             return !is_needless_;
+        }
+        if (!extra_port_) {
+            if (const auto port = db::read_extra_port(*server_)) {
+                extra_port_ = *port;
+            }
         }
         const auto settled = commits_.settled();
         commits_.look(*counters);
@@ -229,7 +237,11 @@ private:
             mysql::reset_held_senders(settings_.port, Deadline::after(guard_step_budget));
         }
         const auto held = mysql::hold_clients(
-            settings_.port, addresses_of_hosts(), only, Deadline::after(guard_step_budget));
+            settings_.port,
+            extra_port_.value_or(0),
+            addresses_of_hosts(),
+            only,
+            Deadline::after(guard_step_budget));
         held_only_ = only;
         if (reopens) {
             mysql::wake_held_clients(settings_.port);
@@ -295,6 +307,7 @@ private:
     std::optional<net::ClientPorts> running_; ///< known while reads may be served
     net::ClientPorts busy_ports_;
     bool may_serve_reads_ = false;
+    std::optional<unsigned> extra_port_; ///< only a restart of the server changes it
     bool is_cut_off_ = false;
     bool is_needless_ = false; ///< MySQL goes on waiting in spite of a kill
 };

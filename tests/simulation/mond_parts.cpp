@@ -165,6 +165,7 @@ namespace mysql {
 
 Result<> hold_clients(
     unsigned /*port*/,
+    unsigned /*extra_port*/,
     const std::vector<net::IpAddress>& /*exempt*/,
     const std::optional<net::ClientPorts>& /*only*/,
     Deadline /*deadline*/)
