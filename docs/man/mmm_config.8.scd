@@ -72,6 +72,9 @@ that everybody may read or write are refused.
 	*--source* _HOST_[:_PORT_]
 		The cluster is a standby of this server (*mmm_site*(8)), and its servers get ids from 101 on.
 
+	*--max-silence* _SECONDS_
+		How long a host may stand still before it is fenced. It sets the timing of Corosync, the lease and the watchdog.
+
 	*--without-gtid*
 		The source is MySQL with gtid_mode=OFF, and so are the cluster's servers.
 
