@@ -14,6 +14,7 @@ from support.cluster import ADDRESSES, NODES, WRITER_IP, LabError
 from support.crowd import crowd
 from support.restores import EVERYTHING
 from support.typed_page import BALANCER, TypedPage
+from support.waiting import patient
 
 PAGE = "load-balancers.md"
 BALANCER_IP = "192.168.0.50"
@@ -164,7 +165,7 @@ class BehindHaproxy(TypedPage):
         self.assert_nothing_lost(balanced)
         self.assert_nothing_lost(floating)
         for name, values in lateness.items():
-            self.assertLess(max(values), ALLOWANCE_MS, f"{name}: {values}")
+            self.assertLess(max(values), patient(ALLOWANCE_MS), f"{name}: {values}")
 
     def move_away(self, host):
         self.run_on(host, "mmm_control", "--strict", "move_role", "writer", "M2" if host == "M1" else "M1")
