@@ -149,6 +149,13 @@ inline constexpr auto table = std::to_array<Value>({
     {"mmm-epoch", elsewhere, "a cluster property; with `admin_epoch`, how new the terms are"},
     {"mmm-term-R", elsewhere, "a cluster property: the last term's number, revision and writer"},
     {"mmm-R", elsewhere, "a ticket: a cluster with a source may write, until all nodes stop"},
+    {"mmm-leave",
+     elsewhere,
+     "a meta attribute of the database: the writer, while `mmm_config leave` stops the servers"},
+    {"mmm-leave-R",
+     elsewhere,
+     "a resource of `mmm_config leave`, and the private attribute with each host's answer; R is "
+     "random"},
     {"mmm.site_terms", elsewhere, "an SQL table: the site terms of a cluster with a source"},
     {"/run/mmm-ha-alert", elsewhere, "what `mmm_alert` has told each recipient"},
 });
