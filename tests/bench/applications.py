@@ -69,7 +69,7 @@ def restart(site, idle):
 
 
 def measure(server, moves):
-    """Rows. Opening 5000 connections takes long, so they get a quarter of the moves."""
+    """Rows. Opening 5000 connections takes long, so they get a tenth of the moves."""
     with tempfile.TemporaryDirectory() as folder, contextlib.ExitStack() as programs:
         site = Site(folder, server)
         _, wordpress, pool = (programs.enter_context(running(site, *argv)) for argv in (
@@ -80,7 +80,7 @@ def measure(server, moves):
              str(POOL_SIZE)]))
         for application in (pool, wordpress, wordpress, pool):  # the first requests are slow
             site.wait_for("the applications", application, 120)
-        for times, idle in ((moves, 0), (max(moves // 4, 1), 5000)):
+        for times, idle in ((moves, 0), (max(moves // 10, 1), 5000)):
             switch_over(site, times, idle)
             restart(site, idle)
             row = [f"{times} switchovers and a restart" + (f", {idle} idle" if idle else ""),
