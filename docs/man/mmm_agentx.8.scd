@@ -16,6 +16,7 @@ data is older than _--max-age_. All values of a request come from one snapshot.
 
 It needs the group *haclient*, whose members may query Pacemaker, and access to snmpd's AgentX socket.
 
+A child process parses the requests; a seccomp filter keeps it from Pacemaker and from all files.
 It waits for snmpd to start, and reconnects after a restart of snmpd. snmpd is told to wait five seconds for an answer. If
 the cluster does not answer, _mmmClusterReachable_ is false.
 
@@ -53,7 +54,7 @@ _/usr/share/snmp/mibs/MMM-HA-MIB.txt_
 
 # EXIT STATUS
 
-0 when it was ended by a signal, 1 when net-snmp refused the subtree, 2 for a wrong option.
+0 when it was ended by a signal, 1 when net-snmp refused the subtree or the child failed, 2 for a wrong option.
 
 # SEE ALSO
 

@@ -30,7 +30,7 @@ ASK_HEALTH = "exec 3<>/dev/tcp/127.0.0.1/8008; printf 'GET /health HTTP/1.0\\r\\
 REPORT = ("install -d -m 711 /run/mmm-ha /run/mmm-ha/health; "
           "printf 'valid_until_ms=99999999999999\\nserver=answers\\nwriting=not_promoted\\n' >/run/mmm-ha/health/mysql")
 # The worst scores of "systemd-analyze security", in tenths.
-EXPOSURES = {"mmm-agentx": 20, "mmm-metrics-listener": 20, "mmm-metrics": 20, "mmm-archive-logs": 50, "mmm-alert": 80}
+EXPOSURES = {"mmm-agentx": 20, "mmm-metrics-listener": 20, "mmm-metrics": 20, "mmm-archive-logs": 40, "mmm-alert": 80}
 OTHERS = ("corosync.service", "pacemaker.service", "snmpd.service")
 
 
