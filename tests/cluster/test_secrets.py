@@ -150,11 +150,12 @@ class PasswordsWithQueryLogs(ClusterTest):
         self.run_on(writer, "mmm_control", "move_role", "writer", other)
         self.wait(f"writer={other}")
         self.wait_until_whole()
-        self.run_on(other, "mmm_clone", "--yes", "slave1", within=300)
+        self.run_on(other, "mmm_clone", "slave1", within=300)
         self.wait_until_whole()
         self.change_passwords(old, new)
         self.wait_until_whole()
-        self.assertEqual({node: scan.places() for node, scan in scans.items()}, {node: [] for node in NODES})
+        self.assertEqual({node: scan.places() for node, scan in scans.items()}, {node: [f"{FILE}.old"] for node in NODES})
+        self.assertEqual(self.run_on("slave1", "stat", "-c", "%U %a", f"{FILE}.old"), "root 600\n")
         for log in self.logs:
             self.run_on("slave1", "grep", "-qE", "START (SLAVE|REPLICA)", log)
 
