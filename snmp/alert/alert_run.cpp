@@ -119,25 +119,33 @@ private:
     [[nodiscard]] Notifications state() const
     {
         const model::ReportAttributes names(subject_.resource);
-        const auto remembered = [&] { return cat(call_.value, " ", attribute(names.since)); };
+        const auto called_at = ::time(nullptr);
+        static_cast<void>(remember("heard-state", call_.value)); // for reason(), if crm_mon is slow
         const auto before = read_memory("state");
-        if (before == remembered()) {
-            return {};
-        }
+        std::optional<model::ClusterStatus> seen;
+        const auto reported = [&](const std::string& name) {
+            return seen ? seen->attribute(call_.node, name) : std::string();
+        };
+        const auto remembered = [&] { return cat(call_.value, " ", reported(names.since)); };
+        const auto is_recent = [&] {
+            const auto since = parse_number<std::int64_t>(reported(names.since));
+            return since && called_at - *since <= model::news_seconds;
+        };
         // When it changed is written beside it, perhaps a moment later.
-        const bool is_news = wait_for([&] {
-            const auto since = parse_number<std::int64_t>(attribute(names.since));
-            return since && ::time(nullptr) - *since <= model::news_seconds;
-        });
-        // That time is of another host's clock, so it decides only when the memory cannot.
-        const bool differs = before && !before->starts_with(call_.value);
-        if (!remember("state", remembered()) || !(is_news || differs)) {
+        static_cast<void>(wait_for([&] {
+            seen = status();
+            return seen && (before == remembered() || is_recent());
+        }));
+        // That time is of another host's clock, so it decides only when the memory cannot. If
+        // neither can, it is better to tell too much.
+        const bool differs = before ? !before->starts_with(call_.value) : !seen;
+        if ((!seen && !differs) || !remember("state", remembered()) || !(is_recent() || differs)) {
             return {};
         }
         auto one = of(Notification::Kind::state_changed);
         one.state = model::parse_host_state(call_.value);
         if (one.state != model::HostState::online) {
-            one.reason = attribute(names.reason);
+            one.reason = reported(names.reason);
         }
         return {one};
     }
@@ -151,8 +159,12 @@ private:
             return {};
         }
         const model::ReportAttributes names(subject_.resource);
-        const bool quarantined =
-            wait_for([&] { return attribute(names.state) == model::to_text(waiting); });
+        const bool quarantined = wait_for([&] {
+            const auto seen = status();
+            const auto state = seen ? seen->attribute(call_.node, names.state)
+                                    : read_memory("heard-state").value_or("");
+            return state == model::to_text(waiting);
+        });
         return quarantined && remember("reason", call_.value)
                    ? Notifications{of(Notification::Kind::quarantined, call_.value)}
                    : Notifications{};
@@ -259,14 +271,15 @@ private:
         return true;
     }
 
-    /// Every node is called; one tells.
+    /// Every node is called; one tells, and so does each that cannot find out which one that is.
     [[nodiscard]] Notifications lost() const
     {
+        std::optional<model::ClusterStatus> seen;
         const auto mine = wait_for([&]() -> std::optional<bool> {
-            const auto seen = status();
+            seen = status();
             return seen ? model::tells_of_loss(*seen, places_.node, call_.node) : std::nullopt;
         });
-        if (!mine.value_or(false)) {
+        if (!mine.value_or(!seen)) {
             return {};
         }
         Notifications all;
@@ -327,7 +340,8 @@ private:
     {
         const auto configuration = cluster::read_cluster_configuration(
             cluster::PacemakerTools(places_.tools), Deadline::after(look_budget));
-        return model::databases_in(configuration.value_or({}));
+        return configuration ? model::databases_in(*configuration)
+                             : config::resources_with_history(places_.history_directory);
     }
 
     const model::AlertCall& call_;

@@ -1,6 +1,7 @@
 # SPDX-FileCopyrightText: mmm-ha contributors
 # SPDX-License-Identifier: GPL-2.0-or-later
 """mmm_alert, called as Pacemaker calls it, and a real snmptrapd."""
+import concurrent.futures
 import os
 import re
 import time
@@ -184,6 +185,14 @@ class Telling(AlertTest):
         self.assertEqual([name for name, _ in self.received(2)], ["mmmHostQuarantinedNow", "mmmHostStateChanged"])
         told = self.received(2)
         self.assertIn(f"mmmEventReason.0 = STRING: {reason}", told[0][1])
+
+    def test_nothing_is_dropped_while_crm_mon_gives_no_answer(self):
+        self.cluster.hangs()
+        with concurrent.futures.ThreadPoolExecutor() as calls:
+            calls.submit(self.attribute, "state", "AWAITING_RECOVERY")
+            calls.submit(self.attribute, "reason", "M2 has transactions that the writer M1 lacks: 0-2-7")
+            calls.submit(self.call, "node", node="M1", desc="lost")
+        self.assertCountEqual([name for name, _ in self.received(3)], ["mmmHostQuarantinedNow", *["mmmHostStateChanged"] * 2])
 
     def test_other_alerts_cost_nothing(self):
         self.cluster.write("alert.cnf", "nonsense", 0o640)  # is not even read
