@@ -4,10 +4,13 @@
 
 #include "lib/base/cat.h"
 #include "lib/base/errno_text.h"
+#include "lib/base/state_file.h"
 #include "lib/db/client_library.h"
 #include "lib/model/server/server_text.h"
+#include "lib/model/stored/stored_state.h"
 
 #include <sys/socket.h>
+#include <unistd.h>
 
 #include <algorithm>
 #include <array>
@@ -281,6 +284,41 @@ Result<Connection> Connection::connect(
     return Connection(std::move(handle));
 }
 
+/// The server logs each refused login, so its demand is noted for all programs of this host. The
+/// error is that of the attempt in plain text: with TLS, MariaDB's library reports "too many
+/// connections" as a failure of its own, which looks like a dead server.
+Result<Connection> Connection::connect_as_demanded(
+    const Endpoint& endpoint, const Account& account, Deadline deadline, unsigned& error_number)
+{
+    auto login = cat(account.user, "@", endpoint.to_text());
+    std::ranges::replace(login, '/', '_');
+    const auto note = model::stored_path("tls-R", login);
+    auto secure = endpoint;
+    secure.tls = Tls::required;
+    const bool has_demanded = version_of(note).has_value();
+    if (has_demanded) {
+        const auto at_once = deadline.within(std::chrono::milliseconds(500));
+        auto connection = connect(secure, account, deadline, error_number);
+        if (connection || connection.error().code == Errc::access_denied || at_once.passed()) {
+            return connection;
+        }
+    }
+    auto plain = connect(endpoint, account, deadline, error_number);
+    if (plain && has_demanded) {
+        ::unlink(note.c_str());
+    }
+    if (plain ||
+        (plain.error().code != Errc::refused && plain.error().code != Errc::access_denied)) {
+        return plain;
+    }
+    unsigned second_error = 0;
+    auto again = connect(secure, account, deadline, second_error);
+    if (again && again->is_encrypted()) {
+        static_cast<void>(write_state_file(note, {})); // only root can, and others just try twice
+    }
+    return again ? std::move(again) : std::move(plain);
+}
+
 Result<Connection>
 Connection::open(const Endpoint& endpoint, const Account& account, Deadline deadline)
 {
@@ -291,19 +329,11 @@ Connection::open(const Endpoint& endpoint, const Account& account, Deadline dead
 Result<Connection> Connection::open(
     const Endpoint& endpoint, const Account& account, Deadline deadline, unsigned& error_number)
 {
-    auto connection = connect(endpoint, account, deadline, error_number);
     const bool over_network = endpoint.socket.empty();
-    // Not the other way round: with TLS, MariaDB's library reports "too many connections" as a
-    // failure of its own, which looks like a dead server.
-    if (!connection && over_network && endpoint.tls == Tls::if_demanded &&
-        (connection.error().code == Errc::refused ||
-         connection.error().code == Errc::access_denied)) { // an account may demand it as well
-        auto secure = endpoint;
-        secure.tls = Tls::required;
-        unsigned second_error = 0;
-        auto again = connect(secure, account, deadline, second_error);
-        return again ? std::move(again) : std::move(connection);
+    if (over_network && endpoint.tls == Tls::if_demanded) {
+        return connect_as_demanded(endpoint, account, deadline, error_number);
     }
+    auto connection = connect(endpoint, account, deadline, error_number);
     if (!connection && over_network && endpoint.tls == Tls::preferred &&
         connection.error().code == Errc::refused) {
         // It offers TLS of a kind that this library does not speak any more (MySQL 5.6).

@@ -19,7 +19,7 @@ namespace mmm::db {
 /// Whether network connections are encrypted. Connections over a unix socket never are.
 enum class Tls {
     off,
-    if_demanded, ///< only if the server requires TLS (require_secure_transport)
+    if_demanded, ///< only if the server or the account requires TLS
     preferred,   ///< if the server offers TLS; its identity is not verified
     required
 };
@@ -117,6 +117,12 @@ private:
     /// The error of the statement that has just failed.
     [[nodiscard]] Error failure() const;
     static Result<Connection> connect(
+        const Endpoint& endpoint,
+        const Account& account,
+        Deadline deadline,
+        unsigned& error_number);
+
+    static Result<Connection> connect_as_demanded(
         const Endpoint& endpoint,
         const Account& account,
         Deadline deadline,

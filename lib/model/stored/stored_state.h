@@ -144,6 +144,7 @@ inline constexpr auto table = std::to_array<Value>({
     {"transfer-R.done", runtime, "that a transfer's worker has finished"},
     {"clients-R", runtime, "the clients of another host; R is that host"},
     {"address-R", runtime, "the resource that has put the floating address R on this host"},
+    {"tls-R", runtime, "that a server has demanded TLS; R is the account, address and port"},
     {"health", runtime, "the reports for load balancers, for 3 s"},
 
     {"mmm-epoch", elsewhere, "a cluster property; with `admin_epoch`, how new the terms are"},
