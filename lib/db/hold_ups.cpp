@@ -75,9 +75,21 @@ void add_applier_thread(
     }
 }
 
-bool is_committing(const std::string& state)
+bool waits_for_replica(const std::string& state)
 {
-    const auto words = to_lower(state);
+    return state.starts_with("Waiting for semi-sync ACK");
+}
+
+bool is_committing(const Rows& sessions, std::size_t row)
+{
+    const auto words = to_lower(sessions.text(row, "State"));
+    const auto statement = to_lower(trim(sessions.text(row, "Info")));
+    if (words == "starting" || words == "init") { // older servers have no state for COMMIT
+        return statement.starts_with("commit");
+    }
+    if (words == "query end" && statement.starts_with("select")) {
+        return false;
+    }
     return words == "commit" || words == "query end" || words == "writing to binlog" ||
            words == "waiting for handler commit" || words.starts_with("waiting for disk space");
 }
@@ -154,7 +166,10 @@ model::StalledWrites stalled_writes_in(const Rows& sessions)
     for (std::size_t row = 0; row < sessions.size(); ++row) {
         const auto& state = sessions.text(row, "State");
         const bool waits_for_lock = lock_in(state) == Lock::server;
-        if ((waits_for_lock || is_committing(state)) && is_client_session(sessions, row)) {
+        stalled.wait_for_replica = stalled.wait_for_replica || waits_for_replica(state);
+        // A commit that hangs outlasts a KILL.
+        if ((waits_for_lock || waits_for_replica(state) || is_committing(sessions, row)) &&
+            (is_client_session(sessions, row) || sessions.text(row, "Command") == "Killed")) {
             ++stalled.sessions;
             stalled.longest = std::max(stalled.longest, seconds_in(sessions.text(row, "Time")));
             stalled.wait_for_lock = stalled.wait_for_lock || waits_for_lock;
@@ -163,13 +178,32 @@ model::StalledWrites stalled_writes_in(const Rows& sessions)
     return stalled;
 }
 
+Result<bool> has_large_commit(Connection& connection, const Rows& sessions)
+{
+    const auto large =
+        connection.query("SELECT trx_mysql_thread_id AS session FROM information_schema.INNODB_TRX "
+                         "WHERE trx_rows_modified >= 5000");
+    RETURN_IF_ERROR(large);
+    for (std::size_t i = 0; i < large->size(); ++i) {
+        const auto row = row_with(sessions, "Id", large->text(i, "session"));
+        if (row &&
+            (is_committing(sessions, *row) || waits_for_replica(sessions.text(*row, "State")))) {
+            return true;
+        }
+    }
+    return false;
+}
+
 Result<model::StalledWrites> read_stalled_writes(Connection& connection)
 {
     auto sessions = list_processes(connection);
     if (!sessions) {
         return std::move(sessions).error().during("checking whether writes are blocked");
     }
-    return stalled_writes_in(*sessions);
+    auto stalled = stalled_writes_in(*sessions);
+    stalled.has_large_commit = stalled.sessions > 0 && !stalled.wait_for_lock &&
+                               has_large_commit(connection, *sessions).value_or(false);
+    return stalled;
 }
 
 void add_sessions(model::ClientLook& look, const Rows& sessions, const Rows& transactions)
@@ -212,7 +246,8 @@ Result<model::ClientLook> read_client_look(Connection& connection)
         "SHOW ",
         is_writer ? "GLOBAL " : "",
         "STATUS WHERE Variable_name IN ('Threads_connected', 'Connection_errors_max_connections', "
-        "'Threads_running', 'Com_insert', 'Binlog_cache_use', 'Binlog_stmt_cache_use')"));
+        "'Threads_running', 'Com_insert', 'Binlog_cache_use', 'Binlog_stmt_cache_use', "
+        "'Handler_rollback', 'Com_rollback')"));
     RETURN_IF_ERROR(status);
     const auto counter = [&](const std::string& name) {
         const auto row = row_with(*status, "Variable_name", name).value_or(status->size());
@@ -224,7 +259,9 @@ Result<model::ClientLook> read_client_look(Connection& connection)
         .limit = parse_number<std::uint64_t>(variables->text(0, "most")).value_or(0),
         .refused = counter("Connection_errors_max_connections"),
         .inserts = counter("Com_insert"),
-        .logged = counter("Binlog_cache_use") + counter("Binlog_stmt_cache_use")};
+        .logged = counter("Binlog_cache_use") + counter("Binlog_stmt_cache_use"),
+        .rollbacks = counter("Handler_rollback"),
+        .wanted_rollbacks = counter("Com_rollback")};
     if (!is_writer && !look.is_nearly_full()) {
         return look;
     }
@@ -247,6 +284,16 @@ Result<model::ClientLook> read_client_look(Connection& connection)
     RETURN_IF_ERROR(sessions);
     add_sessions(look, *sessions, *transactions);
     return look;
+}
+
+Result<LogLocations> read_log_locations(Connection& connection)
+{
+    const auto rows = connection.query("SELECT @@global.log_bin_basename AS base, @@global.datadir "
+                                       "AS data, @@global.innodb_log_group_home_dir AS redo");
+    RETURN_IF_ERROR(rows);
+    return LogLocations{
+        rows->text(0, "base"),
+        std::filesystem::path(rows->text(0, "data")) / rows->text(0, "redo")};
 }
 
 } // namespace mmm::db

@@ -8,6 +8,8 @@
 #include "lib/model/server/server_activity.h"
 
 #include <cstdint>
+#include <filesystem>
+#include <string>
 
 namespace mmm::db {
 
@@ -21,6 +23,17 @@ Result<model::StalledWrites> read_stalled_writes(Connection& connection);
 
 /// `sessions` is SHOW PROCESSLIST. Pure.
 model::StalledWrites stalled_writes_in(const Rows& sessions);
+
+/// True if one of these sessions commits a transaction of thousands of rows.
+Result<bool> has_large_commit(Connection& connection, const Rows& sessions);
+
+struct LogLocations {
+    std::string binary_log; ///< the files' path without their number
+    std::filesystem::path redo_directory;
+};
+
+/// Needs no lock that a commit holds.
+Result<LogLocations> read_log_locations(Connection& connection);
 
 /// Lists the sessions only of a writer, or of a server that is nearly full.
 Result<model::ClientLook> read_client_look(Connection& connection);

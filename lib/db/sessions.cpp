@@ -21,16 +21,22 @@ namespace {
 
 constexpr unsigned no_such_thread = 1094;
 
-/// The host, without its port, if that session reads the binary log.
+/// The process list has a port behind the host, unless the client uses the socket.
+std::string host_of_session(const Rows& sessions, std::size_t row)
+{
+    constexpr std::string_view mapped = "::ffff:";
+    std::string_view host = sessions.text(row, "Host");
+    host.remove_prefix(host.starts_with(mapped) ? mapped.size() : 0);
+    return std::string(host.substr(0, host.rfind(':')));
+}
+
+/// The host, if that session reads the binary log.
 std::optional<std::string> log_reader_in(const Rows& sessions, std::size_t row)
 {
     if (!sessions.text(row, "Command").starts_with("Binlog Dump")) {
         return std::nullopt;
     }
-    constexpr std::string_view mapped = "::ffff:";
-    std::string_view host = sessions.text(row, "Host");
-    host.remove_prefix(host.starts_with(mapped) ? mapped.size() : 0);
-    return std::string(host.substr(0, host.rfind(':')));
+    return host_of_session(sessions, row);
 }
 
 /// Statements that only read hold up nobody (facts of read_only: a running SELECT lets it through).
@@ -42,10 +48,9 @@ bool only_reads(std::string_view statement)
            word == "rollback" || word == "begin" || word == "start";
 }
 
-/// `host` is as the process list has it: with a port, unless the client uses the socket.
 bool is_local_host(std::string_view host)
 {
-    return host == "localhost" || host.starts_with("localhost:") || host.starts_with("127.0.0.1:");
+    return host == "localhost" || host == "::1" || host.starts_with("127.");
 }
 
 bool logs_in(const model::ClientSession& session)
@@ -134,7 +139,8 @@ std::vector<model::ClientSession> client_sessions_in(const Rows& sessions, std::
                  .user = sessions.text(row, "User"),
                  .idle = command == "Sleep" ? std::optional(time) : std::nullopt,
                  .commits = to_lower(trim(sessions.text(row, "Info"))).starts_with("commit"),
-                 .is_local = is_local_host(sessions.text(row, "Host"))});
+                 .is_local = is_local_host(host_of_session(sessions, row)),
+                 .host = host_of_session(sessions, row)});
         }
     }
     for (auto& client : clients) {

@@ -24,5 +24,6 @@ mmm_library(mmm_model
     cluster/cluster_fencing.cpp cluster/cluster_timing.cpp cluster/fence_devices.cpp
     cluster/host_list.cpp cluster/mmm_view.cpp cluster/setting_advice.cpp cluster/watchdog.cpp
     cluster/without_replica.cpp
-    configuration/cluster_description.cpp configuration/configuration_in_effect.cpp)
+    configuration/cluster_description.cpp configuration/configuration_in_effect.cpp
+    host/commit_hang.cpp cluster/failure_expiry.cpp)
 target_link_libraries(mmm_model PUBLIC mmm_base)

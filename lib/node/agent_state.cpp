@@ -128,6 +128,8 @@ void list_watch_fields(auto& table, auto& state)
     table.field("clients.may_move", state.clients.may_move);
     table.field("clients.writer_shut_out", state.clients.is_writer_shut_out);
     table.field_if_set("clients.damaged_file", state.clients.damaged_file);
+    table.field_if_set("clients.commit_wait", state.clients.commit_wait);
+    table.field_if_set("clients.hung_server", state.clients.hung_server);
     table.field("busy_since_ms", state.busy_since_ms);
     table.field("report.daemons", state.report_check.daemons);
     table.field("report.changed_ms", state.report_check.changed_ms);

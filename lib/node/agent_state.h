@@ -170,6 +170,10 @@ struct ClientView {
     bool is_writer_shut_out = false;
     /// model::LoggedDamage::file, while the error log tells of damage.
     std::string damaged_file = {};
+    /// On the writer: commits that wait, which a monitor may not see because it waits behind them.
+    std::optional<model::CommitWait> commit_wait = std::nullopt;
+    /// The process of a server whose commits hang; otherwise 0.
+    std::int64_t hung_server = 0;
 
     bool operator==(const ClientView&) const = default;
 };

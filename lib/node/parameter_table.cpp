@@ -337,7 +337,8 @@ constexpr std::array parameters{
         .shortdesc = "Seconds the server may take to answer a check",
         .longdesc = "A server that does not answer mmm_mond within this many seconds counts as "
                     "hung (MMM: timeout of the check mysql). A login may take three times as "
-                    "long. A server whose process is still working gets sixty times as long.",
+                    "long. A server whose process is still working gets sixty times as long. "
+                    "Commits during which no log is written may take seven times as long.",
         .reloadable = true,
         .lowest = 1,
         .highest = 3600,

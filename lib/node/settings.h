@@ -80,6 +80,9 @@ struct Settings {
     /// How long a server that works may stay silent. A thread that spins also looks like work.
     [[nodiscard]] std::chrono::seconds busy_timeout() const { return 60 * check_timeout; }
 
+    /// How long commits may wait for neither a lock nor a replica, while the logs stand still.
+    [[nodiscard]] std::chrono::seconds commit_timeout() const { return 7 * check_timeout; }
+
     /// How long a statement that makes the writer read-only may take before the server counts as
     /// hung. The statement also waits for clients' locks.
     [[nodiscard]] std::chrono::seconds closing_timeout() const

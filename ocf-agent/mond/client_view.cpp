@@ -9,11 +9,14 @@
 #include "lib/base/wait.h"
 #include "lib/cluster/corosync_times.h"
 #include "lib/model/host/client_troubles.h"
+#include "lib/model/stored/stored_state.h"
 #include "lib/node/agent_state.h"
 #include "lib/node/observe.h"
+#include "ocf-agent/mond/commit_progress.h"
 #include "ocf-agent/mond/daemon_call.h"
 #include "ocf-agent/mond/reach_watch.h"
 #include "ocf-agent/mond/spare_connection.h"
+#include "ocf-agent/mond/stale_failures.h"
 #include "ocf-agent/mond/writer_probe.h"
 #include "ocf-agent/mysql/host/report.h"
 #include "ocf-agent/mysql/server/server_log.h"
@@ -81,6 +84,7 @@ public:
         : settings_(settings)
         , probe_(settings)
         , reach_(settings)
+        , commits_(settings)
     {
         for (const auto& log : mysql::ends_of_logs(settings)) {
             logs_.emplace_back(log.file);
@@ -92,6 +96,7 @@ public:
     {
         const bool is_writer =
             mysql::read_agent_state(settings_.resource).role.writer == call.environment.node;
+        commits_.run(is_writer, spare_);
         if (next_login_.passed() && (!is_writer || are_sessions_due())) {
             look_inside(call);
         }
@@ -107,9 +112,13 @@ public:
             doubts.push_back(reach->doubt);
             view = {.shut_out = reach->shut_out, .may_move = reach->may_move};
         }
+        view.commit_wait = commits_.seen().wait();
+        view.hung_server = commits_.hung_server();
         report(call, view, doubts);
-        return probe_.misses_writer() || reach_.is_suspicious() ? quick_round
-                                                                : time_to_common_round();
+        failures_.run(call);
+        return probe_.misses_writer() || commits_.seen().is_suspicious() || reach_.is_suspicious()
+                   ? quick_round
+                   : time_to_common_round();
     }
 
 private:
@@ -215,6 +224,12 @@ private:
         mysql::update_agent_state(settings_.resource, [&](mysql::AgentState& state) {
             mysql::want_doubts(settings_.resource, state.clients.doubts, doubts, state);
 
+            if (!state.commits.wait && view.commit_wait != state.clients.commit_wait) {
+                mysql::want_if_any(
+                    model::attribute_name("waiting", settings_.resource),
+                    view.commit_wait ? view.commit_wait->to_text() : "",
+                    state);
+            }
             state.clients = view;
         });
         mysql::publish(call, settings_);
@@ -223,6 +238,8 @@ private:
     const mysql::Settings& settings_;
     WriterProbe probe_;
     ReachWatch reach_;
+    CommitProgress commits_;
+    StaleFailures failures_;
     SpareConnection spare_;
     model::ClientTroubles troubles_;
     std::vector<DamageWatch> logs_;

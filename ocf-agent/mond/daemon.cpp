@@ -184,6 +184,15 @@ void Daemon::server_answered()
     if (data_disk_.in_trouble() || log_disk_.in_trouble()) {
         return; // it answers, and writes nothing
     }
+    if (life_.server() == mysql::read_agent_state(settings_.resource).clients.hung_server &&
+        !life_.is_unheard()) {
+        server_was_silent(
+            mysql::Hang::stalled,
+            cat("the server has ended no commit and written no log for ",
+                settings_.commit_timeout().count(),
+                " s, although it waits for neither a lock nor a replica"));
+        return;
+    }
     if (life_.answered()) {
         log::warning("the server answers again");
         mysql::forget_hung_server(call_.environment.resource);

@@ -3,12 +3,19 @@
 #include "ocf-agent/mond/reach_watch.h"
 
 #include "lib/base/clock.h"
+#include "lib/base/ip_address.h"
 #include "lib/base/text.h"
 #include "lib/node/observe.h"
 #include "lib/node/term_store.h"
 #include "ocf-agent/mysql/host/reach.h"
 
+#include <ifaddrs.h>
+#include <netdb.h>
+#include <netinet/in.h>
+
 #include <algorithm>
+#include <array>
+#include <memory>
 #include <utility>
 
 namespace mmm::mond {
@@ -17,6 +24,58 @@ namespace {
 
 /// A server that has just been restarted is still missed for a moment.
 constexpr std::chrono::milliseconds complaint_counts_after{2000};
+/// That a client got in says nothing about later ones.
+constexpr std::chrono::seconds refutation_lasts{30};
+
+/// All addresses of this host, floating ones too, in the form that getnameinfo() gives with
+/// `flags`.
+std::vector<std::string> own_hosts(int flags)
+{
+    ifaddrs* first = nullptr;
+    if (::getifaddrs(&first) != 0) {
+        return {};
+    }
+    const std::unique_ptr<ifaddrs, decltype(&::freeifaddrs)> owner(first, ::freeifaddrs);
+    std::vector<std::string> hosts;
+    for (const auto* each = first; each != nullptr; each = each->ifa_next) {
+        std::array<char, NI_MAXHOST> host{};
+        if (each->ifa_addr != nullptr &&
+            ::getnameinfo(
+                each->ifa_addr,
+                each->ifa_addr->sa_family == AF_INET ? sizeof(sockaddr_in) : sizeof(sockaddr_in6),
+                host.data(),
+                host.size(),
+                nullptr,
+                0,
+                flags) == 0) {
+            hosts.emplace_back(host.data());
+        }
+    }
+    return hosts;
+}
+
+/// A client on this host passes no firewall, whichever address it uses.
+std::vector<model::ClientSession> from_other_hosts(std::vector<model::ClientSession> sessions)
+{
+    const auto drop = [&](const std::vector<std::string>& hosts) {
+        std::erase_if(sessions, [&](const auto& each) {
+            return each.is_local || contains(hosts, each.host);
+        });
+    };
+    drop(own_hosts(NI_NUMERICHOST));
+    // The name service is asked only if the server does so too.
+    if (std::ranges::any_of(
+            sessions, [](const auto& each) { return !net::parse_ip_address(each.host); })) {
+        drop(own_hosts(NI_NAMEREQD));
+    }
+    return sessions;
+}
+
+std::uint64_t newest_of(const std::vector<model::ClientSession>& sessions)
+{
+    const auto newest = std::ranges::max_element(sessions, {}, &model::ClientSession::id);
+    return newest == sessions.end() ? 0 : newest->id;
+}
 
 } // namespace
 
@@ -25,8 +84,6 @@ std::optional<model::WritersReach> ReachWatch::run(const ocf::Call& call)
     model::UnreachedWriter seen{mysql::read_unreached(call).of(call.environment.node)};
     if (seen.witnesses.empty()) {
         forget();
-    }
-    if (seen.witnesses.empty() || (complaint_ && complaint_->is_refuted)) {
         return std::nullopt;
     }
     const auto server =
@@ -38,21 +95,22 @@ std::optional<model::WritersReach> ReachWatch::run(const ocf::Call& call)
     }
     const auto position = model::WritersPosition::of(*facts);
     if (!complaint_) {
-        const auto newest = std::ranges::max_element(*sessions, {}, &model::ClientSession::id);
-        complaint_ = {uptime_ms(), newest == sessions->end() ? 0 : newest->id, position};
+        complaint_ = {uptime_ms(), newest_of(*sessions), position};
     }
     const std::chrono::milliseconds lasted(uptime_ms() - complaint_->since_ms);
     if (lasted < complaint_counts_after) {
         return std::nullopt;
     }
     add_candidate(call, std::exchange(complaint_->position, position), seen);
-    complaint_->is_refuted = model::do_clients_get_in(
-        *sessions,
-        complaint_->newest_session,
-        std::chrono::duration_cast<std::chrono::seconds>(lasted),
-        seen.candidate_receives);
-    return complaint_->is_refuted ? std::nullopt
-                                  : std::optional(model::judge_unreached_writer(seen));
+    if (model::do_clients_get_in(
+            from_other_hosts(*sessions),
+            complaint_->newest_session,
+            std::chrono::duration_cast<std::chrono::seconds>(lasted),
+            seen.candidate_receives)) {
+        complaint_ = {
+            uptime_ms(), newest_of(*sessions), position, Deadline::after(refutation_lasts)};
+    }
+    return is_suspicious() ? std::optional(model::judge_unreached_writer(seen)) : std::nullopt;
 }
 
 void ReachWatch::add_candidate(

@@ -25,15 +25,18 @@ public:
 
     void forget() { complaint_.reset(); }
 
-    [[nodiscard]] bool is_suspicious() const { return complaint_ && !complaint_->is_refuted; }
+    [[nodiscard]] bool is_suspicious() const
+    {
+        return complaint_ && complaint_->refuted_until.passed();
+    }
 
 private:
     /// Lasts while the other hosts agree.
     struct Complaint {
         std::int64_t since_ms = 0;
-        std::uint64_t newest_session = 0;     ///< when it began
+        std::uint64_t newest_session = 0;     ///< when it began, or was last refuted
         model::WritersPosition position = {}; ///< in the round before
-        bool is_refuted = false;
+        Deadline refuted_until = Deadline::after({});
     };
 
     void add_candidate(

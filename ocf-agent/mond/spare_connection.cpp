@@ -4,6 +4,8 @@
 
 #include "lib/base/cat.h"
 #include "lib/base/log.h"
+#include "lib/db/hold_ups.h"
+#include "lib/db/sessions.h"
 #include "lib/node/observe.h"
 
 #include <utility>
@@ -18,6 +20,14 @@ constexpr int most_added = 8;
 constexpr std::uint64_t least_free = 3;
 /// A demotion or wait_timeout may have ended it.
 constexpr std::chrono::seconds spare_renewal{30};
+
+Result<db::Connection> open_as_agent(const mysql::Settings& settings)
+{
+    const auto accounts = mysql::read_accounts(settings);
+    RETURN_IF_ERROR(accounts);
+    return db::Connection::open(
+        {settings.socket, {}, 0}, accounts->agent, Deadline::after(settings.login_timeout()));
+}
 
 } // namespace
 
@@ -35,7 +45,7 @@ void SpareConnection::keep(
         spare_.reset();
     } else if (!spare_ || renewal_.passed()) {
         renewal_ = Deadline::after(spare_renewal);
-        if (auto made = mysql::connect_local(settings, Deadline::after(std::chrono::days(1)))) {
+        if (auto made = open_as_agent(settings)) {
             spare_ = std::move(*made);
         }
     }
@@ -43,8 +53,8 @@ void SpareConnection::keep(
 
 void SpareConnection::make_room()
 {
-    const auto look = spare_ && added_ < most_added ? spare_->read_client_look() : Error{};
-    if (look && look->connected == look->limit && spare_->change_connection_limit(1)) {
+    const auto look = spare_ && added_ < most_added ? db::read_client_look(*spare_) : Error{};
+    if (look && look->connected == look->limit && db::change_connection_limit(*spare_, 1)) {
         ++added_;
         raised_to_ = look->limit + 1;
         log::warning(
@@ -52,6 +62,27 @@ void SpareConnection::make_room()
                 raised_to_,
                 " until clients have left"));
     }
+}
+
+Result<> SpareConnection::use(
+    const mysql::Settings& settings, const std::function<Result<>(db::Connection&)>& work)
+{
+    if (spare_) {
+        auto done = work(*spare_);
+        if (!done && done.error().code != Errc::query_failed) {
+            spare_.reset();
+        }
+        return done;
+    }
+    if (!next_login_.passed()) {
+        return Error{Errc::access_denied, "the server has just refused the agent"};
+    }
+    auto connection = open_as_agent(settings);
+    if (!connection && mysql::keeps_agent_out(connection.error().code)) {
+        next_login_ = Deadline::after(spare_renewal);
+    }
+    RETURN_IF_ERROR(connection);
+    return work(*connection);
 }
 
 } // namespace mmm::mond

@@ -10,7 +10,8 @@
 #include "lib/node/settings.h"
 
 #include <cstdint>
-#include <memory>
+#include <functional>
+#include <optional>
 
 namespace mmm::mond {
 
@@ -24,8 +25,13 @@ public:
     /// again.
     void make_room();
 
+    /// Runs `work` on the spare connection, or else on a new one that is closed afterwards.
+    Result<>
+    use(const mysql::Settings& settings, const std::function<Result<>(db::Connection&)>& work);
+
 private:
-    std::unique_ptr<db::Server> spare_;
+    std::optional<db::Connection> spare_;
+    Deadline next_login_ = Deadline::after({});
     Deadline renewal_ = Deadline::after({});
     int added_ = 0;
     std::uint64_t raised_to_ = 0;

@@ -2,10 +2,12 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 """Servers that look well from their own hosts, and do not give clients what they need."""
 import contextlib
+import json
 
 from faults.network import accept_in_node, reject_in_node
 from faults.scenario import AVAILABLE, BOTH, LOSSLESS, scenario
 from faults.scene import LabError
+from support.lab_cluster import PROGRAM, WRITER_IP
 
 
 def close_port(scene, node, packets=""):
@@ -35,6 +37,16 @@ def a_firewall_keeps_new_clients_from_the_writer(scene):
     is_replaced_behind_a_firewall(scene, "tcp flags syn")
 
 
+@scenario(moves=1, longest=30)
+def local_logins_go_on_behind_a_firewall(scene):
+    """New connections to the writer are rejected, while a job on its own host keeps logging in: the writer is moved."""
+    password = json.loads(scene.lab_file("passwords.json"))["app"]
+    job = (f"while :; do for host in {scene.address(scene.writer_)} {WRITER_IP}; do "
+           "mysql --no-defaults -h $host -u app -e 'DO SLEEP(2)' || sleep 1; done; done")
+    with scene.beside(PROGRAM, "exec", scene.writer_, "--", "env", f"MYSQL_PWD={password}", "sh", "-c", job):
+        is_replaced_behind_a_firewall(scene, "tcp flags syn")
+
+
 @scenario(moves=1, servers=BOTH, longest=45)
 def a_firewall_closes_the_writer(scene):
     """All connections to the writer's server are rejected: the writer is moved, and no reader address goes there."""
@@ -49,6 +61,20 @@ def a_firewall_closes_a_writer_that_may_have_more(scene):
     scene.wait_for("no reader behind the firewall", lambda: not scene.readers_of(scene.writer_))
     scene.stays(5, "the writer stays", lambda: scene.writer() == scene.writer_)
     accept_in_node(scene, scene.writer_)
+
+
+@scenario(longest=150)
+def a_firewall_closes_all_servers(scene):
+    """Every host's firewall loses its rule for the server's port: status names that and the waiting commits only."""
+    for node in scene.nodes:
+        close_port(scene, node)
+    scene.finds("writer_unreachable")
+    scene.why_says("that login fails", within=100)
+    for node in scene.nodes:
+        codes = [each["code"] for each in scene.status(node)["warnings"] if each["code"] != "host_stalls"]
+        assert codes == ["writer_unreachable", "commits_wait"], scene.control("why", node=node)
+    for node in scene.nodes:
+        accept_in_node(scene, node)
 
 
 @scenario(longest=5)

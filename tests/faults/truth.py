@@ -16,6 +16,8 @@ RECOVERY = 30  # seconds after all hosts serve again
 STALE = 85     # seconds: max_backlog and trap_period, and the time to look and to move an address
 # Only a comparison or new data ends the first two, and only a person the third.
 LASTING = {"data_unchecked", "data_differs", "old_data_kept"}
+# These stop one application's table, while other clients can write.
+OF_ONE_TABLE = {"writes_blocked", "writes_failing"}
 
 
 class Truth(threading.Thread):
@@ -37,13 +39,22 @@ class Truth(threading.Thread):
         """A scenario may have just started another client."""
         return max(self._scene.run.acknowledged(), default=time.time())
 
-    def _hold(self, trouble, still_lasts):
+    def _fault_of(self, status, is_outage):
+        """A node without Pacemaker can only say that it knows nothing."""
+        codes = {each["code"] for each in self._new_findings(status)}
+        if not codes:
+            return "had no finding"
+        if is_outage and status["reachable"] and status["level"] != "critical" and not codes & OF_ONE_TABLE:
+            return f"was only {status['level']}, with {', '.join(sorted(codes))}"
+        return None
+
+    def _hold(self, trouble, still_lasts, is_outage=False):
         for node in self._scene.nodes:
             status = self._answers.of(node)
-            finds_nothing = status is not None and not self._new_findings(status)
+            fault = status is not None and self._fault_of(status, is_outage)
             # A client needs a moment to notice that a trouble has ended.
-            if finds_nothing and not self._ended.wait(patient(3)) and still_lasts():
-                self._broken[trouble] = f"I11 {trouble}, and status on {node} had no finding"
+            if fault and not self._ended.wait(patient(3)) and still_lasts():
+                self._broken[trouble] = f"I11 {trouble}, and status on {node} {fault}"
         if not self._is_told() and not self._ended.wait(patient(TELLING)) and still_lasts() and not self._is_told():
             self._broken["hook"] = f"I11 {trouble}, and no hook was told"
 
@@ -77,7 +88,7 @@ class Truth(threading.Thread):
         while not self._ended.wait(5):
             last = self._last_write()
             if time.time() - last > patient(SILENCE):
-                self._hold(f"no write for {SILENCE} s", lambda last=last: self._last_write() == last)
+                self._hold(f"no write for {SILENCE} s", lambda last=last: self._last_write() == last, is_outage=True)
             elif time.monotonic() > readers_due:
                 readers_due = time.monotonic() + 20
                 if self._has_stale_readers():

@@ -26,6 +26,7 @@ class MadeUpScene(Scene):
         self.told = folder / "told"
         self.told.touch()
         self.program = None
+        self.level = "warning"
         self.boot = self._first_boots["M1"] = 1
 
     def lab_path(self, *_parts):
@@ -38,7 +39,8 @@ class MadeUpScene(Scene):
         return "M1"
 
     def shell(self, _node, text, within):
-        status = {"writer": "M1", "reachable": True, "failover": {"outcome": "survives"}, "warnings": self.warnings}
+        status = {"writer": "M1", "reachable": True, "failover": {"outcome": "survives"}, "warnings": self.warnings,
+                  "level": self.level}
         program = self.program or f"echo '{json.dumps(status)}'"
         return subprocess.run(["sh", "-c", f"mmm_control() {{ {program}; }}; {text}"], capture_output=True, text=True,
                               check=True, timeout=0.1 if program == HANG else within).stdout
@@ -69,6 +71,20 @@ def test_a_trouble_needs_a_finding_and_a_hook(scene, has_finding, told, broken):
         scene.finds("no_writer")
     scene.told.write_text(told)
     judge._hold("no write", lambda: True)
+    assert judge.stop() == broken
+
+
+@pytest.mark.parametrize("level, code, broken", [
+    ("critical", "commits_wait", []),
+    ("warning", "writes_blocked", []),
+    ("warning", "server_silent", ["I11 no write, and status on M1 was only warning, with server_silent"]),
+])
+def test_an_outage_must_be_critical(scene, level, code, broken):
+    judge = truth.Truth(scene)
+    scene.level = level
+    scene.finds(code)
+    scene.told.write_text(f"finding_began {code}\n")
+    judge._hold("no write", lambda: True, is_outage=True)
     assert judge.stop() == broken
 
 

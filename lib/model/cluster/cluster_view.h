@@ -157,6 +157,14 @@ struct Colocation {
     bool with_promoted = false;
     bool together = false; ///< a positive score
     bool advisory = false; ///< less than INFINITY: the resource may run elsewhere
+    std::string id = {};
+};
+
+/// The resource runs, or is promoted, only while the cluster has the ticket.
+struct TicketNeed {
+    std::string id;
+    std::string ticket;
+    std::string resource;
 };
 
 /// An order constraint between two resources.
@@ -214,6 +222,7 @@ struct ClusterConfiguration {
     std::map<std::string, NameValues, std::less<>> permanent_attributes;
     std::vector<Alert> alerts = {};
     std::vector<FencingLevel> fencing_levels = {};
+    std::vector<TicketNeed> ticket_needs = {};
 
     [[nodiscard]] std::string permanent(std::string_view node, std::string_view name) const
     {

@@ -112,7 +112,10 @@ ClusterConfiguration in_effect(const ClusterDescription& description)
                  .with = colocation->with,
                  .with_promoted = colocation->with_role == "Promoted",
                  .together = is_positive(colocation->score),
-                 .advisory = !is_always(colocation->score)});
+                 .advisory = !is_always(colocation->score),
+                 .id = colocation->id});
+        } else if (const auto* need = std::get_if<TicketSpec>(&constraint)) {
+            result.ticket_needs.push_back({need->id, need->ticket, need->resource});
         } else if (const auto* order = std::get_if<OrderingSpec>(&constraint)) {
             result.orderings.push_back(
                 {order->id,

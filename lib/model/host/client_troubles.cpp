@@ -44,6 +44,18 @@ Doubt doubt_of_lock(const LockWait& wait)
         .trouble = Trouble::blocked};
 }
 
+/// An INSERT that succeeds may change no row, as with IGNORE. Only one that fails is rolled back.
+bool have_inserts_failed(const ClientLook& before, const ClientLook& look)
+{
+    if (look.inserts < before.inserts + least_inserts ||
+        look.wanted_rollbacks < before.wanted_rollbacks) {
+        return false;
+    }
+    // A ROLLBACK counts once for InnoDB, and once for the binary log.
+    const auto wanted = 2 * (look.wanted_rollbacks - before.wanted_rollbacks);
+    return look.rollbacks > before.rollbacks + wanted + (look.inserts - before.inserts) / 2;
+}
+
 } // namespace
 
 std::vector<Doubt> ClientTroubles::judge(const ClientLook& look)
@@ -56,17 +68,16 @@ std::vector<Doubt> ClientTroubles::judge(const ClientLook& look)
         doubts.push_back(doubt_of_connections(Trouble::few_connections, look));
     }
     const bool is_fruitless = look.is_writer && before.is_writer && look.logged == before.logged &&
-                              look.inserts >= before.inserts + least_inserts &&
-                              !look.has_uncommitted_changes;
+                              have_inserts_failed(before, look) && !look.has_uncommitted_changes;
     fruitless_looks_ = is_fruitless ? fruitless_looks_ + 1 : 0;
     if (look.is_writer && look.wait.time >= long_lock_wait) {
         doubts.push_back(doubt_of_lock(look.wait));
     } else if (
         fruitless_looks_ > 1 || (is_fruitless && look.inserts >= before.inserts + many_inserts)) {
         doubts.push_back(
-            {.text = "clients keep sending INSERTs, but nothing reaches the binary log; read the "
-                     "application's errors: a table may be full or missing, or a privilege or "
-                     "trigger may refuse them",
+            {.text =
+                 "clients' INSERTs keep being rolled back, and nothing is committed; read the "
+                 "application's errors: a table may be full, or a key or trigger may refuse them",
              .trouble = Trouble::failing});
     }
     return doubts;

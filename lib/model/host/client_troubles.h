@@ -29,9 +29,11 @@ struct ClientLook {
     std::uint64_t connected = 0; ///< without the connection that looks
     std::uint64_t limit = 0;     ///< max_connections
     // Since the server's start:
-    std::uint64_t refused = 0; ///< for want of a connection
-    std::uint64_t inserts = 0; ///< statements, whether they have succeeded or not
-    std::uint64_t logged = 0;  ///< transactions with something for the binary log
+    std::uint64_t refused = 0;          ///< for want of a connection
+    std::uint64_t inserts = 0;          ///< statements, whether they have succeeded or not
+    std::uint64_t logged = 0;           ///< transactions with something for the binary log
+    std::uint64_t rollbacks = 0;        ///< in the engines, of statements and transactions
+    std::uint64_t wanted_rollbacks = 0; ///< ROLLBACK statements
 
     std::string most_connected = {}; ///< "app@10.0.0.5"
     LockWait wait = {};

@@ -14,12 +14,13 @@ namespace mmm::model {
 
 namespace {
 
-/// A large transaction takes a moment to reach a replica.
 constexpr std::chrono::milliseconds shortest_wait{3000};
+constexpr std::chrono::milliseconds wait_behind_large_commit{10000};
+constexpr std::chrono::milliseconds wait_of_lone_large_commit{60000};
 
 /// In the order of CommitWait::Cause.
-constexpr std::array<std::string_view, 4> cause_words{
-    "no_replica", "silent_replica", "lock", "unknown"};
+constexpr std::array<std::string_view, 5> cause_words{
+    "no_replica", "silent_replica", "lock", "unknown", "large_commit"};
 
 /// While commits wait for a replica, further ones still enter the binary log.
 std::string progress_mark(const ServerFacts& facts)
@@ -51,11 +52,14 @@ std::optional<CommitWait> find_commit_wait(const CommitWatch& watch, const Commi
         }
         cause = look.stalled->wait_for_lock ? Cause::lock : Cause::unknown;
     }
-    if (lasted < shortest_wait) {
+    const bool is_large = look.stalled && look.stalled->has_large_commit &&
+                          cause != Cause::no_replica && cause != Cause::lock;
+    if (lasted < (is_large && !watch.wait ? tolerated_wait(*look.stalled) : shortest_wait)) {
         return std::nullopt;
     }
     const auto began = look.now - std::chrono::duration_cast<std::chrono::seconds>(lasted).count();
-    return CommitWait{watch.wait ? watch.wait->since : began, cause};
+    return CommitWait{
+        watch.wait ? watch.wait->since : began, is_large ? Cause::large_commit : cause};
 }
 
 } // namespace
@@ -88,10 +92,20 @@ std::string_view describe(CommitWait::Cause cause)
         return "since no replica acknowledges them, though the server counts one as connected";
     case CommitWait::Cause::lock:
         return "since a session holds a global read lock or a backup lock";
+    case CommitWait::Cause::large_commit:
+        return "behind a large transaction that is still being logged or sent to the replicas";
     case CommitWait::Cause::unknown:
         break;
     }
     return "and the server does not show why";
+}
+
+std::chrono::milliseconds tolerated_wait(const StalledWrites& stalled)
+{
+    if (!stalled.has_large_commit) {
+        return shortest_wait;
+    }
+    return stalled.sessions > 1 ? wait_behind_large_commit : wait_of_lone_large_commit;
 }
 
 std::int64_t CommitWatch::unacknowledged_ms(const ServerFacts& facts, std::int64_t uptime_ms) const
@@ -103,8 +117,13 @@ std::int64_t CommitWatch::unacknowledged_ms(const ServerFacts& facts, std::int64
 
 bool needs_sessions(const CommitWatch& before, const ServerFacts& facts, std::int64_t uptime_ms)
 {
-    return !facts.read_only && facts.semi_sync.waiting == 0 &&
-           before.progress == progress_mark(facts) &&
+    if (!facts.read_only && facts.semi_sync.waiting > 0) { // the commit may be a large one
+        const bool is_known_as_small =
+            before.wait && before.wait->cause != CommitWait::Cause::large_commit;
+        return facts.semi_sync.replicas > 0 && !is_known_as_small &&
+               before.unacknowledged_ms(facts, uptime_ms) > shortest_wait.count() / 2;
+    }
+    return !facts.read_only && before.progress == progress_mark(facts) &&
            (before.stalled_since_ms != 0 ||
             uptime_ms - before.listed_at_ms >= shortest_wait.count());
 }

@@ -6,6 +6,7 @@
 
 #include "lib/model/server/server_activity.h"
 
+#include <chrono>
 #include <cstdint>
 #include <optional>
 #include <string>
@@ -14,7 +15,7 @@
 namespace mmm::model {
 
 struct CommitWait {
-    enum class Cause { no_replica, silent_replica, lock, unknown };
+    enum class Cause { no_replica, silent_replica, lock, unknown, large_commit };
 
     std::int64_t since = 0; ///< seconds since the epoch
     Cause cause = Cause::unknown;
@@ -29,6 +30,10 @@ struct CommitWait {
 
 /// "since no replica is connected that acknowledges them"
 std::string_view describe(CommitWait::Cause cause);
+
+/// For how long commits may wait before that is an alarm. A large transaction takes its time to
+/// reach the log and a replica, which harms nobody unless other commits queue behind it.
+std::chrono::milliseconds tolerated_wait(const StalledWrites& stalled);
 
 /// The state kept from one check of the writer to the next. Times are milliseconds of uptime.
 struct CommitWatch {

@@ -429,13 +429,38 @@ std::string log_fault(const ServerSettings& settings)
     return {};
 }
 
+namespace {
+
+/// The name may be that of the table's file, which has "@002d" for a hyphen.
+std::string table_in_statement(const std::string& table)
+{
+    constexpr std::string_view punctuation = " !#$%&'()*+,-./";
+    auto parts = split(table, ".");
+    for (auto& part : parts) {
+        for (const char sign : punctuation) {
+            const auto code =
+                cat("@002",
+                    std::string_view("0123456789abcdef").at(static_cast<std::size_t>(sign - ' ')));
+            for (auto at = part.find(code); at != std::string::npos; at = part.find(code)) {
+                part.replace(at, code.size(), 1, sign);
+            }
+        }
+        if (part.find_first_of(punctuation) != std::string::npos) {
+            part = cat("`", part, "`");
+        }
+    }
+    return join(parts, ".");
+}
+
+} // namespace
+
 std::string engines_fault(const std::vector<std::string>& tables)
 {
     return cat(
         "non-transactional tables may lose committed writes in a crash: ",
         join(tables, ", "),
         "; ALTER TABLE ",
-        tables.front(),
+        table_in_statement(tables.front()),
         tables.size() == 1 ? " ENGINE=InnoDB" : " ENGINE=InnoDB, and the same for the others");
 }
 

@@ -38,6 +38,8 @@ struct ClientSession {
     bool shares_user = false;
     /// True if the session comes from the server's own host, as with most backup tools.
     bool is_local = false;
+    /// The address or name of the client's host, without the port.
+    std::string host = {};
 };
 
 /// Clients' transactions that have changed something, and have begun within the last two seconds.
@@ -90,6 +92,8 @@ struct StalledWrites {
     unsigned sessions = 0;
     std::chrono::seconds longest{0};
     bool wait_for_lock = false; ///< for a server-wide lock, such as backups take
+    bool wait_for_replica = false;
+    bool has_large_commit = false; ///< of thousands of rows
 
     bool operator==(const StalledWrites&) const = default;
 };

@@ -92,7 +92,7 @@ milliseconds time_to_outlast(milliseconds lease)
     return lease.count() == 0 ? milliseconds{0} : lease + margin;
 }
 
-std::string lease_against_token(milliseconds lease, milliseconds token)
+std::string lease_against_token(milliseconds lease, milliseconds token, std::string_view resource)
 {
     if (lease.count() == 0 || lease > 2 * token) {
         return {};
@@ -102,8 +102,9 @@ std::string lease_against_token(milliseconds lease, milliseconds token)
         lease.count() / 1000,
         " s) is not longer than twice Corosync's token (",
         token.count(),
-        " ms), so the loss of another host may make the writer read-only: pcs resource update "
-        "mysql lease=",
+        " ms), so the loss of another host may make the writer read-only; pcs resource update ",
+        resource,
+        " lease=",
         (2 * token + margin).count() / 1000);
 }
 

@@ -6,6 +6,7 @@
 #include <chrono>
 #include <cstdint>
 #include <string>
+#include <string_view>
 
 namespace mmm::model {
 
@@ -70,6 +71,9 @@ std::chrono::milliseconds time_to_outlast(std::chrono::milliseconds lease);
 
 /// Returns a warning, with the remedy, if a healthy writer's lease may expire while Corosync waits
 /// for another host. Empty if the lease is long enough or disabled.
-std::string lease_against_token(std::chrono::milliseconds lease, std::chrono::milliseconds token);
+std::string lease_against_token(
+    std::chrono::milliseconds lease,
+    std::chrono::milliseconds token,
+    std::string_view resource = "mysql");
 
 } // namespace mmm::model

@@ -214,9 +214,16 @@ void judge_look(
             state.reach = answers.reach;
             state.busy_since_ms = 0;
             seen.progress = follow_progress(call.environment.resource, *look.facts, state);
+            const bool has_waited = state.commits.wait.has_value();
             state.commits = model::watch_commits(
                 std::move(state.commits), {*look.facts, look.stalled, seen.uptime_ms, seen.now});
-            seen.commit_wait = state.commits.wait;
+            if (!has_waited && state.commits.wait && state.clients.commit_wait) {
+                state.commits.wait->since =
+                    state.clients.commit_wait->since; // it is the same alert
+            }
+            seen.commit_wait = state.commits.wait || look.facts->read_only
+                                   ? state.commits.wait
+                                   : state.clients.commit_wait;
             want_troubles(call.environment.resource, seen, state);
         }
         seen.kept_out = look.kept_out;

@@ -198,7 +198,8 @@ Result<std::optional<std::string>> find_lease_fault(const Settings& settings, De
     if (said->exit_status != 0 || !token) {
         return Error{Errc::unreachable, "Corosync does not report its token time-out"};
     }
-    auto fault = model::lease_against_token(settings.lease, std::chrono::milliseconds(*token));
+    auto fault = model::lease_against_token(
+        settings.lease, std::chrono::milliseconds(*token), settings.resource);
     return fault.empty() ? std::nullopt : std::optional(std::move(fault));
 }
 

@@ -338,8 +338,7 @@ Result<> check_settings(const ocf::Call& call, const Settings& settings)
     if (call.environment.promotable && !call.environment.notify_enabled) {
         return Error{
             Errc::bad_parameter,
-            "the clone lacks the meta attribute notify=true, by which hosts learn of a new writer; "
-            "set it (pcs resource meta <clone> notify=true)"};
+            "the clone lacks the meta attribute notify=true, by which hosts learn of a new writer"};
     }
     RETURN_IF_ERROR(check_host_map(settings, call.parameters.text("host_map")));
     for (auto check :

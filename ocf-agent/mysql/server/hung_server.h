@@ -18,7 +18,7 @@ namespace mmm::mysql {
 
 enum class Hang {
     mute,   ///< the server does not answer at all
-    stalled ///< the server accepts clients, but its disk accepts no writes
+    stalled ///< the server accepts clients, but its disk or its commits hang
 };
 
 /// Records that the server hangs, and why.

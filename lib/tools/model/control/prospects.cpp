@@ -91,7 +91,10 @@ private:
         }
         return impossible(
             "is not in the cluster (offline)",
-            cat("boot it, or start its cluster daemons: pcs cluster start ", host_.name));
+            cat("boot ",
+                host_.name,
+                ", or start its cluster daemons: pcs cluster start ",
+                host_.name));
     }
 
     [[nodiscard]] std::optional<Prospect> look_at_mode() const
@@ -159,9 +162,8 @@ private:
                          cat("pcs resource clear ", ban.resource, " ", host_.name))
                    : impossible(
                          what,
-                         cat("pcs constraint delete ",
-                             ban.constraint,
-                             " if you do not want this constraint"));
+                         cat("if you do not want this constraint: pcs constraint delete ",
+                             ban.constraint));
     }
 
     /// The newest failure of the database here; a promotion's first, since that says most.
@@ -512,33 +514,6 @@ std::string told_reason(const FailedAction& failure)
     return failure.reason.size() < kept
                ? failure.reason
                : cat(failure.reason, "... (the whole line is in the log of ", failure.node, ")");
-}
-
-std::optional<std::int64_t> parse_interval(std::string_view text)
-{
-    auto lower = to_lower(trim(text));
-    if (lower.starts_with("pt")) {
-        lower.erase(0, 2);
-    }
-    const auto digits = std::min(lower.find_first_not_of("0123456789"), lower.size());
-    const auto number = parse_number<std::int64_t>(lower.substr(0, digits));
-    const auto unit = lower.substr(digits);
-    constexpr std::array<std::pair<std::string_view, std::int64_t>, 8> units{
-        {{"", 1},
-         {"s", 1},
-         {"sec", 1},
-         {"m", 60},
-         {"min", 60},
-         {"h", 3600},
-         {"hr", 3600},
-         {"d", 86400}}};
-    for (const auto& [name, seconds] : units) {
-        if (number && unit == name) {
-            return *number * seconds;
-        }
-    }
-    return number && (unit == "ms" || unit == "msec") ? std::optional(*number / 1000)
-                                                      : std::nullopt;
 }
 
 } // namespace mmm::model

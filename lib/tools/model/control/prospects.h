@@ -3,6 +3,7 @@
 // Whether each host could become the writer, and if not, why. Pure.
 #pragma once
 
+#include "lib/model/cluster/failure_expiry.h"
 #include "lib/model/cluster/mmm_view.h"
 #include "lib/tools/model/control/remark.h"
 
@@ -65,8 +66,5 @@ find_refused_promotion(const ClusterStatus& status, const MmmView& roles, std::s
 /// The reason of a failure. Pacemaker keeps 128 bytes of what an agent said: of a longer one this
 /// tells where the rest is.
 std::string told_reason(const FailedAction& failure);
-
-/// Seconds of an interval as Pacemaker reads it: "5s", "2min", "PT5S"; nothing for anything else.
-std::optional<std::int64_t> parse_interval(std::string_view text);
 
 } // namespace mmm::model

@@ -51,7 +51,8 @@ public:
             if (resource.agent == "ocf:mmm:vip") {
                 resource.meta["failure-timeout"] = "20s";
             } else {
-                resource.meta.insert({{"migration-threshold", "1"}, {"failure-timeout", "0"}});
+                resource.meta.insert(
+                    {{"migration-threshold", "1"}, {"failure-timeout", "0"}, {"notify", "true"}});
             }
         }
         view.configuration.colocations.push_back(

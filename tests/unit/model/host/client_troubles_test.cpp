@@ -36,6 +36,7 @@ TEST(Inserts, FailIfNeitherLoggedNorPendingInTwoLooks)
     ClientLook look{.is_writer = true, .limit = 100};
     const auto after_inserts = [&] {
         look.inserts += 10;
+        look.rollbacks += 10;
         return trouble_in(troubles.judge(look));
     };
     EXPECT_EQ(after_inserts(), Trouble::none);
@@ -46,6 +47,18 @@ TEST(Inserts, FailIfNeitherLoggedNorPendingInTwoLooks)
     look.has_uncommitted_changes = true;
     EXPECT_EQ(after_inserts(), Trouble::none);
     EXPECT_EQ(after_inserts(), Trouble::none);
+}
+
+TEST(Inserts, ThatChangeNothingHaveNotFailed)
+{
+    ClientTroubles troubles;
+    ClientLook look{.is_writer = true, .limit = 100};
+    for (int round = 0; round < 4; ++round) {
+        look.inserts += 100;
+        look.rollbacks += 200;
+        look.wanted_rollbacks += 100;
+        EXPECT_EQ(trouble_in(troubles.judge(look)), Trouble::none);
+    }
 }
 
 TEST(Damage, LastsFromItsReportUntilTheNextStart)

@@ -1,5 +1,6 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
+#include "lib/model/host/commit_hang.h"
 #include "lib/model/host/commit_wait.h"
 
 #include <gtest/gtest.h>
@@ -77,6 +78,57 @@ TEST_F(AWatchOfCommits, CountsClientsThatGiveUpAndTryAgain)
     EXPECT_EQ(look_at(100), std::nullopt);
     EXPECT_EQ(look_at(102), std::nullopt);
     EXPECT_EQ(look_at(104), (CommitWait{5100, Cause::lock}));
+}
+
+TEST_F(AWatchOfCommits, GivesALargeOneTimeUntilOthersHaveQueuedForLong)
+{
+    facts_.semi_sync.waiting = 1;
+    facts_.semi_sync.replicas = 1;
+    stalled_ = {.sessions = 1, .wait_for_replica = true, .has_large_commit = true};
+    for (std::int64_t second = 10; second < 40; second += 2) {
+        EXPECT_EQ(look_at(second), std::nullopt);
+    }
+    stalled_.sessions = 2;
+    EXPECT_EQ(look_at(40), (CommitWait{5010, Cause::large_commit}));
+}
+
+/// A commit waits for 20 s on a server whose readers compute. `change` acts before each look.
+CommitHang hang_with(void (*change)(CommitSigns&))
+{
+    CommitHang hang;
+    CommitSigns signs{
+        .stalled = {.sessions = 3}, .binary_log = "b", .redo_log = "r", .computes = true};
+    for (int look = 0; look <= 20; ++look) {
+        ++signs.stalled.longest;
+        signs.uptime_ms += 1000;
+        change(signs);
+        hang.add(signs);
+    }
+    return hang;
+}
+
+TEST(Commits, HangWhileNoLogIsWrittenWhateverReadersDo)
+{
+    const auto hang = hang_with([](CommitSigns&) {});
+    EXPECT_EQ(hang.standstill(), std::chrono::seconds(20));
+    EXPECT_TRUE(hang.wait());
+}
+
+TEST(Commits, DoNotHangWhileAnythingExplainsTheirWait)
+{
+    const std::vector<void (*)(CommitSigns&)> excuses{
+        [](CommitSigns& signs) { signs.binary_log += "more"; },
+        [](CommitSigns& signs) { signs.redo_log += "more"; },
+        [](CommitSigns& signs) { signs.binary_log.clear(); },
+        [](CommitSigns& signs) { signs.redo_log.clear(); },
+        [](CommitSigns& signs) { signs.waits_for_disk = true; },
+        [](CommitSigns& signs) { signs.stalled.wait_for_lock = true; },
+        [](CommitSigns& signs) { signs.stalled.wait_for_replica = true; },
+        [](CommitSigns& signs) { signs.stalled.has_large_commit = true; },
+        [](CommitSigns& signs) { signs.stalled.longest = std::chrono::seconds(1); }};
+    for (std::size_t i = 0; i < excuses.size(); ++i) {
+        EXPECT_LE(hang_with(excuses[i]).standstill().count(), 2000) << i;
+    }
 }
 
 TEST(ACommitWait, IsReadBackWithACauseOfALaterVersion)

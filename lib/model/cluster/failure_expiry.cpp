@@ -1,0 +1,76 @@
+// SPDX-FileCopyrightText: mmm-ha contributors
+// SPDX-License-Identifier: GPL-2.0-or-later
+#include "lib/model/cluster/failure_expiry.h"
+
+#include "lib/base/cat.h"
+#include "lib/base/text.h"
+
+#include <algorithm>
+#include <array>
+#include <utility>
+
+namespace mmm::model {
+
+std::optional<std::int64_t> parse_interval(std::string_view text)
+{
+    auto lower = to_lower(trim(text));
+    if (lower.starts_with("pt")) {
+        lower.erase(0, 2);
+    }
+    const auto digits = std::min(lower.find_first_not_of("0123456789"), lower.size());
+    const auto number = parse_number<std::int64_t>(lower.substr(0, digits));
+    const auto unit = lower.substr(digits);
+    constexpr std::array<std::pair<std::string_view, std::int64_t>, 8> units{
+        {{"", 1},
+         {"s", 1},
+         {"sec", 1},
+         {"m", 60},
+         {"min", 60},
+         {"h", 3600},
+         {"hr", 3600},
+         {"d", 86400}}};
+    for (const auto& [name, seconds] : units) {
+        if (number && unit == name) {
+            return *number * seconds;
+        }
+    }
+    return number && (unit == "ms" || unit == "msec") ? std::optional(*number / 1000)
+                                                      : std::nullopt;
+}
+
+std::vector<std::string> FailureExpiry::overdue_hosts(
+    const ClusterStatus& status, const MmmView& roles, std::int64_t uptime_ms)
+{
+    constexpr std::int64_t pacemakers_turn_seconds = 10;
+    auto before = std::exchange(first_seen_ms_, {});
+    const auto timeout =
+        parse_interval(value_of(roles.definition.meta, "failure-timeout")).value_or(0);
+    if (timeout <= 0 || !status.quorate || roles.mode == MonitorMode::passive) {
+        return {};
+    }
+    std::vector<std::string> overdue;
+    for (const auto& host : roles.hosts) {
+        std::string marks;
+        for (const auto& failure : status.failures) {
+            if (failure.resource == roles.database && failure.node == host.name) {
+                marks += cat(" ", failure.mark, "@", failure.when.value_or(0));
+            }
+        }
+        // A server that could not be stopped, or is blocked, is still active.
+        const bool is_active = std::ranges::any_of(status.instances, [&](const auto& each) {
+            return each.id == roles.database && contains(each.nodes, host.name);
+        });
+        if (marks.empty() || is_active || !host.reachable || host.maintenance) {
+            continue;
+        }
+        const auto since_ms = before.try_emplace(host.name + marks, uptime_ms).first->second;
+        if ((uptime_ms - since_ms) / 1000 - pacemakers_turn_seconds >= timeout) {
+            overdue.push_back(host.name);
+        } else {
+            first_seen_ms_[host.name + marks] = since_ms;
+        }
+    }
+    return overdue;
+}
+
+} // namespace mmm::model

@@ -1,0 +1,47 @@
+// SPDX-FileCopyrightText: mmm-ha contributors
+// SPDX-License-Identifier: GPL-2.0-or-later
+// Watches whether the writer's commits end. It asks nothing that needs the lock of the binary log,
+// which a hanging commit holds.
+#pragma once
+
+#include "lib/db/hold_ups.h"
+#include "lib/model/host/commit_hang.h"
+#include "lib/node/settings.h"
+#include "ocf-agent/mond/spare_connection.h"
+#include "ocf-agent/mysql/server/server_work.h"
+
+#include <optional>
+
+namespace mmm::mond {
+
+class CommitProgress {
+public:
+    explicit CommitProgress(const mysql::Settings& settings)
+        : settings_(settings)
+    {
+    }
+
+    /// One round. It costs nothing while the monitor sees commits end.
+    void run(bool is_writer, SpareConnection& spare);
+
+    [[nodiscard]] const model::CommitHang& seen() const { return hang_; }
+
+    /// 0 unless the commits have stood still for Settings::commit_timeout().
+    [[nodiscard]] pid_t hung_server() const
+    {
+        return hang_.standstill() >= settings_.commit_timeout() ? server_ : 0;
+    }
+
+private:
+    [[nodiscard]] bool is_monitor_content() const;
+    Result<> look(db::Connection& connection);
+
+    const mysql::Settings& settings_;
+    pid_t server_ = 0;
+    model::CommitHang hang_;
+    std::optional<mysql::WorkMeter> work_;
+    bool has_large_commit_ = false;
+    bool asks_innodb_ = true;
+};
+
+} // namespace mmm::mond

@@ -1,0 +1,52 @@
+// SPDX-FileCopyrightText: mmm-ha contributors
+// SPDX-License-Identifier: GPL-2.0-or-later
+#include "ocf-agent/mond/stale_failures.h"
+
+#include "lib/base/cat.h"
+#include "lib/base/clock.h"
+#include "lib/base/log.h"
+#include "lib/cluster/read_cluster_view.h"
+#include "lib/model/stored/stored_state.h"
+
+#include <algorithm>
+
+namespace mmm::mond {
+
+void StaleFailures::run(const ocf::Call& call)
+{
+    constexpr std::chrono::seconds between_looks{8};
+    constexpr std::chrono::seconds budget{3};
+    if (!next_look_.passed()) {
+        return;
+    }
+    next_look_ = Deadline::after(between_looks);
+    const auto& resource = call.environment.resource;
+    const cluster::PacemakerTools tools;
+    const auto deadline = call.deadline.within(budget);
+    const auto states =
+        tools.read_attribute_of_all(model::attribute_name("state", resource), deadline)
+            .value_or({});
+    const auto runs = [](const auto& each) {
+        return model::is_judged(model::parse_host_state(each.second));
+    };
+    const auto first = std::ranges::find_if(states, runs);
+    if (first == states.end() || first->first != call.environment.node ||
+        std::ranges::all_of(states, runs)) {
+        return;
+    }
+    const auto view = cluster::read_cluster_view(tools, deadline);
+    const auto roles = view ? model::view_roles(*view, resource) : view.error();
+    if (!roles) {
+        return;
+    }
+    for (const auto& host : expiry_.overdue_hosts(view->status, *roles, uptime_ms())) {
+        log::warning(
+            cat("clearing the failure on ",
+                host,
+                ", which has outlasted failure-timeout; check that the hosts' clocks agree"));
+        log::failure(tools.clean_up_resource(
+            {.resource = resource, .node = host}, call.deadline.within(between_looks)));
+    }
+}
+
+} // namespace mmm::mond

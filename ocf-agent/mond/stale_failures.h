@@ -1,0 +1,22 @@
+// SPDX-FileCopyrightText: mmm-ha contributors
+// SPDX-License-Identifier: GPL-2.0-or-later
+// Clears the failures of other hosts that Pacemaker keeps too long because the clocks differ.
+#pragma once
+
+#include "lib/base/deadline.h"
+#include "lib/model/cluster/failure_expiry.h"
+#include "ocf-agent/runtime/agent.h"
+
+namespace mmm::mond {
+
+class StaleFailures {
+public:
+    /// One round. Of the hosts whose servers run, only the first by name does the work.
+    void run(const ocf::Call& call);
+
+private:
+    model::FailureExpiry expiry_;
+    Deadline next_look_ = Deadline::after({});
+};
+
+} // namespace mmm::mond

@@ -1,0 +1,76 @@
+# SPDX-FileCopyrightText: mmm-ha contributors
+# SPDX-License-Identifier: GPL-2.0-or-later
+"""A writer that hangs in its commits is replaced. One that is busy, or waits for a lock, is not."""
+import contextlib
+import time
+
+from faults.everyday.backups import stages
+from faults.scenario import BOTH, scenario
+from faults.scene import FOLDER
+from support.lab_cluster import PROGRAM
+from support.waiting import patient
+
+READ = "SELECT BENCHMARK(100000, MD5(RAND()))"
+
+
+def server_of(scene, node):
+    return scene.shell(node, "pidof -s mariadbd mysqld").strip()
+
+
+def repeating(scene, statement):
+    """A session on the writer."""
+    loop = 'exec mysql --force app < <(yes "$0;")'
+    return scene.beside(PROGRAM, "exec", scene.writer_, "--", "bash", "-c", loop, statement)
+
+
+def hanging_commits(scene):
+    """MariaDB has no thread that writes the log, but can be made to wait for a group that never fills."""
+    if scene.is_mariadb:
+        return scene.session(scene.writer_, "SET GLOBAL binlog_commit_wait_usec = 3600000000, "
+                                            "GLOBAL binlog_commit_wait_count = 100000")
+    return scene.beside(PROGRAM, "exec", scene.writer_, "--", "/usr/bin/python3", "-B", f"{FOLDER}/stopped_thread.py",
+                        server_of(scene, scene.writer_), "ib_log_writer")
+
+
+@scenario(moves=1, servers=BOTH, longest=30)
+def the_writer_reads_and_ends_no_commit(scene):
+    """The writer answers pings and reads, but its commits hang: status is CRITICAL, and the writer is replaced."""
+    with repeating(scene, f"{READ}, SLEEP(0.1)"), hanging_commits(scene):
+        scene.finds("commits_wait")
+        noticed = time.time() - scene.run.acknowledged()[-1]
+        scene.note(f"CRITICAL after {noticed:.0f} s")
+        assert noticed < patient(15)
+        scene.wait(f"writer={scene.other}")
+    scene.wait_back(scene.writer_)
+
+
+@scenario(servers=BOTH, longest=60)
+def a_backup_lock_holds_all_commits(scene):
+    """No commit ends and no log is written for 35 s, because of a backup's lock: the server is left alone."""
+    server = server_of(scene, scene.writer_)
+    with scene.session(scene.writer_, f"{stages(scene)}; DO SLEEP(35)"):
+        scene.finds("commits_wait", "lock")
+        scene.writes_go_on()
+    assert server_of(scene, scene.writer_) == server
+
+
+def is_overloaded_for(scene, seconds):
+    server = server_of(scene, scene.writer_)
+    scene.sql(scene.writer_, "CREATE TABLE app.heavy (id INT AUTO_INCREMENT PRIMARY KEY, n INT); "
+                             "INSERT INTO app.heavy (n) VALUES (0)"
+                             + "; INSERT INTO app.heavy (n) SELECT n FROM app.heavy" * 15)
+    # The hosts of a lab share their processors, and only this one shall lack them.
+    scene.shell(scene.writer_, f"renice -n 19 -p $(ls /proc/{server}/task) >/dev/null; true")
+    work = [*[READ] * 32, *["UPDATE heavy SET n = n + 1 WHERE id = 1; DO SLEEP(0.2)"] * 8,
+            "UPDATE heavy SET n = n + 1 WHERE id > 1; DO SLEEP(10)"]
+    with contextlib.ExitStack() as sessions:
+        for statement in work:
+            sessions.enter_context(repeating(scene, statement))
+        scene.stays(seconds, "the same server", lambda: server_of(scene, scene.writer_) == server)
+    scene.sql(scene.writer_, "DROP TABLE app.heavy")
+
+
+@scenario(servers=BOTH, longest=120, spoils=True)
+def ten_minutes_of_overload(scene):
+    """Readers take all the writer's processor time, beside a hot row and large updates: there is no failover."""
+    is_overloaded_for(scene, 600)
