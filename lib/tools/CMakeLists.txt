@@ -26,7 +26,8 @@ mmm_library(mmm_tools_model
     model/monitoring/status_text.cpp model/monitoring/status_view.cpp
     model/report/log_hours.cpp model/report/redaction.cpp
     model/stranded/binary_json.cpp model/stranded/cell_values.cpp model/stranded/row_conflicts.cpp model/stranded/row_events.cpp
-    model/stranded/row_statements.cpp model/stranded/sql_text.cpp model/stranded/stranded_text.cpp)
+    model/stranded/row_statements.cpp model/stranded/sql_text.cpp model/stranded/stranded_text.cpp
+    model/findings/holdbacks.cpp model/findings/ordered_work.cpp)
 target_link_libraries(mmm_tools_model PUBLIC mmm_model)
 
 mmm_library(mmm_tool_adapters

@@ -37,13 +37,36 @@ ask_as_agent(const mysql::Settings& settings, model::HostFacts blank, Deadline d
     return seen;
 }
 
+/// A check wakes somebody, so what may be the moment of a switchover has to last. Nagios waits 10
+/// s.
+model::Assessment confirm_problems(
+    model::Assessment judged,
+    const CommandLine& line,
+    const CommandContext& context,
+    const Limits& limits)
+{
+    constexpr int most_looks = 5;
+    constexpr std::chrono::seconds between_looks{1};
+    const auto deadline = Deadline::after(most_looks * between_looks);
+    for (int looks = 0; looks < most_looks && judged.may_pass() && !deadline.passed() &&
+                        context.cluster.interrupted() == 0;
+         ++looks) {
+        context.cluster.pause(between_looks);
+        judged = model::assess(
+            observe_all(look_at_cluster(context.cluster, line.cluster, limits), context, limits),
+            local_time_and_zone);
+    }
+    return judged;
+}
+
 Reply status_once(const CommandLine& line, const CommandContext& context, const Limits& limits)
 {
     const auto look = look_at_cluster(context.cluster, line.cluster, limits);
     const auto snapshot =
         model::make_snapshot(observe_all(look, context, limits), {}, local_time_and_zone);
     if (line.command->check) {
-        auto [text, exit_status] = model::check_result(snapshot.assessment);
+        auto [text, exit_status] =
+            model::check_result(confirm_problems(snapshot.assessment, line, context, limits));
         return Reply{std::move(text), exit_status};
     }
     const auto view = model::make_status_view(snapshot, local_time_and_zone);

@@ -15,6 +15,7 @@
 #include "lib/tools/adapters/fencer.h"
 #include "lib/tools/adapters/scheduler.h"
 #include "lib/tools/model/control/running_transfers.h"
+#include "lib/tools/model/findings/holdbacks.h"
 
 #include <unistd.h>
 
@@ -110,6 +111,12 @@ void Observer::complete(
                           ? model::NameValues()
                           : cluster::PacemakerTools(tools_).read_attribute_of_all(
                                 model::attribute_name("behind", seen.roles.database), answer_by);
+    if (const auto& dc = seen.cluster.status.dc; dc.empty()) {
+        seen.is_at_work = true; // on an election
+    } else if (model::awaits_pacemaker(seen)) {
+        const auto is_idle = cluster::PacemakerTools(tools_).is_idle(dc, deadline.within(patience));
+        seen.is_at_work = is_idle ? std::optional(!*is_idle) : std::nullopt;
+    }
     seen.votes = read_votes(deadline);
     add_fence_targets(seen.cluster, deadline);
     const std::vector lost{seen.roles.writer()};

@@ -115,7 +115,7 @@ INSTANTIATE_TEST_SUITE_P(
             "writer: M1 would be promoted if M2 were lost: score 100, it is more than max_backlog "
             "behind\n"
             "slave1: never becomes the writer: a slave, not named in the parameter masters\n"
-            "readers: M1 has no address of the role reader: the addresses are being moved\n"},
+            "readers: M1 has no address of the role reader\n"},
         Situation{
             "refused",
             "configuration",
@@ -130,7 +130,7 @@ INSTANTIATE_TEST_SUITE_P(
         Situation{
             "fenced",
             "configuration",
-            "M1: is not in the cluster (offline). Next: boot it, or start its cluster daemons: pcs "
+            "M1: is not in the cluster (offline). Next: boot M1, or start its cluster daemons: pcs "
             "cluster start M1\n"
             "writer: M2 is the writer and has the role writer\n"
             "writer: no other host could take over if M2 were lost\n"
@@ -145,7 +145,7 @@ INSTANTIATE_TEST_SUITE_P(
             "cluster: slave1 is lost and not fenced yet: its roles do not fail over until the node "
             "is known to be off. Next: check the fencing device (pcs stonith history show slave1), "
             "or power the node off by hand and then: pcs stonith confirm slave1\n"
-            "M1: is not in the cluster (offline). Next: boot it, or start its cluster daemons: pcs "
+            "M1: is not in the cluster (offline). Next: boot M1, or start its cluster daemons: pcs "
             "cluster start M1\n"
             "writer: M2 is the writer and has the role writer\n"
             "writer: no other host could take over if M2 were lost\n"
@@ -154,12 +154,11 @@ INSTANTIATE_TEST_SUITE_P(
         Situation{
             "healthy",
             "moving",
-            "writer: the constraint cli-prefer-mysql-clone prefers M1 for a limited time; it comes "
-            "from a move that is still running or was not cleaned up. Next: pcs resource clear "
-            "mysql-clone\n"
             "writer: M2 is the writer and has the role writer\n"
             "writer: M1 would be promoted if M2 were lost: score 100, it is more than max_backlog "
             "behind\n"
+            "writer: the constraint cli-prefer-mysql-clone prefers M1 for a limited time; it comes "
+            "from a move, and expires by itself\n"
             "slave1: never becomes the writer: a slave, not named in the parameter masters\n"
             "readers: every host has a reader address\n"}));
 
@@ -212,7 +211,7 @@ INSTANTIATE_TEST_SUITE_P(
         Situation{
             "fenced",
             "configuration",
-            "M1: is not in the cluster (offline). Next: boot it, or start its cluster daemons: pcs "
+            "M1: is not in the cluster (offline). Next: boot M1, or start its cluster daemons: pcs "
             "cluster start M1\n"
             "writer: M2 is the writer and has the role writer\n"
             "writer: no other host could take over if M2 were lost\n"

@@ -65,6 +65,14 @@ bool is_transfer_ending(const ClusterStatus& status)
     });
 }
 
+bool is_transfer_running(const ClusterStatus& status, const ClusterNode& node)
+{
+    const auto state = told_by(node);
+    return node.online && (has_transfer_resource(status, node.name)
+                               ? !state || state->phase != TransferPhase::failed
+                               : gives_data(status, node.name));
+}
+
 Remark explain_transfer(const ClusterStatus& status, const ClusterNode& node)
 {
     const auto& host = node.name;

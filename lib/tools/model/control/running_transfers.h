@@ -22,4 +22,7 @@ bool is_transfer_ending(const ClusterStatus& status);
 /// For one of those hosts. Without a next step if the transfer has ended well.
 Remark explain_transfer(const ClusterStatus& status, const ClusterNode& node);
 
+/// True while the host gives or gets data, and nothing has gone wrong.
+bool is_transfer_running(const ClusterStatus& status, const ClusterNode& node);
+
 } // namespace mmm::model

@@ -1,6 +1,7 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
 // Addresses that no host has, and hosts that have no reader address.
+#include "lib/tools/model/findings/holdbacks.h"
 #include "lib/tools/model/findings/rule.h"
 
 #include <algorithm>
@@ -31,14 +32,39 @@ void check_addresses(Review& at)
             found = {
                 "readers",
                 at.why_failed(role.name),
-                cat("find the cause with crm_mon -1rf, then pcs resource cleanup ", role.name),
-                {"no_quorum", "database_disabled"}};
+                cat("find the cause with crm_mon -1rf, then pcs resource cleanup ", role.resource),
+                {"no_quorum", "database_disabled", "setting_missing"}};
+            if (const auto held = find_holdback(at.seen, role.name)) {
+                found.cause = cat(": ", held->cause);
+                found.next = held->next;
+            }
         }
     }
     if (!missing.empty()) {
         const auto fact = cat("no host has ", join(missing, ", "));
         found.cause.insert(0, fact);
         at.add(found).shown = cat(fact, "; \"mmm_control why\" shows the cause");
+    }
+}
+
+/// No reader is harmed by where the addresses are. One that is on no host has a finding of its own.
+void explain_placement(Review& at, const ClusterRole& role, const std::string& fact)
+{
+    if (const auto ids = placing_constraints(at.seen, role.name); !ids.empty()) {
+        at.inform(
+            {"readers",
+             cat(fact,
+                 ": the addresses are placed by the constraint",
+                 ids.size() > 1 ? "s " : " ",
+                 join(ids, ", "))});
+    } else if (at.seen.is_at_work == true) {
+        at.inform({"readers", cat(fact, ": the addresses are being moved")});
+    } else {
+        at.add(
+            {"readers",
+             fact,
+             step_for_unplaced(at.seen, role.name),
+             {"address_down", "host_in_maintenance"}});
     }
 }
 
@@ -59,7 +85,8 @@ void explain_missing_reader(Review& at, const ClusterRole& role, const Host& hos
         const auto cause =
             cat(fact, ": the constraint ", ban->constraint, " keeps the addresses off this host");
         if (ban->constraint.starts_with("cli-ban-")) {
-            at.add({"readers", cause, cat("pcs resource clear ", ban->resource, " ", host.name)});
+            at.add({"readers", cause, cat("pcs resource clear ", ban->resource, " ", host.name)})
+                .is_ordered = true;
         } else {
             at.inform({"readers", cause});
         }
@@ -67,18 +94,14 @@ void explain_missing_reader(Review& at, const ClusterRole& role, const Host& hos
         at.add(
             {"readers",
              fact + failed,
-             cat("fix the cause, then pcs resource cleanup ", role.name),
+             cat("fix the cause, then pcs resource cleanup ", role.resource),
              {"address_down"}});
     } else if (
         std::ssize(role.addresses) <
         std::ranges::count(at.roles.hosts, HostState::online, &Host::state)) {
         at.inform({"readers", cat(fact, ": there are fewer addresses than hosts")});
     } else if (cluster_acts(at.view, at.roles)) {
-        at.add(
-            {"readers",
-             cat(fact, ": the addresses are being moved"),
-             "wait a moment",
-             {"address_down", "host_in_maintenance"}});
+        explain_placement(at, role, fact);
     } else {
         at.inform(
             {"readers",

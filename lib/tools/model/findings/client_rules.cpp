@@ -22,10 +22,34 @@ void add_trouble(Review& at, const Host& host, Trouble trouble, std::string_view
     }
 }
 
+/// The server does not answer this node, and all its replicas have lost it.
+bool is_lost_to_all(const Review& at, const Host& writer)
+{
+    const auto* own = at.seen.server(writer.name);
+    const auto has_lost_it = [&](const HostFacts& each) {
+        return each.facts && each.facts->link && each.facts->link->receiver == Receiver::connecting;
+    };
+    const auto count = std::ranges::count_if(at.seen.servers, has_lost_it);
+    return own != nullptr && !own->facts && !own->denied && count > 0 &&
+           count + 1 == std::ssize(at.seen.servers);
+}
+
 void check_writer_reached(Review& at, const Host& host)
 {
-    if (host.promoted) {
-        add_trouble(at, host, Trouble::unreachable, "no other host can connect to it");
+    constexpr std::string_view trouble = "no other host can connect to it";
+    if (!host.promoted) {
+        return;
+    }
+    add_trouble(at, host, Trouble::unreachable, trouble);
+    // Pacemaker shows a server that it leaves alone as promoted, even after its end.
+    const auto* order = at.cause({"passive"});
+    if ((order != nullptr || host.maintenance) && at.cause({"writer_unreachable"}) == nullptr &&
+        is_lost_to_all(at, host)) {
+        at.add({host.name,
+                "its server does not answer, and the cluster was told to leave it alone",
+                cat("start the server, or: ",
+                    order != nullptr ? order->next : cat("pcs node unmaintenance ", host.name))})
+            .headline = at.writer_but(trouble);
     }
 }
 
@@ -70,12 +94,23 @@ void check_state_files(Review& at, const Host& host)
 
 void check_damage(Review& at, const Host& host)
 {
+    const auto before = at.made.findings.size();
     add_trouble(at, host, Trouble::damage, "");
+    // The agent knows neither the role's name nor the best candidate.
+    const auto role = std::ranges::find_if(at.roles.roles, &ClusterRole::follows_promoted);
+    if (at.made.findings.size() > before && host.promoted && role != at.roles.roles.end()) {
+        const auto next = next_writer(at.view, at.roles);
+        at.made.findings.back().next =
+            cat(next.empty() ? "make another host the writer"
+                             : cat("mmm_control move_role ", role->name, " ", next),
+                ", check the disk, then mmm_clone ",
+                host.name);
+    }
 }
 
 } // namespace
 
-std::vector<Rule> client_rules()
+std::vector<Rule> reach_rules()
 {
     using enum Weight;
     return {
@@ -83,6 +118,13 @@ std::vector<Rule> client_rules()
          critical,
          check_writer_reached,
          "No other host can connect to the writer's server"},
+    };
+}
+
+std::vector<Rule> client_rules()
+{
+    using enum Weight;
+    return {
         {"connections_exhausted",
          critical,
          check_writer_has_room,
@@ -102,7 +144,7 @@ std::vector<Rule> client_rules()
         {"writes_failing",
          warning,
          check_writes<Trouble::failing>,
-         "Clients keep sending INSERTs, and nothing is committed"},
+         "Clients' INSERTs keep being rolled back, and nothing is committed"},
         {"data_damaged",
          warning,
          check_damage,

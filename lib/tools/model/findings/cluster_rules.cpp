@@ -6,6 +6,7 @@
 #include "lib/model/cluster/setting_advice.h"
 #include "lib/model/cluster/watchdog.h"
 #include "lib/tools/model/control/left_behind.h"
+#include "lib/tools/model/findings/holdbacks.h"
 #include "lib/tools/model/findings/rule.h"
 
 #include <algorithm>
@@ -162,10 +163,15 @@ void check_fence_devices(Review& at)
 {
     const auto fencing = at.view.status.stonith_enabled ? view_fencing(at.view) : ClusterFencing();
     for (const auto& device : fencing.stopped) {
+        const auto held = find_holdback(at.seen, device);
         at.add(
             {"cluster",
-             cat("the fencing device ", device, " does not run"),
-             cat("find the cause with crm_mon -1, then pcs resource cleanup ", device)});
+             cat("the fencing device ",
+                 device,
+                 " does not run",
+                 held ? cat(": ", held->cause) : ""),
+             held ? held->next
+                  : cat("find the cause with crm_mon -1, then pcs stonith cleanup ", device)});
     }
     for (const auto& [host, device] : fencing.misdirected) {
         at.add({"cluster",
@@ -262,7 +268,8 @@ void check_blocked(Review& at)
                         fact,
                         ": an action failed, and the cluster is not allowed to retry it",
                         at.why_failed(each.id)),
-                    cat("fix the cause, then pcs resource cleanup ", each.id)})
+                    cat("fix the cause, then pcs resource cleanup ",
+                        each.number ? each.collection : each.id)})
                 .shown = cat(fact, " and needs an operator");
         }
     }
@@ -270,6 +277,20 @@ void check_blocked(Review& at)
 
 void check_cib_settings(Review& at)
 {
+    if (const auto& database = at.roles.definition;
+        !database.clone.empty() && parse_boolean(value_of(database.meta, "notify")) != true &&
+        std::ranges::none_of(at.roles.hosts, &Host::promoted)) {
+        at.add(
+              {"cluster",
+               cat("no server starts, because ",
+                   database.clone,
+                   " lacks the meta attribute notify=true"),
+               cat("crm_resource --resource ",
+                   database.clone,
+                   " --meta --set-parameter notify --parameter-value true && pcs resource cleanup ",
+                   database.id)})
+            .weight = Weight::warning;
+    }
     for (const auto& advice : setting_advice(at.view.configuration)) {
         at.add({"cluster", advice.reason, advice.command});
     }

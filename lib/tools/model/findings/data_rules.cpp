@@ -43,12 +43,34 @@ void check_gaps(Review& at, const Host& host)
     }
 }
 
+/// A firewall or an account stops many logins. Those to one server with one remedy are one finding.
 void check_logins(Review& at, const Host& host)
 {
     for (const auto& doubt : host.doubts) {
-        if (!doubt.failed_login_to.empty()) {
-            add_doubt(at, host, doubt);
+        if (doubt.failed_login_to.empty()) {
+            continue;
         }
+        const auto told = cause_and_step(doubt);
+        const auto same = std::ranges::find_if(at.made.findings, [&](const Finding& each) {
+            return each.code == at.rule->code && each.is_problem() && each.next == told.second;
+        });
+        const auto* target = at.roles.find_host(doubt.failed_login_to);
+        std::vector<std::string> because{"writer_unreachable"};
+        if (same != at.made.findings.end()) {
+            because.emplace_back(same->code);
+            if (const auto also = cat("; likewise from ", host.name);
+                same->host != host.name && !same->cause.ends_with(also)) {
+                same->cause += also;
+            }
+        } else if (
+            target != nullptr && (!target->running || target->state == HostState::hard_offline)) {
+            because.push_back(target->name);
+        }
+        at.add(
+            {host.name,
+             told.first,
+             told.second.empty() ? "mmm_control plan lose" : told.second,
+             because});
     }
 }
 
@@ -159,7 +181,7 @@ void check_backups(Review& at)
         at.add(
             {"backup",
              "mmm_backup has never succeeded on this host",
-             "run mmm_backup again, and read its error"});
+             "run mmm_backup, and read its error"});
     }
 }
 

@@ -3,6 +3,7 @@
 #include "lib/tools/model/findings/finding.h"
 
 #include "lib/model/server/outside_source.h"
+#include "lib/tools/model/findings/ordered_work.h"
 #include "lib/tools/model/findings/rule.h"
 
 #include <algorithm>
@@ -69,7 +70,12 @@ std::vector<Rule> all_rules()
 {
     auto all = cluster_rules();
     for (const auto& more :
-         {host_rules(), client_rules(), data_rules(), writer_rules(), address_rules()}) {
+         {reach_rules(),
+          host_rules(),
+          client_rules(),
+          data_rules(),
+          writer_rules(),
+          address_rules()}) {
         all.insert(all.end(), more.begin(), more.end());
     }
     return all;
@@ -86,6 +92,7 @@ Assessment assess(const Observation& seen, LocalTime local_time)
     }
     auto made = std::move(at.made);
     made.verdict = verdict_of(made.findings);
+    excuse_ordered_work(seen, made);
     std::ranges::stable_sort(made.findings, std::greater<>(), [](const Finding& each) {
         return each.is_problem() ? std::pair{each.weight, true}
                                  : std::pair{Weight::note, each.subject == "writer"};
@@ -229,6 +236,13 @@ std::vector<Finding> Assessment::about(std::string_view host) const
                             : is_own_line && each.host != host;
     });
     return wanted;
+}
+
+bool Assessment::may_pass() const
+{
+    return level != StatusLevel::ok && std::ranges::all_of(findings, [&](const Finding& each) {
+               return each.level() < level || each.is_ordered || comes_with_planned_work(each);
+           });
 }
 
 } // namespace mmm::model

@@ -21,6 +21,11 @@ struct Observation : LossSituation {
     std::string unread;                      ///< why Pacemaker could not be read; empty if it was
     std::optional<LossForecast> writer_loss; ///< if the scheduler was asked
     BackupTimes backups;
+    /// Whether Pacemaker is carrying out changes. It is asked only if awaits_pacemaker().
+    std::optional<bool> is_at_work;
+    /// Together these tell clusters apart: Corosync's name, and the address of its first node.
+    std::string cluster_name;
+    std::string cluster_address;
 
     /// Null if the host's server was not asked.
     [[nodiscard]] const HostFacts* server(std::string_view host) const;
@@ -52,6 +57,7 @@ struct Finding : Remark {
     bool is_consequence = false; ///< of another finding, and so only information
     std::string headline = {};   ///< its sentence in the verdict, if it has one
     std::string shown = {};      ///< its warning in "mmm_control show", if it has one
+    bool is_ordered = false;     ///< it only says what an operator has ordered
 
     [[nodiscard]] StatusLevel level() const
     {
@@ -71,6 +77,10 @@ struct Assessment {
     std::string failover_to;             ///< empty for nobody
 
     [[nodiscard]] std::vector<Finding> problems() const;
+    /// True if there are problems, and the worst are of a kind that a switchover shows for a
+    /// moment.
+    [[nodiscard]] bool may_pass() const;
+
     /// The problems by code and host, which is how monitoring systems tell them apart.
     [[nodiscard]] std::map<std::pair<std::string, std::string>, std::vector<Finding>>
     grouped() const;

@@ -8,6 +8,7 @@
 #include "lib/model/stored/stored_state.h"
 #include "lib/tools/model/control/restart_plan.h"
 #include "lib/tools/model/control/running_transfers.h"
+#include "lib/tools/model/findings/holdbacks.h"
 #include "lib/tools/model/findings/rule.h"
 
 #include <algorithm>
@@ -50,7 +51,7 @@ template<Obstacle Wanted>
 void always(Review& at, const Host& host)
 {
     if (const auto found = obstacle_of(at, host, Wanted)) {
-        at.add(*found);
+        at.add(*found).is_ordered = Wanted == Obstacle::taken_out;
     }
 }
 
@@ -89,7 +90,10 @@ void check_copying(Review& at, const Host& host)
         if (told.next.empty()) {
             at.inform(told);
         } else {
-            at.add(told).shown = cat(host.name, " ", told.cause);
+            auto& found = at.add(told);
+            found.shown = cat(host.name, " ", told.cause);
+            found.is_ordered =
+                is_transfer_running(at.view.status, *at.view.status.find_node(host.name));
         }
     }
 }
@@ -156,6 +160,7 @@ void check_maintenance(Review& at, const Host& host)
                 "is in maintenance, so the cluster changes nothing on this host",
                 cat("pcs node unmaintenance ", host.name)})
             .shown = cat("host ", host.name, " is in maintenance");
+        at.made.findings.back().is_ordered = true;
     }
 }
 
@@ -164,6 +169,12 @@ void check_running(Review& at, const Host& host)
     if (auto found = obstacle_of(at, host, Obstacle::stopped)) {
         if (!starts_databases(at.view, at.roles)) {
             found->because = {"no_quorum", "fencing_missing", "database_disabled"};
+        }
+        found->because.emplace_back("setting_missing");
+        if (const auto held = find_holdback(at.seen, at.roles.database);
+            held && at.why_failed(at.roles.database, host.name).empty() &&
+            starts_databases(at.view, at.roles) && !at.lacks_ticket()) {
+            *found = {host.name, cat(found->cause, ": ", held->cause), held->next, {"server_down"}};
         }
         at.add(*found);
     }
@@ -236,6 +247,9 @@ void check_replication(Review& at, const Host& host)
 {
     const auto* server = at.seen.server(host.name);
     const auto source = at.roles.standby_of();
+    const auto because = host.why() == HostReason::failed_applier
+                             ? std::vector<std::string>()
+                             : std::vector<std::string>{"writer_unreachable"};
     if (const auto too_old = obstacle_of(at, host, Obstacle::version)) {
         at.add(*too_old);
     } else if (contains(suspecting_replicas(at), host.name)) {
@@ -246,7 +260,7 @@ void check_replication(Review& at, const Host& host)
              "",
              {"writer_suspect"}});
     } else if (host.state == HostState::replication_fail && !is_in_transfer(at, host)) {
-        at.add({host.name, state_with_reason(host), way_to_replicate(at, host)});
+        at.add({host.name, state_with_reason(host), way_to_replicate(at, host), because});
     } else if (host.state != HostState::online || host.promoted) {
         return;
     } else if (!source.empty() && host.source_lag) {
@@ -261,7 +275,7 @@ void check_replication(Review& at, const Host& host)
     } else if (
         server != nullptr && server->facts && !at.roles.writer().empty() &&
         !(server->facts->link && server->facts->link->running())) {
-        at.add({host.name, "replication is not running", way_to_replicate(at, host)});
+        at.add({host.name, "replication is not running", way_to_replicate(at, host), because});
     }
 }
 
@@ -293,8 +307,9 @@ void check_answer(Review& at, const Host& host)
             {host.name,
              cat("the server could not be queried: ", server->error),
              cat("mmm_control checks ", host.name),
-             host.kept_out || host.state != HostState::online ? std::vector{host.name}
-                                                              : std::vector<std::string>()});
+             host.kept_out || host.state != HostState::online
+                 ? std::vector{host.name}
+                 : std::vector<std::string>{"writer_unreachable"}});
         found.headline = host.promoted ? at.writer_but("its server could not be queried") : "";
     }
 }

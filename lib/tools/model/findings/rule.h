@@ -23,6 +23,7 @@ struct Rule {
 };
 
 std::vector<Rule> cluster_rules();
+std::vector<Rule> reach_rules();
 std::vector<Rule> client_rules();
 std::vector<Rule> host_rules();
 std::vector<Rule> data_rules();

@@ -4,6 +4,7 @@
 #include "lib/model/server/outside_source.h"
 #include "lib/tools/model/control/cut_over.h"
 #include "lib/tools/model/control/left_behind.h"
+#include "lib/tools/model/findings/holdbacks.h"
 #include "lib/tools/model/findings/rule.h"
 
 #include <algorithm>
@@ -22,7 +23,7 @@ std::string step_for(const Review& at, const std::vector<std::string>& causes)
 std::vector<std::string> causes_of_no_promotion(const Review& at)
 {
     std::vector<std::string> names{
-        "no_quorum", "not_fenced", "passive", "database_disabled", "one_copy"};
+        "no_quorum", "not_fenced", "passive", "database_disabled", "setting_missing", "one_copy"};
     if (std::ranges::none_of(at.roles.hosts, &Host::running)) {
         names.emplace_back("fencing_missing");
     }
@@ -111,10 +112,13 @@ Remark why_no_writer(const Review& at)
     if (next.empty() || at.cause({"database_disabled"}) != nullptr) {
         return {"writer", "no host is promoted, and no host can be promoted", step};
     }
+    if (const auto held = find_holdback(at.seen, at.roles.database)) {
+        return {"writer", cat("no host is promoted: ", held->cause), held->next};
+    }
     return {
         "writer",
         cat("no host is promoted yet; ", next, " can be promoted"),
-        cat("wait a moment; if nothing changes: ", step)};
+        at.cause({"not_fenced"}) != nullptr ? step : step_for_unplaced(at.seen, at.roles.database)};
 }
 
 void check_has_writer(Review& at)
@@ -168,6 +172,18 @@ std::string way_to_commit(const Review& at, const Host& host, CommitWait::Cause 
     if (cause == CommitWait::Cause::unknown) {
         return cat("check the disks and SHOW PROCESSLIST on ", host.name);
     }
+    if (cause == CommitWait::Cause::large_commit) {
+        return "wait for that transaction, and split such work in future; if it does not end: "
+               "mmm_control checks";
+    }
+    const bool has_receiver = std::ranges::any_of(at.seen.servers, [&](const HostFacts& each) {
+        return each.name != host.name && each.facts && each.facts->link &&
+               each.facts->link->receiver == Receiver::running;
+    });
+    if (cause == CommitWait::Cause::silent_replica && has_receiver) {
+        return "wait if a large transaction is being sent; otherwise check the replicas' disks and "
+               "the network to them (mmm_control checks)";
+    }
     return way_to_a_replica(at) +
            (at.roles.without_replica.continues()
                 ? cat("; the log of ",
@@ -209,6 +225,22 @@ void check_writable(Review& at, const Host& host)
     }
 }
 
+/// Why a resource of the writer's role is not on the writer, from its colon on, and what to do.
+std::pair<std::string, std::string>
+why_misplaced(const Review& at, const std::string& resource, const Host& writer)
+{
+    if (auto failed = at.why_failed(resource); !failed.empty()) {
+        return {std::move(failed), cat("fix the cause, then pcs resource cleanup ", resource)};
+    }
+    if (const auto held = find_holdback(at.seen, resource, writer.name)) {
+        return {cat(": ", held->cause), held->next};
+    }
+    return {
+        "",
+        at.cause({"passive"}) != nullptr ? step_for(at, {"passive"})
+                                         : step_for_unplaced(at.seen, resource)};
+}
+
 void check_writers_addresses(Review& at, const Host& host)
 {
     for (const auto& role : at.roles.roles) {
@@ -221,11 +253,10 @@ void check_writers_addresses(Review& at, const Host& host)
                                   ? cat("its resource ", resource, " runs on ")
                                   : cat("the address of the role ", resource, " is on ");
             const auto where = each.hosts.empty() ? "no host" : join(each.hosts, ", ");
+            const auto [why, step] = why_misplaced(at, resource, host);
             at.add({"writer",
-                    cat(host.name, " is promoted, and ", what, where, at.why_failed(resource)),
-                    cat("wait while it starts; if it has failed, fix the cause, then pcs resource "
-                        "cleanup ",
-                        resource),
+                    cat(host.name, " is promoted, and ", what, where, why),
+                    step,
                     {"writer_lost"}})
                 .headline = at.writer_but(
                 contains(each.hosts, host.name) ? cat("shares ", each.address)
@@ -301,7 +332,9 @@ void add_objections(Review& at, Outcome outcome, const std::string& headline)
         const auto risks = outcome == Outcome::loses && forecast.at_risk
                                ? cat(": ", join(*forecast.at_risk, "; "))
                                : "";
-        at.add({"failover", cat(each.subject, ": ", each.cause, risks), each.next, each.because})
+        auto because = each.because;
+        because.insert(because.end(), {"writer_unreachable", "writer_address"});
+        at.add({"failover", cat(each.subject, ": ", each.cause, risks), each.next, because})
             .headline = headline;
     }
     if (at.cause({std::string(at.rule->code)}, Weight::unknown) == nullptr) {
@@ -370,16 +403,18 @@ void check_preferences(Review& at)
                 " prefers ",
                 each.node.empty() ? "some hosts" : each.node,
                 each.limited ? " for a limited time" : "");
-        if (each.id.starts_with("cli-prefer-")) {
+        if (each.id.starts_with("cli-prefer-") && each.limited) {
+            at.inform({"writer", cat(fact, "; it comes from a move, and expires by itself")});
+        } else if (each.id.starts_with("cli-prefer-")) {
             at.add(
                 {"writer",
-                 cat(fact, "; it comes from a move that is still running or was not cleaned up"),
+                 cat(fact, "; it comes from a move that was not cleaned up"),
                  cat("pcs resource clear ", each.resource)});
         } else if (!each.any_role) {
             at.inform(
                 {"writer",
                  fact,
-                 cat("pcs constraint delete ", each.id, " if you do not want this preference")});
+                 cat("if you do not want this preference: pcs constraint delete ", each.id)});
         }
     }
 }
@@ -401,7 +436,11 @@ std::vector<Rule> writer_rules()
          critical,
          check_writer_present,
          "The writer has dropped out of the cluster"},
-        {"commits_wait", critical, check_commits, "Commits wait for a replica, a lock or the disk"},
+        {"commits_wait",
+         critical,
+         check_commits,
+         "Commits wait for a replica, a lock, a large transaction or the disk, or hang in the "
+         "server"},
         {"writer_read_only", critical, check_writable, "The writer's server refuses writes"},
         {"writer_address", critical, check_writers_addresses, "The writer's address is misplaced"},
         {"writer_trouble", warning, check_writers_report, "The writer reports another problem"},

@@ -251,6 +251,92 @@ TEST(OneCause, ThatStopsAllReplicasPutsTheWriterUnderSuspicion)
     EXPECT_EQ(assess(observe(at, ""), time_as_number).level, StatusLevel::warning);
 }
 
+TEST(ARestart, IsInformationUntilItIsOverduePausedOrHasFailed)
+{
+    ALossSituation at;
+    at.cluster.database_stopped("M2");
+    const auto level = [&](const std::string& mark, std::int64_t now) {
+        at.cluster.view.configuration.permanent_attributes["M2"]["mmm-restart-mysql"] = mark;
+        auto seen = observe(at, "");
+        seen.taken_at = now;
+        return assess(seen, time_as_number).level;
+    };
+    EXPECT_EQ(level("starting-1000", 1100), StatusLevel::ok);
+    EXPECT_EQ(level("starting-1000", 1700), StatusLevel::warning);
+    EXPECT_EQ(level("stopping-1000", 1010), StatusLevel::ok);
+    EXPECT_EQ(level("stopping-1000", 1100), StatusLevel::warning);
+    at.cluster.view.status.failures.push_back({"mysql", "M2", "start", "no space", "", 1050});
+    EXPECT_EQ(level("starting-1000", 1100), StatusLevel::warning);
+}
+
+TEST(ASwitchover, IsInformationWhileItRunsAndClientsCanWrite)
+{
+    ALossSituation at;
+    at.cluster.view.configuration.locations.push_back(
+        {.id = "cli-prefer-mysql-clone",
+         .resource = "mysql-clone",
+         .node = "M2",
+         .preferred = true,
+         .limited = true});
+    at.cluster.database("M1").role = InstanceRole::demoting;
+    const auto level = [&](bool is_at_work) {
+        auto seen = observe(at, "M2");
+        seen.is_at_work = is_at_work;
+        return assess(seen, time_as_number).level;
+    };
+    EXPECT_EQ(level(true), StatusLevel::ok);
+    EXPECT_EQ(level(false), StatusLevel::critical);
+    at.server("M1").facts->read_only = true;
+    EXPECT_EQ(level(true), StatusLevel::critical);
+}
+
+TEST(ANextStep, IsToWaitOnlyWhilePacemakerIsAtWork)
+{
+    ALossSituation at;
+    at.cluster.database("M1").role = InstanceRole::unpromoted;
+    auto seen = observe(at, "M2");
+    const auto text = [&] { return all_text(assess(seen, time_as_number)); };
+    seen.is_at_work = true;
+    EXPECT_THAT(text(), HasSubstr("wait a moment"));
+    seen.is_at_work = false;
+    EXPECT_THAT(text(), testing::Not(HasSubstr("wait a moment")));
+    seen.cluster.configuration.ticket_needs.push_back({"site", "berlin", "mysql-clone"});
+    EXPECT_THAT(text(), HasSubstr("the constraint site needs the ticket berlin"));
+}
+
+TEST(Readers, MayBeKeptOffTheWriter)
+{
+    ALossSituation at;
+    at.cluster.instance("reader", 1).nodes = {"slave1"};
+    EXPECT_EQ(assess(observe(at, "M2"), time_as_number).level, StatusLevel::warning);
+    at.cluster.view.configuration.colocations.push_back(
+        {"reader-clone", "mysql-clone", true, false, true, "spare-the-writer"});
+    const auto judged = assess(observe(at, "M2"), time_as_number);
+    EXPECT_EQ(judged.level, StatusLevel::ok);
+    EXPECT_THAT(all_text(judged), HasSubstr("spare-the-writer"));
+}
+
+TEST(AFailure, IsOverdueOnlyLongAfterItsTimeOut)
+{
+    ACluster cluster;
+    cluster.database_stopped("M2");
+    auto& status = cluster.view.status;
+    status.failures.push_back({"mysql", "M2", "monitor", "", "first", 9000});
+    auto roles = *view_roles(cluster.view, {});
+    FailureExpiry expiry;
+    const auto overdue_at = [&](std::int64_t second) {
+        return join(expiry.overdue_hosts(status, roles, 1000 * second), " ");
+    };
+    EXPECT_EQ(overdue_at(0), "");
+    EXPECT_EQ(overdue_at(99), "") << "without a time-out a failure waits for a person";
+    roles.definition.meta["failure-timeout"] = "5s";
+    EXPECT_EQ(overdue_at(100), "");
+    status.failures.back().mark = "second";
+    EXPECT_EQ(overdue_at(120), "");
+    EXPECT_EQ(overdue_at(130), "");
+    EXPECT_EQ(overdue_at(135), "M2");
+}
+
 TEST(ANextStep, NamesTheDatabaseWhereThereAreSeveral)
 {
     ALossSituation at;

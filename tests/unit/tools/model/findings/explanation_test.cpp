@@ -188,7 +188,7 @@ TEST(AnExplanation, HasARemedyForEachThingAnOperatorDid)
         explained(preferred.view),
         Contains(
             "writer: the constraint cli-prefer-mysql-clone prefers M2; it comes from a move that "
-            "is still running or was not cleaned up. Next: pcs resource clear mysql-clone"));
+            "was not cleaned up. Next: pcs resource clear mysql-clone"));
 
     auto disabled = a_fenced_cluster();
     disabled.view.configuration.resources.front().meta["target-role"] = "Unpromoted";
@@ -324,7 +324,7 @@ TEST(AnExplanation, TellsWhatIsWrongWithFencing)
     EXPECT_THAT(
         explained(broken.view),
         Contains("cluster: the fencing device power does not run. Next: find the cause with "
-                 "crm_mon -1, then pcs resource cleanup power"));
+                 "crm_mon -1, then pcs stonith cleanup power"));
 
     auto failing = a_fenced_cluster();
     failing.node("M1").unclean = true;
@@ -348,8 +348,8 @@ TEST(AnExplanation, TellsOfAnAddressThatDidNotFollow)
     EXPECT_THAT(
         explained(cluster.view),
         Contains("writer: M1 is promoted, and the address of the role writer is on no host: start "
-                 "failed on M1: the address is in use. Next: wait while it starts; if it has "
-                 "failed, fix the cause, then pcs resource cleanup writer"));
+                 "failed on M1: the address is in use. Next: "
+                 "fix the cause, then pcs resource cleanup writer"));
 }
 
 TEST(AnExplanation, GivesEveryHostWithoutReaderItsReason)

@@ -33,17 +33,44 @@ void expect_in(
     }
 }
 
+/// The last column is written in the page itself, and kept when the table is rewritten.
+std::string remedy_in_manual(std::string_view code)
+{
+    for (const auto& line : split(read_whole_file(cat(MMM_SOURCES, "/docs/findings.md")), "\n")) {
+        if (const auto cells = split(line, "|");
+            cells.size() == 4 && trim(cells[0]) == cat("`", code, "`")) {
+            return std::string(trim(cells[3]));
+        }
+    }
+    return {};
+}
+
 TEST(TheManual, ListsEachFinding)
 {
     std::string rows;
     for (const auto level : {StatusLevel::critical, StatusLevel::warning, StatusLevel::unknown}) {
         for (const auto& rule : all_rules()) {
             if (level_of(rule.weight) == level) {
-                rows += cat("| `", rule.code, "` | ", to_text(level), " | ", rule.meaning, " |\n");
+                const auto remedy = remedy_in_manual(rule.code);
+                EXPECT_NE(remedy, "") << "docs/findings.md lacks the remedy of " << rule.code;
+                rows +=
+                    cat("| `",
+                        rule.code,
+                        "` | ",
+                        to_text(level),
+                        " | ",
+                        rule.meaning,
+                        " | ",
+                        remedy,
+                        " |\n");
             }
         }
     }
-    expect_in("docs/findings.md", "| code | level | meaning |\n|---|---|---|\n", "<!-- end", rows);
+    expect_in(
+        "docs/findings.md",
+        "| code | level | meaning | remedy |\n|---|---|---|---|\n",
+        "<!-- end",
+        rows);
 }
 
 TEST(TheManual, ListsAllStoredState)

@@ -1,0 +1,148 @@
+// SPDX-FileCopyrightText: mmm-ha contributors
+// SPDX-License-Identifier: GPL-2.0-or-later
+#include "lib/tools/model/findings/ordered_work.h"
+
+#include "lib/base/text.h"
+#include "lib/model/stored/stored_state.h"
+#include "lib/tools/model/control/restart_plan.h"
+
+#include <algorithm>
+#include <cstdlib>
+
+namespace mmm::model {
+
+namespace {
+
+/// As long as "mmm_control restart" waits for a stop or a start.
+constexpr std::int64_t restart_overdue_seconds = 600;
+/// The command starts a stopped server at once, unless it is paused or was ended.
+constexpr std::int64_t restart_paused_seconds = 30;
+
+bool has_failed_action(const Observation& seen, const std::string& host)
+{
+    return std::ranges::any_of(seen.cluster.status.failures, [&](const FailedAction& each) {
+        return each.node == host && each.resource == seen.roles.database;
+    });
+}
+
+bool is_being_restarted(const Observation& seen, const Host& host)
+{
+    const auto mark = restart_mark_of(seen.cluster, seen.roles, host.name);
+    if (!mark || !is_half_way(mark) || host.promoted || has_failed_action(seen, host.name) ||
+        host.why() == HostReason::failed_applier) {
+        return false;
+    }
+    const bool is_paused =
+        mark->phase == RestartMark::Phase::stopping && !host.running &&
+        seen.taken_at - std::max(mark->at, host.down_since.value_or(0)) > restart_paused_seconds;
+    return !is_paused && std::abs(seen.taken_at - mark->at) < restart_overdue_seconds;
+}
+
+/// By the servers' own word. Pacemaker shows no writer while the old one serves until the candidate
+/// has caught up.
+const HostFacts* serving_writer(const Observation& seen)
+{
+    const auto is_open = [](const HostFacts& each) { return each.facts && !each.facts->read_only; };
+    if (std::ranges::count_if(seen.servers, is_open) != 1) {
+        return nullptr;
+    }
+    const auto& open = *std::ranges::find_if(seen.servers, is_open);
+    const bool has_addresses = std::ranges::all_of(seen.roles.roles, [&](const ClusterRole& role) {
+        return !role.follows_promoted || role.addresses.empty() || role.is_on(open.name);
+    });
+    const bool commits =
+        seen.cluster.status.attribute(open.name, attribute_name("waiting", seen.roles.database))
+            .empty();
+    return has_addresses && commits ? &open : nullptr;
+}
+
+void excuse_host(Assessment& made, const std::string& host)
+{
+    for (auto& each : made.findings) {
+        const bool is_of_host = each.host == host || each.code.starts_with("failover") ||
+                                each.code == "address_down" || each.code == "one_copy";
+        if (is_of_host && each.weight < Weight::critical &&
+            (each.is_ordered || comes_with_planned_work(each))) {
+            // What another problem does to a failover is still reported with that problem.
+            each.weight = Weight::note;
+        }
+    }
+}
+
+void excuse_switchover(const Observation& seen, Assessment& made)
+{
+    const auto next = ordered_writer(seen);
+    const auto* writer = serving_writer(seen);
+    if (next.empty() || seen.is_at_work != true || writer == nullptr ||
+        std::ranges::any_of(seen.roles.hosts, [&](const Host& host) {
+            return !host.running || has_failed_action(seen, host.name);
+        })) {
+        return;
+    }
+    for (auto& each : made.findings) {
+        if (comes_with_planned_work(each) && each.code != "replication_lag") {
+            each.weight = Weight::note;
+        }
+    }
+    if (std::ranges::count(made.findings, Weight::critical, &Finding::weight) == 0) {
+        made.verdict = cat(writer->name, " is the writer. A switchover to ", next, " is running.");
+    }
+}
+
+} // namespace
+
+std::string ordered_writer(const Observation& seen)
+{
+    for (const auto& each : seen.cluster.configuration.locations) {
+        if (each.limited && each.id.starts_with("cli-prefer-") &&
+            seen.roles.definition.is_named(each.resource)) {
+            return each.node;
+        }
+    }
+    return {};
+}
+
+bool comes_with_planned_work(const Finding& finding)
+{
+    return contains(
+        {"no_writer",
+         "second_writer",
+         "writer_read_only",
+         "writer_address",
+         "address_down",
+         "reader_missing",
+         "server_down",
+         "server_silent",
+         "host_busy",
+         "host_not_online",
+         "not_promotable",
+         "replication_stopped",
+         "replication_lag",
+         "restart_unfinished",
+         "one_copy",
+         "failover_stops",
+         "failover_loses",
+         "failover_unknown"},
+        finding.code);
+}
+
+void excuse_ordered_work(const Observation& seen, Assessment& made)
+{
+    excuse_switchover(seen, made);
+    if (std::ranges::count(made.findings, Weight::critical, &Finding::weight) > 0) {
+        return;
+    }
+    for (const auto& host : seen.roles.hosts) {
+        if (is_being_restarted(seen, host)) {
+            excuse_host(made, host.name);
+            made.verdict += cat(" ", host.name, " is being restarted.");
+        }
+    }
+    for (auto& each : made.findings) {
+        if (each.is_ordered && each.is_problem() && made.failover == Outcome::survives) {
+            each.weight = Weight::note;
+        }
+    }
+}
+
+} // namespace mmm::model
