@@ -48,7 +48,7 @@ _/usr/share/snmp/mibs/MMM-HA-MIB.txt_
 
 # ENVIRONMENT
 
-*MMM_MONITOR_FILE*, *MMM_HISTORY_DIRECTORY*, *MMM_PACEMAKER_TOOLS*
+*MMM_MONITOR_FILE*, *MMM_HISTORY_DIRECTORY*, *MMM_PACEMAKER_TOOLS*, *MMM_COROSYNC_FILE*
 	Other paths of monitor.cnf, of the history of moves (_/var/lib/mmm-ha_) and of Pacemaker's tools (_/usr/sbin_).
 
 # EXIT STATUS

@@ -59,10 +59,10 @@ class Forecasts(ClusterTest):
 
     def metric(self):
         text = self.run_on(self.asker, *AS_THE_UNIT, "mmm_metrics")
-        if 'mmm_cluster_reachable{resource="mysql"} 0' in text:  # Pacemaker was too slow for this scrape
+        if 'mmm_cluster_reachable{cluster="mmm",cluster_address="192.168.0.65",resource="mysql"} 0' in text:  # Pacemaker was too slow for this scrape
             return None
         outcome = re.search(r'mmm_cluster_writer_loss_forecast\{.*outcome="(\w+)"} 1', text)[1]
-        self.assertIn(f'mmm_cluster_survives_writer_loss{{resource="mysql"}} {int(outcome == "survives")}\n', text)
+        self.assertIn(f'mmm_cluster_survives_writer_loss{{cluster="mmm",cluster_address="192.168.0.65",resource="mysql"}} {int(outcome == "survives")}\n', text)
         return outcome
 
     def undo(self, step):

@@ -80,8 +80,8 @@ class BehindHaproxy(TypedPage):
         self.assertIn("writer: M1 is the writer and has the role writer", self.run_on("M2", "mmm_control", "why"))
         self.assertIn("M2", self.run_on("M1", "mmm_control", "--strict", "plan", "move_role", "writer", "M2"))
         metrics = self.run_on("slave1", "mmm_metrics")
-        self.assertIn('mmm_host_is_writer{resource="mysql",host="M1"} 1\n', metrics)
-        self.assertIn('mmm_cluster_has_writer{resource="mysql"} 1\n', metrics)
+        self.assertIn('mmm_host_is_writer{cluster="mmm",cluster_address="192.168.0.65",resource="mysql",host="M1"} 1\n', metrics)
+        self.assertIn('mmm_cluster_has_writer{cluster="mmm",cluster_address="192.168.0.65",resource="mysql"} 1\n', metrics)
         self.wait_for("two moves at the hooks", lambda: len(self.events("writer_moved")) >= 2)
         self.assertEqual([(event["from"], event["host"], event["move"]) for event in self.events("writer_moved")],
                          [("M1", "M2", "planned"), ("M2", "M1", "failover")])
@@ -102,7 +102,7 @@ class BehindHaproxy(TypedPage):
 
     def assert_the_resource_is_the_writers(self):
         self.assertIn("192.168.0.80", self.run_on("M2", "ip", "address"))
-        self.assertIn('mmm_role_address_info{resource="mysql",role="writer",address="front",host="M2"} 1\n',
+        self.assertIn('mmm_role_address_info{cluster="mmm",cluster_address="192.168.0.65",resource="mysql",role="writer",address="front",host="M2"} 1\n',
                       self.run_on("M1", "mmm_metrics"))
         self.run_on("M1", "pcs", "resource", "delete", "front")
 

@@ -222,7 +222,7 @@ class Monitoring(Watched):
         lab("power", "slave1", "off")
         self.wait_for_one("mmmHostStateChanged", "mmmEventHost.0 = STRING: slave1",
                           "mmmEventState.0 = INTEGER: hardOffline(3)")
-        self.assertIn('mmm_host_state{resource="mysql",host="slave1",state="HARD_OFFLINE"} 1\n', self.metrics(other))
+        self.assertIn('mmm_host_state{cluster="mmm",cluster_address="192.168.0.65",resource="mysql",host="slave1",state="HARD_OFFLINE"} 1\n', self.metrics(other))
         self.assert_no_secret_in_the_logs()
 
     def assert_shows(self, node, writer, replica):
@@ -236,9 +236,9 @@ class Monitoring(Watched):
         table = self.ask("snmptable", node, "-Ci", "-Cw", "1000", "MMM-HA-MIB::mmmHostTable")
         self.assertRegex(table, rf'(?m)^ *"{writer}" +192\.168\.0\.\d+ +master +online ')
         metrics = self.metrics(node)
-        for sample in (f'mmm_server_read_only{{resource="mysql",host="{writer}"}} 0',
-                       f'mmm_replication_lag_seconds{{resource="mysql",host="{replica}",source="{writer}"}} 0',
-                       "mmm_cluster_quorate{resource=\"mysql\"} 1"):
+        for sample in (f'mmm_server_read_only{{cluster="mmm",cluster_address="192.168.0.65",resource="mysql",host="{writer}"}} 0',
+                       f'mmm_replication_lag_seconds{{cluster="mmm",cluster_address="192.168.0.65",resource="mysql",host="{replica}",source="{writer}"}} 0',
+                       'mmm_cluster_quorate{cluster="mmm",cluster_address="192.168.0.65",resource="mysql"} 1'):
             self.assertIn(f"{sample}\n", metrics)
 
     def assert_no_secret_in_the_logs(self):

@@ -41,7 +41,7 @@ class OnMariadb(TwoSites):
         self.assertEqual(second.show().count("reader("), 3)
         self.assertIn("none, as it should be", second.run_on("N2", "mmm_control", "why"))
         metrics = second.run_on("N2", "mmm_metrics")
-        self.assertIn('mmm_cluster_standby{resource="mysql",source="192.168.0.70:3306"} 1\n', metrics)
+        self.assertIn('mmm_cluster_standby{cluster="mmm",cluster_address="192.168.0.165",resource="mysql",source="192.168.0.70:3306"} 1\n', metrics)
         self.assertNotRegex(metrics, r"(?m)^mmm_role_address_hosts.* 0$")
         self.assertIn("is a standby", second.run_on("N2", "mmm_control", "plan", "move_role", "writer", "N2"))
         acknowledging = first.sql(first.writer(), "SHOW STATUS LIKE 'Rpl_semi_sync_%_clients'").split()[-1]

@@ -21,7 +21,7 @@ DATABASE = """<primitive id="mysql" class="ocf" provider="mmm" type="mysql"><met
 <nvpair id="mysql-role" name="target-role" value="Stopped"/></meta_attributes></primitive>"""
 REACHABLE = ".1.3.6.1.4.1.8072.9999.9999.3306.1.1.1.0"  # mmmClusterReachable
 METRICS = "/run/mmm-ha-metrics/mmm_ha.prom"
-SEEN = 'mmm_cluster_reachable{resource="mysql"} 1\n'
+SEEN = "mmm_cluster_quorate{"  # only there if Pacemaker has answered
 ASK = "exec 3<>/dev/tcp/127.0.0.1/9867; printf 'GET /metrics HTTP/1.0\\r\\n\\r\\n' >&3; cat <&3"
 OURS = ("mmm-agentx.service", "mmm-metrics-listener.service")
 HEALTH = "mmm-health.service"

@@ -24,7 +24,8 @@ class CannedCluster:
         self.folder = self._folder.name
         os.chmod(self.folder, 0o755)
         self.env = {**stage.CLEAN_ENV, "TZ": "UTC", "MMM_PACEMAKER_TOOLS": self.folder,
-                    "MMM_HISTORY_DIRECTORY": self.folder, "MMM_MONITOR_FILE": self.path("monitor.cnf")}
+                    "MMM_HISTORY_DIRECTORY": self.folder, "MMM_MONITOR_FILE": self.path("monitor.cnf"),
+                    "MMM_COROSYNC_FILE": self.path("corosync.conf")}
         self.install("crm_mon", 'cat "$here/status"')
         self.install("cibadmin", 'cat "$here/configuration"')
         self.is_in("healthy")

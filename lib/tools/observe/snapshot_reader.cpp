@@ -6,6 +6,7 @@
 #include "lib/base/log.h"
 #include "lib/base/surroundings.h"
 #include "lib/base/text.h"
+#include "lib/base/whole_file.h"
 #include "lib/cluster/read_cluster_view.h"
 #include "lib/config/history_file.h"
 #include "lib/config/option_file.h"
@@ -40,6 +41,27 @@ Result<std::optional<db::Account>> read_monitoring_account()
     }
     const auto& [user, options] = *groups->begin();
     return std::optional(db::Account{user, options.find("password")->second});
+}
+
+/// From Corosync's file, so that a node keeps its labels while Pacemaker does not answer there.
+void identify_cluster(model::Observation& seen)
+{
+    const auto lines = split(
+        read_whole_file(environment_value("MMM_COROSYNC_FILE", "/etc/corosync/corosync.conf")),
+        "\n");
+    const auto first_value = [&](std::string_view key) {
+        for (const std::string_view line : lines) {
+            if (const auto colon = line.find(':');
+                colon != std::string_view::npos && trim(line.substr(0, colon)) == key) {
+                return std::string(trim(line.substr(colon + 1)));
+            }
+        }
+        return std::string();
+    };
+    seen.cluster_name = lines.empty()
+                            ? model::value_of(seen.cluster.configuration.properties, "cluster-name")
+                            : first_value("cluster_name");
+    seen.cluster_address = first_value("ring0_addr");
 }
 
 AskServer asking_as(const db::Account& account, const model::ResourceDefinition& database)
@@ -87,6 +109,7 @@ const model::ClusterSnapshot& SnapshotReader::get()
         seen.roles.database = resource_.empty() && recorded.size() == 1 ? recorded[0] : resource_;
     }
     tell_once("cluster", seen.unread);
+    identify_cluster(seen);
     seen.backups = config::read_backup_times(seen.roles.database, directory);
     const auto history = config::HistoryFile(seen.roles.database, directory).read();
     tell_once("history", history ? "" : history.error().message);

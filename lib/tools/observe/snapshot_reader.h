@@ -13,7 +13,8 @@
 namespace mmm::monitoring {
 
 /// A snapshot takes at most 3.5 s, however the cluster and the servers are. MMM_PACEMAKER_TOOLS,
-/// MMM_HISTORY_DIRECTORY and MMM_MONITOR_FILE in the environment give other paths.
+/// MMM_HISTORY_DIRECTORY, MMM_COROSYNC_FILE and MMM_MONITOR_FILE in the environment give other
+/// paths.
 class SnapshotReader {
 public:
     /// `resource` is the database or its clone; empty for the only one. `memo_file`: see Observer.

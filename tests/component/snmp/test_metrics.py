@@ -62,17 +62,17 @@ class Printing(MetricsTest):
     def test_tells_writer_hosts_roles_and_moves(self):
         self.cluster.write("mysql-mysql.history", HISTORY)
         text = self.run_it().stdout
-        self.assertEqual(self.sample(text, 'mmm_host_is_writer{resource="mysql",host="M2"}'), "1")
-        self.assertEqual(self.sample(text, 'mmm_host_state{resource="mysql",host="M1",state="ONLINE"}'), "1")
+        self.assertEqual(self.sample(text, 'mmm_host_is_writer{cluster="mmm",resource="mysql",host="M2"}'), "1")
+        self.assertEqual(self.sample(text, 'mmm_host_state{cluster="mmm",resource="mysql",host="M1",state="ONLINE"}'), "1")
         self.assertEqual(self.sample(
-            text, 'mmm_role_address_info{resource="mysql",role="writer",address="192.168.0.70",host="M2"}'), "1")
+            text, 'mmm_role_address_info{cluster="mmm",resource="mysql",role="writer",address="192.168.0.70",host="M2"}'), "1")
         self.assertEqual(self.sample(text, "mmm_writer_moves_total"), "2")
         self.assertEqual(self.sample(text, "mmm_last_move_interruption_seconds"), "2.345")
 
     def test_a_forecast_that_could_not_be_made_is_no_yes(self):
         text = self.run_it().stdout
         self.assertEqual(self.sample(text, "mmm_cluster_survives_writer_loss"), "0")
-        self.assertEqual(self.sample(text, 'mmm_cluster_writer_loss_forecast{resource="mysql",outcome="unknown"}'), "1")
+        self.assertEqual(self.sample(text, 'mmm_cluster_writer_loss_forecast{cluster="mmm",resource="mysql",outcome="unknown"}'), "1")
 
     def test_tells_of_backups_only_what_the_node_knows(self):
         self.assertNotIn("mmm_last_backup", self.run_it().stdout)
@@ -244,7 +244,7 @@ class Naming(unittest.TestCase):
     def test_the_dashboards_queries_are_understood_by_prometheus(self):
         with open(DASHBOARD, encoding="utf-8") as file:
             panels = json.load(file)["panels"]
-        rules = [{"record": f"q{i}", "expr": target["expr"].replace("$resource", "mysql")}
+        rules = [{"record": f"q{i}", "expr": target["expr"]}
                  for i, target in enumerate(target for panel in panels for target in panel["targets"])]
         with tempfile.NamedTemporaryFile("w", suffix=".yml", encoding="utf-8") as file:
             json.dump({"groups": [{"name": "dashboard", "rules": rules}]}, file)  # JSON is YAML

@@ -93,7 +93,7 @@ class TheStatusSite(unittest.TestCase):
         self.cluster.write("mysql-mysql.history", HISTORY.replace("who=cluster from=M1", 'who=<b>"x"%0A from=M1'))
         self.listen(max_age=60)
         data = self.data()
-        self.assertIn(f'mmm_snapshot_timestamp_seconds{{resource="mysql"}} {data["status"]["taken_at"]}\n', self.ask("/metrics")[2])
+        self.assertIn(f'mmm_snapshot_timestamp_seconds{{cluster="mmm",resource="mysql"}} {data["status"]["taken_at"]}\n', self.ask("/metrics")[2])
         self.assertEqual(self.cluster.looks(), 1)
         self.assertEqual(data["status"]["writer"], "M2")
         self.assertEqual([host["name"] for host in data["status"]["hosts"]], ["M1", "M2", "slave1"])

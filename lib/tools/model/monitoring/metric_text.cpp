@@ -43,11 +43,13 @@ struct Samples {
     std::string_view name;
     std::string_view version;
     Labels common;
+    Labels of_cluster;
     std::string text = {};
 
     void add(Labels labels, std::string_view value)
     {
         labels.insert(labels.begin(), common.begin(), common.end());
+        labels.insert(labels.begin(), of_cluster.begin(), of_cluster.end());
         std::vector<std::string> pairs;
         for (const auto& [label, content] : labels) {
             pairs.push_back(cat(label, "=\"", escaped(content), "\""));
@@ -63,7 +65,7 @@ struct Samples {
 
 struct Metric {
     std::string_view name;
-    std::string_view labels; ///< besides resource, for the table
+    std::string_view labels; ///< besides those of resource and cluster, for the table
     std::string_view help;
     /// The second kind is called for each host, whose name becomes a label.
     std::
@@ -546,9 +548,12 @@ std::vector<Metric> all_metrics(bool with_cluster)
 
 std::string render_metrics(const ClusterSnapshot& snapshot, std::string_view version)
 {
+    Labels of_cluster{
+        {"cluster", snapshot.cluster_name}, {"cluster_address", snapshot.cluster_address}};
+    std::erase_if(of_cluster, [](const auto& label) { return label.second.empty(); });
     std::string text;
     for (const auto& metric : all_metrics(snapshot.reachable)) {
-        Samples samples{metric.name, version, {{"resource", snapshot.roles.database}}};
+        Samples samples{metric.name, version, {{"resource", snapshot.roles.database}}, of_cluster};
         if (metric.sample.index() == 0) {
             std::get<0>(metric.sample)(snapshot, samples);
         } else {
