@@ -1,0 +1,161 @@
+# SPDX-FileCopyrightText: mmm-ha contributors
+# SPDX-License-Identifier: GPL-2.0-or-later
+"""A healthy cluster does a day's work in the set-ups of the manual, and `status --check` wakes nobody."""
+import contextlib
+
+from faults.everyday.schema_changes import OSC
+from support.alarms import CALM, calm_down, checks_of, wait_until_ok
+from support.cluster import ClusterTest
+from support.wrong_clock import boot_with_wrong_clock
+
+LOSSLESS = ("--durability", "lossless", *CALM)
+# Each stays in force for those behind it.
+SET_UPS = {
+    "readers off the writer": "pcs -- constraint colocation add reader-clone with Promoted mysql-clone -500",
+    "readers off a host": "pcs constraint location reader-clone avoids slave1",
+    "another agent's address": "pcs resource create front ocf:heartbeat:IPaddr2 ip=192.168.0.80 cidr_netmask=24; "
+                               "pcs constraint colocation add front with promoted mysql-clone INFINITY; "
+                               "pcs constraint order promote mysql-clone then start front symmetrical=false",
+    "a delay of fencing": "pcs resource meta mysql priority=1; pcs property set priority-fencing-delay=15s",
+    "levels of fencing": "pcs stonith level add 1 M1 power",
+    "automatic rebuilds, and ping_ips": "pcs resource update mysql rebuild=auto ping_ips=192.168.0.50",
+    "durability=available": "pcs resource update mysql durability=available",
+    "a bystander": "pcs resource update mysql bystanders=slave1",
+}
+KEYS = """cd /etc/mysql; openssl req -x509 -newkey rsa:2048 -nodes -subj /CN=db -keyout key.pem -out cert.pem
+chown mysql key.pem cert.pem; printf '[mysqld]\\nssl_cert=%s/cert.pem\\nssl_key=%s/key.pem\\n' $PWD $PWD >>my.cnf"""
+
+
+class QuietDay(ClusterTest):
+    voters = ()
+
+    def setUp(self):
+        super().setUp()
+        calm_down(self, (*self.nodes, *self.voters))
+        self.alarms = []
+        wait_until_ok(self, "M1")
+
+    def shell(self, node, text):
+        return self.run_on(node, "sh", "-ec", text, within=300)
+
+    def refused_logins(self):
+        return sum(int(self.sql(node, "SHOW GLOBAL STATUS LIKE 'Aborted_connects'").split()[1]) for node in self.nodes)
+
+    @contextlib.contextmanager
+    def quietly(self, work):
+        with checks_of(self, self.nodes) as answers:
+            yield
+        alarms = [f"{work}: {answer}" for answer in answers if not answer.startswith("MMM OK")]
+        self.say("\n".join([f"{work}: {len(answers)} checks, {len(alarms)} alarms", *alarms]))
+        self.alarms += alarms
+
+    def switch_over(self):
+        self.shell("M1", f"mmm_control --strict move_role writer {self.masters()[1]}")
+
+    def move_and_restart(self):
+        with self.quietly("switchovers"):
+            self.switch_over()
+            self.switch_over()
+        with self.quietly("restart --all"):
+            self.shell("M1", "mmm_control --strict restart --all")
+
+
+class WholeDay:
+    def load_data(self):
+        writer = self.writer()
+        self.sql(writer, "CREATE TABLE app.stock (id INT AUTO_INCREMENT PRIMARY KEY, pad CHAR(100)); "
+                         "INSERT INTO app.stock VALUES (1, REPEAT('x', 100))")
+        with self.quietly("repeated imports, and statements that change nothing"):
+            self.shell(writer, """yes 'INSERT IGNORE INTO stock VALUES (1, 0); UPDATE stock SET id = id;
+                INSERT INTO stock VALUES (1, 0) ON DUPLICATE KEY UPDATE id = 1; DELETE FROM stock WHERE id = 0;
+                BEGIN; SELECT * FROM stock; ROLLBACK; DO SLEEP(0.2);' | head -n 300 | mysql app""")
+        with self.quietly("a large transaction that takes 8 s to reach the replicas"):
+            self.shell(writer, """tc qdisc add dev eth0 root handle 1: htb
+                tc class add dev eth0 parent 1: classid 1:1 htb rate 7mbit quantum 1500
+                for port in $(mysql -Ne 'SHOW PROCESSLIST' | grep 'Binlog Dump' | cut -f3 | cut -d: -f2); do
+                    tc filter add dev eth0 parent 1: protocol ip u32 match ip dport $port 0xffff flowid 1:1
+                done
+                mysql app -e "BEGIN; $(yes 'INSERT INTO stock (pad) SELECT pad FROM stock;' | head -n 15) COMMIT"
+                tc qdisc del dev eth0 root""")
+
+    def maintain_data(self):
+        with self.quietly("dumps"):
+            for node in self.nodes:
+                self.shell(node, "mysqldump --single-transaction --routines --events app >/dev/null")
+        with self.quietly("online schema changes"):
+            self.sql(self.writer(), "ALTER TABLE app.stock ADD INDEX (pad), LOCK=NONE")
+            if "--server" not in self.lab_arguments:
+                self.shell(self.writer(), OSC.format(column="one", chunk=500, sleep=0))
+        with self.quietly("a backup, and a comparison"):
+            self.shell("slave1", "umask 077; mkdir /var/lib/backup; "
+                                 r"printf '[backup]\ndirectory = /var/lib/backup\n' >/etc/mmm-ha/backup.cnf; "
+                                 "mmm_backup --compress; mmm_control --strict compare")
+
+    def demand_tls(self):
+        """Each host finds that out by a refusal."""
+        self.sql(self.writer(), "ALTER USER 'mmm_agent'@'192.168.0.%' REQUIRE SSL")
+        for node in self.nodes:
+            self.wait_for("the account",
+                          lambda node=node: self.sql(node, "SELECT 1 FROM mysql.user WHERE ssl_type = 'ANY'"))
+        for node in self.nodes:
+            wait_until_ok(self, node)
+        before = self.refused_logins()
+        with self.quietly("an account that demands TLS"):
+            self.shell("M1", "mysql -e 'DO SLEEP(12)'")
+        self.assertEqual(self.refused_logins(), before)
+
+    def test_wakes_nobody(self):
+        for node in self.nodes:
+            self.shell(node, KEYS)
+        boot_with_wrong_clock(self, "M2", 300)
+        self.shell("M1", "mmm_control --strict restart --all")
+        wait_until_ok(self, "M1")
+        denials = self.lab("logs").count("Access denied")
+        self.load_data()
+        with self.writes(20, patience_ms=10000) as run:
+            self.maintain_data()
+            self.move_and_restart()
+            for name, commands in SET_UPS.items():
+                with self.quietly(name):
+                    self.shell("M1", f"{commands}; crm_resource --wait")
+                    self.switch_over()
+            with self.quietly("a slave in standby"):
+                self.shell("M1", "pcs node standby slave1 --wait; pcs node unstandby slave1")
+                self.wait_until_whole()
+        self.assertEqual(self.lab("logs").count("Access denied"), denials)
+        self.demand_tls()
+        self.assertEqual(self.alarms, [])
+        self.assert_nothing_lost(run)
+
+
+class OnMariaDB(WholeDay, QuietDay):
+    lab_arguments = LOSSLESS
+
+
+class OnMySQL(WholeDay, QuietDay):
+    lab_arguments = ("--server", "mysql-8.0", "--my-cnf", "log_error_verbosity=3", *LOSSLESS)  # logs refused logins
+
+
+class WithAQuorumDevice(QuietDay):
+    nodes = ("M1", "M2")
+    lab_arguments = ("--nodes", "M1,M2", "--third-vote", "device", *LOSSLESS)
+
+    def test_wakes_nobody(self):
+        with self.writes(20, patience_ms=10000):
+            self.move_and_restart()
+        self.assertEqual(self.alarms, [])
+
+
+class WithAVoter(WithAQuorumDevice):
+    voters = ("arbiter",)
+    lab_arguments = ("--nodes", "M1,M2", "--third-vote", "voter", *LOSSLESS)
+
+
+class WithAWrongClock(QuietDay):
+    lab_arguments = LOSSLESS
+
+    def test_a_crashed_server_is_started_again(self):
+        boot_with_wrong_clock(self, "M2", 3600)
+        self.lab("mysqld", "M2", "kill")
+        self.wait("state=M2:HARD_OFFLINE")
+        wait_until_ok(self, "M1")
