@@ -91,6 +91,7 @@ NOT_TYPED = {
         "cluster_unreadable", "votes_unknown", "no_quorum", "writer_suspect", "replication_lag", "not_promotable",
         "server_silent", "server_overloaded", "writes_blocked", "writer_read_only", "writer_trouble", "failover_unknown", "writer_unreachable"),
     "it names no command": (
+        "clients_held_back",
         "fencing_unknown", "mixed_versions", "continue_not_in_force", "agent_locked_out", "host_busy", "automatic_rebuild",
         "writes_failing", "state_files_unwritable", "servers_not_queried"),
     "a person has to supply a password, a definer or a package": ("expires_soon", "events_off", "replica_too_old", "login_fails"),

@@ -108,7 +108,7 @@ Doubt doubt_of_damage(
                 damage.file.empty() ? "" : cat(" in ", damage.file),
                 " (see ",
                 log,
-                "); ",
+                ", and confirm it with CHECK TABLE); ",
                 successor.empty() ? "" : cat("mmm_control move_role writer ", successor, ", "),
                 "check the disk, then mmm_clone ",
                 host),
