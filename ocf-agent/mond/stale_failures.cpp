@@ -30,8 +30,13 @@ void StaleFailures::run(const ocf::Call& call)
         return model::is_judged(model::parse_host_state(each.second));
     };
     const auto first = std::ranges::find_if(states, runs);
-    if (first == states.end() || first->first != call.environment.node ||
-        std::ranges::all_of(states, runs)) {
+    if (first == states.end() || first->first != call.environment.node) {
+        return;
+    }
+    const auto since =
+        tools.read_attribute_of_all(model::attribute_name("since", resource), deadline)
+            .value_or({});
+    if (since == clean_since_ && std::ranges::all_of(states, runs)) {
         return;
     }
     const auto view = cluster::read_cluster_view(tools, deadline);
@@ -39,6 +44,11 @@ void StaleFailures::run(const ocf::Call& call)
     if (!roles) {
         return;
     }
+    const bool has_failure =
+        std::ranges::any_of(view->status.failure_counts, [&](const auto& each) {
+            return each.resource == resource && each.count > 0;
+        });
+    clean_since_ = has_failure ? model::NameValues() : since;
     for (const auto& host : expiry_.overdue_hosts(view->status, *roles, uptime_ms())) {
         log::warning(
             cat("clearing the failure on ",

@@ -16,6 +16,8 @@ public:
 
 private:
     model::FailureExpiry expiry_;
+    /// When each host's state had last changed, at a look that found no failure.
+    model::NameValues clean_since_;
     Deadline next_look_ = Deadline::after({});
 };
 

@@ -44,12 +44,14 @@ STEPS = (
     Step("host_taken_out", "mmm_control set_offline $other", "mmm_control"),
     Step("host_taken_out", "mmm_control set_manual", "mmm_control set_active"),
     Step("host_taken_out", "crm_resource --ban -r shop-servers -N $other --promoted", "pcs"),
-    Step("host_taken_out", "pcs constraint location shop-servers rule role=Promoted score=-INFINITY '#uname' eq $other", "pcs"),
+    Step("host_taken_out", "pcs constraint location shop-servers rule role=Promoted "
+         "score=-INFINITY '#uname' eq $other", "pcs"),
     Step("move_not_cleared", "crm_resource --move -r shop-servers -N $other --promoted", "pcs"),
     Step("no_writer", "pcs constraint ticket add berlin Promoted shop-servers loss-policy=demote", "crm_ticket",
          tidy="cibadmin --delete --xpath //rsc_ticket"),
     Step("writer_address", meta("orders", "target-role", "Stopped"), "pcs"),
-    Step("writer_address", HELPER + "pcs constraint order licence then orders", "pcs", tidy="pcs resource delete licence --force"),
+    Step("writer_address", HELPER + "pcs constraint order licence then orders", "pcs",
+         tidy="pcs resource delete licence --force"),
     Step("address_down", meta("browsing-clone", "target-role", "Stopped"), "pcs"),
     Step("reader_missing", "crm_resource --fail -r browsing:0 -N $slave", "pcs"),
     Step("server_down", meta("shop", "failure-timeout", "0") + "; kill -KILL $server", "pcs",
@@ -59,7 +61,8 @@ STEPS = (
          "mmm_control set_online", tidy="pcs resource update shop flap_count=1000"),
     Step("restart_pending", r"printf '[mysqld]\nback_log = 77\n' >>/etc/mysql/my.cnf", "mmm_control"),
     Step("restart_unfinished", "mmm_control restart --pause $other", "mmm_control"),
-    Step("second_writer", "mmm_control set_passive; pcs node maintenance $slave --wait; mysql -e 'SET GLOBAL read_only = 0'", "SET",
+    Step("second_writer", "mmm_control set_passive; pcs node maintenance $slave --wait; "
+         "mysql -e 'SET GLOBAL read_only = 0'", "SET",
          tidy="pcs node unmaintenance $slave; mmm_control set_active"),
     Step("replication_stopped", "mysql -e 'STOP SLAVE SQL_THREAD'", "START"),
     Step("connections_exhausted", "mysql -e 'SET GLOBAL max_connections = 20'; for i in $(seq 20); do "
@@ -71,12 +74,15 @@ STEPS = (
     Step("risky_setting", "mysql -e 'CREATE TABLE app.`old-words` (id INT PRIMARY KEY) ENGINE=MyISAM'; "
          "pcs resource update shop lease=22", "ALTER", on="$writer"),
     Step("data_unchecked", "mysql -e 'INSERT INTO app.stock VALUES (2)'", "mmm_control", on="$other"),
-    Step("data_differs", UNLOGGED.format("DELETE FROM app.stock") + "; mmm_control compare $slave || true", "mmm_clone"),
+    Step("data_differs", UNLOGGED.format("DELETE FROM app.stock") + "; mmm_control compare $slave || true",
+         "mmm_clone"),
     Step("quarantined", "mysql -e 'INSERT INTO app.stock VALUES (3)'", "mmm_clone"),
-    Step("host_rebuilding", "pcs constraint location add cli-ban-mmm-clone-$other shop-servers $other -INFINITY", "pcs"),
+    Step("host_rebuilding", "pcs constraint location add cli-ban-mmm-clone-$other shop-servers $other -INFINITY",
+         "pcs"),
     Step("backup_failing", r"umask 077; printf '[backup]\ndirectory = /var/lib/backup\n' >/etc/mmm-ha/backup.cnf; "
          "touch /var/lib/backup; ! mmm_backup", "mmm_backup", repair="rm /var/lib/backup; mkdir /var/lib/backup"),
-    Step("commits_wait", "pcs node standby $other $slave --wait; mysql -e 'INSERT INTO app.stock VALUES (4)' >/dev/null 2>&1 &",
+    Step("commits_wait", "pcs node standby $other $slave --wait; "
+         "mysql -e 'INSERT INTO app.stock VALUES (4)' >/dev/null 2>&1 &",
          "pcs node", on="$writer", tidy="pcs node unstandby --all"),
     Step("one_copy", "pcs resource update shop without_replica=continue --wait; "
          "while mmm_control why | grep -q 'not in force'; do :; done; pcs node standby $other $slave --wait; "
@@ -89,13 +95,17 @@ BY_THE_TEST = ("setting_missing", "not_fenced", "writer_lost", "host_offline", "
 NOT_TYPED = {
     "its command only shows more; what mends the cause depends on what it shows": (
         "cluster_unreadable", "votes_unknown", "no_quorum", "writer_suspect", "replication_lag", "not_promotable",
-        "server_silent", "server_overloaded", "writes_blocked", "writer_read_only", "writer_trouble", "failover_unknown", "writer_unreachable"),
+        "server_silent", "server_overloaded", "writes_blocked", "writer_read_only", "writer_trouble",
+        "failover_unknown", "writer_unreachable"),
     "it names no command": (
-        "fencing_unknown", "mixed_versions", "continue_not_in_force", "agent_locked_out", "host_busy", "automatic_rebuild",
-        "writes_failing", "state_files_unwritable", "servers_not_queried"),
-    "a person has to supply a password, a definer or a package": ("expires_soon", "events_off", "replica_too_old", "login_fails"),
-    "it passes on the step of its cause": ("failover_stops", "failover_loses", "failover_unverifiable", "rebuild_refused"),
-    "its command is that of host_offline, server_down or quarantined": ("vote_missing", "resource_blocked", "data_damaged"),
+        "fencing_unknown", "mixed_versions", "continue_not_in_force", "agent_locked_out", "host_busy",
+        "automatic_rebuild", "writes_failing", "state_files_unwritable", "servers_not_queried"),
+    "a person has to supply a password, a definer or a package": (
+        "expires_soon", "events_off", "replica_too_old", "login_fails"),
+    "it passes on the step of its cause": (
+        "failover_stops", "failover_loses", "failover_unverifiable", "rebuild_refused"),
+    "its command is that of host_offline, server_down or quarantined": (
+        "vote_missing", "resource_blocked", "data_damaged"),
     "tests/faults/rebuilds.py and timing.py provoke it, and type the same command": ("old_data_kept", "host_stalls"),
     "it needs a second site; tests/cluster/test_second_site.py types the same commands": ("standby_unusable",),
 }

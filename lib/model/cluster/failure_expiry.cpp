@@ -56,11 +56,15 @@ std::vector<std::string> FailureExpiry::overdue_hosts(
                 marks += cat(" ", failure.mark, "@", failure.when.value_or(0));
             }
         }
-        // A server that could not be stopped, or is blocked, is still active.
-        const bool is_active = std::ranges::any_of(status.instances, [&](const auto& each) {
-            return each.id == roles.database && contains(each.nodes, host.name);
+        // A server may run again while its failure still counts. One that is degraded has no count.
+        const bool is_counted = std::ranges::any_of(status.failure_counts, [&](const auto& each) {
+            return each.resource == roles.database && each.node == host.name && each.count > 0;
         });
-        if (marks.empty() || is_active || !host.reachable || host.maintenance) {
+        const bool needs_record = std::ranges::any_of(status.instances, [&](const auto& each) {
+            return each.id == roles.database && contains(each.nodes, host.name) &&
+                   (each.failed || each.blocked || !is_counted);
+        });
+        if (marks.empty() || needs_record || !host.reachable || host.maintenance) {
             continue;
         }
         const auto since_ms = before.try_emplace(host.name + marks, uptime_ms).first->second;
