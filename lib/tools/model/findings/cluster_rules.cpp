@@ -6,6 +6,7 @@
 #include "lib/model/cluster/setting_advice.h"
 #include "lib/model/cluster/watchdog.h"
 #include "lib/tools/model/control/left_behind.h"
+#include "lib/tools/model/control/restart_plan.h"
 #include "lib/tools/model/findings/holdbacks.h"
 #include "lib/tools/model/findings/rule.h"
 
@@ -159,11 +160,23 @@ void check_fencing_set_up(Review& at)
     }
 }
 
+/// A restart puts its node into standby, so a device that runs there moves to another node.
+bool moves_for_a_restart(const Review& at, const std::string& device)
+{
+    return at.why_failed(device).empty() &&
+           std::ranges::any_of(at.roles.hosts, [&](const Host& host) {
+               return is_half_way(restart_mark_of(at.view, at.roles, host.name));
+           });
+}
+
 void check_fence_devices(Review& at)
 {
     const auto fencing = at.view.status.stonith_enabled ? view_fencing(at.view) : ClusterFencing();
     for (const auto& device : fencing.stopped) {
         const auto held = find_holdback(at.seen, device);
+        if (!held && moves_for_a_restart(at, device)) {
+            continue;
+        }
         at.add(
             {"cluster",
              cat("the fencing device ",
