@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
 // Pacemaker ends a failure when failure-timeout has passed between the failed host's clock and that
-// of the DC. If the first is ahead, the server stays down for that much longer. This measures by
+// of the DC. If the first is ahead, the failure lasts for that much longer. This measures by
 // one clock. Pure.
 #pragma once
 
@@ -21,7 +21,7 @@ std::optional<std::int64_t> parse_interval(std::string_view text);
 
 class FailureExpiry {
 public:
-    /// The hosts whose servers are kept down by failures that should have expired since an earlier
+    /// The hosts with failures that should have expired since an earlier
     /// call.
     std::vector<std::string>
     overdue_hosts(const ClusterStatus& status, const MmmView& roles, std::int64_t uptime_ms);
