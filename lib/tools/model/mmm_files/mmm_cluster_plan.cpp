@@ -422,7 +422,7 @@ private:
                 .resource = resource,
                 .with = clone_id(),
                 .with_role = "Promoted",
-                .score = "-100"});
+                .score = avoids_writer ? "-500" : "-100"});
         }
         for (const auto& host : config_.hosts) {
             if (std::ranges::find(hosts, host.name()) == hosts.end()) {
