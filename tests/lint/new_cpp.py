@@ -11,6 +11,9 @@ import shlex
 
 from new_files import complaints, needed, only_new
 
+# The analyzer follows each function's paths for a tenth of its usual steps, which would take a quarter of CI's time.
+SHORT_ANALYSIS = ("-Xclang", "-analyzer-config", "-Xclang", "max-nodes=22500")
+
 
 def check(tree):
     paths = only_new(tree).cpp()
@@ -34,14 +37,14 @@ def batches(root, build, paths):
 
 def suspects(root, build, paths):
     """Those that are not clean when a target's files are checked in one go. That reads the standard headers only
-    once, which takes most of the time."""
+    once."""
     def clean(numbered):
         number, (options, batch) = numbered
         # Only with such a name does clang's analyzer look into the included sources.
         unit = root / build / f"UnifiedSource{number}.cpp"
         unit.write_text("".join(f'#include "{root / path}" // NOLINT\n' for path in batch))
         tidy = [needed("clang-tidy"), "--quiet", f"--header-filter=/({'|'.join(map(re.escape, batch))})$"]
-        return [] if complaints([*tidy, unit, "--", *options], root) else batch
+        return [] if complaints([*tidy, unit, "--", *options, *SHORT_ANALYSIS], root) else batch
 
     largest_first = sorted(batches(root, build, paths), key=lambda each: -len(each[1]))
     with concurrent.futures.ThreadPoolExecutor(os.cpu_count()) as pool:
