@@ -190,7 +190,7 @@ class ANumber(WrongInput):
 class AClone(WrongInput):
     def test_needs_notifications(self):
         for meta in ({"notify": "false"}, {"notify": ""}):
-            self.refuse(CONFIGURED, "notify=true", "pcs resource meta", meta=meta)
+            self.refuse(CONFIGURED, "notify=true", meta=meta)
 
 
 class AGoodSet(WrongInput):
