@@ -12,6 +12,10 @@
 #include <fstream>
 #include <string>
 
+#ifndef MMM_SOURCES // a linter reads this header without the options of a test
+#define MMM_SOURCES "."
+#endif
+
 namespace mmm {
 
 /// The text stands between two marks of a file.
