@@ -32,9 +32,10 @@ constexpr std::array harmless_calls{
     SYS_read, SYS_readv, SYS_write, SYS_writev, SYS_close, SYS_pipe2,
     SYS_accept4, SYS_recvfrom, SYS_recvmsg, SYS_sendto, SYS_sendmsg, SYS_shutdown, SYS_getsockname,
     SYS_ppoll, SYS_pselect6, SYS_epoll_ctl, SYS_epoll_pwait, SYS_futex,
-    SYS_brk, SYS_munmap, SYS_mremap, SYS_getrandom, SYS_getpid, SYS_gettid,
+    SYS_brk, SYS_munmap, SYS_mremap, SYS_madvise, SYS_getrandom, SYS_getpid, SYS_gettid,
     SYS_clock_gettime, SYS_gettimeofday, SYS_clock_nanosleep,
     SYS_rt_sigprocmask, SYS_rt_sigreturn, SYS_restart_syscall, SYS_exit, SYS_exit_group,
+    SYS_sigaltstack, // AddressSanitizer needs it at an exit
     // Only some architectures have the following variants.
 #ifdef SYS_accept
     SYS_accept,

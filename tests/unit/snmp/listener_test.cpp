@@ -17,12 +17,14 @@
 namespace mmm::monitoring {
 namespace {
 
-/// errno of a system call in a sealed listener; 0 if the call works.
+/// errno of a system call in a sealed listener; negative if the call works.
 int error_when_sealed(const std::function<int()>& call)
 {
-    return run_listener(
-               [&](const Documents&) { return seal_process() && call() < 0 ? errno : 0; }, {})
-        .value_or(-1);
+    constexpr int offset = 100; // a listener that fails exits with 1, which is also EPERM
+    const auto listen = [&](const Documents&) {
+        return seal_process() && call() < 0 ? offset + errno : 0;
+    };
+    return run_listener(listen, {}).value_or(0) - offset;
 }
 
 TEST(ASealedListener, ReachesNoFileSocketOrProcess)
