@@ -9,12 +9,14 @@
 #include "ocf-agent/mysql/following/salvage.h"
 #include "ocf-agent/mysql/host/judge.h"
 #include "ocf-agent/mysql/host/report.h"
+#include "ocf-agent/mysql/memory/cluster_memory.h"
 #include "ocf-agent/mysql/memory/lease_notes.h"
 #include "ocf-agent/mysql/memory/recorder.h"
 #include "ocf-agent/mysql/promotion/promotion.h"
 #include "ocf-agent/mysql/promotion/put_off.h"
 #include "ocf-agent/mysql/promotion/refusal.h"
 #include "ocf-agent/mysql/promotion/unopened.h"
+#include "ocf-agent/mysql/server/budgets.h"
 #include "ocf-agent/mysql/server/disk_room.h"
 #include "ocf-agent/mysql/server/hung_server.h"
 #include "ocf-agent/mysql/server/server_process.h"
@@ -135,15 +137,18 @@ void drop_failed_writer(db::Server& server, const model::PromotionInputs& inputs
 
 /// MariaDB's sessions are ended when it opens (mariadb_domain.h). In a switchover there is time to
 /// let their requests end first.
-bool drains_its_readers(const Settings& settings, const model::PromotionInputs& inputs)
+bool drains_its_readers(const ocf::Call& call, const model::PromotionInputs& inputs)
 {
     const auto& last = inputs.rules.record;
     if (inputs.self.facts->family != model::ServerFamily::mariadb || !last) {
         return false;
     }
     const auto writer = std::ranges::find(inputs.peers, last->writer, &model::HostFacts::name);
-    return (writer != inputs.peers.end() && writer->facts) ||
-           !read_agent_state(settings.resource).role.heard_closing.empty();
+    const auto& resource = call.environment.resource;
+    const bool has_handed_over = (writer != inputs.peers.end() && writer->facts) ||
+                                 !read_agent_state(resource).role.heard_closing.empty();
+    return has_handed_over && !ClusterMemory(resource).reports_failure(
+                                  last->writer, call.deadline.within(hearsay_budget));
 }
 
 /// The whole promotion. Clients can write only from phase 4 on.
@@ -181,8 +186,8 @@ Outcome become_writer(const ocf::Call& call, const Settings& settings, db::Serve
         return give_up(applied.error());
     }
 
-    auto gate = drains_its_readers(settings, promotion->inputs) ? drain_readers(settings, server)
-                                                                : std::nullopt;
+    auto gate = drains_its_readers(call, promotion->inputs) ? drain_readers(settings, server)
+                                                            : std::nullopt;
 
     log_phase(3, "record this host as the writer in the cluster's configuration");
     const auto term = record_term(call, settings, server, *promotion, steps.is_done());

@@ -5,6 +5,7 @@
 #include "lib/base/cat.h"
 #include "lib/base/log.h"
 #include "lib/base/text.h"
+#include "lib/model/host/host_report.h"
 #include "lib/model/stored/stored_state.h"
 #include "lib/node/epoch_store.h"
 
@@ -131,6 +132,12 @@ Result<> ClusterMemory::write_closing(const Closing& closing, Deadline deadline)
 Result<> ClusterMemory::forget_closing(Deadline deadline) const
 {
     return tools_.set_private_attribute(name("closed"), "", deadline);
+}
+
+bool ClusterMemory::reports_failure(const std::string& host, Deadline deadline) const
+{
+    return tools_.read_node_attribute(name("state"), host, deadline).value_or("") ==
+           to_text(model::HostState::hard_offline);
 }
 
 std::string ClusterMemory::read_move(const std::string& host, Deadline deadline) const

@@ -54,6 +54,8 @@ public:
     read_closing(const std::string& host, Deadline deadline) const;
     [[nodiscard]] Result<> write_closing(const Closing& closing, Deadline deadline) const;
     [[nodiscard]] Result<> forget_closing(Deadline deadline) const;
+    /// Whether the host reports the state HARD_OFFLINE.
+    [[nodiscard]] bool reports_failure(const std::string& host, Deadline deadline) const;
 
     /// Returns the history line of the move that made a host the writer. Empty if unknown.
     [[nodiscard]] std::string read_move(const std::string& host, Deadline deadline) const;
