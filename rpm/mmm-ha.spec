@@ -12,7 +12,7 @@
 %bcond_without check
 
 Name:           mmm-ha
-Version:        0.4.0
+Version:        0.5.0
 Release:        1%{?dist}
 Summary:        MySQL and MariaDB master-master high availability - all parts
 License:        GPL-2.0-or-later
@@ -306,6 +306,9 @@ fi
 %{_unitdir}/mmm-health.service
 
 %changelog
+* Sat Jan 02 2027 mmm-ha contributors <mmm-ha@users.noreply.github.com> - 0.5.0-1
+- CHANGELOG.md says what is new, and what to do after the upgrade.
+
 * Fri Jan 01 2027 mmm-ha contributors <mmm-ha@users.noreply.github.com> - 0.4.0-1
 - CHANGELOG.md says what is new, and what to do after the upgrade.
 
