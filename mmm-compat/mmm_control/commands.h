@@ -27,6 +27,8 @@ struct Limits {
     std::chrono::milliseconds restart{600000}; ///< until a server has stopped, or has caught up
     /// No move is done before that, and a look takes time from the hosts that move.
     std::chrono::milliseconds first_look{1000};
+    /// For the servers' answers to `status`. Leaves the rest of a second for Pacemaker's.
+    std::chrono::milliseconds status{700};
 };
 
 class Rehearsal;

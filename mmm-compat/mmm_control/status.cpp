@@ -19,8 +19,8 @@ namespace mmm::control {
 
 namespace {
 
-/// Leaves the rest of a second for Pacemaker's answers.
-constexpr std::chrono::milliseconds status_patience{700};
+/// A check wakes somebody, and a login with TLS on a busy host is no reason for that.
+constexpr std::chrono::milliseconds check_patience{2000};
 
 /// Not observe_hosts(), which also reads the relay log of a stopped replica. That may take long.
 model::HostFacts
@@ -59,8 +59,11 @@ model::Assessment confirm_problems(
     return judged;
 }
 
-Reply status_once(const CommandLine& line, const CommandContext& context, const Limits& limits)
+Reply status_once(const CommandLine& line, const CommandContext& context, Limits limits)
 {
+    if (line.command->check) {
+        limits.status = check_patience;
+    }
     const auto look = look_at_cluster(context.cluster, line.cluster, limits);
     const auto snapshot =
         model::make_snapshot(observe_all(look, context, limits), {}, local_time_and_zone);
@@ -141,7 +144,7 @@ observe_all(const Result<ClusterLook>& look, const CommandContext& context, cons
         .complete(
             seen,
             std::bind_front(ask_as_agent, settings),
-            status_patience,
+            limits.status,
             Deadline::after(limits.read));
     return seen;
 }
