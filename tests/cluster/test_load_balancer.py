@@ -10,6 +10,7 @@ import unittest
 from mmmlab import passwords
 from mmmlab.lab import Lab
 from support import primary_watch
+from support.alarms import no_alarm
 from support.cluster import ADDRESSES, NODES, WRITER_IP, LabError
 from support.crowd import crowd
 from support.restores import EVERYTHING
@@ -82,8 +83,8 @@ class BehindHaproxy(TypedPage):
         self.assertIn("writer: M1 is the writer and has the role writer", self.run_on("M2", "mmm_control", "why"))
         self.assertIn("M2", self.run_on("M1", "mmm_control", "--strict", "plan", "move_role", "writer", "M2"))
         metrics = self.run_on("slave1", "mmm_metrics")
-        self.assertIn('mmm_host_is_writer{cluster="mmm",cluster_address="192.168.0.65",resource="mysql",host="M1"} 1\n', metrics)
-        self.assertIn('mmm_cluster_has_writer{cluster="mmm",cluster_address="192.168.0.65",resource="mysql"} 1\n', metrics)
+        self.assertIn('mmm_host_is_writer{cluster="mmm-M1",cluster_address="192.168.0.65",resource="mysql",host="M1"} 1\n', metrics)
+        self.assertIn('mmm_cluster_has_writer{cluster="mmm-M1",cluster_address="192.168.0.65",resource="mysql"} 1\n', metrics)
         self.wait_for("two moves at the hooks", lambda: len(self.events("writer_moved")) >= 2)
         self.assertEqual([(event["from"], event["host"], event["move"]) for event in self.events("writer_moved")],
                          [("M1", "M2", "planned"), ("M2", "M1", "failover")])
@@ -112,7 +113,7 @@ class BehindHaproxy(TypedPage):
 
     def assert_the_resource_is_the_writers(self):
         self.assertIn("192.168.0.80", self.run_on("M2", "ip", "address"))
-        self.assertIn('mmm_role_address_info{cluster="mmm",cluster_address="192.168.0.65",resource="mysql",role="writer",address="front",host="M2"} 1\n',
+        self.assertIn('mmm_role_address_info{cluster="mmm-M1",cluster_address="192.168.0.65",resource="mysql",role="writer",address="front",host="M2"} 1\n',
                       self.run_on("M1", "mmm_metrics"))
         self.run_on("M1", "pcs", "resource", "delete", "front")
 
@@ -130,7 +131,8 @@ class BehindHaproxy(TypedPage):
         self.assertEqual(watch.writers(), ["M1", "M2", "M1"])
         if EVERYTHING:
             self.run_on("M1", "pcs", "alert", "delete", "mmm")
-            self.assert_switchovers_cost_no_request()
+            with no_alarm(self):
+                self.assert_switchovers_cost_no_request()
             self.assert_reads_go_to_hosts_that_serve()
             self.wait_until_whole()
             self.type_section(PAGE, "Resources that go with the writer")

@@ -1,6 +1,7 @@
 # SPDX-FileCopyrightText: mmm-ha contributors
 # SPDX-License-Identifier: GPL-2.0-or-later
-"""A healthy cluster does a day's work in the set-ups of the manual, and `status --check` wakes nobody."""
+"""A healthy cluster does a day's work in the set-ups of the manual, and `status --check` wakes nobody.
+The tests of a load balancer, a watchdog and a second site do the same in their own clusters (support/alarms.py)."""
 import contextlib
 
 from faults.everyday.schema_changes import OSC
@@ -149,6 +150,11 @@ class WithAQuorumDevice(QuietDay):
 class WithAVoter(WithAQuorumDevice):
     voters = ("arbiter",)
     lab_arguments = ("--nodes", "M1,M2", "--third-vote", "voter", *LOSSLESS)
+
+
+class WithoutGtid(WithAQuorumDevice):
+    nodes = QuietDay.nodes
+    lab_arguments = ("--server", "mysql-5.7", "--my-cnf", "gtid_mode=OFF", "--my-cnf", "relay_log_recovery=1", *CALM)
 
 
 class WithAWrongClock(QuietDay):

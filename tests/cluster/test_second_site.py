@@ -5,6 +5,7 @@ switch and the loss of a site, and all of it on MySQL 8.0."""
 import time
 import unittest
 
+from support.alarms import move_and_restart_quietly, no_alarm
 from support.restores import EVERYTHING, in_the_long_run
 from support.two_sites import SECOND_WRITER_IP, TwoSites
 
@@ -41,7 +42,7 @@ class OnMariadb(TwoSites):
         self.assertEqual(second.show().count("reader("), 3)
         self.assertIn("none, as it should be", second.run_on("N2", "mmm_control", "why"))
         metrics = second.run_on("N2", "mmm_metrics")
-        self.assertIn('mmm_cluster_standby{cluster="mmm",cluster_address="192.168.0.165",resource="mysql",source="192.168.0.70:3306"} 1\n', metrics)
+        self.assertIn('mmm_cluster_standby{cluster="mmm-N1",cluster_address="192.168.0.165",resource="mysql",source="192.168.0.70:3306"} 1\n', metrics)
         self.assertNotRegex(metrics, r"(?m)^mmm_role_address_hosts.* 0$")
         self.assertIn("is a standby", second.run_on("N2", "mmm_control", "plan", "move_role", "writer", "N2"))
         acknowledging = first.sql(first.writer(), "SHOW STATUS LIKE 'Rpl_semi_sync_%_clients'").split()[-1]
@@ -140,6 +141,8 @@ class OnMariadb(TwoSites):
         self.set_up_under_writes()
         self.assert_healthy_without_a_writer()
         if EVERYTHING:
+            with no_alarm(second):
+                move_and_restart_quietly(first)
             self.fail_on_either_side()
             self.refuse_a_ticket_beside_an_open_source()
         self.switch(first, second, lambda: self.type_section(PAGE, "Switch the sites"))

@@ -7,6 +7,7 @@ import time
 import unittest
 
 from mmmlab import cluster, topology
+from support.alarms import move_and_restart_quietly
 from support.cluster import REPOSITORY, WRITER_IP
 from support.first_steps import DESCRIPTION
 from support.restores import in_the_long_run
@@ -88,7 +89,8 @@ class WithAVoterAndAWatchdog(TwoHosts):
         self.type_section(PAGE, SECTION, lambda text: text.replace(f"{WRITER_IP} --quorum-device", f"{WRITER_IP} {options}"))
         self.assertIn(f"watchdog                {WATCHDOG}", self.run_on("M2", "cat", DESCRIPTION))
         self.wait_until_whole()
-        self.assertIn('mmm_cluster_fencing_works{cluster="mmm",cluster_address="192.168.0.65",resource="mysql"} 1\n', self.run_on("M1", "mmm_metrics"))
+        self.assertIn('mmm_cluster_fencing_works{cluster="mmm-M1",cluster_address="192.168.0.65",resource="mysql"} 1\n', self.run_on("M1", "mmm_metrics"))
+        move_and_restart_quietly(self)
         self.assertNotIn("fencing", self.run_on("M1", "mmm_control", "why"))
         writer, other = self.masters()
         with self.writes(RATE, patience_ms=120000) as run:

@@ -2,6 +2,7 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 """For tests that hold `mmm_control status --check` to OK."""
 import contextlib
+import json
 import threading
 
 from support.waiting import wait_until
@@ -26,14 +27,14 @@ def wait_until_ok(cluster, node, within=60):
 
 
 @contextlib.contextmanager
-def checks_of(cluster, nodes):
+def checks_of(cluster, nodes, question=check):
     """Asks the nodes in turn while the block runs, and once after it. Gives the list of their answers."""
     answers, ended = [], threading.Event()
 
     def ask():
         node = nodes[len(answers) % len(nodes)]
         try:
-            answers.append(check(cluster, node))
+            answers.append(question(cluster, node))
         except Exception as error:  # it belongs to the answers
             answers.append(f"no answer on {node}: {error}")
 
@@ -48,3 +49,28 @@ def checks_of(cluster, nodes):
     finally:
         ended.set()
         thread.join()
+
+
+def alarms_on(cluster, node):
+    """Without the warning that calm_down() prevents, for clusters that keep the timing of their set-up."""
+    status = json.loads(cluster.run_on(node, "sh", "-c", "mmm_control status --json; true"))
+    return [f"{each['code']}: {each['cause']}" for each in status["warnings"]
+            if each["level"] != "ok" and each["code"] != "host_stalls"]
+
+
+@contextlib.contextmanager
+def no_alarm(cluster):
+    """The quiet day of a set-up that another test has made by the manual."""
+    for node in cluster.nodes:
+        wait_until(lambda node=node: not alarms_on(cluster, node), lambda node=node: alarms_on(cluster, node), 60, 1)
+    with checks_of(cluster, cluster.nodes, alarms_on) as answers:
+        yield
+    assert not any(answers), answers
+
+
+def move_and_restart_quietly(cluster):
+    """The writer ends where it began."""
+    with no_alarm(cluster):
+        writer, other = cluster.masters()
+        for words in (("move_role", "writer", other), ("restart", writer), ("move_role", "writer", writer)):
+            cluster.run_on(writer, "mmm_control", "--strict", *words)

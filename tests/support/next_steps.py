@@ -53,7 +53,7 @@ STEPS = (
     Step("writer_address", HELPER + "pcs constraint order licence then orders", "pcs",
          tidy="pcs resource delete licence --force"),
     Step("address_down", meta("browsing-clone", "target-role", "Stopped"), "pcs"),
-    Step("reader_missing", "crm_resource --fail -r browsing:0 -N $slave", "pcs"),
+    Step("reader_missing", "for n in 0 1 2; do crm_resource --fail -r browsing:$n -N $slave; done", "pcs"),
     Step("server_down", meta("shop", "failure-timeout", "0") + "; kill -KILL $server", "pcs",
          tidy=meta("shop", "failure-timeout", "5s")),
     # With the kill above, the host flaps.
