@@ -1,6 +1,6 @@
 # SPDX-FileCopyrightText: mmm-ha contributors
 # SPDX-License-Identifier: GPL-2.0-or-later
-"""The ledger of the catalogue: how often each scenario has passed and failed, by server and state of the product's sources."""
+"""The ledger of the catalogue: one row for each scenario and server, with its runs on the newest sources."""
 import collections
 import dataclasses
 import fcntl
@@ -9,12 +9,11 @@ import subprocess
 
 FOLDER = os.path.dirname(os.path.realpath(__file__))
 PATH = os.path.join(FOLDER, "ledger.tsv")
+TRIALS = os.path.normpath(os.path.join(FOLDER, "..", "..", "build", "trials.tsv"))
 UNKNOWN = "unknown"  # the state of a stage of which nobody knows what it was built from
-EARLIER = "earlier"  # stands for all states that no longer have a line of their own
-STATES_KEPT = 3
 SEEDS_KEPT = 3
 PREAMBLE = ("# SPDX-FileCopyrightText: mmm-ha contributors\n# SPDX-License-Identifier: GPL-2.0-or-later\n"
-            "# Written by `tests/run faults`; README.md explains the columns.\n")
+            "# Written by `tests/run all` and `tests/run faults --record`; README.md explains the columns.\n")
 
 
 @dataclasses.dataclass(frozen=True)
@@ -63,16 +62,11 @@ def grouped(entries, key):
 
 
 def condensed(entries):
-    """One entry for each of the latest states of a scenario and server, and one for all before. No run is left out."""
+    """Of each scenario and server, the runs on the state that it ran on last."""
     kept = []
     for _, group in sorted(grouped(entries, lambda entry: (entry.server, entry.scenario)).items()):
-        states = grouped(group, lambda entry: entry.state)
-        earlier = states.pop(EARLIER, [])
-        own = sorted(map(total, states.values()), key=lambda entry: entry.last)
-        earlier += own[:-STATES_KEPT]
-        if earlier:
-            kept.append(dataclasses.replace(total(earlier), state=EARLIER))
-        kept += own[-STATES_KEPT:]
+        state = max(group, key=lambda entry: entry.last).state
+        kept.append(total(entry for entry in group if entry.state == state))
     return kept
 
 
@@ -106,17 +100,24 @@ def read(path):
         return []
 
 
-def add(path, entry):
+def add(path, *entries):
     """Several sessions may add at once, and each may be killed."""
     folder = os.open(os.path.dirname(os.path.abspath(path)), os.O_RDONLY)
     try:
         fcntl.flock(folder, fcntl.LOCK_EX)
-        text = to_text(condensed([*read(path), entry]))
+        text = to_text(condensed([*read(path), *entries]))
         with open(f"{path}.new", "w", encoding="utf-8") as file:
             file.write(text)
         os.replace(f"{path}.new", path)
     finally:
         os.close(folder)
+
+
+def join(path, other):
+    """Takes over what another machine has run. Rows that both have got from the repository count once."""
+    own = {(entry.scenario, entry.server): entry for entry in read(path)}
+    with open(other, encoding="utf-8") as file:
+        add(path, *(entry for entry in parse(file.read()) if entry != own.get((entry.scenario, entry.server))))
 
 
 def source_state(stage=None):

@@ -13,7 +13,7 @@ import time
 from faults import ledger, record, server_table, turns
 from faults.catalogue import CATALOGUE
 from faults.everyday.versions import LATER_SERIES
-from faults.plan import SEED, Plan, ledger_name, servers_of, stage_state
+from faults.plan import SEED, Plan, fixed_plan, ledger_name, servers_of, stage_state
 from faults.random_mix import RANDOM
 from faults.scenario import MARIADB
 from mmmlab import servers as kinds
@@ -83,12 +83,15 @@ def parse(argv):
     parser.add_argument("--cancel-after", type=int, default=0, metavar="MS",
                         help="the client behaves like an application with this query time-out (tests/lab/README.md)")
     parser.add_argument("--quick", action="store_true", help="a dozen runs of the most important scenarios")
-    parser.add_argument("--record", action="store_true", help="write tests/faults/results.md, and the tables in docs/reliability.md and README.md")
-    parser.add_argument("--ledger", default=ledger.PATH, metavar="FILE", help="another one than tests/faults/ledger.tsv, for trials")
+    parser.add_argument("--record", action="store_true", help="enter the runs in tests/faults/ledger.tsv, and write "
+                        "tests/faults/results.md and the tables in docs/reliability.md and README.md")
+    parser.add_argument("--ledger", metavar="FILE", help="where the runs are entered (build/trials.tsv)")
+    parser.add_argument("--join", action="append", default=[], metavar="FILE", help="take over the ledger of another machine first")
     parser.add_argument("--list", action="store_true", help="list the scenarios")
     options = parser.parse_args(argv)
-    if not os.path.isdir(os.path.dirname(os.path.abspath(options.ledger))):
+    if options.ledger and not os.path.isdir(os.path.dirname(os.path.abspath(options.ledger))):
         parser.error(f"there is no folder for {options.ledger}")
+    options.ledger = options.ledger or (ledger.PATH if options.record else ledger.TRIALS)
     if options.random and options.seconds is None:
         options.seconds = 600
     if options.seed is None:
@@ -97,24 +100,25 @@ def parse(argv):
 
 
 def catalogue_by_server():
+    """What a release runs."""
     names = {}
-    for scenario in CATALOGUE:
-        for server in servers_of(scenario):
-            names.setdefault(ledger_name(server), []).append(scenario.name)
+    for name, server, _ in fixed_plan().runs:
+        if name != RANDOM.name:
+            names.setdefault(ledger_name(server), []).append(name)
     return names
 
 
 def tell_progress(entries, state):
     for server, names in catalogue_by_server().items():
-        missing = record.not_run(names, [entry for entry in entries if entry.server == server], state)
-        print(f"{server}: {len(names) - len(missing)} of {len(names)} scenarios have run on the state {state}")
+        ran = {entry.scenario for entry in entries if entry.server == server and entry.state == state}
+        print(f"{server}: {len(ran.intersection(names))} of {len(names)} scenarios have run on the state {state}")
 
 
 def write_documents(entries):
     catalogue, state = catalogue_by_server(), ledger.source_state()
-    record.write_document(record.overview(entries, catalogue, state), record.RELIABILITY)
-    record.write_document(f"{record.summary(entries, catalogue, state)}\n\n{record.by_scenario(entries, catalogue, state)}", record.RESULTS)
-    record.write_document(server_table.table(entries, kinds.KINDS, LATER_SERIES, state), record.README)
+    record.write_document(record.overview(entries, catalogue), record.RELIABILITY)
+    record.write_document(f"{record.by_state(entries, state)}\n\n{record.by_scenario(entries, catalogue, state)}", record.RESULTS)
+    record.write_document(server_table.table(entries, kinds.KINDS, LATER_SERIES), record.README)
 
 
 def main(argv):
@@ -123,10 +127,14 @@ def main(argv):
         list_scenarios()
         return 0
     interrupt_on_signals()
-    try:
-        entries = ledger.read(options.ledger)
-    except ValueError as error:
-        sys.exit(f"{options.ledger}: {error}")
+    for path in (options.ledger, *options.join):
+        try:
+            ledger.read(path)
+            if path != options.ledger:
+                ledger.join(options.ledger, path)
+        except (OSError, ValueError) as error:
+            sys.exit(f"{path}: {error}")
+    entries = ledger.read(options.ledger)
     state = stage_state()
     jobs, skipped = plan(options, entries, state, kinds.why_unavailable)
     try:

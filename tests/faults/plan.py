@@ -8,32 +8,16 @@ import os
 from faults import ledger
 from faults.catalogue import CATALOGUE
 from faults.everyday.versions import a_new_release_host_by_host
-from faults.scenario import MYSQL, NEXT_MYSQL
-from faults.turns import IN_ONE_LAB
+from faults.on_mysql import ALIKE_ON_MYSQL, ON_NEXT_MYSQL
+from faults.random_mix import RANDOM
+from faults.scenario import MARIADB, MYSQL, NEXT_MYSQL
+from faults.turns import IN_ONE_LAB, spoilers_last
 from mmmlab import servers as kinds, systems, topology
 from mmmlab.lab import Lab
 
 SYSTEM = os.environ.get("MMM_LAB_SYSTEM") or topology.HOST
 SEED = 1
-# MySQL 8.4 differs from 8.0 in its words for replication, its semi-synchronous plugins and its logins. These scenarios
-# reach those differences; `tests/run faults` repeats all others on 8.4, too.
-ON_NEXT_MYSQL = (
-    "a-replica-outside-acknowledges",
-    "a-second-channel",
-    "a-slave-that-filters",
-    "accounts-come-and-go",
-    "certificates-are-renewed",
-    "cut-replication-to-all-then-kill",
-    "kill-the-old-writer-while-it-recovers",
-    "passwords-are-changed",
-    "read-only-is-persisted",
-    "replication-is-stopped-by-hand",
-    "semi-synchronous-replication-is-switched-off",
-    "the-candidate-gets-the-rest-from-the-slave",
-    "the-candidate-is-killed-with-an-unapplied-relay-log",
-    "the-only-replica-has-a-group-of-waiting-commits",
-    "the-writers-log-is-reset",
-)
+MIX_SEEDS = {MARIADB: range(1, 11), MYSQL: range(11, 16)}
 
 
 @dataclasses.dataclass(frozen=True)
@@ -55,12 +39,15 @@ class Plan:
             return cls(**json.load(file))
 
 
-def fixed_plan():
-    """That of tests/run's lists, with the runs of one kind of lab behind each other."""
-    runs = [(scenario, server) for scenario in CATALOGUE
-            for server in servers_of(scenario, repeats_mysql=scenario.name in ON_NEXT_MYSQL)]
-    runs.sort(key=lambda run: (run[1], run[0].lab))
-    return Plan([(scenario.name, server, SEED) for scenario, server in runs])
+def fixed_plan(path=""):
+    """That of tests/run's lists, with the runs of one kind of lab behind each other. path: of a ledger."""
+    jobs = [(scenario, server, SEED) for scenario in CATALOGUE
+            for server in servers_of(scenario, repeats_mysql=scenario.name in ON_NEXT_MYSQL)
+            if server != MYSQL or scenario.name not in ALIKE_ON_MYSQL]
+    jobs += [(RANDOM, server, seed) for server, seeds in MIX_SEEDS.items() for seed in seeds if SYSTEM == topology.HOST]
+    labs = sorted(ledger.grouped(jobs, lambda job: (job[1], job[0].lab)).items())
+    runs = [(scenario.name, server, seed) for _, alike in labs for scenario, server, seed in spoilers_last(alike)]
+    return Plan(runs, ledger=path, state=stage_state() if path else "")
 
 
 def servers_of(scenario, repeats_mysql=True):

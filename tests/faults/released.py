@@ -7,6 +7,7 @@ import subprocess
 
 from faults.host import switch_on
 from faults.scenario import BOTH, scenario
+from mmmlab.dialect import servers_directory
 from support.stage import REPOSITORY, STAGE
 
 RELEASE = "1f7250c"
@@ -15,10 +16,10 @@ PROGRAMS = ("usr/sbin", "usr/lib/mmm-ha", "usr/lib/ocf/resource.d/mmm")
 
 
 def released_stage(release=RELEASE):
-    """Built once, from the repository's history. MMM_RELEASED_STAGE names a stage that is there."""
+    """Built once from the repository's history, and kept beside the lab's servers. MMM_RELEASED_STAGE names a stage that is there."""
     if given := os.environ.get("MMM_RELEASED_STAGE"):
         return given
-    checkout = os.path.join(REPOSITORY, "build", release)
+    checkout = os.path.join(servers_directory(), f"mmm-ha-{release}")
     os.makedirs(checkout, exist_ok=True)
     with open(f"{checkout}.lock", "w", encoding="utf-8") as lock:
         fcntl.flock(lock, fcntl.LOCK_EX)

@@ -1,6 +1,7 @@
 # SPDX-FileCopyrightText: mmm-ha contributors
 # SPDX-License-Identifier: GPL-2.0-or-later
 """Runs scenarios in a lab, and judges each run."""
+import contextlib
 import dataclasses
 import os
 import shutil
@@ -33,6 +34,7 @@ class Run:
     seed: int
     began: str = ""            # UTC, ISO 8601
     seconds: float = 0.0
+    phases: dict = dataclasses.field(default_factory=dict)  # name -> seconds
     broken: list = dataclasses.field(default_factory=list)
     notes: list = dataclasses.field(default_factory=list)
     works: list = dataclasses.field(default_factory=list)  # see Scene.work
@@ -46,10 +48,17 @@ class Run:
     late: int = 0              # spans with samples more than 20 ms apart
     longest_gap: float = 0.0   # milliseconds
 
+    @contextlib.contextmanager
+    def phase(self, name):
+        began = time.monotonic()
+        yield
+        self.phases[name] = time.monotonic() - began
+
     @property
     def told(self):
         return (f"{self.acknowledged} acknowledged, {self.lost} lost, {self.duplicated} twice, {self.interruption} ms "
-                f"without writes, moved {self.moves} times, {self.two_writers} of {self.samples} samples with two writers")
+                f"without writes, moved {self.moves} times, {self.two_writers} of {self.samples} samples with two writers; "
+                + ", ".join(f"{name} {seconds:.0f} s" for name, seconds in self.phases.items()))
 
 
 class Lane:
@@ -65,7 +74,8 @@ class Lane:
         folder = tempfile.mkdtemp(prefix="mmm-faults-")
         began = time.monotonic()
         try:
-            shared_lab.ensure(("--server", server, *scenario.lab))
+            with run.phase("lab"):
+                shared_lab.ensure(("--server", server, *scenario.lab))
             self._play(scenario, Scene(self.name, server, folder, seed, scenario.nodes), run)
         except (Exception, pytest.fail.Exception) as error:  # the second is the time-out of the test
             run.broken.append(f"{type(error).__name__}: {error}")
@@ -87,8 +97,10 @@ class Lane:
         try:
             scene.begin(self._rate, self._cancel_ms or scenario.cancel_ms)
             truth.start()
-            scenario.act(scene)
-            self._converge(scene)
+            with run.phase("fault"):
+                scenario.act(scene)
+            with run.phase("recovery"):
+                self._converge(scene)
         finally:
             run.broken += truth.stop()
             scene.stop()
@@ -96,9 +108,10 @@ class Lane:
             run.broken += promise.broken
             run.notes, run.works = scene.notes, scene.works
             judge_watch(scene, scenario, run)
-        judge(scene, scenario, run, before)
-        if not scenario.spoils:
-            run.broken += truth.check_recovery()
+        with run.phase("checks"):
+            judge(scene, scenario, run, before)
+            if not scenario.spoils:
+                run.broken += truth.check_recovery()
 
     @staticmethod
     def _converge(scene):

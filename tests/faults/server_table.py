@@ -17,23 +17,20 @@ def title(server):
     return f"{NAMES[family]} {series}"
 
 
-def verdict(results, state):
-    """results: the last one of each scenario."""
+def verdict(results):
     if not results:
         return "-"
     passed = sum(1 for entry in results if not entry.failed)
     said = "passed" if passed == len(results) else f"{passed} of {len(results)} scenarios passed" if passed else "failed"
     if len(results) == 1 and results[0].failed and results[0].passed:
         said = f"{results[0].failed} of {results[0].failed + results[0].passed} runs failed"
-    return said if all(entry.state == state for entry in results) else f"{said} earlier"
+    return said
 
 
-def table(entries, servers, upgrades, state):
+def table(entries, servers, upgrades):
     """servers: in the order of the rows. upgrades: server -> the series that its scenario leads to."""
-    last = record.last_results(entries, state).values()
-
     def cell(server, scenarios=None):
-        return verdict([entry for entry in last if entry.server == server and (not scenarios or entry.scenario in scenarios)], state)
+        return verdict([entry for entry in entries if entry.server == server and (not scenarios or entry.scenario in scenarios)])
 
     def line(server, suffix):
         later = " and ".join(name.partition("-")[2] for name in upgrades.get(server, ()))

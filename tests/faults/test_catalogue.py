@@ -17,12 +17,12 @@ SCENARIOS = {scenario.name: scenario for scenario in (*CATALOGUE, RANDOM)}
 
 def pytest_generate_tests(metafunc):
     path = metafunc.config.option.fault_plan
-    plan = Plan.load(path) if path else fixed_plan()
+    plan = Plan.load(path) if path else fixed_plan(metafunc.config.option.ledger)
     cases = []
     for number, (_, runs) in enumerate(itertools.groupby(plan.runs, lambda run: (run[1], SCENARIOS[run[0]].lab))):
         lab = pytest.mark.lab(f"faults-{number}", most=plan.in_one_lab)
         cases += [pytest.param(plan, SCENARIOS[name], server, seed, marks=lab,
-                               id=f"{name}.{server}.{seed}" if path else f"{name}.{server}")
+                               id=f"{name}.{server}.{seed}" if path or name == RANDOM.name else f"{name}.{server}")
                   for name, server, seed in runs]
     metafunc.parametrize(("plan", "scenario", "server", "seed"), cases)
 

@@ -7,6 +7,14 @@ from faults.ledger import grouped
 IN_ONE_LAB = 12
 
 
+def spoilers_last(jobs):
+    """Of one kind of lab. A job that spoils its lab ends a batch, after which the lab is removed anyway."""
+    ordered = [job for job in jobs if not job[0].spoils]
+    for number, job in enumerate((job for job in jobs if job[0].spoils), 1):
+        ordered.insert(number * IN_ONE_LAB - 1, job)
+    return ordered
+
+
 def longest_waiting_first(jobs, entries, state, name_of=lambda server: server):
     """jobs: (scenario, server, seed). Those that have not run on this state come first; among them, and among the others, the
     one whose last run is oldest. It takes the next ones that need the same lab with it. name_of: a server's name in the ledger."""

@@ -48,7 +48,7 @@ class EarlierLab(LabCluster):
 
 @in_the_long_run
 class AClusterOfTheLastRelease(EarlierLab, unittest.TestCase):
-    release, version = "49ad09e", "0.3.0"
+    release, version = "1f7250c", "0.4.0"
     has_archive = has_description = True
 
     @classmethod
@@ -159,6 +159,10 @@ class AClusterOfTheLastRelease(EarlierLab, unittest.TestCase):
 
 
 class AClusterOfTheReleaseBefore(AClusterOfTheLastRelease):
+    release, version = "49ad09e", "0.3.0"
+
+
+class AClusterOfTheThirdRelease(AClusterOfTheLastRelease):
     release, version = "9624d3a", "0.2.0"
 
 

@@ -9,7 +9,7 @@ from runner.selection import group_of
 from runner.steps import interrupt_on_signals
 from support import shared_lab
 
-NEEDS_ROOT = ("component/", "cluster/", "systems/", "faults/", "packages/", "builds/")
+NEEDS_ROOT = ("component/", "cluster/", "systems/", "faults/", "packages/", "builds/", "breaks/")
 LAB_PREFIX = pytest.StashKey()
 
 

@@ -4,6 +4,7 @@
 import dataclasses
 import os
 
+from faults.ledger import PATH as LEDGER
 from runner.steps import CTest, PyTest
 from support.waiting import PATIENCE
 
@@ -35,6 +36,20 @@ FAILOVERS = (
     "faults/a-planned-move.mysql-8.0",
     "faults/kill-the-writers-server.mysql-8.0",
 )
+# On Debian 13, with its own server.
+WRITERS_FAULTS = tuple(f"faults/{name}.mariadb-11.8" for name in (
+    "a-move-a-kill-a-lost-host-and-a-clone",
+    "switchovers-cost-no-request",
+    "kill-the-writers-server",
+    "freeze-the-writers-server",
+    "the-writer-reads-and-ends-no-commit",
+    "power-off-the-writers-host",
+    "the-writers-host-stands-still",
+    "cut-off-the-writer",
+    "the-writer-is-cut-off-under-a-cancelling-client",
+    "the-writer-dies-during-a-planned-move",
+    "power-off-writer-and-slave",
+))
 # With the programs of this machine. Their mmm_broker finds no library there, so the agents call Pacemaker's tools.
 ON_PACEMAKER_3 = "systems/test_debian_13.OnDebian13.test_status_foretells_a_failover"
 # The rules of safety that neither a unit test nor the simulation can reach (tests/breaks).
@@ -55,6 +70,10 @@ COMPONENT = PyTest(name="component", tests=("component/*",), builds=PROGRAMS, is
 CLUSTER = PyTest(name="cluster", tests=("cluster/*",), builds=PROGRAMS, is_split=True)
 FAULTS = PyTest(name="faults", tests=("faults/*",), builds=PROGRAMS, is_split=True)
 SYSTEMS = PyTest(name="systems", tests=("systems/*",), builds=PROGRAMS)
+RECORDED_FAULTS = dataclasses.replace(FAULTS, options=(f"--ledger={LEDGER}",))
+DEBIAN_13 = PyTest(name="debian-13", tests=(*PARTS, *WRITERS_FAULTS), options=RECORDED_FAULTS.options,
+                   builds=(*PROGRAMS, "tests/build debian-13"), environment={"MMM_LAB_SYSTEM": "debian-13"})
+BREAKS = PyTest(name="breaks", tests=("breaks/*",), builds=ONE_BUILD, most_lanes=1)
 NEW_FILES = CTest(name="new-files", label="new-files", builds=CONFIGURED)
 SOURCES = PyTest(name="sources", tests=("sources/*",), is_split=True, builds=("cmake --preset dev",))
 BUILDS = PyTest(name="builds", tests=("builds/*",), most_lanes=1, case_seconds=COMPILE_SECONDS)
@@ -87,8 +106,11 @@ LISTS = {
     "usual": (*WITHOUT_SERVERS, dataclasses.replace(COMPONENT, name="guards", tests=GUARDS), SHORT_CLUSTER),
     "ci": (UNIT_OF_ONE_BUILD, in_full(LINT), SELFTEST, SIMULATION, in_full(NEW_FILES), SANITIZED_UNIT, COMPONENT,
            in_full(dataclasses.replace(SHORT_CLUSTER, tests=(ON_PACEMAKER_3, *SHORT_CLUSTER.tests)))),
-    "all": (*WITHOUT_SERVERS, NEW_FILES, COMPONENT, CLUSTER, FAULTS, SOURCES, BUILDS, *SANITIZE, PACKAGES,
-            dataclasses.replace(SYSTEMS, builds=(*PROGRAMS, "tests/build debian-13"))),
+    # Steps that are not split go to the shards in turn. With three shards, those that need the same build meet.
+    # The component tests run with sanitizers only; CI runs them without.
+    "all": (UNIT_OF_ONE_BUILD, LINT, SELFTEST, SIMULATION, NEW_FILES, SANITIZED_UNIT, CLUSTER, RECORDED_FAULTS, SOURCES,
+            BREAKS, DEBIAN_13, SANITIZED_COMPONENT,
+            PACKAGES, dataclasses.replace(SYSTEMS, builds=DEBIAN_13.builds), SANITIZED_CLUSTER, BUILDS),
 }
 KINDS = {
     "unit": (UNIT, LINT, SELFTEST),
@@ -99,6 +121,7 @@ KINDS = {
     "component": (COMPONENT,),
     "cluster": (CLUSTER, SYSTEMS),
     "failovers": (dataclasses.replace(FAULTS, name="failovers", tests=FAILOVERS),),
+    "debian-13": (dataclasses.replace(DEBIAN_13, options=()),),
     "builds": (BUILDS,),
     "packages": (PACKAGES,),
     "packages-quick": (STAGED_PACKAGES,),

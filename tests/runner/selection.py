@@ -16,6 +16,7 @@ def pytest_addoption(parser):
     parser.addoption("--only", default="", metavar="NAME", help="run the tests with NAME in their name")
     parser.addoption("--shard", default="1/1", metavar="I/N", help="run the I-th of N parts")
     parser.addoption("--fault-plan", metavar="FILE", help="the runs that `tests/run faults` has chosen")
+    parser.addoption("--ledger", default="", metavar="FILE", help="enter the runs of the fault catalogue there")
 
 
 def name_of(node_id):

@@ -178,15 +178,15 @@ class TheCatalogue(unittest.TestCase):
 
 
 class TheTableOfServers(unittest.TestCase):
-    def test_says_what_has_run_where_and_whether_on_this_state(self):
+    def test_says_what_has_run_where(self):
         def entry(scenario, server, state="now", failed=0):
             return ledger.Entry(scenario, server, state, "2026-01-01", passed=1, failed=failed)
         entries = [entry(server_table.FOUR[0], "mysql-5.7", failed=1), entry(server_table.UPGRADES[1], "mysql-5.7", "before"),
                    entry(server_table.FOUR[0], "mariadb-11.8@debian-13"),
                    entry("a-reboot", "mariadb-11.8@machines"), entry("a-power-cut", "mariadb-11.8@machines", failed=1)]
-        lines = server_table.table(entries, ["mysql-5.7", "mariadb-11.8"], {"mysql-5.7": ("mysql-8.0", "mysql-8.4")}, "now")
+        lines = server_table.table(entries, ["mysql-5.7", "mariadb-11.8"], {"mysql-5.7": ("mysql-8.0", "mysql-8.4")})
         self.assertEqual(lines.splitlines()[2:], [
-            "| MySQL 5.7 | Debian 12 | 1 of 2 runs failed | to 8.0 and 8.4: passed earlier | - |",
+            "| MySQL 5.7 | Debian 12 | 1 of 2 runs failed | to 8.0 and 8.4: passed | - |",
             "| MariaDB 11.8 | Debian 12 | - | - | 1 of 2 scenarios passed |",
             "| MariaDB 11.8 | Debian 13 | passed | - | - |"])
 

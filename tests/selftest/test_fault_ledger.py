@@ -1,6 +1,6 @@
 # SPDX-FileCopyrightText: mmm-ha contributors
 # SPDX-License-Identifier: GPL-2.0-or-later
-"""The ledger of the fault catalogue: it keeps every failure, knows whose turn it is, and says what has not run."""
+"""The ledger of the fault catalogue: it keeps a failure until the product changes, knows whose turn it is, and says what has not run."""
 import itertools
 import pathlib
 import shutil
@@ -10,7 +10,7 @@ import types
 import unittest
 
 from faults import ledger, main, record, turns
-from faults.ledger import EARLIER, Entry
+from faults.ledger import Entry
 from faults.runs import Run
 from faults.scenario import MARIADB, MYSQL, NEXT_MYSQL
 
@@ -40,16 +40,20 @@ class TheLedger(unittest.TestCase):
         self.assertEqual(ledger.condensed([passed("a", "x", 3), failed("a", "x", 1), passed("a", "x", 2)]),
                          [Entry("a", "s", "x", day(3), 2, 1, 20, 2, 0, 0, 300, (1,))])
 
-    def test_keeps_scenarios_servers_and_states_apart(self):
-        entries = [passed("a", "y", 1), passed("a", "x", 2), passed("b", "x", 1), passed("a", "x", 1, "t")]
-        self.assertEqual(ledger.condensed(reversed(entries)), entries)
+    def test_has_one_row_for_each_scenario_and_server(self):
+        entries = [failed("a", "y", 1), passed("a", "x", 2), passed("b", "x", 1), passed("a", "x", 1, "t")]
+        self.assertEqual(ledger.condensed(reversed(entries)), entries[1:])
 
-    def test_is_bounded_and_still_counts_every_run(self):
-        entries = []
-        for number in range(1, 21):
-            entries = ledger.condensed([*entries, (failed if number < 6 else passed)("a", f"state{number}", number)])
-        self.assertEqual([entry.state for entry in entries], [EARLIER, "state18", "state19", "state20"])
-        self.assertEqual((entries[0].passed, entries[0].failed, entries[0].failed_seeds), (12, 5, (3, 4, 5)))
+    def test_joins_that_of_another_shard(self):
+        entries = [passed("a", "x", 1), passed("b", "x", 2), failed("c", "x", 2)]
+        with tempfile.TemporaryDirectory() as folder:
+            ledger.add(f"{folder}/own", entries[0], entries[1])
+            ledger.add(f"{folder}/other", entries[0], passed("b", "old", 1), entries[2])
+            ledger.join(f"{folder}/own", f"{folder}/other")
+            self.assertEqual(ledger.read(f"{folder}/own"), entries)
+
+    def test_of_the_repository_gets_no_trials(self):
+        self.assertEqual([main.parse(words).ledger for words in ([], ["--record"])], [ledger.TRIALS, ledger.PATH])
 
     def test_is_read_as_it_was_written(self):
         entries = ledger.condensed([failed("a", "x", 1), failed("a", "x", 2), passed("b", "x", 1)])
@@ -90,6 +94,10 @@ class TheTurn(unittest.TestCase):
         entries = [passed(many[0], "old", 1), passed("b", "old", 2), *(passed(name, "old", 3) for name in many[1:])]
         self.assertEqual(self.order([*map(job, many), job("b", "two")], entries).index("b"), turns.IN_ONE_LAB)
 
+    def test_of_a_scenario_that_spoils_its_lab_is_the_last_of_a_batch(self):
+        jobs = [(types.SimpleNamespace(spoils=number < 3),) for number in range(30)]
+        self.assertEqual([place for place, each in enumerate(turns.spoilers_last(jobs), 1) if each[0].spoils], [12, 24, 30])
+
     def test_comes_to_all_when_the_catalogue_is_run_in_parts(self):
         jobs, entries = [job(name, lab) for name, lab in zip("abcdefg", itertools.cycle("xyz"))], []
         for number in range(1, 8):
@@ -118,30 +126,21 @@ class ASession(unittest.TestCase):
 
 
 class TheSummary(unittest.TestCase):
-    def test_counts_this_state_and_names_what_failed_or_has_not_run(self):
-        entries = ledger.condensed([failed("a", "now", 2), passed("a", "now", 3), passed("b", "now", 4), failed("b", "old", 1),
-                                    passed("c", ledger.UNKNOWN, 5), failed(record.MIX, "now", 4)])
-        lines = record.summary(entries, {"s": ["a", "b", "c"], "t": ["a"]}, "now").splitlines()
-        self.assertEqual(lines[0], "State of the sources: `now`. The last runs of its scenarios: 2026-01-03 to 2026-01-04.")
-        self.assertEqual(lines[4:], ["| s | 3 | 2 | 3 | 1 | 20 | 2 | 0 | 0 | 0.4 | 2 | 1 |",
-                                     "| s, mixed faults | - | - | 1 | 1 | 0 | 2 | 0 | 0 | 0.0 | 0 | 0 |",
-                                     "| t | 1 | 0 | 0 | - | - | - | - | - | - | 0 | 0 |",
-                                     "",
-                                     "* s, failed on this state: `a` (1 of 2), `random-mix` (1 of 1).",
-                                     "* s, failed on other states: `b` (1 of 1).",
-                                     "* s, not run on this state: `c`.",
-                                     "* t, not run on this state: all."])
+    entries = ledger.condensed([passed("a", "now", 2), failed("b", "now", 2), passed("b", "now", 3), passed("c", "old", 1),
+                                failed(record.MIX, "now", 4)])
+    catalogue = {"s": list("abcdef"), "t": ["a"]}
+
+    def test_counts_what_has_failed_or_not_run(self):
+        self.assertEqual(record.overview(self.entries, self.catalogue).splitlines()[2:], ["| s | 6 | 2 | 1 | 3 | 1 | 1 |"])
+
+    def test_says_what_ran_before_a_repair(self):
+        self.assertEqual(record.by_state(self.entries, "now").splitlines()[2:],
+                         ["| `old` | 2026-01-01 | 1 | 0 | 10 | 0 | 0 | 0 |", "| `now` (this tree) | 2026-01-04 | 4 | 2 | 20 | 4 | 0 | 0 |"])
+        self.assertEqual(record.by_scenario(self.entries, self.catalogue, "now").splitlines()[2:6],
+                         ["| a | s: 0.2 s; t: not run |", "| b | s: **1 of 2 failed** |", "| c | s: 0.1 s (`old`) |", "| d | s: not run |"])
 
     def test_tells_of_failures_that_the_catalogue_has_no_place_for(self):
-        self.assertIn("* s, failed on this state: `gone` (1 of 1).", record.summary([failed("gone", "now", 1)], {}, "now"))
-
-    def test_judges_each_scenario_by_its_last_state(self):
-        entries = ledger.condensed([failed("a", "old", 1), passed("a", "now", 2), failed("b", "now", 2), passed("b", "now", 3),
-                                    passed("c", "old", 1), failed(record.MIX, "now", 4)])
-        catalogue = {"s": list("abcdef"), "t": ["a"]}
-        self.assertEqual(record.overview(entries, catalogue, "now").splitlines()[2:], ["| s | 6 | 2 | 1 | 3 | 2 | 1 | 1 |"])
-        self.assertEqual(record.by_scenario(entries, catalogue, "now").splitlines()[2:6],
-                         ["| a | passed, 0.2 s |", "| b | **1 of 2 failed** |", "| c | passed, 0.1 s (`old`) |", "| d | not run |"])
+        self.assertIn("| gone | s: **1 of 1 failed** |", record.by_scenario([failed("gone", "now", 1)], {}, "now"))
 
     def test_replaces_only_its_part_of_the_document(self):
         text = f"x\n{record.BEGIN}\nold\n{record.END}\ny"

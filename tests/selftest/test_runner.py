@@ -11,7 +11,8 @@ from unittest import mock
 import pytest
 
 from faults.catalogue import CATALOGUE
-from faults.plan import ON_NEXT_MYSQL, fixed_plan
+from faults.on_mysql import ALIKE_ON_MYSQL, ON_NEXT_MYSQL
+from faults.plan import fixed_plan
 from runner import lists, main
 from runner.record import Record
 from runner.results import FAILED, GREEN, NOT_RUN, PASSED, RED, SKIPPED, UNFINISHED, Journal, Result
@@ -195,5 +196,6 @@ def test_a_lab_is_started_twice_at_most_and_then_shared():
 
 def test_the_fixed_plan_has_each_scenario():
     runs = fixed_plan().runs
-    assert {name for name, _, _ in runs} == {scenario.name for scenario in CATALOGUE}
+    assert {name for name, _, _ in runs} == {"random-mix", *(scenario.name for scenario in CATALOGUE)}
+    assert {scenario.name for scenario in CATALOGUE if "mysql-8.0" in scenario.servers} >= set(ALIKE_ON_MYSQL)
     assert {name for name, server, _ in runs if server == "mysql-8.4"} >= set(ON_NEXT_MYSQL)
