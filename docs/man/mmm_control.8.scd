@@ -154,6 +154,12 @@ With the package bash-completion, Tab completes commands, hosts, roles, addresse
 
 Times are seconds since the epoch. An unknown value is null. The keys are:
 
+*status*
+	level, verdict, taken_at, reachable, resource, mode, writer, standby_of, failover (outcome, to), quorate,
+	votes (present, expected, needed, device, device_votes), fencing, backup_age_seconds, warnings (as the
+	findings of *why*) and hosts. Each host has name, address, level, role, state, reason, quarantined, running,
+	answers, source, replicating, lag_seconds, acknowledging, version, pending_restart, addresses and comparison.
+
 *show*
 	mode, cause, warnings, hosts (name, address, mode, state, reason, since, reachable, roles) and roles (name,
 	mode, addresses with their hosts, preferred_host, set_host). A standby also has standby (source, and

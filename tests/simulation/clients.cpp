@@ -13,7 +13,7 @@ namespace {
 /// Sessions that wait for a commit; no more clients come then.
 constexpr std::size_t most_waiting = 20;
 
-/// The shortest that docs/mysql.md allows.
+/// The shortest that docs/durability.md allows.
 constexpr Time query_timeout = second;
 constexpr Time retransmission = 200 * millisecond;
 /// The commit guard has so long to record a cancelled commit.

@@ -1,6 +1,6 @@
 # SPDX-FileCopyrightText: mmm-ha contributors
 # SPDX-License-Identifier: GPL-2.0-or-later
-"""What ends the wait of a commit that no replica has, on each server. The table in docs/mysql.md rests on this."""
+"""What ends the wait of a commit that no replica has, on each server. The table in docs/durability.md rests on this."""
 import concurrent.futures
 import contextlib
 import socket
