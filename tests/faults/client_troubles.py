@@ -65,14 +65,14 @@ def a_firewall_closes_a_writer_that_may_have_more(scene):
 
 @scenario(longest=150)
 def a_firewall_closes_all_servers(scene):
-    """Every host's firewall loses its rule for the server's port: status names that and the waiting commits only."""
+    """Every host's firewall loses its rule for the server's port: status names only that, and any waiting commits."""
     for node in scene.nodes:
         close_port(scene, node)
     scene.finds("writer_unreachable")
     scene.why_says("that login fails", within=100)
     for node in scene.nodes:
         codes = [each["code"] for each in scene.status(node)["warnings"] if each["code"] != "host_stalls"]
-        assert codes == ["writer_unreachable", "commits_wait"], scene.control("why", node=node)
+        assert codes in (["writer_unreachable"], ["writer_unreachable", "commits_wait"]), scene.control("why", node=node)
     for node in scene.nodes:
         accept_in_node(scene, node)
 

@@ -160,13 +160,14 @@ void check_fencing_set_up(Review& at)
     }
 }
 
-/// A restart puts its node into standby, so a device that runs there moves to another node.
-bool moves_for_a_restart(const Review& at, const std::string& device)
+/// Pacemaker spreads the devices anew when a node enters or leaves standby, as in a restart.
+bool is_device_moving(const Review& at, const std::string& device)
 {
+    const auto restarts = [&](const Host& host) {
+        return is_half_way(restart_mark_of(at.view, at.roles, host.name));
+    };
     return at.why_failed(device).empty() &&
-           std::ranges::any_of(at.roles.hosts, [&](const Host& host) {
-               return is_half_way(restart_mark_of(at.view, at.roles, host.name));
-           });
+           (at.seen.is_at_work == true || std::ranges::any_of(at.roles.hosts, restarts));
 }
 
 void check_fence_devices(Review& at)
@@ -174,7 +175,7 @@ void check_fence_devices(Review& at)
     const auto fencing = at.view.status.stonith_enabled ? view_fencing(at.view) : ClusterFencing();
     for (const auto& device : fencing.stopped) {
         const auto held = find_holdback(at.seen, device);
-        if (!held && moves_for_a_restart(at, device)) {
+        if (!held && is_device_moving(at, device)) {
             continue;
         }
         at.add(

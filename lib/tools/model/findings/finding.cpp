@@ -244,7 +244,8 @@ std::vector<Finding> Assessment::about(std::string_view host) const
 bool Assessment::may_pass() const
 {
     return level != StatusLevel::ok && std::ranges::all_of(findings, [&](const Finding& each) {
-               return each.level() < level || each.is_ordered || comes_with_planned_work(each);
+               return each.level() < level || each.is_ordered || comes_with_planned_work(each) ||
+                      each.code == "fencing_faulty";
            });
 }
 

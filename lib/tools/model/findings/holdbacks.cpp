@@ -3,6 +3,7 @@
 #include "lib/tools/model/findings/holdbacks.h"
 
 #include "lib/base/text.h"
+#include "lib/model/cluster/cluster_fencing.h"
 #include "lib/model/cluster/fence_devices.h"
 #include "lib/tools/model/control/prospects.h"
 #include "lib/tools/model/findings/ordered_work.h"
@@ -83,7 +84,8 @@ bool awaits_pacemaker(const Observation& seen)
         return std::ranges::any_of(seen.roles.hosts, lacks_it);
     };
     return (seen.roles.writer().empty() && seen.roles.standby_of().empty()) ||
-           !ordered_writer(seen).empty() || std::ranges::any_of(seen.roles.roles, is_unplaced);
+           !ordered_writer(seen).empty() || std::ranges::any_of(seen.roles.roles, is_unplaced) ||
+           !view_fencing(seen.cluster).stopped.empty();
 }
 
 std::optional<Remark>

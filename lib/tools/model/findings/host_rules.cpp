@@ -299,7 +299,11 @@ void check_online(Review& at, const Host& host)
         host.promoted && std::ranges::count(host.doubts, Trouble::unreachable, &Doubt::trouble) > 0;
     if (host.state != HostState::online && host.reachable && !is_shut_out &&
         is_unexplained(at, host)) {
-        at.add({host.name, state_with_reason(host), cat("mmm_control checks ", host.name)});
+        Remark remark{host.name, state_with_reason(host), cat("mmm_control checks ", host.name)};
+        if (host.running && host.state == HostState::hard_offline) { // behind the same firewall
+            remark.because = {"writer_unreachable"};
+        }
+        at.add(std::move(remark));
     }
 }
 

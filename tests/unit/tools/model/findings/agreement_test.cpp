@@ -269,6 +269,20 @@ TEST(ARestart, IsInformationUntilItIsOverduePausedOrHasFailed)
     EXPECT_EQ(level("starting-1000", 1100), StatusLevel::warning);
 }
 
+TEST(AFencingDevice, ThatPacemakerIsMovingIsNoFault)
+{
+    ALossSituation at;
+    at.cluster.instance("power").role = InstanceRole::stopped;
+    const auto faults = [&](bool is_at_work) {
+        auto seen = observe(at, "M2");
+        seen.is_at_work = is_at_work;
+        return std::ranges::count(
+            assess(seen, time_as_number).problems(), "fencing_faulty", &Finding::code);
+    };
+    EXPECT_EQ(faults(true), 0);
+    EXPECT_EQ(faults(false), 1);
+}
+
 TEST(ASwitchover, IsInformationWhileItRunsAndClientsCanWrite)
 {
     ALossSituation at;
