@@ -5,6 +5,9 @@ from . import cluster, observe
 from .base import UsageError, wait_until
 
 POLL_SECONDS = 0.2
+# A wait asks no more than it needs: its looks take processor time from the cluster that it waits for.
+OF_THE_NODES = ("writer", "no-writer", "replicates", "mysqld")
+OF_THE_CLUSTER = ("state", "node", "quorate")
 
 
 def _writer(world):
@@ -138,5 +141,6 @@ def parse(lab, text):
 
 
 def wait(lab, text, within):
-    check = parse(lab, text)
-    wait_until(lambda: check(observe.world(lab)), within, f"waiting for {text}", POLL_SECONDS)
+    check, name = parse(lab, text), text.partition("=")[0]
+    wait_until(lambda: check(observe.world(lab, name not in OF_THE_NODES, name not in OF_THE_CLUSTER)), within,
+               f"waiting for {text}", POLL_SECONDS)

@@ -85,12 +85,12 @@ def _look_at_node(lab, name, state):
         return Server("off"), []  # its power went while we looked
 
 
-def world(lab):
+def world(lab, asks_cluster=True, asks_nodes=True):
     states = power.states(lab)
-    on = [host.name for host in lab.topology.members if states[host.name] == "on"]
+    on = [host.name for host in lab.topology.members if asks_cluster and states[host.name] == "on"]
     with concurrent.futures.ThreadPoolExecutor(len(states) + 1) as pool:
         view = pool.submit(cluster.view, lab, on)
-        looks = {n: pool.submit(_look_at_node, lab, n, states[n]) for n in lab.topology.names}
+        looks = {n: pool.submit(_look_at_node, lab, n, states[n]) for n in lab.topology.names if asks_nodes}
         seen = {name: look.result() for name, look in looks.items()}
         return World(lab.topology, states, view.result(),
                      {n: s for n, (s, _) in seen.items()}, {n: a for n, (_, a) in seen.items()})

@@ -39,7 +39,7 @@ def netns_pids(file):
     wanted = netns_id(file)
     if wanted is None:
         return []
-    return [pid for pid in pids() if netns_id(f"{_seen_at(pid)}/ns/net") == wanted]
+    return [pid for pid in pids() if (netns_id(f"/proc/{pid}/ns/net") or netns_id(f"{_seen_at(pid)}/ns/net")) == wanted]
 
 
 def status(pid):
