@@ -53,9 +53,12 @@ def checks_of(cluster, nodes, question=check):
 
 def alarms_on(cluster, node):
     """Without the warning that calm_down() prevents, for clusters that keep the timing of their set-up."""
+    answer = check(cluster, node)
+    if answer.startswith("MMM OK"):
+        return []
     status = json.loads(cluster.run_on(node, "sh", "-c", "mmm_control status --json; true"))
-    return [f"{each['code']}: {each['cause']}" for each in status["warnings"]
-            if each["level"] != "ok" and each["code"] != "host_stalls"]
+    has_stalled = any(each["code"] == "host_stalls" and each["cause"] in answer for each in status["warnings"])
+    return [] if has_stalled else [answer]
 
 
 @contextlib.contextmanager
