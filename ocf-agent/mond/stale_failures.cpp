@@ -29,8 +29,9 @@ void StaleFailures::run(const ocf::Call& call)
     const auto runs = [](const auto& each) {
         return model::is_judged(model::parse_host_state(each.second));
     };
-    const auto first = std::ranges::find_if(states, runs);
-    if (first == states.end() || first->first != call.environment.node) {
+    // The first two hosts do this: to one whose clock is ahead, its own failure has expired.
+    const auto own = states.find(call.environment.node);
+    if (own == states.end() || !runs(*own) || std::count_if(states.begin(), own, runs) >= 2) {
         return;
     }
     const auto since =

@@ -11,7 +11,7 @@ namespace mmm::mond {
 
 class StaleFailures {
 public:
-    /// One round. Of the hosts whose servers run, only the first by name does the work.
+    /// One round. Of the hosts whose servers run, only the first two by name do the work.
     void run(const ocf::Call& call);
 
 private:

@@ -161,7 +161,10 @@ class WithAWrongClock(QuietDay):
     lab_arguments = LOSSLESS
 
     def test_a_crashed_server_is_started_again(self):
-        boot_with_wrong_clock(self, "M2", 3600)
-        self.lab("mysqld", "M2", "kill")
-        self.wait("state=M2:HARD_OFFLINE")
-        wait_until_ok(self, "M1")
+        boot_with_wrong_clock(self, "M1", 3600)
+        for writer in ("M2", "M1"):
+            self.shell("M2", f"mmm_control --strict move_role writer {writer}")
+            self.wait_until_whole()
+            self.lab("mysqld", "M1", "kill")
+            self.wait("state=M1:HARD_OFFLINE")
+            wait_until_ok(self, "M2")
