@@ -58,9 +58,12 @@ def measure_throughput(systems, times):
 
 def measure(times, labs):
     systems = [kind(f"{os.environ['LAB']}{number}", tuned) for number, (kind, tuned) in enumerate(SYSTEMS)]
+    # The systems with the shortest pauses always have the machine to themselves.
+    slow = [system for system in systems if isinstance(system, HeartbeatMariadb)
+            or not (system.tuned or isinstance(system, MmmHa))]
     with concurrent.futures.ThreadPoolExecutor(labs) as pool:
-        # The slowest begin first.
-        results = list(pool.map(lambda system: measure_faults(system, times), systems[::-1]))[::-1]
+        shared = dict(zip(slow, pool.map(lambda system: measure_faults(system, times), slow)))
+    results = [shared.get(system) or measure_faults(system, times) for system in systems]
     rates = measure_throughput([system for system in systems if not system.tuned], times)
     return [dataclasses.replace(each, rates=rates.get(each.title, [])) for each in results]
 
