@@ -65,7 +65,7 @@ def a_firewall_closes_a_writer_that_may_have_more(scene):
 
 @scenario(longest=150)
 def a_firewall_closes_all_servers(scene):
-    """Every host's firewall loses its rule for the server's port: status names only that, and any waiting commits."""
+    """Every host's firewall loses its rule for the server's port: status names only that, and waiting commits."""
     for node in scene.nodes:
         close_port(scene, node)
     scene.finds("writer_unreachable")

@@ -4,7 +4,7 @@
 import contextlib
 import time
 
-from faults.cancels import cut_until_fenced
+from faults.cancels import only_clients_reach
 from faults.host import switch_on
 from faults.outsider import password
 from faults.scenario import BOTH, LOSSLESS, MYSQL, scenario
@@ -91,7 +91,10 @@ def a_pool_grows_while_the_writer_is_cut_off(scene):
     """The other hosts never hear of its new connections. None of these hangs after the failover."""
     with crowd(scene, "growing_pool", 20) as pool:
         scene.writes_for(2)
-        cut_until_fenced(scene)
+        # With slow fencing the old writer would end its server first, and with that the connections.
+        with only_clients_reach(scene, scene.writer_):
+            scene.wait(f"writer={scene.other}")
+    scene.wait_back(scene.writer_)
     assert pool["requests"] and pool["hanging"] == 0, pool
 
 
