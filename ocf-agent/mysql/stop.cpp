@@ -200,7 +200,7 @@ ocf::Outcome stop(const ocf::Call& call)
     finish_demotion(call, settings);
     if (const auto pid = find_server(settings);
         pid && !is_out_of_reach(settings, *pid) &&
-        !is_known_to_hang(call.environment.resource, settings, *pid)) {
+        !is_noted_as_hung(call.environment.resource, *pid)) {
         drain_before_stop(settings, *pid);
     }
     if (auto ended = end_mond(call.environment.resource, call.deadline); !ended) {

@@ -83,6 +83,11 @@ void forget_hung_server(const std::string& resource)
     ::unlink(model::stored_path("mysql-R.hung", resource).c_str());
 }
 
+bool is_noted_as_hung(const std::string& resource, pid_t server)
+{
+    return noted_hang(resource, server).has_value();
+}
+
 bool is_known_to_hang(const std::string& resource, const Settings& settings, pid_t server)
 {
     const auto hang = noted_hang(resource, server);

@@ -28,6 +28,9 @@ note_hung_server(const std::string& resource, pid_t server, Hang hang, const std
 /// Call this when the server answers again, or another server runs.
 void forget_hung_server(const std::string& resource);
 
+/// Whether a hang is on record. The server is not asked, and may answer again by now.
+[[nodiscard]] bool is_noted_as_hung(const std::string& resource, pid_t server);
+
 /// True if this server process was recorded as stalled, or was recorded as mute and still sends no
 /// greeting to a new client.
 bool is_known_to_hang(const std::string& resource, const Settings& settings, pid_t server);
