@@ -72,7 +72,8 @@ def a_firewall_closes_all_servers(scene):
     scene.why_says("that login fails", within=100)
     for node in scene.nodes:
         codes = [each["code"] for each in scene.status(node)["warnings"] if each["code"] != "host_stalls"]
-        assert codes in (["writer_unreachable"], ["writer_unreachable", "commits_wait"]), scene.control("why", node=node)
+        assert codes in (["writer_unreachable"], ["writer_unreachable", "commits_wait"]), \
+            scene.control("why", node=node)
     for node in scene.nodes:
         accept_in_node(scene, node)
 
