@@ -7,6 +7,7 @@
 #include "lib/base/log.h"
 #include "lib/base/process_handle.h"
 
+#include <poll.h>
 #include <sys/prctl.h>
 #include <sys/socket.h>
 #include <sys/wait.h>
@@ -136,9 +137,16 @@ void ChildTask::end()
 void ChildTask::finish(Deadline deadline)
 {
     if (running()) {
+        ::shutdown(socket_.get(), SHUT_WR);
         ends_by(process_, deadline);
         end();
     }
+}
+
+bool ChildTask::is_asked_to_finish(int socket)
+{
+    pollfd polled{.fd = socket, .events = POLLRDHUP, .revents = 0};
+    return ::poll(&polled, 1, 0) > 0;
 }
 
 } // namespace mmm::mond

@@ -46,6 +46,9 @@ public:
     /// Waits for the child to exit, and kills it at the deadline; its Done is not called.
     void finish(Deadline deadline);
 
+    /// In the child: whether finish() is waiting for it, so that it should skip optional work.
+    [[nodiscard]] static bool is_asked_to_finish(int socket);
+
 private:
     void listen();
     void ended();

@@ -27,13 +27,16 @@ constexpr milliseconds tool_budget{5000};
 constexpr std::string_view said_told = "told";
 
 /// Only once there is a writer: a new attribute would delay the failover. The stop that follows
-/// reports the state in any case, but two seconds later.
-void send_readers_away(const ocf::Call& call)
+/// reports the state in any case, but two seconds later. A stop that comes first is not held up,
+/// because the next promotion may be waiting for it.
+void send_readers_away(int socket, const ocf::Call& call)
 {
     constexpr milliseconds usual_failover{900};
-    const bool has_writer = wait_for(call.deadline.within(usual_failover), milliseconds(10), [&] {
+    bool has_writer = false;
+    wait_for(call.deadline.within(usual_failover), milliseconds(10), [&] {
         const auto& writer = mysql::read_agent_state(call.environment.resource).role.writer;
-        return !writer.empty() && writer != call.environment.node;
+        has_writer = !writer.empty() && writer != call.environment.node;
+        return has_writer || ChildTask::is_asked_to_finish(socket);
     });
     if (has_writer) {
         log::failure(mysql::withdraw_from_readers(call));
@@ -67,7 +70,7 @@ void tell(
     } else {
         mysql::note_silence(call, settings);
         if (told) {
-            send_readers_away(call);
+            send_readers_away(socket, call);
         }
     }
     send_message(socket, told ? said_told : told.error().message);
