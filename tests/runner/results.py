@@ -70,7 +70,10 @@ def summary(results):
                                    for result in results if result.outcome in (SKIPPED, NOT_RUN))
     lines = [f"{outcome}: {number} of {module}" + (f": {reason}" if reason else "")
              for (outcome, module, reason), number in left_out.items()]
-    lines += [f"failed: {result.name}" for result in results if result.outcome == FAILED]
+    for result in results:
+        if result.outcome == FAILED:
+            # A CI may keep only the end of its log.
+            lines += [f"failed: {result.name}", *(f"    {line[:200]}" for line in result.text.splitlines()[-4:])]
     if not any(result.outcome in (PASSED, FAILED) for result in results):
         lines.append("no test ran")
     return "\n".join([*lines, counts(results)])
