@@ -65,7 +65,9 @@ class AHungServer(ARunningServer):
 
     def test_fails_the_monitor_that_waits_three_times_as_long_as_the_daemon(self):
         outcome = self.monitor(self.host, GENERIC, "the server does not answer", role="Promoted", check_timeout=1)
-        self.assertLess(outcome.seconds, patient(4.5))
+        self.assertGreaterEqual(outcome.seconds, 3)
+        # Telling a hung server from a busy one takes another 1.2 s.
+        self.assertLess(outcome.seconds, patient(5.5))
 
     def test_is_ended_by_a_demotion(self):
         outcome = self.do(self.host, "demote")
