@@ -121,7 +121,11 @@ def a_new_release_host_by_host(scene):
 @scenario(servers=("mysql-5.7",), longest=10, moves=2, spoils=True)
 def two_new_releases_host_by_host(scene):
     """MySQL 5.7 to 8.0, and on to 8.4 with the accounts of 5.7. The slave's server hangs at its first stop. In the end a host can be cloned."""
+    # Without maintenance mode the cluster would restart the frozen server before a slow pcs has ordered the standby.
+    scene.run_on("M1", "pcs", "property", "set", "maintenance-mode=true")
+    scene.run_on("M1", "pcs", "node", "standby", "slave1")
     scene.lab("mysqld", "slave1", "freeze")
+    scene.run_on("M1", "pcs", "property", "set", "maintenance-mode=")
     first, second = LATER_SERIES[scene.server]
     upgrade_cluster(scene, first, frozen="slave1")
     upgrade_cluster(scene, second)
