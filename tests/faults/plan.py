@@ -54,7 +54,7 @@ def servers_of(scenario, repeats_mysql=True):
     """On hosts with another system its own server stands for that of this machine. What depends on the server can be
     repeated on the next series of MySQL, but for the upgrade from the one to the other."""
     own = kinds.default(topology.HOST)
-    named = [kinds.default(SYSTEM) if server == own else server for server in scenario.servers]
+    named = list(dict.fromkeys(kinds.default(SYSTEM) if server == own else server for server in scenario.servers))
     can_repeat = MYSQL in named and NEXT_MYSQL not in named and scenario.act is not a_new_release_host_by_host
     return [*named, NEXT_MYSQL] if repeats_mysql and can_repeat else named
 
