@@ -83,8 +83,16 @@ void ChildTask::end()
     }
 }
 
+bool ChildTask::is_asked_to_finish(int /*socket*/)
+{
+    return world().scheduler.current()->asked_to_finish;
+}
+
 void ChildTask::finish(Deadline deadline)
 {
+    if (auto* child = world().scheduler.find(process_)) {
+        child->asked_to_finish = true;
+    }
     while (running() && !deadline.passed()) {
         world().scheduler.wait(5 * millisecond);
     }

@@ -54,6 +54,7 @@ struct Process {
     Host* host = nullptr; ///< none for what is outside of all hosts
     std::vector<Fiber*> fibers;
     bool killed = false;
+    bool asked_to_finish = false;
     std::function<void()> ended; ///< called when it has come to its own end
     Chance chance{0};            ///< how long it waits is its own luck
     /// Called with its wait of this number, unless that is 0.

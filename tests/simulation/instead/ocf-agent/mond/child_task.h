@@ -37,6 +37,7 @@ public:
     void end();
     /// For a program that can wait: the one that ends the daemon.
     void finish(Deadline deadline);
+    [[nodiscard]] static bool is_asked_to_finish(int socket);
 
 private:
     void ended();
