@@ -159,6 +159,11 @@ void forget_hung_server(const std::string& /*resource*/)
 {
 }
 
+bool is_noted_as_hung(const std::string& /*resource*/, pid_t /*server*/)
+{
+    return false;
+}
+
 bool is_known_to_hang(
     const std::string& /*resource*/, const Settings& /*settings*/, pid_t /*server*/)
 {
