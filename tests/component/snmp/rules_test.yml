@@ -57,7 +57,7 @@ tests:
               description: "On that node, run: systemctl status pacemaker corosync. The rest of the cluster may be healthy."
       - eval_time: 2m
         alertname: MmmNoWriter
-  - name: metrics that have ended are missed, and so are those that never came
+  - name: metrics that have ended are missed
     interval: 15s
     input_series:
       - series: 'mmm_snapshot_timestamp_seconds{resource="mysql",instance="m1"}'
@@ -71,13 +71,6 @@ tests:
           - exp_labels: {severity: critical, resource: mysql}
             exp_annotations:
               summary: "No node reports the database mysql any more"
-              description: "mmm_metrics writes nothing, or node_exporter does not read its file. Run: systemctl list-timers mmm-metrics.timer"
-      - eval_time: 25h
-        alertname: MmmMetricsStale
-        exp_alerts:
-          - exp_labels: {severity: critical}
-            exp_annotations:
-              summary: "No node reports any database any more"
               description: "mmm_metrics writes nothing, or node_exporter does not read its file. Run: systemctl list-timers mmm-metrics.timer"
   - name: no writer counts after half a minute, a failover's gap does not
     interval: 15s

@@ -213,7 +213,11 @@ class Naming(unittest.TestCase):
     def test_rules_are_right_and_do_what_their_tests_say(self):
         checked = stage.run(["promtool", "check", "rules", RULES])
         self.assertEqual(checked.returncode, 0, checked.stdout + checked.stderr)
-        with open(os.path.join(os.path.dirname(__file__), "rules_test.yml"), encoding="utf-8") as file:
+        self.assert_rules_pass("rules_test.yml")
+        self.assert_rules_pass("rules_over_a_day_test.yml")
+
+    def assert_rules_pass(self, name):
+        with open(os.path.join(os.path.dirname(__file__), name), encoding="utf-8") as file:
             tests = file.read().replace("RULES", os.path.join(os.path.dirname(RULES), "*.yml"))
         with tempfile.NamedTemporaryFile("w", suffix=".yml", encoding="utf-8") as copy:
             copy.write(tests)
