@@ -36,8 +36,9 @@ class Truth(threading.Thread):
         return [each for each in status["warnings"] if each["code"] not in self._usual]
 
     def _last_write(self):
-        """A scenario may have just started another client."""
-        return max(self._scene.run.acknowledged(), default=time.time())
+        """A scenario may have stopped its client, or just started another. Then nobody waits for a write."""
+        client = self._scene.run
+        return time.time() if client.is_stopped else max(client.acknowledged(), default=time.time())
 
     def _fault_of(self, status, is_outage):
         """A node without Pacemaker can only say that it knows nothing."""

@@ -22,7 +22,7 @@ class MadeUpScene(Scene):
     def __init__(self, folder):
         super().__init__("made-up", "", folder, 1, ("M1",))
         self.now, self.writes, self.warnings = 1000, [1000], []
-        self.run = types.SimpleNamespace(acknowledged=lambda: self.writes)
+        self.run = types.SimpleNamespace(acknowledged=lambda: self.writes, is_stopped=False)
         self.told = folder / "told"
         self.told.touch()
         self.program = None
@@ -86,6 +86,17 @@ def test_an_outage_must_be_critical(scene, level, code, broken):
     scene.told.write_text(f"finding_began {code}\n")
     judge._hold("no write", lambda: True, is_outage=True)
     assert judge.stop() == broken
+
+
+@pytest.mark.parametrize("is_stopped", [False, True])
+def test_a_client_that_the_scenario_has_stopped_has_no_outage(scene, is_stopped):
+    judge = truth.Truth(scene)
+    scene.run.is_stopped = is_stopped
+    rounds = iter([False, False, False])  # one look, with its two waits
+    judge._ended.wait = lambda _seconds: next(rounds, True)
+    judge.run()
+    broken = ["I11 no write for 15 s, and status on M1 had no finding", "I11 no write for 15 s, and no hook was told"]
+    assert judge.stop() == ([] if is_stopped else broken)
 
 
 def test_a_finding_must_end_with_its_trouble(scene):

@@ -38,6 +38,7 @@ class Writes:
 
     def __init__(self, folder, rate=RATE, name=None, patience_ms=250, to=None, cancel_ms=0):
         self.log = tempfile.mktemp(prefix="writes-", suffix=".log", dir=folder)
+        self.is_stopped = False
         self._process = subprocess.Popen([PROGRAM, "write", "--rate", str(rate), "--log", self.log,
                                           "--timeout", str(patience_ms), *(["--to", to] if to else []),
                                           *(["--cancel-after", str(cancel_ms)] if cancel_ms else [])],
@@ -64,6 +65,7 @@ class Writes:
         return max((1000 * (b - a) for a, b in zip(times, times[1:])), default=float("inf"))
 
     def stop(self):
+        self.is_stopped = True
         self._process.terminate()
         self._process.wait(patient(60))
 
