@@ -16,6 +16,7 @@ number of the invariant:
   I12 a failover that status has promised just before a single fault works (promised_failover.py)
 """
 import itertools
+import re
 
 from faults import watched
 from support.waiting import patient
@@ -75,12 +76,29 @@ def is_part(some, names):
     return all(name in rest for name in some)
 
 
-def check_history(moves, differing, writers, seen):
+def skipped_terms(moves):
+    return set(range(min(moves, default=0), max(moves, default=0))) - set(moves)
+
+
+def failed_terms(node, log):
+    """The terms that the node has recorded for a promotion that then failed. They have a number, and are no move."""
+    failed, term = set(), None
+    for line in log.splitlines():
+        if recorded := re.search(r"mmm-term-mysql'\]: +@value=(\d+)/1/([^/]+)/", line):
+            term = int(recorded[1]) if recorded[2] == node else None
+        elif term and (result := re.search(rf"Result of promote operation for mysql on {node}: (\w+)", line)):
+            if result[1].lower() != "ok":
+                failed.add(term)
+            term = None
+    return failed
+
+
+def check_history(moves, differing, writers, seen, failed=frozenset()):
     """moves: number -> (from, to), as new_moves() gives them; writers: before and after; seen: (tenures, openings), as
-    the watcher saw them, or None."""
+    the watcher saw them, or None; failed: see failed_terms()."""
     broken = list(differing)
     chain = [moves[number] for number in sorted(moves)]
-    if sorted(moves) != list(range(min(moves, default=0), max(moves, default=-1) + 1)):
+    if skipped_terms(moves) - failed:
         broken.append(f"I10 moves are missing: {sorted(moves)}")
     before, after = writers
     told = collapse([before, *(to for _, to in chain)])

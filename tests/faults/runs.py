@@ -186,7 +186,10 @@ def judge(scene, scenario, run, before):
     node_of = {scene.sql(node, "SELECT @@server_id"): node for node in scene.nodes}
     acknowledged = [(node_of[server], moment) for server, moment in scene.run.acknowledged_by() if server in node_of]
     seen = None if scenario.two_by_hand else (watched.tenures(spans, WRITER_IP), watched.openings(spans, acknowledged))
-    run.broken += invariants.check_history(moves, differing, (scene.writer_, writer), seen)
+    failed = set()
+    if invariants.skipped_terms(moves):
+        failed = {term for node in scene.nodes for term in invariants.failed_terms(node, scene.lab("logs", node))}
+    run.broken += invariants.check_history(moves, differing, (scene.writer_, writer), seen, failed)
 
 
 __all__ = ["Lane", "LabError", "Run"]

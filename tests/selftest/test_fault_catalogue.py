@@ -128,6 +128,15 @@ class TheHistory(unittest.TestCase):
         self.assertEqual(len(self.check({}, "M2")), 1)
         self.assertEqual(len(self.check({2: ("M1", "M2"), 4: ("M1", "M2")}, "M2")), 1)
 
+    def test_may_skip_only_the_term_of_a_failed_promotion(self):
+        moves = {2: ("M2", "M1"), 4: ("M1", "M2")}
+        for term, results, is_excused in (("3/1/M2", ["error"], True), ("3/1/M2", ["ok", "error"], False),
+                                          ("3/1/M1", ["error"], False), ("1/1/M2", ["error"], False)):
+            log = "\n".join([f"nvpair[@id='mmm-term-mysql']:  @value={term}/2/uuid",
+                             *(f"Result of promote operation for mysql on M2: {result}" for result in results)])
+            broken = invariants.check_history(moves, [], ("M2", "M2"), None, invariants.failed_terms("M2", log))
+            self.assertEqual(broken, [] if is_excused else ["I10 moves are missing: [2, 4]"], log)
+
     def test_reports_each_loss_once(self):
         loss = {"host": "M1", "transactions": "0-1-5", "count": 3}
         after = {node: history(losses=[loss]) for node in ("M1", "M2")}
