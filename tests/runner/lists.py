@@ -104,7 +104,8 @@ def in_full(step):
 
 LISTS = {
     "usual": (*WITHOUT_SERVERS, dataclasses.replace(COMPONENT, name="guards", tests=GUARDS), SHORT_CLUSTER),
-    "ci": (UNIT_OF_ONE_BUILD, in_full(LINT), SELFTEST, SIMULATION, in_full(NEW_FILES), SANITIZED_UNIT, COMPONENT,
+    # Without the sanitizers, whose second build of everything would take a fifth of the time.
+    "ci": (UNIT_OF_ONE_BUILD, in_full(LINT), SELFTEST, SIMULATION, in_full(NEW_FILES), COMPONENT,
            in_full(dataclasses.replace(SHORT_CLUSTER, tests=(ON_PACEMAKER_3, *SHORT_CLUSTER.tests)))),
     # Steps that are not split go to the shards in turn. With three shards, those that need the same build meet.
     # The component tests run with sanitizers only; CI runs them without.
