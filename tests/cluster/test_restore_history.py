@@ -89,7 +89,7 @@ class MariaDB1011(MovesOnAServer):
         self.assert_refuses(self.store, time, "the backup belongs to another cluster")
         told = subprocess.run([PROGRAM, "exec", self.writer(), "--", "mmm_backup", "--dest-dir", self.store, "--archive-logs"],
                               stdin=subprocess.DEVNULL, capture_output=True, text=True, timeout=120, check=False)
-        self.run_on("M1", "sh", "-ec", re.search("belong to another cluster.*only reinstalled, type: (.*)", told.stderr)[1])
+        self.run_on("M1", "sh", "-ec", re.search("belong to another cluster.*or renumbered, type: (.*)", told.stderr)[1])
 
     def assert_restores_the_cluster(self, time, state):
         self.assertIn("OK: the cluster has the data of ",
