@@ -10,13 +10,15 @@ import unittest
 
 from support.cluster import NODES, PROGRAM, WRITER_IP, lab
 from support.replay import Replay
+from support.waiting import patient
 
 LABS = os.environ.get("MMM_LAB_DIR") or "/var/tmp/mmm-lab"
 
 
 class WhatBreaks(Replay):
     # flap_count: MMM's answers were recorded without flapping hosts.
-    lab_arguments = ("--param", "auto_set_online=10", "--param", "trap_period=2", "--param", "flap_count=0",
+    # auto_set_online: several commands are typed while a host is AWAITING_RECOVERY.
+    lab_arguments = ("--param", f"auto_set_online={patient(10):.0f}", "--param", "trap_period=2", "--param", "flap_count=0",
                      "--my-cnf", "max_connections=30")
 
     def test_1_the_writers_server_is_killed(self):

@@ -8,6 +8,7 @@ import time
 
 from support import transcripts
 from support.cluster import PROGRAM, ClusterTest
+from support.waiting import patient
 
 
 class Replay(ClusterTest):
@@ -17,7 +18,7 @@ class Replay(ClusterTest):
                 self.watched(lambda call=call: self.compare(call, node))()
 
     def compare(self, call, node):
-        deadline = time.monotonic() + (90 if call.lasting else 0)
+        deadline = time.monotonic() + (patient(90) if call.lasting else 0)
         while True:
             said, status = self.ask(call.words, node)
             if (said, status) == (call.ours, call.status) or time.monotonic() > deadline:
