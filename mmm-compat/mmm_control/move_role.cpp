@@ -207,11 +207,10 @@ private:
     {
         const auto deadline = Deadline::after(limits_.quiet);
         for (bool has_told = false;;) {
-            auto look = look_at_cluster(cluster_, name_, limits_);
-            if (!look) {
-                return blind_reply(look.error());
+            const auto is_settled = look_for_a_plan();
+            if (!is_settled) {
+                return blind_reply(is_settled.error());
             }
-            look_ = std::move(*look);
             heed_withdrawn_score(host);
             auto decision = model::plan_move(
                 look_.cluster.status, look_.roles, role, host, manner_ == MoveManner::forced);
@@ -225,7 +224,7 @@ private:
                 if (!std::exchange(has_told, true)) {
                     cluster_.tell_progress(cat("waiting for the promotion score of ", host));
                 }
-            } else if (manner_ == MoveManner::dry_run || is_quiet()) {
+            } else if (*is_settled) {
                 return std::get<MovePlan>(std::move(decision));
             } else if (deadline.passed()) {
                 return Reply{
@@ -240,6 +239,29 @@ private:
             }
             cluster_.pause(limits_.poll);
         }
+    }
+
+    /// Whether a plan may rest on this look. A transition can end just after a look, which then has
+    /// seen its middle: during a reload, for one, Pacemaker shows the writer as unpromoted.
+    Result<bool> look_for_a_plan()
+    {
+        RETURN_IF_ERROR(look());
+        if (manner_ == MoveManner::dry_run) {
+            return true;
+        }
+        if (!is_quiet()) {
+            return false;
+        }
+        RETURN_IF_ERROR(look());
+        return true;
+    }
+
+    Result<> look()
+    {
+        auto seen = look_at_cluster(cluster_, name_, limits_);
+        RETURN_IF_ERROR(seen);
+        look_ = std::move(*seen);
+        return {};
     }
 
     /// A score reaches the status a second after the attribute daemons. A withdrawal that arrived

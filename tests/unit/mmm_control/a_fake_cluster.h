@@ -37,6 +37,9 @@ public:
     Result<bool> is_idle(const std::string& dc, Deadline) override
     {
         asked = dc;
+        if (on_question) {
+            on_question();
+        }
         return idle;
     }
 
@@ -176,6 +179,7 @@ public:
     std::optional<Error> unseen;
     std::optional<Error> add_error;
     std::optional<Error> remove_error;
+    std::function<void()> on_question; ///< whether the cluster is idle
     std::function<void()> on_add;
     std::function<void()> on_remove;
     std::function<void(int)> on_pause;

@@ -112,7 +112,7 @@ TEST(MoveRole, LooksAtTheClusterOnlyWhenTheScoreIsThere)
     };
 
     EXPECT_EQ(run(cluster).output, moved);
-    EXPECT_EQ(looks, 1) << "only the one before the move";
+    EXPECT_EQ(looks, 2) << "only those before the move";
 }
 
 TEST(MoveRole, TouchesNothingWhenRefused)
@@ -207,6 +207,24 @@ TEST(MoveRole, PlansAnewWhenTheClusterHasCalmedDown)
 
     EXPECT_EQ(run(cluster).output, "ERROR: Can't move role to host with state REPLICATION_FAIL.");
     EXPECT_THAT(cluster.calls, IsEmpty());
+}
+
+TEST(MoveRole, PlansOnWhatATransitionHasLeftThatEndedJustAfterTheLook)
+{
+    AFakeCluster cluster;
+    cluster.now.database("M1").role = model::InstanceRole::unpromoted; // as during a reload
+    cluster.on_question = [&] {
+        if (cluster.calls.empty()) {
+            cluster.now.database("M1").role = model::InstanceRole::promoted;
+        }
+    };
+    cluster.on_add = [&] { cluster.now.writer_on("M2").scored("M2", 2000); };
+    SomeFakeServers servers;
+
+    const auto reply = run(cluster, servers, "move_role writer M2", patience(milliseconds(60000)));
+
+    EXPECT_EQ(reply.output, moved);
+    EXPECT_EQ(servers.writer_in_the_cluster, "M1");
 }
 
 TEST(MoveRole, GivesUpOnAClusterThatDoesNotCalmDown)

@@ -13,14 +13,19 @@ namespace mmm::control {
 class SomeFakeServers : public ControlServers {
 public:
     Result<model::MoveSituation> observe_move(
-        const model::ClusterView&, const model::MmmView&, const model::MovePlan&, Deadline) override
+        const model::ClusterView&,
+        const model::MmmView& roles,
+        const model::MovePlan&,
+        Deadline) override
     {
         ++asked;
+        writer_in_the_cluster = roles.writer();
         return error ? Result<model::MoveSituation>(*error)
                      : Result<model::MoveSituation>(situation.now);
     }
 
     int asked = 0;
+    std::string writer_in_the_cluster;
     std::optional<Error> error;
     model::AMoveSituation situation;
 };
