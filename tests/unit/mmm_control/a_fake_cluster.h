@@ -179,7 +179,7 @@ public:
     std::optional<Error> unseen;
     std::optional<Error> add_error;
     std::optional<Error> remove_error;
-    std::function<void()> on_question; ///< whether the cluster is idle
+    std::function<void()> on_question; ///< called before is_idle() answers
     std::function<void()> on_add;
     std::function<void()> on_remove;
     std::function<void(int)> on_pause;
