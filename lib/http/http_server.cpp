@@ -90,6 +90,14 @@ public:
         clients_.remove_if([&](const Client& client) { return client.connection == connection; });
     }
 
+    /// No client can be served while the handler runs, so that time does not count against any.
+    void allow_more(std::chrono::milliseconds time)
+    {
+        for (auto& client : clients_) {
+            client.deadline = client.deadline.minus(-time);
+        }
+    }
+
     void end_overdue()
     {
         while (!clients_.empty() &&
@@ -187,7 +195,10 @@ MHD_Result answer_request(
         return send_response(
             connection, {MHD_HTTP_METHOD_NOT_ALLOWED, "text/plain", "use GET, HEAD or OPTIONS\n"});
     }
+    const auto began = Deadline::Clock::now();
     auto response = service.handler(request_of(connection, path));
+    service.clients.allow_more(
+        std::chrono::floor<std::chrono::milliseconds>(Deadline::Clock::now() - began));
     if (method == "OPTIONS") {
         response.body.clear(); // of HEAD the library sends the length alone
     }

@@ -24,6 +24,9 @@ using mmm::monitoring::AgentxCommand;
 using mmm::monitoring::Document;
 using mmm::monitoring::Documents;
 
+/// snmpd waits five seconds for us (agentx_agent.cpp); a sick cluster must not make it give up.
+constexpr std::chrono::milliseconds pacemaker_timeout{1500};
+
 int answer_snmpd(const AgentxCommand& command, const Documents& ask)
 {
     mmm::model::MibValues values;
@@ -49,7 +52,7 @@ mmm::command::Outcome run(const AgentxCommand& command, char** argv)
     }
     std::error_code unknown;
     const auto program = std::filesystem::read_symlink("/proc/self/exe", unknown);
-    mmm::monitoring::SnapshotReader cache(command.resource, command.max_age);
+    mmm::monitoring::SnapshotReader cache(command.resource, command.max_age, {}, pacemaker_timeout);
     unsigned sent = 0;
     const auto values_if_changed = [&](Document) {
         const auto& snapshot = cache.get();

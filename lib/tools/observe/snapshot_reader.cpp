@@ -17,8 +17,6 @@ namespace mmm::monitoring {
 
 namespace {
 
-/// snmpd waits five seconds for us (agentx_agent.cpp); a sick cluster must not make it give up.
-constexpr std::chrono::milliseconds cluster_budget{1500};
 constexpr std::chrono::milliseconds server_budget{1000};
 constexpr std::chrono::milliseconds forecast_budget{2000};
 constexpr unsigned default_port = 3306;
@@ -87,9 +85,13 @@ AskServer asking_as(const db::Account& account, const model::ResourceDefinition&
 } // namespace
 
 SnapshotReader::SnapshotReader(
-    std::string resource, std::chrono::seconds max_age, std::string memo_file)
+    std::string resource,
+    std::chrono::seconds max_age,
+    std::string memo_file,
+    std::chrono::milliseconds pacemaker_timeout)
     : resource_(std::move(resource))
     , max_age_(max_age)
+    , pacemaker_timeout_(pacemaker_timeout)
     , tools_(environment_value("MMM_PACEMAKER_TOOLS", "/usr/sbin"))
     , observer_(tools_, std::move(memo_file))
 {
@@ -122,7 +124,7 @@ const model::ClusterSnapshot& SnapshotReader::get()
 Result<> SnapshotReader::observe(model::Observation& seen)
 {
     const cluster::PacemakerTools pacemaker(tools_);
-    const auto deadline = Deadline::after(cluster_budget);
+    const auto deadline = Deadline::after(pacemaker_timeout_);
     auto status = read_status_with_transfers(pacemaker, deadline);
     RETURN_IF_ERROR(status);
     auto configuration = cluster::read_cluster_configuration(pacemaker, deadline);

@@ -12,13 +12,21 @@
 
 namespace mmm::monitoring {
 
-/// A snapshot takes at most 3.5 s, however the cluster and the servers are. MMM_PACEMAKER_TOOLS,
-/// MMM_HISTORY_DIRECTORY, MMM_COROSYNC_FILE and MMM_MONITOR_FILE in the environment give other
-/// paths.
+/// Pacemaker's tools take seconds on a busy host. The whole snapshot must still be ready before the
+/// status page (8 s) or Prometheus (10 s) gives up.
+constexpr std::chrono::milliseconds usual_pacemaker_timeout{5000};
+
+/// A snapshot takes at most 2 s more than `pacemaker_timeout`, however the cluster and the servers
+/// are. MMM_PACEMAKER_TOOLS, MMM_HISTORY_DIRECTORY, MMM_COROSYNC_FILE and MMM_MONITOR_FILE in the
+/// environment give other paths.
 class SnapshotReader {
 public:
     /// `resource` is the database or its clone; empty for the only one. `memo_file`: see Observer.
-    SnapshotReader(std::string resource, std::chrono::seconds max_age, std::string memo_file = {});
+    SnapshotReader(
+        std::string resource,
+        std::chrono::seconds max_age,
+        std::string memo_file = {},
+        std::chrono::milliseconds pacemaker_timeout = usual_pacemaker_timeout);
 
     /// The last snapshot, or a new one if that is older than max_age. Failures are part of the
     /// snapshot, and are logged when they change.
@@ -35,6 +43,7 @@ private:
 
     std::string resource_;
     std::chrono::seconds max_age_;
+    std::chrono::milliseconds pacemaker_timeout_;
     std::string tools_;
     Observer observer_;
     model::ClusterSnapshot snapshot_;

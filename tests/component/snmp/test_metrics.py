@@ -14,7 +14,7 @@ import unittest
 
 from support import listeners, stage
 from support.canned_cluster import HISTORY, CannedCluster
-from support.waiting import patient
+from support.waiting import patient, wait_until
 
 PROGRAM = stage.path("/usr/sbin/mmm_metrics")
 RULES = stage.path("/usr/share/mmm-ha/prometheus/mmm-ha.rules.yml")
@@ -82,7 +82,7 @@ class Printing(MetricsTest):
         self.assertEqual(self.sample(text, "mmm_last_backup_verification_timestamp_seconds"), "0")
         self.assertNotIn("mmm_restorable_until", text)
 
-    def test_of_a_dead_cluster_says_so_at_once(self):
+    def test_of_a_dead_cluster_says_so_before_a_scrape_ends(self):
         self.cluster.write("mysql-mysql.history", HISTORY)
         for scene in (self.cluster.dies, self.cluster.hangs):
             scene()
@@ -92,6 +92,10 @@ class Printing(MetricsTest):
             self.assertEqual(self.sample(text, "mmm_cluster_reachable{"), "0")
             self.assertEqual(self.sample(text, "mmm_writer_moves_total"), "2")
             self.assertNotIn("mmm_host_state", text)
+
+    def test_waits_for_a_busy_pacemaker(self):
+        self.cluster.install("crm_mon", 'sleep 2; cat "$here/status"')
+        self.assertEqual(self.sample(self.run_it().stdout, "mmm_cluster_reachable{"), "1")
 
     def test_asks_no_server_without_an_account_and_says_why_when_the_file_is_open_to_all(self):
         done = self.run_it()
@@ -207,6 +211,17 @@ class Listening(MetricsTest):
     def test_is_not_held_up_by_a_client_that_says_nothing(self):
         with socket.create_connection(("127.0.0.1", self.port)):
             self.assertEqual(self.get("/metrics")[0], 200)
+
+    def test_answers_a_client_that_had_to_wait_while_pacemaker_hung(self):
+        self.cluster.hangs()
+        second, first = (http.client.HTTPConnection("127.0.0.1", self.port, timeout=patient(20)) for _ in range(2))
+        second.connect()
+        self.assertEqual(self.get("/other")[0], 404)  # so the earlier connection has been accepted
+        first.request("GET", "/metrics")
+        wait_until(self.cluster.looks, "Pacemaker is asked")
+        second.request("GET", "/metrics")
+        for client in (first, second):
+            self.assertEqual(self.sample(client.getresponse().read().decode(), "mmm_cluster_reachable{"), "0")
 
 
 class Naming(unittest.TestCase):
