@@ -104,10 +104,15 @@ def tell(step):
     print(f"== {time.strftime('%T')} {step}", flush=True)
 
 
+def counted(run):
+    """Acknowledged and lost writes, and the longest seconds without one. A scenario that broke off has counted nothing."""
+    return (run.acknowledged, run.lost, f"{run.interruption / 1000:.1f}") if run.acknowledged else ("unknown",) * 3
+
+
 def table(runs):
     head = "| scenario | result | acknowledged | lost | longest s without writes | s in all |\n|---|---|---|---|---|---|"
-    return "\n".join([head, *(f"| {run.name} | {'failed' if run.broken else 'passed'} | {run.acknowledged} | {run.lost} | "
-                              f"{run.interruption / 1000:.1f} | {run.seconds:.0f} |" for run in runs)])
+    return "\n".join([head, *(f"| {run.name} | {'failed' if run.broken else 'passed'} | {' | '.join(map(str, counted(run)))} | "
+                              f"{run.seconds:.0f} |" for run in runs)])
 
 
 def run_all(options, chosen):
@@ -126,8 +131,8 @@ def run_all(options, chosen):
         for scenario in (each for each in chosen if each.three == three):
             tell(scenario.name)
             runs.append(run := in_network(lambda site=site, scenario=scenario: play(site, scenario)))
-            print("\n    ".join([f"{'failed' if run.broken else 'passed'}: {run.acknowledged} acknowledged, {run.lost} lost, "
-                                 f"{run.interruption} ms without writes", *run.broken]), flush=True)
+            figures = "acknowledged {}, lost {}, seconds without writes {}".format(*counted(run))
+            print(f"{'failed' if run.broken else 'passed'}: {figures}", *run.broken, sep="\n    ", flush=True)
             ledger.add(options.ledger, ledger.entry_of(run, SERVER, state))
             if run.broken:
                 in_network(site.recover)
