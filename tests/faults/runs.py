@@ -43,6 +43,7 @@ class Run:
     duplicated: int = 0
     interruption: int = 0      # milliseconds, the longest
     moves: int = 0
+    failed_promotions: int = 0  # they break no invariant, but their logs are worth a look
     two_writers: int = 0       # samples
     samples: int = 0
     late: int = 0              # spans with samples more than 20 ms apart
@@ -82,7 +83,7 @@ class Lane:
             with open(os.path.join(folder, "traceback"), "w", encoding="utf-8") as file:
                 traceback.print_exc(file=file)
         run.seconds = time.monotonic() - began
-        if run.broken:
+        if run.broken or run.failed_promotions:
             self._keep(run, folder)
         if run.broken or scenario.spoils:
             shared_lab.spoil()
@@ -189,6 +190,8 @@ def judge(scene, scenario, run, before):
     failed = set()
     if invariants.skipped_terms(moves):
         failed = {term for node in scene.nodes for term in invariants.failed_terms(node, scene.lab("logs", node))}
+        run.failed_promotions = len(failed & invariants.skipped_terms(moves))
+        run.notes.append(f"promotions that failed: {run.failed_promotions}")
     run.broken += invariants.check_history(moves, differing, (scene.writer_, writer), seen, failed)
 
 
