@@ -244,7 +244,8 @@ void ClientShare::look()
     accepted_ = accepted;
     renewal_ = Deadline::after(oldest_list);
     const std::uint64_t once = 1;
-    static_cast<void>(::write(news_.get(), &once, sizeof(once))); // full: it knows already
+    // If the counter is full, the child knows already.
+    [[maybe_unused]] const auto told = ::write(news_.get(), &once, sizeof(once));
 }
 
 } // namespace mmm::mond

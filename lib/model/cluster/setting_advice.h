@@ -40,7 +40,7 @@ struct DeviceSetting {
 
 /// Without stickiness Pacemaker moves devices to even out the hosts whenever a server stops, and
 /// makes no new plan before each of them has answered from its new host.
-constexpr std::array device_settings{
+inline constexpr std::array device_settings{
     DeviceSetting{
         "failure-timeout", "60s", "is away for a while, Pacemaker never monitors it again"},
     DeviceSetting{

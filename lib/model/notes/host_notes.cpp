@@ -184,19 +184,18 @@ bool HostNotes::has_lost_end(const std::string& boot) const
     return wrote_unsynced && has_lost_power(boot);
 }
 
-bool HostNotes::has_all_written_in(const WriterRecord& own, const std::string& data) const
+bool HostNotes::has_all_written_in(const WriterRecord& own, const std::string& data_mark) const
 {
     // Notes of an earlier term could not be written at the promotion. Nothing is rolled back before
-    // a
-    // later term has begun, so the record is still true.
+    // a later term has begun, so the record is still true.
     const auto& mark = term.move < own.move ? own.whole_data : term.whole_data;
-    return !data.empty() && mark == data && term.move <= own.move;
+    return !data_mark.empty() && mark == data_mark && term.move <= own.move;
 }
 
-std::uint64_t HostNotes::term_without_loss(const std::string& data) const
+std::uint64_t HostNotes::term_without_loss(const std::string& data_mark) const
 {
     const auto& mark = term.was_recovery_harmless ? term.recovered_data : term.whole_data;
-    return !data.empty() && mark == data ? term.move : 0;
+    return !data_mark.empty() && mark == data_mark ? term.move : 0;
 }
 
 bool HostNotes::has_new_own_writes(const ServerFacts& facts) const

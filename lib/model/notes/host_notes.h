@@ -201,9 +201,10 @@ struct HostNotes {
     /// The host lost its power as the writer, and the server did not sync each commit.
     [[nodiscard]] bool has_lost_end(const std::string& boot) const;
     /// The data with this mark has all that the host wrote in that term.
-    [[nodiscard]] bool has_all_written_in(const WriterRecord& own, const std::string& data) const;
+    [[nodiscard]] bool
+    has_all_written_in(const WriterRecord& own, const std::string& data_mark) const;
     /// The host's last term, if nothing that the host wrote in the term is lost; else 0.
-    [[nodiscard]] std::uint64_t term_without_loss(const std::string& data) const;
+    [[nodiscard]] std::uint64_t term_without_loss(const std::string& data_mark) const;
     /// True if the read-only server has logged transactions of its own that the agent has not
     /// compared with the writer's yet.
     [[nodiscard]] bool has_new_own_writes(const ServerFacts& facts) const;
