@@ -128,6 +128,14 @@ class AClusterOfTheLastRelease(EarlierLab, unittest.TestCase):
         self.wait_for("writes", lambda: writes.acknowledged()[-1] > began)
         self.wait_until_whole()
 
+    def wait_until_caught_up(self, node):
+        """A restored host replays all writes since its backup. On a slow disk that takes longer than the lab's `verify` waits,
+        so only a host that stands still is a failure."""
+        def applied(host):
+            return self.sql(host, "SELECT @@gtid_current_pos")
+        while (reached := applied(node)) != applied(self.writer()):
+            self.wait_for(f"{node} to get beyond {reached}", lambda: applied(node) != reached)
+
     def test_is_upgraded_under_writes_and_its_backups_are_restored(self):
         self.publish(self.older)
         self.assertEqual({self.install(node) for node in NODES}, {self.version})
@@ -150,6 +158,7 @@ class AClusterOfTheLastRelease(EarlierLab, unittest.TestCase):
         self.assertIn("OK: ", self.shell("slave1", f"mmm_backup --verify --dest-dir {self.backups}"))
         self.shell("slave1", f"mmm_restore --src-dir {self.backups}")
         self.wait_until_whole()
+        self.wait_until_caught_up("slave1")
         self.assertIn("lost 0, duplicated 0, longest", self.lab("verify", "--log", writes.log))
 
         self.sql(self.writer(), "DROP TABLE app.marks")
