@@ -103,7 +103,9 @@ class Monitoring(Watched):
         lab("power", "slave1", "off")
         self.wait_for_one("mmmHostStateChanged", "mmmEventHost.0 = STRING: slave1",
                           "mmmEventState.0 = INTEGER: hardOffline(3)")
-        self.assertIn('mmm_host_state{cluster="mmm",cluster_address="192.168.0.65",resource="mysql",host="slave1",state="HARD_OFFLINE"} 1\n', self.metrics(other))
+        # Pacemaker alerts of a lost node a moment before it enters the loss in its status.
+        offline = 'mmm_host_state{cluster="mmm",cluster_address="192.168.0.65",resource="mysql",host="slave1",state="HARD_OFFLINE"} 1\n'
+        self.wait_for("slave1 offline in the metrics", lambda: offline in self.metrics(other), 10)
         self.assert_no_secret_in_the_logs()
 
     def assert_shows(self, node, writer, replica):
