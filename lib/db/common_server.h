@@ -48,6 +48,11 @@ public:
         return db::read_log_readers(connection_);
     }
 
+    Result<std::vector<std::uint16_t>> read_ports_of_log_readers() override
+    {
+        return db::read_ports_of_log_readers(connection_);
+    }
+
     Result<int> end_log_readers(const std::vector<std::string>& hosts) override
     {
         return db::end_log_readers(connection_, hosts);

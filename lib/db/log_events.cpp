@@ -97,7 +97,8 @@ Result<BinaryLog> read_binary_log(Connection& connection)
         connection.query("SELECT @@global.log_bin_basename AS base, @@global.sync_binlog = 1 AND"
                          " @@global.innodb_flush_log_at_trx_commit = 1 AS synced,"
                          " @@global.sync_relay_log = 1 AS relay_synced,"
-                         " @@global.relay_log_basename AS relay_base");
+                         " @@global.relay_log_basename AS relay_base,"
+                         " @@global.innodb_flush_log_at_trx_commit = 0 AS in_memory");
     if (!rows) {
         return std::move(rows).error().during("finding the binary log's files");
     }
@@ -106,7 +107,8 @@ Result<BinaryLog> read_binary_log(Connection& connection)
         rows->text(0, "synced") == "1",
         rows->text(0, "relay_synced") == "1",
         model::version_has(connection.server_version(), model::Capability::gtids_stored_with_data),
-        rows->text(0, "relay_base")};
+        rows->text(0, "relay_base"),
+        rows->text(0, "in_memory") == "1"};
 }
 
 Result<> try_as_source(Connection& connection, const model::Transactions& held)

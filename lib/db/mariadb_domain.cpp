@@ -104,7 +104,7 @@ Result<> open_as_writer(Connection& connection)
 
 /// A server counts on from the position that it is told to have replicated, even when it is told
 /// another one right afterwards (seen on 10.11.19).
-Result<> leave_out_numbers(Connection& connection)
+Result<model::MariadbPosition> leave_out_numbers(Connection& connection, std::uint64_t least_end)
 {
     const auto now = read_domain(connection);
     RETURN_IF_ERROR(now);
@@ -114,16 +114,17 @@ Result<> leave_out_numbers(Connection& connection)
     RETURN_IF_ERROR(position);
     const auto domain = model::writers_domain(now->domain, now->server_id);
     const auto last = position->domains().find(domain);
-    const auto end =
-        model::end_of_gap(last == position->domains().end() ? 0 : last->second.sequence);
-    const auto behind =
-        position->merged_with(model::to_position({domain, now->server_id, end, end}));
-    return execute_without_replication(
+    const auto end = model::end_of_new_gap(
+        last == position->domains().end() ? 0 : last->second.sequence, least_end);
+    auto left_out = model::to_position({domain, now->server_id, end, end});
+    const auto behind = position->merged_with(left_out);
+    RETURN_IF_ERROR(execute_without_replication(
         connection,
         cat("SET GLOBAL gtid_slave_pos=",
             connection.quoted(behind.to_text()),
             ", GLOBAL gtid_slave_pos=",
-            connection.quoted(position->to_text())));
+            connection.quoted(position->to_text()))));
+    return left_out;
 }
 
 } // namespace mmm::db

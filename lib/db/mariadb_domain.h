@@ -6,6 +6,9 @@
 
 #include "lib/base/result.h"
 #include "lib/db/connection.h"
+#include "lib/model/gtid/mariadb_gtid.h"
+
+#include <cstdint>
 
 namespace mmm::db {
 
@@ -24,6 +27,6 @@ Result<> open_as_writer(Connection& connection);
 /// Leaves a gap before the sequence number of the writer's next GTID (lib/model/gtid/number_gap.h).
 /// No transaction is written for this, so no replica lacks anything if the server never becomes
 /// writable.
-Result<> leave_out_numbers(Connection& connection);
+Result<model::MariadbPosition> leave_out_numbers(Connection& connection, std::uint64_t least_end);
 
 } // namespace mmm::db

@@ -50,7 +50,10 @@ public:
 
     Result<> log_as_closed() override { return db::log_as_closed(connection()); }
 
-    Result<> leave_out_numbers() override { return db::leave_out_numbers(connection()); }
+    Result<model::MariadbPosition> leave_out_numbers(std::uint64_t least_end) override
+    {
+        return db::leave_out_numbers(connection(), least_end);
+    }
 
     Result<> forget_taken_back(const std::vector<std::string>& gtids) override
     {

@@ -53,7 +53,10 @@ public:
 
     Result<> log_as_closed() override { return {}; } // its GTIDs are in nobody's way
 
-    Result<> leave_out_numbers() override { return {}; }
+    Result<model::MariadbPosition> leave_out_numbers(std::uint64_t /*least_end*/) override
+    {
+        return model::MariadbPosition();
+    }
 
     Result<> forget_taken_back(const std::vector<std::string>& /*gtids*/) override { return {}; }
 

@@ -59,6 +59,8 @@ struct BinaryLog {
     /// committed, so none of them is lost unnoticed.
     bool can_roll_back = false;
     std::string relay_base = {}; ///< the same path for the relay log; may be empty
+    /// True if a crash of the server alone loses commits: innodb_flush_log_at_trx_commit is 0.
+    bool keeps_commits_in_memory = false;
 };
 
 /// Whether a replica sends semi-sync acknowledgements to its source.
@@ -92,6 +94,8 @@ public:
 
     /// The hosts, without ports, of the connections that read the binary log.
     virtual Result<std::vector<std::string>> read_log_readers() = 0;
+    /// The clients' TCP ports of those connections.
+    virtual Result<std::vector<std::uint16_t>> read_ports_of_log_readers() = 0;
     /// Ends those from these hosts; returns how many.
     virtual Result<int> end_log_readers(const std::vector<std::string>& hosts) = 0;
     /// The server_ids of those that have registered as replicas.
@@ -121,8 +125,9 @@ public:
 
     /// Leaves a gap in the GTID sequence numbers before the server's next write
     /// (lib/model/gtid/number_gap.h). Call it with replication stopped, before the server becomes
-    /// writable. Does nothing on MySQL.
-    virtual Result<> leave_out_numbers() = 0;
+    /// writable. Returns the last number of the gap, which is at least `least_end`. Does nothing on
+    /// MySQL.
+    virtual Result<model::MariadbPosition> leave_out_numbers(std::uint64_t least_end) = 0;
 
     /// Call right after a server start. The server's own transactions that crash recovery rolled
     /// back no longer count as executed, even if they had come back over the replication ring. Does

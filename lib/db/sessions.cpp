@@ -241,6 +241,23 @@ Result<std::vector<std::string>> read_log_readers(Connection& connection)
     return hosts;
 }
 
+Result<std::vector<std::uint16_t>> read_ports_of_log_readers(Connection& connection)
+{
+    auto sessions = list_processes(connection);
+    if (!sessions) {
+        return std::move(sessions).error().during("listing the replicas");
+    }
+    std::vector<std::uint16_t> ports;
+    for (std::size_t row = 0; row < sessions->size(); ++row) {
+        const std::string_view host = sessions->text(row, "Host");
+        const auto port = parse_number<std::uint16_t>(host.substr(host.rfind(':') + 1));
+        if (port && log_reader_in(*sessions, row)) {
+            ports.push_back(*port);
+        }
+    }
+    return ports;
+}
+
 Result<int> end_log_readers(Connection& connection, const std::vector<std::string>& hosts)
 {
     const auto sessions = list_processes(connection);

@@ -56,6 +56,9 @@ std::optional<model::Blocker> blocker_in(const Rows& sessions, std::size_t row);
 /// Server::read_log_readers().
 Result<std::vector<std::string>> read_log_readers(Connection& connection);
 
+/// Server::read_ports_of_log_readers().
+Result<std::vector<std::uint16_t>> read_ports_of_log_readers(Connection& connection);
+
 /// Server::end_log_readers().
 Result<int> end_log_readers(Connection& connection, const std::vector<std::string>& hosts);
 

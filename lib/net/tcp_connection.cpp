@@ -191,4 +191,18 @@ std::vector<TcpConnection> left_behind(const std::vector<TcpConnection>& connect
     return found;
 }
 
+unsigned count_dead(
+    const std::vector<std::uint16_t>& client_ports, const std::vector<TcpConnection>& connections)
+{
+    // A client that had stopped reading gets no retransmissions, only probes.
+    constexpr std::chrono::seconds longest_silence{2};
+    const auto is_dead = [&](std::uint16_t port) {
+        return std::ranges::none_of(connections, [&](const TcpConnection& connection) {
+            return connection.remote.port == port && connection.retransmissions == 0 &&
+                   (!connection.is_busy || connection.since_answer < longest_silence);
+        });
+    };
+    return static_cast<unsigned>(std::ranges::count_if(client_ports, is_dead));
+}
+
 } // namespace mmm::net

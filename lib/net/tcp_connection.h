@@ -65,4 +65,9 @@ TcpEndpoint as_on_the_wire(const TcpEndpoint& endpoint);
 /// unanswered for more than a second, while that host has since answered on another connection.
 std::vector<TcpConnection> left_behind(const std::vector<TcpConnection>& connections);
 
+/// Returns how many of the clients with these ports are gone, or leave what is sent to them
+/// unanswered. A replica's connection always has something to answer: it gets heartbeats.
+unsigned count_dead(
+    const std::vector<std::uint16_t>& client_ports, const std::vector<TcpConnection>& connections);
+
 } // namespace mmm::net

@@ -108,6 +108,7 @@ void list_watch_fields(auto& table, auto& state)
     table.field_if_set("notes.written_at_ms", state.notes.written_at_ms);
     table.field_if_set("notes.compared", state.notes.compared);
     table.field_if_set("notes.report", state.notes.report);
+    table.field_if_set("notes.unsynced", state.notes.has_unsynced_commits);
     table.field_if_set("notes.files", state.notes.files);
     table.field_if_set("notes.doubts", state.notes.doubts);
     table.field("chance.move", state.writers_chance.move);

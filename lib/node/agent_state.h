@@ -200,6 +200,8 @@ struct NotesWatch {
     std::string report = {}; ///< model::NotesReport, as last told to the cluster
     std::string files = {};  ///< model::OwnData::files of the data that `report` is about
     std::string doubts = {}; ///< model::encode_doubts()
+    /// True while the server may have commits that are not on its disk, for the term's record.
+    bool has_unsynced_commits = false;
 
     bool operator==(const NotesWatch&) const = default;
 };

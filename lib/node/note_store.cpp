@@ -48,6 +48,8 @@ void list_binlog_fields(auto& table, auto& notes)
     table.field_if_set("crashed_in", term.crashed_in);
     table.field_if_set("seen_term", notes.seen_term);
     table.field_if_set("lost_own", notes.has_lost_own);
+    table.field_if_set("crashed", notes.has_crashed);
+    table.field_if_set("last_gap", notes.last_gap);
     table.field_if_set("taken_back", notes.rolled_back);
     table.field_if_set("other_data", notes.has_other_data);
     if (table.has("crashed_log_copy", notes.crashed_log)) {
@@ -73,7 +75,9 @@ void list_power_fields(auto& table, auto& notes)
         return FieldFormat{print, parse};
     };
     table.field_if_set("boot", notes.running_in_boot);
-    table.field_if_set("relay_log", notes.unsynced_relay_log);
+    table.field_if_set("relay_log", notes.unsynced.relay_log);
+    table.field_if_set("unsynced", notes.unsynced.commits);
+    table.field_if_set("unwritten", notes.unsynced.is_in_memory);
     table.field_if_set("new_data", notes.is_data_new);
     table.field_if_set("unknown_data", notes.is_data_unknown);
     if (table.has("data_host", notes.data)) {
@@ -82,6 +86,9 @@ void list_power_fields(auto& table, auto& notes)
         table.field_if_set("data_executed", notes.data->executed);
         table.field_if_set("data_final", notes.data->is_final);
         table.field_if_set("data_seen_at", notes.data->seen_at);
+        table.field_if_set("data_gtids", notes.data->has_gtids);
+        table.field_if_set("data_log", notes.data->log_file);
+        table.field_if_set("data_log_mark", notes.data->log_mark);
     }
     if (table.has("had", notes.unproven)) {
         table.field("had", notes.unproven->had, with_words("unknown", ""));

@@ -50,6 +50,16 @@ void end_connections_left_behind(unsigned port)
     });
 }
 
+Result<unsigned>
+count_dead_connections(unsigned port, const std::vector<std::uint16_t>& client_ports)
+{
+    auto connections = net::TcpConnections::open();
+    RETURN_IF_ERROR(connections);
+    const auto present = connections->to_port(static_cast<std::uint16_t>(port));
+    RETURN_IF_ERROR(present);
+    return net::count_dead(client_ports, *present);
+}
+
 void end_all_connections(unsigned port)
 {
     end_some(

@@ -1,10 +1,15 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
-// Makes the kernel end TCP connections of clients and replicas that the server does not end itself.
+// What the kernel knows and the server does not: which TCP connections of clients and replicas are
+// dead. Makes the kernel end those that are in the way.
 #pragma once
 
+#include "lib/base/result.h"
+
+#include <cstdint>
 #include <string>
 #include <thread>
+#include <vector>
 
 namespace mmm::mysql {
 
@@ -18,6 +23,10 @@ namespace mmm::mysql {
 /// waits for). TCP would notice only at its next retransmission: after as long again as the replica
 /// was away, minutes at most.
 void end_connections_left_behind(unsigned port);
+
+/// net::count_dead() for the server's port. Errors: the kernel's.
+Result<unsigned>
+count_dead_connections(unsigned port, const std::vector<std::uint16_t>& client_ports);
 
 /// Ends all connections to the port. A killed server that is stuck in the kernel keeps them open,
 /// so a client that waits for an answer would not learn that the server is gone.

@@ -141,9 +141,13 @@ void record_results(
                 cat("the result for ", host, " was not recorded: ", written.error().message));
         }
     };
-    const auto end_crash = [&](const model::Host& host) {
+    const auto has_all_tables = [&](const model::HostComparison& found) {
+        return !report.is_limited && found.omissions.empty();
+    };
+    const auto end_crash = [&](const model::Host& host, bool were_all_compared) {
         if (const auto* earlier = before.find_host(host.name);
-            host.crash && earlier != nullptr && host.crash == earlier->crash) {
+            host.crash && earlier != nullptr && host.crash == earlier->crash &&
+            (were_all_compared || !host.crash->was_unsynced)) {
             write(model::attribute_name("crashed", now.database), "", host.name);
         }
     };
@@ -170,7 +174,7 @@ void record_results(
             }
         }
         if (found.covers_crash && !found.is_apart) {
-            end_crash(*host);
+            end_crash(*host, has_all_tables(found));
         }
     }
     // What is known of the writer ends when all other hosts have been measured against the writer.
@@ -178,7 +182,7 @@ void record_results(
     const bool covers_all = writer != nullptr && report.hosts.size() + 1 == now.hosts.size() &&
                             std::ranges::all_of(report.hosts, &model::HostComparison::covers_crash);
     if (covers_all) {
-        end_crash(*writer);
+        end_crash(*writer, std::ranges::all_of(report.hosts, has_all_tables));
     }
     if (covers_all && writer->comparison && !report.is_limited) {
         write(model::attribute_name("compared", now.database), "", writer->name);

@@ -130,15 +130,17 @@ void note_departures(const ocf::Call& call)
     if (!facts || facts->read_only) {
         return;
     }
+    // MySQL counts a commit as executed only after the acknowledgement, which can be seconds later.
+    const auto sent = facts->logged();
     const ClusterMemory memory(environment.resource);
     for (const auto& host : environment.lists.stop) {
-        if (auto noted = memory.write_departure(host, facts->executed, call.deadline); !noted) {
+        if (auto noted = memory.write_departure(host, sent, call.deadline); !noted) {
             log::warning(noted.error().message);
         }
     }
     const auto note_in_term = [&](model::WriterRecord& term) {
         for (const auto& host : environment.lists.stop) {
-            term.note_departure(host, facts->executed);
+            term.note_departure(host, sent);
         }
     };
     log::failure(insist(call.deadline.within(tool_budget), [&] {

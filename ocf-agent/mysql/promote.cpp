@@ -165,6 +165,13 @@ Outcome become_writer(const ocf::Call& call, const Settings& settings, db::Serve
     }
     const auto& plan = std::get<model::Plan>(promotion->choice.decision);
     const auto& facts = *promotion->inputs.self.facts;
+    if (facts.read_only &&
+        read_host_notes(settings.resource).value_or({}).would_reuse_gtids(facts.identity)) {
+        return promotion_failed(Error{
+            Errc::refused,
+            "the server was started outside the cluster after a crash, and could give the GTIDs "
+            "of lost transactions to new ones; the cluster restarts it with a new server_uuid"});
+    }
     if (facts.offline_mode) {
         log::warning(
             "offline_mode is ON on this host and keeps clients out: turning it off for the writer");

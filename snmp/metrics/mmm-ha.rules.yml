@@ -70,7 +70,7 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: "{{ with $labels.cluster }}{{ . }}: {{ end }}A crash may have changed MyISAM or Aria tables on {{ $labels.host }}"
+          summary: "{{ with $labels.cluster }}{{ . }}: {{ end }}A crash may have changed tables on {{ $labels.host }}"
           description: "mmm_control compare checks these tables."
 
       - alert: MmmWriteOnReadOnlyMaster

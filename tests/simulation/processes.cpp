@@ -273,6 +273,12 @@ void end_connections_left_behind(unsigned /*port*/)
 {
 }
 
+Result<unsigned>
+count_dead_connections(unsigned /*port*/, const std::vector<std::uint16_t>& /*client_ports*/)
+{
+    return 0U;
+}
+
 void end_all_connections(unsigned /*port*/)
 {
     world().here().ended_connections_at = world().scheduler.now();

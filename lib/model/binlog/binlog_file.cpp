@@ -46,6 +46,23 @@ std::optional<FileEvent> first_event_of(const LogBytes& binlog)
     return binlog.starts_with(log_magic) ? event_at(binlog, log_magic.size()) : std::nullopt;
 }
 
+/// Returns the file's last event, if it has this type and this much of a body. The file is not read
+/// from its beginning: the event's header names its own end.
+std::optional<FileEvent>
+last_event_of(std::string_view binlog, unsigned type, std::size_t body_size)
+{
+    for (const auto checksum_size : {event_checksum_size, std::size_t{0}}) {
+        const auto size = event_head_size + body_size + checksum_size;
+        const auto event =
+            size <= binlog.size() ? event_at(binlog, binlog.size() - size) : std::nullopt;
+        if (event && event->head.type == type && event->head.size == size &&
+            event->head.end == static_cast<std::uint32_t>(binlog.size())) {
+            return event;
+        }
+    }
+    return std::nullopt;
+}
+
 /// 0 if the file has no header of a second event.
 unsigned type_of_second_event(const LogBytes& binlog)
 {
@@ -175,6 +192,19 @@ bool is_in_use(std::string_view binlog)
 bool was_closed(std::string_view binlog)
 {
     return has_first_header(binlog) && !is_in_use(binlog);
+}
+
+bool ends_with_shutdown(std::string_view binlog, std::uint32_t server_id)
+{
+    const auto event = last_event_of(binlog, event_type::stop, 0);
+    return event && event->head.server_id == server_id;
+}
+
+bool ends_with_rotation(std::string_view binlog, std::string_view next)
+{
+    constexpr std::size_t position_size = 8;
+    const auto event = last_event_of(binlog, event_type::rotate, position_size + next.size());
+    return event && binlog.substr(event->at + event_head_size + position_size).starts_with(next);
 }
 
 bool is_encrypted(const LogBytes& binlog)

@@ -79,6 +79,13 @@ bool is_in_use(std::string_view binlog);
 /// True if the server has closed the file. False for an unreadable file.
 bool was_closed(std::string_view binlog);
 
+/// True if the file ends with the event that this server writes at a clean shutdown. False for an
+/// encrypted file. Crash recovery closes a file too, but does not add that event.
+bool ends_with_shutdown(std::string_view binlog, std::uint32_t server_id);
+
+/// True if the file ends with the event by which the server has gone on to the file `next`.
+bool ends_with_rotation(std::string_view binlog, std::string_view next);
+
 /// True for MariaDB's encrypt_binlog: only the first two events can be read.
 bool is_encrypted(const LogBytes& binlog);
 

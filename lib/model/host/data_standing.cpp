@@ -52,6 +52,7 @@ void list_crash_fields(auto& table, auto& crash)
 {
     table.required_field("at", crash.at);
     table.field("tables", crash.tables, FieldFormat{print_table_names, parse_table_names});
+    table.field_if_set("unsynced", crash.was_unsynced);
 }
 
 } // namespace
@@ -108,6 +109,10 @@ std::string describe_difference(const LastComparison& comparison)
 
 std::string describe_crash(const UncheckedTables& crash)
 {
+    if (crash.was_unsynced) {
+        return "its server has crashed while it did not sync each commit, so its tables may differ "
+               "from those of the other hosts";
+    }
     return cat(
         "its server has crashed, so its MyISAM and Aria tables (",
         join(crash.tables, ", "),

@@ -42,12 +42,14 @@ struct LastComparison {
 /// Tables that may differ between hosts whose GTIDs are equal, until they are compared:
 /// - MyISAM and Aria tables after a crash. A statement that was under way has changed some rows,
 ///   and is in no binary log.
+/// - All tables after a crash of a server that did not sync each commit. InnoDB and the binary log
+///   may have lost different commits.
 /// - Tables that somebody has written on the read-only master. Over the ring such a row replaces
-/// the
-///   writer's, while the writer's replaces it.
+///   the writer's, while the writer's replaces it.
 struct UncheckedTables {
     std::int64_t at = 0;             ///< seconds since the epoch, when the agent noticed it
     std::vector<std::string> tables; ///< the first few
+    bool was_unsynced = false;       ///< concerns all tables
 
     [[nodiscard]] std::string to_text() const;
     static std::optional<UncheckedTables> parse(std::string_view text);

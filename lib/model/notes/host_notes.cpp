@@ -2,22 +2,37 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "lib/model/notes/host_notes.h"
 
+#include "lib/model/gtid/number_gap.h"
+
 #include <utility>
 
 namespace mmm::model {
+
+Unsynced Unsynced::merged_with(const Unsynced& later) const
+{
+    return {
+        later.commits.empty() ? commits : later.commits,
+        later.relay_log.empty() ? relay_log : later.relay_log,
+        is_in_memory || later.is_in_memory};
+}
 
 void HostNotes::opened(OwnTerm begun)
 {
     term = std::move(begun);
     term.is_last = true;
     has_lost_own = false;
+    has_crashed = false;
     rolled_back = {};
     crashed_log.reset();
     has_other_data = false;
     is_data_unknown = false;
     if (const auto& record = term.record) {
         seen_term = record->mark();
-        data = OwnData{record->writer, record->files, record->opened.of_writers()};
+        data = data.value_or(OwnData());
+        data->host = record->writer;
+        data->files = record->files;
+        data->executed = record->opened.of_writers();
+        data->is_final = false;
     }
 }
 
@@ -82,8 +97,12 @@ void HostNotes::server_started(const ServerStart& start)
 {
     const bool is_lossless = start.durability == Durability::lossless;
     const bool was_writer = start.part == PartInTerm::writer;
-    const bool lost_end =
-        has_lost_power(start.boot) && (term.is_last || was_writer) && !start.syncs_commits;
+    const bool went_down_writing = has_lost_power(start.boot) && (term.is_last || was_writer);
+    const bool lost_end = went_down_writing
+                              ? !start.syncs_commits || may_lack_commits(start.boot)
+                              : has_crashed && term.is_last && may_lack_commits(start.boot);
+    has_crashed =
+        start.uses_gtid && (has_crashed || went_down_writing || (was_writer && are_missing()));
     // A former writer acknowledges through the ring before it can note that it follows.
     const bool has_only_written = term.is_last && start.part != PartInTerm::replica;
     has_lost_own = has_lost_own || lost_end;
@@ -105,8 +124,10 @@ void HostNotes::server_started(const ServerStart& start)
         unproven = Unproven{}; // if the earlier data comes back, a power cut would go unnoticed
     }
     is_data_new = false;
+    // What a crashed server has left with the kernel is not on the disk yet.
+    unsynced =
+        running_in_boot == start.boot ? unsynced.merged_with(start.unsynced) : start.unsynced;
     running_in_boot = start.boot;
-    unsynced_relay_log = is_lossless ? start.unsynced_relay_log : "";
 }
 
 void HostNotes::server_ended(const std::string& boot)
@@ -147,12 +168,13 @@ bool HostNotes::are_missing() const
 {
     // Up to version 0.4.0 a clean stop could leave nothing but the host's own term.
     const bool has_older_format = term.move != 0 && seen_term.move == 0;
-    return !data && running_in_boot.empty() && unsynced_relay_log.empty() && !has_older_format;
+    return !data && running_in_boot.empty() && unsynced.relay_log.empty() && !has_older_format;
 }
 
-bool HostNotes::recognises(const OwnData& present) const
+bool HostNotes::recognises(const OwnData& present, bool has_log_to_shutdown) const
 {
-    return data ? present.continues(*data) : !are_missing() && !is_data_unknown && !is_data_new;
+    return data ? present.continues(*data, has_log_to_shutdown)
+                : !are_missing() && !is_data_unknown && !is_data_new;
 }
 
 std::string HostNotes::doubt() const
@@ -177,11 +199,16 @@ bool HostNotes::has_lost_power(const std::string& boot) const
     return !running_in_boot.empty() && running_in_boot != boot;
 }
 
-bool HostNotes::has_lost_end(const std::string& boot) const
+bool HostNotes::has_gtids() const
 {
-    const bool wrote_unsynced = term.record && !term.record->opened.empty() && term.is_last &&
-                                term.whole_data.empty() && term.recovered_data.empty();
-    return wrote_unsynced && has_lost_power(boot);
+    // Versions up to 0.5.0 show that only by the GTIDs themselves.
+    return (data && (data->has_gtids || !data->executed.empty())) ||
+           (term.record && !term.record->opened.empty());
+}
+
+bool HostNotes::may_lack_commits(const std::string& boot) const
+{
+    return unsynced.is_in_memory || (has_lost_power(boot) && !unsynced.commits.empty());
 }
 
 bool HostNotes::has_all_written_in(const WriterRecord& own, const std::string& data_mark) const
@@ -189,13 +216,13 @@ bool HostNotes::has_all_written_in(const WriterRecord& own, const std::string& d
     // Notes of an earlier term could not be written at the promotion. Nothing is rolled back before
     // a later term has begun, so the record is still true.
     const auto& mark = term.move < own.move ? own.whole_data : term.whole_data;
-    return !data_mark.empty() && mark == data_mark && term.move <= own.move;
+    return !data_mark.empty() && mark == data_mark && term.move <= own.move && !has_lost_own;
 }
 
 std::uint64_t HostNotes::term_without_loss(const std::string& data_mark) const
 {
     const auto& mark = term.was_recovery_harmless ? term.recovered_data : term.whole_data;
-    return !data_mark.empty() && mark == data_mark ? term.move : 0;
+    return !data_mark.empty() && mark == data_mark && !has_lost_own ? term.move : 0;
 }
 
 bool HostNotes::has_new_own_writes(const ServerFacts& facts) const
@@ -208,8 +235,24 @@ bool HostNotes::must_leave_gap(const Transactions& executed) const
 {
     // A server that is restarted before it has written behind its gap has forgotten the gap.
     const bool has_unused_gap =
-        term.has_left_gap && term.record && term.record->opened.covers(executed.of_writers());
-    return has_lost_own || !executed.covers(rolled_back) || has_unused_gap;
+        !executed.covers(Transactions::up_to(last_gap)) ||
+        (term.has_left_gap && term.record && term.record->opened.covers(executed.of_writers()));
+    return has_lost_own || has_crashed || !executed.covers(rolled_back) || has_unused_gap;
+}
+
+std::uint64_t HostNotes::least_end_of_gap() const
+{
+    if (last_gap.empty()) {
+        return 0;
+    }
+    const auto end = last_gap.domains().begin()->second.sequence;
+    return has_lost_own || has_crashed || !rolled_back.empty() ? end + numbers_between_gaps : end;
+}
+
+bool HostNotes::would_reuse_gtids(const ServerIdentity& server) const
+{
+    return has_crashed && term.is_last && term.record && !server.uuid.empty() &&
+           server.uuid == term.record->identity.uuid;
 }
 
 } // namespace mmm::model

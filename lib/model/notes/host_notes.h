@@ -31,7 +31,8 @@ struct OwnTerm {
     std::string recovered_data = {};
     /// Crash recovery rolled back only what other hosts have.
     bool was_recovery_harmless = false;
-    /// The promotion left out the numbers of lost transactions.
+    /// The promotion left out numbers. Versions up to 0.5.0 note this in place of
+    /// HostNotes::last_gap.
     bool has_left_gap = false;
     /// The promotion that the cluster told of afterwards (promotion/late_records.h).
     std::string successor = {};
@@ -90,18 +91,33 @@ enum class PartInTerm {
     other
 };
 
+/// What a server writes without waiting for its disk.
+struct Unsynced {
+    /// The directory of the binary log, if sync_binlog or innodb_flush_log_at_trx_commit is not 1.
+    std::string commits = {};
+    /// The directory of the relay log, if commits wait for this host and sync_relay_log is not 1.
+    std::string relay_log = {};
+    /// True if even a crash of the server alone loses commits (innodb_flush_log_at_trx_commit=0).
+    bool is_in_memory = false;
+
+    /// Returns all that either has left unsynced.
+    [[nodiscard]] Unsynced merged_with(const Unsynced& later) const;
+
+    bool operator==(const Unsynced&) const = default;
+};
+
 /// What the agent sees of a server that has just started.
 struct ServerStart {
     std::string boot;
     Durability durability = Durability::available;
     bool uses_gtid = true;
+    /// False if the server does not now, or the record of its term says that it did not.
     bool syncs_commits = true;
     /// The server may not show all that it had received.
     bool doubts_relay_log = false;
     /// What the writer noted when the host left; nothing when nobody knows.
     std::optional<Transactions> departure = std::nullopt;
-    /// The directory of a relay log that the server does not sync; empty when the server does.
-    std::string unsynced_relay_log = {};
+    Unsynced unsynced = {};
     std::optional<OwnData> data = std::nullopt; ///< nothing if the server could not be queried
     /// The host has recognised the data as that with which its server last ran.
     bool has_same_data = true;
@@ -113,6 +129,11 @@ struct HostNotes {
     /// The host lacks transactions of its own that others may have. The next promotion must not
     /// reuse their GTIDs.
     bool has_lost_own = false;
+    /// The host has crashed as the writer since its last promotion. Whatever the host believes of
+    /// its disk, others may have transactions that it lacks.
+    bool has_crashed = false;
+    /// The last GTID that a promotion has left out on MariaDB (lib/model/gtid/number_gap.h).
+    MariadbPosition last_gap;
     /// Rolled back, and expected again by replication.
     Transactions rolled_back;
     /// Until the history has been told what crash recovery cut off.
@@ -124,8 +145,8 @@ struct HostNotes {
 
     /// The boot in which the server was started; empty once the server has ended in good order.
     std::string running_in_boot;
-    /// ServerStart::unsynced_relay_log, where commits wait for this host.
-    std::string unsynced_relay_log;
+    /// What a crash may take away, by the settings that the running server has been seen with.
+    Unsynced unsynced;
     std::optional<Unproven> unproven;
     /// The data as last seen. It stays while `is_data_unknown`, since that data may come back.
     std::optional<OwnData> data;
@@ -185,8 +206,8 @@ struct HostNotes {
     /// True if nothing is noted of any earlier run of the server.
     [[nodiscard]] bool are_missing() const;
 
-    /// True if the notes show that the server has last run with this data.
-    [[nodiscard]] bool recognises(const OwnData& present) const;
+    /// True if the notes show that the server has last run with this data (OwnData::continues()).
+    [[nodiscard]] bool recognises(const OwnData& present, bool has_log_to_shutdown = false) const;
 
     /// The value of the attribute "unproven"; empty if the host has all that it has acknowledged.
     [[nodiscard]] std::string doubt() const;
@@ -198,8 +219,10 @@ struct HostNotes {
 
     /// The host went down under its server.
     [[nodiscard]] bool has_lost_power(const std::string& boot) const;
-    /// The host lost its power as the writer, and the server did not sync each commit.
-    [[nodiscard]] bool has_lost_end(const std::string& boot) const;
+    /// True if the server was seen with GTIDs.
+    [[nodiscard]] bool has_gtids() const;
+    /// For a server that has crashed: true if its tables or its binary log may lack commits.
+    [[nodiscard]] bool may_lack_commits(const std::string& boot) const;
     /// The data with this mark has all that the host wrote in that term.
     [[nodiscard]] bool
     has_all_written_in(const WriterRecord& own, const std::string& data_mark) const;
@@ -211,6 +234,12 @@ struct HostNotes {
 
     /// A promotion must leave out numbers, or it would reuse the GTIDs of lost transactions.
     [[nodiscard]] bool must_leave_gap(const Transactions& executed) const;
+    /// The number up to which that gap must reach at least: the numbers behind the last gap may
+    /// be those of lost transactions, too.
+    [[nodiscard]] std::uint64_t least_end_of_gap() const;
+    /// True if a MySQL server has crashed as the writer, and still has the server_uuid of that
+    /// term.
+    [[nodiscard]] bool would_reuse_gtids(const ServerIdentity& server) const;
 
     bool operator==(const HostNotes&) const = default;
 };

@@ -17,9 +17,10 @@ void list_notes_report_fields(auto& table, auto& report)
 
 } // namespace
 
-bool OwnData::continues(const OwnData& earlier) const
+bool OwnData::continues(const OwnData& earlier, bool has_log_to_shutdown) const
 {
-    const bool is_whole_copy = earlier.is_final && !earlier.executed.empty();
+    const bool is_whole_copy =
+        has_log_to_shutdown || (earlier.is_final && !earlier.executed.empty());
     return host == earlier.host && executed.covers(earlier.executed) &&
            (files == earlier.files || is_whole_copy);
 }

@@ -22,10 +22,15 @@ struct OwnData {
     /// True if the writer was demoted with exactly `executed`, to be stopped.
     bool is_final = false;
     std::int64_t seen_at = 0; ///< in seconds since the epoch
+    bool has_gtids = false;
+    /// The name of the binary log's last file, and its mark_of_log(); empty if unknown.
+    std::string log_file = {};
+    std::string log_mark = {};
 
     /// True if this data has all that the host had at `earlier`, and has got since then. Other
     /// files show that only if nothing can have been added, as after a move to a new disk.
-    [[nodiscard]] bool continues(const OwnData& earlier) const;
+    /// `has_log_to_shutdown`: the binary log goes on from the earlier file to a clean shutdown.
+    [[nodiscard]] bool continues(const OwnData& earlier, bool has_log_to_shutdown = false) const;
 
     bool operator==(const OwnData&) const = default;
 };

@@ -131,7 +131,8 @@ private:
     [[nodiscard]] bool has_only_forgotten_writes(const HostFacts& peer) const
     {
         return view_.was_writer(self_.name) && !rules_.record->broken_log.empty() &&
-               peer.facts->held().beyond_is_written_by(self_.facts->identity, self_.facts->held());
+               peer.facts->held().beyond_is_written_by(
+                   identity_in_term(*self_.facts, *rules_.record), self_.facts->held());
     }
 
     /// With durability=available: the last writer, if `self` goes on from where that one ended. It
@@ -159,7 +160,8 @@ private:
         return !only_at(writer, peer).empty() && !peer.facts->held().within(last.held()) &&
                (differs_by_own_writes_only(peer, writer) ||
                 !peer.facts->held().beyond_has_writes_of(
-                    last.identity, rules_.record->opened.with_gap_before(last.executed)));
+                    identity_in_term(last, *rules_.record),
+                    rules_.record->opened.with_gap_before(last.executed)));
     }
 
     /// A quarantined host was compared with a writer, and what it has more was decided about when

@@ -125,6 +125,14 @@ private:
                 term_.writer,
                 " was the last writer and lost power, so it may have lost committed transactions "
                 "that were not on disk yet")});
+        } else if (has_lost_unsynced_commits(view_.self.name)) {
+            // InnoDB and the binary log lose different commits, and no GTID set shows that.
+            proof_.gaps.push_back(
+                {cat(term_.writer,
+                     " was the last writer and crashed while its server did not sync each commit, "
+                     "so its tables may lack committed rows"),
+                 "let the other master take over",
+                 false});
         }
         for (const auto& host : view_.rules.hosts) {
             const auto* answer = view_.answer_of(host);
@@ -136,6 +144,13 @@ private:
                 miss_writer();
             }
         }
+    }
+
+    [[nodiscard]] bool has_lost_unsynced_commits(const std::string& host) const
+    {
+        const auto unproven = view_.rules.unproven.find(host);
+        return view_.was_writer(host) && view_.rules.writer_lost_end &&
+               unproven != view_.rules.unproven.end() && !unproven->second;
     }
 
     void miss_writer()

@@ -36,7 +36,7 @@ bool lacks_its_term(const ServerFacts& writer, const PromotionView& view)
     const auto& term = *view.rules.record;
     const auto has_more_of_it = [&](const HostFacts& host) {
         const auto got = host.facts ? lacking(host.facts->held(), writer.logged()) : Transactions();
-        return got.beyond_has_writes_of(writer.identity, writer.logged());
+        return got.beyond_has_writes_of(identity_in_term(writer, term), writer.logged());
     };
     // After a reset of its binary log the writer has more data than GTIDs.
     return term.broken_log.empty() &&
@@ -45,6 +45,11 @@ bool lacks_its_term(const ServerFacts& writer, const PromotionView& view)
 }
 
 } // namespace
+
+ServerIdentity identity_in_term(const ServerFacts& writer, const WriterRecord& term)
+{
+    return term.identity.uuid.empty() ? writer.identity : term.identity;
+}
 
 std::optional<Witness> witness_of_writer(const PromotionView& view)
 {

@@ -28,6 +28,10 @@ struct Witness {
     Basis basis = Basis::silent;
 };
 
+/// Returns what the last writer's transactions are known by. After a crash MySQL has a new
+/// server_uuid.
+ServerIdentity identity_in_term(const ServerFacts& writer, const WriterRecord& term);
+
 /// Returns the last writer's own bound: no commit beyond it was confirmed to a client. Empty if the
 /// bounds of the other hosts must be used instead. They cannot be used if the writer committed
 /// without a replica. Requires a last term.

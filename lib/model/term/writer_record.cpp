@@ -132,6 +132,8 @@ void list_record_fields(auto& table, auto& record, auto& durability)
     table.field_if_set("revision", record.revision);
     table.field_if_set("files", record.files);
     table.field_if_set("replicas", record.replicas, FieldFormat{text_of_replicas, replicas_in});
+    table.fields_with_prefix("left.", record.left_with);
+    table.field_if_set("unsynced", record.has_unsynced_commits);
 }
 
 } // namespace
@@ -153,6 +155,13 @@ void WriterRecord::note_departure(const std::string& host, const Transactions& h
     auto& known = replica(host);
     known.may_acknowledge = false;
     known.left_at = number_written(had);
+    left_with[host] = had.of_writers().ahead_of(opened);
+}
+
+void WriterRecord::forget_departure(const std::string& host)
+{
+    replica(host).left_at = 0;
+    left_with.erase(host);
 }
 
 bool WriterRecord::agrees_with_departure(const std::string& host, const Transactions& had) const
@@ -161,10 +170,18 @@ bool WriterRecord::agrees_with_departure(const std::string& host, const Transact
     if (known == nullptr) {
         return true;
     }
+    const auto left = left_with.find(host);
+    const bool has_left = left != left_with.end();
+    const auto noted = (has_left ? opened.merged_with(left->second) : opened).of_writers();
     // A host that is stopped after the writer was lost records its departure itself.
-    return known->may_acknowledge
-               ? number_written(had) > std::max(known->left_at, number_written(opened))
-               : number_written(had) >= known->left_at;
+    const auto more = had.of_writers().ahead_of(noted);
+    const bool is_later =
+        identity.server_id == 0 ? !more.empty() : more.beyond_has_writes_of(identity, {});
+    if (known->left_at != 0 && !has_left) { // noted by version 0.5.0
+        return known->may_acknowledge ? is_later && number_written(had) > known->left_at
+                                      : number_written(had) >= known->left_at;
+    }
+    return is_later || (!known->may_acknowledge && (!has_left || had.covers(noted)));
 }
 
 std::string WriterRecord::to_text() const

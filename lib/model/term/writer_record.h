@@ -11,6 +11,7 @@
 #include "lib/model/term/term_mark.h"
 
 #include <cstdint>
+#include <map>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -23,8 +24,8 @@ struct KnownReplica {
     std::string host;
     ServerIdentity identity = {}; ///< zero if its server has not answered in this term
     bool may_acknowledge = false;
-    /// How many transactions the writer had when the host last left; 0 if it has not left. The GTID
-    /// set itself can be too long to repeat for each host.
+    /// 0 if the host has not left. Version 0.5.0 has only this count of the writer's transactions
+    /// in place of WriterRecord::left_with; on MariaDB it begins anew at each billion.
     std::uint64_t left_at = 0;
 
     bool operator==(const KnownReplica&) const = default;
@@ -82,6 +83,11 @@ struct WriterRecord {
     /// With durability=lossless: the other hosts. One that is removed from the cluster stays here
     /// until another replica has all that it can have acknowledged.
     std::vector<KnownReplica> replicas;
+    /// For those of them that have left: what the writer had logged beyond `opened` by then. The
+    /// whole GTID set can be too long to repeat for each host.
+    std::map<std::string, Transactions> left_with;
+    /// True while the writer's server may have commits that are not on its disk.
+    bool has_unsynced_commits = false;
 
     [[nodiscard]] TermMark mark() const { return {move, revision, writer, identity}; }
 
@@ -93,6 +99,9 @@ struct WriterRecord {
 
     /// The host has stopped, and had at most these transactions.
     void note_departure(const std::string& host, const Transactions& had);
+
+    /// The host answers, and sends no acknowledgements. Such a host records its bound itself.
+    void forget_departure(const std::string& host);
 
     /// False if `had` may be of an earlier absence, after which the host has acknowledged again.
     [[nodiscard]] bool

@@ -26,37 +26,50 @@ std::vector<std::string> name_outsiders(const WriterSurvey& survey)
     return names;
 }
 
-/// How many of the writer's connections are of the cluster's hosts.
+/// The writer's connections that are of the cluster's hosts.
 struct OwnReplicas {
     unsigned acknowledging = 0;
-    /// The host does not confirm the connection. That of a lost host lingers for minutes.
+    /// The host does not confirm the connection, or the connection is dead.
     unsigned unconfirmed = 0;
+    /// Departed hosts that are connected all the same: somebody else has started their servers.
+    std::vector<std::string> unannounced;
 };
 
 OwnReplicas count_own_replicas(const WriterSurvey& survey)
 {
     OwnReplicas own;
+    unsigned silent_departed = 0;
     for (const auto id : survey.replica_ids) {
         const auto member = std::ranges::find_if(survey.members, [&](const HostFacts& host) {
             return is_connected(host, survey.self) && host.facts->identity.server_id == id;
         });
-        if (member != survey.members.end()) {
-            own.acknowledging += member->facts->semi_sync.replica_enabled ? 1U : 0U;
-        } else if (std::ranges::count(survey.host_ids, id) > 0) {
-            ++own.unconfirmed;
+        const bool is_confirmed = member != survey.members.end();
+        const bool acknowledges = is_confirmed && member->facts->semi_sync.replica_enabled;
+        const auto departed = survey.departed.find(id);
+        if (departed == survey.departed.end()) {
+            own.acknowledging += acknowledges ? 1U : 0U;
+            own.unconfirmed +=
+                !is_confirmed && std::ranges::count(survey.host_ids, id) > 0 ? 1U : 0U;
+        } else if (acknowledges || !is_confirmed) {
+            own.unannounced.push_back(departed->second);
+            silent_departed += is_confirmed ? 0U : 1U;
         }
     }
+    own.unconfirmed += std::min(silent_departed, survey.dead_connections);
     return own;
 }
 
 /// A server counts the replicas that acknowledge, and lists all replicas with their server_ids.
 void find_strangers(const WriterSurvey& survey, WriterFindings& findings)
 {
-    const auto outsiders = name_outsiders(survey);
+    const auto own = count_own_replicas(survey);
+    auto outsiders = name_outsiders(survey);
+    for (const auto& host : own.unannounced) {
+        outsiders.push_back(cat(host, ", whose server was started by hand"));
+    }
     if (outsiders.empty()) {
         return;
     }
-    const auto own = count_own_replicas(survey);
     const auto before = survey.self.facts->semi_sync.replicas;
     const auto after = survey.after.semi_sync.replicas;
     if (std::min(before, after) > own.acknowledging + own.unconfirmed) {
@@ -129,7 +142,7 @@ bool has_all_of(const HostFacts& member, const HostFacts& writer)
         return false;
     }
     return writer.facts->uses_gtid
-               ? member.facts->held().covers(writer.facts->executed.of_writers())
+               ? member.facts->held().covers(writer.facts->logged().of_writers())
                : member.facts->link->received_place >= writer.facts->binlog_place;
 }
 
@@ -184,6 +197,10 @@ WriterFindings judge_survey(const WriterSurvey& survey)
             findings.broken_log = findings.broken_log.value_or(why);
         }
     }
+    // A replica that has left during the survey may have acknowledged later commits.
+    if (survey.after.semi_sync.replicas < survey.self.facts->semi_sync.replicas) {
+        findings.is_covered = false;
+    }
     if (is_any_continued) {
         findings.broken_log = "";
     }
@@ -233,11 +250,15 @@ bool update_replicas(WriterRecord& term, const WriterSurvey& survey, bool is_cov
             (known.may_acknowledge || known.left_at != 0) && !is_connected(member, survey.self);
         known.identity = member.facts->identity;
         known.may_acknowledge = member.facts->semi_sync.replica_enabled || is_about_to;
-        known.left_at = known.may_acknowledge ? known.left_at : 0; // a bystander records its own
+        if (!known.may_acknowledge) {
+            term.forget_departure(member.name);
+        }
     }
     const auto is_removed = [&](const KnownReplica& known) { return !contains(hosts, known.host); };
     if (is_covered) {
         std::erase_if(term.replicas, is_removed);
+        std::erase_if(
+            term.left_with, [&](const auto& left) { return !contains(hosts, left.first); });
     }
     return std::ranges::none_of(term.replicas, is_removed);
 }

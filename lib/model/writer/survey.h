@@ -7,6 +7,7 @@
 #include "lib/model/term/writer_record.h"
 #include "lib/model/writer/host_facts.h"
 
+#include <map>
 #include <optional>
 #include <string>
 #include <vector>
@@ -35,6 +36,11 @@ struct WriterSurvey {
     /// The hosts that are on record as having GTIDs that the writer has reused
     /// (LastComparison::has_reused_gtids).
     std::vector<std::string> with_reused_gtids = {};
+    /// The hosts among `replica_ids` for which a promotion would use a bound, by their server_ids.
+    /// They have left, and have not announced their return.
+    std::map<std::uint32_t, std::string> departed = {};
+    /// How many of the readers' connections are dead. That of a lost host lingers for minutes.
+    unsigned dead_connections = 0;
 };
 
 struct WriterFindings {
@@ -54,8 +60,9 @@ struct WriterFindings {
     /// True if commits wait for a replica, and an acknowledging member has all earlier
     /// transactions.
     bool has_second_copy = false;
-    /// True if a host outside the cluster reads the binlog, and the members' answers do not match
-    /// the writer's connections. Empty `strangers` then prove nothing, so the survey is repeated.
+    /// True if a departed host or one outside the cluster reads the binlog, and the members'
+    /// answers do not match the writer's connections. Empty `strangers` then prove nothing, so the
+    /// survey is repeated.
     bool is_inconclusive = false;
 };
 

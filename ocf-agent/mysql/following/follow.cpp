@@ -192,7 +192,7 @@ Result<> follow_by_plan(
     }));
     RETURN_IF_ERROR(done);
     log::failure(change_notes(resource, [&](model::HostNotes& notes) {
-        notes.saw_writer(hosts.writer.facts->executed);
+        notes.saw_writer(hosts.writer.facts->logged());
     }));
     if (own_move != 0) {
         settle_loss(resource, call.environment.node, own_move);

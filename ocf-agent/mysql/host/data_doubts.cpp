@@ -28,10 +28,11 @@ void note_unchecked_crash(const ocf::Call& call, const Settings& settings)
         return;
     }
     const auto tables = find_tables_without_transactions(settings.datadir);
-    if (!tables || tables->empty()) {
+    const bool was_unsynced = notes && notes->may_lack_commits(this_boot());
+    if (!was_unsynced && (!tables || tables->empty())) {
         return; // the monitor reports a data directory that cannot be read
     }
-    const model::UncheckedTables crash{wall_clock(), *tables};
+    const model::UncheckedTables crash{wall_clock(), tables.value_or({}), was_unsynced};
     log::warning(
         cat(environment.node, ": ", model::describe_crash(crash), ". Next: mmm_control compare"));
     log::failure(cluster::PacemakerTools().set_permanent_attribute(

@@ -14,7 +14,8 @@
 namespace mmm::mysql {
 
 /// Call this before the server starts. If the server has crashed, and has tables without
-/// transactions, records in the cluster that these tables are in doubt. A failure is logged.
+/// transactions or did not sync its commits, records in the cluster that its tables are in doubt.
+/// A failure is logged.
 void note_unchecked_crash(const ocf::Call& call, const Settings& settings);
 
 /// Asks the cluster only if `configuration`, a configuration_stamp(), is not that of `known`.

@@ -48,6 +48,24 @@ Result<> note_data(const std::string& resource, const model::OwnData& data, bool
     });
 }
 
+/// A sync that is switched off is noted at once. One that is on again counts when the kernel has
+/// written what it had been left.
+Result<> note_syncs(const std::string& resource, const model::Unsynced& now)
+{
+    const auto before = read_host_notes(resource).value_or({}).unsynced;
+    const auto both = before.merged_with(now);
+    const bool is_written = both != now && write_back(before);
+    const auto noted = change_notes(resource, [&](model::HostNotes& notes) {
+        if (is_noted_as_running(notes)) {
+            notes.unsynced = is_written ? now : notes.unsynced.merged_with(now);
+        }
+    });
+    update_agent_state(resource, [&](AgentState& state) {
+        state.notes.has_unsynced_commits = !(is_written ? now : both).commits.empty();
+    });
+    return noted;
+}
+
 Result<> note_last_term(const ocf::Call& call, const Settings& settings)
 {
     const auto& resource = settings.resource;
@@ -84,20 +102,28 @@ Result<> compare_with_cluster(
     return {};
 }
 
+struct SeenServer {
+    model::ServerFacts facts;
+    db::BinaryLog log;
+};
+
 /// `situation` is the new NotesWatch::compared.
 void renew_notes(
     const ocf::Call& call,
     const Settings& settings,
-    const model::ServerFacts& facts,
+    const SeenServer& server,
     const std::string& situation)
 {
+    const auto& [facts, log] = server;
     const auto& resource = settings.resource;
     const auto lock = lock_upkeep(resource, Deadline::after({}));
     if (!lock) {
         return;
     }
     const bool has_writer = !read_agent_state(resource).role.writer.empty();
-    judge_notes(settings, note_data(resource, own_data(call, settings, facts), has_writer));
+    const auto data = with_end_of_log(own_data(call, settings, facts), log);
+    const auto noted = note_syncs(resource, unsynced_of(settings, log));
+    judge_notes(settings, noted ? note_data(resource, data, has_writer) : noted);
     const auto compared = read_agent_state(resource).notes.compared == situation
                               ? Result<>()
                               : compare_with_cluster(call, settings, facts);
@@ -150,6 +176,15 @@ void keep_notes(
         });
         return;
     }
+    const auto log = server.read_binary_log();
+    if (!log) {
+        log::info(log.error().message);
+        return;
+    }
+    if (!log->synced && !read_agent_state(resource).notes.has_unsynced_commits) {
+        update_agent_state(
+            resource, [](AgentState& state) { state.notes.has_unsynced_commits = true; });
+    }
     const auto& state = read_agent_state(resource);
     const auto situation =
         cat(configuration_stamp(),
@@ -158,13 +193,16 @@ void keep_notes(
             sees_writer(state.role, facts) ? " seen" : " unseen");
     const bool was_reset =
         noted != nullptr && !state.role.writer.empty() && !data.continues(*noted);
-    if (was_reset || situation != state.notes.compared || !state.notes.doubts.empty() ||
+    const bool syncs_less =
+        notes->unsynced.merged_with(unsynced_of(settings, *log)) != notes->unsynced;
+    if (was_reset || syncs_less || situation != state.notes.compared ||
+        !state.notes.doubts.empty() ||
         uptime_ms() - state.notes.written_at_ms >= notes_interval_ms) {
         // A slow system disk must not make the monitor fail.
         log::failure(run_in_background("mmm-notes", {}, [=] {
             const ocf::Call later{
                 call.environment, call.parameters, Deadline::after(2 * tool_budget)};
-            renew_notes(later, settings, facts, situation);
+            renew_notes(later, settings, {facts, *log}, situation);
         }));
     }
 }

@@ -6,6 +6,7 @@
 #include "lib/base/cat.h"
 #include "lib/base/clock.h"
 #include "lib/base/log.h"
+#include "lib/model/binlog/binlog_file.h"
 #include "lib/model/following/chores.h"
 #include "lib/model/notes/power_loss.h"
 #include "lib/model/promotion/last_term.h"
@@ -24,6 +25,7 @@
 #include "ocf-agent/mysql/server/server_process.h"
 #include "ocf-agent/mysql/server/start_budget.h"
 
+#include <algorithm>
 #include <filesystem>
 #include <functional>
 
@@ -36,14 +38,40 @@ Result<> forget_boot(const std::string& resource)
     return change_notes(resource, [](model::HostNotes& notes) { notes.server_ended(this_boot()); });
 }
 
+/// True if the binary log has the file that was last noted, and goes on from there to a clean
+/// shutdown. A copy that was taken earlier, or of another host, does not.
+bool has_log_to_shutdown(
+    const model::OwnData& noted, const db::BinaryLog& log, std::uint32_t server_id)
+{
+    const auto files = files_of(log.base);
+    auto file = std::ranges::find_if(files, [&](const std::filesystem::path& path) {
+        return path.filename() == noted.log_file;
+    });
+    if (file == files.end() || model::mark_of_log(beginning_of(*file)) != noted.log_mark) {
+        return false;
+    }
+    bool is_shut_down = false;
+    for (bool goes_on = true; goes_on; ++file) {
+        const auto next = file + 1 == files.end() ? "" : (file + 1)->filename().string();
+        look_into(*file, [&](const model::LogBytes& bytes) {
+            is_shut_down = model::ends_with_shutdown(bytes, server_id);
+            goes_on = !next.empty() && model::ends_with_rotation(bytes, next);
+        });
+    }
+    return is_shut_down;
+}
+
 /// Notes that are removed under a running server do not change what the host has found at its
 /// start.
 bool has_same_data(
-    const std::string& resource, const model::HostNotes& notes, const model::OwnData& data)
+    const std::string& resource,
+    const model::HostNotes& notes,
+    const model::OwnData& data,
+    bool is_whole_copy)
 {
     const auto& watch = read_agent_state(resource).notes;
     const auto report = model::NotesReport::parse(watch.report);
-    return notes.recognises(data) ||
+    return notes.recognises(data, is_whole_copy) ||
            (!notes.data && watch.files == data.files && report.knows_data && !report.is_unproven);
 }
 
@@ -86,6 +114,7 @@ Result<> add_part_in_term(
         start.part = !term && records == model::Records::outdated ? Part::unknown : Part::none;
     } else if (term->writer == node) {
         start.part = Part::writer;
+        start.syncs_commits = start.syncs_commits && !term->has_unsynced_commits;
         start.has_same_data = start.has_same_data || was_restored_on_purpose(notes, *term) ||
                               (!notes.data && is_data_of_term(settings, start, *term));
     } else if (const auto* known = term->find_replica(node);
@@ -129,10 +158,11 @@ void warn_of_restart(
     const model::ServerStart& start,
     model::ReceivedDoubt doubt)
 {
-    if (before.has_lost_power(start.boot) && before.term.is_last && !start.syncs_commits) {
+    if (before.has_lost_power(start.boot) && before.term.is_last &&
+        (!start.syncs_commits || before.may_lack_commits(start.boot))) {
         log::warning(
             cat(node,
-                " has lost its power as the writer, and its server does not sync each commit: its "
+                " has lost its power as the writer, while its server did not sync each commit: its "
                 "last transactions may be lost, or be missing from its binary log only; when "
                 "another host is the writer, rebuild it: mmm_clone ",
                 node));
@@ -174,7 +204,39 @@ own_data(const ocf::Call& call, const Settings& settings, const model::ServerFac
         .host = call.environment.node,
         .files = identity_of_files(settings.datadir),
         .executed = facts.executed.of_writers(),
-        .seen_at = wall_clock()};
+        .seen_at = wall_clock(),
+        .has_gtids = facts.uses_gtid};
+}
+
+model::OwnData with_end_of_log(model::OwnData data, const db::BinaryLog& log)
+{
+    if (const auto files = files_of(log.base); !files.empty()) {
+        data.log_file = files.back().filename();
+        data.log_mark = model::mark_of_log(beginning_of(files.back()));
+    }
+    return data;
+}
+
+model::Unsynced unsynced_of(const Settings& settings, const db::BinaryLog& log)
+{
+    // MariaDB tells that only of files that its options name; others are with the data.
+    const auto directory_of = [&](const std::string& base) {
+        const auto named = std::filesystem::path(base).parent_path().string();
+        return named.empty() ? settings.datadir : named;
+    };
+    const bool needs_relay_log = model::needs_proof(settings.durability);
+    return {
+        log.synced ? "" : directory_of(log.base),
+        log.relay_synced || !needs_relay_log ? "" : directory_of(log.relay_base),
+        log.keeps_commits_in_memory};
+}
+
+Result<> write_back(const model::Unsynced& unsynced)
+{
+    for (const auto& directory : {unsynced.commits, unsynced.relay_log}) {
+        RETURN_IF_ERROR(directory.empty() ? Result<>() : write_back(directory));
+    }
+    return {};
 }
 
 Result<> check_started_server(const ocf::Call& call, const Settings& settings, db::Server& server)
@@ -188,20 +250,24 @@ Result<> check_started_server(const ocf::Call& call, const Settings& settings, d
     const auto doubt = model::doubt_after_restart(
         facts ? std::optional(*facts) : std::nullopt,
         {.lost_power = before->has_lost_power(start.boot),
-         // The setting may have been changed since the server's last start.
-         .relay_synced = log && log->relay_synced && before->unsynced_relay_log.empty(),
+         // A server removes the relay log of what it has applied, whether that is synced or not.
+         .relay_synced =
+             log && log->relay_synced && log->synced && before->unsynced == model::Unsynced(),
          .relay_files = !log || has_relay_files(log->relay_base, settings.datadir)});
     start.doubts_relay_log = doubt != model::ReceivedDoubt::none;
     if (facts) {
         start.data = own_data(call, settings, *facts);
+        start.data = log ? with_end_of_log(*start.data, *log) : start.data;
     }
     // A server that cannot be queried is judged by its files. A writable one is the writer already.
     const auto data = start.data.value_or(model::OwnData{
         call.environment.node,
         identity_of_files(settings.datadir),
         before->data ? before->data->executed : model::Transactions()});
-    start.has_same_data =
-        (facts && !facts->read_only) || has_same_data(settings.resource, *before, data);
+    const bool is_whole_copy = before->data && before->data->files != data.files && facts && log &&
+                               has_log_to_shutdown(*before->data, *log, facts->identity.server_id);
+    start.has_same_data = (facts && !facts->read_only) ||
+                          has_same_data(settings.resource, *before, data, is_whole_copy);
     if (!call.environment.promotable) {
         start.part = model::PartInTerm::none;
     } else if (
@@ -209,11 +275,7 @@ Result<> check_started_server(const ocf::Call& call, const Settings& settings, d
         before->has_lost_power(start.boot)) {
         RETURN_IF_ERROR(add_part_in_term(call, settings, *before, start));
     }
-    if (log && !log->relay_synced) {
-        // MariaDB tells that only of files that its options name; others are with the data.
-        const auto named = std::filesystem::path(log->relay_base).parent_path().string();
-        start.unsynced_relay_log = named.empty() ? settings.datadir : named;
-    }
+    start.unsynced = unsynced_of(settings, log.value_or(db::BinaryLog()));
     warn_of_restart(call.environment.node, *before, start, doubt);
     if (before->is_data_new && before->rebuilt_at != 0) {
         tell_own_history(call.environment.resource, call.environment.node);
@@ -244,14 +306,14 @@ Result<> settle_unknown_data(
 
 void note_server_ended(const std::string& resource, const Settings& settings)
 {
-    const auto relay_log = read_host_notes(resource).value_or({}).unsynced_relay_log;
-    if (relay_log.empty()) {
+    const auto unsynced = read_host_notes(resource).value_or({}).unsynced;
+    if (unsynced == model::Unsynced()) {
         log::failure(forget_boot(resource));
         return;
     }
     // A disk that stalls must not hold up the stop.
     log::failure(run_in_background("mmm-writeback", {}, [=] {
-        if (const auto written = write_back(relay_log); !written) {
+        if (const auto written = write_back(unsynced); !written) {
             log::warning(written.error().message);
             return;
         }

@@ -6,7 +6,7 @@
 #pragma once
 
 #include "lib/db/server.h"
-#include "lib/model/notes/own_data.h"
+#include "lib/model/notes/host_notes.h"
 #include "lib/model/writer/host_facts.h"
 #include "lib/node/settings.h"
 #include "ocf-agent/runtime/agent.h"
@@ -22,6 +22,15 @@ bool may_have_lost_received(const std::string& resource);
 model::OwnData
 own_data(const ocf::Call& call, const Settings& settings, const model::ServerFacts& facts);
 
+/// Returns `data` with the file that the binary log ends in at present.
+model::OwnData with_end_of_log(model::OwnData data, const db::BinaryLog& log);
+
+/// What a server with these settings does not sync.
+model::Unsynced unsynced_of(const Settings& settings, const db::BinaryLog& log);
+
+/// Waits until the kernel has written those files to the disk. Errors: the system's.
+Result<> write_back(const model::Unsynced& unsynced);
+
 /// Call this when the server has started, before this host is recorded as back. Errors: the host
 /// cannot record that its server runs, or cannot report a possible loss to the cluster. With
 /// durability=lossless such a host must not acknowledge, nor answer as if it had everything.
@@ -35,8 +44,7 @@ Result<> settle_unknown_data(
     const model::HostFacts& writer);
 
 /// Records that the server has ended while the host is alive, so the kernel still flushes its
-/// writes. If commits wait for this host and the server did not sync its relay log, flushes that
-/// first, in the background.
+/// writes. What the server did not sync is flushed first, in the background.
 void note_server_ended(const std::string& resource, const Settings& settings);
 
 /// Call this before the host fetches again from the writer what it has already received and

@@ -207,18 +207,16 @@ Result<model::WriterRecord> begin_term(
     record.opened =
         record.opened.without(unshared_harmless_writes(call, settings, server, promotion.inputs));
     record.whole_data = log->synced ? mark_of_data(settings.datadir) : "";
+    record.has_unsynced_commits =
+        !log->synced || read_agent_state(resource).notes.has_unsynced_commits;
     if (auto recorded = TermStore(settings).record(
             record, call.deadline.within(2 * tool_budget), model::EpochStep::promotion);
         !recorded) {
         return std::move(recorded).error().during("recording the writer change");
     }
-    const auto& steps = std::get<model::Plan>(promotion.choice.decision).steps;
-    const bool has_left_gap = std::ranges::any_of(steps, [](const model::Step& step) {
-        return std::holds_alternative<model::LeaveOutNumbers>(step);
-    });
     // Without this note the host proves less after a crash, and is quarantined instead of rolling
     // back. That is no reason to leave the cluster without a writer.
-    log::failure(note_own_term(resource, record, *log, has_left_gap));
+    log::failure(note_own_term(resource, record, *log));
     // The lease holds from here on.
     auto known = change_agent_state(resource, [&](AgentState& state) {
         state.role.opens(record.writer);

@@ -5,6 +5,7 @@
 #include "lib/base/cat.h"
 #include "lib/base/clock.h"
 #include "lib/base/log.h"
+#include "lib/model/binlog/binlog_file.h"
 #include "lib/model/recovery/crashed_start.h"
 #include "lib/node/binlog_archive.h"
 #include "lib/node/epoch_store.h"
@@ -17,7 +18,9 @@
 #include "ocf-agent/mysql/server/server_log.h"
 #include "ocf-agent/mysql/server/start_budget.h"
 
+#include <filesystem>
 #include <optional>
+#include <vector>
 
 namespace mmm::mysql {
 
@@ -133,6 +136,47 @@ void write_under_new_names(const Settings& settings)
     }
 }
 
+/// True if the server has last run as the writer, and replicas may have got more from it than its
+/// disk has kept. No setting rules that out: somebody may have changed it a moment before.
+Result<bool> has_crashed_as_writer(
+    const ocf::Call& call, const Settings& settings, const model::HostNotes& notes)
+{
+    const auto& environment = call.environment;
+    const bool went_down = notes.has_lost_power(this_boot()) || notes.are_missing();
+    const auto files =
+        notes.term.is_last ? files_of(notes.term.log) : std::vector<std::filesystem::path>();
+    const bool is_log_open = !files.empty() && model::is_in_use(beginning_of(files.back()));
+    if (!environment.promotable || !settings.is_master(environment.node) ||
+        (!went_down && !is_log_open)) {
+        return false;
+    }
+    if (notes.term.is_last && (went_down || notes.unsynced.is_in_memory)) {
+        return notes.has_gtids();
+    }
+    // The record also tells of a term whose notes were removed, or could not be written. If another
+    // host has taken over from a server that crashed alone, the log shows what is rolled back.
+    const auto term = TermStore(settings).read_last(tool_deadline_of_start(call));
+    RETURN_IF_ERROR(term);
+    return *term && (*term)->writer == environment.node &&
+           (notes.has_gtids() || !(*term)->opened.empty());
+}
+
+/// After a crash the host gives no GTID a second time. MariaDB leaves out numbers at its next
+/// promotion, and MySQL needs a new server_uuid before it starts.
+Result<>
+avoid_old_gtids(const ocf::Call& call, const Settings& settings, const model::HostNotes& notes)
+{
+    const auto has_crashed = has_crashed_as_writer(call, settings, notes);
+    RETURN_IF_ERROR(has_crashed);
+    // Somebody else may have started the server after its crash.
+    if (*has_crashed || (notes.has_crashed && notes.term.is_last)) {
+        write_under_new_names(settings);
+        log::failure(
+            change_notes(settings.resource, [](model::HostNotes& now) { now.has_crashed = true; }));
+    }
+    return {};
+}
+
 /// Crash recovery of MariaDB takes back by itself what no other host had acknowledged. MySQL takes
 /// back what its log lacks, so that its log is cut off. True when the server has something to take
 /// back, and a copy of the log is kept. Errors: what cannot be kept is not rolled back.
@@ -178,9 +222,7 @@ Result<Recovery> prepare_recovery(const ocf::Call& call, const Settings& setting
     const auto& environment = call.environment;
     const auto notes = read_host_notes(environment.resource);
     RETURN_IF_ERROR(notes);
-    if (notes->has_lost_end(this_boot())) {
-        write_under_new_names(settings);
-    }
+    RETURN_IF_ERROR(avoid_old_gtids(call, settings, *notes));
     const auto crashed = crashed_log_file(environment.resource);
     if (!crashed) {
         return Recovery::commit;

@@ -246,7 +246,13 @@ public:
     /// Clients wait for the writer, and the replicas that this is for are rare.
     Result<> operator()(const model::LeaveOutNumbers&) const
     {
-        if (auto left_out = server_.leave_out_numbers(); !left_out) {
+        const auto& resource = call_.environment.resource;
+        const auto left_out =
+            server_.leave_out_numbers(read_host_notes(resource).value_or({}).least_end_of_gap());
+        if (left_out) {
+            log::failure(change_notes(
+                resource, [&](model::HostNotes& notes) { notes.last_gap = *left_out; }));
+        } else {
             log::warning(
                 cat("GTIDs of lost transactions may be reused, because this host could not skip "
                     "their sequence numbers (",

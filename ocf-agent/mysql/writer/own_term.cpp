@@ -105,7 +105,7 @@ Result<> restore_term(
         const auto log = server.read_binary_log();
         RETURN_IF_ERROR(log);
         // The monitor reports notes that cannot be written.
-        static_cast<void>(note_own_term(settings.resource, *own, *log, false));
+        static_cast<void>(note_own_term(settings.resource, *own, *log));
     }
     return {};
 }
@@ -164,10 +164,7 @@ Result<> mend_records(
 } // namespace
 
 Result<> note_own_term(
-    const std::string& resource,
-    const model::WriterRecord& term,
-    const db::BinaryLog& log,
-    bool has_left_gap)
+    const std::string& resource, const model::WriterRecord& term, const db::BinaryLog& log)
 {
     return change_notes(resource, [&](model::HostNotes& notes) {
         notes.opened(
@@ -176,8 +173,7 @@ Result<> note_own_term(
              .boot = this_boot(),
              .log = log.base,
              .can_roll_back = log.can_roll_back,
-             .whole_data = term.whole_data,
-             .has_left_gap = has_left_gap});
+             .whole_data = term.whole_data});
         notes.quarantine.reset();
     });
 }

@@ -15,10 +15,7 @@ namespace mmm::mysql {
 
 /// Notes that this host is the writer of the term. Errors: those of the notes.
 Result<> note_own_term(
-    const std::string& resource,
-    const model::WriterRecord& term,
-    const db::BinaryLog& log,
-    bool has_left_gap);
+    const std::string& resource, const model::WriterRecord& term, const db::BinaryLog& log);
 
 /// For the writer's monitor. Looks when the configuration has changed, and twice a minute.
 void keep_term(

@@ -17,6 +17,7 @@
 #include "lib/node/term_store.h"
 #include "ocf-agent/mysql/host/data_doubts.h"
 #include "ocf-agent/mysql/host/report.h"
+#include "ocf-agent/mysql/memory/cluster_memory.h"
 #include "ocf-agent/mysql/server/budgets.h"
 
 #include <algorithm>
@@ -94,6 +95,59 @@ Result<> add_other_hosts(
     for (const auto& [host, id] : watch.server_ids) {
         survey.host_ids.push_back(parse_number<std::uint32_t>(id).value_or(0));
     }
+    return {};
+}
+
+/// True if a promotion would take the host for one that acknowledges nothing any more.
+Result<bool> is_on_record_as_away(
+    const ocf::Call& call,
+    const Settings& settings,
+    const model::WriterSurvey& survey,
+    const std::string& host)
+{
+    const ClusterMemory memory(settings.resource);
+    const auto deadline = call.deadline.within(tool_budget);
+    const auto bound = memory.read_departure(host, deadline);
+    RETURN_IF_ERROR(bound);
+    const auto member = std::ranges::find(survey.members, host, &model::HostFacts::name);
+    if (*bound || (member != survey.members.end() && member->facts)) {
+        return bound->has_value(); // an answer ends an absence: model::update_replicas()
+    }
+    const auto term = TermStore(settings).read_record(survey.self.name, deadline);
+    RETURN_IF_ERROR(term);
+    if (!*term || !contains((*term)->absent, host)) {
+        return false;
+    }
+    const auto back = memory.read_return(host, deadline);
+    RETURN_IF_ERROR(back);
+    return *back < (*term)->move;
+}
+
+/// Call this after the replicas were listed: a host announces its return before it connects.
+Result<> add_departed_hosts(
+    const ocf::Call& call,
+    const Settings& settings,
+    db::Server& server,
+    const WriterWatch& watch,
+    model::WriterSurvey& survey)
+{
+    for (const auto& [host, text] : watch.server_ids) {
+        const auto id = parse_number<std::uint32_t>(text).value_or(0);
+        const auto is_away = std::ranges::count(survey.replica_ids, id) > 0
+                                 ? is_on_record_as_away(call, settings, survey, host)
+                                 : false;
+        RETURN_IF_ERROR(is_away);
+        if (*is_away) {
+            survey.departed[id] = host;
+        }
+    }
+    if (survey.departed.empty()) {
+        return {};
+    }
+    const auto ports = server.read_ports_of_log_readers();
+    const auto dead = ports ? count_dead_connections(settings.port, *ports) : ports.error();
+    RETURN_IF_ERROR(dead);
+    survey.dead_connections = *dead;
     return {};
 }
 
@@ -194,12 +248,14 @@ Result<std::optional<std::vector<model::Doubt>>> judge_and_record(
         has_found && !watch.is_suspicious && (watch.doubts.empty() || watch.has_failed);
     const auto waits = durability_in_force(settings, survey.self.facts->semi_sync);
     const auto log_fault = read_agent_state(settings.resource).promise.log_fault;
+    const bool is_unsynced = read_agent_state(settings.resource).notes.has_unsynced_commits;
     const auto confirmed = watch.is_suspicious ? model::WriterFindings{} : findings;
     model::WriterRecord term;
     bool are_replicas_settled = true;
     RETURN_IF_ERROR(TermStore(settings).amend(
         survey.self.name,
         [&](model::WriterRecord& record) {
+            record.has_unsynced_commits = is_unsynced;
             if (model::needs_proof(settings.durability)) {
                 are_replicas_settled = model::update_replicas(record, survey, confirmed.is_covered);
             }
@@ -261,6 +317,7 @@ void survey_replicas(
             model::to_text(durability_in_force(settings, facts.semi_sync)),
             " ",
             read_agent_state(resource).promise.log_fault,
+            read_agent_state(resource).notes.has_unsynced_commits ? " unsynced" : "",
             " read by ");
     const bool may_lift_alone =
         watch.is_alone && facts.semi_sync.source_enabled && facts.semi_sync.replicas > 0;
@@ -285,6 +342,10 @@ void survey_replicas(
             if (survey) {
                 survey->readers = *readers;
                 survey->replica_ids = *ids;
+            }
+            if (survey && model::needs_proof(settings.durability)) {
+                const auto added = add_departed_hosts(call, settings, server, watch, *survey);
+                survey = added ? std::move(survey) : added.error();
             }
             const auto judged =
                 survey ? judge_and_record(call, settings, *survey, watch) : survey.error();

@@ -167,7 +167,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, resource: mysql, host: M1}
             exp_annotations:
-              summary: "A crash may have changed MyISAM or Aria tables on M1"
+              summary: "A crash may have changed tables on M1"
               description: "mmm_control compare checks these tables."
       - eval_time: 22m
         alertname: MmmCrashedTables

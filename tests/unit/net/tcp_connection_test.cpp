@@ -59,6 +59,17 @@ TEST(AConnection, IsNotLeftBehindBecauseItIsIdleOrLosesAPacket)
     EXPECT_THAT(left_behind({connection("192.0.2.66", 2, milliseconds{1000}), present}), IsEmpty());
 }
 
+TEST(AReplicasConnection, IsDeadWhenItIsGoneOrLeavesHeartbeatsUnanswered)
+{
+    EXPECT_EQ(count_dead({40000}, {connection("192.0.2.66", 0, milliseconds{900})}), 0U);
+    EXPECT_EQ(count_dead({40001}, {connection("192.0.2.66", 0, milliseconds{900})}), 1U);
+    EXPECT_EQ(count_dead({40000}, {connection("192.0.2.66", 1, milliseconds{900})}), 1U);
+    auto quiet = connection("192.0.2.66", 0, milliseconds{20000});
+    EXPECT_EQ(count_dead({40000}, {quiet}), 0U) << "it asks for few heartbeats";
+    quiet.is_busy = true;
+    EXPECT_EQ(count_dead({40000}, {quiet}), 1U) << "its window was closed when its host was lost";
+}
+
 TEST(AnEndpoint, IsWrittenAsAddressAndPort)
 {
     EXPECT_EQ(to_text(TcpEndpoint{ip("192.0.2.66"), 57804}), "192.0.2.66:57804");

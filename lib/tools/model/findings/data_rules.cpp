@@ -204,7 +204,8 @@ std::vector<Rule> data_rules()
         {"data_unchecked",
          advice,
          check_unchecked_tables,
-         "A crash with MyISAM tables, or a write on a read-only master, may have changed rows"},
+         "A crash with MyISAM tables or unsynced commits, or a write on a read-only master, may "
+         "have changed rows"},
         {"data_differs", warning, check_comparison, "The last comparison has found differences"},
         {"old_data_kept",
          advice,

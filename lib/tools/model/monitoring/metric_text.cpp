@@ -310,7 +310,8 @@ const std::array host_metrics{
     Metric{
         "mmm_host_unchecked_crash_timestamp_seconds",
         "host",
-        "When the server restarted after a crash, until its MyISAM and Aria tables have been "
+        "When the server restarted after a crash, until the tables that it may have changed have "
+        "been "
         "compared.",
         [](const SnapshotHost& each, Samples& out) {
             if (each.host.crash) {

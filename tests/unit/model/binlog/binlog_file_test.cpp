@@ -41,6 +41,34 @@ std::string log_with_three(int flags = 1)
            gtid(0, 1, 8) + event(23, 1, "rows") + gtid(3, 2, 1);
 }
 
+/// A log whose last event names its own end, as a server writes it.
+std::string log_ending_in(int type, const std::string& body)
+{
+    auto log = log_with_three(0) + event(type, 1, body);
+    return log.replace(log.size() - body.size() - 6, 4, little_endian(log.size(), 4));
+}
+
+TEST(ABinaryLog, ShowsACleanShutdownOfItsOwnServerOnly)
+{
+    for (const std::string checksum : {"", "1234"}) {
+        const auto log = log_ending_in(3, checksum);
+        EXPECT_TRUE(ends_with_shutdown(log, 1));
+        EXPECT_FALSE(ends_with_shutdown(log, 2)) << "a copy of another host";
+        EXPECT_FALSE(ends_with_shutdown(log.substr(0, log.size() - 1), 1));
+    }
+    EXPECT_FALSE(ends_with_shutdown(log_with_three(0), 1)) << "closed by crash recovery";
+    EXPECT_FALSE(ends_with_shutdown(log_with_three(0) + event(3, 1, ""), 1)) << "part of a row";
+    EXPECT_FALSE(ends_with_shutdown("", 1));
+}
+
+TEST(ABinaryLog, NamesTheFileInWhichItGoesOn)
+{
+    const auto log = log_ending_in(4, little_endian(4, 8) + "binlog.000002" + "1234");
+    EXPECT_TRUE(ends_with_rotation(log, "binlog.000002"));
+    EXPECT_FALSE(ends_with_rotation(log, "binlog.000003"));
+    EXPECT_FALSE(ends_with_shutdown(log, 1));
+}
+
 TEST(ABinaryLog, ThatWasNotClosedIsInUse)
 {
     EXPECT_TRUE(is_in_use(log_with_three(1)));

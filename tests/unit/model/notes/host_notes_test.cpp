@@ -1,5 +1,6 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
+#include "lib/model/gtid/number_gap.h"
 #include "lib/model/notes/host_notes.h"
 
 #include <gtest/gtest.h>
@@ -103,10 +104,68 @@ TEST(APowerCut, LeavesAWriterThatDidNotSyncWithoutItsEnd)
 {
     auto notes = of_a_writer();
     notes.term.whole_data.clear();
-    EXPECT_TRUE(notes.has_lost_end("second"));
     notes.server_started({.boot = "second", .syncs_commits = false});
     EXPECT_TRUE(notes.has_lost_own);
     EXPECT_EQ(notes.unproven, Unproven{});
+}
+
+TEST(APowerCut, IsJudgedByTheSettingsThatTheServerLastRanWith)
+{
+    auto notes = of_a_writer();
+    notes.unsynced.commits = "/var/lib/mysql";
+    notes.server_started({.boot = "second", .durability = Durability::lossless});
+    EXPECT_FALSE(notes.has_all_written_in(term_numbered(4), "mark"));
+    EXPECT_EQ(notes.unproven, Unproven{});
+    EXPECT_EQ(notes.unsynced, Unsynced());
+}
+
+TEST(ACrashOfTheServerAlone, LosesOnlyCommitsThatWereKeptInMemory)
+{
+    for (const bool is_in_memory : {false, true}) {
+        auto notes = of_a_writer();
+        notes.unsynced = {.commits = "/var/lib/mysql", .is_in_memory = is_in_memory};
+        notes.has_crashed = true;
+        notes.server_started({.boot = "first", .durability = Durability::lossless});
+        EXPECT_EQ(notes.has_all_written_in(term_numbered(4), "mark"), !is_in_memory);
+        EXPECT_TRUE(notes.may_lack_commits("second")) << "until the kernel has written them";
+    }
+}
+
+TEST(AWriterThatHasCrashed, GivesNoGtidAgainThoughItHasSyncedEachCommit)
+{
+    for (const auto durability : {Durability::lossless, Durability::available}) {
+        auto notes = of_a_writer();
+        notes.term.record->identity = {1, "old"};
+        notes.server_started({.boot = "second", .durability = durability});
+        EXPECT_TRUE(notes.has_all_written_in(term_numbered(4), "mark"));
+        EXPECT_TRUE(notes.must_leave_gap(up_to("0-1-9")));
+        EXPECT_TRUE(notes.would_reuse_gtids({1, "old"}));
+        EXPECT_FALSE(notes.would_reuse_gtids({1, "new"}));
+        notes.followed();
+        EXPECT_TRUE(notes.must_leave_gap(up_to("0-2-12")));
+    }
+}
+
+TEST(AWriterThatWasStopped, GoesOnCounting)
+{
+    auto notes = of_a_writer();
+    notes.term.record->identity = {1, "old"};
+    notes.server_ended("first");
+    notes.server_started({.boot = "second", .durability = Durability::lossless});
+    EXPECT_FALSE(notes.must_leave_gap(up_to("0-1-9")));
+    EXPECT_FALSE(notes.would_reuse_gtids({1, "old"}));
+}
+
+TEST(AGap, IsLeftAgainUntilItIsPassedAndLiesFurtherAfterAnotherCrash)
+{
+    auto notes = of_a_writer();
+    notes.last_gap = *MariadbPosition::parse("0-1-999999999");
+    EXPECT_TRUE(notes.must_leave_gap(up_to("0-2-12"))) << "the other master has counted on";
+    EXPECT_FALSE(notes.must_leave_gap(up_to("0-1-1000000000")));
+    EXPECT_EQ(end_of_new_gap(12, notes.least_end_of_gap()), 999'999'999U);
+    notes.server_started({.boot = "second"});
+    EXPECT_EQ(end_of_new_gap(12, notes.least_end_of_gap()), 1'999'999'999U);
+    EXPECT_EQ(end_of_new_gap(999'999'990, 0), 1'999'999'999U);
 }
 
 TEST(AReplicaThatFetchesAgain, KeepsTheGreaterDoubt)

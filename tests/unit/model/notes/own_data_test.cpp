@@ -49,6 +49,13 @@ TEST(AHostsData, MayMoveToANewDiskAfterACleanStop)
     EXPECT_FALSE(notes.recognises(data_in("new", "0-1-59")));
 }
 
+TEST(AHostsData, MayMoveToANewDiskAfterAShutdownByHand)
+{
+    const auto notes = notes_of_last_writer();
+    EXPECT_TRUE(notes.recognises(data_in("new", "0-1-60"), true));
+    EXPECT_FALSE(notes.recognises(data_in("new", "0-1-49"), true));
+}
+
 TEST(AHostsData, IsRecognisedAgainWhenTheRightDiskIsAttached)
 {
     auto notes = notes_of_last_writer();
@@ -92,7 +99,7 @@ TEST(AFormerWriter, DoubtsItsRelayLogIfTheNextWriterCountedOnIt)
 TEST(TheNotesOfAnEarlierVersion, VouchForTheDataAsTheyDid)
 {
     HostNotes replica;
-    replica.unsynced_relay_log = "/var/lib/mysql";
+    replica.unsynced.relay_log = "/var/lib/mysql";
     HostNotes writer;
     writer.term.move = 3;
     EXPECT_TRUE(replica.recognises(data_in("old", "0-1-50")));

@@ -62,6 +62,16 @@ TEST_F(AWitness, OfAWriterThatWasAloneIsThatWriterOnly)
     EXPECT_THAT(decision(), refuses("m1 has committed without a replica"));
 }
 
+TEST_F(AWitness, DoesNotVouchForTheTablesOfAWriterThatHasLostUnsyncedCommits)
+{
+    rules_.writer_lost_end = true;
+    rules_.unproven["m1"] = std::nullopt;
+    writer_ = Host("m1").has("0-1-100").with_semi_sync();
+    EXPECT_THAT(decision(), opens()) << "the other master";
+    std::swap(self_, writer_);
+    EXPECT_THAT(decision(), refuses("its tables may lack committed rows"));
+}
+
 TEST_F(AWitness, OfAWriterThatWasAloneCanBeGivenUp)
 {
     rules_.record->alone_since = 1000;

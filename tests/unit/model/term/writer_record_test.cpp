@@ -30,6 +30,9 @@ WriterRecord full()
     record.broken_log = "binlog_ignore_db=app";
     record.unreplicated = *Transactions::parse("0-1-104");
     record.whole_data = "2049:1311";
+    record.has_unsynced_commits = true;
+    record.note_departure("db3.example.com", *Transactions::parse("0-2-120,1-2-9"));
+    record.note_departure("db4", record.opened);
     return record;
 }
 
@@ -40,6 +43,35 @@ TEST(ARecordOfAWriter, IsReadBackAsItWasWritten)
     const auto read = WriterRecord::parse(text);
     ASSERT_TRUE(read) << read.error().message;
     EXPECT_EQ(*read, full());
+}
+
+TEST(ARecordOfAWriter, JudgesADepartureByPositionsAlsoPastABillion)
+{
+    WriterRecord term;
+    term.identity.server_id = 1;
+    term.opened = *Transactions::parse("0-2-999999900");
+    const auto agrees = [&](const char* had) {
+        return term.agrees_with_departure("s1", *Transactions::parse(had));
+    };
+    term.replica("s1").may_acknowledge = true;
+    EXPECT_TRUE(agrees("0-1-1000000005")) << "the host has recorded that itself";
+    EXPECT_FALSE(agrees("0-1-999999800"));
+    EXPECT_FALSE(agrees("0-2-999999905")) << "the writer before has lost those";
+    term.note_departure("s1", *Transactions::parse("0-1-1000000020"));
+    EXPECT_TRUE(agrees("0-1-1000000020"));
+    EXPECT_FALSE(agrees("0-1-999999950"));
+    term.replica("s1").may_acknowledge = true;
+    EXPECT_FALSE(agrees("0-1-1000000020"));
+    EXPECT_TRUE(agrees("0-1-2000000003"));
+}
+
+TEST(ARecordOfAWriter, OfVersion050KnowsADepartureByItsCount)
+{
+    const auto term = WriterRecord::parse(
+        "move=2;writer=m1;durability=lossless;opened=0-2-9;replicas=s1/off/50/3/");
+    ASSERT_TRUE(term) << term.error().message;
+    EXPECT_TRUE(term->agrees_with_departure("s1", *Transactions::parse("0-1-50")));
+    EXPECT_FALSE(term->agrees_with_departure("s1", *Transactions::parse("0-1-49")));
 }
 
 TEST(ARecordOfAWriter, OfTheVeryFirstOneHasLittleToTell)

@@ -53,6 +53,35 @@ TEST_F(ASurvey, TakesTheLingeringConnectionOfALostMemberForNoStranger)
     EXPECT_EQ(findings().strangers, "");
 }
 
+TEST_F(ASurvey, TakesADepartedHostThatAcknowledgesForAStranger)
+{
+    survey_.departed[survey_.host_ids.back()] = "s1";
+    EXPECT_THAT(findings().strangers, testing::HasSubstr("(s1, whose server was started by hand)"));
+    survey_.members[1].facts->semi_sync.replica_enabled = false;
+    EXPECT_EQ(findings(1).strangers, "") << "a bystander";
+    survey_.members.pop_back();
+    EXPECT_THAT(findings().strangers, testing::HasSubstr("s1")) << "Pacemaker does not run there";
+    EXPECT_EQ(findings(1).strangers, "") << "it only replicates";
+}
+
+TEST_F(ASurvey, WatchesTheDeadConnectionOfADepartedHostUntilItIsGone)
+{
+    survey_.departed[survey_.host_ids.back()] = "s1";
+    survey_.members.pop_back();
+    survey_.dead_connections = 1;
+    EXPECT_EQ(findings().strangers, "");
+    EXPECT_TRUE(findings().is_inconclusive);
+}
+
+TEST_F(ASurvey, LiftsAWarningOnlyWhenAMemberHasAllThatOthersCanHaveAcknowledged)
+{
+    EXPECT_TRUE(findings().is_covered);
+    survey_.after.semi_sync.replicas = 1;
+    EXPECT_FALSE(judge_survey(survey_).is_covered) << "the stranger has left meanwhile";
+    survey_.self.facts->committing = *Transactions::parse("0-1-101");
+    EXPECT_FALSE(findings().is_covered);
+}
+
 TEST_F(ASurvey, IsInconclusiveWhileASilentMemberMayHideAStranger)
 {
     survey_.members[1] = Host("s1").silent("no answer");

@@ -32,7 +32,10 @@ TEST(TheNotesOfAHost, AreReadAsTheyWereWritten)
     notes.rolled_back = noted("0-1-9");
     notes.crashed_log = {"/log/bin.000002", "/copies/bin.000002"};
     notes.running_in_boot = "boot";
-    notes.unsynced_relay_log = "/relay";
+    notes.unsynced = {"/log", "/relay", true};
+    notes.has_crashed = true;
+    notes.last_gap = *model::MariadbPosition::parse("0-1-999999999");
+    notes.data = {"db1", "files", noted("0-1-8"), true, 1000, true, "bin.000002", "%01%02"};
     notes.unproven = {noted("0-1-7"), model::Transactions()};
     notes.harmless = {"7-2-1", noted("7-2-1"), noted("0-1-5"), noted("8-3-2")};
     notes.quarantine = {"db1 has more", "boot"};
