@@ -86,6 +86,9 @@ private:
     {
         if (writer.basis == Basis::alone && has_other_data(writer.host, view_)) {
             proof_.gaps.push_back(gap_of_other_data(writer.host, view_));
+        } else if (writer.basis == Basis::alone && is_back_without_its_end()) {
+            proof_.gaps.push_back(
+                gap_of_lost_end(cat(writer.host, " has committed without a replica")));
         } else if (writer.basis == Basis::alone) {
             proof_.gaps.push_back(
                 {cat("the last writer ",
@@ -153,6 +156,23 @@ private:
                unproven != view_.rules.unproven.end() && !unproven->second;
     }
 
+    [[nodiscard]] bool is_back_without_its_end() const
+    {
+        return has_lost_unsynced_commits(term_.writer) && view_.answer_of(term_.writer) != nullptr;
+    }
+
+    /// No host that could still come back would close this gap.
+    [[nodiscard]] Gap gap_of_lost_end(const std::string& other_copy) const
+    {
+        return {
+            cat(other_copy,
+                ", and the last writer ",
+                term_.writer,
+                " crashed while its server did not sync each commit"),
+            "check in your application whether its last commits are there",
+            false};
+    }
+
     void miss_writer()
     {
         if (term_.durability == Durability::available) {
@@ -196,6 +216,10 @@ private:
         }
         if (witness.basis == Basis::other_data) {
             return gap_of_other_data(host, view_);
+        }
+        if (witness.basis == Basis::unproven && is_back_without_its_end()) {
+            return gap_of_lost_end(
+                cat(host, " may lack transactions that it acknowledged (semi-sync)"));
         }
         if (witness.basis == Basis::unproven) {
             return Gap{

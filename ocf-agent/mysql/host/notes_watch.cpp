@@ -193,9 +193,8 @@ void keep_notes(
             sees_writer(state.role, facts) ? " seen" : " unseen");
     const bool was_reset =
         noted != nullptr && !state.role.writer.empty() && !data.continues(*noted);
-    const bool syncs_less =
-        notes->unsynced.merged_with(unsynced_of(settings, *log)) != notes->unsynced;
-    if (was_reset || syncs_less || situation != state.notes.compared ||
+    const bool syncs_otherwise = notes->unsynced != unsynced_of(settings, *log);
+    if (was_reset || syncs_otherwise || situation != state.notes.compared ||
         !state.notes.doubts.empty() ||
         uptime_ms() - state.notes.written_at_ms >= notes_interval_ms) {
         // A slow system disk must not make the monitor fail.

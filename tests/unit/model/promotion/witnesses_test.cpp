@@ -68,6 +68,9 @@ TEST_F(AWitness, DoesNotVouchForTheTablesOfAWriterThatHasLostUnsyncedCommits)
     rules_.unproven["m1"] = std::nullopt;
     writer_ = Host("m1").has("0-1-100").with_semi_sync();
     EXPECT_THAT(decision(), opens()) << "the other master";
+    rules_.unproven["s1"] = std::nullopt;
+    EXPECT_THAT(
+        decision(), AllOf(refuses("did not sync each commit"), Not(HasSubstr("bring m1 back"))));
     std::swap(self_, writer_);
     EXPECT_THAT(decision(), refuses("its tables may lack committed rows"));
 }
