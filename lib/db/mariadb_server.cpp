@@ -179,7 +179,9 @@ Result<> MariadbServer::read_relay_log(model::ServerFacts& facts, Deadline deadl
     }
     RETURN_IF_ERROR(read);
     link->received = link->received.merged_with(scan.received());
-    link->first_unapplied = scan.first_unapplied();
+    // A power cut has taken unsynced commits, and the relay log does not have them any more.
+    // Applied from there, it would leave a hole that replication never fills.
+    link->first_unapplied = scan.begins_behind_gap() ? std::nullopt : scan.first_unapplied();
     link->relay_log_read = true;
     return {};
 }

@@ -104,7 +104,7 @@ void RelayLogScan::end_transaction()
     }
     if (!first_unapplied_ && !executed_.covers(open_->transaction)) {
         first_unapplied_ = open_->place;
-        begins_behind_gap_ = executed_.missing_up_to(open_->transaction) > 1;
+        begins_behind_gap_ = executed_.missing_up_to(open_->transaction.of_writers()) > 1;
     }
     received_ = received_.merged_with(open_->transaction);
     open_.reset();
