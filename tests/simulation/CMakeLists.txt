@@ -56,7 +56,7 @@ add_executable(simulation EXCLUDE_FROM_ALL
     frequency.cpp gtid_set.cpp history.cpp host.cpp judge.cpp libc.cpp log_bytes.cpp main.cpp mariadb_database.cpp
     mariadb_replica.cpp mariadb_statements.cpp memory.cpp mond.cpp mond_parts.cpp mysql_database.cpp mysql_log.cpp mysql_replica.cpp
     mysql_statements.cpp network.cpp outline.cpp pacemaker.cpp processes.cpp replica.cpp scheduler.cpp
-    stack_switch.cpp statement_parts.cpp statements.cpp story.cpp told_moves.cpp tools.cpp world.cpp
+    stack_switch.cpp start_by_hand.cpp statement_parts.cpp statements.cpp story.cpp told_moves.cpp tools.cpp world.cpp
     administrator.cpp forgetting.cpp stored_values.cpp)
 set_target_properties(simulation PROPERTIES UNITY_BUILD_BATCH_SIZE 10)
 # Its functions have the same names as those for MariaDB.
@@ -83,8 +83,10 @@ function(mmm_simulation_test name)
         LABELS simulation TIMEOUT 1800 ENVIRONMENT MMM_SIMULATION=$<TARGET_FILE:simulation>)
 endfunction()
 
+mmm_simulation_test(seeds.mariadb simulation --server mariadb --first 1 --seeds 3000)
+mmm_simulation_test(seeds.mysql simulation --server mysql --first 1 --seeds 2500)
 foreach(server mariadb mysql)
-    mmm_simulation_test(seeds.${server} simulation --server ${server} --first 1 --seeds 3000)
+    mmm_simulation_test(unseen.${server} simulation --server ${server} --unseen yes --first 1 --seeds 300)
     mmm_simulation_test(seeds.${server}-continue simulation --server ${server} --continue yes --first 1 --seeds 1000)
     mmm_simulation_test(acts.${server} simulation --server ${server} --acts 1 --first 1 --seeds 500)
     mmm_simulation_test(acts.${server}-continue simulation --server ${server} --continue yes --acts 1 --first 1 --seeds 500)

@@ -246,6 +246,9 @@ std::vector<std::string> options_of(Fault::Kind kind)
     if (kind == Act::remove_node) {
         return {"from_parameters"};
     }
+    if (kind == Act::start_by_hand) {
+        return {"keeps_running"};
+    }
     return {};
 }
 

@@ -54,7 +54,7 @@ void Clients::write()
     }
     auto& database = host->database;
     if (!database.listens() || database.read_only || database.closing ||
-        database.waiting() >= most_waiting) {
+        database.under_way() >= most_waiting) {
         return;
     }
     const auto number = ++writes_;

@@ -2,10 +2,12 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "tests/simulation/database.h"
 
+#include "lib/base/cat.h"
 #include "tests/simulation/mond.h"
 #include "tests/simulation/world.h"
 
 #include <algorithm>
+#include <limits>
 #include <utility>
 
 namespace simulation {
@@ -57,6 +59,8 @@ void Database::begin_to_listen(bool rolls_back, bool was_last)
     noted_ = committed_;
     acknowledged_to_ = 0;
     log.begin_file();
+    unsynced_.clear();
+    syncs_commits = true;
     semi_sync = {};
     read_only = true;
     is_opened_by_hand = false;
@@ -83,7 +87,9 @@ void Database::end()
             }
             semi_sync.active = false; // what waits is committed all the same
             go_on();
+            make_visible(std::numeric_limits<Time>::max());
             log.close_file();
+            unsynced_.clear();
             noted_ = committed_;
             gone();
         });
@@ -102,14 +108,36 @@ void Database::crash()
 
 void Database::lose_power()
 {
+    has_lost_power_unsynced_ |= listens_ && !syncs_commits;
     crash();
+    lose_unsynced();
     replica.lose_unsynced();
+}
+
+void Database::lose_unsynced()
+{
+    const auto young = std::ranges::count_if(std::exchange(unsynced_, {}), [](Time written) {
+        return world().scheduler.now() - written < written_back_after;
+    });
+    if (young == 0) {
+        return;
+    }
+    has_lost_power_unsynced_ = true;
+    const auto& logged = log.transactions();
+    const std::vector<Transaction> end(logged.end() - host_.luck.between(0, young), logged.end());
+    cut_log(log.size() - end.size());
+    for (const auto& transaction : end) {
+        lost(transaction);
+        replica.lose_applied(transaction.gtid);
+    }
+    world().story.tell(host_.name, mmm::cat("loses ", end.size(), " commits that were not synced"));
 }
 
 void Database::erase()
 {
     log = {};
     log.close_file();
+    unsynced_.clear();
     committed_ = noted_ = 0;
     has_kept_its_own_ = has_opened_unnoted = false;
     erased();
@@ -128,24 +156,35 @@ void Database::gone()
     for (const auto& other : world().hosts) {
         other->database.replica.source_ended(*this);
     }
-    for (auto& commit : std::exchange(waiting_, {})) {
-        commit.answer(Fate::unknown);
+    for (auto* commits : {&committing_, &waiting_}) {
+        for (auto& commit : std::exchange(*commits, {})) {
+            commit.answer(Fate::unknown);
+        }
     }
 }
 
 void Database::write(Transaction transaction, Answer answer)
 {
     transaction.gtid = next_gtid();
+    world().judge.gave_gtid(host_, transaction.gtid);
     commit(transaction, std::move(answer));
 }
 
 void Database::commit(const Transaction& transaction, Answer answer)
 {
     log.append(transaction);
+    if (syncs_commits) {
+        unsynced_.clear();
+    } else {
+        unsynced_.push_back(world().scheduler.now());
+    }
     const auto end = log.size();
     const auto session = ++sessions_;
     const bool is_clients = transaction.gtid.server_id() == host_.server_id;
     waiting_.push_back({end, session, is_clients, false, std::move(answer)});
+    waiting_.back().takes =
+        (is_clients ? std::exchange(host_.slow_commit, 0) : 0) +
+        (world().rules.commits_take_time ? World::delay(host_.luck, 50, 2 * millisecond) : 0);
     tell_replicas();
     constexpr std::uint64_t beyond_any_run_ms = 86'400'000;
     if (semi_sync.enabled && semi_sync.active && semi_sync.timeout_ms < beyond_any_run_ms) {
@@ -161,7 +200,7 @@ void Database::commit(const Transaction& transaction, Answer answer)
     go_on();
 }
 
-/// Commits in the order of the log, as far as they need not wait.
+/// Hands commits to the storage engine in the order of the log, as far as they need not wait.
 void Database::go_on()
 {
     const auto may_commit = [this](const Commit& commit) {
@@ -172,17 +211,35 @@ void Database::go_on()
     while (!waiting_.empty() && may_commit(waiting_.front())) {
         auto commit = std::move(waiting_.front());
         waiting_.pop_front();
-        noted_ = committed_; // with the next group at the latest
-        committed_ = commit.end;
-        committed(log.transactions()[commit.end - 1]);
-        auto fate = Fate::acknowledged;
+        commit.fate = Fate::acknowledged;
         if (commit.end <= acknowledged_to_) {
             ++semi_sync.acknowledged;
         } else if (semi_sync.enabled) {
             ++semi_sync.unacknowledged;
-            fate = semi_sync.active ? Fate::cancelled : fate;
+            commit.fate = semi_sync.active ? Fate::cancelled : commit.fate;
         }
-        commit.answer(commit.killed ? Fate::untold : fate);
+        auto& scheduler = world().scheduler;
+        const auto takes = commit.takes;
+        commit.visible_at = scheduler.now() + takes;
+        committing_.push_back(std::move(commit));
+        if (takes == 0) {
+            make_visible(scheduler.now());
+        } else {
+            scheduler.after(takes, [this] { make_visible(world().scheduler.now()); });
+        }
+    }
+}
+
+/// In the order of the log (binlog_order_commits), so a slow commit holds up those behind it.
+void Database::make_visible(Time until)
+{
+    while (!committing_.empty() && committing_.front().visible_at <= until) {
+        const auto commit = std::move(committing_.front());
+        committing_.pop_front();
+        noted_ = committed_; // with the next group at the latest
+        committed_ = commit.end;
+        committed(log.transactions()[commit.end - 1]);
+        commit.answer(commit.killed ? Fate::untold : commit.fate);
     }
 }
 
@@ -238,12 +295,14 @@ void Database::look_at_semi_sync()
     go_on();
 }
 
-std::vector<Gtid> Database::waiting_gtids() const
+std::vector<Gtid> Database::gtids_under_way() const
 {
     std::vector<Gtid> gtids;
-    gtids.reserve(waiting_.size());
-    for (const auto& commit : waiting_) {
-        gtids.push_back(log.transactions()[commit.end - 1].gtid);
+    gtids.reserve(under_way());
+    for (const auto* commits : {&committing_, &waiting_}) {
+        for (const auto& commit : *commits) {
+            gtids.push_back(log.transactions()[commit.end - 1].gtid);
+        }
     }
     return gtids;
 }
@@ -251,9 +310,11 @@ std::vector<Gtid> Database::waiting_gtids() const
 std::vector<ClientSession> Database::sessions() const
 {
     std::vector<ClientSession> sessions;
-    for (const auto& commit : waiting_) {
-        if (commit.is_clients) {
-            sessions.push_back({commit.session, commit.killed});
+    for (const auto* commits : {&committing_, &waiting_}) {
+        for (const auto& commit : *commits) {
+            if (commit.is_clients) {
+                sessions.push_back({commit.session, commit.killed});
+            }
         }
     }
     return sessions;
@@ -261,10 +322,12 @@ std::vector<ClientSession> Database::sessions() const
 
 void Database::end_session(int session)
 {
-    const auto found = std::ranges::find(waiting_, session, &Commit::session);
-    if (found != waiting_.end()) {
-        found->killed = true;
-        go_on();
+    for (auto* commits : {&committing_, &waiting_}) {
+        const auto found = std::ranges::find(*commits, session, &Commit::session);
+        if (found != commits->end()) {
+            found->killed = true;
+            go_on();
+        }
     }
 }
 
@@ -280,6 +343,7 @@ void Database::cancel(int write)
 void Database::cut_log(std::size_t end)
 {
     log.cut_to(end);
+    unsynced_.clear();
     committed_ = std::min(committed_, end);
     noted_ = std::min(noted_, end);
 }
@@ -289,8 +353,10 @@ void Database::log_grew(std::size_t at, std::size_t count)
     committed_ += count;
     noted_ += count;
     acknowledged_to_ += acknowledged_to_ > at ? count : 0;
-    for (auto& commit : waiting_) {
-        commit.end += count;
+    for (auto* commits : {&committing_, &waiting_}) {
+        for (auto& commit : *commits) {
+            commit.end += count;
+        }
     }
     for (const auto& other : world().hosts) {
         other->database.replica.source_log_grew(*this, at, count);

@@ -1,8 +1,8 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
 // A simulated server: its process, its commits with semi-synchronous replication (AFTER_SYNC), and
-// what a crash leaves, as far as both families do the same. The SQL that the agent sends is in
-// statements.h.
+// what a crash leaves, as far as both families do the same. A commit is logged, then acknowledged,
+// then visible. The SQL that the agent sends is in statements.h.
 #pragma once
 
 #include "tests/simulation/binary_log.h"
@@ -40,7 +40,7 @@ struct SemiSync {
     std::uint64_t replies = 0;        ///< of replicas
 };
 
-/// Of a client whose commit waits.
+/// Of a client whose commit is under way.
 struct ClientSession {
     int number;
     bool is_killed;
@@ -76,6 +76,7 @@ public:
     void end();
     /// SIGKILL.
     void crash();
+    /// The log and the data lose the same end, of what was not synced.
     void lose_power();
     /// While it does not run: it is as after its installation.
     void erase();
@@ -90,6 +91,11 @@ public:
     /// Of somebody whom read_only does not stop: something else may.
     [[nodiscard]] virtual bool lets_write(Transaction::Kind /*kind*/) const { return true; }
 
+    /// How many commits are logged and not visible yet, acknowledged or not.
+    [[nodiscard]] std::size_t under_way() const { return committing_.size() + waiting_.size(); }
+
+    [[nodiscard]] std::vector<Gtid> gtids_under_way() const;
+
     /// What is committed, in its order.
     [[nodiscard]] std::vector<int> writes() const;
 
@@ -103,15 +109,15 @@ public:
     /// or could not do otherwise.
     [[nodiscard]] bool has_kept_its_own() const { return has_kept_its_own_; }
 
+    /// A power cut has met commits that were not synced: nobody knows what they were.
+    [[nodiscard]] bool has_lost_power_unsynced() const { return has_lost_power_unsynced_; }
+
     // Semi-synchronous replication
 
     SemiSync semi_sync;
     [[nodiscard]] unsigned semi_sync_replicas() const;
 
     [[nodiscard]] std::size_t waiting() const { return waiting_.size(); }
-
-    /// Of the commits that wait.
-    [[nodiscard]] std::vector<Gtid> waiting_gtids() const;
 
     void acknowledged_up_to(std::size_t end);
     /// A replica has come or gone, or a setting has changed.
@@ -123,6 +129,8 @@ public:
 
     // Settings and positions
 
+    /// sync_binlog and innodb_flush_log_at_trx_commit are 1, as in the option file.
+    bool syncs_commits = true;
     bool read_only = true;
     bool is_opened_by_hand = false; ///< by an administrator, whom nobody can hinder
     /// The host could not write its note of a promotion: crash recovery does not know then that
@@ -149,6 +157,9 @@ protected:
 
     /// After a crash: takes back what is not to be committed.
     virtual void take_back_unacknowledged() {}
+
+    /// A power cut has taken it out of the log and the data.
+    virtual void lost(const Transaction& /*transaction*/) {}
 
     [[nodiscard]] virtual bool can_take_back(Transaction::Kind /*kind*/) const { return true; }
 
@@ -182,9 +193,15 @@ private:
         bool killed;
         Answer answer;
         bool is_cancelled = false;
+        Time takes = 0; ///< in the storage engine
+        // Known once it waits for no replica any more.
+        Fate fate = Fate::unknown;
+        Time visible_at = 0;
     };
 
     void go_on();
+    void make_visible(Time until);
+    void lose_unsynced();
     void tell_replicas() const;
     void begin_to_listen(bool rolls_back, bool was_last);
     void gone();
@@ -195,9 +212,12 @@ private:
     bool listens_ = false;
     std::uint64_t life_ = 0;
     Time launched_at_ = 0;
-    std::deque<Commit> waiting_;
+    std::deque<Commit> waiting_;    ///< for a replica
+    std::deque<Commit> committing_; ///< before those in the log
+    std::vector<Time> unsynced_;    ///< when each of the log's last transactions was written
     std::size_t committed_ = 0;
     bool has_kept_its_own_ = false;
+    bool has_lost_power_unsynced_ = false;
     std::size_t noted_ = 0;
     std::size_t acknowledged_to_ = 0;
     int sessions_ = 100;

@@ -6,6 +6,7 @@
 #include "lib/base/text.h"
 #include "tests/simulation/administrator.h"
 #include "tests/simulation/mond.h"
+#include "tests/simulation/start_by_hand.h"
 #include "tests/simulation/world.h"
 
 #include <algorithm>
@@ -66,6 +67,9 @@ constexpr std::array kinds{
         Kind::fail_tools, "fail_tools", "some calls of Pacemaker's tools fail for a while", true},
     NamedKind{Kind::fail_notes, "fail_notes", "no note can be written for a while", true},
     NamedKind{Kind::set_clock, "set_clock", "the clock is set wrong", true},
+    NamedKind{Kind::slow_commit, "slow_commit", "the next commit is slow to become visible", true},
+    NamedKind{Kind::skip_syncs, "skip_syncs", "an administrator switches the syncs off", true},
+    NamedKind{Kind::start_by_hand, "start_by_hand", "Pacemaker is stopped for work by hand", true},
     NamedKind{Kind::switch_off, "switch_off", "the power is cut for a while", true},
     NamedKind{Kind::restart_cluster, "restart_cluster", "all hosts are shut down and booted"},
     NamedKind{
@@ -89,7 +93,7 @@ constexpr std::array kinds{
     NamedKind{Kind::accept_loss, "accept_loss", "an operator overrides a refusal, if there is one"},
     NamedKind{Kind::expect_writer, "expect_writer", "there must be a writer now"}};
 constexpr std::size_t frequent_kinds = 4;
-constexpr auto kinds_without_acts = static_cast<std::size_t>(Kind::switch_off);
+constexpr auto usual_kinds = static_cast<std::size_t>(Kind::slow_commit);
 
 constexpr std::array<std::string_view, 8> programs{
     "promote", "demote", "start", "stop", "notify", "monitor", "mmm-follower", "mmm-recorder"};
@@ -121,7 +125,7 @@ bool is_blow(Kind kind)
 {
     return kind == Kind::kill_server || kind == Kind::cut_power || kind == Kind::lose_host ||
            kind == Kind::cut_network || kind == Kind::kill_program || kind == Kind::stop_receiver ||
-           kind == Kind::kill_cluster;
+           kind == Kind::kill_cluster || kind == Kind::start_by_hand;
 }
 
 void write_by_hand(Host& host, Transaction::Kind kind)
@@ -144,6 +148,20 @@ void stop_receiver(Host& host, Time lasts)
     world().scheduler.after(lasts, [&host] {
         if (host.database.listens()) {
             host.database.replica.start_by_hand();
+        }
+    });
+}
+
+/// A restart ends it sooner.
+void skip_syncs(Database& database, Time lasts)
+{
+    if (!database.listens()) {
+        return;
+    }
+    database.syncs_commits = false;
+    world().scheduler.after(lasts, [&database, life = database.life()] {
+        if (database.life() == life) {
+            database.syncs_commits = true;
         }
     });
 }
@@ -211,6 +229,31 @@ std::vector<Fault> choose_risky_faults(Chance& chance, Time at)
     return faults;
 }
 
+/// One replica falls behind, so that the last commits rest on the `witness`, which may go as well.
+/// Then the writer goes, as a rule not before a slow commit is visible.
+std::vector<Fault> choose_narrow_failover(Chance& chance, Time at, Target witness, Time visible_at)
+{
+    constexpr std::array absences{
+        Kind::stand_by, Kind::stand_by, Kind::cut_power, Kind::cut_network, Kind::kill_server};
+    constexpr std::array ends{
+        Kind::kill_server, Kind::cut_power, Kind::cut_power, Kind::lose_host, Kind::move_writer};
+    std::vector<Fault> faults;
+    const auto add = [&](Kind kind, Target target) {
+        faults.push_back(
+            {at, kind, target, named(kind).lasts ? chance.between(10, 40) * second : 0});
+    };
+    add(chance.percent(80) ? Kind::stop_receiver : Kind::stand_by,
+        witness == Target::slave ? Target::other_master : Target::slave);
+    at += chance.between(0, 2 * second);
+    if (chance.percent(70)) {
+        add(any_of_first(absences, absences.size(), chance), witness);
+    }
+    at = chance.percent(70) ? std::max(at, visible_at) : at;
+    at += chance.between(0, second);
+    add(any_of_first(ends, ends.size(), chance), Target::writer);
+    return faults;
+}
+
 Fault choose_act(Chance& chance, Time first_at, Time last_at)
 {
     constexpr std::array acts{
@@ -275,7 +318,8 @@ mmm::Result<Fault> Fault::parse(std::string_view text)
         fault.program = word(3);
         fault.wait = mmm::parse_number<int>(word(4)).value_or(1);
     }
-    for (std::size_t i = known_kind->lasts ? 4 : 3; fault.is_act() && i < words.size(); ++i) {
+    const bool has_details = fault.is_act() || fault.kind == Kind::start_by_hand;
+    for (std::size_t i = known_kind->lasts ? 4 : 3; has_details && i < words.size(); ++i) {
         fault.details.push_back(words[i]);
     }
     if (!is_well_formed(fault)) {
@@ -296,7 +340,7 @@ std::vector<Fault> choose_faults(Chance& chance, Time first_at)
         fault.at = at;
         // Often in the middle of what the one before has begun.
         at += chance.percent(60) ? chance.between(0, 3 * second) : chance.between(0, 12 * second);
-        const auto choices = chance.percent(60) ? frequent_kinds : kinds_without_acts;
+        const auto choices = chance.percent(60) ? frequent_kinds : usual_kinds;
         const auto& kind = any_of_first(kinds, choices, chance);
         fault.kind = kind.kind;
         fault.target = any_of_first(targets, single_targets, chance).target;
@@ -311,6 +355,36 @@ std::vector<Fault> choose_faults(Chance& chance, Time first_at)
         }
         faults.push_back(fault);
     }
+    return faults;
+}
+
+std::vector<Fault> choose_unseen_changes(Chance& chance, Time first_at)
+{
+    // The agent learns of a change when it looks, so the other faults leave it some monitors.
+    constexpr Time time_to_notice = 12 * second;
+    constexpr std::array changes{Kind::slow_commit, Kind::skip_syncs, Kind::start_by_hand};
+    const auto witness = chance.percent(60) ? Target::slave : Target::other_master;
+    Fault change{first_at + 2 * second, any_of_first(changes, changes.size(), chance)};
+    auto at = change.at + chance.between(0, second);
+    if (change.kind == Kind::slow_commit) {
+        change.lasts = chance.between(500, chance.percent(70) ? 4000 : 40000) * millisecond;
+    } else {
+        at += time_to_notice;
+        change.lasts = chance.between(5, 40) * second;
+        change.target =
+            change.kind == Kind::start_by_hand || chance.percent(25) ? witness : Target::writer;
+    }
+    if (change.kind == Kind::start_by_hand && chance.percent(50)) {
+        change.details = options_of(change.kind);
+    }
+    const auto visible_at = change.kind == Kind::slow_commit ? change.at + change.lasts : 0;
+    auto faults = chance.percent(75) ? choose_narrow_failover(chance, at, witness, visible_at)
+                                     : choose_faults(chance, at);
+    if (chance.percent(25)) {
+        faults.push_back(choose_faults(chance, at + chance.between(0, 20 * second)).front());
+    }
+    faults.push_back(change);
+    std::ranges::stable_sort(faults, {}, &Fault::at);
     return faults;
 }
 
@@ -410,6 +484,15 @@ void let_happen(const Fault& fault)
         break;
     case Kind::set_clock:
         host.clock_ahead = fault.target == Target::other_master ? -fault.lasts : fault.lasts;
+        break;
+    case Kind::slow_commit:
+        host.slow_commit = fault.lasts;
+        break;
+    case Kind::skip_syncs:
+        skip_syncs(host.database, fault.lasts);
+        break;
+    case Kind::start_by_hand:
+        start_by_hand(host, fault.lasts, !fault.details.empty());
         break;
     case Kind::switch_off:
     case Kind::restart_cluster:

@@ -39,6 +39,11 @@ struct Fault {
         fail_notes, ///< the file system of the host's durable notes is full
         set_clock,  ///< by as much as the fault lasts: back on the other master, else ahead
 
+        // Only the seeds of choose_unseen_changes() have these.
+        slow_commit,   ///< the next own commit takes so long after its acknowledgement
+        skip_syncs,    ///< SET GLOBAL switches the syncs of commits off
+        start_by_hand, ///< start_by_hand.h
+
         // The acts of administrator.h; README.md has their details.
         switch_off,
         restart_cluster,
@@ -62,7 +67,7 @@ struct Fault {
     Time lasts = 0;
     std::string program = {};
     int wait = 0;
-    std::vector<std::string> details = {}; ///< of an act
+    std::vector<std::string> details = {}; ///< of an act, or of start_by_hand
 
     [[nodiscard]] bool is_act() const { return kind >= Kind::switch_off; }
 
@@ -76,6 +81,10 @@ struct Fault {
 };
 
 std::vector<Fault> choose_faults(Chance& chance, Time first_at);
+
+/// A server changes in a way that the cluster is not told of. Then, as a rule, few hosts get the
+/// last commits, and the writer fails.
+std::vector<Fault> choose_unseen_changes(Chance& chance, Time first_at);
 
 /// Faults with so many acts among them that make the cluster forget something.
 std::vector<Fault> choose_faults_and_acts(Chance& chance, Time first_at, unsigned acts);

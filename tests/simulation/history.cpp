@@ -23,6 +23,7 @@ constexpr std::string_view continuing = "without_replica=continue";
 constexpr std::string_view with_voter = "voters=slave1";
 constexpr std::string_view administered = "administered";
 constexpr std::string_view cancelling = "clients=cancel";
+constexpr std::string_view taking_time = "commits=take_time";
 
 std::optional<std::uint64_t> number_in(std::string_view line, std::string_view name)
 {
@@ -46,6 +47,7 @@ Rules parse_rules(std::string_view line)
     }
     rules.is_administered = has(administered);
     rules.clients_cancel = has(cancelling);
+    rules.commits_take_time = has(taking_time);
     return rules;
 }
 
@@ -57,7 +59,8 @@ std::string Family::to_text() const
         server == mmm::model::ServerFamily::mysql ? " --server mysql" : "",
         continues_alone ? " --continue yes" : "",
         acts > 0 ? cat(" --acts ", acts) : "",
-        clients_cancel ? " --cancel yes" : "");
+        clients_cancel ? " --cancel yes" : "",
+        has_unseen_changes ? " --unseen yes" : "");
 }
 
 History History::of_seed(std::uint64_t seed, const Family& family)
@@ -83,8 +86,10 @@ History History::of_seed(std::uint64_t seed, const Family& family)
     const auto first_at = lasts + own.between(0, 100 * millisecond);
     history.rules.clients_cancel = family.clients_cancel;
     history.rules.is_administered = family.acts > 0;
+    history.rules.commits_take_time = family.has_unseen_changes;
     history.faults = family.acts > 0 ? choose_faults_and_acts(own, first_at, family.acts)
-                                     : choose_faults(own, first_at);
+                     : family.has_unseen_changes ? choose_unseen_changes(own, first_at)
+                                                 : choose_faults(own, first_at);
     if (family.clients_cancel &&
         own.percent(50)) { // only a commit that no replica gets is cancelled
         for (const auto target : {Target::other_master, Target::slave}) {
@@ -110,6 +115,7 @@ History History::varied(std::uint64_t seed) const
     history.rules.server = server;
     history.rules.recovers_relay_log = rules.recovers_relay_log;
     history.rules.clients_cancel = rules.clients_cancel;
+    history.rules.commits_take_time = rules.commits_take_time;
     history.rules.is_administered = rules.is_administered;
     history.rules.keeps_earlier_values = rules.keeps_earlier_values;
     // With another fault an operator may be needed.
@@ -159,6 +165,7 @@ std::string History::to_text() const
     }
     text += rules.is_administered ? cat(" ", administered) : "";
     text += rules.clients_cancel ? cat(" ", cancelling) : "";
+    text += rules.commits_take_time ? cat(" ", taking_time) : "";
     text += "\n";
     for (const auto& fault : faults) {
         text += fault.to_text() + "\n";

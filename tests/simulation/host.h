@@ -22,6 +22,9 @@ namespace simulation {
 
 class Mond;
 
+/// What was written so long ago is on the disk, whether or not it was synced.
+constexpr Time written_back_after = 5 * second;
+
 /// A file that is replaced at once, and perhaps not on the disk yet.
 struct KeptFile {
     mmm::StateValues values;
@@ -91,6 +94,7 @@ struct Host {
 
     std::shared_ptr<Mond> mond; ///< none while it does not run
     Time slow_start = 0;        ///< so much longer takes the server's next recovery
+    Time slow_commit = 0;       ///< the same for its next own commit, once that is acknowledged
     std::unique_ptr<Database> server;
     Database& database;
 };

@@ -218,15 +218,41 @@ bool has_got_what_the_writer_lacks(const Host& host)
     });
 }
 
+/// A power cut has taken unsynced commits from it that another host has. MySQL's replication does
+/// not bring a server its own transactions.
+bool has_lost_its_own(const Host& host)
+{
+    const auto is_missing = [&](const Transaction& transaction) {
+        return transaction.gtid.server_id() == host.server_id &&
+               !has_logged(host, transaction.gtid);
+    };
+    return world().rules.server == mmm::model::ServerFamily::mysql &&
+           host.database.has_lost_power_unsynced() &&
+           std::ranges::any_of(world().hosts, [&](const auto& other) {
+               return std::ranges::any_of(other->database.log.transactions(), is_missing);
+           });
+}
+
+/// The last writer cannot vouch for its commits then, as if it were lost. With a single blow a
+/// replica can, unless the writer was alone.
+bool has_writer_lost_power_unsynced()
+{
+    return std::ranges::any_of(world().hosts, [](const auto& host) {
+        return host->database.has_lost_power_unsynced() && last_term(*host) == last_term() &&
+               (world().blows > 1 || writer_alone() == host.get());
+    });
+}
+
 /// A host may wait for an operator's decision about what it alone has: what an administrator wrote
 /// there, or where it came from, what it kept as the last writer before another host took over all
-/// the same, a cancelled commit, or with durability=available what nobody else got in time.
+/// the same, a cancelled commit, or with durability=available what nobody else got in time. Or it
+/// waits to be rebuilt, because it has lost its own.
 bool is_set_apart(const Host& host)
 {
     return told_reason(host) == HostReason::quarantine &&
            (!world().rules.is_lossless || host.database.has_administrators_writes() ||
             host.database.has_kept_its_own() || world().clients.has_unguarded_commit(host) ||
-            has_got_what_the_writer_lacks(host));
+            has_got_what_the_writer_lacks(host) || has_lost_its_own(host));
 }
 
 /// I8: what an ONLINE host tells the cluster only while something is wrong, or under way.
@@ -367,6 +393,24 @@ void Judge::acknowledged(const Host& by)
     }
 }
 
+void Judge::gave_gtid(const Host& host, const Gtid& gtid)
+{
+    auto& highest = given_[{gtid.domain, gtid.server}];
+    if (gtid.sequence > highest) {
+        highest = gtid.sequence;
+        return;
+    }
+    for (const auto& other : world().hosts) {
+        const auto& received = other->database.replica.relay_log();
+        const bool has_it = has_logged(*other, gtid) ||
+                            std::ranges::find(received, gtid, &Transaction::gtid) != received.end();
+        if (has_it && !other->is_lost) {
+            blame(
+                cat(host.name, " gives a GTID a second time, and ", other->name, " has the first"));
+        }
+    }
+}
+
 void Judge::hit(const Host& host, Fault::Kind kind)
 {
     hits_[{&host, kind}] = world().scheduler.now();
@@ -405,6 +449,7 @@ void Judge::demoted(const Host& host)
                                                  lose_host,
                                                  cut_network,
                                                  stand_by,
+                                                 start_by_hand,
                                                  kill_program,
                                                  kill_cluster,
                                                  freeze_executor});
@@ -506,7 +551,7 @@ bool Judge::may_wait_for_operator()
     const bool tells_apart = now.rules.server == mmm::model::ServerFamily::mariadb;
     const bool is_master_apart = std::ranges::any_of(now.hosts, [&](const auto& host) {
         return host->name != "slave1" &&
-               (is_set_apart(*host) ||
+               (is_set_apart(*host) || has_lost_its_own(*host) ||
                 (!tells_apart && host->database.has_administrators_writes()));
     });
     // It is left alone, with the writes that it has received and not applied.
@@ -517,7 +562,8 @@ bool Judge::may_wait_for_operator()
         is_somebody_lost && (may_lack || is_master_apart || is_any_kept_back ||
                              (!now.rules.is_lossless && has_any_diverged()));
     return (writer == nullptr || !is_open(*writer)) &&
-           (misses_the_lost || (!tells_apart && is_split_by_hand()));
+           (misses_the_lost || (!tells_apart && is_split_by_hand()) ||
+            (now.rules.is_lossless && has_writer_lost_power_unsynced()));
 }
 
 void Judge::settle()

@@ -5,10 +5,12 @@
 #pragma once
 
 #include "lib/model/history/move_history.h"
+#include "tests/simulation/binary_log.h"
 #include "tests/simulation/faults.h"
 #include "tests/simulation/scheduler.h"
 #include "tests/simulation/told_moves.h"
 
+#include <cstdint>
 #include <initializer_list>
 #include <map>
 #include <string>
@@ -29,6 +31,8 @@ public:
     void refused(const Host& host);
     /// A client heard of a commit from that host.
     void acknowledged(const Host& by);
+    /// That host is about to log a new transaction under this GTID.
+    void gave_gtid(const Host& host, const Gtid& gtid);
     /// The cluster is about to take the writer's role from that host.
     void demoted(const Host& host);
     /// Faults excuse some things.
@@ -82,6 +86,8 @@ private:
     // Since when each host has been open without that sign of its cluster.
     std::map<const Host*, Time> without_executor_;
     std::map<const Host*, Time> without_quorum_;
+    /// The highest number that was given, by domain and server.
+    std::map<std::pair<std::uint32_t, std::uint32_t>, std::uint64_t> given_;
     std::vector<Tenure> tenures_;
     const Host* last_opened_ = nullptr;
     const Host* accepted_for_ = nullptr;

@@ -65,25 +65,9 @@ std::size_t digest(const std::vector<simulation::Story::Line>& story)
 using Options = std::map<std::string, std::string, std::less<>>;
 
 constexpr auto known_options = std::to_array<std::string_view>(
-    {"--acts",
-     "--cancel",
-     "--continue",
-     "--coverage",
-     "--digests",
-     "--failures",
-     "--first",
-     "--for",
-     "--forget",
-     "--history",
-     "--luck",
-     "--only",
-     "--outlines",
-     "--seed",
-     "--seeds",
-     "--server",
-     "--times",
-     "--vary",
-     "--whole"});
+    {"--acts",  "--cancel", "--continue", "--coverage", "--digests", "--failures", "--first",
+     "--for",   "--forget", "--history",  "--luck",     "--only",    "--outlines", "--seed",
+     "--seeds", "--server", "--times",    "--unseen",   "--vary",    "--whole"});
 
 /// Each has a value.
 mmm::Result<Options> read_options(const std::vector<std::string>& arguments)
@@ -200,7 +184,8 @@ simulation::Family family_of(const Options& options)
         server_of(options),
         options.contains("--continue"),
         static_cast<unsigned>(number_of(options, "--acts", 0)),
-        options.contains("--cancel")};
+        options.contains("--cancel"),
+        options.contains("--unseen")};
 }
 
 int run_seeds(const Options& options)
@@ -245,7 +230,8 @@ int run_file(const Options& options)
                 {rules.server,
                  rules.continues_alone,
                  rules.is_administered ? 1U : 0U,
-                 rules.clients_cancel}),
+                 rules.clients_cancel,
+                 rules.commits_take_time}),
             cat(path, ", luck of seed ", *seed));
     }
     if (const auto luck = history->found_with) {

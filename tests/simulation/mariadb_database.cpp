@@ -26,17 +26,23 @@ void MariadbDatabase::take_back_unacknowledged()
         log.transactions().end());
     log.cut_to(noted());
     for (const auto& transaction : gone) {
-        const auto applied = slave_position.find(transaction.gtid.domain);
-        if (transaction.gtid.server == host().server_id || applied == slave_position.end() ||
-            applied->second.sequence < transaction.gtid.sequence) {
-            continue;
+        if (transaction.gtid.server != host().server_id) {
+            lost(transaction);
         }
-        const auto before = log.position().find(transaction.gtid.domain);
-        if (before == log.position().end()) {
-            slave_position.erase(applied);
-        } else {
-            applied->second = before->second;
-        }
+    }
+}
+
+void MariadbDatabase::lost(const Transaction& transaction)
+{
+    const auto applied = slave_position.find(transaction.gtid.domain);
+    if (applied == slave_position.end() || applied->second.sequence < transaction.gtid.sequence) {
+        return;
+    }
+    const auto before = log.position().find(transaction.gtid.domain);
+    if (before == log.position().end()) {
+        slave_position.erase(applied);
+    } else {
+        applied->second = before->second;
     }
 }
 

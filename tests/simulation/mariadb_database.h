@@ -24,6 +24,7 @@ public:
 
 private:
     void take_back_unacknowledged() override;
+    void lost(const Transaction& transaction) override;
     void recovered(const Transaction& transaction) override;
     void erased() override;
     void begin_closed(bool rolls_back) override;

@@ -31,7 +31,7 @@ Rows facts(Session& session, std::string_view /*sql*/)
     const auto& database = as_mysql(*session.database);
     const auto server = database.host().server_id;
     std::string owned;
-    for (const auto& gtid : database.waiting_gtids()) {
+    for (const auto& gtid : database.gtids_under_way()) {
         owned += uuid_of(gtid.server) + ":" + std::to_string(gtid.sequence) + "#1";
     }
     return one_row(

@@ -124,6 +124,35 @@ void Pacemaker::stand_by(const Host& host, Time lasts)
     look_again();
 }
 
+bool Pacemaker::stop_cluster_on(Host& host)
+{
+    auto& instance = instance_of(host);
+    const auto takes_part = [&] {
+        return instance.is_member && instance.member_boot == host.boot && host.runs_cluster;
+    };
+    if (!takes_part() || std::exchange(instance.is_leaving, true)) {
+        return false;
+    }
+    look_again();
+    while (takes_part() && (instance.role != Role::stopped || !is_idle() || !hears_all_members())) {
+        scheduler_.wait(next_message);
+    }
+    if (!takes_part()) {
+        return false;
+    }
+    host.runs_cluster = false;
+    lose(instance);
+    instance.is_unclean = false;
+    instance.lost_boot = 0;
+    return true;
+}
+
+void Pacemaker::start_cluster_on(Host& host)
+{
+    host.runs_cluster = true;
+    notice(host);
+}
+
 void Pacemaker::set_disabled(bool is_disabled)
 {
     is_disabled_ = is_disabled;
@@ -249,6 +278,7 @@ void Pacemaker::join(Instance& instance)
     instance.is_member = true;
     instance.member_boot = instance.host->boot;
     instance.is_unclean = false; // it has lost its power meanwhile
+    instance.is_leaving = false;
     instance.role = Role::unknown;
     instance.has_failed = false;
     instance.is_busy = false;
@@ -300,7 +330,7 @@ bool Pacemaker::Transition::empty() const
 bool Pacemaker::may_run(const Instance& instance) const
 {
     const auto allowed_from = std::max(instance.banned_until, instance.stands_by_until);
-    return !is_disabled_ && is_quorate() && instance.is_member &&
+    return !is_disabled_ && is_quorate() && instance.is_member && !instance.is_leaving &&
            allowed_from <= scheduler_.now() && !world().only_votes(*instance.host);
 }
 

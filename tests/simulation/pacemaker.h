@@ -52,6 +52,11 @@ public:
     void move_writer(const std::string& host);
     /// An operator does not want the host to run anything for so long.
     void stand_by(const Host& host, Time lasts);
+    /// "pcs cluster stop": the host leaves once it runs nothing, and nobody fences it. For a
+    /// program, which waits until then. False when the host is no member, or is leaving already.
+    bool stop_cluster_on(Host& host);
+    /// "pcs cluster start"
+    void start_cluster_on(Host& host);
     /// target-role=Stopped, or not.
     void set_disabled(bool is_disabled);
     /// "crm_node --remove" of a host that is off: nobody fences it any more.
@@ -98,6 +103,7 @@ private:
         Role role = Role::unknown;
         bool is_member = false;
         bool is_unclean = false; ///< it was lost, and may still be doing something
+        bool is_leaving = false; ///< its Pacemaker was told to stop
         bool has_failed = false;
         Time banned_until = 0;
         Time stands_by_until = 0;

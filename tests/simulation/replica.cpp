@@ -19,8 +19,6 @@ constexpr int cannot_connect = 2003;
 
 constexpr Time retry_interval = 1 * second; // MASTER_CONNECT_RETRY
 constexpr Time net_timeout = 4 * second;    // slave_net_timeout
-/// What was written so long ago is on the disk, sync_relay_log or not.
-constexpr Time written_back_after = 5 * second;
 
 } // namespace
 
@@ -146,6 +144,12 @@ void Replica::lose_unsynced()
     relay_.resize(relay_.size() - lost);
     relay_times_.resize(relay_.size());
     applied_ = std::min(applied_, relay_.size());
+}
+
+void Replica::lose_applied(const Gtid& gtid)
+{
+    const auto found = std::ranges::find(relay_, gtid, &Transaction::gtid);
+    applied_ = std::min(applied_, static_cast<std::size_t>(found - relay_.begin()));
 }
 
 void Replica::written_back()

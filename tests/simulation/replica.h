@@ -66,6 +66,8 @@ public:
     /// for what was not on the disk.
     void server_ended();
     void lose_unsynced();
+    /// The data has lost that transaction, and the applier's place goes back with it.
+    void lose_applied(const Gtid& gtid);
     /// All of the relay log is on the disk.
     void written_back();
 

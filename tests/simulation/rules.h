@@ -45,6 +45,9 @@ struct Rules {
     /// Clients have a query time-out, and reach a host that is cut off. Only then does the commit
     /// guard run.
     bool clients_cancel = false;
+    /// Each commit becomes visible a while after its acknowledgement. Otherwise only a slow one
+    /// does, which saves an event for each commit on each host.
+    bool commits_take_time = false;
     /// The acts of administrator.h are among the faults, so the cluster may need a person in the
     /// end.
     bool is_administered = false;

@@ -172,7 +172,7 @@ Rows close_for_writes(Session& session, std::string_view /*sql*/)
     const auto limit = std::chrono::microseconds(session.lock_wait).count();
     bool is_quiet = false;
     try {
-        is_quiet = wait_until(session, limit, [&] { return database.waiting() == 0; });
+        is_quiet = wait_until(session, limit, [&] { return database.under_way() == 0; });
     } catch (const Killed&) {
         database.closing = false; // a server stops waiting for the lock of a client that is gone
         throw;

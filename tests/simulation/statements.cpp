@@ -16,11 +16,11 @@ namespace {
 using mmm::cat;
 using mmm::db::Rows;
 
-Rows binary_log(Session& /*session*/, std::string_view /*sql*/)
+Rows binary_log(Session& session, std::string_view /*sql*/)
 {
     return one_row(
         {{"base", "/var/lib/mysql/binlog"},
-         {"synced", "1"},
+         {"synced", text_of(session.database->syncs_commits)},
          {"relay_synced", text_of(world().rules.syncs_relay_log)},
          {"relay_base", "relay"}});
 }
@@ -36,6 +36,19 @@ Rows sessions(Session& session, std::string_view /*sql*/)
         rows.push_back({"0", "mmm_agent", "Killed", "STOP SLAVE"});
     }
     return {{"Id", "User", "Command", "Info"}, std::move(rows)};
+}
+
+Rows connected_replicas(Session& session, std::string_view sql)
+{
+    std::vector<Rows::Row> rows;
+    for (const auto& host : world().hosts) {
+        const auto& replica = host->database.replica;
+        if (replica.source() == session.database &&
+            replica.receiver() == Replica::Receiver::running) {
+            rows.push_back({std::to_string(host->server_id)});
+        }
+    }
+    return {{sql == "SHOW REPLICAS" ? "Server_Id" : "Server_id"}, std::move(rows)};
 }
 
 Rows open(Session& session, std::string_view /*sql*/)
@@ -69,8 +82,8 @@ constexpr std::array common_statements{
     Statement{"SET sql_log_off", do_nothing},
     Statement{"SET GLOBAL TRANSACTION READ ", do_nothing},
     Statement{"SET GLOBAL binlog_", do_nothing},
-    Statement{"SHOW SLAVE HOSTS", do_nothing},
-    Statement{"SHOW REPLICAS", do_nothing},
+    Statement{"SHOW SLAVE HOSTS", connected_replicas},
+    Statement{"SHOW REPLICAS", connected_replicas},
     Statement{"SET GLOBAL offline_mode=", do_nothing},
     Statement{"SHOW PROCESSLIST", sessions},
     Statement{"SET GLOBAL read_only=OFF", open},
