@@ -108,7 +108,11 @@ void Database::crash()
 
 void Database::lose_power()
 {
-    has_lost_power_unsynced_ |= listens_ && !syncs_commits;
+    // One monitor flushes the files, and the next one amends the record.
+    constexpr Time time_to_see = 7 * second;
+    const bool were_just_off =
+        syncs_on_since != 0 && world().scheduler.now() - syncs_on_since < time_to_see;
+    has_lost_power_unsynced_ |= listens_ && (!syncs_commits || were_just_off);
     crash();
     lose_unsynced();
     replica.lose_unsynced();

@@ -131,6 +131,7 @@ public:
 
     /// sync_binlog and innodb_flush_log_at_trx_commit are 1, as in the option file.
     bool syncs_commits = true;
+    Time syncs_on_since = 0; ///< 0 unless SET GLOBAL has switched them on again
     bool read_only = true;
     bool is_opened_by_hand = false; ///< by an administrator, whom nobody can hinder
     /// The host could not write its note of a promotion: crash recovery does not know then that

@@ -162,6 +162,7 @@ void skip_syncs(Database& database, Time lasts)
     world().scheduler.after(lasts, [&database, life = database.life()] {
         if (database.life() == life) {
             database.syncs_commits = true;
+            database.syncs_on_since = world().scheduler.now();
         }
     });
 }
