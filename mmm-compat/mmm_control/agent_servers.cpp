@@ -5,7 +5,7 @@
 #include "lib/base/cat.h"
 #include "lib/node/configured_settings.h"
 #include "lib/node/observe.h"
-#include "lib/tools/model/control/remembered_rules.h"
+#include "lib/tools/observe/observer.h"
 
 #include <algorithm>
 #include <utility>
@@ -92,7 +92,8 @@ Result<model::MoveSituation> AgentServers::observe_move(
     const auto settings = mysql::configured_settings(roles.definition);
     RETURN_IF_ERROR(mysql::read_accounts(settings));
     model::MoveSituation situation;
-    situation.rules = model::remembered_rules(cluster, roles, settings.durability, plan.host).rules;
+    const auto unlisted = monitoring::read_unlisted_values(
+        tools_, cluster.configuration, roles, deadline.within(deadline.remaining() / 3));
     situation.max_backlog = settings.rules.max_backlog;
     situation.grace = settings.kill_grace;
     if (const auto* host = roles.find_host(plan.host);
@@ -110,7 +111,6 @@ Result<model::MoveSituation> AgentServers::observe_move(
     // The writer last: a replica that keeps up could otherwise look as if it were ahead.
     // A silent one must leave time for it.
     auto seen = mysql::observe_hosts(settings, replicas, deadline.within(deadline.remaining() / 2));
-    model::add_reports(roles, seen);
     situation.candidate = std::move(seen.front());
     situation.others.assign(
         std::make_move_iterator(seen.begin() + 1), std::make_move_iterator(seen.end()));
@@ -128,6 +128,7 @@ Result<model::MoveSituation> AgentServers::observe_move(
             look_at_threads_again(settings, situation.candidate);
         }
     }
+    model::add_stored_values(cluster, roles, unlisted, situation);
     return situation;
 }
 

@@ -4,13 +4,21 @@
 // its account, and its own code.
 #pragma once
 
+#include "lib/cluster/pacemaker_tools.h"
 #include "lib/node/catch_up_watch.h"
 #include "mmm-compat/mmm_control/control_servers.h"
+
+#include <utility>
 
 namespace mmm::control {
 
 class AgentServers : public ControlServers {
 public:
+    explicit AgentServers(cluster::PacemakerTools tools)
+        : tools_(std::move(tools))
+    {
+    }
+
     Result<model::MoveSituation> observe_move(
         const model::ClusterView& cluster,
         const model::MmmView& roles,
@@ -18,6 +26,7 @@ public:
         Deadline deadline) override;
 
 private:
+    cluster::PacemakerTools tools_;
     /// Each look goes on where the last one has ended.
     mysql::CatchUpWatch catch_up_;
 };

@@ -136,6 +136,8 @@ model::LossSituation LiveRehearsal::observe(
         now.not_asked = accounts.error().message;
         now.way_to_ask = "run the command as root, on a host with a database";
     } else {
+        now.unlisted = monitoring::read_unlisted_values(
+            cluster::PacemakerTools(tools_), cluster.configuration, roles, deadline);
         ask_servers(settings, now, deadline);
     }
     return now;

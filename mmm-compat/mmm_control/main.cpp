@@ -110,7 +110,7 @@ int main(int argc, char** argv)
     }
     const auto tools = environment_value("MMM_PACEMAKER_TOOLS", "/usr/sbin");
     mmm::control::PacemakerCluster cluster{mmm::cluster::PacemakerTools(tools)};
-    mmm::control::AgentServers servers;
+    mmm::control::AgentServers servers{mmm::cluster::PacemakerTools(tools)};
     mmm::control::LiveRehearsal rehearsal(tools);
     if (line.command && (line.command->changes_something || line.command->watch)) {
         mmm::control::PacemakerCluster::catch_signals();

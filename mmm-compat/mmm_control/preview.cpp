@@ -62,17 +62,16 @@ MoveOutlook outlook_of(const model::MovePlan& plan, const model::MoveSituation& 
         outlook.outcome = "refused";
     } else if (outlook.waits_for) {
         outlook.outcome = "waits";
+    } else if (!situation.rules_error.empty()) {
+        outlook.outcome = "unknown";
     }
     for (const auto& host : situation.others) {
         if (host.name == situation.writer && host.facts) {
             outlook.add_steps(host.name, model::plan_demotion(*host.facts, plan.host).steps);
         }
     }
-    if (!situation.candidate.facts) {
-        return outlook;
-    }
     const auto decision = model::preview_promotion(situation);
-    if (const auto* promotion = std::get_if<model::Plan>(&decision)) {
+    if (const auto* promotion = decision ? std::get_if<model::Plan>(&*decision) : nullptr) {
         outlook.add_steps(plan.host, promotion->steps);
         auto& loss = outlook.possible_loss;
         loss = promotion->accepted_loss;

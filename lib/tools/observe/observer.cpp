@@ -98,6 +98,38 @@ read_status_with_transfers(const cluster::PacemakerTools& tools, Deadline deadli
     return status;
 }
 
+Result<model::UnlistedValues> read_unlisted_values(
+    const cluster::PacemakerTools& tools,
+    const model::ClusterConfiguration& configuration,
+    const model::MmmView& roles,
+    Deadline deadline)
+{
+    model::UnlistedValues values;
+    const auto read = [&](model::Stored what, model::NameValues& texts) -> Result<> {
+        auto found =
+            tools.read_attribute_of_all(model::attribute_name(what, roles.database), deadline);
+        RETURN_IF_ERROR(found);
+        texts = *std::move(found);
+        return {};
+    };
+    RETURN_IF_ERROR(read("notes", values.notes));
+    RETURN_IF_ERROR(read("current", values.current));
+    RETURN_IF_ERROR(read("opened", values.opened));
+    if (roles.writer().empty()) { // a writer that is open has no closing that counts
+        RETURN_IF_ERROR(read("closed", values.closed));
+    }
+    // Last, because each change of the records that the hosts have seen raises it.
+    auto epoch = tools.read_epoch(roles.database, deadline);
+    RETURN_IF_ERROR(epoch);
+    values.epoch = *std::move(epoch);
+    if (values.epoch.stamp != model::value_of(configuration.properties, "mmm-epoch")) {
+        auto newer = cluster::read_cluster_configuration(tools, deadline);
+        RETURN_IF_ERROR(newer);
+        values.newer_configuration = *std::move(newer);
+    }
+    return values;
+}
+
 void Observer::complete(
     model::Observation& seen,
     const AskServer& ask,
@@ -111,6 +143,11 @@ void Observer::complete(
                           ? model::NameValues()
                           : cluster::PacemakerTools(tools_).read_attribute_of_all(
                                 model::attribute_name("behind", seen.roles.database), answer_by);
+    // Beside the scheduler, which takes longer. Without the servers no promotion can be foreseen.
+    auto unlisted = std::async(answers.empty() ? std::launch::deferred : std::launch::async, [&] {
+        return read_unlisted_values(
+            cluster::PacemakerTools(tools_), seen.cluster.configuration, seen.roles, deadline);
+    });
     if (const auto& dc = seen.cluster.status.dc; dc.empty()) {
         seen.is_at_work = true; // on an election
     } else if (model::awaits_pacemaker(seen)) {
@@ -133,6 +170,9 @@ void Observer::complete(
         }
     }
     correct_lags(seen, lags);
+    if (!answers.empty()) {
+        seen.unlisted = unlisted.get();
+    }
     if (foresees) {
         seen.writer_loss = model::forecast_loss(seen, lost, scheduled, local_time_and_zone);
     }

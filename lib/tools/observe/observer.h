@@ -17,6 +17,13 @@ namespace mmm::monitoring {
 Result<model::ClusterStatus>
 read_status_with_transfers(const cluster::PacemakerTools& tools, Deadline deadline);
 
+/// `configuration` is the one that the caller has read before. Errors: those of Pacemaker's tools.
+Result<model::UnlistedValues> read_unlisted_values(
+    const cluster::PacemakerTools& tools,
+    const model::ClusterConfiguration& configuration,
+    const model::MmmView& roles,
+    Deadline deadline);
+
 /// Completes a host that has only its name and address. It runs in a thread that may outlive the
 /// caller, so it must own all that it uses.
 using AskServer = std::function<model::HostFacts(model::HostFacts, Deadline)>;
@@ -32,9 +39,9 @@ public:
     {
     }
 
-    /// Adds the votes, the servers and the forecast for the loss of the writer to what Pacemaker
-    /// has said. Asks no server if `seen.not_asked` is set, and waits only `patience` for one that
-    /// hangs.
+    /// Adds the votes, the servers, the unlisted values and the forecast for the loss of the writer
+    /// to what Pacemaker has said. Asks no server if `seen.not_asked` is set, and waits only
+    /// `patience` for one that hangs.
     void complete(
         model::Observation& seen,
         const AskServer& ask,

@@ -238,10 +238,6 @@ Result<> complete_inputs(
         return {};
     }
     auto& rules = inputs.rules;
-    if (rules.record) {
-        rules.last_writer_address =
-            host_address(settings, rules.record->writer).value_or(std::string());
-    }
     inputs.self.address = host_address(settings, inputs.self.name).value_or(std::string());
     const auto* ahead = model::host_ahead(inputs.self, inputs.peers);
     const bool source_answers = std::ranges::any_of(inputs.peers, [&](const auto& peer) {

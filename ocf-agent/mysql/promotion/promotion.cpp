@@ -70,7 +70,7 @@ model::PromotionChoice choose_by_proof(
     if (choice.next != Next::ask_more) {
         return choice;
     }
-    gather_more(call, inputs);
+    gather_more(call, settings, inputs);
     choice = decide(inputs);
     if (choice.next == Next::open) {
         return choice;

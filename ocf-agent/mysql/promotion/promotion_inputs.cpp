@@ -2,29 +2,20 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "ocf-agent/mysql/promotion/promotion_inputs.h"
 
-#include "lib/base/cat.h"
 #include "lib/base/clock.h"
-#include "lib/base/encoded_field.h"
 #include "lib/base/in_parallel.h"
-#include "lib/base/log.h"
 #include "lib/base/text.h"
 #include "lib/cluster/pacemaker_tools.h"
 #include "lib/config/history_file.h"
-#include "lib/model/host/host_reason.h"
-#include "lib/model/host/host_report.h"
-#include "lib/model/host/voters.h"
-#include "lib/model/promotion/last_term.h"
-#include "lib/model/promotion/witnesses.h"
-#include "lib/model/stored/stored_state.h"
+#include "lib/model/promotion/stored_inputs.h"
 #include "lib/node/agent_state.h"
 #include "lib/node/epoch_store.h"
+#include "lib/node/host_address.h"
 #include "lib/node/log_files.h"
 #include "lib/node/note_store.h"
 #include "lib/node/observe.h"
 #include "lib/node/term_store.h"
-#include "ocf-agent/mysql/memory/cluster_memory.h"
 #include "ocf-agent/mysql/memory/lost_hosts.h"
-#include "ocf-agent/mysql/memory/record_safety.h"
 #include "ocf-agent/mysql/server/budgets.h"
 
 #include <algorithm>
@@ -37,35 +28,12 @@ namespace mmm::mysql {
 namespace {
 
 using std::chrono::milliseconds;
+using AttributeKey = model::StoredAttributes::Key;
+using ByHost = model::StoredAttributes::ByHost;
 
 /// How long the servers of other hosts may take to say what they hold. A host whose server is dead
 /// refuses at once; one that is cut off costs this much.
 constexpr milliseconds look_budget{1000};
-
-/// The operator's word is about the situation at hand, not about one of last week.
-constexpr std::int64_t acceptance_lasts_s = 900;
-
-const model::HostFacts* answer_of(const PromotionInputs& inputs, const std::string& host)
-{
-    const auto found = std::ranges::find(inputs.peers, host, &model::HostFacts::name);
-    return found != inputs.peers.end() && found->facts ? &*found : nullptr;
-}
-
-/// The writer was demoted in this very transition and says itself what it has. A host whose
-/// promotion was refused is demoted too, so the writer must still have its data.
-void note_closing(const ocf::Call& call, PromotionInputs& inputs)
-{
-    if (!inputs.rules.record) {
-        return;
-    }
-    const auto& writer = inputs.rules.record->writer;
-    const auto* host = answer_of(inputs, writer);
-    if (host != nullptr && host->facts->read_only &&
-        contains(call.environment.lists.demote, writer) &&
-        model::does_writer_answer({inputs.self, inputs.peers, inputs.rules})) {
-        inputs.rules.closed = host->facts->executed;
-    }
-}
 
 /// Pacemaker counts a host that it has just fenced among those whose server it stops now.
 bool is_fenced(const ocf::Call& call, const LostHosts& lost, const std::string& host)
@@ -101,191 +69,85 @@ ask(const ocf::Call& call, const Settings& settings, const std::vector<std::stri
     return seen;
 }
 
-std::string recent(const std::optional<model::LossAcceptance>& acceptance)
+Result<ByHost> read_attribute(const Settings& settings, const AttributeKey& key, Deadline deadline)
 {
-    const bool counts = acceptance && wall_clock() - acceptance->at_s < acceptance_lasts_s;
-    return counts ? to_text(*acceptance) : "";
+    const cluster::PacemakerTools tools;
+    const auto name = model::attribute_name(key.what, settings.resource);
+    if (key.host.empty()) {
+        return tools.read_attribute_of_all(name, deadline.within(tool_budget));
+    }
+    if (key.what.row == model::Stored("address").row) {
+        return ByHost{{key.host, host_address(settings, key.host).value_or({})}};
+    }
+    const auto text = model::stored::table.at(key.what.row).kind == model::stored::permanent
+                          ? tools.read_permanent_attribute(name, key.host, deadline)
+                          : tools.read_node_attribute(name, key.host, deadline);
+    RETURN_IF_ERROR(text);
+    return ByHost{{key.host, *text}};
 }
 
-/// A host that waits for an operator's decision about its extra transactions must not keep the
-/// others from having a writer.
-Result<>
-ask_for_state(const ocf::Call& call, const cluster::PacemakerTools& tools, model::HostFacts& peer)
+/// Reads all attributes at the same time, while `tasks` run.
+Result<> read_attributes(
+    const ocf::Call& call,
+    const Settings& settings,
+    const std::vector<AttributeKey>& keys,
+    model::StoredAttributes& attributes,
+    std::vector<std::function<void()>> tasks = {})
 {
-    const model::ReportAttributes names(call.environment.resource);
-    const auto state = tools.read_node_attribute(names.state, peer.name, call.deadline);
-    peer.quarantined =
-        state && model::parse_host_state(*state) == model::HostState::awaiting_recovery;
-    RETURN_IF_ERROR(state);
+    std::vector<Result<ByHost>> texts(keys.size());
+    for (std::size_t i = 0; i < keys.size(); ++i) {
+        tasks.emplace_back([&, i] { texts[i] = read_attribute(settings, keys[i], call.deadline); });
+    }
+    for_each_in_parallel(tasks, [](const std::function<void()>& task) { task(); });
+    for (std::size_t i = 0; i < keys.size(); ++i) {
+        RETURN_IF_ERROR(texts[i]);
+        attributes.add(keys[i], *std::move(texts[i]));
+    }
     return {};
 }
 
-/// The host waits for an operator's decision about what it has: for that its promotion was refused.
-bool is_set_apart(
-    const ocf::Call& call, const cluster::PacemakerTools& tools, const std::string& host)
-{
-    const model::ReportAttributes names(call.environment.resource);
-    const auto state = tools.read_node_attribute(names.state, host, call.deadline);
-    const auto reason = tools.read_node_attribute(names.reason, host, call.deadline);
-    return state && reason &&
-           model::parse_reason(model::parse_host_state(*state), *reason) ==
-               model::HostReason::quarantine;
-}
-
-/// Whom the cluster told of after the last writer on record.
-std::string promoted_since(const model::WriterRecord& last, ToldPromotion told)
-{
-    const bool is_later = told.at_ms > last.opened_at_ms && told.host != last.writer;
-    return is_later ? std::move(told.host) : std::string();
-}
-
-/// The most that a host can have acknowledged, if anybody knows: the host left while the writer
-/// went on, or was away when the writer opened and has not been back since.
-Result<std::optional<model::Transactions>> greatest_of(
-    const ocf::Call& call,
-    const ClusterMemory& memory,
-    const model::PromotionRules& rules,
-    const std::string& host)
-{
-    auto had = memory.read_departure(host, call.deadline);
-    if (!had || *had || !rules.record || !contains(rules.record->absent, host)) {
-        return had;
-    }
-    const auto back = memory.read_return(host, call.deadline);
-    RETURN_IF_ERROR(back);
-    return *back < rules.record->move ? std::optional(rules.record->opened) : std::nullopt;
-}
-
-/// Nothing when no term can be missing: every other master records its terms first, and this host
-/// has kept its power, and with it the newest configuration, since its own term began.
-std::optional<model::LateRecords> late_records_of(
+/// Reads only those `attributes` that `make` misses, because each costs a call of a tool.
+PromotionInputs with_missed_attributes(
     const ocf::Call& call,
     const Settings& settings,
-    const model::Terms& terms,
-    const model::HostNotes& notes,
-    const model::PromotionRules& rules)
+    model::StoredAttributes& attributes,
+    const std::function<model::MadeInputs()>& make)
 {
-    const auto& node = call.environment.node;
-    const auto& last = rules.record;
-    const bool has_stayed =
-        notes.term.boot == this_boot() && rules.records == model::Records::current;
-    const bool was_writer = last && last->writer == node;
-    auto others = settings.masters;
-    std::erase(others, node);
-    if (!last || (terms.are_written_first(others) && (!was_writer || has_stayed))) {
-        return std::nullopt;
-    }
-    model::LateRecords late;
-    late.promoted_since =
-        promoted_since(*last, told_promotion(read_agent_state(settings.resource)));
-    for (const auto& opening : terms.told) {
-        late.own_moves[opening.writer] = opening.move;
-    }
-    for (const auto& master : was_writer ? others : std::vector<std::string>()) {
-        late.other_masters[master] = host_address(settings, master).value_or(std::string());
-    }
-    return late;
-}
-
-/// What the cluster has stored, as far as each promotion needs it.
-struct StoredInputs {
-    Result<model::Terms> terms;
-    Result<model::RecordEpoch> epoch;
-    Result<bool> are_confirmed;
-    Result<Values> reports;
-    Result<Values> unproven;
-    Result<Values> bystanders;
-
-    [[nodiscard]] Result<> all_read() const
-    {
-        RETURN_IF_ERROR(epoch);
-        RETURN_IF_ERROR(terms);
-        RETURN_IF_ERROR(are_confirmed);
-        RETURN_IF_ERROR(reports);
-        RETURN_IF_ERROR(unproven);
-        RETURN_IF_ERROR(bystanders);
-        return {};
-    }
-};
-
-void add_reports_of_hosts(
-    const StoredInputs& stored, const model::HostNotes& notes, PromotionInputs& inputs)
-{
-    auto& rules = inputs.rules;
-    for (auto& peer : inputs.peers) {
-        if (const auto told = stored.bystanders->find(peer.name);
-            told != stored.bystanders->end() && !peer.is_master && !told->second.empty()) {
-            peer.bystander = decode_field(told->second);
+    auto made = make();
+    for (; !made.unread.empty(); made = make()) {
+        if (const auto read = read_attributes(call, settings, made.unread, attributes); !read) {
+            made.inputs.unread_memory = read.error().message;
+            break;
         }
     }
-    for (const auto& [host, text] : *stored.reports) {
-        if (!text.empty()) {
-            rules.reports[host] = model::NotesReport::parse(text);
-        }
-    }
-    rules.reports[inputs.self.name] = notes.report();
-    rules.unproven = model::parse_unproven(*stored.unproven);
-    for (const auto& [host, report] : rules.reports) {
-        if (report.is_unproven &&
-            (host == inputs.self.name || answer_of(inputs, host) != nullptr)) {
-            rules.unproven.try_emplace(host);
-        }
-    }
+    return std::move(made.inputs);
 }
 
-/// Finds the last term, and how far the records can be trusted.
-Result<> weigh_records(
-    const ocf::Call& call,
-    const Settings& settings,
-    const StoredInputs& stored,
-    PromotionInputs& inputs)
+model::StoredValues set_up_of(const ocf::Call& call, const Settings& settings)
 {
-    auto& rules = inputs.rules;
-    std::vector<model::TermMark> seen;
-    for (const auto& [host, report] : rules.reports) {
-        seen.push_back(report.last_term);
-    }
-    auto last = model::find_last_term(*stored.terms, *stored.epoch, settings.resource, seen);
-    rules.record = std::move(last.record);
-    rules.records = last.records;
-    if (rules.records != model::Records::current || *stored.are_confirmed) {
-        return {};
-    }
-    rules.records = model::Records::unconfirmed;
-    const auto may_go_alone = may_others_go_alone(call, settings);
-    RETURN_IF_ERROR(may_go_alone);
-    rules.unheard_node =
-        model::find_unheard_node({inputs.self, inputs.peers, rules}, *may_go_alone);
-    return {};
+    const auto& lists = call.environment.lists;
+    return {
+        .resource = settings.resource,
+        .durability = settings.durability,
+        .continues_alone = settings.continues_alone,
+        .masters = settings.masters,
+        .voters = settings.voters,
+        .nodes = lists.all,
+        .running = lists.active,
+        .demoted = lists.demote};
 }
 
-void add_last_term(
-    const ocf::Call& call,
-    const Settings& settings,
-    const model::Terms& terms,
-    const model::HostNotes& notes,
-    PromotionInputs& inputs)
+model::OwnMemory own_memory(const Settings& settings, const model::HostNotes& notes)
 {
-    auto& rules = inputs.rules;
-    const auto history = config::HistoryFile(settings.resource).read().value_or({});
-    inputs.next_move = std::max(terms.next_number(history), notes.term.move + 1);
-    rules.late = late_records_of(call, settings, terms, notes, rules);
-    if (!rules.record) {
-        return;
-    }
-    const auto& last = *rules.record;
-    inputs.next_move = std::max(inputs.next_move, last.move + 1);
-    rules.events = last.events;
-    if (last.writer != call.environment.node) {
-        rules.writer_lost_end = rules.unproven.contains(last.writer);
-        return;
-    }
-    // As other hosts know this one: on a host its own name may stand for loopback.
-    const auto own = host_address(settings, last.writer).value_or(std::string());
-    rules.last_writer_address = is_loopback(own) ? "" : own;
-    rules.writer_lost_end = notes.has_lost_own;
-    rules.has_lost_own = rules.has_lost_own || notes.is_data_unknown;
-    rules.has_all_it_wrote = notes.has_all_written_in(last, mark_of_data(settings.datadir));
+    const auto& state = read_agent_state(settings.resource);
+    const auto told = told_promotion(state);
+    return {
+        .notes = notes,
+        .boot = this_boot(),
+        .data_mark = mark_of_data(settings.datadir),
+        .is_quarantined = state.role.quarantine.has_value(),
+        .promoted = told.host,
+        .promoted_at_ms = told.at_ms};
 }
 
 /// The source of a standby cluster is its last writer, and is asked like a host.
@@ -316,19 +178,6 @@ void add_source(const ocf::Call& call, const Settings& settings, PromotionInputs
     }
 }
 
-Result<>
-ask_for_closing(const ocf::Call& call, const ClusterMemory& memory, model::PromotionRules& rules)
-{
-    auto closing = memory.read_closing(rules.record->writer, call.deadline);
-    // An older one is of the time before the host opened again; both times are of that host's
-    // clock.
-    if (closing && *closing && (*closing)->at_ms >= rules.record->opened_at_ms) {
-        rules.closed = std::move((*closing)->had);
-    }
-    RETURN_IF_ERROR(closing);
-    return {};
-}
-
 } // namespace
 
 Result<PromotionInputs> gather_promotion_inputs(
@@ -337,119 +186,58 @@ Result<PromotionInputs> gather_promotion_inputs(
     db::Server& server,
     const std::vector<std::string>& peers)
 {
-    const auto& resource = call.environment.resource;
-    const auto read_of_all = [&](const std::string& name) {
-        return cluster::PacemakerTools().read_attribute_of_all(
-            name, call.deadline.within(tool_budget));
-    };
-    PromotionInputs inputs;
-    StoredInputs stored;
-    auto& terms = stored.terms;
-    std::vector<std::function<void()>> tasks{
-        [&] { inputs.peers = ask(call, settings, peers); },
-        [&] { terms = TermStore(settings).read(call.deadline, call.environment.lists.all); },
-        [&] { stored.epoch = read_epoch(resource, call.deadline.within(tool_budget)); },
-        [&] { stored.are_confirmed = are_records_confirmed(call); },
-        [&] { stored.reports = read_of_all(model::attribute_name("notes", resource)); },
-        [&] { stored.unproven = read_of_all(model::attribute_name("unproven", resource)); },
-        [&] { stored.bystanders = read_of_all(model::attribute_name("bystander", resource)); }};
-    for_each_in_parallel(tasks, [](const std::function<void()>& task) { task(); });
-    const auto notes = read_host_notes(resource);
-    if (!notes || (!terms && terms.error().code == Errc::malformed_input)) {
-        RETURN_IF_ERROR(notes);
+    auto stored = set_up_of(call, settings);
+    std::vector<model::HostFacts> others;
+    Result<model::Terms> terms;
+    Result<model::RecordEpoch> epoch;
+    const auto reported = read_attributes(
+        call,
+        settings,
+        {{"current"}, {"notes"}, {"unproven"}, {"bystander"}},
+        stored.attributes,
+        {[&] { others = ask(call, settings, peers); },
+         [&] { terms = TermStore(settings).read(call.deadline, stored.nodes); },
+         [&] { epoch = read_epoch(settings.resource, call.deadline.within(tool_budget)); }});
+    const auto notes = read_host_notes(settings.resource);
+    RETURN_IF_ERROR(notes);
+    if (!terms && terms.error().code == Errc::malformed_input) {
         return terms.error();
     }
     // After the others, which may have taken a while: what has arrived here until now counts.
-    inputs.self = observe_fully(settings, call.environment.node, server, call.deadline);
-    if (!inputs.self.facts) {
-        return Error{Errc::query_failed, inputs.self.error};
+    const auto self = observe_fully(settings, call.environment.node, server, call.deadline);
+    if (!self.facts) {
+        return Error{Errc::query_failed, self.error};
     }
-    inputs.self.quarantined = read_agent_state(resource).role.quarantine.has_value();
-    inputs.rules.durability = settings.durability;
-    inputs.rules.hosts = model::hosts_without_voters(
-        call.environment.lists.all,
-        settings.voters,
-        settings.masters,
-        call.environment.lists.active);
-    inputs.rules.has_lost_own = notes->must_leave_gap(inputs.self.facts->executed);
-    inputs.rules.masters = settings.masters;
-    auto read = stored.all_read();
-    if (read) {
-        add_reports_of_hosts(stored, *notes, inputs);
-        read = weigh_records(call, settings, stored, inputs);
+    if (const auto read = !epoch ? epoch.error() : (!terms ? terms.error() : reported); !read) {
+        return PromotionInputs{
+            .self = self, .peers = others, .rules = {}, .unread_memory = read.error().message};
     }
-    if (!read) {
-        inputs.unread_memory = read.error().message;
-        return inputs;
+    stored.terms = *std::move(terms);
+    stored.epoch = *std::move(epoch);
+    stored.own = own_memory(settings, *notes);
+    auto inputs = with_missed_attributes(call, settings, stored.attributes, [&] {
+        return model::make_promotion_inputs(stored, self, others);
+    });
+    auto& rules = inputs.rules;
+    // On a host its own name may stand for loopback, under which no replica knows it.
+    if (self.facts->uses_gtid && is_loopback(rules.last_writer_address)) {
+        rules.last_writer_address.clear();
     }
-    add_last_term(call, settings, *terms, *notes, inputs);
-    note_closing(call, inputs);
+    inputs.next_move = std::max(
+        {stored.terms.next_number(config::HistoryFile(settings.resource).read().value_or({})),
+         notes->term.move + 1,
+         rules.record ? rules.record->move + 1 : 1});
     add_source(call, settings, inputs);
     return inputs;
 }
 
-void gather_more(const ocf::Call& call, PromotionInputs& inputs)
+void gather_more(const ocf::Call& call, const Settings& settings, PromotionInputs& inputs)
 {
-    const ClusterMemory memory(call.environment.resource);
-    const cluster::PacemakerTools tools;
-    auto& rules = inputs.rules;
-
-    struct Question {
-        std::function<Result<>()> ask;
-        Result<> answered = {};
-    };
-
-    std::vector<Question> questions;
-    for (auto& peer : inputs.peers) {
-        if (!model::is_outside(peer.name)) {
-            questions.push_back({[&] { return ask_for_state(call, tools, peer); }});
-        }
-    }
-    std::vector<std::optional<model::Transactions>> bounds(rules.hosts.size());
-    for (std::size_t i = 0; i < bounds.size(); ++i) {
-        const auto* answer = answer_of(inputs, rules.hosts[i]);
-        const bool may_have_bound = answer == nullptr || !answer->facts->semi_sync.replica_enabled;
-        if (rules.hosts[i] != inputs.self.name && may_have_bound &&
-            !model::is_outside(rules.hosts[i])) {
-            questions.push_back({[&, i] {
-                // A host that answers has been back, whatever the record says of its absence.
-                const auto bound = answer_of(inputs, rules.hosts[i]) == nullptr
-                                       ? greatest_of(call, memory, rules, rules.hosts[i])
-                                       : memory.read_departure(rules.hosts[i], call.deadline);
-                bounds[i] = bound.value_or(std::nullopt);
-                return bound ? Result<>() : bound.error();
-            }});
-        }
-    }
-    if (rules.record && !rules.closed && !model::is_outside(rules.record->writer)) {
-        questions.push_back({[&] { return ask_for_closing(call, memory, rules); }});
-    }
-    bool was_in_vain = false;
-    if (rules.late && answer_of(inputs, rules.late->promoted_since) != nullptr) {
-        questions.push_back({[&] {
-            was_in_vain = is_set_apart(call, tools, rules.late->promoted_since);
-            return Result<>();
-        }});
-    }
-    questions.push_back({[&] {
-        const auto acceptance = memory.read_acceptance(inputs.self.name, call.deadline);
-        rules.loss_accepted = recent(acceptance.value_or(std::nullopt));
-        return acceptance ? Result<>() : acceptance.error();
-    }});
-    for_each_in_parallel(questions, [](Question& question) { question.answered = question.ask(); });
-    for (const auto& question : questions) {
-        inputs.unread_memory =
-            question.answered ? inputs.unread_memory : question.answered.error().message;
-    }
-    if (was_in_vain) {
-        rules.late->promoted_since.clear();
-    }
-    for (std::size_t i = 0; i < bounds.size(); ++i) {
-        if (bounds[i]) {
-            rules.departed[rules.hosts[i]] = *std::move(bounds[i]);
-        }
-    }
-    inputs.is_complete = true;
+    model::StoredAttributes attributes;
+    inputs = with_missed_attributes(call, settings, attributes, [&] {
+        return model::complete_promotion_inputs(
+            settings.resource, attributes, inputs, wall_clock());
+    });
 }
 
 } // namespace mmm::mysql

@@ -27,9 +27,7 @@ Result<PromotionInputs> gather_promotion_inputs(
     db::Server& server,
     const std::vector<std::string>& peers);
 
-/// Gathers what may still allow a refused promotion, or show more exactly what is missing: which
-/// hosts are quarantined, the most that silent hosts can have had, and whether an operator accepts
-/// a loss. Each takes one tool call.
-void gather_more(const ocf::Call& call, PromotionInputs& inputs);
+/// Gathers what model::complete_promotion_inputs() adds. Each value takes one tool call.
+void gather_more(const ocf::Call& call, const Settings& settings, PromotionInputs& inputs);
 
 } // namespace mmm::mysql

@@ -46,6 +46,7 @@ mmm_unit_test(model_following_test
     LIBRARIES mmm_model)
 mmm_unit_test(model_promotion_test
     SOURCES promotion/promotion_plan_test.cpp promotion/witnesses_test.cpp promotion/last_term_test.cpp
+        promotion/stored_inputs_test.cpp
     ALONE promotion/place_promotion_test.cpp promotion/promotion_refusal_test.cpp
         promotion/proof_test.cpp
     LIBRARIES mmm_model)

@@ -5,6 +5,7 @@
 #include "lib/base/cat.h"
 #include "lib/base/text.h"
 #include "lib/model/following/following.h"
+#include "lib/tools/model/control/remembered_rules.h"
 
 #include <algorithm>
 #include <functional>
@@ -71,11 +72,8 @@ std::string demotion(const MovePlan& plan, const MoveSituation& situation)
 
 std::string promotion(const MovePlan& plan, const MoveSituation& situation)
 {
-    if (!situation.candidate.facts) {
-        return {};
-    }
     const auto decision = preview_promotion(situation);
-    const auto* steps_to_take = std::get_if<Plan>(&decision);
+    const auto* steps_to_take = decision ? std::get_if<Plan>(&*decision) : nullptr;
     if (steps_to_take == nullptr) {
         return {};
     }
@@ -213,17 +211,35 @@ std::optional<std::string> objection_to_versions(const MoveSituation& situation)
         list_with_versions(replicas));
 }
 
-Decision preview_promotion(const MoveSituation& situation)
+void add_stored_values(
+    const ClusterView& view,
+    const MmmView& roles,
+    const Result<UnlistedValues>& unlisted,
+    MoveSituation& situation)
 {
+    auto inputs = foresee_inputs(view, roles, unlisted, situation.candidate, situation.others);
+    situation.rules = std::move(inputs.rules);
+    situation.rules_error = std::move(inputs.unread_memory);
+    situation.candidate = std::move(inputs.self);
+    for (std::size_t i = 0; i < inputs.peers.size(); ++i) {
+        if (inputs.peers[i].name != situation.writer) { // the writer stays as it answers now
+            situation.others[i] = std::move(inputs.peers[i]);
+        }
+    }
+}
+
+std::optional<Decision> preview_promotion(const MoveSituation& situation)
+{
+    if (!situation.candidate.facts || !situation.rules_error.empty()) {
+        return std::nullopt;
+    }
     auto peers = situation.others;
-    auto rules = situation.rules;
     for (auto& peer : peers) {
         if (peer.name == situation.writer && peer.facts) {
             peer.facts->read_only = true;
-            rules.closed = peer.facts->executed;
         }
     }
-    return plan_promotion(situation.candidate, peers, rules);
+    return plan_promotion(situation.candidate, peers, situation.rules);
 }
 
 std::vector<std::string> find_objections(const MoveSituation& situation)
@@ -255,9 +271,9 @@ std::vector<std::string> find_objections(const MoveSituation& situation)
         objections.push_back(std::move(*objection));
     }
     const auto* writer = find_writer(situation);
-    if (candidate.facts && (writer == nullptr || writer->facts)) {
-        const auto decision = preview_promotion(situation);
-        if (const auto* refusal = std::get_if<Refusal>(&decision)) {
+    const auto decision = preview_promotion(situation);
+    if (decision && (writer == nullptr || writer->facts)) {
+        if (const auto* refusal = std::get_if<Refusal>(&*decision)) {
             objections.push_back(
                 cat(candidate.name, " would refuse its promotion: ", refusal->reason));
         } else if (const auto& term = situation.rules.record; term && !term->broken_log.empty()) {
@@ -290,6 +306,13 @@ std::vector<std::string> find_gaps(const MoveSituation& situation)
                 situation.candidate.name,
                 " needs to catch up could not be measured: ",
                 situation.catch_up_error));
+    }
+    if (!situation.rules_error.empty()) {
+        gaps.push_back(
+            cat("whether ",
+                situation.candidate.name,
+                " would accept its promotion could not be checked: ",
+                situation.rules_error));
     }
     return gaps;
 }
@@ -326,6 +349,9 @@ std::string render_preview(const MovePlan& plan, const MoveSituation& situation)
     if (waits) {
         return text +
                bullets("move_role would wait while writes continue, and may give up:", {*waits});
+    }
+    if (!situation.rules_error.empty()) {
+        return text + "move_role would try the switchover, but its outcome is unknown\n";
     }
     return text + (versions.empty() && situation.failed_logins.empty()
                        ? "nothing prevents the switchover\n"

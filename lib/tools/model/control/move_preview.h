@@ -9,6 +9,7 @@
 #include "lib/model/writer/writer_plans.h"
 #include "lib/tools/model/control/left_behind.h"
 #include "lib/tools/model/control/move_plan.h"
+#include "lib/tools/model/control/unlisted_values.h"
 
 #include <chrono>
 #include <cstdint>
@@ -31,7 +32,9 @@ struct MoveSituation {
     /// How the candidate keeps up; nothing when one of the two servers did not say.
     std::optional<CatchUp> catch_up;
     std::string catch_up_error; ///< why not, when both had answered the other questions
-    PromotionRules rules;
+    PromotionRules rules;       ///< once the writer is closed where it stands now
+    /// Why the rules are not known, and with them the promotion; empty when they are.
+    std::string rules_error;
     std::int64_t max_backlog = 60; ///< seconds
     /// How long a demotion waits for statements and locks before it ends their connections.
     std::chrono::seconds grace{3};
@@ -41,8 +44,16 @@ struct MoveSituation {
     bool is_login_refused = false;
 };
 
+/// Adds the rules, and what the hosts have reported, to what the servers say.
+void add_stored_values(
+    const ClusterView& view,
+    const MmmView& roles,
+    const Result<UnlistedValues>& unlisted,
+    MoveSituation& situation);
+
 /// The promotion as the candidate would plan it once the writer is closed where it stands now.
-Decision preview_promotion(const MoveSituation& situation);
+/// Nothing when the candidate does not answer, or the rules are not known.
+std::optional<Decision> preview_promotion(const MoveSituation& situation);
 
 /// What speaks against the move, one line each; empty: nothing. What nobody could ask is not among
 /// them.

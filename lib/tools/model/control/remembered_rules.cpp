@@ -4,163 +4,159 @@
 
 #include "lib/base/cat.h"
 #include "lib/base/text.h"
-#include "lib/model/promotion/last_term.h"
-#include "lib/model/stored/stored_state.h"
-#include "lib/model/term/terms.h"
+#include "lib/model/promotion/stored_inputs.h"
+#include "lib/model/term/closing.h"
 
+#include <array>
+#include <limits>
 #include <utility>
 
 namespace mmm::model {
 
 namespace {
 
-class Recollection {
-public:
-    Recollection(const ClusterView& view, const MmmView& roles)
-        : view_(view)
-        , roles_(roles)
-    {
+StoredValues set_up_of(const ClusterView& view, const MmmView& roles)
+{
+    constexpr std::string_view separators = ", \t\r\n";
+    const auto parameter = [&](std::string_view name) {
+        return value_of(roles.definition.parameters, name);
+    };
+    StoredValues stored{
+        .resource = roles.database,
+        .durability = parse_durability(parameter("durability")).value_or(Durability::available),
+        .continues_alone = roles.without_replica.is_set,
+        .masters = split(parameter("masters"), separators),
+        .voters = split(parameter("voters"), separators)};
+    for (const auto& node : view.status.nodes) {
+        if (node.member) {
+            stored.nodes.push_back(node.name);
+        }
     }
-
-    RememberedRules make(Durability durability, const std::string& candidate) &&
-    {
-        auto& rules = made_.rules;
-        rules.durability = durability;
-        for (const auto& host : roles_.hosts) {
-            rules.hosts.push_back(host.name);
-            if (host.mode == HostMode::master) {
-                rules.masters.push_back(host.name);
-            }
+    NameValues addresses;
+    for (const auto& host : roles.hosts) {
+        addresses[host.name] = host.address;
+        if (host.running) {
+            stored.running.push_back(host.name);
         }
-        const auto terms = read_terms();
-        // The view lacks admin_epoch, so an old push shows only when the writer renews its record.
-        const RecordEpoch epoch{
-            .last_term = value_of(
-                view_.configuration.properties, attribute_name("mmm-term-R", roles_.database))};
-        auto last = find_last_term(terms, epoch, roles_.database, {});
-        // The terms of a standby's source are not read here.
-        if (!last.record || !is_outside(last.record->writer)) {
-            rules.record = std::move(last.record);
-            rules.records = last.records;
-        } else {
-            rules.record = terms.last();
-        }
-        rules.events = rules.record ? rules.record->events : std::nullopt;
-        rules.late = late_records(terms, candidate);
-        NameValues unproven;
-        for (const auto& node : view_.status.nodes) {
-            unproven[node.name] =
-                value_of(node.attributes, attribute_name("unproven", roles_.database));
-            if (auto had = departure_of(node.name); had && node.name != candidate) {
-                rules.departed[node.name] = *std::move(had);
-            }
-        }
-        rules.unproven = parse_unproven(unproven);
-        rules.writer_lost_end = rules.record && rules.unproven.contains(rules.record->writer);
-        return std::move(made_);
     }
+    stored.attributes.add({"address"}, std::move(addresses));
+    stored.attributes.add({"accept-loss"}, {});
+    return stored;
+}
 
-private:
-    /// Of the configuration: the status has no attributes of a node that is away.
-    [[nodiscard]] std::string permanent(Stored what, const std::string& node) const
-    {
-        return view_.configuration.permanent(node, attribute_name(what, roles_.database));
+/// Pacemaker drops all but the permanent attributes of a node that leaves.
+NameValues without_lost(NameValues texts, const std::vector<std::string>& lost)
+{
+    std::erase_if(texts, [&](const auto& text) { return contains(lost, text.first); });
+    return texts;
+}
+
+NameValues permanent_of_all(const ClusterConfiguration& configuration, const std::string& name)
+{
+    NameValues texts;
+    for (const auto& [node, attributes] : configuration.permanent_attributes) {
+        texts[node] = value_of(attributes, name);
     }
+    return texts;
+}
 
-    template<typename Value>
-    std::optional<Value> parsed(Stored what, const std::string& node)
-    {
-        const auto text = permanent(what, node);
-        if (text.empty()) {
-            return std::nullopt;
+Result<>
+add_records(const std::string& name, const NameValues& texts, std::vector<WriterRecord>& to)
+{
+    for (const auto& [node, text] : texts) {
+        if (auto record = WriterRecord::parse(text)) {
+            to.push_back(*std::move(record));
+        } else if (!text.empty()) {
+            return std::move(record).error().during(cat("the node attribute ", name, " of ", node));
         }
-        auto value = Value::parse(text);
-        if (!value) {
-            made_.unread.push_back(cat(
-                attribute_name(what, roles_.database), " of ", node, ": ", value.error().message));
-            return std::nullopt;
-        }
-        return *std::move(value);
     }
+    return {};
+}
 
-    Terms read_terms()
-    {
-        Terms terms;
-        for (const auto& node : view_.status.nodes) {
-            if (auto record = parsed<WriterRecord>("writer", node.name)) {
-                terms.recorded.push_back(*std::move(record));
-            }
-        }
-        return terms;
+Result<>
+add_configuration(const ClusterConfiguration& configuration, bool has_source, StoredValues& stored)
+{
+    const auto name = [&](Stored what) { return attribute_name(what, stored.resource); };
+    for (const auto what : std::to_array<Stored>({"gone", "back", "continue"})) {
+        stored.attributes.add({what}, permanent_of_all(configuration, name(what)));
     }
+    const auto add = [&](Stored what) {
+        return add_records(
+            name(what), permanent_of_all(configuration, name(what)), stored.terms.recorded);
+    };
+    RETURN_IF_ERROR(add("writer"));
+    return has_source ? add("standby") : Result<>();
+}
 
-    /// The host left while the writer went on, or was away when the writer opened and has not been
-    /// back since.
-    std::optional<Transactions> departure_of(const std::string& node)
-    {
-        if (permanent("gone", node) == "none") {
-            return Transactions();
+void add_status(
+    const ClusterStatus& status, const std::vector<std::string>& lost, StoredValues& stored)
+{
+    for (const auto what : std::to_array<Stored>({"state", "reason", "unproven", "bystander"})) {
+        NameValues texts;
+        for (const auto& node : status.nodes) {
+            texts[node.name] = value_of(node.attributes, attribute_name(what, stored.resource));
         }
-        if (auto had = parsed<Transactions>("gone", node)) {
-            return had;
-        }
-        const auto& record = made_.rules.record;
-        const auto* host = roles_.find_host(node);
-        const bool has_stayed_away =
-            record && contains(record->absent, node) && (host == nullptr || !host->running) &&
-            parse_number<std::uint64_t>(permanent("back", node)).value_or(0) < record->move;
-        return has_stayed_away ? std::optional(record->opened) : std::nullopt;
+        stored.attributes.add({what}, without_lost(std::move(texts), lost));
     }
+}
 
-    [[nodiscard]] std::optional<LateRecords>
-    late_records(const Terms& terms, const std::string& candidate) const
-    {
-        const auto& last = made_.rules.record;
-        const bool was_writer = last && last->writer == candidate;
-        std::vector<std::string> others;
-        LateRecords late;
-        for (const auto& host : roles_.hosts) {
-            if (host.mode == HostMode::master && host.name != candidate) {
-                others.push_back(host.name);
-                if (was_writer) {
-                    late.other_masters[host.name] = host.address;
-                }
-            }
-        }
-        for (const auto& record : terms.recorded) {
-            late.own_moves[record.writer] = record.move;
-        }
-        const bool is_all_on_record = !last || (!was_writer && terms.are_written_first(others));
-        return is_all_on_record ? std::nullopt : std::optional(std::move(late));
-    }
+Result<> add_unlisted(
+    const UnlistedValues& unlisted, const std::vector<std::string>& lost, StoredValues& stored)
+{
+    stored.epoch = unlisted.epoch;
+    stored.attributes.add({"notes"}, without_lost(unlisted.notes, lost));
+    stored.attributes.add({"current"}, without_lost(unlisted.current, lost));
+    stored.attributes.add({"closed"}, without_lost(unlisted.closed, lost));
+    return add_records(
+        attribute_name("opened", stored.resource),
+        without_lost(unlisted.opened, lost),
+        stored.terms.told);
+}
 
-    const ClusterView& view_;
-    const MmmView& roles_;
-    RememberedRules made_;
-};
+/// As the demotion would leave the writer, and what it would tell the other hosts.
+void demote_in_advance(HostFacts& writer, StoredValues& stored)
+{
+    writer.facts->read_only = true;
+    const Closing closing{writer.facts->executed, std::numeric_limits<std::int64_t>::max()};
+    stored.attributes.add({"closed", writer.name}, {{writer.name, closing.to_text()}});
+    stored.demoted = {writer.name};
+}
 
 } // namespace
 
-RememberedRules remembered_rules(
+PromotionInputs foresee_inputs(
     const ClusterView& view,
     const MmmView& roles,
-    Durability durability,
-    const std::string& candidate)
+    const Result<UnlistedValues>& unlisted,
+    HostFacts candidate,
+    std::vector<HostFacts> peers,
+    const std::vector<std::string>& lost)
 {
-    return Recollection(view, roles).make(durability, candidate);
-}
-
-void add_reports(const MmmView& roles, std::vector<HostFacts>& hosts)
-{
-    for (auto& host : hosts) {
-        const auto* known = roles.find_host(host.name);
-        // Hosts that wait for a decision about their extra transactions must not keep the others
-        // from having a writer.
-        host.quarantined = known != nullptr && known->state == HostState::awaiting_recovery;
-        if (known != nullptr && !known->bystander.empty()) {
-            host.bystander = known->bystander;
+    auto stored = set_up_of(view, roles);
+    add_status(view.status, lost, stored);
+    const auto source = value_of(roles.definition.parameters, "source");
+    const bool is_newer = unlisted && unlisted->newer_configuration;
+    const auto configured = add_configuration(
+        is_newer ? *unlisted->newer_configuration : view.configuration, !source.empty(), stored);
+    const auto told = unlisted ? add_unlisted(*unlisted, lost, stored) : unlisted.error();
+    for (auto& peer : peers) {
+        if (peer.facts && peer.name == roles.writer()) {
+            demote_in_advance(peer, stored);
         }
     }
+    auto inputs = make_promotion_inputs(stored, std::move(candidate), std::move(peers)).inputs;
+    // As in the agent, a plan that the first inputs allow is not questioned again.
+    if (inputs.self.facts &&
+        decide_promotion(inputs, {}, false, 0).next == PromotionChoice::Next::ask_more) {
+        inputs = complete_promotion_inputs(stored.resource, stored.attributes, inputs, 0).inputs;
+    }
+    const auto& last = inputs.rules.record;
+    if (!configured || !told) {
+        inputs.unread_memory = (configured ? told : configured).error().message;
+    } else if (last ? is_outside(last->writer) : !source.empty()) {
+        inputs.unread_memory = "the last writer is the external source, which was not queried";
+    }
+    return inputs;
 }
 
 } // namespace mmm::model

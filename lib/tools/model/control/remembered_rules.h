@@ -5,28 +5,23 @@
 #pragma once
 
 #include "lib/model/cluster/mmm_view.h"
-#include "lib/model/promotion/promotion_view.h"
+#include "lib/model/promotion/decide.h"
+#include "lib/tools/model/control/unlisted_values.h"
 
 #include <string>
 #include <vector>
 
 namespace mmm::model {
 
-struct RememberedRules {
-    /// Without what only the candidate's own notes tell, and without an operator's word.
-    PromotionRules rules;
-    /// What stands in the configuration and makes no sense, a line each.
-    std::vector<std::string> unread;
-};
-
-RememberedRules remembered_rules(
+/// The inputs that the agent of `candidate` would have once the `lost` nodes have left, and a
+/// writer among the `peers` has been demoted. They lack what only the candidate's own files tell,
+/// and an operator's acceptance of a loss. If `unread_memory` is set, the outcome is unknown.
+PromotionInputs foresee_inputs(
     const ClusterView& view,
     const MmmView& roles,
-    Durability durability,
-    const std::string& candidate);
-
-/// Adds what the hosts have reported to what their servers say: who waits for its recovery, and
-/// who is a bystander.
-void add_reports(const MmmView& roles, std::vector<HostFacts>& hosts);
+    const Result<UnlistedValues>& unlisted,
+    HostFacts candidate,
+    std::vector<HostFacts> peers,
+    const std::vector<std::string>& lost = {});
 
 } // namespace mmm::model

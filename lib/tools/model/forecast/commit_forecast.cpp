@@ -59,7 +59,7 @@ std::vector<Remark> risks_of_lost_writer(const LossCase& at, const HostFacts* wr
     }
     if (const auto* next = at.answer_of(at.forecast.writer)) {
         const std::vector<HostFacts> nobody;
-        for (const auto& gap : gaps_of_set_up({*next, nobody, at.rules})) {
+        for (const auto& gap : gaps_of_set_up({*next, nobody, at.promotion.rules})) {
             risks.push_back(
                 {next->name, cat("committed transactions (", gap.what, ")"), "mmm_control why"});
         }
@@ -236,7 +236,7 @@ void foresee_missing_writes(LossCase& at)
         return;
     }
     const auto* writer = at.answer_of(forecast.writer_before);
-    const auto& term = at.rules.record;
+    const auto& term = at.promotion.rules.record;
     if (writer == nullptr &&
         (!term || term->durability != Durability::lossless || term->is_alone())) {
         at.miss(forecast.writer_before);

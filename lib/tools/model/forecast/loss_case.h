@@ -4,7 +4,7 @@
 #pragma once
 
 #include "lib/base/text.h"
-#include "lib/model/promotion/promotion_view.h"
+#include "lib/model/promotion/decide.h"
 #include "lib/tools/model/forecast/loss_forecast.h"
 
 #include <algorithm>
@@ -19,8 +19,9 @@ struct LossCase {
     const Schedule& schedule;
     LocalTime local_time;
     LossForecast forecast;
-    PromotionRules rules = {};
-    /// Those of `now`, with what their hosts have reported.
+    /// What the agent of the next writer would go by after the loss.
+    PromotionInputs promotion = {};
+    /// Those of `now`, as the agent would be let in.
     std::vector<HostFacts> servers = {};
     bool opens_alone = false; ///< the next writer would wait for no replica from the start
 
@@ -67,7 +68,10 @@ struct LossCase {
         return !forecast.writer.empty() && forecast.writer != forecast.writer_before;
     }
 
-    [[nodiscard]] bool is_lossless() const { return rules.durability == Durability::lossless; }
+    [[nodiscard]] bool is_lossless() const
+    {
+        return promotion.rules.durability == Durability::lossless;
+    }
 
     /// Null for a server that has not answered.
     [[nodiscard]] const HostFacts* answer_of(std::string_view host) const
@@ -89,6 +93,9 @@ struct LossCase {
     /// silent.
     [[nodiscard]] bool keeps_up(const HostFacts& replica) const;
 };
+
+/// LossCase::promotion, from `servers`.
+PromotionInputs inputs_after_loss(const LossCase& at);
 
 /// Whether the host that the scheduler promotes would open.
 void foresee_promotion(LossCase& at);

@@ -4,9 +4,7 @@
 
 #include "lib/base/cat.h"
 #include "lib/model/cluster/cluster_fencing.h"
-#include "lib/model/host/voters.h"
 #include "lib/tools/model/control/prospects.h"
-#include "lib/tools/model/control/remembered_rules.h"
 #include "lib/tools/model/forecast/loss_case.h"
 
 #include <functional>
@@ -15,44 +13,9 @@ namespace mmm::model {
 
 namespace {
 
-/// As the agent counts them: a node that is not named as a voter may have acknowledged.
-std::vector<std::string> witnesses_among_nodes(const LossSituation& now)
-{
-    constexpr std::string_view separators = ", \t\r\n";
-    std::vector<std::string> nodes;
-    std::vector<std::string> active;
-    for (const auto& node : now.cluster.status.nodes) {
-        const auto* host = now.roles.find_host(node.name);
-        if (node.member) {
-            nodes.push_back(node.name);
-        }
-        if (host != nullptr && host->running) {
-            active.push_back(node.name);
-        }
-    }
-    return hosts_without_voters(
-        std::move(nodes),
-        split(value_of(now.roles.definition.parameters, "voters"), separators),
-        split(value_of(now.roles.definition.parameters, "masters"), separators),
-        active);
-}
-
 void recall_for_case(LossCase& at)
 {
-    const auto durability =
-        parse_durability(value_of(at.now.roles.definition.parameters, "durability"));
-    auto remembered = remembered_rules(
-        at.now.cluster,
-        at.now.roles,
-        durability.value_or(Durability::available),
-        at.forecast.writer);
-    at.rules = std::move(remembered.rules);
-    at.rules.hosts = witnesses_among_nodes(at.now);
-    for (auto& unread : at.is_takeover() ? remembered.unread : std::vector<std::string>()) {
-        at.object(Outcome::unknown, "cluster", std::move(unread), "pcs node attribute");
-    }
     at.servers = at.now.servers;
-    add_reports(at.now.roles, at.servers);
     for (auto& server : at.servers) {
         // What counts is whether the agent is let in, whatever the monitoring account sees.
         const auto* host = at.now.roles.find_host(server.name);
@@ -62,6 +25,7 @@ void recall_for_case(LossCase& at)
             server.error = host->reason;
         }
     }
+    at.promotion = inputs_after_loss(at);
 }
 
 /// Where the resource is active in the end, but for the lost hosts: one that is not fenced seems

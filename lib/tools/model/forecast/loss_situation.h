@@ -8,6 +8,7 @@
 #include "lib/model/server/server_activity.h"
 #include "lib/model/writer/backlog.h"
 #include "lib/model/writer/host_facts.h"
+#include "lib/tools/model/control/unlisted_values.h"
 #include "lib/tools/model/forecast/votes.h"
 
 #include <chrono>
@@ -40,6 +41,8 @@ struct LossSituation {
     ClusterView cluster;
     MmmView roles;
     Result<Votes> votes = Error{Errc::unreachable, "Corosync was not asked"};
+    Result<UnlistedValues> unlisted =
+        Error{Errc::unreachable, "the cluster's records of the last writer were not read"};
     /// Of the hosts whose servers run. The writer is read first: what a replica lacks of it then,
     /// that replica has really not received.
     std::vector<HostFacts> servers;

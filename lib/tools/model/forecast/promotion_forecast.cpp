@@ -4,6 +4,7 @@
 #include "lib/base/cat.h"
 #include "lib/model/following/place_plans.h"
 #include "lib/model/promotion/decide.h"
+#include "lib/tools/model/control/remembered_rules.h"
 #include "lib/tools/model/forecast/loss_case.h"
 
 #include <variant>
@@ -24,8 +25,6 @@ HostFacts as_after_loss(const LossCase& at, HostFacts host)
         host.facts.reset();
         host.denied = host.unread = false;
         host.error = "it is lost";
-    } else if (host.facts && host.name == at.forecast.writer_before) {
-        host.facts->read_only = true;
     } else if (is_receiving(host) && writer != nullptr && at.is_lost(writer->name)) {
         auto& link = *host.facts->link;
         // Replicas that keep up differ only by the moments at which they were read.
@@ -66,6 +65,14 @@ bool is_all_seen(LossCase& at)
             is_seen = false;
         }
     }
+    if (const auto& unread = at.promotion.unread_memory; is_seen && !unread.empty()) {
+        at.object(
+            Outcome::unknown,
+            "cluster",
+            unread,
+            at.now.unlisted ? "pcs node attribute" : "try again, as root");
+        return false;
+    }
     return is_seen;
 }
 
@@ -76,11 +83,14 @@ bool is_left_to_chance(LossCase& at, const HostFacts& candidate)
     if (!at.is_lost(at.forecast.writer_before) || !at.keeps_up(candidate)) {
         return false;
     }
-    const auto stalled = std::ranges::find_if(at.servers, [&](const HostFacts& host) {
-        return host.name != candidate.name && !at.is_lost(host.name) && is_receiving(host) &&
-               !host.facts->link->applier_running && host.bystander.empty() && !host.quarantined;
+    const auto& peers = at.promotion.peers;
+    const auto stalled = std::ranges::find_if(peers, [&](const HostFacts& host) {
+        const auto* reported = at.now.roles.find_host(host.name);
+        return host.facts && is_receiving(*at.answer_of(host.name)) &&
+               !host.facts->link->applier_running && host.bystander.empty() &&
+               (reported == nullptr || reported->state != HostState::awaiting_recovery);
     });
-    if (stalled == at.servers.end()) {
+    if (stalled == peers.end()) {
         return false;
     }
     at.object(
@@ -94,11 +104,32 @@ bool is_left_to_chance(LossCase& at, const HostFacts& candidate)
     return true;
 }
 
-/// Why the refusal may not be the last word; empty when it is.
-std::string
-doubt_of_refusal(const LossCase& at, const HostFacts& self, const std::vector<HostFacts>& peers)
+/// A last writer that has lost transactions cannot vouch for its replicas, and only it knows that.
+bool may_own_files_refuse(LossCase& at)
 {
-    if (at.rules.record && at.rules.record->writer == self.name) {
+    const auto& self = at.promotion.self;
+    auto rules = at.promotion.rules;
+    rules.writer_lost_end = true;
+    if (!rules.record || rules.record->writer != self.name ||
+        std::holds_alternative<Plan>(plan_promotion(self, at.promotion.peers, rules))) {
+        return false;
+    }
+    at.object(
+        Outcome::unknown,
+        self.name,
+        "it was the last writer, and its promotion depends on the agent's state files in "
+        "/var/lib/mmm-ha, which this forecast does not read",
+        cat("mmm_control why ", self.name));
+    return true;
+}
+
+/// Why the refusal may not be the last word; empty when it is.
+std::string doubt_of_refusal(const LossCase& at)
+{
+    const auto& self = at.promotion.self;
+    const auto& peers = at.promotion.peers;
+    const auto& rules = at.promotion.rules;
+    if (rules.record && rules.record->writer == self.name) {
         return "the agent's state files in /var/lib/mmm-ha, which this forecast does not read, may "
                "show that the host has all committed transactions";
     }
@@ -116,20 +147,21 @@ doubt_of_refusal(const LossCase& at, const HostFacts& self, const std::vector<Ho
             continue;
         }
         const auto other = std::exchange(*next, self);
-        if (std::holds_alternative<Plan>(plan_promotion(other, others, at.rules))) {
+        if (std::holds_alternative<Plan>(plan_promotion(other, others, rules))) {
             return cat("the cluster would then try ", host.name, ", which may become the writer");
         }
     }
     return {};
 }
 
-void foresee_opening(LossCase& at, const PromotionInputs& inputs, const Plan& plan)
+void foresee_opening(LossCase& at, const Plan& plan)
 {
     const auto& roles = at.now.roles;
-    const auto* last = at.rules.record ? roles.find_host(at.rules.record->writer) : nullptr;
+    const auto& term = at.promotion.rules.record;
+    const auto* last = term ? roles.find_host(term->writer) : nullptr;
     const bool may_return = last != nullptr && last->reachable && !at.is_lost(last->name);
     const auto decision =
-        decide_opening(inputs, plan, {may_return, roles.without_replica.continues()});
+        decide_opening(at.promotion, plan, {may_return, roles.without_replica.continues()});
     if (const auto* wait = std::get_if<Refusal>(&decision)) {
         at.warn("writer", wait->reason);
     } else {
@@ -139,6 +171,24 @@ void foresee_opening(LossCase& at, const PromotionInputs& inputs, const Plan& pl
 
 } // namespace
 
+PromotionInputs inputs_after_loss(const LossCase& at)
+{
+    HostFacts candidate;
+    candidate.name = at.forecast.writer;
+    std::vector<HostFacts> peers;
+    for (const auto& host : at.servers) {
+        (host.name == candidate.name ? candidate : peers.emplace_back()) = as_after_loss(at, host);
+    }
+    const auto& now = at.now;
+    return foresee_inputs(
+        now.cluster,
+        now.roles,
+        now.unlisted,
+        std::move(candidate),
+        std::move(peers),
+        at.forecast.lost);
+}
+
 void foresee_promotion(LossCase& at)
 {
     auto& forecast = at.forecast;
@@ -146,30 +196,18 @@ void foresee_promotion(LossCase& at)
     if (!is_all_seen(at) || is_left_to_chance(at, *at.answer_of(forecast.writer))) {
         return;
     }
-    auto self = as_after_loss(at, *at.answer_of(forecast.writer));
-    const auto* reported = at.now.roles.find_host(self.name);
-    self.quarantined = reported != nullptr && reported->why() == HostReason::quarantine;
-    std::vector<HostFacts> peers;
-    for (const auto& host : at.servers) {
-        if (host.name != self.name) {
-            peers.push_back(as_after_loss(at, host));
-        }
-        if (host.name == forecast.writer_before && host.facts && !at.is_lost(host.name)) {
-            at.rules.closed = host.facts->executed;
-        }
-    }
-    if (!self.facts->uses_gtid && at.rules.record) { // places count in the log at that address
-        const auto* last = at.now.roles.find_host(at.rules.record->writer);
-        at.rules.last_writer_address = last == nullptr ? "" : last->address;
-    }
-    const auto decision = plan_promotion(self, peers, at.rules);
+    const auto& self = at.promotion.self;
+    const auto decision = plan_promotion(self, at.promotion.peers, at.promotion.rules);
     if (const auto* plan = std::get_if<Plan>(&decision)) {
+        if (may_own_files_refuse(at)) {
+            return;
+        }
         forecast.proof = plan->may_lose() ? ProofForecast::has_gaps : ProofForecast::holds;
         forecast.proof_reasons = plan->possible_loss;
-        foresee_opening(at, {self, peers, at.rules}, *plan);
+        foresee_opening(at, *plan);
         return;
     }
-    const auto doubt = doubt_of_refusal(at, self, peers);
+    const auto doubt = doubt_of_refusal(at);
     forecast.proof = ProofForecast::refused;
     forecast.proof_reasons = {std::get<Refusal>(decision).reason};
     at.object(

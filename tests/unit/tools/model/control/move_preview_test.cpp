@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "lib/tools/model/control/move_preview.h"
 #include "tests/unit/tools/model/control/a_move_situation.h"
+#include "tests/unit/tools/model/forecast/a_loss_situation.h"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
@@ -99,15 +100,30 @@ TEST(APreview, ObjectsToAPromotionThatWouldBeRefused)
 
 TEST(APreview, CountsTheWriterAsClosedWhereItStandsNow)
 {
+    const auto stored = ALossSituation().now();
     AMoveSituation situation;
-    situation.now.rules.durability = Durability::lossless;
-    situation.now.rules.hosts = {"M1", "M2", "slave1"};
-    situation.now.rules.record.emplace();
-    situation.now.rules.record->writer = "M1";
-    situation.now.rules.record->durability = Durability::lossless;
     situation.now.candidate.facts->semi_sync.available = true;
+    situation.silent("slave1", "it hangs");
+
+    add_stored_values(stored.cluster, stored.roles, stored.unlisted, situation.now);
 
     EXPECT_THAT(find_objections(situation.now), IsEmpty());
+    EXPECT_THAT(
+        render_preview(to_m2, situation.now),
+        HasSubstr("M2 will have applied all transactions of M1"));
+    EXPECT_FALSE(situation.other("M1").facts->read_only);
+}
+
+TEST(APreview, PromisesNothingWithoutTheUnlistedValues)
+{
+    const auto stored = ALossSituation().now();
+    AMoveSituation situation;
+
+    add_stored_values(stored.cluster, stored.roles, Error{Errc::timeout, "slow"}, situation.now);
+
+    EXPECT_THAT(find_objections(situation.now), IsEmpty());
+    EXPECT_THAT(find_gaps(situation.now), ElementsAre(HasSubstr("could not be checked: slow")));
+    EXPECT_THAT(render_preview(to_m2, situation.now), testing::EndsWith("outcome is unknown\n"));
 }
 
 TEST(APreview, NamesWhatItCouldNotAskWithoutObjecting)

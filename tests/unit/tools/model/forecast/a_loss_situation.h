@@ -24,6 +24,7 @@ public:
         servers = {move.other("M1"), move.now.candidate, move.other("slave1")};
         for (auto& host : servers) {
             host.facts->semi_sync.available = host.facts->semi_sync.replica_enabled = true;
+            unlisted.current[host.name] = "1";
             votes.members.push_back({host.name, 1, false});
         }
         server("M1").facts->semi_sync.source_active = true;
@@ -62,6 +63,7 @@ public:
         made.cluster.configuration.permanent_attributes["M1"]["mmm-writer-mysql"] = term.to_text();
         made.roles = *view_roles(made.cluster, "");
         made.votes = votes;
+        made.unlisted = unlisted;
         made.servers = servers;
         made.times.notice = std::chrono::milliseconds(6600);
         made.times.catch_up["M2"].round = std::chrono::milliseconds(2);
@@ -93,6 +95,7 @@ public:
     std::vector<HostFacts> servers;
     Votes votes;
     WriterRecord term;
+    UnlistedValues unlisted;
 };
 
 } // namespace mmm::model

@@ -167,6 +167,91 @@ TEST(AForecast, KnowsWhatAHostHadWhenItLeft)
     EXPECT_THAT(told(at.lose({"M1"}, "M2")), HasSubstr("mmm-gone-mysql of slave1"));
 }
 
+TEST(AForecast, HasTheRefusalAfterASavedConfigurationWasPushed)
+{
+    ALossSituation at;
+    at.unlisted.epoch = {.admin_epoch = 2003, .stamp = "2003"};
+    EXPECT_EQ(told(at.lose({"M1"}, "M2")), "survives");
+
+    at.unlisted.epoch.stamp = "2001";
+    const auto forecast = at.lose({"M1"}, "M2");
+
+    EXPECT_THAT(told(forecast), is("stops", "M2: would refuse"));
+    EXPECT_THAT(forecast.proof_reasons, ElementsAre(HasSubstr("pushed a saved configuration")));
+}
+
+TEST(AForecast, DoesNotTakeARecordThatWasJustRenewedForAnOldOne)
+{
+    ALossSituation at;
+    auto renewed = at;
+    ++renewed.term.revision;
+    at.unlisted.epoch.last_term = renewed.term.mark().to_text();
+    EXPECT_EQ(at.lose({"M1"}, "M2").proof, ProofForecast::refused);
+
+    at.unlisted.newer_configuration = renewed.now().cluster.configuration;
+    EXPECT_EQ(told(at.lose({"M1"}, "M2")), "survives");
+}
+
+TEST(AForecast, GoesByTheNotesOfTheHostsThatAreLeft)
+{
+    ALossSituation at;
+    auto later = at.term;
+    later.move = 2;
+    const auto of_later_term = NotesReport{.knows_data = true, .last_term = later.mark()}.to_text();
+    at.unlisted.notes = {{"slave1", of_later_term}};
+    EXPECT_THAT(at.lose({"M1"}, "M2").proof_reasons, ElementsAre(HasSubstr("or outdated")));
+
+    at.unlisted.notes = {{"M1", of_later_term}};
+    EXPECT_EQ(told(at.lose({"M1"}, "M2")), "survives");
+
+    at.unlisted.notes = {{"slave1", NotesReport{.knows_data = false}.to_text()}};
+    EXPECT_THAT(at.lose({"M1"}, "M2").proof_reasons, ElementsAre(HasSubstr("the same data")));
+}
+
+TEST(AForecast, TrustsNoBoundUnlessAHostThatIsLeftHasSeenAWriter)
+{
+    ALossSituation at;
+    at.stopped("slave1");
+    at.cluster.view.configuration.permanent_attributes["slave1"]["mmm-gone-mysql"] = "0-1-400";
+    at.unlisted.current = {{"M1", "1"}};
+
+    EXPECT_EQ(at.lose({"M1"}, "M2").proof, ProofForecast::refused);
+}
+
+TEST(AForecast, IsUnknownWhereOnlyTheLastWritersOwnFilesDecide)
+{
+    ALossSituation at;
+    at.cluster.database("M1").role = InstanceRole::unpromoted;
+    at.server("M1").facts->read_only = true;
+    EXPECT_EQ(at.lose({}, "M1").proof, ProofForecast::holds);
+
+    at.cluster.node("slave1").attributes["mmm-unproven-mysql"] = "unknown";
+    EXPECT_THAT(told(at.lose({}, "M1")), is("unknown", "depends on the agent's state files"));
+}
+
+TEST(AForecast, OfReleasedVersionsNeedsNeitherNotesNorMarks)
+{
+    for (const auto durability : {Durability::lossless, Durability::available}) {
+        ALossSituation at;
+        at.unlisted = {};
+
+        EXPECT_EQ(told(at.with(durability).lose({"M1"}, "M2")), "survives");
+    }
+}
+
+TEST(AForecast, OfAFailoverIsUnknownWithoutTheUnlistedValues)
+{
+    const ALossSituation at;
+    auto now = at.now();
+    now.unlisted = Error{Errc::tool_failed, "attrd_updater failed"};
+
+    const auto failover = forecast_loss(now, {"M1"}, at.scheduled({"M1"}, "M2"), at.no_time);
+
+    EXPECT_THAT(told(failover), is("unknown", "attrd_updater failed"));
+    EXPECT_EQ(failover.proof, ProofForecast::unknown);
+    EXPECT_EQ(told(forecast_loss(now, {"M2"}, at.scheduled({"M2"}, "M1"), at.no_time)), "survives");
+}
+
 TEST(AForecast, NeedsAReplicaForLosslessCommitsOnly)
 {
     ALossSituation at;
