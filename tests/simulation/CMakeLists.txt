@@ -26,6 +26,13 @@ mmm_simulated(simulated_agent ocf-agent/mysql
     promotion/lost_writer.cpp promotion/promotion.cpp promotion/promotion_inputs.cpp promotion/put_off.cpp promotion/refusal.cpp
     promotion/unopened.cpp memory/kept_attributes.cpp host/notes_watch.cpp writer/own_term.cpp)
 set_target_properties(simulated_agent PROPERTIES UNITY_BUILD_BATCH_SIZE 6)
+# forecast.cpp stands between the promotion and its decision.
+set_source_files_properties(${PROJECT_SOURCE_DIR}/ocf-agent/mysql/promotion/promotion.cpp PROPERTIES
+    COMPILE_DEFINITIONS decide_patiently=decide_without_forecast)
+
+mmm_simulated(simulated_forecast lib/tools/model
+    control/prospects.cpp control/remembered_rules.cpp forecast/commit_forecast.cpp forecast/loss_forecast.cpp
+    forecast/promotion_forecast.cpp forecast/takeover_time.cpp forecast/votes.cpp)
 
 mmm_simulated(simulated_node lib/node
     agent_state.cpp agent_state_changes.cpp binlog_archive.cpp catch_up_watch.cpp host_address.cpp host_memory.cpp log_reader.cpp note_store.cpp
@@ -57,7 +64,7 @@ add_executable(simulation EXCLUDE_FROM_ALL
     mariadb_replica.cpp mariadb_statements.cpp memory.cpp mond.cpp mond_parts.cpp mysql_database.cpp mysql_log.cpp mysql_replica.cpp
     mysql_statements.cpp network.cpp outline.cpp pacemaker.cpp processes.cpp replica.cpp scheduler.cpp
     stack_switch.cpp statement_parts.cpp statements.cpp story.cpp told_moves.cpp tools.cpp world.cpp
-    administrator.cpp forgetting.cpp stored_values.cpp)
+    administrator.cpp forgetting.cpp stored_values.cpp forecast.cpp forecast_view.cpp)
 set_target_properties(simulation PROPERTIES UNITY_BUILD_BATCH_SIZE 10)
 # Its functions have the same names as those for MariaDB.
 set_source_files_properties(mysql_statements.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
@@ -65,7 +72,7 @@ target_include_directories(simulation BEFORE PRIVATE ${CMAKE_CURRENT_SOURCE_DIR}
 mmm_use_common_headers(simulation)
 add_dependencies(simulation mmm_model)
 target_link_libraries(simulation PRIVATE
-    mmm_build_flags simulated_agent simulated_node simulated_mond simulated_runtime simulated_adapters $<TARGET_FILE:mmm_model>)
+    mmm_build_flags simulated_agent simulated_forecast simulated_node simulated_mond simulated_runtime simulated_adapters $<TARGET_FILE:mmm_model>)
 
 mmm_unit_test(simulation_test
     SOURCES binary_log.cpp binary_log_test.cpp gtid_set.cpp log_bytes.cpp mysql_log.cpp mysql_log_test.cpp LIBRARIES mmm_db)
