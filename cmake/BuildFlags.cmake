@@ -11,8 +11,8 @@ if(NOT CMAKE_BUILD_TYPE AND NOT CMAKE_CXX_FLAGS)
 endif()
 
 # Flags of our own code, as one target to link. Otherwise optimisation and hardening come from the caller
-# (dpkg-buildflags, %optflags); -Werror stands in the dev preset only, so that a newer compiler
-# never breaks a user's build.
+# (dpkg-buildflags, %optflags); -Werror stands only in the presets for development and in .ci/run, so that a newer
+# compiler never breaks a user's build.
 add_library(mmm_build_flags INTERFACE)
 target_compile_features(mmm_build_flags INTERFACE cxx_std_20)
 target_compile_definitions(mmm_build_flags INTERFACE _GLIBCXX_ASSERTIONS)

@@ -11,6 +11,7 @@ from support.waiting import PATIENCE
 CONFIGURED = ("tests/build --configure",)
 PROGRAMS = ("tests/build --probes",)
 ONE_BUILD = ("tests/build --all",)
+WITHOUT_CHECKS = ("tests/build --no-checks",)
 SANITIZED_CHECKS = ("tests/build --checks asan",)
 # These programs are not optimised either, so a move of the writer takes several times as long.
 SANITIZED_STAGE = {"MMM_STAGE": os.path.abspath("build/stage-asan"), "MMM_SANITIZED": "1",
@@ -105,8 +106,9 @@ def in_full(step):
 
 LISTS = {
     "usual": (*WITHOUT_SERVERS, dataclasses.replace(COMPONENT, name="guards", tests=GUARDS), SHORT_CLUSTER),
-    # Without the sanitizers, whose second build of everything would take a fifth of the time.
-    "ci": (UNIT_OF_ONE_BUILD, in_full(LINT), SELFTEST, SIMULATION, in_full(NEW_FILES), COMPONENT,
+    # The unit tests are compiled once, by clang, which is quicker with sanitizers than g++ is without.
+    "ci": (SANITIZED_UNIT, in_full(LINT), SELFTEST, dataclasses.replace(SIMULATION, builds=WITHOUT_CHECKS),
+           in_full(NEW_FILES), COMPONENT,
            in_full(dataclasses.replace(SHORT_CLUSTER, tests=(ON_PACEMAKER_3, *SHORT_CLUSTER.tests)))),
     # Steps that are not split go to the shards in turn. With three shards, those that need the same build meet.
     # The component tests run with sanitizers only; CI runs them without.

@@ -2,6 +2,8 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 """No false green: made-up tests go through the real pytest and ctest."""
 import dataclasses
+import json
+import os
 import pathlib
 import shutil
 import subprocess
@@ -81,6 +83,35 @@ def test_an_exception_in_a_thread_is_red(step_with, record):
 
 def step_of_ci(name):
     return next(step for step in lists.LISTS["ci"] if step.name == name)
+
+
+def test_ci_compiles_the_programs_with_warnings_as_errors(tmp_path):
+    for path, script in ((".ci/run", (TESTS.parent / ".ci/run").read_text()),
+                         ("tests/runner/install-packages", "#!/bin/sh\n"),
+                         ("tests/run", '#!/bin/sh\necho "$CXX" "$CXXFLAGS" "$@"\n')):
+        (tmp_path / path).parent.mkdir(parents=True, exist_ok=True)
+        (tmp_path / path).write_text(script)
+        (tmp_path / path).chmod(0o755)
+    told = subprocess.check_output([tmp_path / ".ci/run"], env={"PATH": os.environ["PATH"]}, text=True)
+    assert told.split() == ["g++-11", "-Werror", "ci"]
+
+
+def steps_with_unit_tests(name):
+    return [step for step in lists.LISTS[name] if isinstance(step, CTest) and "unit" in step.label]
+
+
+def test_ci_compiles_the_unit_tests_once_and_with_sanitizers():
+    (step,) = steps_with_unit_tests("ci")
+    assert step.sanitized and "fuzz" in step.label
+    builds = [build for each in lists.LISTS["ci"] for build in each.builds]
+    assert [build for build in builds if {"--all", "--checks"} & set(build.split())] == ["tests/build --checks asan"]
+    presets = json.loads((TESTS.parent / "CMakePresets.json").read_text())["configurePresets"]
+    flags = next(preset for preset in presets if preset["name"] == "asan")["cacheVariables"]["CMAKE_CXX_FLAGS"]
+    assert {"-Werror", "-fsanitize=address,undefined"} <= set(flags.split())
+
+
+def test_the_whole_list_has_the_unit_tests_of_the_programs_compiler():
+    assert "build/release" in [step.folder for step in steps_with_unit_tests("all")]
 
 
 def test_ci_is_red_without_mysql(tmp_path, record, monkeypatch):
