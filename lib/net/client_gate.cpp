@@ -10,18 +10,17 @@
 #include "lib/base/log.h"
 #include "lib/base/wait.h"
 #include "lib/net/connection_ages.h"
+#include "lib/net/keeper_messages.h"
 #include "lib/net/netlink.h"
 #include "lib/net/packet_filter.h"
 #include "lib/net/parting.h"
 #include "lib/net/tcp_connections.h"
 
-#include <poll.h>
 #include <sys/socket.h>
 #include <unistd.h>
 
 #include <algorithm>
 #include <array>
-#include <cerrno>
 #include <string_view>
 #include <utility>
 
@@ -35,26 +34,8 @@ constexpr std::chrono::seconds longest_move{10};
 /// The generated haproxy.cfg needs 0.3 s, and TCP repeats a connection attempt after a second.
 constexpr std::chrono::milliseconds until_balancers_know{700};
 
-/// All other messages to the keeper are commands of nftables, and all other answers are errors.
+/// All other messages to the keeper are commands of nftables.
 constexpr std::string_view keep_message = "keep";
-constexpr std::string_view done_message = "done";
-
-void send_gate_message(int socket, std::string_view text)
-{
-    ::send(socket, text.data(), text.size(), MSG_NOSIGNAL | MSG_DONTWAIT);
-}
-
-/// Empty at the deadline, and when the other process has closed its end.
-std::string receive_gate_message(int socket, Deadline deadline)
-{
-    pollfd arrival{socket, POLLIN, 0};
-    while (::poll(&arrival, 1, static_cast<int>(deadline.remaining().count())) < 0 &&
-           errno == EINTR) {
-    }
-    const auto size = ::recv(socket, nullptr, 0, MSG_PEEK | MSG_TRUNC | MSG_DONTWAIT);
-    std::string text(size > 0 ? static_cast<std::size_t>(size) : 0, '\0');
-    return ::recv(socket, text.data(), text.size(), MSG_DONTWAIT) == size ? text : std::string();
-}
 
 /// The background process of a gate.
 class GateKeeper {
@@ -70,11 +51,11 @@ public:
     {
         listen_at(scope_.leaving);
         listen_at(scope_.staying);
-        auto message = receive_gate_message(socket, deadline);
+        auto message = receive_keeper_message(socket, deadline);
         for (; !message.empty() && message != keep_message;
-             message = receive_gate_message(socket, deadline)) {
+             message = receive_keeper_message(socket, deadline)) {
             const auto done = run_filter_commands(message);
-            send_gate_message(socket, done ? done_message : done.error().message);
+            send_keeper_message(socket, done ? done_message : done.error().message);
         }
         ::close(socket);
         if (message == keep_message) {
@@ -176,10 +157,11 @@ Result<ClientGate> ClientGate::install(
 
 Result<> ClientGate::run(const std::string& commands)
 {
-    send_gate_message(keeper_.get(), commands);
+    send_keeper_message(keeper_.get(), commands);
     const auto answer =
-        keeper_.valid() ? receive_gate_message(keeper_.get(), Deadline::after(keepers_answer_time))
-                        : std::string();
+        keeper_.valid()
+            ? receive_keeper_message(keeper_.get(), Deadline::after(keepers_answer_time))
+            : std::string();
     if (answer == done_message) {
         return {};
     }
@@ -241,7 +223,7 @@ Result<> ClientGate::drain(std::chrono::milliseconds patience)
 
 void ClientGate::keep_until_moved()
 {
-    send_gate_message(keeper_.get(), keep_message);
+    send_keeper_message(keeper_.get(), keep_message);
     keeper_.reset();
 }
 

@@ -13,6 +13,7 @@
 #include "lib/node/agent_state.h"
 #include "lib/node/note_store.h"
 #include "lib/node/observe.h"
+#include "lib/node/replica_stop.h"
 #include "lib/node/site_store.h"
 #include "lib/tools/adapters/catalog_queries.h"
 #include "lib/tools/copies/piped_program.h"
@@ -228,7 +229,7 @@ Result<replace::DataReplacement> empty_this_host(const ThisSite& site, const Dum
     const auto stop_replication = [&]() -> Result<> {
         RETURN_IF_ERROR(mysql::set_quarantine(
             settings.resource, model::unfilled_reason(site.host.name, settings.source)));
-        RETURN_IF_ERROR((*server)->stop_replication());
+        RETURN_IF_ERROR(mysql::stop_replica(**server, mysql::Threads::both));
         return facts->link ? (*server)->forget_source() : Result<>();
     };
     replace::DataReplacement replacement(

@@ -7,6 +7,7 @@
 #include "lib/model/stored/stored_state.h"
 #include "lib/model/term/site_terms.h"
 #include "lib/node/observe.h"
+#include "lib/node/replica_stop.h"
 #include "lib/node/site_store.h"
 #include "lib/node/term_store.h"
 #include "lib/tools/copies/steps.h"
@@ -44,7 +45,8 @@ Result<> open_source(const ThisSite& site)
     RETURN_IF_ERROR(server);
     const auto events = (*server)->read_scheduled_events();
     RETURN_IF_ERROR(events);
-    RETURN_IF_ERROR((*server)->stop_replication());
+    RETURN_IF_ERROR(
+        mysql::stop_replica(**server, mysql::Threads::both, mysql::ServerAt::other_host));
     RETURN_IF_ERROR((*server)->forget_source());
     RETURN_IF_ERROR((*server)->open_for_writes());
     return events->empty() ? Result<>() : (*server)->run_scheduled_events(true);

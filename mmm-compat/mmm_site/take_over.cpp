@@ -11,6 +11,7 @@
 #include "lib/model/stored/stored_state.h"
 #include "lib/node/host_address.h"
 #include "lib/node/observe.h"
+#include "lib/node/replica_stop.h"
 #include "lib/node/site_store.h"
 #include "lib/tools/copies/steps.h"
 #include "lib/tools/model/findings/finding.h"
@@ -123,7 +124,8 @@ Result<> point_source_at(const ThisSite& site, const model::WriterRecord& term, 
         .port = settings.port,
         .account = site.accounts.replication,
         .place = uses_gtid ? std::nullopt : std::optional(term.opened_place)};
-    RETURN_IF_ERROR((*server)->stop_replication());
+    RETURN_IF_ERROR(
+        mysql::stop_replica(**server, mysql::Threads::both, mysql::ServerAt::other_host));
     RETURN_IF_ERROR((*server)->set_source(source));
     return (*server)->start_replication(db::Receipt::silent);
 }

@@ -11,7 +11,7 @@ mmm_agent(mysql
         host/data_doubts.cpp host/login_watch.cpp host/option_watch.cpp host/reach.cpp host/report.cpp host/report_check.cpp host/versions.cpp
         recovery/launch.cpp recovery/roll_back.cpp recovery/slow_start.cpp
         steps/client_locks.cpp steps/closing.cpp steps/fault_point.cpp steps/handover.cpp steps/plan_runner.cpp
-        steps/stop_replication.cpp steps/event_takeover.cpp
+        steps/event_takeover.cpp
         following/admission.cpp following/decisions.cpp following/early_turn.cpp following/follow.cpp following/next_writer.cpp
         following/other_site.cpp following/own_log.cpp following/reconcile.cpp following/salvage.cpp
         writer/going_alone.cpp writer/own_term.cpp writer/ring_pause.cpp writer/writers_chores.cpp writer/writers_survey.cpp

@@ -5,6 +5,7 @@
 #include "lib/cluster/pacemaker_tools.h"
 #include "lib/node/note_store.h"
 #include "lib/node/observe.h"
+#include "lib/node/replica_stop.h"
 #include "ocf-agent/mysql/actions.h"
 #include "ocf-agent/mysql/following/salvage.h"
 #include "ocf-agent/mysql/host/defects.h"
@@ -170,7 +171,7 @@ last_word(const ocf::Call& call, const Settings& settings, pid_t pid)
     }
     // What it acknowledged afterwards would be in nobody's account.
     const bool receives = facts->link && facts->link->receiver != model::Receiver::stopped;
-    if (receives && !(*server)->stop_receiver()) {
+    if (receives && !stop_replica(**server, Threads::receiver)) {
         return std::nullopt;
     }
     const auto self = observe_fully(settings, environment.node, **server, deadline);

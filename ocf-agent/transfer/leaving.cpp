@@ -11,6 +11,7 @@
 #include "lib/model/cluster/cluster_view.h"
 #include "lib/model/stored/stored_state.h"
 #include "lib/node/observe.h"
+#include "lib/node/replica_stop.h"
 #include "lib/tools/setup/installation.h"
 #include "lib/tools/setup/leave_plan.h"
 
@@ -79,7 +80,7 @@ Result<> end_ring(const mysql::Settings& database)
     if (!facts->link) {
         return {};
     }
-    RETURN_IF_ERROR((*server)->stop_replication());
+    RETURN_IF_ERROR(mysql::stop_replica(**server, mysql::Threads::both));
     return (*server)->forget_source();
 }
 

@@ -35,6 +35,12 @@ class Calls(unittest.TestCase):
     def test_no_function_is_named_like_std_quoted(self):
         self.assertEqual(len(self.findings("std::string quoted(std::string_view text)")), 1)
 
+    def test_replication_is_stopped_in_one_place(self):
+        for line in ("server.stop_replication();", "(*server)->stop_receiver()", "run(&db::Server::stop_receiver);"):
+            self.assertEqual(len(self.findings(line)), 1, line)
+            self.assertEqual(self.findings(line, "lib/node/replica_stop.cpp"), [], line)
+        self.assertEqual(self.findings("Result<> MariadbServer::stop_receiver()"), [])
+
     def test_other_words_are_no_calls(self):
         for line in ("file_system(x);", "bus.system();", "// a system() call", "::execve(a, b, c);"):
             self.assertEqual(self.findings(line), [], line)

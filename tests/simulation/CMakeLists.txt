@@ -19,7 +19,7 @@ mmm_simulated(simulated_agent ocf-agent/mysql
     host/failed_server.cpp host/judge.cpp host/neighbours.cpp host/power_notes.cpp host/progress.cpp
     host/reach.cpp host/report.cpp host/report_check.cpp host/versions.cpp
     recovery/launch.cpp recovery/roll_back.cpp recovery/slow_start.cpp
-    steps/client_locks.cpp steps/closing.cpp steps/handover.cpp steps/plan_runner.cpp steps/stop_replication.cpp steps/event_takeover.cpp
+    steps/client_locks.cpp steps/closing.cpp steps/handover.cpp steps/plan_runner.cpp steps/event_takeover.cpp
     following/admission.cpp following/decisions.cpp following/early_turn.cpp following/follow.cpp following/next_writer.cpp
     following/other_site.cpp following/own_log.cpp following/reconcile.cpp following/salvage.cpp
     writer/going_alone.cpp writer/ring_pause.cpp writer/writers_chores.cpp writer/writers_survey.cpp
@@ -29,7 +29,7 @@ set_target_properties(simulated_agent PROPERTIES UNITY_BUILD_BATCH_SIZE 6)
 
 mmm_simulated(simulated_node lib/node
     agent_state.cpp agent_state_changes.cpp binlog_archive.cpp catch_up_watch.cpp host_address.cpp host_memory.cpp log_reader.cpp note_store.cpp
-    observe.cpp parameter_table.cpp parameters.cpp settings.cpp site_store.cpp term_store.cpp look_file.cpp epoch_store.cpp)
+    observe.cpp parameter_table.cpp parameters.cpp settings.cpp site_store.cpp term_store.cpp look_file.cpp epoch_store.cpp replica_stop.cpp)
 target_compile_definitions(simulated_node PRIVATE MMM_DEFAULT_MYSQLD="/usr/sbin/mysqld")
 # The simulation has quicker ones of some functions, which call these (files.cpp, configuration.cpp).
 set_source_files_properties(${PROJECT_SOURCE_DIR}/lib/node/agent_state.cpp PROPERTIES

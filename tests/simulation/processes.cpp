@@ -5,6 +5,7 @@
 #include "lib/base/background.h"
 #include "lib/base/cat.h"
 #include "lib/base/in_parallel.h"
+#include "lib/net/refused_attempts.h"
 #include "lib/node/observe.h"
 #include "lib/node/server_connections.h"
 #include "ocf-agent/mysql/host/data_doubts.h"
@@ -297,5 +298,12 @@ void fault_point(const std::string& /*resource*/, const std::string& action, std
 }
 
 } // namespace mysql
+
+Result<>
+net::with_refused_attempts(const TcpEndpoint& /*remote*/, const std::function<void()>& work)
+{
+    work();
+    return {};
+}
 
 } // namespace mmm

@@ -176,17 +176,6 @@ std::optional<Step> move_of_receiver(const HostFacts& self, const HostFacts& sou
                : std::nullopt;
 }
 
-/// The source was down at the last attempt, and the next one is a second away. Such a receiver must
-/// not be stopped: MariaDB would kill its former connection on the source by number, and after a
-/// restart that number can be another's, such as that of the source's own receiver.
-bool reconnects_by_itself(const ServerFacts& replica, const HostFacts& source)
-{
-    constexpr int could_not_connect = 2003;
-    const auto& link = *replica.link;
-    return link.applier_running && link.receiver == Receiver::connecting &&
-           link.receiver_errno == could_not_connect && link.source_host == source.address;
-}
-
 } // namespace
 
 bool can_move_receiver(const ServerFacts& facts)
@@ -382,8 +371,7 @@ Plan plan_ring(const HostFacts& self, const std::vector<HostFacts>& peers)
         if (!clean_follower || would_wait_for_ever(self, peer)) {
             continue;
         }
-        if (self.replicates_from(peer) &&
-            (self.facts->link->running() || reconnects_by_itself(*self.facts, peer))) {
+        if (self.replicates_from(peer) && self.facts->link->running()) {
             return {};
         }
         Plan plan;

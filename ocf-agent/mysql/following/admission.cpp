@@ -10,6 +10,7 @@
 #include "lib/node/agent_state.h"
 #include "lib/node/log_files.h"
 #include "lib/node/observe.h"
+#include "lib/node/replica_stop.h"
 #include "ocf-agent/mysql/server/budgets.h"
 #include "ocf-agent/mysql/server/link_tls.h"
 
@@ -139,7 +140,7 @@ Result<bool> renew_login(
     }
     auto renewed = change_role(
         call.environment.resource, [](model::Role& role) { role.has_emptied_relay_log = true; });
-    renewed = renewed ? server.stop_replication() : std::move(renewed);
+    renewed = renewed ? stop_replica(server, Threads::both) : std::move(renewed);
     if (renewed) {
         renewed = server.change_source_account(accounts->replication);
     }
@@ -157,7 +158,7 @@ Result<bool> let_receiver_in(
     auto source = connect_host(settings, writer, call.deadline.within(peer_budget));
     RETURN_IF_ERROR(source);
     // Else it would only try again when its pause is over.
-    RETURN_IF_ERROR(server.stop_receiver());
+    RETURN_IF_ERROR(stop_replica(server, Threads::receiver));
     const MoreRoom room(**source);
     auto started = server.start_replication(receipt_of(call.environment.resource));
     if (!started || !room.made()) {

@@ -11,6 +11,7 @@
 #include "lib/node/binlog_archive.h"
 #include "lib/node/log_files.h"
 #include "lib/node/observe.h"
+#include "lib/node/replica_stop.h"
 #include "lib/node/term_store.h"
 #include "ocf-agent/mysql/following/decisions.h"
 #include "ocf-agent/mysql/following/own_log.h"
@@ -67,7 +68,7 @@ std::string keep_evidence(
 void stand_still(const ocf::Call& call, db::Server& server)
 {
     forget_followed(call.environment.resource);
-    if (auto stopped = server.stop_replication(); !stopped) {
+    if (auto stopped = stop_replica(server, Threads::both); !stopped) {
         log::error(stopped.error().message);
     }
 }

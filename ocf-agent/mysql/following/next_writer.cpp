@@ -9,6 +9,7 @@
 #include "lib/base/text.h"
 #include "lib/node/agent_state.h"
 #include "lib/node/observe.h"
+#include "lib/node/replica_stop.h"
 #include "lib/node/term_store.h"
 #include "ocf-agent/mysql/following/early_turn.h"
 #include "ocf-agent/mysql/following/reconcile.h"
@@ -17,7 +18,6 @@
 #include "ocf-agent/mysql/memory/openings.h"
 #include "ocf-agent/mysql/memory/recorder.h"
 #include "ocf-agent/mysql/server/server_process.h"
-#include "ocf-agent/mysql/steps/stop_replication.h"
 
 #include <chrono>
 
@@ -98,7 +98,7 @@ void stop_receiving(
             role.writer.clear();
         }
     }));
-    if (stop_receiver_at_once(**server) &&
+    if (stop_replica(**server, Threads::receiver) &&
         !contains(call.environment.lists.demote, call.environment.node)) {
         turn_early(call, settings, **server, *facts, next_writer);
     }

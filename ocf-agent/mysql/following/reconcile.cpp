@@ -13,6 +13,7 @@
 #include "lib/node/agent_state.h"
 #include "lib/node/note_store.h"
 #include "lib/node/observe.h"
+#include "lib/node/replica_stop.h"
 #include "lib/node/term_store.h"
 #include "ocf-agent/mysql/following/admission.h"
 #include "ocf-agent/mysql/following/follow.h"
@@ -30,7 +31,6 @@
 #include "ocf-agent/mysql/server/waiting_commits.h"
 #include "ocf-agent/mysql/steps/client_locks.h"
 #include "ocf-agent/mysql/steps/plan_runner.h"
-#include "ocf-agent/mysql/steps/stop_replication.h"
 
 #include <chrono>
 
@@ -162,7 +162,7 @@ Result<> note_standing(const std::string& resource, const model::HostFacts& self
 /// held while the receiver stood.
 Result<model::ServerFacts> restart_receiver(const std::string& resource, db::Server& server)
 {
-    const auto stopped = stop_receiver_at_once(server);
+    const auto stopped = stop_replica(server, Threads::receiver);
     auto facts = stopped ? server.read_facts() : stopped.error();
     RETURN_IF_ERROR(server.start_replication(receipt_of(resource)));
     return facts;

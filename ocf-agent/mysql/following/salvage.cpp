@@ -12,11 +12,11 @@
 #include "lib/model/host/host_progress.h"
 #include "lib/node/agent_state.h"
 #include "lib/node/observe.h"
+#include "lib/node/replica_stop.h"
 #include "lib/node/term_store.h"
 #include "ocf-agent/mysql/host/judge.h"
 #include "ocf-agent/mysql/server/budgets.h"
 #include "ocf-agent/mysql/steps/plan_runner.h"
-#include "ocf-agent/mysql/steps/stop_replication.h"
 
 #include <algorithm>
 #include <chrono>
@@ -92,7 +92,7 @@ bool end_when_applied(
     if (model::progress_of(progress, *facts, wall_clock())) {
         return false;
     }
-    auto ended = server.stop_replication();
+    auto ended = stop_replica(server, Threads::both);
     if (ended && facts->executed.covers(progress.goal)) {
         ended = server.forget_source();
     }
@@ -184,7 +184,8 @@ Result<> apply_kept_relay_log(
     if (work) {
         return go_on_in_background(call, settings, *work);
     }
-    static_cast<void>(server.stop_replication()); // it stands still again, and keeps the rest
+    static_cast<void>(
+        stop_replica(server, Threads::both)); // it stands still again, and keeps the rest
     return std::move(done).error();
 }
 
@@ -276,7 +277,7 @@ Result<bool> end_needless_salvage(
     if (!is_salvaging(self) || !is_open || (work && !writer.facts->executed.covers(work->goal))) {
         return false;
     }
-    RETURN_IF_ERROR(stop_replication_at_once(server));
+    RETURN_IF_ERROR(stop_replica(server, Threads::both));
     update_agent_state(resource, [](AgentState& state) { state.progress.reset(); });
     return true;
 }
@@ -299,7 +300,7 @@ Result<> halt_salvage(const ocf::Call& call, db::Server& server)
         RETURN_IF_ERROR(facts);
         return {};
     }
-    return server.stop_replication();
+    return stop_replica(server, Threads::both);
 }
 
 } // namespace mmm::mysql

@@ -12,6 +12,7 @@
 #include "lib/model/stored/stored_state.h"
 #include "lib/node/look_file.h"
 #include "lib/node/observe.h"
+#include "lib/node/replica_stop.h"
 #include "ocf-agent/mysql/host/data_doubts.h"
 #include "ocf-agent/mysql/host/neighbours.h"
 #include "ocf-agent/mysql/host/progress.h"
@@ -136,7 +137,7 @@ void keep_still(const ocf::Call& call, db::Server& server, const model::ServerFa
         return; // the next look does it
     }
     forget_followed(call.environment.resource); // set up again when the order ends
-    auto stopped = server.stop_replication();
+    auto stopped = stop_replica(server, Threads::both);
     if (stopped) {
         log::notice("set offline by an operator: replication is stopped");
     } else {

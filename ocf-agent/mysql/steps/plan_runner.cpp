@@ -10,13 +10,13 @@
 #include "lib/node/log_reader.h"
 #include "lib/node/note_store.h"
 #include "lib/node/observe.h"
+#include "lib/node/replica_stop.h"
 #include "ocf-agent/mysql/server/link_tls.h"
 #include "ocf-agent/mysql/server/waiting_commits.h"
 #include "ocf-agent/mysql/steps/client_locks.h"
 #include "ocf-agent/mysql/steps/event_takeover.h"
 #include "ocf-agent/mysql/steps/fault_point.h"
 #include "ocf-agent/mysql/steps/handover.h"
-#include "ocf-agent/mysql/steps/stop_replication.h"
 #include "ocf-agent/runtime/open_server.h"
 
 #include <algorithm>
@@ -58,7 +58,7 @@ public:
     /// Where it stands is exact only once it has stopped.
     Result<> operator()(const model::ApplyDelayedRelayLog&) const
     {
-        RETURN_IF_ERROR(stop_replication_at_once(server_));
+        RETURN_IF_ERROR(stop_replica(server_, Threads::both));
         auto facts = server_.read_facts();
         RETURN_IF_ERROR(facts);
         return facts->link ? server_.apply_relay_log(facts->link->applier_place)
@@ -96,7 +96,7 @@ public:
 
     Result<> operator()(const model::DrainRelayLog&) const
     {
-        RETURN_IF_ERROR(stop_receiver_at_once(server_));
+        RETURN_IF_ERROR(stop_replica(server_, Threads::receiver));
         auto facts = server_.read_facts();
         RETURN_IF_ERROR(facts);
         return facts->uses_gtid ? drain(facts->unapplied()) : drain_by_place(*facts);
@@ -104,7 +104,7 @@ public:
 
     Result<> operator()(const model::StopReplication&) const
     {
-        return stop_replication_at_once(server_);
+        return stop_replica(server_, Threads::both);
     }
 
     Result<> operator()(const model::ReplicateFrom& step)
@@ -135,7 +135,7 @@ public:
     {
         const auto accounts = read_accounts(settings_);
         RETURN_IF_ERROR(accounts);
-        RETURN_IF_ERROR(stop_receiver_at_once(server_));
+        RETURN_IF_ERROR(stop_replica(server_, Threads::receiver));
         const auto facts = server_.read_facts();
         RETURN_IF_ERROR(facts);
         RETURN_IF_ERROR(server_.set_source(
@@ -169,9 +169,10 @@ public:
             // follow only after this promotion.
             log::warning("replication was started during the promotion: stopping the replication "
                          "I/O thread");
-            return stop_receiver_at_once(server_);
+            return stop_replica(server_, Threads::receiver);
         }
-        return stop_replication_at_once(server_) ? server_.forget_source() : std::move(forgotten);
+        return stop_replica(server_, Threads::both) ? server_.forget_source()
+                                                    : std::move(forgotten);
     }
 
     Result<> operator()(const model::RequireAcknowledgement& step) const

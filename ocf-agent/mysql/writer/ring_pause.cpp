@@ -5,6 +5,7 @@
 #include "lib/base/log.h"
 #include "lib/node/agent_state.h"
 #include "lib/node/observe.h"
+#include "lib/node/replica_stop.h"
 
 #include <algorithm>
 
@@ -46,7 +47,7 @@ void pause_ring(const ocf::Call& call)
     if (!lock || !facts || !receives_from_one_that_starts(call, settings, *facts)) {
         return;
     }
-    if (auto stopped = (*server)->stop_receiver(); !stopped) {
+    if (auto stopped = stop_replica(**server, Threads::receiver); !stopped) {
         log::warning(stopped.error().message);
     }
 }

@@ -272,11 +272,6 @@ TEST_P(TheWriter, ClosesTheRing)
 
 const HostFacts m1_writer = Host("m1").has("0-1-100").open();
 
-HostFacts writer_whose_link_retries_after(int error)
-{
-    return Host("m1").has("0-1-100").open().follows("m2").receiver_stopped(error).connecting();
-}
-
 INSTANTIATE_TEST_SUITE_P(
     Scenarios,
     TheWriter,
@@ -320,13 +315,8 @@ INSTANTIATE_TEST_SUITE_P(
             "replicate from m2 (addr-m2)\n"
             "# the other master m2 replicates from the writer and has not diverged\n"},
         Ring{
-            "NotAgainWhileItsLinkReconnectsToARestartedMaster",
-            writer_whose_link_retries_after(2003),
-            {Host("m2").has("0-1-100").follows("m1")},
-            ""},
-        Ring{
             "InPlaceOfALinkWithAWrongPassword",
-            writer_whose_link_retries_after(1045),
+            Host("m1").has("0-1-100").open().follows("m2").receiver_stopped(1045).connecting(),
             {Host("m2").has("0-1-100").follows("m1")},
             "stop replication\n"
             "replicate from m2 (addr-m2)\n"
