@@ -25,5 +25,6 @@ mmm_library(mmm_model
     cluster/host_list.cpp cluster/mmm_view.cpp cluster/setting_advice.cpp cluster/watchdog.cpp
     cluster/without_replica.cpp
     configuration/cluster_description.cpp configuration/configuration_in_effect.cpp
-    server/server_version.cpp writer/transaction_drain.cpp host/commit_hang.cpp cluster/failure_expiry.cpp)
+    server/server_version.cpp writer/transaction_drain.cpp host/commit_hang.cpp cluster/failure_expiry.cpp
+    writer/semi_sync_change.cpp)
 target_link_libraries(mmm_model PUBLIC mmm_base)

@@ -57,6 +57,7 @@ ON_PACEMAKER_3 = "systems/test_debian_13.OnDebian13.test_status_foretells_a_fail
 GUARDS = (
     "component/copies/test_restores.OfMariadb.test_names_*",
     "component/mysql/test_actions.AStart.*",
+    "component/mysql/test_records.ARecordThatPromisesASecondCopy.*",
     "component/dialects/test_dialects.MariaDB1011.test_a_commit_waits_for_a_replica",
     "component/fence/test_fence_mmm.Off.test_is_*",
     "component/vip/test_duplicates.*",

@@ -44,6 +44,7 @@ NOTE_CALL = """#!/bin/sh
 echo "${0##*/} $*" >>/run/cluster-calls
 case "$*" in
 --quorum) echo 1 ;;
+--list) cat /run/nodes 2>/dev/null ;;
 *mmm-epoch*) echo '<cib admin_epoch="0"/>' ;;
 *--name=mmm-admin-mysql*--query*) cat /run/admin-order 2>/dev/null ;;
 *--name=mmm-kept-mysql*--query*) ! test -e /run/admin-order || echo 1 ;;

@@ -43,6 +43,12 @@ bool has_member_caught_up(
     });
 }
 
+bool admits_one_copy(const WriterRecord& term, Durability wanted)
+{
+    return term.is_alone() ||
+           (!commits_need_replica(wanted) && !commits_need_replica(term.durability));
+}
+
 bool is_majority(const std::vector<NodeStanding>& others)
 {
     return 2 * (std::ranges::count(others, NodeStanding::joined) + 1) > std::ssize(others) + 1;

@@ -16,6 +16,7 @@
 // Nor do any nodes that have all been stopped: they may have started on a saved configuration.
 #pragma once
 
+#include "lib/model/term/writer_record.h"
 #include "lib/model/writer/host_facts.h"
 
 #include <chrono>
@@ -35,6 +36,10 @@ patience_with_members(const HostFacts& writer, const std::vector<HostFacts>& mem
 /// not wait long.
 bool has_member_caught_up(
     const HostFacts& writer, const std::vector<HostFacts>& members, const Transactions& earlier);
+
+/// True if the record lets commits return without a replica. With `wanted` lossless only the mark
+/// "alone" does, because the survey may restore the term's durability at any time.
+bool admits_one_copy(const WriterRecord& term, Durability wanted);
 
 /// The status of another node after this node has changed the cluster's configuration.
 enum class NodeStanding {

@@ -70,7 +70,7 @@ still_idle(const std::vector<ClientSession>& chosen, std::vector<ClientSession> 
 bool acknowledgement_is_as_wanted(
     const SemiSync& semi_sync, Durability durability, std::chrono::milliseconds timeout)
 {
-    if (!semi_sync.available || semi_sync.waiting > 0) {
+    if (!semi_sync.available) {
         return true;
     }
     const bool lossless = durability == Durability::lossless;

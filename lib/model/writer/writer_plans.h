@@ -56,8 +56,7 @@ enum class InTheWay {
 /// replica are no obstacle, and under load there are always some.
 InTheWay judge_blocked_closing(const ServerFacts& first, const ServerFacts& second);
 
-/// True if the writer's semi-sync settings match `durability`, or the server has no semi-sync. Also
-/// true while commits wait: the settings are then left as they are.
+/// True if the writer's semi-sync settings match `durability`, or the server has no semi-sync.
 bool acknowledgement_is_as_wanted(
     const SemiSync& semi_sync, Durability durability, std::chrono::milliseconds timeout);
 

@@ -212,7 +212,7 @@ Result<> check_alone_is_known(const ocf::Call& call, const Settings& settings)
     // After the answers: a write of the record that had seemed to fail has arrived by now.
     const auto term =
         TermStore(settings).read_record(call.environment.node, call.deadline.within(tool_budget));
-    if (!term || !*term || !(*term)->is_alone()) {
+    if (!term || !*term || !model::admits_one_copy(**term, settings.durability)) {
         RETURN_IF_ERROR(term);
         return Error{
             Errc::conflict, "the cluster's record of the current writer was changed meanwhile"};

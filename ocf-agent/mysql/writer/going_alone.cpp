@@ -64,16 +64,24 @@ Result<> note_record_to_lift(const std::string& resource)
         resource, [](AgentState& state) { state.writer_watch.is_alone = true; });
 }
 
+/// With durability=available no replica's return lifts the warning, so the term loses its promise.
 Result<> record_alone(const ocf::Call& call, const Settings& settings)
 {
     // A writer that is cut off must not change its copy of the configuration, which would compete
     // with the other nodes' copy later. Quorum alone does not tell: Corosync notices a cut late.
     RETURN_IF_ERROR(check_nodes_answer(call));
-    RETURN_IF_ERROR(note_record_to_lift(settings.resource));
+    const bool is_lossless = model::commits_need_replica(settings.durability);
+    if (is_lossless) {
+        RETURN_IF_ERROR(note_record_to_lift(settings.resource));
+    }
     const auto recorded = TermStore(settings).amend(
         call.environment.node,
-        [](model::WriterRecord& term) {
-            term.alone_since = term.is_alone() ? term.alone_since : wall_clock();
+        [is_lossless](model::WriterRecord& term) {
+            if (is_lossless) {
+                term.alone_since = term.is_alone() ? term.alone_since : wall_clock();
+            } else {
+                term.durability = model::Durability::available;
+            }
         },
         call.deadline.within(tool_budget));
     RETURN_IF_ERROR(recorded);
@@ -191,6 +199,20 @@ model::HostFacts tend_alone(
         tell_obstacle(settings.resource, done.error());
     }
     return observe_local(settings, host, server);
+}
+
+bool may_stop_waiting(const ocf::Call& call, const Settings& settings)
+{
+    const auto term =
+        TermStore(settings).read_record(call.environment.node, call.deadline.within(tool_budget));
+    // Without its record a term promises nothing, and it is restored without a promise.
+    const auto recorded = !term ? term.error() : *term ? record_alone(call, settings) : Result<>();
+    if (!recorded) {
+        tell_obstacle(settings.resource, recorded.error());
+        return false;
+    }
+    update_agent_state(settings.resource, [](AgentState& state) { state.alone.obstacle.clear(); });
+    return true;
 }
 
 void watch_acknowledgements(const ocf::Call& call, const Settings& settings)

@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
-// without_replica=continue: lets the writer commit without a replica ("alone"), and later makes it
-// wait for one again. lib/model/writer/alone.h has the order of the steps and the reasons.
+// Lets the writer commit without a replica ("alone"); with without_replica=continue only until one
+// is back. lib/model/writer/alone.h has the order of the steps and the reasons.
 #pragma once
 
 #include "lib/db/server.h"
@@ -15,6 +15,10 @@ namespace mmm::mysql {
 /// Returns the writer's facts after that step.
 model::HostFacts tend_alone(
     const ocf::Call& call, const Settings& settings, db::Server& server, const std::string& host);
+
+/// For durability=available on a writer whose commits still wait as with lossless. True once no
+/// promotion can rely on that any more; otherwise it logs the obstacle.
+bool may_stop_waiting(const ocf::Call& call, const Settings& settings);
 
 /// For a child of mmm_mond: lets commits continue without a replica within a second, not at the
 /// next monitor. Returns when this host is no longer the writer, or well before the deadline.

@@ -6,6 +6,8 @@
 #include "lib/base/clock.h"
 #include "lib/base/log.h"
 #include "lib/base/text.h"
+#include "lib/base/wait.h"
+#include "lib/model/writer/semi_sync_change.h"
 #include "lib/model/writer/writer_plans.h"
 #include "lib/node/agent_state.h"
 #include "lib/node/observe.h"
@@ -30,6 +32,8 @@ namespace {
 
 constexpr std::chrono::milliseconds ring_budget{1000};
 constexpr std::int64_t ring_interval_ms = 10000;
+constexpr std::chrono::milliseconds time_to_wake{1000};
+constexpr std::chrono::milliseconds wake_look_interval{10};
 
 /// True if host_map names all of these masters, and none with the address that the link uses. Only
 /// host_map counts, because the name service must not delay every monitor.
@@ -118,9 +122,50 @@ void let_replicas_connect(
     }
 }
 
-/// Somebody turned semi-sync off, or the parameters changed. Not while commits wait: a change would
-/// let them go.
-void keep_acknowledgement(
+/// Nothing but switching semi-sync off ends a wait that has begun. A commit that has not woken up
+/// before it is on again would go on waiting.
+Result<> release_waiting_commits(const ocf::Call& call, db::Server& server)
+{
+    RETURN_IF_ERROR(server.commit_alone());
+    wait_for(call.deadline.within(time_to_wake), wake_look_interval, [&] {
+        const auto status = server.read_semi_sync_status();
+        return !status || status->waiting == 0;
+    });
+    return {};
+}
+
+/// Somebody turned semi-sync off, or the parameters changed. True if it has released commits.
+bool keep_acknowledgement(
+    const ocf::Call& call,
+    const Settings& settings,
+    db::Server& server,
+    const model::ServerFacts& facts)
+{
+    using Change = model::SemiSyncChange;
+    const std::chrono::milliseconds waited(
+        read_agent_state(settings.resource).commits.unacknowledged_ms(facts, uptime_ms()));
+    const auto change = model::choose_semi_sync_change(
+        facts.semi_sync, settings.durability, settings.acknowledgement_timeout, waited);
+    if (change == Change::none ||
+        (change != Change::correct && !may_stop_waiting(call, settings))) {
+        return false;
+    }
+    if (change == Change::release) {
+        log::warning("durability is available: the waiting commits return without a replica");
+        log::failure(release_waiting_commits(call, server));
+    } else {
+        log::warning(
+            "semi-synchronous replication does not match the resource's parameters: correcting it");
+    }
+    auto done =
+        server.require_acknowledgement(settings.durability, settings.acknowledgement_timeout);
+    if (!done) {
+        log::error(done.error().message);
+    }
+    return change == Change::release;
+}
+
+void tend_waiting_commits(
     const ocf::Call& call,
     const Settings& settings,
     db::Server& server,
@@ -136,22 +181,12 @@ void keep_acknowledgement(
                        " commits of clients wait for a replica, and go on waiting: ",
                        done.error().message));
     }
-    if (model::nobody_acknowledges(facts.semi_sync) && !settings.continues_alone) {
+    if (model::nobody_acknowledges(facts.semi_sync) && !settings.continues_alone &&
+        model::commits_need_replica(settings.durability)) {
         log::warning(
             cat(facts.semi_sync.waiting,
                 " commits of clients wait, because no replica is connected that could acknowledge "
                 "them; bring a replica back, or set durability=available"));
-    }
-    if (model::acknowledgement_is_as_wanted(
-            facts.semi_sync, settings.durability, settings.acknowledgement_timeout)) {
-        return;
-    }
-    log::warning(
-        "semi-synchronous replication does not match the resource's parameters: correcting it");
-    auto done =
-        server.require_acknowledgement(settings.durability, settings.acknowledgement_timeout);
-    if (!done) {
-        log::error(done.error().message);
     }
 }
 
@@ -207,8 +242,9 @@ void do_writers_chores(
     let_replicas_connect(call, settings, server, *self.facts);
     // Before the rest: the record must know that commits go on alone before they do.
     survey_replicas(call, settings, server, self);
-    if (!read_agent_state(settings.resource).role.commits_alone) {
-        keep_acknowledgement(call, settings, server, *self.facts);
+    if (!read_agent_state(settings.resource).role.commits_alone &&
+        !keep_acknowledgement(call, settings, server, *self.facts)) {
+        tend_waiting_commits(call, settings, server, *self.facts);
     }
     if (settings.events) {
         tell_events(call, settings, server);

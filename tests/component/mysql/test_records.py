@@ -5,9 +5,10 @@ import os
 import re
 import signal
 import subprocess
+import threading
 import unittest
 
-from support.mysql_host import GENERIC, PERMISSION, SUCCESS, MysqlTest, wait_until
+from support.mysql_host import GENERIC, PERMISSION, PROMOTED, SUCCESS, MysqlTest, wait_until
 from support.replicated import Replication
 
 FILL = """mkdir -p /var/lib/mmm-ha/archive && mount -t tmpfs -o size=4k tmpfs /var/lib/mmm-ha/archive &&
@@ -26,6 +27,42 @@ class ARecordOfTheLastWriter(MysqlTest):
                    "clean up")
         os.unlink(host.root("/run/writer-record"))
         self.do(host, "start", lists={"start": "m1"})
+
+
+class ARecordThatPromisesASecondCopy(Replication):
+    """The cluster's tools change no record here; only the test does."""
+
+    names = ("m1",)
+
+    def record(self, durability):
+        with open(self.m1.root("/run/writer-record"), "w", encoding="utf-8") as file:
+            file.write(f"move=1;writer=m1;durability={durability};opened=;opened_place=;former=;former_place=;opened_at=1")
+
+    def monitor_with(self, durability):
+        return self.monitor(self.m1, PROMOTED, role="Promoted", durability=durability, acknowledgement_timeout=100).log
+
+    def waiting(self):
+        return int(self.m1.sql("SHOW GLOBAL STATUS LIKE 'Rpl_semi_sync_master_wait_sessions'")[0]["Value"])
+
+    def test_keeps_commits_waiting_until_it_is_changed(self):
+        self.m1.sql("SET GLOBAL rpl_semi_sync_master_enabled = OFF")  # without a replica it has given up waiting
+        self.monitor_with("lossless")
+        self.record("lossless")
+        with open(self.m1.root("/run/nodes"), "w", encoding="utf-8") as file:
+            file.write("1 m1 member\n")
+        commit = threading.Thread(target=self.write, args=(self.m1,))
+        commit.start()
+        wait_until(self.waiting, "the commit waits")
+        wait_until(lambda: self.monitor_with("lossless") and self.m1.state().get("commits.wait"), "the agent knows")
+
+        self.assertIn("commits cannot go on without a replica yet", self.monitor_with("available"))
+        self.assertEqual((self.waiting(), self.m1.value("@@rpl_semi_sync_master_timeout")), (1, 2**32 - 1))
+
+        self.record("available")
+        self.assertIn("the waiting commits return without a replica", self.monitor_with("available"))
+        wait_until(lambda: not commit.is_alive(), "the commit has returned")
+        self.assertEqual(self.rows(self.m1), 1)
+        self.assertEqual([self.m1.value(f"@@rpl_semi_sync_master_{name}") for name in ("enabled", "timeout")], [1, 100])
 
 
 class AWriterThatWasRelieved(Replication):

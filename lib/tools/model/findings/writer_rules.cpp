@@ -1,6 +1,7 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
 // Whether clients can write, and whether they could after the loss of the writer.
+#include "lib/model/server/durability.h"
 #include "lib/model/server/outside_source.h"
 #include "lib/tools/model/control/cut_over.h"
 #include "lib/tools/model/control/left_behind.h"
@@ -161,6 +162,31 @@ void check_writer_present(Review& at, const Host& host)
     }
 }
 
+/// Follows way_to_a_replica().
+std::string way_without_a_replica(const Review& at, const Host& writer)
+{
+    const auto ask_log =
+        cat("; the log of ",
+            writer.name,
+            " says why the writer does not yet continue without a replica");
+    if (at.roles.without_replica.continues()) {
+        return ask_log;
+    }
+    // In maintenance Pacemaker does not tell the agent of a new parameter.
+    std::vector<std::string> commands;
+    if (parse_durability(value_of(at.roles.definition.parameters, "durability")) ==
+        Durability::lossless) {
+        commands.push_back(cat("pcs resource update ", at.roles.database, " durability=available"));
+    }
+    if (at.view.status.maintenance_mode) {
+        commands.emplace_back("pcs property set maintenance-mode=false");
+    } else if (writer.maintenance) {
+        commands.push_back(cat("pcs node unmaintenance ", writer.name));
+    }
+    return commands.empty() ? ask_log
+                            : cat(", or allow commits without a replica: ", join(commands, " && "));
+}
+
 std::string way_to_commit(const Review& at, const Host& host, CommitWait::Cause cause)
 {
     if (cause == CommitWait::Cause::lock) {
@@ -184,14 +210,7 @@ std::string way_to_commit(const Review& at, const Host& host, CommitWait::Cause 
         return "wait if a large transaction is being sent; otherwise check the replicas' disks and "
                "the network to them (mmm_control checks)";
     }
-    return way_to_a_replica(at) +
-           (at.roles.without_replica.continues()
-                ? cat("; the log of ",
-                      host.name,
-                      " says why the writer does not yet continue without a replica")
-                : cat(", or allow commits without a replica: pcs resource update ",
-                      at.roles.database,
-                      " durability=available"));
+    return way_to_a_replica(at) + way_without_a_replica(at, host);
 }
 
 /// An older agent gives only the reason.

@@ -790,9 +790,9 @@ TEST(SemiSyncOnTheWriter, IsAsTheProfileWantsItOrIsSet)
     semi_sync.only_after_commit = true;
     EXPECT_TRUE(acknowledgement_is_as_wanted(semi_sync, Durability::lossless, milliseconds(1000)));
     semi_sync.timeout_ms = 1000;
-    // A change would let those go that wait.
     semi_sync.waiting = 1;
-    EXPECT_TRUE(acknowledgement_is_as_wanted(semi_sync, Durability::lossless, milliseconds(1000)));
+    EXPECT_FALSE(acknowledgement_is_as_wanted(semi_sync, Durability::lossless, milliseconds(1000)))
+        << "under load some commit always waits";
     EXPECT_TRUE(acknowledgement_is_as_wanted({}, Durability::lossless, milliseconds(1000)));
 }
 

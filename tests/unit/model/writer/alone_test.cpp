@@ -51,6 +51,23 @@ TEST(TheRecordOfAWriterAlone, IsSafeOnMostNodesOrWhenTheOnlyOtherIsDown)
     EXPECT_FALSE(is_record_safe({joined, down, down})) << "the other two may get the quorum device";
 }
 
+TEST(TheRecordOfAWriterAlone, HasTheMarkOrHasGivenUpLosslessAsTheParameterHas)
+{
+    WriterRecord term;
+    term.durability = Durability::lossless;
+    EXPECT_FALSE(admits_one_copy(term, Durability::lossless));
+    EXPECT_FALSE(admits_one_copy(term, Durability::available));
+
+    term.durability = Durability::available;
+    EXPECT_FALSE(admits_one_copy(term, Durability::lossless));
+    EXPECT_TRUE(admits_one_copy(term, Durability::available));
+
+    term.durability = Durability::lossless;
+    term.alone_since = 1798500000;
+    EXPECT_TRUE(admits_one_copy(term, Durability::lossless));
+    EXPECT_TRUE(admits_one_copy(term, Durability::available));
+}
+
 TEST(TheRecordOfAWriterAlone, PromisesNothingToAnOlderVersion)
 {
     WriterRecord term;

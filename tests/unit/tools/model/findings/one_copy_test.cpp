@@ -60,6 +60,22 @@ TEST_F(TheDisplays, SaySinceWhenAndWhyCommitsWait)
     EXPECT_EQ(snapshot().commit_wait_seconds, 30);
 }
 
+TEST_F(TheDisplays, AdviseWhatIsStillMissingForCommitsWithoutAReplica)
+{
+    cluster_.node("M1").attributes["mmm-waiting-mysql"] = "since=1000;cause=no_replica";
+    auto& durability = cluster_.view.configuration.resources.front().parameters["durability"];
+    const auto advises = [](const std::string& text) { return Contains(testing::EndsWith(text)); };
+
+    durability = "lossless";
+    EXPECT_THAT(why(), advises("replica: pcs resource update mysql durability=available"));
+    cluster_.view.status.maintenance_mode = true;
+    EXPECT_THAT(why(), advises("=available && pcs property set maintenance-mode=false"));
+    durability = "available";
+    EXPECT_THAT(why(), advises("replica: pcs property set maintenance-mode=false"));
+    cluster_.view.status.maintenance_mode = false;
+    EXPECT_THAT(why(), advises("says why the writer does not yet continue without a replica"));
+}
+
 TEST_F(TheDisplays, DoNotKnowWhetherCommitsWaitOnAServerThatLetsNobodyIn)
 {
     EXPECT_EQ(snapshot().commit_wait_seconds, 0);
