@@ -110,7 +110,7 @@ LISTS = {
     # The unit tests are compiled once, by clang, which is quicker with sanitizers than g++ is without.
     "ci": (SANITIZED_UNIT, in_full(LINT), SELFTEST, dataclasses.replace(SIMULATION, builds=WITHOUT_CHECKS),
            in_full(NEW_FILES), COMPONENT,
-           in_full(dataclasses.replace(SHORT_CLUSTER, tests=(ON_PACEMAKER_3, *SHORT_CLUSTER.tests)))),
+           in_full(dataclasses.replace(SHORT_CLUSTER, tests=(ON_PACEMAKER_3, *SHORT_CLUSTER.tests), extra_lanes=1))),
     # Steps that are not split go to the shards in turn. With three shards, those that need the same build meet.
     # The component tests run with sanitizers only; CI runs them without.
     "all": (UNIT_OF_ONE_BUILD, LINT, SELFTEST, SIMULATION, NEW_FILES, SANITIZED_UNIT, CLUSTER, RECORDED_FAULTS,
