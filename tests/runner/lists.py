@@ -11,6 +11,7 @@ from support.waiting import PATIENCE
 CONFIGURED = ("tests/build --configure",)
 PROGRAMS = ("tests/build --probes",)
 ONE_BUILD = ("tests/build --all",)
+WITHOUT_CHECKS = ("tests/build --no-checks",)
 SANITIZED_CHECKS = ("tests/build --checks asan",)
 # These programs are not optimised either, so a move of the writer takes several times as long.
 SANITIZED_STAGE = {"MMM_STAGE": os.path.abspath("build/stage-asan"), "MMM_SANITIZED": "1",
@@ -56,6 +57,7 @@ ON_PACEMAKER_3 = "systems/test_debian_13.OnDebian13.test_status_foretells_a_fail
 GUARDS = (
     "component/copies/test_restores.OfMariadb.test_names_*",
     "component/mysql/test_actions.AStart.*",
+    "component/mysql/test_records.ARecordThatPromisesASecondCopy.*",
     "component/dialects/test_dialects.MariaDB1011.test_a_commit_waits_for_a_replica",
     "component/fence/test_fence_mmm.Off.test_is_*",
     "component/vip/test_duplicates.*",
@@ -105,9 +107,10 @@ def in_full(step):
 
 LISTS = {
     "usual": (*WITHOUT_SERVERS, dataclasses.replace(COMPONENT, name="guards", tests=GUARDS), SHORT_CLUSTER),
-    # Without the sanitizers, whose second build of everything would take a fifth of the time.
-    "ci": (UNIT_OF_ONE_BUILD, in_full(LINT), SELFTEST, SIMULATION, in_full(NEW_FILES), COMPONENT,
-           in_full(dataclasses.replace(SHORT_CLUSTER, tests=(ON_PACEMAKER_3, *SHORT_CLUSTER.tests)))),
+    # The unit tests are compiled once, by clang, which is quicker with sanitizers than g++ is without.
+    "ci": (SANITIZED_UNIT, in_full(LINT), SELFTEST, dataclasses.replace(SIMULATION, builds=WITHOUT_CHECKS),
+           in_full(NEW_FILES), COMPONENT,
+           in_full(dataclasses.replace(SHORT_CLUSTER, tests=(ON_PACEMAKER_3, *SHORT_CLUSTER.tests), extra_lanes=1))),
     # Steps that are not split go to the shards in turn. With three shards, those that need the same build meet.
     # The component tests run with sanitizers only; CI runs them without.
     "all": (UNIT_OF_ONE_BUILD, LINT, SELFTEST, SIMULATION, NEW_FILES, SANITIZED_UNIT, CLUSTER, RECORDED_FAULTS,
