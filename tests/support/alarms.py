@@ -51,14 +51,19 @@ def checks_of(cluster, nodes, question=check):
         thread.join()
 
 
+def tells_only_of_stalls(answer, findings):
+    """The answer of --check names one problem and counts the others. A busy machine can stall each of its hosts."""
+    stalls = [each for each in findings if each["code"] == "host_stalls"]
+    return any(each["cause"] in answer for each in stalls) and answer.endswith(f"| problems={len(stalls)}")
+
+
 def alarms_on(cluster, node):
     """Without the warning that calm_down() prevents, for clusters that keep the timing of their set-up."""
     answer = check(cluster, node)
     if answer.startswith("MMM OK"):
         return []
     status = json.loads(cluster.run_on(node, "sh", "-c", "mmm_control status --json; true"))
-    has_stalled = any(each["code"] == "host_stalls" and each["cause"] in answer for each in status["warnings"])
-    return [] if has_stalled else [answer]
+    return [] if tells_only_of_stalls(answer, status["warnings"]) else [answer]
 
 
 @contextlib.contextmanager
