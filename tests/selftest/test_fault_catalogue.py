@@ -193,11 +193,19 @@ class TheTableOfServers(unittest.TestCase):
         entries = [entry(server_table.FOUR[0], "mysql-5.7", failed=1), entry(server_table.UPGRADES[1], "mysql-5.7", "before"),
                    entry(server_table.FOUR[0], "mariadb-11.8@debian-13"),
                    entry("a-reboot", "mariadb-11.8@machines"), entry("a-power-cut", "mariadb-11.8@machines", failed=1)]
-        lines = server_table.table(entries, ["mysql-5.7", "mariadb-11.8"], {"mysql-5.7": ("mysql-8.0", "mysql-8.4")})
+        lines = server_table.table(entries, ["mysql-5.7", "mariadb-11.8"], {"mysql-5.7": ("mysql-8.0", "mysql-8.4")},
+                                   ["a-reboot", "a-power-cut", "a-fencing"])
         self.assertEqual(lines.splitlines()[2:], [
             "| MySQL 5.7 | Debian 12 | 1 of 2 runs failed | to 8.0 and 8.4: passed | - |",
-            "| MariaDB 11.8 | Debian 12 | - | - | 1 of 2 scenarios passed |",
+            "| MariaDB 11.8 | Debian 12 | - | - | 2 of 3 scenarios ran, and 1 failed |",
             "| MariaDB 11.8 | Debian 13 | passed | - | - |"])
+
+    def test_says_how_many_scenarios_of_the_machines_have_passed(self):
+        names = server_table.scenarios_of_machines()
+        self.assertIn("the-power-of-all-is-pulled", names)
+        entries = [ledger.Entry(name, "mariadb-10.11@machines", "now", "2026-01-01", passed=1) for name in names[:3]]
+        self.assertEqual(server_table.table(entries, ["mariadb-10.11"], {}, names).splitlines()[2],
+                         f"| MariaDB 10.11 | Debian 12 | - | - | 3 of {len(names)} scenarios ran, and passed |")
 
 
 if __name__ == "__main__":
