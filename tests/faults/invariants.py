@@ -93,6 +93,12 @@ def failed_terms(node, log):
     return failed
 
 
+def check_failed_promotions(terms, scenario):
+    """terms: the numbers that the history skips because their promotions have failed."""
+    return [] if scenario.fails_promotions else [
+        f"I10 the promotion for move {term} has failed, and the scenario does not provoke that" for term in sorted(terms)]
+
+
 def check_history(moves, differing, writers, seen, failed=frozenset()):
     """moves: number -> (from, to), as new_moves() gives them; writers: before and after; seen: (tenures, openings), as
     the watcher saw them, or None; failed: see failed_terms()."""

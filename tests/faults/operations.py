@@ -38,7 +38,7 @@ def the_new_writer_dies_right_after_a_failover(scene):
     scene.writes_go_on()
 
 
-@scenario(moves=range(0, 3), servers=BOTH, longest=40)
+@scenario(moves=range(0, 3), servers=BOTH, longest=40, fails_promotions=True)
 def the_candidate_dies_during_a_failover(scene):
     """Both masters' servers are killed, the second one some tenths of a second later, as the seed says."""
     scene.kill(scene.writer_)
@@ -50,7 +50,7 @@ def the_candidate_dies_during_a_failover(scene):
     scene.writes_go_on()
 
 
-@scenario(moves=1, servers=BOTH, longest=60)
+@scenario(moves=1, servers=BOTH, longest=60, fails_promotions=True)
 def the_candidate_fails_before_it_reports_the_failover(scene):
     """The writer's host is lost, and the other master's agent is killed when its server has just become writable. That
     master is promoted again, and the history shows the change of writer."""

@@ -128,7 +128,7 @@ def move_through(scene, action, victim):
     scene.writes_go_on()
 
 
-@scenario(moves=range(0, 4), servers=BOTH, longest=40)
+@scenario(moves=range(0, 4), servers=BOTH, longest=40, fails_promotions=True)
 def kill_the_agent_while_it_promotes(scene):
     """The agent is killed before a step of a promotion, chosen by the seed: the cluster ends whole."""
     move_through(scene, "promote", scene.other)

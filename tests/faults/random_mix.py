@@ -163,4 +163,4 @@ def restore(scene, node):
         scene.wait_for(f"{node} may be set online", lambda: "OK:" in scene.control("set_online", node), 120)
 
 
-RANDOM = Scenario("random-mix", mix, "random", ANY, (MARIADB,), LOSSLESS, 600.0, False, True, False, False)
+RANDOM = Scenario("random-mix", mix, "random", ANY, (MARIADB,), LOSSLESS, 600.0, False, True, False, False, fails_promotions=True)

@@ -43,7 +43,7 @@ class Run:
     duplicated: int = 0
     interruption: int = 0      # milliseconds, the longest
     moves: int = 0
-    failed_promotions: int = 0  # they break no invariant, but their logs are worth a look
+    failed_promotions: int = 0  # their logs are worth a look, also where the scenario provokes them
     two_writers: int = 0       # samples
     samples: int = 0
     late: int = 0              # spans with samples more than 20 ms apart
@@ -190,8 +190,10 @@ def judge(scene, scenario, run, before):
     failed = set()
     if invariants.skipped_terms(moves):
         failed = {term for node in scene.nodes for term in invariants.failed_terms(node, scene.lab("logs", node))}
-        run.failed_promotions = len(failed & invariants.skipped_terms(moves))
+        failed &= invariants.skipped_terms(moves)
+        run.failed_promotions = len(failed)
         run.notes.append(f"promotions that failed: {run.failed_promotions}")
+    run.broken += invariants.check_failed_promotions(failed, scenario)
     run.broken += invariants.check_history(moves, differing, (scene.writer_, writer), seen, failed)
 
 

@@ -33,6 +33,7 @@ class Scenario:
     quick: bool                 # chosen by `tests/run faults --quick`
     keeps_all: bool = False     # no write may be lost, even with durability=available
     cancel_ms: int = 0          # the client is an application that cancels after so long (`lab write --cancel-after`)
+    fails_promotions: bool = False  # it breaks a host while that is promoted, which may leave a gap in the moves' numbers
 
     @property
     def about(self):
@@ -57,11 +58,11 @@ def area_of(module):
 
 
 def scenario(moves=0, servers=(MARIADB,), lab=LOSSLESS, longest=60.0, two_by_hand=False, timeouts=False, spoils=False,
-             quick=False, keeps_all=False, cancel_ms=0):
+             quick=False, keeps_all=False, cancel_ms=0, fails_promotions=False):
     """Enters a function into the catalogue, named as it is, with dashes."""
     def enter(act):
         _entered.append(Scenario(act.__name__.replace("_", "-"), act, area_of(act.__module__), moves, servers, lab, longest,
-                                  two_by_hand, timeouts, spoils, quick, keeps_all, cancel_ms))
+                                  two_by_hand, timeouts, spoils, quick, keeps_all, cancel_ms, fails_promotions))
         return act
     return enter
 

@@ -128,6 +128,14 @@ class TheHistory(unittest.TestCase):
         self.assertEqual(len(self.check({}, "M2")), 1)
         self.assertEqual(len(self.check({2: ("M1", "M2"), 4: ("M1", "M2")}, "M2")), 1)
 
+    def test_may_skip_a_term_only_in_a_scenario_that_fails_promotions(self):
+        usual = next(entry for entry in CATALOGUE if entry.name == "all-hosts-lose-what-was-not-synced")
+        declared = dataclasses.replace(usual, fails_promotions=True)
+        self.assertEqual(invariants.check_failed_promotions({3}, declared), [])
+        self.assertEqual(invariants.check_failed_promotions(set(), usual), [])
+        self.assertEqual(invariants.check_failed_promotions({3}, usual),
+                         ["I10 the promotion for move 3 has failed, and the scenario does not provoke that"])
+
     def test_may_skip_only_the_term_of_a_failed_promotion(self):
         moves = {2: ("M2", "M1"), 4: ("M1", "M2")}
         for term, results, is_excused in (("3/1/M2", ["error"], True), ("3/1/M2", ["ok", "error"], False),
