@@ -7,6 +7,7 @@ namespace. Its only argument is a JSON file (see boot.py). SIGKILL to it is a po
 With the node's /usr this process may lose its own library, if the node runs another system: whatever is needed then is
 imported before.
 """
+import contextlib
 import fcntl
 import json
 import os
@@ -66,7 +67,20 @@ def mount_own_trees(config):
         mount("--bind", bind["source"], bind["target"])
     for disk in config["disks"]:
         if os.path.exists(disk["source"]):
-            mount("-t", "ext4", "-o", "loop", disk["source"], disk["target"])
+            mount_disk(disk["source"], disk["target"])
+
+
+def mount_disk(image, target):
+    """By the device of the last boot, unless somebody has taken that meanwhile. A real disk keeps its number, too, and the agent
+    trusts a last writer less whose data has moved to another device."""
+    link = f"{image.removesuffix('.img')}-device"
+    try:
+        mount("-t", "ext4", "-o", f"loop={os.readlink(link)}", image, target)
+    except (FileNotFoundError, subprocess.CalledProcessError):
+        mount("-t", "ext4", "-o", "loop", image, target)
+        with contextlib.suppress(FileNotFoundError):
+            os.unlink(link)
+        os.symlink(f"/dev/loop{os.minor(os.stat(target).st_dev)}", link)
 
 
 def mount_volatile(config):
