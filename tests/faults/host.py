@@ -3,7 +3,9 @@
 """Hosts lose their power, stand still, and come back."""
 import os
 
-from faults.scenario import BOTH, LOSSLESS, scenario
+from faults.process import SERVERS
+from faults.scenario import BOTH, LOSSLESS, MYSQL, scenario
+from support.waiting import wait_until
 
 SYNCED_RELAY_LOG = (*LOSSLESS, "--my-cnf", "sync_relay_log=1")
 
@@ -152,10 +154,7 @@ def the_writers_host_loses_what_was_not_synced(scene):
 
 
 def lose_what_was_not_synced(scene, *nodes):
-    for node in nodes:
-        scene.disk(node, "fail")
-    for node in nodes:
-        scene.power(node, "off")
+    scene.cut_power_at_once(*nodes, unsynced=nodes)
 
 
 def leave_the_last_writes_in_the_slaves_relay_log(scene, other):
@@ -211,6 +210,26 @@ def all_hosts_lose_what_was_not_synced(scene):
     switch_on(scene, *hosts)
     scene.wait("settled")
     scene.writes_go_on()
+
+
+@scenario(moves=range(1, 4), servers=(MYSQL,), longest=90, fails_promotions=True)
+def the_candidates_disk_fails_while_it_records_its_term(scene):
+    """The writer's server is killed, and the other master's disk fails in the midst of its promotion. That promotion fails, and
+    leaves a gap in the numbers of the moves. The last writer opens again, and nothing is missing."""
+    writer, candidate = scene.other, scene.writer_
+    scene.move_to(writer)  # a gap shows only between two moves
+    scene.own_disk(candidate)
+    scene.wait("settled")
+    with open(scene.root(candidate, "/var/log/pacemaker/pacemaker.log"), encoding="utf-8", errors="replace") as log:
+        log.seek(0, os.SEEK_END)
+        scene.signal(writer, "KILL", *SERVERS)
+        wait_until(lambda: "promotion, phase 3 of" in log.read(), "the candidate to record its term", 60, interval=0.002)
+    scene.fail_disk_now(candidate)
+    scene.wait(f"mysqld={candidate}:down")
+    scene.wait(f"writer={writer}", 120)
+    scene.power(candidate, "off")
+    scene.wait(f"node={candidate}:fenced")
+    switch_on(scene, candidate)
 
 
 def cut_power_and_empty(scene, node, name):

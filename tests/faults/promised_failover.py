@@ -27,13 +27,13 @@ class PromisedFailover:
 
     @contextlib.contextmanager
     def around(self, node, word):
-        """Around each command of the lab that breaks or mends a node."""
+        """Around each command of the lab that breaks or mends a node. The node None stands for several at once."""
         if word in MENDING:
             yield
             self.settle()  # afterwards, since asking takes time, and would lengthen the fault
             return
         self.settle()
-        is_promised = word in FATAL and time.time() > self._last_fault + APART and self._is_promised(node)
+        is_promised = node and word in FATAL and time.time() > self._last_fault + APART and self._is_promised(node)
         yield
         self._promised_at = time.time() if is_promised else None
         self._last_fault = time.time()

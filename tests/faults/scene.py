@@ -1,6 +1,7 @@
 # SPDX-FileCopyrightText: mmm-ha contributors
 # SPDX-License-Identifier: GPL-2.0-or-later
 """A cluster under writes to which something happens."""
+import concurrent.futures
 import contextlib
 import json
 import os
@@ -115,6 +116,23 @@ class Scene(LabCluster):
 
     def power(self, node, word):
         self.lab("power", node, word)
+
+    def fail_disk_now(self, node):
+        """Without the time that the lab's program needs to start."""
+        self._hit.add(node)
+        LabQueries(self.lab_name).ask_power_switch("fail", node)
+
+    def cut_power_at_once(self, *nodes, unsynced=()):
+        """One fault: between two commands of the lab the cluster would have time to begin a failover. The hosts in
+        `unsynced` lose what their kernels have not yet written to their own disks."""
+        def cut(node):
+            if node in unsynced:
+                self.fail_disk_now(node)
+            LabQueries(self.lab_name).ask_power_switch("unplug", node)
+
+        self._hit.update(nodes)
+        with self.around_fault(None, "off"), concurrent.futures.ThreadPoolExecutor(len(nodes)) as pool:
+            list(pool.map(cut, nodes))
 
     def own_disk(self, node):
         """The node, which is not the writer, keeps its data on a disk of its own from now on."""

@@ -4,7 +4,7 @@
 program for each of them takes a quarter of the machine on which the cluster is to be judged."""
 import subprocess
 
-from mmmlab import base, conditions, database
+from mmmlab import base, conditions, database, power
 from mmmlab.lab import Lab
 from mmmlab.node import NODE_ENV, Node
 from support.waiting import patient
@@ -34,6 +34,9 @@ class LabQueries:
 
     def wait(self, condition, within):
         self._done(f"wait {condition}", lambda: conditions.wait(self._lab(), condition, within))
+
+    def ask_power_switch(self, request, node):
+        self._done(f"{request} {node}", lambda: power.ask(self._lab(), request, node))
 
     def init_pid(self, node):
         """Another one after each boot; None while the node is off."""
