@@ -46,7 +46,11 @@ class Scene(LabCluster):
         self.writer_, self.other = self.masters()
         self._first_boots = {node: self.boot_of(node) for node in self.nodes}
         self.watch = Watch(f"{self.folder}/watch.jsonl", self.environment())
-        self.run = Writes(self.folder, rate, self.lab_name, cancel_ms=cancel_ms)
+        self._rate, self._cancel_ms = rate, cancel_ms
+        self.start_client()
+
+    def start_client(self):
+        self.run = Writes(self.folder, self._rate, self.lab_name, cancel_ms=self._cancel_ms)
         self.wait_for("a first acknowledged write", self.run.acknowledged)
 
     def stop(self):

@@ -1,0 +1,243 @@
+# SPDX-FileCopyrightText: mmm-ha contributors
+# SPDX-License-Identifier: GPL-2.0-or-later
+"""What the proof before a promotion relies on changes, and nobody tells the cluster: how much a replica can have, who
+acknowledges, whether commits are synced, and which files hold the data."""
+import concurrent.futures
+import contextlib
+import re
+
+from faults import evidence
+from faults.forgetting import MONITORS, OWN_DISKS, is_open, lacking, why
+from faults.host import switch_on
+from faults.process import SERVERS
+from faults.scenario import AVAILABLE, BOTH, MYSQL, scenario
+from faults.scene import LabError
+from support.waiting import wait_until
+
+BOUND = "mmm-gone-mysql"
+TEXTS = 6000  # rows of 2 kB, which take a quick machine 10 s to enter into a full-text index
+SYNCS = "SET GLOBAL sync_binlog={}, GLOBAL innodb_flush_log_at_trx_commit={}"
+
+
+def is_refused(scene, candidate):
+    return f"--accept-loss {candidate}" in why(scene, candidate)
+
+
+def opens(scene, candidate):
+    """Waits for the cluster's decision. False for a refusal that lasts."""
+    def decision():
+        return "opens" if is_open(scene, candidate) else is_refused(scene, candidate)
+
+    if wait_until(decision, lambda: f"an opening or a refusal: {why(scene, candidate)}", 120, interval=1) == "opens":
+        return True
+    with contextlib.suppress(LabError):
+        scene.stays(MONITORS, f"{candidate} closed", lambda: not is_open(scene, candidate))
+        return False
+    return True
+
+
+def has_bound(scene, node):
+    asked = f"crm_attribute --node {node} --name {BOUND} --query --quiet 2>/dev/null || true"
+    return bool(scene.shell(scene.writer_, asked).strip())
+
+
+@contextlib.contextmanager
+def client_paused(scene):
+    """The checks of a run read the log of the last client only, so the writes of the first one are counted here."""
+    first = scene.run
+    first.stop()
+    before = evidence.verify(scene, first.log, scene.nodes)
+    assert not before.lost and not before.wrong, f"before the fault: {before}"
+    yield
+    lost = evidence.verify(scene, first.log, [scene.writer()]).lost
+    assert not lost, f"{lost} acknowledged writes are lost"
+    scene.start_client()
+
+
+# A replica's bound
+
+def texts_on(scene, node):
+    return int(scene.sql(node, "SELECT COUNT(*) FROM app.texts"))
+
+
+def make_a_table_with_slow_commits(scene):
+    """InnoDB fills a full-text index in the last phase of a commit. Only the writer has it, so replicas stay quick."""
+    scene.sql(scene.writer_, "CREATE TABLE app.texts (id INT PRIMARY KEY, body TEXT); SET sql_log_bin=0; "
+                             "ALTER TABLE app.texts ADD FULLTEXT (body) WITH PARSER ngram")
+    for node in (scene.other, "slave1"):
+        scene.wait_for(f"the table on {node}", lambda node=node: scene.sql(node, "SHOW TABLES FROM app LIKE 'texts'"))
+
+
+def commit_while_the_slave_leaves(scene):
+    insert = (f"SET cte_max_recursion_depth={TEXTS}; INSERT INTO app.texts WITH RECURSIVE ids(id) AS "
+              f"(SELECT 1 UNION ALL SELECT id + 1 FROM ids WHERE id < {TEXTS}) "
+              "SELECT id, REPEAT(SHA2(id, 512), 16) FROM ids")
+    with concurrent.futures.ThreadPoolExecutor() as client:
+        commit = client.submit(scene.run_on, scene.writer_, "mysql", "-e", insert, within=300)
+        scene.wait_for("the slave to apply the commit", lambda: commit.done() or texts_on(scene, "slave1"), 60)
+        scene.run_on(scene.writer_, "crm_standby", "--node", "slave1", "--update", "on")
+        scene.wait_for("the slave's bound", lambda: commit.done() or has_bound(scene, "slave1"), 60)
+        was_too_quick = commit.done()
+        commit.result()
+    assert not was_too_quick, f"the commit had ended before the slave left: this machine needs more than {TEXTS} rows"
+
+
+@scenario(moves=1, servers=(MYSQL,), longest=20)
+def replica_leaves_during_a_slow_commit(scene):
+    """Only the slave has acknowledged a commit, and goes into standby before the writer has finished it. The client
+    gets its OK, and the writer's host is lost. The other master is refused until the slave is back, and fetches it."""
+    with client_paused(scene):
+        make_a_table_with_slow_commits(scene)
+        scene.cut_replication(scene.writer_, scene.other)
+        commit_while_the_slave_leaves(scene)
+        scene.power(scene.writer_, "off")
+        assert not opens(scene, scene.other), \
+            f"{scene.other} was promoted with {texts_on(scene, scene.other)} of the {TEXTS} rows of a confirmed commit"
+        scene.run_on(scene.other, "pcs", "node", "unstandby", "slave1")
+        scene.wait(f"writer={scene.other}", 120)
+        assert texts_on(scene, scene.other) == TEXTS
+    scene.writes_go_on()
+    switch_on(scene, scene.writer_)
+    scene.sql(scene.other, "DROP TABLE app.texts")
+
+
+@contextlib.contextmanager
+def slave_outside_the_cluster(scene):
+    """Its cluster services are stopped, and its server runs by its own unit, with semi-sync on."""
+    unit = "mariadb" if scene.is_mariadb else "mysql"
+    scene.run_on("slave1", "systemctl", "stop", "corosync")
+    scene.wait_for("the slave's bound", lambda: has_bound(scene, "slave1"))
+    scene.shell("slave1", f"systemctl unmask {unit} && systemctl start {unit}")
+    scene.replica_sql("slave1", "SET GLOBAL rpl_semi_sync_slave_enabled=ON; START REPLICA")
+    yield
+    scene.shell("slave1", f"systemctl mask --now {unit} && systemctl start pacemaker")
+
+
+def lose_the_writers_disk(scene):
+    """Its host stays, for the quorum. The server is killed first: at an I/O error MariaDB may begin a shutdown, and
+    after a shutdown the cluster waits for the last writer in any case."""
+    with scene.around_fault(scene.writer_, "fail"):
+        scene.signal(scene.writer_, "KILL", *SERVERS)
+        scene.fail_disk_now(scene.writer_)
+
+
+@scenario(moves=1, servers=BOTH, lab=OWN_DISKS, longest=150)
+def absent_slave_acknowledges(scene):
+    """The slave has left the cluster, and a DBA starts its server and its replication by hand. It alone has the last
+    commits when the writer's disk fails. The other master fetches them, at the latest when the slave has joined."""
+    with slave_outside_the_cluster(scene):
+        scene.wait_for("two replicas that acknowledge", lambda: scene.sql(
+            scene.writer_, "SHOW STATUS LIKE 'Rpl_semi_sync_master_clients'").split()[1] == "2")
+        try:
+            scene.wait_for("the end of the slave's bound", lambda: not has_bound(scene, "slave1"), MONITORS)
+        except LabError:
+            scene.note("the slave's bound has stayed")  # whether that does harm, the writes tell
+        scene.cut_replication(scene.writer_, scene.other)
+        scene.writes_for(2)
+        lose_the_writers_disk(scene)
+        if opens(scene, scene.other):
+            lost = lacking(scene, scene.other)
+            assert not lost, f"{scene.other} was promoted without {lost} acknowledged writes"
+        else:
+            scene.note("refused until the slave had joined")
+    scene.wait(f"writer={scene.other}", 120)
+    scene.writes_go_on()
+    scene.power(scene.writer_, "off")
+    scene.wait(f"node={scene.writer_}:fenced")
+    switch_on(scene, scene.writer_)
+    scene.wait_back("slave1")
+
+
+# Syncs
+
+def leave_the_next_writes_to_the_other_master(scene):
+    """Begins right after the writer has renewed its notes. If those told of transactions that the power cut takes, the
+    writer would notice its loss by that luck."""
+    def notes():
+        return scene.run_on(scene.writer_, "cat", "/var/lib/mmm-ha/mysql-mysql.power")
+
+    old = notes()
+    scene.wait_for("the writer's next notes", lambda: notes() != old, 60)
+    scene.cut_replication(scene.writer_, "slave1")
+    scene.run_on(scene.writer_, "sync", "--file-system", "/var/lib/mysql")
+
+
+def cut_the_masters_power(scene):
+    scene.cut_power_at_once(scene.writer_, scene.other, unsynced=(scene.writer_,))
+
+
+@scenario(moves=range(0, 2), servers=BOTH, lab=(*OWN_DISKS, "--my-cnf", "sync_relay_log=1"), longest=180)
+def syncs_are_switched_off_for_an_import(scene):
+    """SET GLOBAL has switched the writer's syncs off. Only the other master has the last commits when both masters lose
+    their power. The last writer boots first, and is refused until the other master answers, whose relay log is
+    synced."""
+    scene.sql(scene.writer_, SYNCS.format(0, 2))
+    scene.why_says(f'{scene.writer_}: sync_binlog is "0"')
+    leave_the_next_writes_to_the_other_master(scene)
+    scene.writes_for(2)
+    cut_the_masters_power(scene)
+    scene.power(scene.writer_, "on")
+    scene.wait(f"mysqld={scene.writer_}:up", 120)
+    assert not opens(scene, scene.writer_), \
+        f"{scene.writer_} was promoted alone, and lacks {lacking(scene, scene.writer_)} acknowledged writes"
+    switch_on(scene, scene.other)
+    scene.writes_go_on(120)
+    for node in (scene.writer_, "slave1"):
+        scene.wait_back(node)
+
+
+def gtids_in_newest_log(scene, node):
+    """A server begins a binary log at each start."""
+    newest = scene.sql(node, "SHOW MASTER STATUS").split()[0]
+    events = scene.sql(node, f"SHOW BINLOG EVENTS IN '{newest}'")
+    return set(re.findall(r"GTID (\d+-\d+-\d+)" if scene.is_mariadb else r"GTID_NEXT= '([^']+)'", events))
+
+
+@scenario(servers=BOTH, lab=(*AVAILABLE, "--layout", "mount"), longest=180, spoils=True)
+def available_syncs_are_switched_off_before_a_power_cut(scene):
+    """The writer's syncs are switched off two seconds before both masters lose their power. It boots first, and opens
+    without its last commits. It gives none of their GTIDs again, and the other master, which has them, is
+    quarantined."""
+    scene.sql(scene.writer_, "FLUSH LOCAL BINARY LOGS")  # a short log is read in a moment
+    leave_the_next_writes_to_the_other_master(scene)
+    scene.sql(scene.writer_, f"{SYNCS.format(0, 2)}, GLOBAL innodb_flush_log_at_timeout=600")
+    scene.writes_for(2)
+    given = gtids_in_newest_log(scene, scene.writer_)
+    cut_the_masters_power(scene)
+    scene.power(scene.writer_, "on")
+    scene.wait(f"writer={scene.writer_}", 150)
+    scene.writes_go_on()
+    scene.writes_for(5)  # more than were lost: by its highest GTID alone, the other master would seem to be behind
+    new = gtids_in_newest_log(scene, scene.writer_)
+    assert given and new, "no GTID was found in the writer's binary log"
+    assert not given & new, f"{scene.writer_} has given {len(given & new)} GTIDs twice, such as {min(given & new)}"
+    scene.note(f"{lacking(scene, scene.writer_)} acknowledged writes were not on the writer's disk")
+    scene.power(scene.other, "on")
+    scene.finds("quarantined", scene.other, within=120)
+    assert scene.status()["level"] != "ok" and not scene.readers_of(scene.other), scene.show()
+    scene.run_on(scene.writer_, "mmm_clone", scene.other, "--from", scene.writer_, within=300)
+
+
+# The data's files
+
+@scenario(moves=range(0, 2), servers=BOTH, longest=20)
+def data_moves_to_bigger_disks(scene):
+    """In maintenance all servers are shut down cleanly, the writer first, and copies replace their files. All hosts
+    answer with the same transactions, so there is a writer again, and nobody has to accept a loss."""
+    with client_paused(scene):
+        scene.run_on("slave1", "pcs", "property", "set", "maintenance-mode=true")
+        scene.run_on("slave1", "crm_resource", "--wait")
+        for node in (scene.writer_, scene.other, "slave1"):
+            scene.sql(node, "SHUTDOWN")
+            scene.wait(f"mysqld={node}:down")
+            scene.shell(node, "cp -a /var/lib/mysql /var/lib/bigger && find /var/lib/mysql -mindepth 1 -delete && "
+                              "cp -aT /var/lib/bigger /var/lib/mysql && rm -r /var/lib/bigger")
+        scene.run_on("slave1", "pcs", "property", "unset", "maintenance-mode")
+        for node in scene.nodes:
+            scene.wait(f"mysqld={node}:up", 120)
+        wait_until(lambda: is_open(scene, scene.writer_) or is_open(scene, scene.other),
+                   lambda: f"a writer: {why(scene, 'slave1')}", 60, interval=1)
+        scene.wait("settled", 120)
+    scene.writes_go_on()
+    for node in scene.nodes:
+        scene.wait_back(node)
