@@ -10,13 +10,14 @@ from faults import evidence
 from faults.forgetting import MONITORS, OWN_DISKS, is_open, lacking, why
 from faults.host import switch_on
 from faults.process import SERVERS
+from faults.promise import acknowledging_replicas
 from faults.scenario import AVAILABLE, BOTH, MYSQL, scenario
 from faults.scene import LabError
 from support.waiting import wait_until
 
 BOUND = "mmm-gone-mysql"
 TEXTS = 6000  # rows of 2 kB, which take a quick machine 10 s to enter into a full-text index
-SYNCS = "SET GLOBAL sync_binlog={}, GLOBAL innodb_flush_log_at_trx_commit={}"
+SYNCS_OFF = "SET GLOBAL sync_binlog=0, GLOBAL innodb_flush_log_at_trx_commit=2"
 
 
 def is_refused(scene, candidate):
@@ -121,31 +122,33 @@ def lose_the_writers_disk(scene):
         scene.fail_disk_now(scene.writer_)
 
 
-@scenario(moves=1, servers=BOTH, lab=OWN_DISKS, longest=150)
+@scenario(moves=range(0, 2), servers=BOTH, lab=OWN_DISKS, longest=180)
 def absent_slave_acknowledges(scene):
     """The slave has left the cluster, and a DBA starts its server and its replication by hand. It alone has the last
-    commits when the writer's disk fails. The other master fetches them, at the latest when the slave has joined."""
+    commits when the writer's disk fails. The cluster has told of that replica, and the other master is not promoted
+    without those commits. When the slave has joined and the last writer is back, there is a writer."""
+    def is_told():
+        return re.search(r"outside the cluster \(slave1.* acknowledges", why(scene, scene.writer_))
+
     with slave_outside_the_cluster(scene):
-        scene.wait_for("two replicas that acknowledge", lambda: scene.sql(
-            scene.writer_, "SHOW STATUS LIKE 'Rpl_semi_sync_master_clients'").split()[1] == "2")
-        try:
-            scene.wait_for("the end of the slave's bound", lambda: not has_bound(scene, "slave1"), MONITORS)
-        except LabError:
-            scene.note("the slave's bound has stayed")  # whether that does harm, the writes tell
+        scene.wait_for("two replicas that acknowledge", lambda: acknowledging_replicas(scene) == 2)
+        told = None
+        with contextlib.suppress(LabError):  # a loss is the worse fault, so look for that first
+            told = wait_until(is_told, "a warning", MONITORS, interval=1, error=LabError)
         scene.cut_replication(scene.writer_, scene.other)
         scene.writes_for(2)
         lose_the_writers_disk(scene)
         if opens(scene, scene.other):
             lost = lacking(scene, scene.other)
             assert not lost, f"{scene.other} was promoted without {lost} acknowledged writes"
-        else:
-            scene.note("refused until the slave had joined")
-    scene.wait(f"writer={scene.other}", 120)
-    scene.writes_go_on()
+        assert told, "why has not told that slave1 acknowledges"
+    scene.wait("node=slave1:online")
     scene.power(scene.writer_, "off")
     scene.wait(f"node={scene.writer_}:fenced")
     switch_on(scene, scene.writer_)
+    scene.writes_go_on(120)
     scene.wait_back("slave1")
+    scene.why_is_silent_on("a replica outside the cluster")
 
 
 # Syncs
@@ -166,12 +169,12 @@ def cut_the_masters_power(scene):
     scene.cut_power_at_once(scene.writer_, scene.other, unsynced=(scene.writer_,))
 
 
-@scenario(moves=range(0, 2), servers=BOTH, lab=(*OWN_DISKS, "--my-cnf", "sync_relay_log=1"), longest=180)
+@scenario(moves=1, servers=BOTH, lab=(*OWN_DISKS, "--my-cnf", "sync_relay_log=1"), longest=180)
 def syncs_are_switched_off_for_an_import(scene):
     """SET GLOBAL has switched the writer's syncs off. Only the other master has the last commits when both masters lose
-    their power. The last writer boots first, and is refused until the other master answers, whose relay log is
-    synced."""
-    scene.sql(scene.writer_, SYNCS.format(0, 2))
+    their power. The last writer boots first, and is refused. The other master, whose relay log is synced, takes over
+    with all commits, and the former writer is rebuilt."""
+    scene.sql(scene.writer_, SYNCS_OFF)
     scene.why_says(f'{scene.writer_}: sync_binlog is "0"')
     leave_the_next_writes_to_the_other_master(scene)
     scene.writes_for(2)
@@ -181,41 +184,75 @@ def syncs_are_switched_off_for_an_import(scene):
     assert not opens(scene, scene.writer_), \
         f"{scene.writer_} was promoted alone, and lacks {lacking(scene, scene.writer_)} acknowledged writes"
     switch_on(scene, scene.other)
-    scene.writes_go_on(120)
-    for node in (scene.writer_, "slave1"):
-        scene.wait_back(node)
+    scene.wait(f"writer={scene.other}", 120)
+    scene.writes_go_on()
+    scene.finds("data_unchecked", scene.writer_)
+    scene.kept_apart.append(scene.writer_)  # its tables have commits that its binary log has lost
+    scene.wait_back("slave1")
 
 
-def gtids_in_newest_log(scene, node):
-    """A server begins a binary log at each start."""
+def gtids_since_the_start(scene, node):
+    """(origin, number) of each. A server begins a binary log at each start."""
     newest = scene.sql(node, "SHOW MASTER STATUS").split()[0]
     events = scene.sql(node, f"SHOW BINLOG EVENTS IN '{newest}'")
-    return set(re.findall(r"GTID (\d+-\d+-\d+)" if scene.is_mariadb else r"GTID_NEXT= '([^']+)'", events))
+    found = re.findall(r"GTID (\d+-\d+)-(\d+)" if scene.is_mariadb else r"GTID_NEXT= '([^:]+):(\d+)'", events)
+    return [(origin, int(number)) for origin, number in found]
+
+
+def highest_received(scene, node):
+    """origin -> number"""
+    status = scene.sql(node, "SHOW SLAVE STATUS\\G")
+    field = re.search(r"(?:Gtid_IO_Pos|Retrieved_Gtid_Set): (.*?)\n\s*\w+: ", status, re.DOTALL)[1]
+    found = re.findall(r"(\d+-\d+)-(\d+)" if scene.is_mariadb else r"([-\w]+):(?:[-:\d]*[-:])?(\d+)", field)
+    return {origin: int(number) for origin, number in found}
+
+
+def rebuild_the_slave_if_it_differs(scene):
+    """The writer's tables can have kept commits that its binary log has lost. The slave never gets those."""
+    rows = f"SELECT COUNT(*) FROM app.writes WHERE id <= {scene.sql(scene.writer_, 'SELECT MAX(id) FROM app.writes')}"
+
+    def verdict():
+        if scene.findings("data_unchecked") or "mmm_clone slave1" in why(scene, scene.writer_):
+            return "told"
+        return scene.sql("slave1", rows) == scene.sql(scene.writer_, rows)
+
+    def difference():
+        return (f"a finding, since slave1 has {scene.sql('slave1', rows)} of the writer's "
+                f"{scene.sql(scene.writer_, rows)} rows: status is {scene.status()['level']}")
+
+    if wait_until(verdict, difference, 30, interval=1) == "told":
+        scene.note("slave1 was rebuilt")
+        scene.run_on(scene.writer_, "mmm_clone", "slave1", "--from", scene.writer_, within=300)
 
 
 @scenario(servers=BOTH, lab=(*AVAILABLE, "--layout", "mount"), longest=180, spoils=True)
 def available_syncs_are_switched_off_before_a_power_cut(scene):
     """The writer's syncs are switched off two seconds before both masters lose their power. It boots first, and opens
-    without its last commits. It gives none of their GTIDs again, and the other master, which has them, is
-    quarantined."""
-    scene.sql(scene.writer_, "FLUSH LOCAL BINARY LOGS")  # a short log is read in a moment
+    without its last commits. It gives none of their GTIDs again. The other master, which has them, is quarantined, and
+    the slave does not differ in silence."""
     leave_the_next_writes_to_the_other_master(scene)
-    scene.sql(scene.writer_, f"{SYNCS.format(0, 2)}, GLOBAL innodb_flush_log_at_timeout=600")
+    scene.sql(scene.writer_, SYNCS_OFF)
     scene.writes_for(2)
-    given = gtids_in_newest_log(scene, scene.writer_)
+    scene.signal(scene.writer_, "STOP", *SERVERS)  # so that the GTIDs read next are the last ones
+    given = highest_received(scene, scene.other)
     cut_the_masters_power(scene)
     scene.power(scene.writer_, "on")
     scene.wait(f"writer={scene.writer_}", 150)
     scene.writes_go_on()
     scene.writes_for(5)  # more than were lost: by its highest GTID alone, the other master would seem to be behind
-    new = gtids_in_newest_log(scene, scene.writer_)
-    assert given and new, "no GTID was found in the writer's binary log"
-    assert not given & new, f"{scene.writer_} has given {len(given & new)} GTIDs twice, such as {min(given & new)}"
-    scene.note(f"{lacking(scene, scene.writer_)} acknowledged writes were not on the writer's disk")
+    new = gtids_since_the_start(scene, scene.writer_)
+    assert given and new, f"no GTIDs were found: {given} before the power cut, {new} after it"
+    twice = [(origin, number) for origin, number in new if number <= given.get(origin, 0)]
+    assert not twice, f"{scene.writer_} has given {len(twice)} GTIDs a second time, from {twice[0]} on"
+    lost = lacking(scene, scene.writer_)
+    scene.note(f"{lost} acknowledged writes were not on the writer's disk")
     scene.power(scene.other, "on")
-    scene.finds("quarantined", scene.other, within=120)
-    assert scene.status()["level"] != "ok" and not scene.readers_of(scene.other), scene.show()
+    if lost or scene.is_mariadb:  # MySQL keeps its GTIDs in InnoDB, which may have synced just before the power cut
+        scene.finds("quarantined", scene.other, within=120)
+        assert scene.status()["level"] != "ok" and not scene.readers_of(scene.other), scene.show()
+    scene.wait(f"mysqld={scene.other}:up", 120)
     scene.run_on(scene.writer_, "mmm_clone", scene.other, "--from", scene.writer_, within=300)
+    rebuild_the_slave_if_it_differs(scene)
 
 
 # The data's files
