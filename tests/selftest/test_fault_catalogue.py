@@ -128,6 +128,14 @@ class TheHistory(unittest.TestCase):
         self.assertEqual(len(self.check({}, "M2")), 1)
         self.assertEqual(len(self.check({2: ("M1", "M2"), 4: ("M1", "M2")}, "M2")), 1)
 
+    def test_may_skip_a_term_only_in_a_scenario_that_fails_promotions(self):
+        usual = next(entry for entry in CATALOGUE if entry.name == "all-hosts-lose-what-was-not-synced")
+        declared = dataclasses.replace(usual, fails_promotions=True)
+        self.assertEqual(invariants.check_failed_promotions({3}, declared), [])
+        self.assertEqual(invariants.check_failed_promotions(set(), usual), [])
+        self.assertEqual(invariants.check_failed_promotions({3}, usual),
+                         ["I10 the promotion for move 3 has failed, and the scenario does not provoke that"])
+
     def test_may_skip_only_the_term_of_a_failed_promotion(self):
         moves = {2: ("M2", "M1"), 4: ("M1", "M2")}
         for term, results, is_excused in (("3/1/M2", ["error"], True), ("3/1/M2", ["ok", "error"], False),
@@ -193,11 +201,19 @@ class TheTableOfServers(unittest.TestCase):
         entries = [entry(server_table.FOUR[0], "mysql-5.7", failed=1), entry(server_table.UPGRADES[1], "mysql-5.7", "before"),
                    entry(server_table.FOUR[0], "mariadb-11.8@debian-13"),
                    entry("a-reboot", "mariadb-11.8@machines"), entry("a-power-cut", "mariadb-11.8@machines", failed=1)]
-        lines = server_table.table(entries, ["mysql-5.7", "mariadb-11.8"], {"mysql-5.7": ("mysql-8.0", "mysql-8.4")})
+        lines = server_table.table(entries, ["mysql-5.7", "mariadb-11.8"], {"mysql-5.7": ("mysql-8.0", "mysql-8.4")},
+                                   ["a-reboot", "a-power-cut", "a-fencing"])
         self.assertEqual(lines.splitlines()[2:], [
             "| MySQL 5.7 | Debian 12 | 1 of 2 runs failed | to 8.0 and 8.4: passed | - |",
-            "| MariaDB 11.8 | Debian 12 | - | - | 1 of 2 scenarios passed |",
+            "| MariaDB 11.8 | Debian 12 | - | - | 2 of 3 scenarios ran, and 1 failed |",
             "| MariaDB 11.8 | Debian 13 | passed | - | - |"])
+
+    def test_says_how_many_scenarios_of_the_machines_have_passed(self):
+        names = server_table.scenarios_of_machines()
+        self.assertIn("the-power-of-all-is-pulled", names)
+        entries = [ledger.Entry(name, "mariadb-10.11@machines", "now", "2026-01-01", passed=1) for name in names[:3]]
+        self.assertEqual(server_table.table(entries, ["mariadb-10.11"], {}, names).splitlines()[2],
+                         f"| MariaDB 10.11 | Debian 12 | - | - | 3 of {len(names)} scenarios ran, and passed |")
 
 
 if __name__ == "__main__":
