@@ -18,35 +18,6 @@ namespace {
 /// Between lines of the history in one attribute, which holds no line breaks.
 constexpr std::string_view loss_separator = ";";
 
-/// A value that was read, or nothing for one that is not set.
-template<typename Value>
-Result<std::optional<Value>> parsed(Result<std::string> text)
-{
-    RETURN_IF_ERROR(text);
-    if (text->empty()) {
-        return std::optional<Value>();
-    }
-    auto value = Value::parse(*text);
-    RETURN_IF_ERROR(value);
-    return std::optional<Value>(std::move(*value));
-}
-
-/// Not set, and set to "no transactions", are different things.
-constexpr std::string_view no_transactions = "none";
-
-std::string text_of(const model::Transactions& transactions)
-{
-    return transactions.empty() ? std::string(no_transactions) : transactions.to_text();
-}
-
-Result<std::optional<model::Transactions>> parsed_transactions(Result<std::string> text)
-{
-    if (text && *text == no_transactions) {
-        return std::optional<model::Transactions>(model::Transactions());
-    }
-    return parsed<model::Transactions>(std::move(text));
-}
-
 } // namespace
 
 ClusterMemory::ClusterMemory(std::string resource)
@@ -62,13 +33,14 @@ std::string ClusterMemory::name(model::Stored what) const
 Result<std::optional<model::Transactions>>
 ClusterMemory::read_departure(const std::string& host, Deadline deadline) const
 {
-    return parsed_transactions(tools_.read_permanent_attribute(name("gone"), host, deadline));
+    const auto text = tools_.read_permanent_attribute(name("gone"), host, deadline);
+    return text ? model::parse_stored_transactions(*text) : text.error();
 }
 
 Result<> ClusterMemory::write_departure(
     const std::string& host, const model::Transactions& had, Deadline deadline) const
 {
-    return tools_.set_permanent_attribute(name("gone"), text_of(had), host, deadline);
+    return tools_.set_permanent_attribute(name("gone"), model::to_stored_text(had), host, deadline);
 }
 
 Result<> ClusterMemory::forget_departure(const std::string& host, Deadline deadline) const
@@ -82,13 +54,6 @@ Result<> ClusterMemory::forget_departure(const std::string& host, Deadline deadl
     return {};
 }
 
-Result<std::uint64_t> ClusterMemory::read_return(const std::string& host, Deadline deadline) const
-{
-    auto text = tools_.read_permanent_attribute(name("back"), host, deadline);
-    RETURN_IF_ERROR(text);
-    return parse_number<std::uint64_t>(*text).value_or(0);
-}
-
 Result<>
 ClusterMemory::write_return(const std::string& host, std::uint64_t move, Deadline deadline) const
 {
@@ -97,31 +62,17 @@ ClusterMemory::write_return(const std::string& host, std::uint64_t move, Deadlin
     return {};
 }
 
-Result<Closing> Closing::parse(std::string_view text)
-{
-    const auto blank = text.find(' ');
-    const auto at = parse_number<std::int64_t>(text.substr(0, blank));
-    if (!at || blank == std::string_view::npos) {
-        return Error{
-            Errc::malformed_input,
-            cat("\"", text, "\" is not a valid record of when a writer became read-only")};
-    }
-    const auto words = text.substr(blank + 1);
-    auto had = words == no_transactions ? Result<model::Transactions>()
-                                        : model::Transactions::parse(words);
-    RETURN_IF_ERROR(had);
-    return Closing{std::move(*had), *at};
-}
-
-std::string Closing::to_text() const
-{
-    return cat(at_ms, " ", text_of(had));
-}
-
 Result<std::optional<Closing>>
 ClusterMemory::read_closing(const std::string& host, Deadline deadline) const
 {
-    return parsed<Closing>(tools_.read_node_attribute(name("closed"), host, deadline));
+    const auto text = tools_.read_node_attribute(name("closed"), host, deadline);
+    RETURN_IF_ERROR(text);
+    if (text->empty()) {
+        return std::optional<Closing>();
+    }
+    auto closing = Closing::parse(*text);
+    RETURN_IF_ERROR(closing);
+    return std::optional(*std::move(closing));
 }
 
 Result<> ClusterMemory::write_closing(const Closing& closing, Deadline deadline) const
@@ -168,14 +119,6 @@ std::vector<std::string> ClusterMemory::read_losses(Deadline deadline) const
 Result<> ClusterMemory::write_losses(const std::vector<std::string>& lines, Deadline deadline) const
 {
     return tools_.set_private_attribute(name("loss"), join(lines, loss_separator), deadline);
-}
-
-Result<std::optional<model::LossAcceptance>>
-ClusterMemory::read_acceptance(const std::string& host, Deadline deadline) const
-{
-    const auto text = tools_.read_node_attribute(name("accept-loss"), host, deadline);
-    RETURN_IF_ERROR(text);
-    return model::parse_loss_acceptance(*text);
 }
 
 std::optional<model::MoveRequest>

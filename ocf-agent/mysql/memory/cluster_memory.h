@@ -10,6 +10,7 @@
 #include "lib/model/gtid/transactions.h"
 #include "lib/model/host/operator_request.h"
 #include "lib/model/stored/stored_state.h"
+#include "lib/model/term/closing.h"
 
 #include <cstdint>
 #include <optional>
@@ -18,15 +19,7 @@
 
 namespace mmm::mysql {
 
-/// The GTID set and the time at which a writer was made read-only in an orderly way.
-struct Closing {
-    model::Transactions had;
-    std::int64_t at_ms = 0; ///< since the epoch
-
-    /// Parses the output of to_text(). Errors: malformed_input.
-    static Result<Closing> parse(std::string_view text);
-    [[nodiscard]] std::string to_text() const;
-};
+using model::Closing;
 
 /// A call costs a millisecond through mmm_broker, and about 10 ms through a tool.
 class ClusterMemory {
@@ -41,10 +34,7 @@ public:
         const std::string& host, const model::Transactions& had, Deadline deadline) const;
     [[nodiscard]] Result<> forget_departure(const std::string& host, Deadline deadline) const;
 
-    /// For a host that missed a move: returns the number of the move after which it came back; 0
-    /// for none.
-    [[nodiscard]] Result<std::uint64_t>
-    read_return(const std::string& host, Deadline deadline) const;
+    /// For a host that missed a move: notes the number of the move after which it came back.
     [[nodiscard]] Result<>
     write_return(const std::string& host, std::uint64_t move, Deadline deadline) const;
 
@@ -67,10 +57,7 @@ public:
     [[nodiscard]] Result<>
     write_losses(const std::vector<std::string>& lines, Deadline deadline) const;
 
-    /// Return who accepted a loss of data in the promotion of a host, and who requested the
-    /// promotion. Empty if nobody did.
-    [[nodiscard]] Result<std::optional<model::LossAcceptance>>
-    read_acceptance(const std::string& host, Deadline deadline) const;
+    /// Returns who requested the promotion of a host. Empty if nobody did.
     [[nodiscard]] std::optional<model::MoveRequest>
     read_request(const std::string& host, Deadline deadline) const;
     void forget_wishes(const std::string& host, Deadline deadline) const;

@@ -220,18 +220,4 @@ Result<> check_alone_is_known(const ocf::Call& call, const Settings& settings)
     return check_quorum(call);
 }
 
-Result<bool> are_records_confirmed(const ocf::Call& call)
-{
-    const auto marked = read_current_nodes(call);
-    RETURN_IF_ERROR(marked);
-    return call.environment.lists.all.size() == 2 ? marked->contains(call.environment.node)
-                                                  : !marked->empty();
-}
-
-Result<bool> may_others_go_alone(const ocf::Call& call, const Settings& settings)
-{
-    // The others go by this host's confirmation, and this node's parameters may be outdated.
-    return settings.continues_alone ? Result(true) : has_confirmed(call, call.environment.node);
-}
-
 } // namespace mmm::mysql

@@ -43,11 +43,4 @@ Result<> check_nodes_answer(const ocf::Call& call);
 /// missing; those of the tools.
 Result<> check_alone_is_known(const ocf::Call& call, const Settings& settings);
 
-/// False for model::Records::unconfirmed. Of two nodes, which have no majority that shares each
-/// change, only this node's own mark counts.
-Result<bool> are_records_confirmed(const ocf::Call& call);
-
-/// True if the other hosts may take without_replica=continue to be in force.
-Result<bool> may_others_go_alone(const ocf::Call& call, const Settings& settings);
-
 } // namespace mmm::mysql
