@@ -20,6 +20,12 @@ GUARD = "ocf-agent/mond/commit_guard.cpp"
 
 OLD_FAULTS = (
     OldFault(
+        "forecast-reads-too-little",
+        "the forecast lacks admin_epoch and the hosts' notes, and promises a failover that the agent refuses",
+        (("lib/tools/model/control/remembered_rules.cpp", "stored.epoch = unlisted.epoch;",
+          "stored.epoch.last_term = unlisted.epoch.last_term;"),
+         ("lib/tools/model/control/remembered_rules.cpp", "without_lost(unlisted.notes, lost)", "{}"))),
+    OldFault(
         "cancelled-commit-is-not-recorded",
         "MariaDB confirms a commit that its client cancels, and the other master is promoted without it",
         ((GUARD, "mysql::record_killed_commits(call, settings_);", "Result<bool>(true);"),)),
