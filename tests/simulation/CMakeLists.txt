@@ -25,7 +25,7 @@ mmm_simulated(simulated_agent ocf-agent/mysql
     writer/going_alone.cpp writer/ring_pause.cpp writer/writers_chores.cpp writer/writers_survey.cpp
     promotion/lost_writer.cpp promotion/promotion.cpp promotion/promotion_inputs.cpp promotion/put_off.cpp promotion/refusal.cpp
     promotion/unopened.cpp memory/kept_attributes.cpp host/notes_watch.cpp writer/own_term.cpp)
-set_target_properties(simulated_agent PROPERTIES UNITY_BUILD_BATCH_SIZE 6)
+set_target_properties(simulated_agent PROPERTIES UNITY_BUILD_BATCH_SIZE 12)
 
 mmm_simulated(simulated_node lib/node
     agent_state.cpp agent_state_changes.cpp binlog_archive.cpp catch_up_watch.cpp host_address.cpp host_memory.cpp log_reader.cpp note_store.cpp
