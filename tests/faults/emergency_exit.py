@@ -84,6 +84,8 @@ def available_frees_commits_in_maintenance(scene):
     """The cluster is in maintenance, in which no agent learns of a new parameter, and no replica hears the writer. The
     commands that why advises free the commits."""
     with lossless_again(scene, set_by_pcs):
+        # After a change of a parameter Pacemaker knows the writer only by its monitor, which maintenance cancels.
+        scene.shell(scene.writer_, "crm_resource --refresh --resource mysql && crm_resource --wait")
         scene.shell(scene.writer_, "pcs property set maintenance-mode=true && crm_resource --wait")
         scene.cut_replication(scene.writer_, scene.other, "slave1")
         frees_the_commits(scene, advice(scene))
