@@ -63,8 +63,8 @@ OLD_FAULTS = (
         "opens-before-commits-wait",
         "the first commits of a new writer wait for nobody",
         (("lib/model/promotion/verdict.cpp", "if (view_.self.facts->semi_sync.available) {", "if (view_.self.name.empty()) {"),
-         (AGENT + "writer/writers_chores.cpp", "if (model::acknowledgement_is_as_wanted(",
-          "if (!facts.read_only || model::acknowledgement_is_as_wanted("),
+         (AGENT + "writer/writers_chores.cpp", "if (change == Change::none ||",
+          "if (!facts.read_only || change == Change::none ||"),
          ("lib/model/writer/writer_plans.cpp", "if (semi_sync.available && !semi_sync.source_enabled) {",
           "if (semi_sync.available && semi_sync.source_enabled && self.name.empty()) {"))),
     OldFault(
