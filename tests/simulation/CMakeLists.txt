@@ -25,7 +25,7 @@ mmm_simulated(simulated_agent ocf-agent/mysql
     writer/going_alone.cpp writer/ring_pause.cpp writer/writers_chores.cpp writer/writers_survey.cpp
     promotion/lost_writer.cpp promotion/promotion.cpp promotion/promotion_inputs.cpp promotion/put_off.cpp promotion/refusal.cpp
     promotion/unopened.cpp memory/kept_attributes.cpp host/notes_watch.cpp writer/own_term.cpp)
-set_target_properties(simulated_agent PROPERTIES UNITY_BUILD_BATCH_SIZE 6)
+set_target_properties(simulated_agent PROPERTIES UNITY_BUILD_BATCH_SIZE 12)
 # forecast.cpp stands between the promotion and its decision.
 set_source_files_properties(${PROJECT_SOURCE_DIR}/ocf-agent/mysql/promotion/promotion.cpp PROPERTIES
     COMPILE_DEFINITIONS decide_patiently=decide_without_forecast)
