@@ -130,6 +130,7 @@ def absent_slave_acknowledges(scene):
     def is_told():
         return re.search(r"outside the cluster \(slave1.* acknowledges", why(scene, scene.writer_))
 
+    scene.run_on(scene.writer_, "sync", "--file-system", "/var/lib/mysql")  # a new lab has just copied these files
     with slave_outside_the_cluster(scene):
         scene.wait_for("two replicas that acknowledge", lambda: acknowledging_replicas(scene) == 2)
         told = None
@@ -253,6 +254,9 @@ def available_syncs_are_switched_off_before_a_power_cut(scene):
     scene.wait(f"mysqld={scene.other}:up", 120)
     scene.run_on(scene.writer_, "mmm_clone", scene.other, "--from", scene.writer_, within=300)
     rebuild_the_slave_if_it_differs(scene)
+    scene.wait_until_whole()
+    scene.control("--strict", "compare")
+    scene.finds_no_more("data_unchecked")
 
 
 # The data's files
