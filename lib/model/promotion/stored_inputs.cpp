@@ -245,8 +245,8 @@ private:
         if (*had || answer != nullptr || !last || !contains(last->absent, host)) {
             return *std::move(had);
         }
-        const auto back = parse_number<std::uint64_t>(text_of("back", host)).value_or(0);
-        return back < last->move ? std::optional(last->opened) : std::nullopt;
+        return has_stayed_away(host, *last, text_of("back", host)) ? std::optional(last->opened)
+                                                                   : std::nullopt;
     }
 
     std::optional<Transactions> closing_of(const WriterRecord& last)
@@ -275,6 +275,11 @@ const StoredAttributes::ByHost* StoredAttributes::find(const Key& key) const
     auto found = read_.find({key.what.row, key.host});
     found = found != read_.end() ? found : read_.find({key.what.row, ""});
     return found != read_.end() ? &found->second : nullptr;
+}
+
+bool has_stayed_away(const std::string& host, const WriterRecord& term, std::string_view back)
+{
+    return contains(term.absent, host) && parse_number<std::uint64_t>(back).value_or(0) < term.move;
 }
 
 MadeInputs

@@ -75,6 +75,10 @@ struct MadeInputs {
     std::vector<StoredAttributes::Key> unread = {};
 };
 
+/// True if the host was away when the term began, and has not announced its return since. `back`
+/// is its attribute of that name.
+bool has_stayed_away(const std::string& host, const WriterRecord& term, std::string_view back);
+
 /// Makes what is enough in the normal case. `self` is the candidate, and `peers` are the other
 /// hosts that were asked. The source of a standby cluster is left to the caller.
 MadeInputs

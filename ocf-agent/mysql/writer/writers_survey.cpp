@@ -7,6 +7,7 @@
 #include "lib/base/log.h"
 #include "lib/base/text.h"
 #include "lib/model/binlog/binlog_file.h"
+#include "lib/model/promotion/stored_inputs.h"
 #include "lib/model/stored/stored_state.h"
 #include "lib/model/writer/survey.h"
 #include "lib/model/writer/writer_plans.h"
@@ -105,9 +106,8 @@ Result<bool> is_on_record_as_away(
     const model::WriterSurvey& survey,
     const std::string& host)
 {
-    const ClusterMemory memory(settings.resource);
     const auto deadline = call.deadline.within(tool_budget);
-    const auto bound = memory.read_departure(host, deadline);
+    const auto bound = ClusterMemory(settings.resource).read_departure(host, deadline);
     RETURN_IF_ERROR(bound);
     const auto member = std::ranges::find(survey.members, host, &model::HostFacts::name);
     if (*bound || (member != survey.members.end() && member->facts)) {
@@ -115,12 +115,10 @@ Result<bool> is_on_record_as_away(
     }
     const auto term = TermStore(settings).read_record(survey.self.name, deadline);
     RETURN_IF_ERROR(term);
-    if (!*term || !contains((*term)->absent, host)) {
-        return false;
-    }
-    const auto back = memory.read_return(host, deadline);
+    const auto back = cluster::PacemakerTools().read_permanent_attribute(
+        model::attribute_name("back", settings.resource), host, deadline);
     RETURN_IF_ERROR(back);
-    return *back < (*term)->move;
+    return *term && model::has_stayed_away(host, **term, *back);
 }
 
 /// Call this after the replicas were listed: a host announces its return before it connects.
