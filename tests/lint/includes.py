@@ -51,7 +51,7 @@ ROOMS = {
         "recovery": {"server", "term"},
         "writer": {"server", "term"},
         "following": {"log", "notes", "server", "term", "writer"},
-        "promotion": {"following", "host", "notes", "term", "writer"},
+        "promotion": {"following", "host", "notes", "stored", "term", "writer"},
         "cluster": {"host", "server", "stored", "term"},
         "configuration": {"cluster", "server"},
     },
