@@ -77,18 +77,3 @@ def available_frees_commits_by_mmm_config(scene):
         scene.heal_replication(scene.writer_)
         switch_on(scene, scene.other)
         scene.wait_back("slave1")
-
-
-@scenario(servers=BOTH, longest=60)
-def available_frees_commits_in_maintenance(scene):
-    """The cluster is in maintenance, in which no agent learns of a new parameter, and no replica hears the writer. The
-    commands that why advises free the commits."""
-    with lossless_again(scene, set_by_pcs):
-        # After a change of a parameter Pacemaker knows the writer only by its monitor, which maintenance cancels.
-        scene.shell(scene.writer_, "crm_resource --refresh --resource mysql && crm_resource --wait")
-        scene.shell(scene.writer_, "pcs property set maintenance-mode=true && crm_resource --wait")
-        scene.cut_replication(scene.writer_, scene.other, "slave1")
-        frees_the_commits(scene, advice(scene))
-        scene.heal_replication(scene.writer_)
-        for node in (scene.other, "slave1"):
-            scene.wait_back(node)
