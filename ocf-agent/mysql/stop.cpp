@@ -3,6 +3,7 @@
 #include "lib/base/cat.h"
 #include "lib/base/log.h"
 #include "lib/cluster/pacemaker_tools.h"
+#include "lib/model/server/stop_hazard.h"
 #include "lib/node/note_store.h"
 #include "lib/node/observe.h"
 #include "lib/node/replica_stop.h"
@@ -84,6 +85,15 @@ void send_replicas_away(const ocf::Call& call, const Settings& settings, db::Ser
     }
 }
 
+/// A shutdown stops the receiver too, without the precautions of stop_replica().
+void spare_the_source(db::Server& server)
+{
+    if (const auto facts = server.read_facts();
+        facts && model::stop_may_kill_by_old_number(*facts)) {
+        log::failure(stop_replica(server, Threads::receiver));
+    }
+}
+
 /// One that hangs is not asked to end: it would not, and a failover would wait for the time-out.
 Result<> end_in_time(const ocf::Call& call, const Settings& settings, pid_t pid)
 {
@@ -117,6 +127,7 @@ Result<> end_in_time(const ocf::Call& call, const Settings& settings, pid_t pid)
         log::failure(server ? (*server)->set_offline(true) : server.error());
         if (server) {
             send_replicas_away(call, settings, **server);
+            spare_the_source(**server);
         }
     }
     return end_server(settings, pid, time_to_kill(call), call.deadline);

@@ -60,3 +60,8 @@ class AfterARestartOfTheSource(Replication):
         self.wait_for_source(self.m2, "m1")
         wait_until(lambda: self.monitor(self.m1, PROMOTED, role="Promoted") and self.follows(self.m1, "m2"), "the ring")
         self.assert_spared(stranger, self.m2)
+
+    def test_the_stop_of_a_server_kills_no_session_on_the_writer(self):
+        stranger = self.restart_with_a_stranger(self.m1, self.m2)
+        self.do(self.m2, "stop")
+        self.assert_spared(stranger, self.m1)
