@@ -6,6 +6,8 @@
 #include "lib/base/clock.h"
 #include "lib/base/json.h"
 #include "lib/base/surroundings.h"
+#include "lib/model/following/lost_by_writer.h"
+#include "lib/model/stored/stored_state.h"
 #include "lib/node/agent_state.h"
 #include "lib/node/configured_settings.h"
 #include "lib/node/note_store.h"
@@ -122,7 +124,11 @@ review_host(const copies::ThisHost& host, const Command& command, const Limits& 
         }
     }
     const auto& own = *seen.front().facts;
-    const auto& of_writer = seen.back().facts->executed;
+    const auto term = model::WriterRecord::parse(host.view.configuration.permanent(
+        writer, model::attribute_name("writer", host.roles.database)));
+    const auto of_writer =
+        model::before_lost_numbers(own, term ? std::optional(*term) : std::nullopt)
+            .value_or(seen.back().facts->executed);
     if (!own.uses_gtid) {
         return Error{
             Errc::unsupported, "its transactions have no GTIDs. Next: mysqlbinlog --verbose"};
@@ -142,6 +148,14 @@ review_host(const copies::ThisHost& host, const Command& command, const Limits& 
                 received,
                 ", which are not listed. mysqlbinlog --verbose shows them; mmm_clone would delete "
                 "them"));
+    }
+    if (const auto lost = own.link ? model::lost_by_source(*own.link) : "";
+        !lost.empty() && own.executed.of_writers().within(of_writer)) {
+        review.gaps.push_back(
+            cat("the writer has lost ",
+                lost,
+                " and perhaps earlier transactions, which are not listed. mysqlbinlog --verbose "
+                "shows them; mmm_clone would delete them"));
     }
     if (const auto& crash = host.roles.find_host(host.name)->crash) {
         review.gaps.push_back(

@@ -251,6 +251,8 @@ def available_syncs_are_switched_off_before_a_power_cut(scene):
     if lost or scene.is_mariadb:  # MySQL keeps its GTIDs in InnoDB, which may have synced just before the power cut
         scene.finds("quarantined", scene.other, within=120)
         assert scene.status()["level"] != "ok" and not scene.readers_of(scene.other), scene.show()
+        listed = scene.run_on(scene.other, "mmm_control", "quarantine", scene.other, within=120)
+        assert "app.writes" in listed.replace("`", ""), listed
     scene.wait(f"mysqld={scene.other}:up", 120)
     scene.run_on(scene.writer_, "mmm_clone", scene.other, "--from", scene.writer_, within=300)
     rebuild_the_slave_if_it_differs(scene)

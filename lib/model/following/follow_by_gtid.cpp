@@ -4,6 +4,7 @@
 
 #include "lib/base/cat.h"
 #include "lib/model/following/following.h"
+#include "lib/model/following/lost_by_writer.h"
 #include "lib/model/following/repair.h"
 #include "lib/model/server/privileges.h"
 #include "lib/model/server/server_version.h"
@@ -140,20 +141,6 @@ Refusal set_apart(
 {
     const auto known = writer.facts->logged();
     return set_apart(self, writer, has.beyond(known), has.count_beyond(known), verb, now);
-}
-
-/// The last transaction of `self`, when its source has refused it because of that: the source has
-/// lost it, and has left a gap there since (LeaveOutNumbers). By its position it has got further.
-std::string lost_by_source(const ReplicationLink& link)
-{
-    constexpr std::string_view before = "is missing the GTID ";
-    const auto begin = link.receiver_error.find(before);
-    if (link.receiver != Receiver::stopped || link.receiver_errno != refused_by_source ||
-        begin == std::string::npos) {
-        return {};
-    }
-    const auto gtid = link.receiver_error.substr(begin + before.size());
-    return gtid.substr(0, gtid.find(' '));
 }
 
 /// Somebody has stopped it, perhaps while it tried to reach a source that was down. What it has

@@ -11,7 +11,7 @@
 #include "lib/model/promotion/last_term.h"
 #include "lib/model/promotion/late_records.h"
 #include "lib/model/promotion/witnesses.h"
-#include "lib/model/term/closing.h"
+#include "lib/model/term/final_position.h"
 
 #include <algorithm>
 

@@ -7,6 +7,7 @@
 #include "lib/base/log.h"
 #include "lib/model/following/follow_by_gtid.h"
 #include "lib/model/following/follow_source.h"
+#include "lib/model/following/lost_by_writer.h"
 #include "lib/node/agent_state.h"
 #include "lib/node/binlog_archive.h"
 #include "lib/node/log_files.h"
@@ -40,6 +41,24 @@ std::uint64_t term_of_stranded(
                           (!self.uses_gtid || self.executed.beyond_has_writes_of(
                                                   own.record->identity, writer.logged()));
     return has_some ? own.move : 0;
+}
+
+/// The writer's refusal names only the last of the transactions that it has lost.
+void count_lost_numbers(
+    model::Refusal& refusal,
+    const ocf::Call& call,
+    const Settings& settings,
+    const model::ServerFacts& self)
+{
+    if (!self.link || model::lost_by_source(*self.link).empty()) {
+        return;
+    }
+    const auto term = TermStore(settings).read_last(call.deadline.within(tool_budget));
+    if (const auto known = model::before_lost_numbers(self, term.value_or(std::nullopt))) {
+        refusal.extra = self.executed.of_writers().beyond(*known);
+        refusal.extra_count = self.executed.of_writers().count_beyond(*known);
+        refusal.reason += cat("; in all it has ", refusal.extra);
+    }
 }
 
 /// Keeps the binary log's end, which the server may purge in time.
@@ -306,6 +325,7 @@ Result<> follow_writer(
         if (!refusal->quarantine) {
             return Error{Errc::refused, refusal->reason};
         }
+        count_lost_numbers(*refusal, call, settings, *self.facts);
         add_own_writes(*refusal, self.name, own_writes);
         stand_still(call, server);
         const auto term = term_of_stranded(

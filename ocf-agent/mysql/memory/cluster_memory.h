@@ -10,7 +10,7 @@
 #include "lib/model/gtid/transactions.h"
 #include "lib/model/host/operator_request.h"
 #include "lib/model/stored/stored_state.h"
-#include "lib/model/term/closing.h"
+#include "lib/model/term/final_position.h"
 
 #include <cstdint>
 #include <optional>

@@ -5,7 +5,7 @@
 #include "lib/base/cat.h"
 #include "lib/base/text.h"
 #include "lib/model/promotion/stored_inputs.h"
-#include "lib/model/term/closing.h"
+#include "lib/model/term/final_position.h"
 
 #include <array>
 #include <limits>

@@ -1,6 +1,7 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "lib/model/following/following.h"
+#include "lib/model/following/lost_by_writer.h"
 #include "tests/unit/model/host/host_builder.h"
 
 #include <gtest/gtest.h>

@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
-#include "lib/model/term/closing.h"
+#include "lib/model/term/final_position.h"
 
 #include "lib/base/cat.h"
 #include "lib/base/text.h"
