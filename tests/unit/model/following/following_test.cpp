@@ -84,4 +84,17 @@ TEST(AReplicaThatWasStopped, StaysSoUntilClientsWaitForIt)
 
 } // namespace
 
+TEST(AReplicaWithNumbersThatTheWriterHasLeftOut, IsComparedWithWhatTheWriterOpenedWith)
+{
+    const HostFacts refused = Host("s1").has("0-2-105").follows("m2").receiver_stopped(
+        1236, "The binlog on the master is missing the GTID 0-2-105 requested by the slave");
+    const HostFacts behind = Host("s1").has("0-2-105").follows("m2");
+    WriterRecord term;
+    term.opened = *Transactions::parse("0-2-100");
+    EXPECT_EQ(before_lost_numbers(*refused.facts, term), term.opened);
+    EXPECT_EQ(before_lost_numbers(*behind.facts, term), std::nullopt);
+    term.opened = *Transactions::parse("0-2-1000000007");
+    EXPECT_EQ(before_lost_numbers(*refused.facts, term), std::nullopt);
+}
+
 } // namespace mmm::model
