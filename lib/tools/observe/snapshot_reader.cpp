@@ -146,7 +146,10 @@ Result<> SnapshotReader::observe(model::Observation& seen)
         seen.way_to_ask = "create the account and /etc/mmm-ha/monitor.cnf; see \"man mmm_agentx\"";
     }
     const auto ask = seen.not_asked.empty() ? asking_as(**account, seen.roles.definition) : nullptr;
-    observer_.complete(seen, ask, server_budget, Deadline::after(forecast_budget));
+    // The forecast calls several of Pacemaker's tools, so it also gets what the status has left
+    // over.
+    observer_.complete(
+        seen, ask, server_budget, Deadline::after(deadline.remaining() + forecast_budget));
     for (const auto& server : seen.servers) {
         tell_once(server.name, server.error);
     }
