@@ -55,7 +55,7 @@ Result<> note_syncs(const std::string& resource, const model::Unsynced& now)
     const auto before = read_host_notes(resource).value_or({}).unsynced;
     const auto both = before.merged_with(now);
     const bool is_written = both != now && write_back(before);
-    const auto noted = change_notes(resource, [&](model::HostNotes& notes) {
+    auto noted = change_notes(resource, [&](model::HostNotes& notes) {
         if (is_noted_as_running(notes)) {
             notes.unsynced = is_written ? now : notes.unsynced.merged_with(now);
         }

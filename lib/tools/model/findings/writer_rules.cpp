@@ -165,7 +165,7 @@ void check_writer_present(Review& at, const Host& host)
 /// Follows way_to_a_replica().
 std::string way_without_a_replica(const Review& at, const Host& writer)
 {
-    const auto ask_log =
+    auto ask_log =
         cat("; the log of ",
             writer.name,
             " says why the writer does not yet continue without a replica");
