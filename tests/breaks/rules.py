@@ -82,7 +82,7 @@ BREAKS = (
             "auto log = server.read_binary_log();\n    if (log) { log->synced = true; }"),)),
     Break("new-gtids-after-a-crash", "A writer that has crashed gives no GTID a second time.",
           "model_notes_test.",
-          (("lib/model/notes/host_notes.cpp", "has_lost_own || has_crashed || !executed", "has_lost_own || !executed"),)),
+          (("lib/model/notes/host_notes.cpp", "has_crashed || !executed", "!executed"),)),
     Break("missing-notes", "A host without notes does not vouch for its data.",
           "model_notes_test.",
           (("lib/model/notes/host_notes.cpp", "!are_missing() &&", ""),)),
