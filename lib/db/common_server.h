@@ -8,6 +8,7 @@
 #include "lib/db/hold_ups.h"
 #include "lib/db/log_events.h"
 #include "lib/db/named_connections.h"
+#include "lib/db/relay_log_scan.h"
 #include "lib/db/scheduled_events.h"
 #include "lib/db/server.h"
 #include "lib/db/sessions.h"
@@ -22,6 +23,25 @@ namespace mmm::db {
 class CommonServer : public Server {
 public:
     Result<BinaryLog> read_binary_log() override { return db::read_binary_log(connection_); }
+
+    Result<> read_relay_log(model::ServerFacts& facts, Deadline deadline) final
+    {
+        if (long_relay_log_.restore(facts)) {
+            return {};
+        }
+        const auto before = facts;
+        const auto is_long = Deadline::after(LongRelayLog::least_reading_time);
+        RETURN_IF_ERROR(scan_stopped_relay_log(facts, deadline));
+        if (is_long.passed()) {
+            long_relay_log_.keep(before, facts);
+        }
+        return {};
+    }
+
+    Result<model::ServerOptions> read_applier_variables() override
+    {
+        return db::read_applier_variables(connection_);
+    }
 
     Result<> ask_for_log_end() override
     {
@@ -146,7 +166,11 @@ protected:
     Connection& connection() { return connection_; }
 
 private:
+    /// read_relay_log(), from the server.
+    virtual Result<> scan_stopped_relay_log(model::ServerFacts& facts, Deadline deadline) = 0;
+
     Connection connection_;
+    LongRelayLog long_relay_log_;
 };
 
 } // namespace mmm::db

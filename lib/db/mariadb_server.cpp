@@ -39,7 +39,7 @@ public:
     }
 
     Result<model::ServerFacts> read_facts() override;
-    Result<> read_relay_log(model::ServerFacts& facts, Deadline deadline) override;
+    Result<> scan_stopped_relay_log(model::ServerFacts& facts, Deadline deadline) override;
     Result<model::ServerSettings> read_settings() override;
     Result<model::ServerSettings> read_variables() override;
 
@@ -155,7 +155,7 @@ Result<> MariadbServer::add_semi_sync_status(model::SemiSync& semi_sync)
     return {};
 }
 
-Result<> MariadbServer::read_relay_log(model::ServerFacts& facts, Deadline deadline)
+Result<> MariadbServer::scan_stopped_relay_log(model::ServerFacts& facts, Deadline deadline)
 {
     auto& link = facts.link;
     if (!link || !link->stands_still() || link->applier_place.file.empty()) {

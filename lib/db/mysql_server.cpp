@@ -36,7 +36,7 @@ public:
     }
 
     Result<model::ServerFacts> read_facts() override;
-    Result<> read_relay_log(model::ServerFacts& facts, Deadline deadline) override;
+    Result<> scan_stopped_relay_log(model::ServerFacts& facts, Deadline deadline) override;
     Result<model::ServerSettings> read_settings() override;
     Result<model::ServerSettings> read_variables() override;
 
@@ -189,7 +189,7 @@ Result<model::ServerFacts> MysqlServer::read_facts()
     return facts;
 }
 
-Result<> MysqlServer::read_relay_log(model::ServerFacts& facts, Deadline deadline)
+Result<> MysqlServer::scan_stopped_relay_log(model::ServerFacts& facts, Deadline deadline)
 {
     auto& link = facts.link;
     if (!facts.uses_gtid || !link || !link->stands_still() || !link->applier_place.known()) {

@@ -4,6 +4,7 @@
 
 #include "lib/base/text.h"
 
+#include <tuple>
 #include <utility>
 
 namespace mmm::db {
@@ -108,6 +109,34 @@ void RelayLogScan::end_transaction()
     }
     received_ = received_.merged_with(open_->transaction);
     open_.reset();
+}
+
+void LongRelayLog::keep(const model::ServerFacts& asked, const model::ServerFacts& read)
+{
+    asked_ = asked;
+    read_ = read.link && read.link->relay_log_read ? read.link : std::nullopt;
+}
+
+bool LongRelayLog::restore(model::ServerFacts& facts) const
+{
+    const auto standing = [](const model::ServerFacts& of) {
+        const auto& link = *of.link;
+        return std::tuple(
+            of.executed.to_text(),
+            link.stands_still(),
+            link.source_host,
+            link.received.to_text(),
+            link.received_place,
+            link.applier_place,
+            link.relay_log_emptied);
+    };
+    if (!read_ || !asked_.link || !facts.link || standing(facts) != standing(asked_)) {
+        return false;
+    }
+    facts.link->received = read_->received;
+    facts.link->first_unapplied = read_->first_unapplied;
+    facts.link->relay_log_read = true;
+    return true;
 }
 
 std::string next_log_file(const std::string& file)

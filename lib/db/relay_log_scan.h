@@ -6,6 +6,7 @@
 #include "lib/db/rows.h"
 #include "lib/model/server/server_facts.h"
 
+#include <chrono>
 #include <cstdint>
 #include <optional>
 #include <string>
@@ -75,6 +76,23 @@ private:
     model::LogPlace last_;
     bool in_payload_ = false;
     bool begins_behind_gap_ = false;
+};
+
+/// What a long relay log was found to hold. That stays true while replication stands still at the
+/// same place.
+class LongRelayLog {
+public:
+    static constexpr std::chrono::seconds least_reading_time{1};
+
+    /// `asked` are the server's own facts, and `read` the same with the relay log's contents.
+    void keep(const model::ServerFacts& asked, const model::ServerFacts& read);
+
+    /// Adds the kept contents to `facts`. False if these are not the facts that were kept.
+    bool restore(model::ServerFacts& facts) const;
+
+private:
+    model::ServerFacts asked_;
+    std::optional<model::ReplicationLink> read_;
 };
 
 /// The file that comes after "relay.000007": "relay.000008".

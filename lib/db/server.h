@@ -13,6 +13,7 @@
 #include "lib/model/server/preflight.h"
 #include "lib/model/server/server_activity.h"
 #include "lib/model/server/server_facts.h"
+#include "lib/model/server/waiting_settings.h"
 
 #include <chrono>
 #include <cstddef>
@@ -83,7 +84,8 @@ public:
 
     /// Adds to `facts` the relay log contents of a stopped link, which the server itself forgets at
     /// a restart. Does nothing if the link is not stopped. It is slow when there is much to apply,
-    /// so it is not for the monitor action. Errors: timeout.
+    /// so it is not for the monitor action. A long one is read once for each connection. Errors:
+    /// timeout.
     virtual Result<> read_relay_log(model::ServerFacts& facts, Deadline deadline) = 0;
 
     /// Reads the settings, privileges and filters that the preflight checks.
@@ -163,6 +165,9 @@ public:
     virtual Result<> release_commits() = 0;
 
     virtual Result<model::ApplierWork> read_applier_work() = 0;
+
+    /// The variables that say how the server applies transactions in parallel.
+    virtual Result<model::ServerOptions> read_applier_variables() = 0;
 
     /// Raises max_connections by `by`, or lowers it if `by` is negative. Connected clients stay.
     virtual Result<> change_connection_limit(int by) = 0;

@@ -225,6 +225,21 @@ Result<model::ApplierWork> read_applier_work(Connection& connection)
     return work;
 }
 
+Result<model::ServerOptions> read_applier_variables(Connection& connection)
+{
+    auto rows = connection.query("SHOW GLOBAL VARIABLES WHERE Variable_name LIKE '%parallel%'"
+                                 " OR Variable_name LIKE '%preserve_commit_order' OR Variable_name "
+                                 "LIKE '%dependency_tracking'");
+    if (!rows) {
+        return std::move(rows).error().during("reading the settings of parallel replication");
+    }
+    model::ServerOptions variables;
+    for (std::size_t row = 0; row < rows->size(); ++row) {
+        variables[to_lower(rows->text(row, "Variable_name"))] = rows->text(row, "Value");
+    }
+    return variables;
+}
+
 Result<std::vector<std::string>> read_log_readers(Connection& connection)
 {
     auto sessions = list_processes(connection);

@@ -7,6 +7,7 @@
 #include "lib/db/connection.h"
 #include "lib/db/rows.h"
 #include "lib/model/server/server_activity.h"
+#include "lib/model/server/waiting_settings.h"
 
 #include <cstdint>
 #include <string>
@@ -39,6 +40,8 @@ Result<int> end_client_sessions(Connection& connection);
 Result<> end_sessions_of_applications(Connection& connection, const std::string& replication_user);
 
 Result<model::ApplierWork> read_applier_work(Connection& connection);
+
+Result<model::ServerOptions> read_applier_variables(Connection& connection);
 
 /// True if a session's STOP REPLICA has not finished, because the applier is in the middle of a
 /// statement. The session's client may have stopped waiting.

@@ -142,6 +142,8 @@ model::HostFacts observe_fully(
 
 namespace {
 
+constexpr std::chrono::milliseconds glance{100};
+
 /// What observe_fully() reads besides may be long.
 bool has_relay_log_to_read(const model::ServerFacts& facts)
 {
@@ -161,7 +163,10 @@ model::HostFacts not_let_in(const Settings& settings, const std::string& host, c
 /// The connection that got the answer bounds each statement by the time an answer may take, so
 /// another one reads. A full server may have just this one place.
 model::HostFacts observe_by_network(
-    const Settings& settings, const std::string& host, Deadline answer_by, Deadline read_by)
+    const Settings& settings,
+    const std::string& host,
+    Deadline answer_by,
+    std::optional<Deadline> whole_by)
 {
     auto server = connect_over_network(settings, host, answer_by, answer_by);
     if (!server) {
@@ -171,11 +176,18 @@ model::HostFacts observe_by_network(
     if (!seen.facts || !has_relay_log_to_read(*seen.facts)) {
         return seen;
     }
+    // A delayed or filtered replica passes nothing on, and a delayed one has a long relay log.
+    const bool is_no_source = !model::why_no_source(*seen.facts).empty();
+    const auto read_by = whole_by.value_or(answer_by);
     server->reset();
     server = connect_over_network(settings, host, read_by, answer_by);
-    auto fully = server ? observe_fully(settings, host, **server, read_by)
+    auto fully = server ? observe_fully(
+                              settings,
+                              host,
+                              **server,
+                              is_no_source && !whole_by ? read_by.within(glance) : read_by)
                         : not_let_in(settings, host, server.error());
-    if (fully.facts || seen.facts->read_only) {
+    if (fully.facts || (seen.facts->read_only && !(is_no_source && fully.unread))) {
         return fully;
     }
     // Commits wait for replicas, and replicas need not know the writer's relay log to follow.
@@ -186,17 +198,11 @@ model::HostFacts observe_by_network(
 
 } // namespace
 
-std::vector<model::HostFacts>
-observe_hosts(const Settings& settings, const std::vector<std::string>& hosts, Deadline deadline)
-{
-    return observe_hosts(settings, hosts, deadline, deadline);
-}
-
 std::vector<model::HostFacts> observe_hosts(
     const Settings& settings,
     const std::vector<std::string>& hosts,
     Deadline answer_by,
-    Deadline read_by)
+    std::optional<Deadline> read_by)
 {
     std::vector<model::HostFacts> seen(hosts.size());
     for (std::size_t i = 0; i < hosts.size(); ++i) {

@@ -53,16 +53,13 @@ model::HostFacts observe_fully(
     const Settings& settings, const std::string& host, db::Server& server, Deadline deadline);
 
 /// Reads the facts of other hosts in parallel, so it takes as long as the slowest host, at most
-/// until the deadline. A host that does not answer is listed with the reason.
-std::vector<model::HostFacts>
-observe_hosts(const Settings& settings, const std::vector<std::string>& hosts, Deadline deadline);
-
-/// The same, with more time to read the relay log where replication is stopped.
+/// until `answer_by`. A host that does not answer is listed with the reason. `read_by` gives more
+/// time to read the relay log where replication is stopped.
 std::vector<model::HostFacts> observe_hosts(
     const Settings& settings,
     const std::vector<std::string>& hosts,
     Deadline answer_by,
-    Deadline read_by);
+    std::optional<Deadline> read_by = std::nullopt);
 
 /// Returns the GTID set of the writer, or else of the external source. Empty if none of them
 /// reports that it is writable.

@@ -9,7 +9,8 @@ mmm_agent(mysql
         memory/first_commit.cpp memory/kept_attributes.cpp host/notes_watch.cpp memory/recorder.cpp
         host/defects.cpp host/failed_server.cpp host/judge.cpp host/neighbours.cpp host/power_notes.cpp host/progress.cpp host/promise_watch.cpp
         host/data_doubts.cpp host/login_watch.cpp host/option_watch.cpp host/reach.cpp host/report.cpp host/report_check.cpp host/versions.cpp
-        recovery/launch.cpp recovery/roll_back.cpp recovery/slow_start.cpp
+        recovery/launch.cpp recovery/roll_back.cpp recovery/slow_start.cpp recovery/start_pauses.cpp
+        recovery/slow_stop.cpp server/work_watch.cpp server/writer_need.cpp following/long_relay_log.cpp
         steps/client_locks.cpp steps/closing.cpp steps/fault_point.cpp steps/handover.cpp steps/plan_runner.cpp
         steps/event_takeover.cpp
         following/admission.cpp following/decisions.cpp following/early_turn.cpp following/follow.cpp following/next_writer.cpp

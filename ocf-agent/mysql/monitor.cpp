@@ -1,16 +1,18 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "lib/base/cat.h"
+#include "lib/base/clock.h"
 #include "lib/base/wait.h"
 #include "lib/node/observe.h"
 #include "ocf-agent/mysql/actions.h"
 #include "ocf-agent/mysql/host/judge.h"
+#include "ocf-agent/mysql/host/progress.h"
 #include "ocf-agent/mysql/memory/lease_notes.h"
 #include "ocf-agent/mysql/mond_process.h"
 #include "ocf-agent/mysql/monitor_look.h"
-#include "ocf-agent/mysql/recovery/slow_start.h"
 #include "ocf-agent/mysql/server/hung_server.h"
 #include "ocf-agent/mysql/server/server_process.h"
+#include "ocf-agent/mysql/server/unfinished_work.h"
 
 namespace mmm::mysql {
 
@@ -20,6 +22,9 @@ using ocf::ExitCode;
 using ocf::Outcome;
 
 constexpr std::chrono::milliseconds retry_pause{50};
+/// A start that has only given way to a failover is no fault, and Pacemaker lists "degraded" as
+/// one.
+constexpr std::int64_t usual_start_seconds = 60;
 
 /// A change of the parameters does not fail, so that no server is stopped for it: this tells.
 Outcome with_wrong_values(const ocf::Call& call, Outcome outcome)
@@ -45,8 +50,13 @@ ocf::Outcome monitor(const ocf::Call& call)
     }
     // First, since a recovery may need two launches, with no server between them.
     if (is_still_starting(call.environment.resource)) {
-        return probe ? Outcome::success()
-                     : Outcome{ExitCode::degraded, "the server is still starting"};
+        const auto work = told_work(call.environment.resource);
+        const bool is_long = work && wall_clock() - work->since >= usual_start_seconds;
+        return is_long && !probe ? Outcome{ExitCode::degraded, "the server is still starting"}
+                                 : Outcome::success();
+    }
+    if (is_still_stopping(call.environment.resource)) {
+        return Outcome::of(ExitCode::not_running);
     }
     const auto pid = find_server(settings);
     if (!pid) {

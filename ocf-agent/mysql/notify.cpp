@@ -5,6 +5,8 @@
 #include "lib/base/clock.h"
 #include "lib/base/log.h"
 #include "lib/base/text.h"
+#include "lib/base/wait.h"
+#include "lib/cluster/pacemaker_tools.h"
 #include "lib/model/server/privileges.h"
 #include "lib/model/stored/stored_state.h"
 #include "lib/node/observe.h"
@@ -149,11 +151,30 @@ void note_departures(const ocf::Call& call)
     }));
 }
 
-/// A host that came back has found out by now what it had that nobody else has.
+/// True if one of these hosts reports a start that goes on in the background.
+bool is_any_starting(const std::string& resource, const std::vector<std::string>& hosts)
+{
+    const auto told = cluster::PacemakerTools().read_attribute_of_all(
+        model::attribute_name("progress", resource), Deadline::after(tool_budget));
+    return std::ranges::any_of(told.value_or({}), [&](const auto& each) {
+        const auto work = model::HostProgress::parse(each.second);
+        return contains(hosts, each.first) && work &&
+               work->work == model::HostProgress::Work::starting;
+    });
+}
+
+/// At the end of its start a host that came back knows what it had that nobody else has.
 void hear_of_losses(const ocf::Call& call)
 {
+    constexpr std::chrono::hours longest_recovery{24};
+    constexpr std::chrono::seconds between_looks{2};
     const auto& resource = call.environment.resource;
-    auto begun = run_in_background("mmm-recorder", {}, [=] { collect_losses(resource); });
+    auto begun = run_in_background("mmm-recorder", {}, [=] {
+        wait_for(Deadline::after(longest_recovery), between_looks, [&] {
+            return !is_any_starting(resource, call.environment.lists.start);
+        });
+        collect_losses(resource);
+    });
     if (!begun) {
         log::warning(begun.error().message);
     }

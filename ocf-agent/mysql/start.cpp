@@ -19,11 +19,14 @@
 #include "ocf-agent/mysql/recovery/launch.h"
 #include "ocf-agent/mysql/recovery/roll_back.h"
 #include "ocf-agent/mysql/recovery/slow_start.h"
+#include "ocf-agent/mysql/recovery/slow_stop.h"
+#include "ocf-agent/mysql/recovery/start_pauses.h"
 #include "ocf-agent/mysql/server/budgets.h"
 #include "ocf-agent/mysql/server/check_settings.h"
 #include "ocf-agent/mysql/server/server_process.h"
+#include "ocf-agent/mysql/server/unfinished_work.h"
+#include "ocf-agent/mysql/server/writer_need.h"
 
-#include <chrono>
 #include <optional>
 #include <utility>
 
@@ -32,10 +35,6 @@ namespace mmm::mysql {
 namespace {
 
 using ocf::Outcome;
-using std::chrono::milliseconds;
-
-/// A starting server that has done nothing for so long hangs.
-constexpr milliseconds idle_start_limit{10000};
 
 /// All that the agent kept of the server's last life ends, and so does what the host said of it.
 Result<> begin_new_life(const std::string& resource, const std::string& writer)
@@ -198,25 +197,21 @@ Outcome start_failed(Error error)
     return Outcome::failure(std::move(error).during("could not start the server"));
 }
 
-Outcome start_server(const ocf::Call& call, const Settings& settings)
+Outcome start_server(const ocf::Call& call, const Settings& settings, WriterNeed& need)
 {
     const auto running = find_server(settings);
     withdraw_notes_report(call);
     const auto recalled = recall_quarantine(call.environment.resource);
-    auto arrival = recalled ? bring_up_server(call, settings, running) : recalled.error();
-    if (!arrival) {
-        return start_failed(arrival.error());
+    auto launch = recalled ? Launch::begin(call, settings, running) : recalled.error();
+    if (!launch) {
+        return start_failed(launch.error());
     }
-    auto& server = arrival->server;
-    if (!server && server.error().code == Errc::timeout && arrival->idle < idle_start_limit) {
+    auto server = launch->await(call, settings, [&] { return need.is_urgent(); });
+    if (!server && server.error().code == Errc::timeout &&
+        (!call.deadline.passed() || launch->idle() < idle_limit_of_action)) {
         log::notice(cat(server.error().message, "; the start continues in the background"));
         auto begun = go_on_starting(
-            call,
-            settings,
-            arrival->pid,
-            arrival->logs,
-            !running,
-            [=](const ocf::Call& later, db::Server& connected) {
+            call, settings, *launch, [=](const ocf::Call& later, db::Server& connected) {
                 return settle_late(later, settings, connected, running);
             });
         return begun ? Outcome::success() : start_failed(std::move(begun).error());
@@ -239,14 +234,21 @@ Outcome start_server(const ocf::Call& call, const Settings& settings)
 ocf::Outcome start(const ocf::Call& call)
 {
     const auto settings = settings_of(call.parameters);
+    WriterNeed need(call, settings);
+    if (auto gone = outlast_shutdown(call, need); !gone) {
+        return start_failed(std::move(gone).error());
+    }
     if (auto usable = check_settings(call, settings); !usable) {
+        pace_starts(call, settings, StartResult::failed);
         return Outcome::failure(usable.error());
     }
     tell_starting_version(call, settings);
-    auto outcome = start_server(call, settings);
-    if (outcome.code != ocf::ExitCode::success || is_still_starting(call.environment.resource)) {
+    auto outcome = start_server(call, settings, need);
+    const bool has_failed = outcome.code != ocf::ExitCode::success;
+    if (has_failed || is_still_starting(call.environment.resource)) {
         forget_starting_version(call, settings); // otherwise the first look at the server does
     }
+    pace_starts(call, settings, has_failed ? StartResult::failed : StartResult::succeeded);
     return outcome;
 }
 

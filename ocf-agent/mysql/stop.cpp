@@ -15,16 +15,20 @@
 #include "ocf-agent/mysql/memory/cluster_memory.h"
 #include "ocf-agent/mysql/mond_process.h"
 #include "ocf-agent/mysql/recovery/slow_start.h"
+#include "ocf-agent/mysql/recovery/slow_stop.h"
 #include "ocf-agent/mysql/server/budgets.h"
 #include "ocf-agent/mysql/server/hung_server.h"
 #include "ocf-agent/mysql/server/server_process.h"
+#include "ocf-agent/mysql/server/unfinished_work.h"
 #include "ocf-agent/mysql/steps/client_drain.h"
 #include "ocf-agent/mysql/steps/closing.h"
 #include "ocf-agent/mysql/writer/going_alone.h"
 #include "ocf-agent/runtime/open_server.h"
 
 #include <algorithm>
+#include <functional>
 #include <optional>
+#include <utility>
 
 namespace mmm::mysql {
 
@@ -95,7 +99,11 @@ void spare_the_source(db::Server& server)
 }
 
 /// One that hangs is not asked to end: it would not, and a failover would wait for the time-out.
-Result<> end_in_time(const ocf::Call& call, const Settings& settings, pid_t pid)
+Result<> end_in_time(
+    const ocf::Call& call,
+    const Settings& settings,
+    pid_t pid,
+    const std::function<void()>& when_slow)
 {
     if (is_out_of_reach(settings, pid)) {
         return end_server(
@@ -130,15 +138,22 @@ Result<> end_in_time(const ocf::Call& call, const Settings& settings, pid_t pid)
             spare_the_source(**server);
         }
     }
-    return end_server(settings, pid, time_to_kill(call), call.deadline);
+    return shut_down(call, settings, pid, time_to_kill(call), when_slow);
 }
 
 /// Somebody outside the cluster (systemd's Restart=) may have started another one meanwhile.
-Result<> end_all(const ocf::Call& call, const Settings& settings, std::optional<pid_t> pid)
+Result<> end_all(
+    const ocf::Call& call,
+    const Settings& settings,
+    std::optional<pid_t> pid,
+    std::function<void()> when_slow)
 {
     while (pid) {
         end_supervisor(*pid);
-        RETURN_IF_ERROR(end_in_time(call, settings, *pid));
+        RETURN_IF_ERROR(end_in_time(call, settings, *pid, std::exchange(when_slow, [] {})));
+        if (is_still_stopping(settings.resource)) {
+            return {};
+        }
         log::info(cat("the server (pid ", *pid, ") has ended"));
         pid = find_server(settings);
         if (pid && call.deadline.passed()) {
@@ -157,15 +172,15 @@ Result<> end_all(const ocf::Call& call, const Settings& settings, std::optional<
     return {};
 }
 
-/// What this host has at most from now on, when nobody is the writer who could note that. Else the
-/// next promotion would wait for this host, and the cluster starts nothing before that has ended:
-/// two masters took turns like that for ever.
+/// What this host has at most from now on. The writer notes that after the stop, but there may be
+/// none, or it may be lost during a slow shutdown. The next promotion would then wait for this
+/// host, and the cluster starts nothing before that has ended: two masters took turns like that for
+/// ever.
 std::optional<model::Transactions>
 last_word(const ocf::Call& call, const Settings& settings, pid_t pid)
 {
     const auto& environment = call.environment;
     if (!model::needs_proof(settings.durability) || !environment.promotable ||
-        !read_agent_state(environment.resource).role.writer.empty() ||
         is_out_of_reach(settings, pid) || is_known_to_hang(environment.resource, settings, pid)) {
         return std::nullopt;
     }
@@ -208,6 +223,9 @@ void note_departure(const ocf::Call& call, const model::Transactions& had)
 ocf::Outcome stop(const ocf::Call& call)
 {
     const auto settings = settings_of(call.parameters);
+    if (is_still_stopping(settings.resource)) {
+        return ocf::Outcome::success();
+    }
     ocf::note_closed_server(call.environment.resource);
     finish_demotion(call, settings);
     if (const auto pid = find_server(settings);
@@ -222,16 +240,23 @@ ocf::Outcome stop(const ocf::Call& call)
     const auto pid = find_server(settings);
     judge_stop(call, settings, pid.has_value());
     const auto had = pid ? last_word(call, settings, *pid) : std::nullopt;
-    if (auto ended = end_all(call, settings, pid); !ended) {
+    const bool has_writer = !read_agent_state(settings.resource).role.writer.empty();
+    const auto when_slow = [&] {
+        if (had && has_writer) {
+            note_departure(call, *had);
+        }
+    };
+    if (auto ended = end_all(call, settings, pid, when_slow); !ended) {
         return ocf::Outcome::failure(std::move(ended).error().during("could not stop the server"));
     }
-    if (pid) { // what a killed one had written last, a power cut right now would take away
-        note_server_ended(call.environment.resource, settings);
-    } else {
+    if (!pid) {
         look_for_defect_of_data(call, settings);
+    } else if (!is_still_stopping(settings.resource)) {
+        // What a killed one had written last, a power cut right now would take away.
+        note_server_ended(call.environment.resource, settings);
     }
     const auto& resource = call.environment.resource;
-    if (had) {
+    if (had && !has_writer) {
         note_departure(call, *had);
     }
     // After a reboot nobody has been told of any promotion before the start is through.

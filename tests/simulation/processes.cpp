@@ -11,6 +11,7 @@
 #include "ocf-agent/mysql/host/data_doubts.h"
 #include "ocf-agent/mysql/host/defects.h"
 #include "ocf-agent/mysql/host/promise_watch.h"
+#include "ocf-agent/mysql/recovery/start_pauses.h"
 #include "ocf-agent/mysql/server/disk_room.h"
 #include "ocf-agent/mysql/server/hung_server.h"
 #include "ocf-agent/mysql/server/server_log.h"
@@ -110,15 +111,36 @@ void end_supervisor(pid_t /*server*/)
 {
 }
 
-Result<> end_server(const Settings& settings, pid_t pid, Deadline kill_at, Deadline deadline)
+void ask_server_to_end(pid_t pid)
 {
-    if (!is_alive(pid)) {
-        return {};
+    if (is_alive(pid)) {
+        local_database().end();
     }
-    local_database().end();
-    while (is_alive(pid) && !kill_at.passed()) {
+}
+
+bool has_ended_by(pid_t pid, Deadline deadline)
+{
+    while (is_alive(pid) && !deadline.passed()) {
         ::poll(nullptr, 0, end_interval_ms);
     }
+    return !is_alive(pid);
+}
+
+/// A simulated server has its connections until it ends.
+bool has_network_connection(pid_t pid)
+{
+    return is_alive(pid);
+}
+
+// start_pauses.h: a simulated server can always be started.
+void pace_starts(const ocf::Call& /*call*/, const Settings& /*settings*/, StartResult /*result*/)
+{
+}
+
+Result<> end_server(const Settings& settings, pid_t pid, Deadline kill_at, Deadline deadline)
+{
+    ask_server_to_end(pid);
+    static_cast<void>(has_ended_by(pid, kill_at));
     return kill_server(settings, pid, deadline);
 }
 

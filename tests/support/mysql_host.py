@@ -326,6 +326,14 @@ class Host:
         """Those of them that are living servers."""
         return [pid for pid in self.processes() if _runs(pid, SERVER)]
 
+    def is_busy_in_the_background(self):
+        """With the rest of a start or a stop."""
+        for pid in self.processes():
+            with contextlib.suppress(OSError), open(f"/proc/{pid}/comm", encoding="utf-8") as name:
+                if name.read().strip() in ("mmm-starter", "mmm-shutdown") and _state(pid) != "Z":
+                    return True
+        return False
+
     def close_servers(self):
         """Ends servers that the agent did not start."""
         for pid in self.servers():
@@ -438,7 +446,11 @@ class MysqlTest(unittest.TestCase):
         return outcome
 
     def do(self, host, action, code=SUCCESS, *words, **options):
-        return self.check(host.call(action, **options), code, *words)
+        outcome = host.call(action, **options)
+        # On a slow machine a start or a stop gives way to a promotion that the test is about to make.
+        if re.search("(start continues|with its shutdown) in the background", outcome.log):
+            wait_until(lambda: not host.is_busy_in_the_background(), f"the {action} has ended", 60)
+        return self.check(outcome, code, *words)
 
     def probe(self, host, code, *words, **options):
         return self.do(host, "monitor", code, *words, **options)

@@ -4,6 +4,7 @@
 
 #include "lib/base/cat.h"
 #include "lib/base/text.h"
+#include "lib/model/host/slow_work.h"
 
 #include <algorithm>
 #include <array>
@@ -68,7 +69,9 @@ std::vector<std::string> FailureExpiry::overdue_hosts(
             continue;
         }
         const auto since_ms = before.try_emplace(host.name + marks, uptime_ms).first->second;
-        if ((uptime_ms - since_ms) / 1000 - pacemakers_turn_seconds >= timeout) {
+        const bool pauses = host.progress && host.progress->work == HostProgress::Work::pausing;
+        const auto pause = pauses ? longest_start_pause.count() : 0;
+        if ((uptime_ms - since_ms) / 1000 - pacemakers_turn_seconds >= timeout + pause) {
             overdue.push_back(host.name);
         } else {
             first_seen_ms_[host.name + marks] = since_ms;

@@ -3,15 +3,18 @@
 #include "lib/model/host/host_progress.h"
 
 #include "lib/base/cat.h"
+#include "lib/base/field_table.h"
 #include "lib/base/text.h"
 #include "lib/base/text_fields.h"
+
+#include <array>
 
 namespace mmm::model {
 
 namespace {
 
-constexpr std::string_view applying_word = "applying";
-constexpr std::string_view starting_word = "starting";
+/// In the order of HostProgress::Work.
+constexpr std::array<std::string_view, 4> work_words{"applying", "starting", "stopping", "pausing"};
 
 /// Bytes are counted within one file only; a later one holds as much as nobody knows.
 std::uint64_t bytes_left(const LogPlace& from, const LogPlace& to)
@@ -32,7 +35,7 @@ std::string HostProgress::to_text() const
 {
     return cat(
         "work=",
-        work == Work::applying ? applying_word : starting_word,
+        as_words<Work>(work_words).print(work),
         ";since=",
         since,
         ";left=",
@@ -48,10 +51,10 @@ std::string HostProgress::to_text() const
 Result<HostProgress> HostProgress::parse(std::string_view text)
 {
     const auto fields = fields_in(text);
-    const auto word = field(fields, "work");
+    const auto work = as_words<Work>(work_words).parse(field(fields, "work"));
     const auto since = parse_number<std::int64_t>(field(fields, "since"));
     auto goal = Transactions::parse(field(fields, "goal"));
-    if ((word != applying_word && word != starting_word) || !since || !goal) {
+    if (!work || !since || !goal) {
         return Error{
             Errc::malformed_input,
             cat("\"",
@@ -60,7 +63,7 @@ Result<HostProgress> HostProgress::parse(std::string_view text)
                 "run the same version of mmm-ha")};
     }
     HostProgress progress;
-    progress.work = word == applying_word ? Work::applying : Work::starting;
+    progress.work = *work;
     progress.since = *since;
     progress.goal = std::move(*goal);
     progress.goal_place = LogPlace::parse(field(fields, "goal_place")).value_or(LogPlace{});
@@ -105,6 +108,12 @@ std::string describe(const HostProgress& progress)
     if (progress.work == HostProgress::Work::starting) {
         return "is starting its server (crash recovery, or a large buffer pool); for progress see "
                "the server's log_error, or else its log in /var/log/mmm-ha";
+    }
+    if (progress.work == HostProgress::Work::stopping) {
+        return "is still shutting down its server, which writes its changed pages";
+    }
+    if (progress.work == HostProgress::Work::pausing) {
+        return "cannot start its server, and tries again after growing pauses";
     }
     if (progress.goal_place.known()) {
         return cat(

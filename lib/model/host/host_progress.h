@@ -16,7 +16,9 @@ namespace mmm::model {
 struct HostProgress {
     enum class Work {
         applying, ///< the host applies its relay log before it can be promoted
-        starting  ///< crash recovery, loading of the buffer pool: nobody can log in yet
+        starting, ///< crash recovery, loading of the buffer pool: nobody can log in yet
+        stopping, ///< the server writes its changed pages; for Pacemaker it has stopped
+        pausing   ///< the server cannot start, and the next attempt is put off
     };
 
     Work work = Work::applying;

@@ -252,7 +252,12 @@ private:
         if (knows_the_last_writes(view_)) {
             return std::nullopt;
         }
-        return self_.unread ? unread_host({self_}) : unread_host(asked_);
+        // Nothing is fetched from a host that is no source, and the proof knows it as a witness.
+        auto sources = asked_;
+        std::erase_if(sources, [this](const HostFacts& peer) {
+            return peer.facts && !why_no_source(peer, view_).empty();
+        });
+        return self_.unread ? unread_host({self_}) : unread_host(sources);
     }
 
     [[nodiscard]] std::optional<std::string> applying_that_matters() const

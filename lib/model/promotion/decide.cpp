@@ -121,6 +121,13 @@ PromotionChoice decide_promotion(
     return {work ? Next::put_off : Next::refuse, std::move(decision), std::move(work)};
 }
 
+bool needs_unread_relay_log(const PromotionInputs& inputs, const PromotionChoice& choice)
+{
+    const auto* plan = std::get_if<Plan>(&choice.decision);
+    const bool loses_nothing = plan != nullptr && !plan->may_lose() && inputs.self.facts->uses_gtid;
+    return !loses_nothing && std::ranges::any_of(inputs.peers, &HostFacts::unread);
+}
+
 bool is_last_writer_worth_waiting_for(const PromotionInputs& inputs, const Plan& plan)
 {
     const auto& rules = inputs.rules;

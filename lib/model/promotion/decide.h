@@ -68,6 +68,9 @@ PromotionChoice decide_promotion(
     bool may_wait,
     std::int64_t now);
 
+/// True if the choice was made without another host's relay log, and could be better with it.
+bool needs_unread_relay_log(const PromotionInputs& inputs, const PromotionChoice& choice);
+
 /// For durability=available: true if `plan` gives up writes that the last writer is known to have,
 /// and that writer was not demoted cleanly. If its host is up, its server may be back soon.
 bool is_last_writer_worth_waiting_for(const PromotionInputs& inputs, const Plan& plan);

@@ -15,8 +15,10 @@
 #include "lib/node/replica_stop.h"
 #include "lib/node/term_store.h"
 #include "ocf-agent/mysql/following/decisions.h"
+#include "ocf-agent/mysql/following/long_relay_log.h"
 #include "ocf-agent/mysql/following/own_log.h"
 #include "ocf-agent/mysql/following/salvage.h"
+#include "ocf-agent/mysql/host/judge.h"
 #include "ocf-agent/mysql/host/notes_watch.h"
 #include "ocf-agent/mysql/host/power_notes.h"
 #include "ocf-agent/mysql/memory/recorder.h"
@@ -284,15 +286,38 @@ Result<> check_source(
                                : Error{Errc::refused, refusal->reason};
 }
 
+/// The writer may have changed while a long relay log was read, or an operator may have stepped in.
+void follow_after_reading(const ocf::Call& call, const Settings& settings, db::Server& server)
+{
+    const auto lock = lock_replication(settings.resource, call.deadline);
+    const auto writer = read_agent_state(settings.resource).role.writer;
+    if (lock && !writer.empty() && writer != call.environment.node &&
+        current_order(call).kind != model::AdminOrder::Kind::offline) {
+        log::failure(follow_writer(call, settings, server, writer));
+    }
+}
+
+Result<model::HostFacts>
+observe_before_following(const ocf::Call& call, const Settings& settings, db::Server& server)
+{
+    auto self = observe_with_relay_log(
+        call, settings, server, [settings](const ocf::Call& later, db::Server& knowing) {
+            follow_after_reading(later, settings, knowing);
+        });
+    if (!self && self.error().code == Errc::conflict) {
+        leave_alone(call, {.reason = self.error().message});
+    }
+    return self;
+}
+
 } // namespace
 
 Result<> follow_writer(
     const ocf::Call& call, const Settings& settings, db::Server& server, const std::string& writer)
 {
-    auto self = observe_fully(settings, call.environment.node, server, call.deadline);
-    if (!self.facts) {
-        return Error{Errc::query_failed, self.error};
-    }
+    auto first_look = observe_before_following(call, settings, server);
+    RETURN_IF_ERROR(first_look);
+    auto& self = *first_look;
     if (self.facts->read_only) {
         if (auto apart = server.log_as_closed(); !apart) {
             log::warning(apart.error().message);
@@ -306,10 +331,9 @@ Result<> follow_writer(
     const auto ended = end_needless_salvage(call, server, *self.facts, writers.front());
     RETURN_IF_ERROR(ended);
     if (*ended) {
-        self = observe_fully(settings, call.environment.node, server, call.deadline);
-        if (!self.facts) {
-            return Error{Errc::query_failed, self.error};
-        }
+        auto stopped = observe_before_following(call, settings, server);
+        RETURN_IF_ERROR(stopped);
+        self = *std::move(stopped);
     }
     const auto known = writers.front().facts ? model::known_own(*self.facts, *writers.front().facts)
                                              : model::Transactions();

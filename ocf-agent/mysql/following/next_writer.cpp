@@ -18,6 +18,7 @@
 #include "ocf-agent/mysql/memory/openings.h"
 #include "ocf-agent/mysql/memory/recorder.h"
 #include "ocf-agent/mysql/server/server_process.h"
+#include "ocf-agent/mysql/server/unfinished_work.h"
 
 #include <chrono>
 
@@ -27,6 +28,12 @@ namespace {
 
 /// A new writer says that it has opened within milliseconds.
 constexpr std::chrono::seconds opening_budget{10};
+
+/// A server must not acknowledge commits before its start has told the cluster that it is back.
+bool has_started_server(const Settings& settings)
+{
+    return find_server(settings) && !is_still_starting(settings.resource);
+}
 
 bool is_address_of(const Settings& settings, const std::string& address, const std::string& host)
 {
@@ -153,7 +160,7 @@ void settle_behind(
     if (!take_on(call.environment.resource, promotion)) {
         return;
     }
-    if (remember_writer(call, writer, promotion) && find_server(settings)) {
+    if (remember_writer(call, writer, promotion) && has_started_server(settings)) {
         follow(call, settings);
     }
     keep_history(call.environment.resource, writer);
@@ -169,7 +176,7 @@ void turn_to_next_writer(const ocf::Call& call)
         return;
     }
     const auto promotion = note_promotion(call);
-    if (!find_server(settings)) {
+    if (!has_started_server(settings)) {
         return;
     }
     const auto& writer = promote.front();

@@ -14,6 +14,7 @@
 #include "lib/node/observe.h"
 #include "lib/node/replica_stop.h"
 #include "lib/node/term_store.h"
+#include "ocf-agent/mysql/following/long_relay_log.h"
 #include "ocf-agent/mysql/host/judge.h"
 #include "ocf-agent/mysql/server/budgets.h"
 #include "ocf-agent/mysql/steps/plan_runner.h"
@@ -158,10 +159,14 @@ Result<> apply_kept_relay_log(
         !replicated_from_last_writer(call, settings, *seen.facts)) {
         return {};
     }
-    const auto self = observe_fully(settings, node, server, call.deadline);
-    if (!self.facts) {
-        return Error{Errc::query_failed, self.error};
+    const auto read = observe_with_relay_log(
+        call, settings, server, [=](const ocf::Call& later, db::Server& knowing) {
+            apply_what_was_received(later, settings, knowing, next_writer);
+        });
+    if (!read) {
+        return read.error().code == Errc::conflict ? Result<>() : read.error();
     }
+    const auto& self = *read;
     const auto plan = model::plan_salvage(self);
     if (!plan || (!next_writer.empty() &&
                   is_held_by(call, settings, next_writer, self.facts->unapplied()))) {

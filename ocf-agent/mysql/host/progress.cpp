@@ -4,6 +4,7 @@
 
 #include "lib/base/clock.h"
 #include "lib/model/stored/stored_state.h"
+#include "ocf-agent/mysql/host/report.h"
 
 namespace mmm::mysql {
 
@@ -33,6 +34,39 @@ follow_progress(const std::string& resource, const model::ServerFacts& facts, Ag
         state.wanted[name] = state.progress ? state.progress->to_text() : "";
     }
     return state.progress;
+}
+
+void tell_work(const ocf::Call& call, const Settings& settings, model::HostProgress::Work work)
+{
+    if (const auto told = told_work(settings.resource); !told || told->work != work) {
+        model::HostProgress progress;
+        progress.work = work;
+        progress.since = wall_clock();
+        update_agent_state(settings.resource, [&](AgentState& state) {
+            state.wanted[model::attribute_name("progress", settings.resource)] = progress.to_text();
+        });
+    }
+    publish(call, settings);
+}
+
+void end_work(const std::string& resource, model::HostProgress::Work work)
+{
+    if (const auto told = told_work(resource); told && told->work == work) {
+        update_agent_state(resource, [&](AgentState& state) {
+            state.wanted[model::attribute_name("progress", resource)].clear();
+        });
+    }
+}
+
+std::optional<model::HostProgress> told_work(const std::string& resource)
+{
+    const auto& wanted = read_agent_state(resource).wanted;
+    const auto text = wanted.find(model::attribute_name("progress", resource));
+    if (text == wanted.end() || text->second.empty()) {
+        return std::nullopt;
+    }
+    auto progress = model::HostProgress::parse(text->second);
+    return progress ? std::optional(*std::move(progress)) : std::nullopt;
 }
 
 } // namespace mmm::mysql

@@ -23,6 +23,7 @@
 
 #include <algorithm>
 #include <map>
+#include <utility>
 
 namespace mmm::mysql {
 
@@ -103,9 +104,10 @@ Result<model::PromotionInputs> gather_inputs(
     const ocf::Call& call,
     const Settings& settings,
     db::Server& server,
-    const std::vector<std::string>& peers)
+    const std::vector<std::string>& peers,
+    RelayLogs relay_logs)
 {
-    auto inputs = gather_promotion_inputs(call, settings, server, peers);
+    auto inputs = gather_promotion_inputs(call, settings, server, peers, relay_logs);
     if (inputs && inputs->unread_memory.empty()) {
         RETURN_IF_ERROR(complete_inputs(call, settings, server, *inputs));
     }
@@ -162,18 +164,23 @@ decide_patiently(const ocf::Call& call, const Settings& settings, db::Server& se
     }
     const auto patience = call.deadline.within(call.environment.timeout / 6);
     std::map<std::string, model::Transactions> most_held;
-    for (bool told = false;; told = true) {
-        auto inputs = gather_inputs(call, settings, server, peers);
+    auto relay_logs = RelayLogs::briefly;
+    for (bool told = false;;) {
+        auto inputs = gather_inputs(call, settings, server, peers, relay_logs);
         RETURN_IF_ERROR(inputs);
         doubt_those_with_less(most_held, *inputs);
         auto choice = choose_by_proof(call, settings, server, *inputs, patience);
+        if (relay_logs == RelayLogs::briefly && model::needs_unread_relay_log(*inputs, choice)) {
+            relay_logs = RelayLogs::whole;
+            continue;
+        }
         const bool continues_alone = choice.next == Next::open && model::lacks_replica(*inputs) &&
                                      is_continuing_in_force(call, settings);
         choice = with_last_word(call, *inputs, std::move(choice), continues_alone);
         if (choice.next != Next::wait) {
             return Promotion{*std::move(inputs), std::move(choice)};
         }
-        if (!told) {
+        if (!std::exchange(told, true)) {
             log::warning(cat(
                 "the promotion is waiting: ", std::get<model::Refusal>(choice.decision).reason));
         }
@@ -184,7 +191,8 @@ decide_patiently(const ocf::Call& call, const Settings& settings, db::Server& se
 Result<model::PromotionChoice>
 decide_on_trial(const ocf::Call& call, const Settings& settings, db::Server& server)
 {
-    auto inputs = gather_inputs(call, settings, server, call.environment.running_peers());
+    auto inputs =
+        gather_inputs(call, settings, server, call.environment.running_peers(), RelayLogs::whole);
     RETURN_IF_ERROR(inputs);
     auto choice = choose_by_proof(call, settings, server, *inputs, Deadline::after({}));
     return with_last_word(call, *inputs, std::move(choice), false);

@@ -43,7 +43,10 @@ bool is_fenced(const ocf::Call& call, const LostHosts& lost, const std::string& 
 
 /// What those answer that can.
 std::vector<model::HostFacts>
-ask(const ocf::Call& call, const Settings& settings, const std::vector<std::string>& peers)
+ask(const ocf::Call& call,
+    const Settings& settings,
+    const std::vector<std::string>& peers,
+    RelayLogs relay_logs)
 {
     const auto lost = lost_hosts(call.environment.resource);
     std::vector<std::string> asked;
@@ -60,11 +63,13 @@ ask(const ocf::Call& call, const Settings& settings, const std::vector<std::stri
         }
     }
     std::ranges::move(
-        observe_hosts(
-            settings,
-            asked,
-            call.deadline.within(look_budget),
-            call.deadline.within(call.environment.timeout / 3)),
+        relay_logs == RelayLogs::briefly
+            ? observe_hosts(settings, asked, call.deadline.within(look_budget))
+            : observe_hosts(
+                  settings,
+                  asked,
+                  call.deadline.within(look_budget),
+                  call.deadline.within(call.environment.timeout / 3)),
         std::back_inserter(seen));
     return seen;
 }
@@ -184,7 +189,8 @@ Result<PromotionInputs> gather_promotion_inputs(
     const ocf::Call& call,
     const Settings& settings,
     db::Server& server,
-    const std::vector<std::string>& peers)
+    const std::vector<std::string>& peers,
+    RelayLogs relay_logs)
 {
     auto stored = set_up_of(call, settings);
     std::vector<model::HostFacts> others;
@@ -195,7 +201,7 @@ Result<PromotionInputs> gather_promotion_inputs(
         settings,
         {{"current"}, {"notes"}, {"unproven"}, {"bystander"}},
         stored.attributes,
-        {[&] { others = ask(call, settings, peers); },
+        {[&] { others = ask(call, settings, peers, relay_logs); },
          [&] { terms = TermStore(settings).read(call.deadline, stored.nodes); },
          [&] { epoch = read_epoch(settings.resource, call.deadline.within(tool_budget)); }});
     const auto notes = read_host_notes(settings.resource);

@@ -18,6 +18,12 @@ namespace mmm::mysql {
 
 using model::PromotionInputs;
 
+/// How long the relay log of another host, whose replication is stopped, is read.
+enum class RelayLogs {
+    briefly, ///< a long one is left unread, as it matters only if the last writes are not known
+    whole
+};
+
 /// Gathers what is enough in the normal case. Queries `peers`, whose servers run, and reads the
 /// last writer's record at the same time. Errors: the local server or this host's notes cannot be
 /// read, or a record was changed by hand.
@@ -25,7 +31,8 @@ Result<PromotionInputs> gather_promotion_inputs(
     const ocf::Call& call,
     const Settings& settings,
     db::Server& server,
-    const std::vector<std::string>& peers);
+    const std::vector<std::string>& peers,
+    RelayLogs relay_logs);
 
 /// Gathers what model::complete_promotion_inputs() adds. Each value takes one tool call.
 void gather_more(const ocf::Call& call, const Settings& settings, PromotionInputs& inputs);

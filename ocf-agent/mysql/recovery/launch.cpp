@@ -3,16 +3,16 @@
 #include "ocf-agent/mysql/recovery/launch.h"
 
 #include "lib/base/cat.h"
+#include "lib/base/clock.h"
 #include "lib/base/log.h"
 #include "lib/base/wait.h"
 #include "lib/node/binlog_archive.h"
 #include "lib/node/observe.h"
 #include "ocf-agent/mysql/host/data_doubts.h"
 #include "ocf-agent/mysql/recovery/roll_back.h"
-#include "ocf-agent/mysql/recovery/slow_start.h"
 #include "ocf-agent/mysql/server/disk_room.h"
-#include "ocf-agent/mysql/server/server_process.h"
 
+#include <algorithm>
 #include <utility>
 
 namespace mmm::mysql {
@@ -21,46 +21,19 @@ namespace {
 
 using std::chrono::milliseconds;
 
-constexpr milliseconds poll_interval{10};
 /// So often a server may end by itself when it shall take back what nobody acknowledged.
-constexpr int most_ends = 2;
+constexpr int most_own_ends = 2;
+/// Something kills it each time, such as the kernel for want of memory.
+constexpr int most_ends = 5;
 
-/// Connects as soon as the server listens: a crash recovery may take long. Ends at once when the
-/// process is gone.
-Result<std::unique_ptr<db::Server>> wait_until_ready(
-    const Settings& settings,
-    pid_t pid,
-    const std::vector<LogEnd>& logs,
-    Deadline deadline,
-    WorkWatch& work)
+/// A quick start is noticed at once, and a recovery of an hour is not asked all the time.
+milliseconds pause_between_logins(milliseconds since_launch)
 {
-    for (;;) {
-        auto server = connect_local(settings, deadline, deadline.remaining());
-        if (server ||
-            (server.error().code != Errc::unreachable && server.error().code != Errc::timeout)) {
-            return server;
-        }
-        if (!is_alive(pid)) {
-            return ended_start(read_server_words(settings, logs));
-        }
-        if (deadline.passed()) {
-            return Error{
-                Errc::timeout,
-                cat("the server is still starting (crash recovery?); ",
-                    read_server_words(settings, logs).file,
-                    " shows its progress")};
-        }
-        static_cast<void>(work.idle());
-        pause_for(poll_interval);
-    }
+    constexpr int share = 200;
+    return std::clamp(since_launch / share, milliseconds(10), milliseconds(500));
 }
 
-struct Launched {
-    pid_t pid;
-    Recovery recovery;
-};
-
-Result<Launched> launch(const ocf::Call& call, const Settings& settings)
+Result<> check_for_obstacles(const Settings& settings)
 {
     if (const auto killed = find_killed_server(settings)) {
         return Error{
@@ -78,89 +51,122 @@ Result<Launched> launch(const ocf::Call& call, const Settings& settings)
                 settings.datadir,
                 "; free some, then the cluster starts the server again")};
     }
+    return {};
+}
+
+} // namespace
+
+Error ended_start(const ServerWords& words)
+{
+    return Error{
+        Errc::internal,
+        words.reason
+            ? cat("it ended with \"", *words.reason, "\"; see ", words.file)
+            : cat("it ended and logged no error (killed, or no disk space for its log?); see ",
+                  words.file)};
+}
+
+Launch::Launch(pid_t pid, Recovery recovery, std::vector<LogEnd> logs, bool is_own)
+    : pid_(pid)
+    , recovery_(recovery)
+    , logs_(std::move(logs))
+    , work_(pid)
+    , launched_at_ms_(uptime_ms())
+    , may_complete_log_(is_own)
+{
+}
+
+Result<Launch>
+Launch::begin(const ocf::Call& call, const Settings& settings, std::optional<pid_t> running)
+{
+    auto logs = ends_of_logs(settings);
+    if (running) {
+        return Launch(*running, Recovery::commit, std::move(logs), false);
+    }
+    RETURN_IF_ERROR(check_for_obstacles(settings));
     note_unchecked_crash(call, settings);
     const auto recovery = prepare_recovery(call, settings);
     RETURN_IF_ERROR(recovery);
     const auto pid = launch_server(settings, *recovery);
     RETURN_IF_ERROR(pid);
-    return Launched{*pid, *recovery};
+    return Launch(*pid, *recovery, std::move(logs), true);
 }
 
-Arrival await(const Settings& settings, pid_t pid, std::vector<LogEnd> logs, Deadline deadline)
+Result<std::unique_ptr<db::Server>> Launch::await(
+    const ocf::Call& call, const Settings& settings, const std::function<bool()>& has_no_time)
 {
-    WorkWatch work(pid);
-    auto server = wait_until_ready(settings, pid, logs, deadline, work);
-    return {pid, work.idle(), std::move(server), std::move(logs)};
+    for (;;) {
+        auto server = connect_local(settings, call.deadline, patience_with_clients);
+        if (!is_alive(pid_)) { // whoever answers is another one
+            RETURN_IF_ERROR(answer_end(call, settings));
+            continue;
+        }
+        if (server) {
+            tell_of_kept_transactions();
+            // Also after a start that was killed.
+            if (!std::exchange(may_complete_log_, false) ||
+                !stop_to_complete_log(call, settings, pid_, *server)) {
+                return server;
+            }
+            RETURN_IF_ERROR(launch_again(settings, Recovery::commit));
+            continue;
+        }
+        const auto code = server.error().code;
+        if (code != Errc::unreachable && code != Errc::timeout && code != Errc::conflict) {
+            return server;
+        }
+        static_cast<void>(work_.idle());
+        if (call.deadline.passed() || has_no_time()) {
+            return Error{
+                Errc::timeout,
+                cat("the server is still starting (crash recovery?); ",
+                    read_server_words(settings, logs_).file,
+                    " shows its progress")};
+        }
+        pause_for(pause_between_logins(milliseconds(uptime_ms() - launched_at_ms_)));
+    }
+}
+
+Result<> Launch::launch_again(const Settings& settings, Recovery recovery)
+{
+    logs_ = ends_of_logs(settings);
+    const auto pid = launch_server(settings, recovery);
+    RETURN_IF_ERROR(pid);
+    pid_ = *pid;
+    recovery_ = recovery;
+    work_ = WorkWatch(pid_);
+    launched_at_ms_ = uptime_ms();
+    return {};
 }
 
 /// MariaDB does not start when it would have to take back what stands before something that is no
 /// transaction, as a DDL statement or a write to a MyISAM table. With all that kept it does. What
 /// nobody else has sets the host apart when it looks at the writer.
-Arrival await_without_roll_back(const ocf::Call& call, const Settings& settings, Arrival failed)
+Result<> Launch::answer_end(const ocf::Call& call, const Settings& settings)
 {
-    const auto crashed = untold_crashed_log(call.environment.resource);
-    if (!crashed || !is_as_crashed(*crashed)) {
-        return failed;
+    auto end = ended_start(read_server_words(settings, logs_));
+    const auto crashed = untold_crashed_log(settings.resource);
+    if (recovery_ != Recovery::roll_back || !crashed || !is_as_crashed(*crashed) ||
+        call.deadline.passed() || ++ends_ == most_ends) {
+        return end;
     }
-    const auto why = failed.server.error().message;
-    Arrival arrival = std::move(failed);
+    first_end_ = first_end_.empty() ? end.message : first_end_;
     // Something else may have been in its way, so a server that ended by itself is tried twice.
-    int ended = was_killed(arrival.pid) ? 0 : 1;
-    while (!call.deadline.passed()) {
-        const auto recovery = ended < most_ends ? Recovery::roll_back : Recovery::commit;
-        auto logs = ends_of_logs(settings);
-        const auto pid = launch_server(settings, recovery);
-        if (!pid) {
-            return arrival;
-        }
-        arrival = await(settings, *pid, std::move(logs), call.deadline);
-        if (recovery == Recovery::commit) {
-            break;
-        }
-        const bool has_ended = !arrival.server && !is_alive(arrival.pid);
-        if (!has_ended || !is_as_crashed(*crashed)) {
-            return arrival;
-        }
-        ended += was_killed(arrival.pid) ? 0 : 1;
-    }
-    if (arrival.server) {
+    own_ends_ += was_killed(pid_) ? 0 : 1;
+    return launch_again(
+        settings, own_ends_ < most_own_ends ? Recovery::roll_back : Recovery::commit);
+}
+
+void Launch::tell_of_kept_transactions()
+{
+    if (std::exchange(own_ends_, 0) == most_own_ends) {
         log::warning(
             cat("crash recovery could not roll back the transactions that no other host had "
                 "acknowledged (",
-                why,
+                first_end_,
                 "): they are kept, and compared with the writer's data; if the writer lacks them, "
                 "this host is quarantined (see mmm_control why)"));
     }
-    return arrival;
-}
-
-Arrival start_with_whole_log(const ocf::Call& call, const Settings& settings, Arrival begun)
-{
-    if (!stop_to_complete_log(call, settings, begun.pid, *begun.server)) {
-        return begun;
-    }
-    auto logs = ends_of_logs(settings);
-    const auto pid = launch_server(settings, Recovery::commit);
-    return pid ? await(settings, *pid, std::move(logs), call.deadline)
-               : Arrival{0, {}, pid.error()};
-}
-
-} // namespace
-
-Result<Arrival>
-bring_up_server(const ocf::Call& call, const Settings& settings, std::optional<pid_t> running)
-{
-    auto logs = ends_of_logs(settings);
-    const auto launched =
-        running ? Result<Launched>({*running, Recovery::commit}) : launch(call, settings);
-    RETURN_IF_ERROR(launched);
-    auto arrival = await(settings, launched->pid, std::move(logs), call.deadline);
-    if (!arrival.server && launched->recovery == Recovery::roll_back && !is_alive(arrival.pid)) {
-        return await_without_roll_back(call, settings, std::move(arrival));
-    }
-    // Also after a start that was killed.
-    return arrival.server && !running ? start_with_whole_log(call, settings, std::move(arrival))
-                                      : std::move(arrival);
 }
 
 } // namespace mmm::mysql

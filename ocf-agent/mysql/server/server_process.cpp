@@ -27,6 +27,7 @@
 #include <sys/stat.h>
 #include <sys/un.h>
 #include <sys/wait.h>
+#include <sys/xattr.h>
 #include <unistd.h>
 
 #include <algorithm>
@@ -398,14 +399,40 @@ void end_supervisor(pid_t server)
     static_cast<void>(ends_by(process, Deadline::after(kill_time)));
 }
 
-Result<> end_server(const Settings& settings, pid_t pid, Deadline kill_at, Deadline deadline)
+void ask_server_to_end(pid_t pid)
+{
+    send_signal(process_handle(pid), SIGTERM);
+}
+
+bool has_ended_by(pid_t pid, Deadline deadline)
 {
     const auto process = process_handle(pid);
-    if (!process.valid()) {
-        return {}; // gone already
+    return !process.valid() || ends_by(process, deadline);
+}
+
+bool has_network_connection(pid_t pid)
+{
+    std::error_code failed;
+    std::filesystem::directory_iterator file(cat("/proc/", pid, "/fd"), failed);
+    for (; !failed && file != std::filesystem::directory_iterator(); file.increment(failed)) {
+        // The link is read first, because a question to a data file could wait for its disk.
+        if (!link_target(file->path()).starts_with("socket:")) {
+            continue;
+        }
+        std::array<char, 32> protocol{};
+        const auto length = ::getxattr(
+            file->path().c_str(), "system.sockprotoname", protocol.data(), protocol.size() - 1);
+        if (length < 0 || std::string_view(protocol.data()).find("TCP") != std::string_view::npos) {
+            return true;
+        }
     }
-    send_signal(process, SIGTERM);
-    if (ends_by(process, kill_at)) {
+    return bool(failed);
+}
+
+Result<> end_server(const Settings& settings, pid_t pid, Deadline kill_at, Deadline deadline)
+{
+    ask_server_to_end(pid);
+    if (has_ended_by(pid, kill_at)) {
         return {};
     }
     log::warning(cat("the server (pid ", pid, ") did not end after SIGTERM: killing it"));

@@ -55,6 +55,15 @@ void end_supervisor(pid_t server);
 /// True if mysqld_safe would restart the server, in any state, unless end_supervisor() is called.
 bool has_supervisor(pid_t server);
 
+/// Sends SIGTERM, on which the server shuts down.
+void ask_server_to_end(pid_t pid);
+
+/// Waits for the end of the process. False if it still runs at the deadline.
+bool has_ended_by(pid_t pid, Deadline deadline);
+
+/// True if the process has a TCP socket, listening or connected, or if that cannot be seen.
+bool has_network_connection(pid_t pid);
+
 /// Ends the server: SIGTERM, and SIGKILL at kill_at. Fails with Errc::timeout when it has not gone
 /// at the deadline.
 Result<> end_server(const Settings& settings, pid_t pid, Deadline kill_at, Deadline deadline);

@@ -34,6 +34,27 @@ const std::vector<Event> two_inserts{
     {1166, "Write_rows_v1", "table_id: 18 flags: STMT_END_F"},
     {1208, "Xid", "COMMIT /* xid=25 */"}};
 
+TEST(ALongRelayLog, IsKnownOnlyWhileReplicationStandsAtTheSamePlace)
+{
+    model::ServerFacts asked;
+    asked.link.emplace().applier_place = {"relay.000002", 815};
+    auto read = asked;
+    read.link->received = *model::Transactions::parse("0-1-8");
+    read.link->relay_log_read = true;
+    LongRelayLog known;
+    auto now = asked;
+    EXPECT_FALSE(known.restore(now));
+    known.keep(asked, read);
+    EXPECT_TRUE(known.restore(now));
+    EXPECT_EQ(now.held().to_text(), "0-1-8");
+    now = asked;
+    now.link->applier_place.position = 4;
+    EXPECT_FALSE(known.restore(now));
+    now = asked;
+    now.link->applier_running = true;
+    EXPECT_FALSE(known.restore(now));
+}
+
 RelayLogScan scanned(const std::vector<Event>& list, std::string_view executed = "")
 {
     RelayLogScan scan(model::Transactions::up_to(*model::MariadbPosition::parse(executed)));

@@ -1,6 +1,7 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
-#include "ocf-agent/mysql/recovery/slow_start.h"
+#include "ocf-agent/mysql/recovery/launch.h"
+#include "ocf-agent/mysql/server/work_watch.h"
 
 #include <gtest/gtest.h>
 

@@ -71,6 +71,11 @@ private:
         return resource == roles_.database || resource == roles_.database_clone;
     }
 
+    [[nodiscard]] bool is_shutting_down() const
+    {
+        return host_.progress && host_.progress->work == HostProgress::Work::stopping;
+    }
+
     [[nodiscard]] std::string cleanup() const
     {
         return cat("pcs resource cleanup ", roles_.database, " node=", host_.name);
@@ -113,7 +118,10 @@ private:
         }
         const auto* seen = view_.status.find_node(host_.name);
         if (seen != nullptr && seen->standby) {
-            return impossible("is in standby", cat("pcs node unstandby ", host_.name));
+            return impossible(
+                cat("is in standby",
+                    is_shutting_down() ? cat(", and ", describe(*host_.progress)) : ""),
+                cat("pcs node unstandby ", host_.name));
         }
         if (host_.maintenance) {
             return impossible(
@@ -202,6 +210,8 @@ private:
         const auto timeout = value_of(roles_.definition.meta, "failure-timeout");
         const auto seconds = parse_interval(timeout).value_or(0);
         if (seconds > 0 && failed->last) {
+            const bool pauses =
+                host_.progress && host_.progress->work == HostProgress::Work::pausing;
             return cat(
                 "Pacemaker does not start the database on this host until ",
                 local_time_(*failed->last + seconds),
@@ -209,6 +219,7 @@ private:
                 failed->threshold,
                 ", failure-timeout=",
                 timeout,
+                pauses ? ", and a pause that grows with each failed start" : "",
                 ")");
         }
         return cat(
@@ -222,7 +233,7 @@ private:
     {
         const auto until = barred();
         const auto* failure = last_failure();
-        if (until.empty() && (failure == nullptr || host_.running)) {
+        if (is_shutting_down() || (until.empty() && (failure == nullptr || host_.running))) {
             return std::nullopt;
         }
         auto cause = until;
@@ -317,6 +328,9 @@ private:
 
     [[nodiscard]] std::optional<Prospect> look_at_server() const
     {
+        if (is_shutting_down()) {
+            return impossible(describe(*host_.progress), "wait");
+        }
         if (!host_.running) {
             return impossible(
                 cat("its server does not run",

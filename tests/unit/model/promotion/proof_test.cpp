@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 // Whether m2 may become the writer, by what clients were told and who can have it. m1 is the last
 // writer.
+#include "lib/model/promotion/decide.h"
 #include "tests/unit/model/host/host_builder.h"
 
 #include <gtest/gtest.h>
@@ -69,6 +70,26 @@ PromotionRules available()
 HostFacts m2()
 {
     return Host("m2").has("0-1-100").with_semi_sync();
+}
+
+TEST(TheUnreadRelayLogOfADelayedSlave, IsReadOnlyIfNoBoundOfItsAcknowledgementsIsKnown)
+{
+    HostFacts slave =
+        Host("s2").has("0-1-10").follows("m1").delayed(86400).receiver_stopped().applier_stopped();
+    slave.unread = true;
+    PromotionInputs inputs{
+        .self = m2(),
+        .peers = {Host("m1").silent("connection refused"), Host("s1").has("0-1-100"), slave},
+        .rules = lossless()};
+    inputs.rules.hosts.emplace_back("s2");
+    const auto is_needed = [&] {
+        return needs_unread_relay_log(inputs, decide_promotion(inputs, {}, false, 0));
+    };
+    EXPECT_TRUE(is_needed());
+    inputs.rules.departed["s2"] = *Transactions::parse("0-1-60");
+    EXPECT_FALSE(is_needed());
+    inputs.peers.back().facts->link->delay_seconds = 0;
+    EXPECT_TRUE(is_needed()) << "another replica may have more than the candidate";
 }
 
 HostFacts silent(const std::string& name)
