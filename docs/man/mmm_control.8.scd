@@ -30,7 +30,7 @@ With the package bash-completion, Tab completes commands, hosts, roles, addresse
 	is answered with the nearest one.
 
 *status* [*--json*] [*--watch* [_seconds_]]
-	Says whether all is well and whether a failover would work now. Then lists each host with its role,
+	Says whether all is well and whether a failover would work now, and how long it would take. Then lists each host with its role,
 	state, replication source and lag, and the warnings. *--watch* refreshes the view each second, or
 	each _seconds_.
 
@@ -155,7 +155,8 @@ With the package bash-completion, Tab completes commands, hosts, roles, addresse
 Times are seconds since the epoch. An unknown value is null. The keys are:
 
 *status*
-	level, verdict, taken_at, reachable, resource, mode, writer, standby_of, failover (outcome, to), quorate,
+	level, verdict, taken_at, reachable, resource, mode, writer, standby_of, failover (outcome, to,
+	without_writes_ms), quorate,
 	votes (present, expected, needed, device, device_votes), fencing, backup_age_seconds, warnings (as the
 	findings of *why*) and hosts. Each host has name, address, level, role, state, reason, quarantined, running,
 	answers, source, replicating, lag_seconds, acknowledging, version, pending_restart, addresses and comparison.

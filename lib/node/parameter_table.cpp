@@ -386,6 +386,20 @@ constexpr std::array parameters{
         .highest = 10000,
     },
     ocf::Parameter{
+        .name = "max_failover_time",
+        .type = integer,
+        .default_value = "30",
+        .shortdesc = "Expected time without writes above which status warns (s)",
+        .longdesc = "mmm_control status and the monitoring warn when the loss of the writer's host "
+                    "would stop writes for longer than this many seconds, because the next writer "
+                    "keeps falling behind. If you set the parameter, they also warn when the "
+                    "cluster's own delays exceed it. 0 turns the warning off. The cluster itself "
+                    "does not use it.",
+        .reloadable = true,
+        .lowest = 0,
+        .highest = 86400,
+    },
+    ocf::Parameter{
         .name = "max_kill_retries",
         .type = integer,
         .default_value = "3",

@@ -305,6 +305,8 @@ private:
             !has_read_settings()) {
             situation_.option_file_without_settings = option_file;
         }
+        // The preflight tells of a program or an option file that cannot be used.
+        situation_.defaults = read_defaults(host_, *config_.host(situation_.name)).value_or("");
         situation_.credentials = host_.read(passwords_path).value_or("");
         // Other names of a unit count as enabled for ever: the links say what starts at a boot.
         for (const auto& [target, unit] :

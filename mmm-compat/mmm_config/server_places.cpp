@@ -98,6 +98,14 @@ std::string option_file_of(const model::MmmValues& described)
     return described_or(described, "mysql_cnf", usual_option_file);
 }
 
+Result<std::string> read_defaults(ThisHost& host, const model::MmmValues& described)
+{
+    return host.run(
+        {described_or(described, "mysql_binary", usual_program),
+         cat("--defaults-file=", option_file_of(described)),
+         "--print-defaults"});
+}
+
 Result<> check_places(
     ThisHost& host,
     const model::MmmValues& described,

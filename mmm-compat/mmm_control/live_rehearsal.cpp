@@ -10,7 +10,6 @@
 #include "lib/base/subprocess.h"
 #include "lib/base/text.h"
 #include "lib/base/wait.h"
-#include "lib/cluster/corosync_times.h"
 #include "lib/node/catch_up_watch.h"
 #include "lib/node/configured_settings.h"
 #include "lib/node/observe.h"
@@ -129,9 +128,7 @@ model::LossSituation LiveRehearsal::observe(
     now.votes = observer_.read_votes(deadline);
     observer_.add_fence_targets(now.cluster, deadline);
     const auto settings = mysql::configured_settings(now.roles.definition);
-    now.times.notice = cluster::read_notice_time(tools_, deadline);
-    now.times.lease = settings.lease;
-    now.times.acknowledgement_timeout = settings.acknowledgement_timeout;
+    now.times = observer_.read_times(roles, deadline);
     if (const auto accounts = mysql::read_accounts(settings); !accounts) {
         now.not_asked = accounts.error().message;
         now.way_to_ask = "run the command as root, on a host with a database";

@@ -5,6 +5,7 @@
 #include "lib/base/cat.h"
 #include "lib/base/clock.h"
 #include "lib/base/text.h"
+#include "lib/cluster/corosync_times.h"
 #include "lib/cluster/pacemaker_tools.h"
 #include "lib/model/host/doubts.h"
 #include "lib/model/server/outside_source.h"
@@ -35,11 +36,17 @@ void WriterProbe::run(const ocf::Call& call, db::Server& local)
     const bool was_missed = contains(split(state.missed.hosts), state.role.writer);
     if (std::exchange(writer_, state.role.writer) != state.role.writer) {
         trail_ = model::WritersTrail(uptime_ms());
+        position_.reset();
+        backlog_ = {};
         misses_writer_ = false;
         next_login_ = Deadline::after({});
     }
+    const bool is_master = settings_.is_master(call.environment.node);
     if (writer_.empty() || writer_ == call.environment.node || model::is_outside(writer_)) {
-        tell_lag(call, model::lag_as_reported);
+        tell(call, "behind", model::lag_as_reported);
+        if (is_master) { // it is the candidate as soon as it has handed over, and has all then
+            tell_report(call, {});
+        }
         return;
     }
     if (next_login_.passed()) {
@@ -61,10 +68,43 @@ void WriterProbe::run(const ocf::Call& call, db::Server& local)
     const auto lag = facts->link ? facts->link->lag_seconds : std::nullopt;
     // Behind a slow link the server's figure jumps between the truth and 0.
     if (!has_claimed || (lag == claimed && bounds.least_ms < 1000)) {
-        tell_lag(call, model::lag_as_reported);
+        tell(call, "behind", model::lag_as_reported);
     } else {
-        tell_lag(call, lag ? cat(*lag) : "unknown");
+        tell(call, "behind", lag ? cat(*lag) : "unknown");
     }
+    if (is_master) {
+        tell_backlog(call, local, *facts);
+    }
+}
+
+void WriterProbe::tell_backlog(
+    const ocf::Call& call, db::Server& local, const model::ServerFacts& facts)
+{
+    auto report = position_ ? backlog_.look(*position_, facts, uptime_ms()) : std::nullopt;
+    if (!report || report->lasting_seconds == 0) {
+        advice_.reset();
+    } else if (const auto variables = advice_ ? Error{} : local.read_applier_variables()) {
+        // Once, because the list of tables is costly.
+        advice_ = model::advise_slow_applier(
+            facts, *variables, local.read_applier_work().value_or({}).tables_without_key);
+    }
+    if (report && advice_) {
+        report->cause = advice_->cause;
+        report->next = advice_->next;
+    }
+    tell_report(call, report.value_or(model::BacklogReport{.is_measured = false}));
+}
+
+void WriterProbe::tell_report(const ocf::Call& call, model::BacklogReport report)
+{
+    constexpr std::chrono::minutes notice_lasts{5};
+    if (next_notice_.passed()) {
+        notice_ = cluster::read_notice_time("/usr/sbin", call.deadline.within(attribute_budget))
+                      .value_or(notice_);
+        next_notice_ = Deadline::after(notice_lasts);
+    }
+    report.notice_ms = notice_.count();
+    tell(call, "backlog", report.to_text());
 }
 
 void WriterProbe::ask_writer(const ocf::Call& call)
@@ -73,7 +113,8 @@ void WriterProbe::ask_writer(const ocf::Call& call)
         mysql::connect_host(settings_, writer_, call.deadline.within(settings_.check_timeout));
     const auto facts = server ? (*server)->read_facts() : server.error();
     if (facts) {
-        trail_.add(model::WritersPosition::of(*facts), uptime_ms());
+        position_ = model::WritersPosition::of(*facts);
+        trail_.add(*position_, uptime_ms());
     }
     misses_writer_ = !server && server.error().code == Errc::unreachable;
     is_kept_out_ = !facts && mysql::keeps_agent_out(facts.error().code);
@@ -100,17 +141,18 @@ bool WriterProbe::is_writer_shut_out(const ocf::Call& call) const
 }
 
 /// For the displays, which ask the servers themselves.
-void WriterProbe::tell_lag(const ocf::Call& call, const std::string& lag)
+void WriterProbe::tell(const ocf::Call& call, model::Stored what, const std::string& value)
 {
-    if (told_lag_ == lag) {
+    auto& told = told_[what.row];
+    if (told == value) {
         return;
     }
-    const cluster::PacemakerTools tools;
-    const auto name = model::attribute_name("behind", settings_.resource);
-    const auto& node = call.environment.node;
-    const auto deadline = call.deadline.within(attribute_budget);
-    const auto told = tools.set_private_attribute(name, lag, deadline, node);
-    told_lag_ = told ? std::optional(lag) : std::nullopt;
+    const auto written = cluster::PacemakerTools().set_private_attribute(
+        model::attribute_name(what, settings_.resource),
+        value,
+        call.deadline.within(attribute_budget),
+        call.environment.node);
+    told = written ? value : "";
 }
 
 } // namespace mmm::mond

@@ -1,14 +1,18 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
 // A replica opens a new connection to the writer, as a client does, and measures its own lag
-// against the answer.
+// against the answer. A master also measures how long it would need to catch up.
 #pragma once
 
 #include "lib/db/server.h"
+#include "lib/model/host/backlog_watch.h"
 #include "lib/model/host/replica_lag.h"
+#include "lib/model/server/applier_settings.h"
+#include "lib/model/stored/stored_state.h"
 #include "lib/node/settings.h"
 #include "ocf-agent/runtime/agent.h"
 
+#include <map>
 #include <optional>
 #include <string>
 
@@ -31,7 +35,9 @@ public:
 
 private:
     void ask_writer(const ocf::Call& call);
-    void tell_lag(const ocf::Call& call, const std::string& lag);
+    void tell_backlog(const ocf::Call& call, db::Server& local, const model::ServerFacts& facts);
+    void tell_report(const ocf::Call& call, model::BacklogReport report);
+    void tell(const ocf::Call& call, model::Stored what, const std::string& value);
 
     const mysql::Settings& settings_;
     std::string writer_;
@@ -40,7 +46,12 @@ private:
     bool is_kept_out_ = false;
     int late_answers_ = 0;
     Deadline next_login_ = Deadline::after({});
-    std::optional<std::string> told_lag_;
+    std::optional<model::WritersPosition> position_; ///< at the writer's last answer
+    model::BacklogWatch backlog_;
+    std::chrono::milliseconds notice_{0};
+    Deadline next_notice_ = Deadline::after({});
+    std::optional<model::ApplierAdvice> advice_; ///< while the backlog lasts
+    std::map<std::size_t, std::string> told_;    ///< by model::Stored::row
 };
 
 } // namespace mmm::mond

@@ -23,7 +23,8 @@ class Status(ClusterTest):
         writer, other = self.masters()
         view = self.wait_until_ok()
         hosts = {host["name"]: host for host in view["hosts"]}
-        self.assertEqual((view["writer"], view["failover"]), (writer, {"outcome": "survives", "to": other}))
+        self.assertEqual((view["writer"], view["failover"]["outcome"], view["failover"]["to"]), (writer, "survives", other))
+        self.assertGreater(view["failover"]["without_writes_ms"], 2000)
         self.assertEqual((view["votes"]["present"], view["fencing"], view["backup_age_seconds"]), (3, "ready", None))
         self.assertIn(f"writer({WRITER_IP})", hosts[writer]["addresses"])
         for name in (other, "slave1"):
@@ -32,7 +33,7 @@ class Status(ClusterTest):
 
         text = self.run_on("M1", "mmm_control", "--strict", "status")
         self.say(text)
-        self.assertEqual(text.splitlines()[0], f"OK: {writer} is the writer. A failover to {other} would work now.")
+        self.assertRegex(text, rf"^OK: {writer} is the writer. A failover to {other} would work now. It would take .* \d+ s")
         self.assertRegex(text, rf"\nslave1 +replica +ONLINE +{writer} +\d+ s +yes +MariaDB ")
         self.assertLessEqual(max(map(len, text.splitlines())), 100)
         self.assertNotIn("\033", text)

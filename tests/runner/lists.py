@@ -27,6 +27,7 @@ PARTS = (
     "cluster/test_fencing.FenceMmm.test_a_lost_writer_is_killed_and_followed",
     "cluster/test_readers.Readers.test_leave_a_replica_that_does_not_apply",  # addresses
     "cluster/test_walk.TheWalk.*",  # mmm_control
+    "cluster/test_full_load.FullLoad.test_the_next_writer_lacks_only_the_last_commits",  # the servers' settings
 )
 FAILOVERS = (
     "faults/switchovers-cost-no-request.mariadb-10.11",

@@ -43,7 +43,7 @@ def replication_settings(kind):
     """These servers have no cluster that would set them up."""
     older = {"log-slave-updates": None, "binlog_format": "ROW", "slave_net_timeout": 4, "skip-slave-start": None}
     if kind.unit == "mariadb":
-        return {**older, "gtid_strict_mode": 1, "slave_parallel_threads": 4}
+        return {**older, "gtid_strict_mode": 1, "slave_parallel_threads": 64, "slave_parallel_mode": "conservative"}
     gtids = {"gtid_mode": "ON", "enforce_gtid_consistency": "ON"}
     tables = {"master_info_repository": "TABLE", "relay_log_info_repository": "TABLE"}
     if kind.name == "mysql-5.6":

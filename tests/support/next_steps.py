@@ -97,6 +97,7 @@ NOT_TYPED = {
         "cluster_unreadable", "votes_unknown", "no_quorum", "writer_suspect", "replication_lag", "not_promotable",
         "server_silent", "server_overloaded", "writes_blocked", "writer_read_only", "writer_trouble",
         "failover_unknown", "writer_unreachable"),
+    "it needs a full load; tests/cluster/test_full_load.py types its commands": ("failover_slow",),
     "it names no command": (
         "clients_held_back",
         "fencing_unknown", "mixed_versions", "continue_not_in_force", "agent_locked_out", "host_busy",

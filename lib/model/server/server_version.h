@@ -17,22 +17,24 @@ enum class Capability {
     supported, ///< mmm-ha can manage the server
 
     // Replication
-    acknowledgement_thread,         ///< a thread of its own reads the acknowledgements of semi-sync
-    fair_acknowledgement_thread,    ///< that thread lets others have its lock (bug 89370)
-    receiver_changes_alone,         ///< the source can be changed while the applier runs
-    wait_for_executed_gtids,        ///< WAIT_FOR_EXECUTED_GTID_SET()
-    group_commit_delay,             ///< commits can be made to wait for each other
-    gtids_without_binary_log,       ///< the server starts with GTIDs and no binary log
-    channels,                       ///< FOR CHANNEL
-    online_filters,                 ///< replication filters can be changed without a restart
-    crash_safe_workers,             ///< parallel appliers go on after a crash
-    workers_for_mixed_engines,      ///< no error 1950 when a transaction mixes engines
-    aborts_at_binlog_error,         ///< binlog_error_action is ABORT_SERVER by default
-    places_in_tables,               ///< a replica keeps its positions in tables by default
-    filter_table,                   ///< performance_schema.replication_applier_global_filters
-    source_public_key,              ///< a replica can ask for its source's public key
-    gtids_stored_with_data,         ///< InnoDB knows which transactions it has committed
-    fractional_waits,               ///< waits take fractions of seconds; not tried on older MySQL
+    acknowledgement_thread,      ///< a thread of its own reads the acknowledgements of semi-sync
+    fair_acknowledgement_thread, ///< that thread lets others have its lock (bug 89370)
+    receiver_changes_alone,      ///< the source can be changed while the applier runs
+    wait_for_executed_gtids,     ///< WAIT_FOR_EXECUTED_GTID_SET()
+    group_commit_delay,          ///< commits can be made to wait for each other
+    gtids_without_binary_log,    ///< the server starts with GTIDs and no binary log
+    channels,                    ///< FOR CHANNEL
+    online_filters,              ///< replication filters can be changed without a restart
+    crash_safe_workers,          ///< parallel appliers go on after a crash
+    workers_for_mixed_engines,   ///< no error 1950 when a transaction mixes engines
+    write_sets,             ///< the binary log can tell which transactions change the same rows
+    write_sets_by_default,  ///< it always does, and workers keep the order of commits
+    aborts_at_binlog_error, ///< binlog_error_action is ABORT_SERVER by default
+    places_in_tables,       ///< a replica keeps its positions in tables by default
+    filter_table,           ///< performance_schema.replication_applier_global_filters
+    source_public_key,      ///< a replica can ask for its source's public key
+    gtids_stored_with_data, ///< InnoDB knows which transactions it has committed
+    fractional_waits,       ///< waits take fractions of seconds; not tried on older MySQL
     certificate_proved_by_password, ///< a replica verifies a self-made certificate
     purge_waits_for_replicas,       ///< slave_connections_needed_for_purge
 

@@ -6,10 +6,12 @@
 #include "lib/base/replace_file.h"
 #include "lib/base/text.h"
 #include "lib/base/whole_file.h"
+#include "lib/cluster/corosync_times.h"
 #include "lib/cluster/read_cluster_view.h"
 #include "lib/model/cluster/fence_devices.h"
 #include "lib/model/host/replica_lag.h"
 #include "lib/model/stored/stored_state.h"
+#include "lib/node/configured_settings.h"
 #include "lib/tools/adapters/cib_tools.h"
 #include "lib/tools/adapters/corosync_tools.h"
 #include "lib/tools/adapters/fencer.h"
@@ -148,6 +150,9 @@ void Observer::complete(
         return read_unlisted_values(
             cluster::PacemakerTools(tools_), seen.cluster.configuration, seen.roles, deadline);
     });
+    auto times = std::async(answers.empty() ? std::launch::deferred : std::launch::async, [&] {
+        return read_times(seen.roles, deadline);
+    });
     if (const auto& dc = seen.cluster.status.dc; dc.empty()) {
         seen.is_at_work = true; // on an election
     } else if (model::awaits_pacemaker(seen)) {
@@ -172,10 +177,35 @@ void Observer::complete(
     correct_lags(seen, lags);
     if (!answers.empty()) {
         seen.unlisted = unlisted.get();
+        seen.times = times.get();
     }
     if (foresees) {
         seen.writer_loss = model::forecast_loss(seen, lost, scheduled, local_time_and_zone);
     }
+}
+
+model::LossTimes Observer::read_times(const model::MmmView& roles, Deadline deadline)
+{
+    if (notice_end_.passed()) {
+        notice_ = cluster::read_notice_time(tools_, deadline);
+        notice_end_ = Deadline::after(schedule_lasts);
+    }
+    const auto settings = mysql::configured_settings(roles.definition);
+    model::LossTimes times;
+    times.notice = notice_;
+    times.lease = settings.lease;
+    times.acknowledgement_timeout = settings.acknowledgement_timeout;
+    const auto told = cluster::PacemakerTools(tools_).read_attribute_of_all(
+        model::attribute_name("backlog", roles.database), deadline);
+    for (const auto& [host, text] : told.value_or({})) {
+        if (auto report = model::BacklogReport::parse(text)) {
+            if (!times.notice && report->notice_ms > 0) {
+                times.notice = std::chrono::milliseconds(report->notice_ms);
+            }
+            times.backlogs[host] = *std::move(report);
+        }
+    }
+    return times;
 }
 
 void Observer::add_fence_targets(model::ClusterView& view, Deadline deadline)

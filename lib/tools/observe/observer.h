@@ -52,6 +52,9 @@ public:
     /// so a whole answer is kept for some minutes.
     void add_fence_targets(model::ClusterView& view, Deadline deadline);
 
+    /// What the time of a failover depends on, as far as the cluster knows it.
+    model::LossTimes read_times(const model::MmmView& roles, Deadline deadline);
+
     /// Also reads the CIB that schedule() goes by.
     Result<model::Votes> read_votes(Deadline deadline);
     Result<model::Schedule> schedule(const model::LossQuestion& question, Deadline deadline);
@@ -61,6 +64,8 @@ public:
 
 private:
     std::string tools_;
+    std::optional<std::chrono::milliseconds> notice_;
+    Deadline notice_end_ = Deadline::after({});
     std::string memo_file_;
     Result<std::string> cib_;
     /// By question: a line with that question and the CIB's version, and then the answer.

@@ -6,6 +6,7 @@
 #include "lib/base/text.h"
 #include "lib/config/option_file.h"
 #include "lib/model/server/account_statements.h"
+#include "lib/model/server/applier_settings.h"
 #include "lib/model/server/local_changes.h"
 #include "lib/model/server/server_version.h"
 #include "lib/tools/setup/credentials_file.h"
@@ -116,6 +117,7 @@ PlaceInCluster place_of(const model::MmmConfig& config, const HostSituation& sit
     PlaceInCluster place;
     place.masters = 0;
     place.has_source = !config.top.text("source").empty();
+    place.options_of_site = model::options_of_site(situation.defaults, situation.settings);
     place.uses_gtid = config.top.text("gtid_mode") != "off";
     const auto first_id =
         parse_number<std::uint64_t>(config.top.text("first_server_id")).value_or(1);

@@ -61,6 +61,7 @@ struct HostSituation {
     /// cluster.
     std::string running_member = {};
     bool has_cluster_password = false;
+    std::string defaults = {}; ///< what the server's program prints for --print-defaults
 };
 
 struct MakeAccounts {

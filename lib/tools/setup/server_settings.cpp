@@ -3,6 +3,7 @@
 #include "lib/tools/setup/server_settings.h"
 
 #include "lib/base/cat.h"
+#include "lib/model/server/applier_settings.h"
 #include "lib/model/server/server_version.h"
 
 namespace mmm::config_tool {
@@ -19,8 +20,6 @@ std::string mariadb_settings(const ServerSeries& series, const PlaceInCluster& p
         "log_slave_updates\n"
         "gtid_strict_mode = 1\n"
         "slave_net_timeout = 4\n",
-        series.has(model::Capability::workers_for_mixed_engines) ? "slave_parallel_threads = 4\n"
-                                                                 : "",
         "skip_slave_start\n",
         keeps_log
             ? cat("# Nobody replicates from a ",
@@ -72,6 +71,17 @@ std::string mysql_settings(const ServerSeries& series, const LogNames& logs, boo
                   logs.relay,
                   "\n")
             : "");
+}
+
+std::string parallel_workers(const ServerSeries& series, const PlaceInCluster& place)
+{
+    std::string lines;
+    for (const auto& each : model::without_those_of_site(
+             model::applier_settings(series, place.uses_gtid), place.options_of_site)) {
+        lines += cat(each.is_loose ? "loose_" : "", each.name, " = ", each.value, "\n");
+    }
+    return lines.empty() ? lines
+                         : cat("# A failover waits until the next writer has caught up.\n", lines);
 }
 
 std::string keys_of_masters(const PlaceInCluster& place)
@@ -130,6 +140,7 @@ settings_text(const ServerSeries& series, const PlaceInCluster& place, const Log
         "innodb_flush_log_at_trx_commit = 1\n",
         series.family == ServerFamily::mariadb ? mariadb_settings(series, place)
                                                : mysql_settings(series, logs, place.uses_gtid),
+        parallel_workers(series, place),
         "# The cluster alone opens a server for writes.\n"
         "read_only = 1\n",
         place.syncs_relay_log

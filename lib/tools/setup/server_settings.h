@@ -4,6 +4,7 @@
 #pragma once
 
 #include "lib/model/server/privileges.h"
+#include "lib/model/server/waiting_settings.h"
 
 #include <cstdint>
 #include <optional>
@@ -21,7 +22,8 @@ struct PlaceInCluster {
     bool syncs_relay_log = false;
     bool uses_gtid = true; ///< MariaDB always does
     bool skips_name_resolve = true;
-    bool has_source = false; ///< the cluster is a standby, or can become one
+    bool has_source = false;                   ///< the cluster is a standby, or can become one
+    model::ServerOptions options_of_site = {}; ///< from all option files but ours
 };
 
 /// The files of a server's logs without their numbers, as its options name them.

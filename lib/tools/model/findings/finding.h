@@ -75,6 +75,8 @@ struct Assessment {
     std::string verdict;                 ///< "M1 is the writer. A failover to M2 would work now."
     Outcome failover = Outcome::unknown; ///< if the writer were lost now
     std::string failover_to;             ///< empty for nobody
+    /// For how long writes would stop (TimeAway::about); empty unless they would come back.
+    std::optional<std::chrono::milliseconds> failover_time;
 
     [[nodiscard]] std::vector<Finding> problems() const;
     /// True if there are problems, and the worst are of a kind that a switchover shows for a

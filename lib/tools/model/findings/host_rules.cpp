@@ -242,7 +242,7 @@ std::string way_to_replicate(const Review& at, const Host& host)
               "COMMIT; SET gtid_next=AUTOMATIC; SET GLOBAL super_read_only=ON; START "
             : "STOP SLAVE; SET GLOBAL slave_parallel_mode=none, GLOBAL "
               "sql_slave_skip_counter=1; START SLAVE; and afterwards: STOP SLAVE; SET GLOBAL "
-              "slave_parallel_mode=optimistic; START ",
+              "slave_parallel_mode=conservative; START ",
         word);
 }
 

@@ -331,6 +331,49 @@ void check_failover(Review& at)
         found.headline = made.failover == Outcome::survives
                              ? cat("A failover to ", host->name, " would work now.")
                              : "";
+        if (forecast && forecast->away) {
+            made.failover_time = forecast->away->about;
+            found.headline += found.headline.empty()
+                                  ? ""
+                                  : cat(" It would take ", forecast->away->in_brief(), ".");
+        }
+    }
+}
+
+/// Only what lasts counts: the cluster's own delays, and a backlog that keeps growing.
+void check_failover_time(Review& at)
+{
+    constexpr std::int64_t usual_limit = 30; // of the parameter
+    const auto& forecast = at.seen.writer_loss;
+    const auto given =
+        parse_number<std::int64_t>(value_of(at.roles.definition.parameters, "max_failover_time"));
+    const std::chrono::seconds limit(given.value_or(usual_limit));
+    if (!forecast || !forecast->away || limit.count() <= 0) {
+        return;
+    }
+    const auto& away = *forecast->away;
+    const auto told = at.seen.times.backlogs.find(forecast->writer);
+    const auto report = told == at.seen.times.backlogs.end() ? BacklogReport() : told->second;
+    const auto delays = away.about - away.backlog;
+    const auto fact = cat(
+        "would take ", away.in_brief(), ", more than max_failover_time (", limit.count(), " s): ");
+    if (report.lasting_seconds > 0 &&
+        delays + std::chrono::seconds(report.lasting_seconds) > limit) {
+        at.add({"failover",
+                cat(fact,
+                    forecast->writer,
+                    " applies transactions more slowly than ",
+                    forecast->writer_before,
+                    " commits them",
+                    report.cause.empty() ? "" : "; ",
+                    report.cause),
+                report.next})
+            .host = forecast->writer;
+    } else if (given && delays > limit) {
+        at.add(
+            {"failover",
+             cat(fact, join(away.parts, ", ")),
+             "shorten the longest of these delays, or raise max_failover_time"});
     }
 }
 
@@ -469,6 +512,10 @@ std::vector<Rule> writer_rules()
          check_failover_stops,
          "Writes would not go on without the writer"},
         {"failover_loses", warning, check_failover_loses, "A failover could lose committed writes"},
+        {"failover_slow",
+         warning,
+         check_failover_time,
+         "A failover would take longer than `max_failover_time`"},
         {"failover_unknown",
          unknown,
          check_failover_known,

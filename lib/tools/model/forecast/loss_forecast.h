@@ -29,6 +29,12 @@ struct TimeAway {
     std::chrono::milliseconds about{0};
     std::vector<std::string> parts;      ///< of that time, in words
     std::vector<std::string> unmeasured; ///< what comes on top
+    bool needs_fencing = false;          ///< one of `unmeasured` is the fencing device's time
+    /// The part of `about` in which the next writer applies its backlog.
+    std::chrono::milliseconds backlog{0};
+
+    /// "about 5 s plus fencing", "at least 40 s".
+    [[nodiscard]] std::string in_brief() const;
 };
 
 struct LossForecast {

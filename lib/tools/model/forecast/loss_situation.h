@@ -5,6 +5,7 @@
 #pragma once
 
 #include "lib/model/cluster/mmm_view.h"
+#include "lib/model/host/backlog_watch.h"
 #include "lib/model/server/server_activity.h"
 #include "lib/model/writer/backlog.h"
 #include "lib/model/writer/host_facts.h"
@@ -35,6 +36,8 @@ struct LossTimes {
     std::map<std::string, CatchUp, std::less<>> catch_up;
     /// What holds up the applier of each replica that was asked.
     std::map<std::string, ApplierHoldUp, std::less<>> hold_ups = {};
+    /// What each master reports of its backlog; it counts where `catch_up` has not measured it.
+    std::map<std::string, BacklogReport, std::less<>> backlogs = {};
 };
 
 struct LossSituation {

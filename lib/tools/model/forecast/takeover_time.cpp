@@ -53,6 +53,7 @@ void add_fencing_time(const LossCase& at, TimeAway& away)
         add_time(away, watchdog, "for the watchdog");
     } else {
         away.unmeasured.emplace_back("the time that fencing takes");
+        away.needs_fencing = true;
     }
 }
 
@@ -63,8 +64,11 @@ void add_backlog_time(const LossCase& at, TimeAway& away)
     const auto wait =
         seen == at.now.times.catch_up.end() ? std::nullopt : predicted_wait(seen->second);
     const auto what = cat("for ", host, " to apply its backlog");
-    if (wait) {
-        add_time(away, *wait, what);
+    const auto told = at.now.times.backlogs.find(host);
+    const bool has_told = told != at.now.times.backlogs.end();
+    away.backlog = wait.value_or(std::chrono::seconds(has_told ? told->second.seconds : 0));
+    add_time(away, away.backlog, what);
+    if (wait || (has_told && told->second.is_measured)) {
         return;
     }
     const auto* writer = at.answer_of(at.forecast.writer_before);
@@ -78,6 +82,15 @@ void add_backlog_time(const LossCase& at, TimeAway& away)
 }
 
 } // namespace
+
+std::string TimeAway::in_brief() const
+{
+    const auto seconds =
+        std::max<std::int64_t>(std::chrono::round<std::chrono::seconds>(about).count(), 1);
+    return unmeasured.size() > (needs_fencing ? 1U : 0U)
+               ? cat("at least ", seconds, " s")
+               : cat("about ", seconds, " s", needs_fencing ? " plus fencing" : "");
+}
 
 TimeAway foresee_takeover_time(const LossCase& at)
 {

@@ -91,7 +91,7 @@ const MmmValues& values_of(const MmmConfig& config, const MmmParameter& row)
 
 /// A description without such a line leaves the parameter to the operator.
 constexpr std::array parameters_if_given{
-    "durability", "without_replica", "rebuild", "drain_timeout"};
+    "durability", "without_replica", "rebuild", "drain_timeout", "max_failover_time"};
 
 class Planner {
 public:

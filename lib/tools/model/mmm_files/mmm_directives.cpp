@@ -129,6 +129,14 @@ constexpr std::array table{
         .is_ours = true},
     MmmDirective{
         .section = Section::top,
+        .name = "max_failover_time",
+        .type = number,
+        .default_value = "30",
+        .here = "parameter max_failover_time of ocf:mmm:mysql",
+        .taken_over = true,
+        .is_ours = true},
+    MmmDirective{
+        .section = Section::top,
         .name = "readers_on_writer",
         .type = choice,
         .default_value = "share",

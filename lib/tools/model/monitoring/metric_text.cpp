@@ -218,6 +218,17 @@ const std::array cluster_metrics{
             }
         }},
     Metric{
+        "mmm_cluster_writer_loss_seconds",
+        "",
+        "For how long writes would stop if the writer's host were lost now, without the time of "
+        "the "
+        "fencing device; absent unless a failover is expected to work.",
+        [](const Snapshot& seen, Samples& out) {
+            if (const auto time = seen.assessment.failover_time) {
+                out.add({}, seconds(time->count()));
+            }
+        }},
+    Metric{
         "mmm_cluster_fencing_works",
         "",
         "1 when fencing is on, each host has a running fencing device, and the last attempt "

@@ -132,7 +132,9 @@ std::string status_json(const StatusView& view)
     const auto& seen = view.seen;
     const auto& judged = seen.assessment;
     const auto failover = Json::object(
-        {{"outcome", to_text(judged.failover)}, {"to", Json::text_or_null(judged.failover_to)}});
+        {{"outcome", to_text(judged.failover)},
+         {"to", Json::text_or_null(judged.failover_to)},
+         {"without_writes_ms", judged.failover_time ? judged.failover_time->count() : Json()}});
     return Json::object({{"level", to_text(judged.level)},
                          {"verdict", judged.verdict},
                          {"taken_at", seen.taken_at},

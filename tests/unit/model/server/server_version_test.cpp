@@ -37,6 +37,8 @@ std::vector<CapabilityCase> capability_cases()
         {Capability::online_filters, {"5.7.2", "5.7.3"}, {"5.5.68", "10.0.0"}},
         {Capability::crash_safe_workers, {"5.6.99", "5.7.0"}, {"5.5.68", "10.0.0"}},
         {Capability::workers_for_mixed_engines, {"5.5.99", "5.6.0"}, {"10.5.99", "10.6.0"}},
+        {Capability::write_sets, {"8.0.1", "8.0.2"}, {"", ""}},
+        {Capability::write_sets_by_default, {"8.1.99", "8.2.0"}, {"", ""}},
         {Capability::aborts_at_binlog_error, {"5.7.6", "5.7.7"}, {"", ""}},
         {Capability::places_in_tables, {"8.0.1", "8.0.2"}, {"", ""}},
         {Capability::filter_table, {"8.0.1", "8.0.2"}, {"", ""}},

@@ -178,7 +178,8 @@ std::vector<std::string> faults_of(const Assessment& judged)
     need(judged.level == judged.findings.front().level(), "the verdict is the worst finding");
     need(
         judged.level != StatusLevel::ok ||
-            judged.verdict == "M1 is the writer. A failover to M2 would work now.",
+            judged.verdict.starts_with(
+                "M1 is the writer. A failover to M2 would work now. It would take "),
         "OK means that all works");
     need(
         judged.verdict.starts_with("M1 is") || judged.verdict.starts_with("No host"),
@@ -349,6 +350,11 @@ TEST(AFailure, IsOverdueOnlyLongAfterItsTimeOut)
     EXPECT_EQ(overdue_at(120), "");
     EXPECT_EQ(overdue_at(130), "");
     EXPECT_EQ(overdue_at(135), "M2");
+    std::ranges::find(roles.hosts, "M2", &Host::name)->progress.emplace().work =
+        HostProgress::Work::pausing;
+    EXPECT_EQ(overdue_at(200), "");
+    EXPECT_EQ(overdue_at(500), "") << "the host puts its next start off on purpose";
+    EXPECT_EQ(overdue_at(515), "M2");
 }
 
 TEST(ANextStep, NamesTheDatabaseWhereThereAreSeveral)

@@ -45,6 +45,10 @@ public:
         seen.not_asked = not_asked;
         seen.way_to_ask = "run it as root";
         seen.backups = backups;
+        if (backlog) {
+            seen.times.catch_up.clear();
+            seen.times.backlogs["M2"] = *backlog;
+        }
         if (!has_votes) {
             seen.votes = Error{Errc::unreachable, "no Corosync"};
         }
@@ -62,6 +66,7 @@ public:
     BackupTimes backups;
     std::string successor = "M2";
     bool has_votes = true;
+    std::optional<BacklogReport> backlog;
 };
 
 TEST(TheStatus, OfAHealthyClusterIsOkAndShowsWhoReplicatesFromWhom)
@@ -73,7 +78,7 @@ TEST(TheStatus, OfAHealthyClusterIsOkAndShowsWhoReplicatesFromWhom)
     EXPECT_THAT(status.view().seen.assessment.problems(), IsEmpty());
     EXPECT_EQ(
         status.text(),
-        R"(OK: M1 is the writer. A failover to M2 would work now.
+        R"(OK: M1 is the writer. A failover to M2 would work now. It would take about 8 s plus fencing.
 
 Host    Role       State   Source  Lag  Acks  Version          Restart  Addresses
 M1      writer     ONLINE  -       -    -     MariaDB 10.11.6  no       reader(192.168.0.72)
@@ -247,6 +252,41 @@ TEST(TheStatus, ColoursABrokenHostButNotOneThatHasMyIsamTables)
     EXPECT_EQ(status.view().rows[1].level, StatusLevel::warning);
 }
 
+TEST(TheVerdict, WarnsOfAFailoverThatALastingBacklogMakesSlow)
+{
+    AStatus status;
+    status.backlog = {70, true, 50, "it has slave_parallel_threads=4", "set more"};
+    const auto judged = status.view().seen.assessment;
+    EXPECT_THAT(judged.verdict, HasSubstr("It would take about 78 s plus fencing."));
+    EXPECT_EQ(judged.failover_time, std::chrono::milliseconds(77600));
+    ASSERT_THAT(judged.problems(), SizeIs(1));
+    EXPECT_EQ(judged.problems().front().code, "failover_slow");
+    EXPECT_THAT(judged.problems().front().cause, HasSubstr("it has slave_parallel_threads=4"));
+    auto& parameters = status.at.cluster.view.configuration.resources.front().parameters;
+    for (const auto* limit : {"60", "0"}) {
+        parameters["max_failover_time"] = limit;
+        EXPECT_THAT(status.view().seen.assessment.problems(), IsEmpty()) << limit;
+    }
+}
+
+TEST(TheVerdict, TellsOfOneLongTransactionWithoutAWarning)
+{
+    AStatus status;
+    status.backlog = {70, false};
+    const auto judged = status.view().seen.assessment;
+    EXPECT_THAT(judged.verdict, HasSubstr("It would take at least 78 s."));
+    EXPECT_THAT(judged.problems(), IsEmpty());
+}
+
+TEST(TheVerdict, WarnsOfTheClustersOwnDelaysOnlyByTheOperatorsLimit)
+{
+    AStatus status;
+    status.at.cluster.view.configuration.resources.front().parameters["max_failover_time"] = "5";
+    const auto problems = status.view().seen.assessment.problems();
+    ASSERT_THAT(problems, SizeIs(1));
+    EXPECT_THAT(problems.front().cause, HasSubstr("6600 ms until Corosync notices"));
+}
+
 TEST(TheCheck, IsOneLineWithTheExitStatusOfAPlugin)
 {
     AStatus status;
@@ -254,7 +294,9 @@ TEST(TheCheck, IsOneLineWithTheExitStatusOfAPlugin)
     EXPECT_THAT(
         check(),
         testing::Pair(
-            "MMM OK - M1 is the writer. A failover to M2 would work now. | problems=0", 0));
+            "MMM OK - M1 is the writer. A failover to M2 would work now. It would take about 8 s "
+            "plus fencing. | problems=0",
+            0));
     status.has_votes = false;
     EXPECT_EQ(check().second, 3);
     status.at.server("M2").facts.reset();
