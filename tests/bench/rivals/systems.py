@@ -23,9 +23,11 @@ class System(LabCluster):
     has_pacemaker = True
     entrances = tuple(ADDRESSES.values())  # where its users connect
     server = "mariadb-10.11"
+    appliers = ()  # the settings for many clients, if the system does not bring them itself
 
-    def __init__(self, lab_name, tuned=False):
+    def __init__(self, lab_name, tuned=False, settings=()):
         self.lab_name, self.tuned = lab_name, tuned
+        self.options = [word for each in settings for word in ("--my-cnf", each)]
         self.title = f"{self.name}, tuned" if tuned else self.name
 
     def node(self, name):
@@ -54,7 +56,7 @@ class System(LabCluster):
 
     def bare_hosts(self, settings):
         """Without mmm-ha's settings and accounts. `settings` gives those of an address."""
-        self.lab("up", "--no-configure", "--server", self.server, "--timing", "product", within=600)
+        self.lab("up", "--no-configure", "--server", self.server, "--timing", "product", *self.options, within=600)
         for number, name in enumerate(NODES, 1):
             node = self.node(name)
             lines = ("[mysqld]", f"server_id={number}", *COMMON, *settings(ADDRESSES[name]), "")
@@ -81,7 +83,7 @@ class MmmHa(System):
 
     def set_up(self):
         self.lab("up", "--server", self.server, "--durability", "lossless", "--timing", "product",
-                 "--param", "flap_count=0", within=600)
+                 "--param", "flap_count=0", *self.options, within=600)
 
     def switch_over(self, _old, new):
         self.run_on(new, "mmm_control", "move_role", "writer", new)
@@ -95,6 +97,7 @@ class MmmHaOnMysql(MmmHa):
 class Galera(System):
     name = "Galera"
     has_pacemaker = False
+    appliers = ("loose_wsrep_slave_threads=64",)  # its manual allows as many as wsrep_cert_deps_distance shows
     TUNING = "evs.suspect_timeout=PT3S;evs.keepalive_period=PT0.5S;evs.inactive_check_period=PT0.25S"
 
     def set_up(self):
@@ -124,6 +127,7 @@ class GroupReplication(System):
     name = "Group Replication"
     has_pacemaker = False
     server = "mysql-8.4"
+    appliers = ("replica_parallel_workers=64",)
 
     def set_up(self):
         seeds = ",".join(f"{address}:33061" for address in ADDRESSES.values())

@@ -71,16 +71,18 @@ def restore(system, event, node):
         renew(system)
 
 
-def trial(system, event):
+def trial(system, event, load=contextlib.nullcontext):
     """The longest time without an acknowledgement in seconds, the lost rows (without a failover: infinity, None),
-    and the failed requests of a switchover."""
+    and the failed requests of a switchover. The fault comes within `load`, a context that is given the writer."""
     with client(system, 3 if event == "switchover" else 0) as (rows, failed_requests):
         enough = random.randint(30, 80)  # so that the fault meets the timers at any point
         system.wait_for("writes", lambda: rows()[enough:], 60)
-        _, began, old = rows()[-1]
+        old = rows()[-1][2]
         failed = -failed_requests()  # before the client had found the writer
         node = next(each for each in reversed(NODES) if each != old) if event == "replica lost" else old
-        strike(system, event, node)
+        with load(old):
+            began = rows()[-1][1]
+            strike(system, event, node)
         calm = time.time() + (REPLICA_WATCH if event == "replica lost" else 0.1)
 
         def resumed():
