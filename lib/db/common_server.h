@@ -3,6 +3,7 @@
 // The methods of Server whose SQL is the same in all dialects.
 #pragma once
 
+#include "lib/db/buffer_pool.h"
 #include "lib/db/connection.h"
 #include "lib/db/held_commits.h"
 #include "lib/db/hold_ups.h"
@@ -130,6 +131,8 @@ public:
     {
         return db::read_applier_work(connection_);
     }
+
+    Result<bool> is_warming_ordered() override { return db::is_warming_ordered(connection_); }
 
     Result<> change_connection_limit(int by) override
     {

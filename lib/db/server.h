@@ -169,6 +169,9 @@ public:
     /// The variables that say how the server applies transactions in parallel.
     virtual Result<model::ServerOptions> read_applier_variables() = 0;
 
+    /// True while mmm_control wants this host to list or load the pages of a buffer pool.
+    virtual Result<bool> is_warming_ordered() = 0;
+
     /// Raises max_connections by `by`, or lowers it if `by` is negative. Connected clients stay.
     virtual Result<> change_connection_limit(int by) = 0;
 

@@ -4,7 +4,7 @@ mmm_library(mmm_model
     gtid/closed_domain.cpp gtid/mariadb_gtid.cpp gtid/mysql_gtid.cpp gtid/transactions.cpp
     server/account_statements.cpp server/error_log.cpp server/filters.cpp server/local_changes.cpp server/log_place.cpp
     server/outside_source.cpp server/preflight.cpp server/preflight_data.cpp server/privileges.cpp server/server_text.cpp
-    server/variable_table.cpp server/version_rule.cpp server/waiting_settings.cpp server/event_record.cpp
+    server/variable_table.cpp server/version_rule.cpp server/waiting_settings.cpp server/event_record.cpp server/cached_pages.cpp
     history/move_history.cpp history/move_history_text.cpp
     host/admin_order.cpp host/commit_wait.cpp host/data_standing.cpp host/doubts.cpp host/expiry.cpp host/failed_logins.cpp
     host/health.cpp host/host_checks.cpp host/host_progress.cpp host/host_reason.cpp host/host_report.cpp host/host_state.cpp

@@ -14,6 +14,7 @@
 #include "lib/node/observe.h"
 #include "ocf-agent/mond/commit_progress.h"
 #include "ocf-agent/mond/daemon_call.h"
+#include "ocf-agent/mond/page_lists.h"
 #include "ocf-agent/mond/reach_watch.h"
 #include "ocf-agent/mond/spare_connection.h"
 #include "ocf-agent/mond/stale_failures.h"
@@ -142,6 +143,7 @@ private:
             look_at_sessions(**server);
         }
         probe_.run(call, **server);
+        serve_warming(settings_, call.environment.node, **server);
     }
 
     void look_at_sessions(db::Server& server)

@@ -13,6 +13,7 @@
 #include "lib/model/host/host_report.h"
 #include "lib/model/host/operator_request.h"
 #include "lib/model/notes/power_loss.h"
+#include "lib/model/server/cached_pages.h"
 #include "lib/model/server/error_log.h"
 #include "lib/model/server/event_record.h"
 #include "lib/model/server/version_rule.h"
@@ -76,6 +77,7 @@ void check_words_of_hosts(std::string_view text)
     model::parse_loss_acceptance(text);
     model::parse_unproven({{"M1", std::string(text)}});
     fuzz::reads_back<model::HostProgress>(text);
+    fuzz::reads_back<model::WarmMessage>(text);
     fuzz::reads_back<mysql::Closing>(text);
 }
 

@@ -73,6 +73,7 @@ inline constexpr auto table = std::to_array<Value>({
      unlisted,
      "what the host has rolled back or set aside, and its rebuilds, for the same"},
     {"request", unlisted, "who has asked for a move"},
+    {"warm", unlisted, "an order to list or load the writer's pages before a move, or the answer"},
     {"accept-loss", unlisted, "who accepts that a promotion loses transactions"},
     {"unreached", unlisted, "the masters whose servers the host does not reach"},
     {"lag", unlisted, "how far it is behind an external source"},

@@ -7,7 +7,7 @@ mmm_unit_test(model_gtid_test
 mmm_unit_test(model_server_test
     SOURCES server/filters_test.cpp server/preflight_data_test.cpp server/preflight_test.cpp
         server/local_changes_test.cpp server/privileges_test.cpp server/server_text_test.cpp server/waiting_settings_test.cpp
-        server/server_version_test.cpp server/stop_hazard_test.cpp server/applier_settings_test.cpp
+        server/server_version_test.cpp server/stop_hazard_test.cpp server/applier_settings_test.cpp server/cached_pages_test.cpp
     ALONE server/error_log_test.cpp server/event_record_test.cpp server/version_rule_test.cpp
     LIBRARIES mmm_model)
 mmm_unit_test(model_history_test
