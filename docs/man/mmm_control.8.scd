@@ -86,7 +86,11 @@ With the package bash-completion, Tab completes commands, hosts, roles, addresse
 	pinned to its new host.
 
 *move_role --now* _role_ _host_
-	The same without asking the servers.
+	The same without asking the servers, and without warming.
+
+*move_role --cold* _role_ _host_
+	Does not wait for the next writer to load the pages that the writer has in its buffer pool.
+	*set_offline*, *restart* and *drill* have this option too.
 
 *move_role --force* _role_ _host_
 	Moves the writer to a host in REPLICATION_FAIL or REPLICATION_DELAY. This accepts no data loss.
@@ -118,7 +122,7 @@ With the package bash-completion, Tab completes commands, hosts, roles, addresse
 
 *restart* [*--pause*] [*--json*] _host_|*--all*
 	Restarts the server of one host, or of all: slaves first, each caught up before the next.
-	The writer role is moved away first. Ends at the first host that does not return; run it again to
+	The writer role is moved away first, and each server writes its changed pages before its stop. Ends at the first host that does not return; run it again to
 	continue. *--pause* waits for Enter at each stopped host; without an answer the server stays
 	stopped. *why* shows which settings wait for a restart.
 
@@ -248,7 +252,12 @@ With *--strict*, or MMM_STRICT=1 in the environment, also 1 for a reply that beg
 	Seconds for which a command waits for its effect. Default: 60.
 
 *MMM_RESTART_TIMEOUT*
-	Seconds for which *restart* waits for a server to stop, and to return. Default: 600.
+	Seconds for which *restart* waits for a host that makes no progress in its stop, its start or
+	catching up. Default: 600.
+
+*MMM_WARM_TIMEOUT*
+	Seconds for which a switchover waits for the next writer to fill its buffer pool; 0 is *--cold*.
+	Default: 300.
 
 *MMM_STRICT*
 	1: as with *--strict*.

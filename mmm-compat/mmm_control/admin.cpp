@@ -5,6 +5,7 @@
 #include "lib/base/cat.h"
 #include "lib/model/stored/stored_state.h"
 #include "lib/tools/model/control/admin_plan.h"
+#include "mmm-compat/mmm_control/warm_up.h"
 #include "mmm-compat/mmm_control/watch.h"
 
 #include <utility>
@@ -54,8 +55,9 @@ void log_order(const AdminPlan& plan, const model::MmmView& roles, ControlCluste
 
 } // namespace
 
-Reply set_host_state(const CommandLine& line, ControlCluster& cluster, const Limits& limits)
+Reply set_host_state(const CommandLine& line, const CommandContext& context, const Limits& limits)
 {
+    auto& cluster = context.cluster;
     const auto look = look_at_cluster(cluster, line.cluster, limits);
     if (!look) {
         return blind_reply(look.error());
@@ -68,6 +70,15 @@ Reply set_host_state(const CommandLine& line, ControlCluster& cluster, const Lim
         return Reply{std::move(*sentence)};
     }
     const auto& plan = std::get<AdminPlan>(decision);
+    if (const auto next = model::next_writer_after(plan, look->roles);
+        next && warm_next_writer(context, limits, look->roles, *next)) {
+        if (cluster.interrupted() != 0) {
+            return interrupted_reply(cluster);
+        }
+        auto warmed = limits;
+        warmed.warm = {};
+        return set_host_state(line, context, warmed); // the cluster may have changed meanwhile
+    }
     if (const auto failed = give(plan, look->roles, cluster, limits); !failed.empty()) {
         return Reply{model::not_ordered_reply(plan, failed)};
     }

@@ -10,6 +10,6 @@ namespace mmm::control {
 /// Writes the order into the cluster's configuration, where the host reads it, and waits until host
 /// and cluster have followed. An order that is not followed in time stays, and the reply says what
 /// is missing.
-Reply set_host_state(const CommandLine& line, ControlCluster& cluster, const Limits& limits);
+Reply set_host_state(const CommandLine& line, const CommandContext& context, const Limits& limits);
 
 } // namespace mmm::control

@@ -3,6 +3,7 @@
 #include "mmm-compat/mmm_control/agent_servers.h"
 
 #include "lib/base/cat.h"
+#include "lib/db/buffer_pool.h"
 #include "lib/node/configured_settings.h"
 #include "lib/node/observe.h"
 #include "lib/tools/observe/observer.h"
@@ -81,7 +82,41 @@ void check_logins(
     situation.is_login_refused = !connection || !connection->execute("SELECT 1");
 }
 
+class RemotePool : public ServerPool {
+public:
+    explicit RemotePool(db::BufferPool pool)
+        : pool_(std::move(pool))
+    {
+    }
+
+    Result<model::PoolCounts> count() override { return pool_.count(); }
+
+    Result<model::Tablespaces> read_tablespaces() override { return pool_.read_tablespaces(); }
+
+    Result<> order_warming() override { return pool_.order_warming(); }
+
+    Result<> hurry_writing() override { return pool_.hurry_writing(); }
+
+    Result<> put_back() override { return pool_.put_back(); }
+
+private:
+    db::BufferPool pool_;
+};
+
 } // namespace
+
+Result<std::unique_ptr<ServerPool>> AgentServers::open_pool(
+    const model::MmmView& roles, const std::string& host, std::chrono::milliseconds limit)
+{
+    const auto settings = mysql::configured_settings(roles.definition);
+    const auto accounts = mysql::read_accounts(settings);
+    RETURN_IF_ERROR(accounts);
+    const auto endpoint = mysql::endpoint_of(settings, host);
+    RETURN_IF_ERROR(endpoint);
+    auto pool = db::BufferPool::open(*endpoint, accounts->agent, limit);
+    RETURN_IF_ERROR(pool);
+    return std::unique_ptr<ServerPool>(std::make_unique<RemotePool>(*std::move(pool)));
+}
 
 Result<model::MoveSituation> AgentServers::observe_move(
     const model::ClusterView& cluster,

@@ -25,6 +25,11 @@ public:
         const model::MovePlan& plan,
         Deadline deadline) override;
 
+    Result<std::unique_ptr<ServerPool>> open_pool(
+        const model::MmmView& roles,
+        const std::string& host,
+        std::chrono::milliseconds limit) override;
+
 private:
     cluster::PacemakerTools tools_;
     /// Each look goes on where the last one has ended.

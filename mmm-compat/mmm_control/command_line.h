@@ -62,6 +62,7 @@ struct Command {
     bool with_kept = false;                                   ///< quarantine --with-kept
     std::vector<std::string> tables = {};                     ///< compare --tables LIST
     bool check = false;                                       ///< status --check
+    bool cold = false;             ///< --cold: the next writer is not warmed
     bool changes_something = true; ///< then a signal must not end the command half-way
 };
 

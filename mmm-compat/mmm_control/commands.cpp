@@ -159,7 +159,7 @@ look_at_cluster(ControlCluster& cluster, const std::string& name, const Limits& 
     return look;
 }
 
-Reply run_command(const CommandLine& line, const CommandContext& context, const Limits& limits)
+Reply run_command(const CommandLine& line, const CommandContext& context, Limits limits)
 {
     auto& cluster = context.cluster;
     if (!line.command) {
@@ -167,6 +167,9 @@ Reply run_command(const CommandLine& line, const CommandContext& context, const 
         constexpr int unknown = 3;
         return Reply{
             invalid_command_reply(line.line), contains(split(line.line), "--check") ? unknown : 0};
+    }
+    if (line.command->cold) {
+        limits.warm = {};
     }
     switch (line.command->verb) {
     case Verb::help:
@@ -188,7 +191,7 @@ Reply run_command(const CommandLine& line, const CommandContext& context, const 
         return move_role(line, context, limits);
     case Verb::set_online:
     case Verb::set_offline:
-        return set_host_state(line, cluster, limits);
+        return set_host_state(line, context, limits);
     case Verb::set_active:
     case Verb::set_manual:
     case Verb::set_passive:

@@ -24,7 +24,11 @@ struct Limits {
     std::chrono::milliseconds quiet{20000};    ///< until the cluster has nothing else to do
     std::chrono::milliseconds move{60000};     ///< until a role has moved
     std::chrono::milliseconds poll{200};       ///< between two looks
-    std::chrono::milliseconds restart{600000}; ///< until a server has stopped, or has caught up
+    std::chrono::milliseconds restart{600000}; ///< for progress in a stop, start or catching up
+    std::chrono::milliseconds flush{15000};    ///< for the number of changed pages to fall
+    std::chrono::milliseconds warm{300000};    ///< until the next writer is warm; 0: it stays cold
+    /// Until mmm_mond has taken an order. On the writer it looks every six seconds.
+    std::chrono::milliseconds warm_answer{15000};
     /// No move is done before that, and a look takes time from the hosts that move.
     std::chrono::milliseconds first_look{1000};
     /// For the servers' answers to `status`. Leaves the rest of a second for Pacemaker's.
@@ -47,7 +51,7 @@ struct CommandContext {
     std::size_t width = 0;
 };
 
-Reply run_command(const CommandLine& line, const CommandContext& context, const Limits& limits);
+Reply run_command(const CommandLine& line, const CommandContext& context, Limits limits);
 
 /// A look at the cluster and what MMM would have made of it.
 struct ClusterLook {

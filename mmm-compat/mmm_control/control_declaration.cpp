@@ -104,11 +104,10 @@ void ControlDeclaration::add_states_and_modes()
         "Takes a host out of service until set_online. The host loses its roles and stops "
         "replicating. Its database server keeps running.",
         {"set_offline M2"});
-    add_argument(
-        add_of_mmm(Verb::set_offline, {"set_offline <host>", "set host <host> offline"}),
-        "host",
-        hosts())
-        .required();
+    auto& offline =
+        add_of_mmm(Verb::set_offline, {"set_offline <host>", "set host <host> offline"});
+    add_cold(offline);
+    add_argument(offline, "host", hosts()).required();
     describe(
         "mode",
         "Prints ACTIVE (automatic failover), MANUAL (the writer stays on its host), PASSIVE (the "
@@ -163,9 +162,11 @@ void ControlDeclaration::add_moves()
     add_option(
         move,
         {"--now",
-         "skip the checks for replication lag and long transactions; clients may wait longer"},
+         "skip the checks for replication lag and long transactions, and the warming; clients may "
+         "wait longer"},
         &flag_)
         .excludes(force);
+    add_cold(move);
     add_argument(move, "role", roles()).required();
     add_argument(move, "host", hosts()).required();
 
@@ -270,6 +271,7 @@ void ControlDeclaration::add_drill_and_history()
         &value_)
         .takes_file();
     add_option(drill, {"--yes", "do not ask for confirmation"}, &parsed_.yes);
+    add_cold(drill);
     add_json(drill);
 
     usages_.push_back({"history [--last <n>] [--json]", "list switchovers and failovers"});
@@ -328,6 +330,7 @@ void ControlDeclaration::add_promote_and_restart()
         {"--pause",
          "wait for Enter while each server is stopped, for instance to upgrade its packages"},
         &parsed_.pause);
+    add_cold(restart);
     add_json(restart);
     add_argument(restart, "host", hosts());
 }
@@ -483,6 +486,12 @@ ControlDeclaration::add_option(command::Command& to, Usage usage, command::Varia
 command::Option& ControlDeclaration::add_json(command::Command& to)
 {
     return add_option(to, {"--json", "print the answer as JSON"}, &parsed_.json);
+}
+
+void ControlDeclaration::add_cold(command::Command& to)
+{
+    add_option(
+        to, {"--cold", "do not wait for the next writer to fill its buffer pool"}, &parsed_.cold);
 }
 
 command::Option& ControlDeclaration::add_watch(command::Command& to)

@@ -71,6 +71,7 @@ private:
     /// `usage` is the option with its value, such as "--last <n>", and the explanation.
     command::Option& add_option(command::Command& to, Usage usage, command::Variable variable);
     command::Option& add_json(command::Command& to);
+    void add_cold(command::Command& to);
     command::Option& add_watch(command::Command& to);
     bool take_watch();
     /// Marks a command that a signal may end at any moment.

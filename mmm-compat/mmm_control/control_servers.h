@@ -7,9 +7,31 @@
 #include "lib/base/result.h"
 #include "lib/model/cluster/cluster_view.h"
 #include "lib/model/cluster/mmm_view.h"
+#include "lib/model/server/cached_pages.h"
 #include "lib/tools/model/control/move_preview.h"
 
+#include <chrono>
+#include <memory>
+#include <string>
+
 namespace mmm::control {
+
+/// A connection to one server, with those methods of db::BufferPool that work from any node.
+class ServerPool {
+public:
+    ServerPool() = default;
+    ServerPool(const ServerPool&) = delete;
+    ServerPool(ServerPool&&) = delete;
+    ServerPool& operator=(const ServerPool&) = delete;
+    ServerPool& operator=(ServerPool&&) = delete;
+    virtual ~ServerPool() = default;
+
+    virtual Result<model::PoolCounts> count() = 0;
+    virtual Result<model::Tablespaces> read_tablespaces() = 0;
+    virtual Result<> order_warming() = 0;
+    virtual Result<> hurry_writing() = 0;
+    virtual Result<> put_back() = 0;
+};
 
 class ControlServers {
 public:
@@ -27,6 +49,10 @@ public:
         const model::MmmView& roles,
         const model::MovePlan& plan,
         Deadline deadline) = 0;
+
+    /// `limit` is for the login, and for each statement.
+    virtual Result<std::unique_ptr<ServerPool>> open_pool(
+        const model::MmmView& roles, const std::string& host, std::chrono::milliseconds limit) = 0;
 };
 
 } // namespace mmm::control

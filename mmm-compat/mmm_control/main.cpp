@@ -32,7 +32,7 @@ std::string base_name(const std::string& path)
 }
 
 /// MMM_MOVE_TIMEOUT: seconds that move_role waits for the cluster. MMM_RESTART_TIMEOUT: those that
-/// restart waits for a host.
+/// restart waits for a host that makes no progress. MMM_WARM_TIMEOUT: those for warming a writer.
 mmm::control::Limits read_limits()
 {
     mmm::control::Limits limits;
@@ -43,6 +43,10 @@ mmm::control::Limits read_limits()
     if (const auto seconds = mmm::parse_number<int>(environment_value("MMM_RESTART_TIMEOUT"));
         seconds && *seconds > 0) {
         limits.restart = std::chrono::seconds(*seconds);
+    }
+    if (const auto seconds = mmm::parse_number<int>(environment_value("MMM_WARM_TIMEOUT"));
+        seconds && *seconds >= 0) {
+        limits.warm = std::chrono::seconds(*seconds);
     }
     return limits;
 }

@@ -6,6 +6,7 @@
 #include "lib/base/text.h"
 #include "lib/model/stored/stored_state.h"
 #include "lib/tools/model/control/move_preview.h"
+#include "mmm-compat/mmm_control/warm_up.h"
 #include "mmm-compat/mmm_control/watch.h"
 
 #include <algorithm>
@@ -39,7 +40,8 @@ enum class MoveManner {
 class Move {
 public:
     Move(const CommandContext& context, const Limits& limits, std::string name, MoveManner manner)
-        : cluster_(context.cluster)
+        : context_(context)
+        , cluster_(context.cluster)
         , servers_(context.servers)
         , limits_(limits)
         , name_(std::move(name))
@@ -60,6 +62,15 @@ public:
         std::string warning;
         if (auto refusal = ask_servers(warning)) {
             return Reply{std::move(*refusal), exit_status(cluster_)};
+        }
+        if (may_warm_ && warm_next_writer(context_, limits_, look_.roles, plan_.host)) {
+            if (cluster_.interrupted() != 0) {
+                return interrupted_reply(cluster_);
+            }
+            // Minutes may have passed, so all is checked again.
+            auto warmed = limits_;
+            warmed.warm = {};
+            return Move(context_, warmed, name_, manner_).run(role, host);
         }
         if (has_waited_) { // the cluster may have changed meanwhile
             decision = decide(role, host);
@@ -161,6 +172,9 @@ private:
                 look_.cluster, look_.roles, plan_, Deadline::after(limits_.servers));
             if (!situation) {
                 warning = cat("the servers were not asked: ", situation.error().message);
+                if (limits_.warm.count() > 0) {
+                    warning += cat("; so ", plan_.host, " was not warmed");
+                }
                 return std::nullopt;
             }
             followers_ = model::find_followers(*situation); // also of hosts with an older agent
@@ -171,6 +185,7 @@ private:
             }
             const auto behind = model::reason_to_wait(*situation);
             if (!behind) {
+                may_warm_ = true;
                 return std::nullopt;
             }
             if (deadline.passed() || cluster_.interrupted() != 0) {
@@ -235,7 +250,7 @@ private:
                         "': the cluster is busy with other changes. Please, wait some time.")};
             }
             if (cluster_.interrupted() != 0) {
-                return Reply{"ERROR: Interrupted. Nothing was changed.", exit_status(cluster_)};
+                return interrupted_reply(cluster_);
             }
             cluster_.pause(limits_.poll);
         }
@@ -395,6 +410,7 @@ private:
             exit_status(cluster_)};
     }
 
+    const CommandContext& context_;
     ControlCluster& cluster_;
     ControlServers& servers_;
     Limits limits_;
@@ -404,6 +420,7 @@ private:
     MovePlan plan_;
     model::Followers followers_;
     bool has_waited_ = false;
+    bool may_warm_ = false; ///< the servers were asked, and have nothing against the move
     bool has_moved_ = false;
     std::vector<model::FailedAction> known_;
 };

@@ -14,7 +14,8 @@ namespace mmm::control {
 /// Adds a constraint, waits until the cluster has followed it, and removes it in any case: also
 /// when the move failed or a signal ended the wait. Answers when the role is where the reply says.
 /// Before that it asks the servers whether something speaks against a move of the writer, and then
-/// changes nothing; not with --now and --force. In MANUAL the writer is pinned to the new host.
+/// changes nothing; otherwise it warms the next writer. --now and --force do neither. In MANUAL the
+/// writer is pinned to the new host.
 Reply move_role(const CommandLine& line, const CommandContext& context, const Limits& limits);
 
 struct DecidedMove {

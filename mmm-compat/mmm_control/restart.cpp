@@ -9,6 +9,7 @@
 #include "lib/model/stored/stored_state.h"
 #include "lib/tools/model/control/restart_plan.h"
 #include "lib/tools/model/control/running_transfers.h"
+#include "mmm-compat/mmm_control/early_flush.h"
 #include "mmm-compat/mmm_control/move_role.h"
 #include "mmm-compat/mmm_control/watch.h"
 
@@ -20,6 +21,8 @@ namespace mmm::control {
 namespace {
 
 using RestartPhase = model::RestartMark::Phase;
+
+constexpr int measurements_in_a_wait = 20;
 
 Error not_restarted(std::string why)
 {
@@ -200,9 +203,12 @@ private:
         if (!host().standby || phase() != RestartPhase::stopping) {
             RETURN_IF_ERROR(begin_standby());
         }
-        auto stopped = wait([&]() -> std::string {
-            return model::is_stopped(scene(), host_) ? "" : "its server has not stopped";
-        });
+        auto stopped = wait([&] { return missing_stop(); });
+        stop_remark_ = stopped ? model::remark_on_stop(latest("reason", host().reason)) : "";
+        if (!stop_remark_.empty()) {
+            tell(stop_remark_);
+            cluster_.log(cat("restart of ", host_, ": ", stop_remark_));
+        }
         if (stopped || cluster_.interrupted() == 0) {
             return stopped;
         }
@@ -213,6 +219,30 @@ private:
             "interrupted; the node was taken out of standby, so its server will run again");
     }
 
+    std::string missing_stop()
+    {
+        if (!model::is_shutting_down(host().progress)) {
+            if (!model::is_stopped(scene(), host_)) {
+                return "its server has not stopped";
+            }
+            const auto progress = model::HostProgress::parse(latest("progress", ""));
+            if (!progress || !model::is_shutting_down(*progress)) {
+                return {};
+            }
+        }
+        return "its server is still shutting down";
+    }
+
+    /// A report reaches the cluster's status later than the attribute daemons, and perhaps later
+    /// than the end of the action that it belongs to.
+    std::string latest(model::Stored what, const std::string& in_status)
+    {
+        const auto values = cluster_.read_private_attribute(
+            model::attribute_name(what, look_.roles.database), soon());
+        const auto value = values.find(host_);
+        return value == values.end() ? in_status : value->second;
+    }
+
     Result<> begin_standby()
     {
         if (auto obstacle = model::obstacle_to_restart(scene(), host())) {
@@ -220,6 +250,10 @@ private:
         }
         if (host().promoted) {
             RETURN_IF_ERROR(move_writer());
+        }
+        flush_before_stop(context_, limits_, look_.roles, host_);
+        if (cluster_.interrupted() != 0) {
+            return not_restarted("interrupted before its server was stopped");
         }
         // Noted first and then looked at again: of two such commands one sees the other.
         auto free = mark(RestartPhase::stopping);
@@ -312,6 +346,11 @@ private:
             RETURN_IF_ERROR(
                 write(model::attribute_name("admin", look_.roles.database), to_text(order)));
         }
+        // Of a host that is far behind, only the servers know whether it gains.
+        if (comeback.state == waiting && host().running && next_measurement_.passed()) {
+            next_measurement_ = Deadline::after(limits_.restart / measurements_in_a_wait);
+            static_cast<void>(observe());
+        }
         if (comeback.state != online || host().promoted) {
             return std::move(comeback.reason);
         }
@@ -328,34 +367,44 @@ private:
     {
         model::MovePlan plan;
         plan.host = host_;
-        return context_.servers.observe_move(
+        auto seen = context_.servers.observe_move(
             look_.cluster, look_.roles, plan, Deadline::after(limits_.servers));
+        if (seen && headway_.is_made(*seen)) {
+            patience_ = Deadline::after(limits_.restart);
+        }
+        return seen;
     }
 
-    /// Until nothing is missing. What cannot be seen for a moment is no reason to give up.
+    /// Until nothing is missing, or the host has made no progress for limits_.restart. What cannot
+    /// be seen for a moment is no reason to give up.
     Result<> wait(const std::function<Result<std::string>()>& find_missing)
     {
         constexpr std::chrono::seconds between_lines{10};
-        auto limits = limits_;
-        limits.move = limits_.restart;
-        limits.poll *= 3; // a look takes time from the host that starts
-        std::optional<Error> hopeless;
-        auto silence = Deadline::after(between_lines);
-        auto missing = watch(cluster_, limits, [&] {
+        headway_ = {};
+        patience_ = Deadline::after(limits_.restart);
+        next_measurement_ = Deadline::after(limits_.restart / measurements_in_a_wait);
+        // A look takes time from the host that starts.
+        for (auto silence = Deadline::after(between_lines);; cluster_.pause(3 * limits_.poll)) {
             const auto seen = refresh();
-            const auto found = seen ? find_missing() : seen.error().message;
-            if (!found) {
-                hopeless = found.error();
-            } else if (!found->empty() && silence.passed()) {
-                silence = Deadline::after(between_lines);
-                tell(cat("waiting: ", *found));
+            const auto missing = seen ? find_missing() : seen.error().message;
+            RETURN_IF_ERROR(missing);
+            if (missing->empty()) {
+                return {};
             }
-            return found.value_or("");
-        });
-        if (hopeless) {
-            return *hopeless;
+            if (cluster_.interrupted() != 0) {
+                return not_restarted(cat(*missing, " (interrupted)"));
+            }
+            if (seen && headway_.is_made(scene(), host())) {
+                patience_ = Deadline::after(limits_.restart);
+            } else if (patience_.passed()) {
+                const auto time = std::chrono::duration_cast<std::chrono::seconds>(limits_.restart);
+                return not_restarted(cat(*missing, " (no progress for ", time.count(), " s)"));
+            }
+            if (silence.passed()) {
+                silence = Deadline::after(between_lines);
+                tell(cat("waiting: ", *missing));
+            }
         }
-        return missing.empty() ? Result<>() : not_restarted(std::move(missing));
     }
 
     /// One host's restart is also that host's part of an unfinished restart of all.
@@ -419,7 +468,9 @@ private:
             return Reply{
                 cat("PAUSED: '",
                     host_,
-                    "' stays stopped. Next: mmm_control ",
+                    "' stays stopped",
+                    stop_remark_.empty() ? "" : cat(", and reports: ", stop_remark_),
+                    ". Next: mmm_control ",
                     is_of_all() ? line_.line : cat("restart ", host_)),
                 exit_status(cluster_)};
         }
@@ -442,6 +493,11 @@ private:
     std::vector<std::string> restarted_;
     std::vector<std::string> skipped_; ///< an earlier command has restarted them
     bool is_paused_ = false;
+    std::string stop_remark_;
+    // Of the present wait:
+    model::RestartHeadway headway_;
+    Deadline patience_ = Deadline::after({});
+    Deadline next_measurement_ = Deadline::after({});
 };
 
 } // namespace

@@ -32,4 +32,9 @@ int exit_status(ControlCluster& cluster)
     return cluster.interrupted() == 0 ? 0 : 128 + cluster.interrupted();
 }
 
+Reply interrupted_reply(ControlCluster& cluster)
+{
+    return Reply{"ERROR: Interrupted. Nothing was changed.", exit_status(cluster)};
+}
+
 } // namespace mmm::control

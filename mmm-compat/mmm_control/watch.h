@@ -20,4 +20,7 @@ std::string watch(
 /// 0, or 128 and the number of the signal that interrupted the command.
 int exit_status(ControlCluster& cluster);
 
+/// For a signal that came before the command's first change.
+Reply interrupted_reply(ControlCluster& cluster);
+
 } // namespace mmm::control

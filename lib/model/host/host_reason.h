@@ -25,6 +25,9 @@ enum class HostReason {
     other           ///< anything else: the text is for people only
 };
 
+/// The whole reason of a host whose server has ended in an ordinary way.
+constexpr std::string_view no_server_reason = "the server does not run";
+
 /// Returns the text of a reason. `detail` is the end of the text for kept_out, recovery, flapping,
 /// stuck_commits and failed_applier. It follows the text for frozen, and is the whole text for
 /// quarantine and other.

@@ -131,7 +131,7 @@ reason_of(const HostMemory& memory, const HostObservation& seen, const StateRule
             return cat("no client reaches its server: ", seen.unreached);
         }
         return seen.facts ? "reaches none of ping_ips, but other hosts do"
-                          : "the server does not run";
+                          : std::string(no_server_reason);
     case HostState::awaiting_recovery:
         return why_it_waits(memory, seen, rules);
     case HostState::replication_fail:

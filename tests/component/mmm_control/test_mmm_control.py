@@ -47,7 +47,7 @@ class MmmControlTest(unittest.TestCase):
         # No server is here to be asked: the machine's own password file must not be found.
         self.unasked = (f'mmm_control: the servers were not asked: parameter credentials="{self.folder}/none": could not '
                         f'use "{self.folder}/none": No such file or directory; give each account a group [name] with '
-                        "password=..., owner root, mode 600\n")
+                        "password=..., owner root, mode 600; so M1 was not warmed\n")
         self.write("configuration", captured("configuration.cib.xml").replace(
             '<nvpair id="mysql-instance_attributes-masters"',
             f'<nvpair id="c" name="credentials" value="{self.folder}/none"/><nvpair id="mysql-instance_attributes-masters"'))
@@ -205,7 +205,7 @@ class Usage(MmmControlTest):
                 ("set_online ", ["M1", "M2", "slave1"]),
                 ("--strict @mmm set_offline s", ["slave1"]),
                 ("checks M1 rep", ["rep_threads", "rep_backlog"]),
-                ("move_role ", ["--force", "--now", "reader", "writer"]),
+                ("move_role ", ["--force", "--now", "--cold", "reader", "writer"]),
                 ("move_role --force w", ["writer"]),
                 ("move_role writer M", ["M1", "M2"]),
                 ("set_ip 192.168.0.70 M", ["M1", "M2"]),

@@ -541,7 +541,9 @@ TEST(MoveRole, WarnsInOneLineWhenTheServersCannotBeAsked)
     const auto reply = run(cluster, servers, "move_role writer M2", patience(milliseconds(60000)));
 
     EXPECT_EQ(reply.output, moved);
-    EXPECT_EQ(reply.error, "the servers were not asked: could not read the password file");
+    EXPECT_EQ(
+        reply.error,
+        "the servers were not asked: could not read the password file; so M2 was not warmed");
 }
 
 TEST(MoveRole, OfReadersDoesNotConcernTheServers)

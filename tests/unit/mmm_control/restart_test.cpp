@@ -56,6 +56,7 @@ protected:
     {
         Limits limits;
         limits.restart = patience;
+        limits.flush = patience;
         return run_command(
                    parse_command_line({words}), {.cluster = cluster, .servers = servers}, limits)
             .output;
@@ -79,6 +80,17 @@ protected:
                 cluster.now.view.status.instances.pop_back();
             }
         };
+    }
+
+    /// Longer than the patience, by the clock that the command uses.
+    [[nodiscard]] Deadline a_long_time() const { return Deadline::after(4 * patience); }
+
+    static std::string work(model::HostProgress::Work kind, std::int64_t since = 1)
+    {
+        model::HostProgress progress;
+        progress.work = kind;
+        progress.since = since;
+        return progress.to_text();
     }
 
     model::NameValues& parameters()
@@ -140,6 +152,111 @@ TEST_F(ARestart, StartsNoServerBeforeItsStopIsReported)
 {
     state_after_stop = "ONLINE";
     EXPECT_THAT(run("restart slave1"), HasSubstr("its server has not stopped"));
+}
+
+TEST_F(ARestart, LetsTheServerWriteItsPagesInServiceWhileTheirNumberFalls)
+{
+    auto& pool = servers.pools["slave1"];
+    pool.counts.dirty = 1000000000;
+    cluster.on_pause = [&, end = a_long_time()](int) {
+        if (pool.is_hurried) {
+            EXPECT_THAT(stopped, IsEmpty());
+            pool.counts.dirty = end.passed() ? 0 : pool.counts.dirty - 1;
+        }
+    };
+    EXPECT_THAT(run("restart slave1"), HasSubstr("OK: Restarted slave1"));
+    EXPECT_EQ(pool.counts.dirty, 0U);
+    EXPECT_FALSE(pool.is_hurried);
+}
+
+TEST_F(ARestart, GoesOnWhenTheChangedPagesOnlyWaver)
+{
+    auto& pool = servers.pools["slave1"];
+    pool.counts.dirty = 5000;
+    cluster.on_pause = [&](int) { pool.counts.dirty ^= 1U; };
+    EXPECT_THAT(run("restart slave1"), HasSubstr("OK: Restarted slave1"));
+    EXPECT_THAT(cluster.said, Contains(HasSubstr("changed pages are left for the shutdown")));
+}
+
+TEST_F(ARestart, ThatIsInterruptedWhilePagesAreWrittenLeavesAllAsItWas)
+{
+    auto& pool = servers.pools["slave1"];
+    pool.counts.dirty = 5000;
+    cluster.on_pause = [&](int) { cluster.signal = pool.is_hurried ? SIGINT : 0; };
+    EXPECT_THAT(run("restart slave1"), HasSubstr("interrupted before its server was stopped"));
+    EXPECT_FALSE(pool.is_hurried);
+    EXPECT_THAT(cluster.calls, IsEmpty());
+}
+
+TEST_F(ARestart, IsNotPausedWhileTheServerShutsDownAndPassesAKillOn)
+{
+    auto& attributes = cluster.now.node("M2").attributes;
+    attributes["mmm-progress-mysql"] = work(model::HostProgress::Work::stopping);
+    cluster.on_pause = [&, end = a_long_time()](int) {
+        if (end.passed()) {
+            attributes.erase("mmm-progress-mysql");
+            attributes["mmm-reason-mysql"] = "its server was killed";
+        }
+    };
+    EXPECT_EQ(
+        run("restart --pause M2"),
+        "PAUSED: 'M2' stays stopped, and reports: its server was killed. Next: mmm_control restart "
+        "M2");
+    EXPECT_THAT(cluster.said, Contains("M2: its server was killed"));
+}
+
+TEST_F(ARestart, HeedsAShutdownThatHasNotReachedTheStatusYet)
+{
+    cluster.at_attribute_daemon["mmm-progress-mysql"]["M2"] =
+        work(model::HostProgress::Work::stopping);
+    EXPECT_THAT(run("restart --pause M2"), HasSubstr("its server is still shutting down"));
+}
+
+TEST_F(ARestart, SaysNothingOfAnOrdinaryStop)
+{
+    cluster.at_attribute_daemon["mmm-reason-mysql"]["M2"] = "the server does not run";
+    EXPECT_THAT(run("restart --pause M2"), HasSubstr("stays stopped. Next"));
+}
+
+TEST_F(ARestart, WaitsForALongStart)
+{
+    state_after_start = "HARD_OFFLINE";
+    auto& attributes = cluster.now.node("slave1").attributes;
+    attributes["mmm-progress-mysql"] = work(model::HostProgress::Work::starting);
+    cluster.on_pause = [&, end = a_long_time()](int) {
+        if (end.passed()) {
+            attributes.erase("mmm-progress-mysql");
+            cluster.now.says("slave1", "ONLINE");
+        }
+    };
+    EXPECT_THAT(run("restart slave1"), HasSubstr("OK: Restarted slave1"));
+}
+
+TEST_F(ARestart, EndsAtAServerThatKeepsStartingOver)
+{
+    state_after_start = "HARD_OFFLINE";
+    cluster.on_pause = [&](int pause) {
+        cluster.now.node("slave1").attributes["mmm-progress-mysql"] =
+            work(model::HostProgress::Work::starting, pause);
+    };
+    EXPECT_THAT(run("restart slave1"), HasSubstr("(no progress for"));
+}
+
+TEST_F(ARestart, WaitsWhileTheBacklogFallsAndNotWhileItGrows)
+{
+    patience = std::chrono::milliseconds(100);
+    state_after_start = "REPLICATION_DELAY";
+    auto& backlog = servers.situation.now.catch_up->backlog;
+    backlog = 1000000000;
+    cluster.on_pause = [&, end = a_long_time()](int) {
+        --*backlog;
+        if (end.passed()) {
+            cluster.now.says("slave1", "ONLINE");
+        }
+    };
+    EXPECT_THAT(run("restart slave1"), HasSubstr("OK: Restarted slave1"));
+    cluster.on_pause = [&](int) { ++*backlog; };
+    EXPECT_THAT(run("restart slave1"), HasSubstr("it is REPLICATION_DELAY (no progress for"));
 }
 
 TEST_F(ARestart, GoesOnWithAHostThatStartsAndStillReportsItsOldSettings)

@@ -196,6 +196,14 @@ AdminDecision plan_offline(const ClusterStatus& status, const MmmView& roles, st
         .pin = pinned ? find_successor(roles, *target) : std::nullopt};
 }
 
+std::optional<std::string> next_writer_after(const AdminPlan& plan, const MmmView& roles)
+{
+    const auto* host = roles.find_host(plan.host);
+    const bool moves = plan.order.kind == Kind::offline && host != nullptr && host->promoted &&
+                       roles.mode != MonitorMode::passive;
+    return moves ? find_successor(roles, *host) : std::nullopt;
+}
+
 std::string find_missing(const AdminPlan& plan, const MmmView& roles)
 {
     const auto* host = roles.find_host(plan.host);

@@ -33,6 +33,9 @@ AdminDecision plan_online(const ClusterStatus& status, const MmmView& roles, std
 AdminDecision
 plan_offline(const ClusterStatus& status, const MmmView& roles, std::string_view host);
 
+/// The master to which the order will move the writer; none if the writer stays.
+std::optional<std::string> next_writer_after(const AdminPlan& plan, const MmmView& roles);
+
 /// What keeps the order from being fulfilled; empty when nothing does. In PASSIVE roles stay where
 /// they are, so nobody waits for them.
 std::string find_missing(const AdminPlan& plan, const MmmView& roles);

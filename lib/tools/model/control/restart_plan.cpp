@@ -3,6 +3,7 @@
 #include "lib/tools/model/control/restart_plan.h"
 
 #include "lib/base/cat.h"
+#include "lib/base/foreign_text.h"
 #include "lib/base/text.h"
 #include "lib/model/server/waiting_settings.h"
 #include "lib/model/stored/stored_state.h"
@@ -10,6 +11,7 @@
 
 #include <algorithm>
 #include <array>
+#include <utility>
 
 namespace mmm::model {
 
@@ -30,6 +32,18 @@ bool is_back(const Host& host)
 {
     return host.state == HostState::online &&
            (host.mode != HostMode::master || host.promotion_score.has_value());
+}
+
+/// The report of a start that has failed stays until the next one.
+bool is_starting(const Host& host)
+{
+    return host.running && host.progress && host.progress->work == HostProgress::Work::starting;
+}
+
+std::optional<std::uint64_t> as_count(std::optional<std::int64_t> seconds)
+{
+    return seconds && *seconds >= 0 ? std::optional(static_cast<std::uint64_t>(*seconds))
+                                    : std::nullopt;
 }
 
 std::optional<std::string> cluster_against_restart(const RestartScene& scene)
@@ -209,6 +223,61 @@ bool is_stopped(const RestartScene& scene, std::string_view host)
     });
 }
 
+bool is_shutting_down(const std::optional<HostProgress>& progress)
+{
+    return progress && progress->work == HostProgress::Work::stopping;
+}
+
+std::string remark_on_stop(std::string_view reason)
+{
+    return reason == no_server_reason ? "" : printable(reason);
+}
+
+bool is_worth_flushing(const PoolCounts& pool)
+{
+    constexpr std::uint64_t few_pages = 256; // 4 MiB
+    return pool.dirty > few_pages;
+}
+
+bool FallingCount::falls_to(std::optional<std::uint64_t> count)
+{
+    if (!count || (lowest_ && *count >= *lowest_)) {
+        return false;
+    }
+    return std::exchange(lowest_, count).has_value();
+}
+
+bool RestartHeadway::is_made(const RestartScene& scene, const Host& host)
+{
+    if (!host.reachable) {
+        return false;
+    }
+    if (is_shutting_down(host.progress)) {
+        return true;
+    }
+    if (is_starting(host)) {
+        starts_.insert(host.progress->since);
+        return starts_.size() <= 2; // the first report may be left from an earlier start
+    }
+    const bool has_action =
+        std::ranges::any_of(scene.view.status.instances, [&](const ResourceInstance& each) {
+            return each.id == scene.roles.database && contains(each.nodes, host.name) &&
+                   (each.role == InstanceRole::starting || each.role == InstanceRole::stopping);
+        });
+    return (has_action && starts_.empty()) ||
+           (host.progress && unapplied_.falls_to(host.progress->left)) ||
+           lag_.falls_to(as_count(host.source_lag));
+}
+
+bool RestartHeadway::is_made(const MoveSituation& seen)
+{
+    if (seen.catch_up && seen.catch_up->backlog) {
+        return backlog_.falls_to(seen.catch_up->backlog);
+    }
+    const auto& facts = seen.candidate.facts;
+    return facts && facts->link && lag_.falls_to(as_count(facts->link->lag_seconds));
+}
+
 Comeback
 judge_comeback(const RestartScene& scene, const Host& host, const std::vector<FailedAction>& known)
 {
@@ -224,6 +293,9 @@ judge_comeback(const RestartScene& scene, const Host& host, const std::vector<Fa
             failure.task == "start") {
             return {failed, failure.reason};
         }
+    }
+    if (is_starting(host) || is_shutting_down(host.progress)) {
+        return {waiting, cat("it ", describe(*host.progress))};
     }
     const auto why = host.running ? host.why() : HostReason::none;
     const auto state =

@@ -5,11 +5,13 @@
 #pragma once
 
 #include "lib/model/cluster/mmm_view.h"
+#include "lib/model/server/cached_pages.h"
 #include "lib/model/server/waiting_settings.h"
 #include "lib/tools/model/control/move_preview.h"
 
 #include <cstdint>
 #include <optional>
+#include <set>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -60,6 +62,42 @@ std::optional<std::string> obstacle_to_restart(const RestartScene& scene, const 
 /// takes a second or two: after a quicker restart the ONLINE from before would pass for the new
 /// one.
 bool is_stopped(const RestartScene& scene, std::string_view host);
+
+/// The server goes on shutting down, although the cluster's stop action has ended.
+bool is_shutting_down(const std::optional<HostProgress>& progress);
+
+/// Of a stopped host's reason what the operator must know, such as a kill; else empty.
+std::string remark_on_stop(std::string_view reason);
+
+/// False if any disk writes the changed pages in a moment.
+bool is_worth_flushing(const PoolCounts& pool);
+
+/// What is left of some work. Only a new low is progress, so a count that wavers ends a wait.
+class FallingCount {
+public:
+    /// False for the first count, and for an unknown one.
+    bool falls_to(std::optional<std::uint64_t> count);
+
+private:
+    std::optional<std::uint64_t> lowest_;
+};
+
+/// Tells, look by look, whether a host gets on with its stop, its start or catching up.
+class RestartHeadway {
+public:
+    /// A stop or start counts for as long as it lasts: Pacemaker ends an action at its time-out,
+    /// and the agent kills a server that stands still. A server that keeps starting over does not
+    /// count.
+    bool is_made(const RestartScene& scene, const Host& host);
+
+    bool is_made(const MoveSituation& seen);
+
+private:
+    std::set<std::int64_t> starts_; ///< when each has begun
+    FallingCount unapplied_;
+    FallingCount backlog_;
+    FallingCount lag_;
+};
 
 struct Comeback {
     enum class State {

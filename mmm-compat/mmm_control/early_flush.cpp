@@ -1,0 +1,81 @@
+// SPDX-FileCopyrightText: mmm-ha contributors
+// SPDX-License-Identifier: GPL-2.0-or-later
+#include "mmm-compat/mmm_control/early_flush.h"
+
+#include "lib/base/cat.h"
+#include "lib/tools/model/control/restart_plan.h"
+
+namespace mmm::control {
+
+namespace {
+
+constexpr std::chrono::seconds between_flush_lines{10};
+
+Result<> wait_for_flush(
+    ControlCluster& cluster, const Limits& limits, ServerPool& pool, const std::string& host)
+{
+    model::FallingCount dirty;
+    auto patience = Deadline::after(limits.flush);
+    auto silence = Deadline::after(between_flush_lines);
+    for (; cluster.interrupted() == 0; cluster.pause(limits.poll)) {
+        const auto counts = pool.count();
+        RETURN_IF_ERROR(counts);
+        if (!model::is_worth_flushing(*counts)) {
+            break;
+        }
+        if (dirty.falls_to(counts->dirty)) {
+            patience = Deadline::after(limits.flush);
+        } else if (patience.passed()) {
+            cluster.tell_progress(
+                cat(host, ": ", counts->dirty, " changed pages are left for the shutdown"));
+            break;
+        }
+        if (silence.passed()) {
+            silence = Deadline::after(between_flush_lines);
+            cluster.tell_progress(
+                cat(host, ": waiting: ", counts->dirty, " changed pages are left"));
+        }
+    }
+    return {};
+}
+
+} // namespace
+
+void flush_before_stop(
+    const CommandContext& context,
+    const Limits& limits,
+    const model::MmmView& roles,
+    const std::string& host)
+{
+    auto& cluster = context.cluster;
+    const auto tell_failure = [&](const Error& error) {
+        cluster.tell_progress(
+            cat(host,
+                ": its shutdown may be slow, because its changed pages were not written: ",
+                error.message));
+    };
+    const auto pool = context.servers.open_pool(roles, host, limits.read);
+    const auto counts = pool ? (*pool)->count() : pool.error();
+    if (!counts) {
+        tell_failure(counts.error());
+        return;
+    }
+    if (!model::is_worth_flushing(*counts)) {
+        return;
+    }
+    auto done = (*pool)->hurry_writing();
+    if (done) {
+        cluster.tell_progress(
+            cat(host, ": writing ", counts->dirty, " changed pages, while it is still in service"));
+        done = wait_for_flush(cluster, limits, **pool, host);
+    }
+    const auto restored = (*pool)->put_back();
+    if (!done) {
+        tell_failure(done.error());
+    }
+    if (!restored) {
+        cluster.tell_progress(cat(host, ": ", restored.error().message));
+    }
+}
+
+} // namespace mmm::control
