@@ -77,11 +77,12 @@ Result<model::PoolCounts> BufferPool::count()
 
 Result<model::Tablespaces> BufferPool::read_tablespaces()
 {
+    // MariaDB's INNODB_SYS_TABLESPACES lacks the tables that nobody has used since the start.
     const auto rows = connection_.query(
         cat("SELECT NAME AS name, SPACE AS number FROM information_schema.",
             model::version_has(connection_.server_version(), model::Capability::data_dictionary)
                 ? "INNODB_TABLESPACES"
-                : "INNODB_SYS_TABLESPACES"));
+                : "INNODB_SYS_TABLES"));
     RETURN_IF_ERROR(rows);
     model::Tablespaces spaces;
     for (std::size_t row = 0; row < rows->size(); ++row) {

@@ -1,6 +1,6 @@
 # SPDX-FileCopyrightText: mmm-ha contributors
 # SPDX-License-Identifier: GPL-2.0-or-later
-"""The next writer gets the writer's pages before a switchover, and a server writes its changed pages before a restart."""
+"""The next writer gets the writer's pages before a switchover, also of tables that it has not used since its start."""
 import unittest
 
 from support.chores import MYSQL, ChoreTest
@@ -46,6 +46,9 @@ class Warming(ChoreTest):
         self.wait_for("the rows", lambda: self.sql(other, "SHOW TABLES FROM app LIKE 'last'")
                       and self.sql(other, "SELECT COUNT(*) FROM app.last") == str(ROWS), 120)
         self.reads_for(other, "later")
+        self.assertIn("OK: Restarted", self.control("slave1", "restart", other))
+        self.reads_for(other, "later")
+        self.reads_for(other, "last")
         self.assertGreater(self.reads_for(writer, "hot"), ROWS / 4)
         self.reads_for(writer, "hot")
 
