@@ -243,7 +243,23 @@ MysqlGtidSet MysqlGtidSet::minus(const MysqlGtidSet& other) const
 
 bool MysqlGtidSet::covers(const MysqlGtidSet& other) const
 {
-    return other.minus(*this).empty();
+    auto mine = members_.begin();
+    for (const auto& [origin, intervals] : other.members_) {
+        // Sets of one cluster have mostly the same origins, so the next one seldom needs a search.
+        mine = mine != members_.end() && mine->first == origin ? mine : members_.find(origin);
+        if (mine == members_.end()) {
+            return false;
+        }
+        for (const auto& wanted : intervals) {
+            const auto found =
+                std::ranges::lower_bound(mine->second, wanted.last, {}, &Interval::last);
+            if (found == mine->second.end() || found->first > wanted.first) {
+                return false;
+            }
+        }
+        ++mine;
+    }
+    return true;
 }
 
 bool MysqlGtidSet::only_from(std::string_view server_uuid) const

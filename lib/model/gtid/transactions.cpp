@@ -20,21 +20,18 @@ using Value = std::variant<std::monostate, MariadbHistory, MysqlGtidSet>;
 /// Both as values of one family; nothing when they are of different ones. What is empty belongs to
 /// any family.
 template<typename Family>
-std::optional<std::pair<Family, Family>> both_as(const Value& one, const Value& other)
+std::optional<std::pair<const Family&, const Family&>> both_as(const Value& one, const Value& other)
 {
-    const auto as_family = [](const Value& value) -> std::optional<Family> {
-        if (const auto* family = std::get_if<Family>(&value)) {
-            return *family;
-        }
-        return std::holds_alternative<std::monostate>(value) ? std::optional<Family>(Family{})
-                                                             : std::nullopt;
+    static const Family none;
+    const auto as_family = [](const Value& value) {
+        return std::holds_alternative<std::monostate>(value) ? &none : std::get_if<Family>(&value);
     };
-    auto first = as_family(one);
-    auto second = as_family(other);
-    if (!first || !second) {
+    const auto* first = as_family(one);
+    const auto* second = as_family(other);
+    if (first == nullptr || second == nullptr) {
         return std::nullopt;
     }
-    return std::pair{std::move(*first), std::move(*second)};
+    return std::pair<const Family&, const Family&>(*first, *second);
 }
 
 } // namespace

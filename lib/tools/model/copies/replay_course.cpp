@@ -33,16 +33,27 @@ ReplayCourse::ReplayCourse(const Backup& backup, RestoreEnd end, Logs logs)
     , end_(std::move(end))
     , last_wanted_(last_of_domains(end_.transactions.value_or(Transactions())))
     , logs_(logs)
-    , position_(backup.position.transactions)
-    , passed_(position_)
-    , has_arrived_(end_.transactions && position_.covers(*end_.transactions))
+    , start_(backup.position.transactions)
+    , lacking_(end_.transactions.value_or(Transactions()).ahead_of(start_))
+    , has_arrived_(end_.transactions && start_.covers(*end_.transactions))
 {
+}
+
+bool ReplayCourse::has_passed(const Transactions& one) const
+{
+    return passed_.covers(one) || start_.covers(one);
+}
+
+Transactions ReplayCourse::not_passed(const Transactions& some) const
+{
+    return some.ahead_of(start_).ahead_of(passed_);
 }
 
 Result<> ReplayCourse::check_passed(const Transactions& position) const
 {
-    return passed_.covers(position.of_writers()) ? Result<>()
-                                                 : hole_between(passed_, position.of_writers());
+    const auto passed = all_passed();
+    const auto wanted = position.of_writers();
+    return passed.covers(wanted) ? Result<>() : hole_between(passed, wanted);
 }
 
 Result<bool> ReplayCourse::takes(const LoggedTransaction& transaction)
@@ -58,7 +69,7 @@ Result<bool> ReplayCourse::takes(const LoggedTransaction& transaction)
         }
         return false;
     }
-    if (passed_.covers(transaction.gtid)) {
+    if (has_passed(transaction.gtid)) {
         return false;
     }
     if (logs_ == Logs::loose && transaction.numbers) {
@@ -68,13 +79,14 @@ Result<bool> ReplayCourse::takes(const LoggedTransaction& transaction)
     if (!is_wanted(transaction)) {
         return false;
     }
-    if (logs_ == Logs::loose && !passed_.covers(transaction.predecessor)) {
-        awaited_ = awaited_.ahead_of(passed_).merged_with(transaction.predecessor);
+    if (logs_ == Logs::loose && !has_passed(transaction.predecessor)) {
+        awaited_ = not_passed(awaited_).merged_with(transaction.predecessor);
     }
-    position_ = position_.merged_with(transaction.gtid);
+    taken_ = taken_.merged_with(transaction.gtid);
+    lacking_ = lacking_.ahead_of(transaction.gtid);
     ++count_;
     last_time_ = transaction.time;
-    has_arrived_ = end_.transactions && position_.covers(*end_.transactions);
+    has_arrived_ = end_.transactions && taken_.covers(lacking_);
     return true;
 }
 
@@ -86,7 +98,7 @@ Result<> ReplayCourse::check_number(const GtidRange& one) const
     }
     const auto before =
         Transactions::up_to(to_position({one.domain, one.server, one.first - 1, one.first - 1}));
-    return passed_.covers(before) ? Result<>() : hole_between(passed_, before);
+    return has_passed(before) ? Result<>() : hole_between(all_passed(), before);
 }
 
 bool ReplayCourse::is_wanted(const LoggedTransaction& transaction) const
@@ -98,14 +110,14 @@ bool ReplayCourse::is_wanted(const LoggedTransaction& transaction) const
 
 Result<> ReplayCourse::check_end() const
 {
-    if (const auto lacking = awaited_.ahead_of(passed_); !lacking.empty()) {
+    if (const auto lacking = not_passed(awaited_); !lacking.empty()) {
         return Error{
             Errc::refused,
             cat("transactions are missing in the binary logs, up to ",
                 lacking.to_text(),
                 "; restore to an earlier point with --to-gtid or --to-time")};
     }
-    const auto reached = last_of_domains(position_);
+    const auto reached = last_of_domains(position());
     const bool is_there = std::ranges::all_of(
         last_wanted_, [&](const GtidRange& last) { return std::ranges::count(reached, last) > 0; });
     if (end_.transactions && !(has_arrived_ && is_there)) {
@@ -114,13 +126,13 @@ Result<> ReplayCourse::check_end() const
             cat("the binary logs do not have the requested GTID set ",
                 end_.transactions->to_text(),
                 "; they end at ",
-                position_.to_text())};
+                position().to_text())};
     }
     if (end_.time && !has_arrived_ && logs_ == Logs::loose) {
         return Error{
             Errc::refused,
             cat("the logs end at ",
-                passed_.to_text(),
+                all_passed().to_text(),
                 ", before --to-time, and later ones may be missing; without --to-time the restore "
                 "goes to their end; or add the later binary logs to the directory of --logs")};
     }

@@ -41,7 +41,7 @@ public:
     [[nodiscard]] Result<> check_end() const;
 
     /// What the data has after the transactions that were taken.
-    [[nodiscard]] const Transactions& position() const { return position_; }
+    [[nodiscard]] Transactions position() const { return start_.merged_with(taken_); }
 
     [[nodiscard]] std::uint64_t count() const { return count_; }
 
@@ -49,6 +49,11 @@ public:
     [[nodiscard]] std::optional<std::int64_t> last_time() const { return last_time_; }
 
 private:
+    [[nodiscard]] bool has_passed(const Transactions& one) const;
+    [[nodiscard]] Transactions not_passed(const Transactions& some) const;
+
+    [[nodiscard]] Transactions all_passed() const { return start_.merged_with(passed_); }
+
     [[nodiscard]] Result<> check_number(const GtidRange& one) const;
     [[nodiscard]] bool is_wanted(const LoggedTransaction& transaction) const;
 
@@ -56,8 +61,12 @@ private:
     RestoreEnd end_;
     std::vector<GtidRange> last_wanted_; ///< of each domain that the end names
     Logs logs_;
-    Transactions position_;
+    /// The backup's position may be a large set. The others have only what the logs add to it, so
+    /// a transaction costs the same whatever the cluster's past is.
+    Transactions start_;
+    Transactions taken_;
     Transactions passed_;  ///< also those that the end leaves out
+    Transactions lacking_; ///< of the end's transactions
     Transactions awaited_; ///< a replica of MySQL may log transactions in another order
     std::uint64_t count_ = 0;
     std::optional<std::int64_t> last_time_;
