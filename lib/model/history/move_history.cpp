@@ -152,7 +152,11 @@ std::string print(const MoveEntry& move)
     line.field("number", cat(move.number)).field("time", cat(move.time_ms));
     line.field("kind", to_text(move.kind)).field("who", move.who);
     line.field("from", move.from).field("to", move.to);
-    line.field("closed", move.closed_at).field("opened", move.opened_at);
+    // The line has to fit into a node attribute, which has no room for a very large set twice.
+    constexpr std::size_t large_set = 16384;
+    const bool is_told_once = move.closed_at.size() > large_set && move.closed_at == move.opened_at;
+    line.field("closed", is_told_once ? "" : move.closed_at).field("opened", move.opened_at);
+    line.field("closed_as_opened", is_told_once ? "1" : "");
     line.field("interruption", move.interruption_ms ? cat(*move.interruption_ms) : "");
     line.field("loss", move.possible_loss).field("override", move.overrides);
     line.field("settled", move.settled);
@@ -218,6 +222,9 @@ Result<HistoryEntry> parse_move(LineReader line)
     move.from = line.take("from");
     move.closed_at = line.take("closed");
     move.opened_at = line.take("opened");
+    if (line.take("closed_as_opened") == "1") {
+        move.closed_at = move.opened_at;
+    }
     move.interruption_ms = line.take_number<std::int64_t>("interruption");
     move.possible_loss = line.take_all("loss");
     move.overrides = line.take_all("override");

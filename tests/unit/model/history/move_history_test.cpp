@@ -157,6 +157,14 @@ TEST(AMoveThatMayHaveLostSomething, IsSettledByTheOldWritersReturn)
     EXPECT_THAT(text, ::testing::Not(HasSubstr("possible")));
 }
 
+TEST(AHistoryLine, HasAVeryLargeGtidSetOnce)
+{
+    auto move = a_move();
+    move.closed_at = move.opened_at = std::string(155000, '7');
+    EXPECT_LT(print_entry(move).size(), 156000U);
+    EXPECT_EQ(*parse_entry(print_entry(move)), HistoryEntry(move));
+}
+
 TEST(AHistoryLine, IsOneLineOfNamedFields)
 {
     EXPECT_EQ(
