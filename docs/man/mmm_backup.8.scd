@@ -21,6 +21,8 @@ The writer is backed up only with *--writer*. Otherwise the command does nothing
 
 On success the command prints one line. *mmm_restore*(8) restores the data.
 
+The command goes on when its terminal is closed, and then writes its result to the system log. Ctrl-C cancels it.
+
 # OPTIONS
 
 *--dest-dir* _DIRECTORY_
@@ -59,6 +61,18 @@ On success the command prints one line. *mmm_restore*(8) restores the data.
 
 *--work-dir* _DIRECTORY_
 	Where *--verify* restores the backup. Default: the directory of the backups, or /var/tmp if there is none.
+
+*--parallel* _N_
+	How many files are copied at a time. Default: half of the processors, at most 4. MySQL's CLONE chooses by itself.
+
+*--limit-rate* _RATE_
+	The maximum bytes per second that a backup reads, before any compression: _50M_, _800K_.
+
+*--memory* _SIZE_, *--skip-space-check*
+	As in *mmm_restore*(8).
+
+*--progress*
+	Prints lines of progress on standard error, even if that is no terminal.
 
 *--list*
 	Lists the backups, the times to which the database can be restored, and missing files.

@@ -7,6 +7,7 @@ mmm_clone - rebuild a host with the data of another host
 # SYNOPSIS
 
 *mmm_clone* [--from _HOST_] [--discard] [--limit-rate _RATE_] [--port _PORT_] [--database _NAME_] [--dry-run] [--json] _HOST_++
+*mmm_clone* --resume _HOST_++
 *mmm_clone* --help|--version
 
 # DESCRIPTION
@@ -34,7 +35,8 @@ port 9989 (*--port*). MySQL's CLONE uses the database's port instead, encrypted.
 BACKUP_ADMIN for the agent's account there; *mmm_clone* says so when one is missing.
 
 *mmm_clone* itself only shows the progress. The same command shows it again on any node, and so do _show_ and _why_ of
-*mmm_control*(8). Ctrl-C rolls the transfer back.
+*mmm_control*(8). Ctrl-C rolls the transfer back; a closed terminal does not. The transfer outlasts a pause of the network or of a disk
+of up to five minutes, and waits for a server's shutdown for as long as that makes progress.
 
 # OPTIONS
 
@@ -47,6 +49,14 @@ BACKUP_ADMIN for the agent's account there; *mmm_clone* says so when one is miss
 
 *--limit-rate* _RATE_
 	The maximum bytes per second: _50M_, _800K_.
+
+*--parallel* _N_
+	How many files are copied at a time. Default: half of each host's processors, at most 4. MySQL's CLONE chooses by itself.
+
+*--resume*
+	If a step fails after all data has arrived, _HOST_ keeps the copy, unless its disk is full. Mend the cause; this option then goes on
+	without another transfer. The writer must still have its binary logs since the copy. A copy is of no use once _HOST_ has been the writer,
+	or the cluster was restored. The next rebuild or restore removes it, and so does *mmm_restore --remove-old* on _HOST_.
 
 *--port* _PORT_
 	The TCP port of _HOST_ to which the other host connects. Default: 9989, or a free one while that is in use.

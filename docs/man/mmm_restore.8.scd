@@ -26,6 +26,9 @@ damaged file is reported before anything is changed.
 Without *--cluster* the command refuses to run on the writer. It also refuses to go back in time while another host is the writer,
 because replication would bring this host to the present again.
 
+The command goes on when its terminal is closed, and then writes its result to the system log; only *--serve* ends. It waits for a
+server's shutdown for as long as that makes progress.
+
 After any interruption, run the command again. If the exchange of the data was interrupted, the server does not start. The next
 *mmm_restore* on the host then finishes the exchange, whatever its options are. If the exchange was complete, *mmm_restore* names the
 command that lets the server start.
@@ -63,10 +66,20 @@ command that lets the server start.
 	and then started again. After an interruption the same command continues, whatever its other options are.
 
 *--remove-old*
-	Removes the data that a restore has replaced on this host, and all that rebuilds have kept.
+	Removes the data that a restore has replaced on this host, and all that rebuilds have kept, their unused copies too.
 
 *--discard*
 	Removes the old data first if the disk cannot hold both, but only after the backup and the logs have been read.
+
+*--parallel* _N_
+	How many files are unpacked at a time. Default: half of the processors, at most 4.
+
+*--memory* _SIZE_
+	The buffer pool with which the backup is prepared and the logs are applied: _512M_, _8G_. Default: half of the available memory,
+	at most the size of data and logs, at least 128M. Raise it if a replay fails with error 1206.
+
+*--skip-space-check*
+	Begins even if the disk seems too small, as it may with compressed tables or on a file system that compresses.
 
 *--allow-empty-tables*
 	Accepts a backup that version 0.1 has made with MySQL's CLONE, although its non-InnoDB tables are empty.

@@ -27,7 +27,8 @@ mmm_library(mmm_tools_model
     model/report/log_hours.cpp model/report/redaction.cpp
     model/stranded/binary_json.cpp model/stranded/cell_values.cpp model/stranded/row_conflicts.cpp model/stranded/row_events.cpp
     model/stranded/row_statements.cpp model/stranded/sql_text.cpp model/stranded/stranded_text.cpp
-    model/findings/holdbacks.cpp model/findings/ordered_work.cpp)
+    model/findings/holdbacks.cpp model/findings/ordered_work.cpp
+    model/copies/archive_outline.cpp model/copies/copy_effort.cpp model/copies/kept_copy.cpp model/copies/work_progress.cpp)
 target_link_libraries(mmm_tools_model PUBLIC mmm_model)
 
 mmm_library(mmm_tool_adapters
@@ -59,5 +60,6 @@ mmm_library(mmm_copies
     copies/packed_clone.cpp copies/piped_program.cpp copies/replay.cpp copies/restored_data.cpp copies/sandbox.cpp
     copies/scratch_server.cpp copies/secret_options.cpp copies/server_files.cpp copies/store.cpp copies/stored_stream.cpp
     copies/table_inventory.cpp copies/take_backup.cpp copies/transaction_reader.cpp
-    replace/data_replacement.cpp replace/journal.cpp replace/rebuild_look.cpp replace/server_ban.cpp replace/server_there.cpp)
+    replace/data_replacement.cpp replace/journal.cpp replace/rebuild_look.cpp replace/server_ban.cpp replace/server_there.cpp
+    copies/disk_space.cpp copies/machine_share.cpp copies/pace.cpp copies/process_watch.cpp)
 target_link_libraries(mmm_copies PUBLIC mmm_node mmm_tool_adapters PRIVATE mmm_tls)

@@ -4,6 +4,7 @@
 #pragma once
 
 #include "lib/base/result.h"
+#include "lib/tools/model/copies/copy_effort.h"
 
 #include <cstddef>
 #include <cstdint>
@@ -29,6 +30,10 @@ struct BackupCommand {
     bool writer = false;    ///< also when this host is the writer
     bool if_spared = false; ///< only where this host can best be spared
     std::size_t keep = 0;   ///< 0: all
+    model::CopyEffort effort = {};
+    std::uint64_t limit_rate = 0; ///< bytes a second; 0: as fast as it goes
+    bool skips_space_check = false;
+    bool shows_progress = false; ///< also without a terminal
     bool dry_run = false;
     bool json = false;
     std::vector<std::string> notes = {}; ///< on options of MMM's that mean nothing here

@@ -17,6 +17,7 @@ struct BackupContext {
     const BackupCommand& command;
     const copies::ThisHost& host;
     copies::Store store;
+    const copies::Tell& tell;
 
     /// Call this before anything is written into the store.
     [[nodiscard]] Result<> check_mount() const

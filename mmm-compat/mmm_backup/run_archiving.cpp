@@ -50,14 +50,18 @@ Result<std::int64_t> last_restorable(const copies::Store& store, const model::Ar
     if (backups.empty()) {
         return 0;
     }
-    const auto archive = copies::read_archive_behind(store, head, [&](const model::Piece& first) {
+    const auto is_before_backup = [&](const model::Piece& first) {
         return first.until < backups.back().taken_at &&
                backups.back().position.transactions.covers(first.before.of_writers());
-    });
+    };
+    const auto archive = copies::read_archive_behind(
+        store,
+        head,
+        {.landmarks = model::Landmarks(backups),
+         .looks_for_files = true,
+         .is_enough = is_before_backup});
     RETURN_IF_ERROR(archive);
-    const auto missing = copies::find_missing_pieces(store, archive->index);
-    RETURN_IF_ERROR(missing);
-    const auto spans = model::restorable_spans(backups, archive->index, *missing);
+    const auto spans = model::restorable_spans(backups, archive->index, archive->missing);
     return spans.empty() ? 0 : spans.back().to;
 }
 

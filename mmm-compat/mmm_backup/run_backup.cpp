@@ -131,7 +131,9 @@ Result<> remove_old(const BackupContext& context, const Backup& taken)
     const auto old = model::backups_to_remove(std::move(own), taken, context.command.keep);
     const auto removed = copies::for_each_step(
         old, [&](const std::string& name) { return copies::remove_backup(store, name); });
-    const auto archive = removed ? copies::read_archive(store) : removed.error();
+    RETURN_IF_ERROR(removed);
+    std::erase_if(backups, [&](const Backup& backup) { return contains(old, backup.name); });
+    const auto archive = copies::read_archive(store, {model::Landmarks(backups)});
     if (!archive || is_foreign(archive->index.cluster)) {
         RETURN_IF_ERROR(archive);
         return {};
@@ -142,7 +144,6 @@ Result<> remove_old(const BackupContext& context, const Backup& taken)
             cat("old archived logs are not removed while ",
                 list->damaged.empty() ? archive->damage : list->damaged.begin()->second)};
     }
-    std::erase_if(backups, [&](const Backup& backup) { return contains(old, backup.name); });
     return copies::expire_pieces(store, model::first_needed_piece(backups, archive->index));
 }
 
@@ -205,7 +206,10 @@ Outcome take(const BackupContext& context)
         .incremental = context.command.incremental,
         .cluster = marks.empty() ? "" : marks.front(),
         .is_apart = self.why() == model::HostReason::quarantine,
-        .partial = model::why_data_is_partial(self)};
+        .partial = model::why_data_is_partial(self),
+        .limit_rate = context.command.limit_rate,
+        .checks_space = !context.command.skips_space_check,
+        .tell = context.tell};
     const auto mounted = context.check_mount();
     const auto plan =
         mounted ? copies::plan_backup(context.host.server, context.store, wish) : mounted.error();
@@ -225,7 +229,10 @@ Outcome verify(const BackupContext& context)
 {
     const auto& server = context.host.server;
     auto restoration = copies::Restoration::plan(
-        server, context.store, {.wish = {.backup = context.command.backup}});
+        server,
+        context.store,
+        {.wish = {.backup = context.command.backup},
+         .checks_space = !context.command.skips_space_check});
     if (!restoration) {
         return failed(restoration.error());
     }
@@ -237,9 +244,13 @@ Outcome verify(const BackupContext& context)
     const auto lock = FileLock::take(
         model::lock_or_socket(context.host.roles.database, ".verifying"),
         Deadline::after(std::chrono::seconds(1)));
-    const auto proof =
-        lock ? copies::prove_backup(server, *restoration, directory, context.store.stopped())
-             : lock.error();
+    const auto proof = lock ? copies::prove_backup(
+                                  server,
+                                  *restoration,
+                                  {directory, "name a directory on a larger disk with --work-dir"},
+                                  context.store.stopped(),
+                                  context.tell)
+                            : lock.error();
     const auto& name = restoration->backup().name;
     if (!proof || !proof->faults.empty()) {
         return failed(
@@ -295,23 +306,20 @@ Outcome list(const BackupContext& context)
             context.store, {.name = backup.data.name, .bytes = backup.data.bytes});
         there ? whole.push_back(backup) : warn(there.error().message);
     }
-    const auto archive = copies::read_archive(context.store);
-    const auto missing =
-        archive ? copies::find_missing_pieces(context.store, archive->index) : archive.error();
-    if (!missing) {
-        outcome.messages.push_back(missing.error().message);
+    const auto archive = copies::read_archive(
+        context.store, {.landmarks = model::Landmarks(whole), .looks_for_files = true});
+    if (!archive) {
+        outcome.messages.push_back(archive.error().message);
         outcome.exit_status = exit_failed;
         return outcome;
     }
-    for (const auto& piece : archive->index.pieces) {
-        if (missing->contains(piece.number)) {
-            warn(cat(context.store.where(piece.file.name), " is gone or damaged"));
-        }
+    for (const auto& file : archive->missing_files) {
+        warn(cat(context.store.where(file), " is gone or damaged"));
     }
     if (!archive->damage.empty()) {
         warn(archive->damage);
     }
-    for (const auto& span : model::restorable_spans(whole, archive->index, *missing)) {
+    for (const auto& span : model::restorable_spans(whole, archive->index, archive->missing)) {
         outcome.text += cat(line_of(span, context.command.json), "\n");
     }
     return outcome;
@@ -334,12 +342,14 @@ Outcome carry_out(const BackupContext& context)
 
 } // namespace
 
-Outcome run_backup(const BackupCommand& command, const copies::Stopped& stopped)
+Outcome
+run_backup(const BackupCommand& command, const copies::Tell& tell, const copies::Stopped& stopped)
 {
-    const auto host = copies::read_this_host(command.database, Deadline::after(cluster_limit));
+    auto host = copies::read_this_host(command.database, Deadline::after(cluster_limit));
     if (!host) {
         return failed(host.error());
     }
+    host->server.effort = command.effort;
     if (!command.host.empty() && command.host != host->name) {
         return {
             .messages = {cat(
@@ -353,7 +363,7 @@ Outcome run_backup(const BackupCommand& command, const copies::Stopped& stopped)
     const auto file = copies::read_mmm_tools_file(command.tools_file, host->name);
     const auto settings =
         copies::read_backup_settings(command.settings, command.directory, file.backup_directory);
-    auto outcome = settings ? carry_out({command, *host, copies::Store(*settings, stopped)})
+    auto outcome = settings ? carry_out({command, *host, copies::Store(*settings, stopped), tell})
                             : failed(settings.error());
     for (const auto& warning : file.warnings) {
         outcome.messages.push_back(cat("warning: ", warning));

@@ -19,6 +19,7 @@ using command::Outcome;
 
 constexpr int exit_not_here = 3; ///< another host can be spared more easily, or this is the writer
 
-Outcome run_backup(const BackupCommand& command, const copies::Stopped& stopped);
+Outcome
+run_backup(const BackupCommand& command, const copies::Tell& tell, const copies::Stopped& stopped);
 
 } // namespace mmm::backup

@@ -5,6 +5,7 @@
 #include "lib/base/surroundings.h"
 #include "lib/cluster/pacemaker_tools.h"
 #include "lib/command/command_frame.h"
+#include "lib/tools/copies/program_signals.h"
 #include "mmm-compat/mmm_clone/automatic_rebuild.h"
 #include "mmm-compat/mmm_clone/clone_command_line.h"
 #include "mmm-compat/mmm_clone/mmm_arguments.h"
@@ -17,7 +18,7 @@ namespace {
 
 using namespace mmm;
 
-constexpr std::string_view program_name = "mmm_clone";
+constexpr auto program_name = "mmm_clone";
 
 command::Words cluster_nodes()
 {
@@ -58,5 +59,8 @@ command::Outcome run(const clone::CloneCommand& parsed)
 
 int main(int argc, char** argv)
 {
-    return command::run_main(program_name, read_command(command::arguments_of(argc, argv)), run);
+    return command::run_main(
+        program_name, read_command(command::arguments_of(argc, argv)), [](const auto& parsed) {
+            return copies::outlast_terminal(program_name, [&] { return run(parsed); });
+        });
 }

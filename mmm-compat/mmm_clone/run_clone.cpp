@@ -289,9 +289,17 @@ private:
             own["cause"] = wish_.cause;
             own["keep_old"] = wish_.keeps_old ? "true" : "false";
         }
-        RETURN_IF_ERROR(cluster_.put(
-            {resource(names_.to, {wish_.to}, own), resource(names_.from, {plan.from}, own)},
-            {names_.look}));
+        if (wish_.threads != 0) {
+            own["parallel"] = std::to_string(wish_.threads);
+        }
+        if (wish_.resumes) {
+            own["resume"] = "true";
+        }
+        std::vector resources{resource(names_.to, {wish_.to}, own)};
+        if (!wish_.resumes) {
+            resources.push_back(resource(names_.from, {plan.from}, own));
+        }
+        RETURN_IF_ERROR(cluster_.put(resources, {names_.look}));
         is_looking_ = false;
         return true;
     }

@@ -52,7 +52,7 @@ RunningCluster::RunningCluster()
     struct sigaction action {};
 
     action.sa_handler = note_interruption;
-    for (const int signal : {SIGINT, SIGTERM, SIGHUP}) {
+    for (const int signal : {SIGINT, SIGTERM}) {
         ::sigaction(signal, &action, nullptr);
     }
 }
@@ -153,8 +153,11 @@ void RunningCluster::show_progress(const std::string& line)
         // Back to the beginning of the line, and away with what it had.
         std::fputs(cat("\r\033[K", printable(line)).c_str(), stdout);
         std::fflush(stdout);
-    } else if (line.substr(0, line.find(':')) != shown_.substr(0, shown_.find(':'))) {
-        print_line(line); // a log gets each phase once
+    } else if (
+        line.substr(0, line.find(':')) != shown_.substr(0, shown_.find(':')) ||
+        next_line_.passed()) {
+        print_line(line); // a log gets each phase, and a line a minute
+        next_line_ = Deadline::after(std::chrono::minutes(1));
     }
     shown_ = line;
 }

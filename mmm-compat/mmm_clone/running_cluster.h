@@ -11,7 +11,7 @@ namespace mmm::clone {
 
 class RunningCluster final : public CloneCluster {
 public:
-    /// From here on SIGINT, SIGTERM and SIGHUP are told by interrupted().
+    /// From here on SIGINT and SIGTERM are told by interrupted().
     RunningCluster();
 
     Result<model::ClusterView> read_view() override;
@@ -42,6 +42,7 @@ private:
     cluster::CibTools cib_;
     bool terminal_;
     std::string shown_;
+    Deadline next_line_ = Deadline::after({}); ///< without a terminal
 };
 
 } // namespace mmm::clone

@@ -88,7 +88,10 @@ void PacemakerCluster::catch_signals()
 
     // Without SA_RESTART: a signal ends the pause between two looks at the cluster.
     action.sa_handler = note_signal;
-    for (const int signal : {SIGINT, SIGTERM, SIGHUP}) {
+    if (std::signal(SIGHUP, SIG_IGN) != SIG_IGN) { // under nohup it stays ignored
+        ::sigaction(SIGHUP, &action, nullptr);
+    }
+    for (const int signal : {SIGINT, SIGTERM}) {
         ::sigaction(signal, &action, nullptr);
     }
 }

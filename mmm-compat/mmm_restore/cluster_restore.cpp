@@ -14,6 +14,7 @@
 #include "lib/tools/copies/steps.h"
 #include "lib/tools/model/copies/cluster_restore_plan.h"
 #include "lib/tools/model/copies/transfer_state.h"
+#include "lib/tools/replace/server_ban.h"
 #include "mmm-compat/mmm_restore/restore_context.h"
 
 #include <algorithm>
@@ -133,6 +134,9 @@ private:
             {"to_time", end.time ? cat(*end.time) : ""},
             {"to_gtid", end.transactions ? end.transactions->to_text() : ""},
             {"logs", command.order.logs},
+            {"parallel", command.effort.threads == 0 ? "" : cat(command.effort.threads)},
+            {"memory", command.effort.memory == 0 ? "" : cat(command.effort.memory >> 20U)},
+            {"skip_space_check", command.order.checks_space ? "" : "true"},
             {"allow_empty_tables", command.order.allows_empty_tables ? "true" : "false"}};
         std::erase_if(own, [](const auto& each) { return each.second.empty(); });
         // The hosts find their servers by the parameters of the database.
@@ -154,7 +158,7 @@ private:
     [[nodiscard]] Result<> drop(const std::vector<std::string>& resources) const
     {
         auto dropped = cluster::drop_temporary_resources(cib_, resources, soon());
-        const auto deadline = Deadline::after(stop_limit);
+        const auto deadline = Deadline::after(replace::stop_patience);
         while (dropped && !deadline.passed()) {
             const auto now = context_.look_again();
             if (now && std::ranges::none_of(now->view.status.instances, [&](const auto& instance) {
@@ -267,9 +271,15 @@ private:
         context_.tell("stopping the database");
         is_disabled_ = true;
         auto set = tools_.set_meta_attribute(roles_.database_clone, target_role, "Stopped", soon());
-        const auto deadline = Deadline::after(stop_limit);
+        auto deadline = Deadline::after(replace::stop_patience);
         while (set && !deadline.passed() && !context_.stopped()) {
             const auto now = context_.look_again();
+            const auto is_stopping = [&](const std::string& host) {
+                return replace::find_server(now->view.status, roles_.database, host).stopping;
+            };
+            if (now && std::ranges::any_of(hosts_.present, is_stopping)) {
+                deadline = Deadline::after(replace::stop_patience); // Pacemaker has a time-out
+            }
             if (now && !copies::runs_anywhere(*now)) {
                 return for_each_step(hosts_.absent, [&](const std::string& host) {
                     return tools_.put_constraint(

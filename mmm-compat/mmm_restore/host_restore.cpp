@@ -114,7 +114,7 @@ replace::DataReplacement replacement_of(const RestoreContext& context, bool& is_
     const auto stop = [&context, &is_banned] {
         context.tell(cat("stopping the server of ", context.host.name));
         is_banned = true;
-        return ban_of(context.host).stop_server(Deadline::after(stop_limit));
+        return ban_of(context.host).stop_server(context.host.server, context.stopped);
     };
     return replace::DataReplacement(
         {.database = host.roles.database,
@@ -131,15 +131,16 @@ Result<RestoredData> replace_data(
     const RestoreContext& context,
     Restoration& restoration,
     const DataPlaces& places,
+    const copies::RestorePlace& place,
     bool& is_banned)
 {
     const auto& host = context.host;
     auto replacement = replacement_of(context, is_banned);
     RETURN_IF_ERROR(copies::remove_new_data(places));
-    RETURN_IF_ERROR(restoration.gather_logs(places.incoming));
+    RETURN_IF_ERROR(restoration.gather_logs(place, context.tell));
     if (context.command.discard) {
         context.tell(cat("reading ", restoration.backup().name, " before the old data is removed"));
-        RETURN_IF_ERROR(restoration.read_backup());
+        RETURN_IF_ERROR(restoration.read_backup(context.tell));
         RETURN_IF_ERROR(replacement.discard_old_data([&] { return copies::empty_data(places); }));
     }
     auto data = restoration.make_data(
@@ -148,6 +149,9 @@ Result<RestoredData> replace_data(
         context.tell);
     RETURN_IF_ERROR(data);
     RETURN_IF_ERROR(check_can_follow(context, restoration.backup(), data->position.transactions));
+    if (context.command.discard) { // the ban has expired if the restore has taken an hour
+        RETURN_IF_ERROR(ban_of(host).stop_server(host.server, {}));
+    }
     RETURN_IF_ERROR(replacement.install([&] { return copies::exchange_data(places); }));
     if (context.writer() == nullptr) {
         RETURN_IF_ERROR(copies::note_restore(
@@ -265,9 +269,10 @@ Outcome restore_host(const RestoreContext& context)
         return failed(restoration.error());
     }
     const auto& backup = restoration->backup();
+    const auto place = restoration->place_among(*places, context.command.discard);
     allowed = run_steps(
         {[&] { return context.check_mark(backup, context.writer() != nullptr); },
-         [&] { return restoration->check_places(*places, context.command.discard); },
+         [&] { return place ? Result<>() : place.error(); },
          [&] { return check_can_follow(context, backup, backup.position.transactions); }});
     if (!allowed) {
         return failed(allowed.error());
@@ -276,7 +281,7 @@ Outcome restore_host(const RestoreContext& context)
         return planned(context, *restoration, cat("replaces ", places->datadir));
     }
     bool is_banned = false;
-    const auto data = replace_data(context, *restoration, *places, is_banned);
+    const auto data = replace_data(context, *restoration, *places, *place, is_banned);
     const auto back = is_banned
                           ? ban_of(context.host).let_server_start(Deadline::after(cluster_limit))
                           : Result<>();

@@ -45,6 +45,8 @@ struct RestoreWords {
     std::string mode;
     std::string time;
     std::string gtid;
+    std::string memory;
+    bool skips_space_check = false;
 };
 
 void add_options(command::Program& program, RestoreCommand& parsed, RestoreWords& words)
@@ -84,6 +86,11 @@ void add_options(command::Program& program, RestoreCommand& parsed, RestoreWords
         "--allow-empty-tables",
         &order.allows_empty_tables,
         "accept a backup of mmm-ha 0.1 whose MyISAM tables are empty");
+    program.add("--parallel", &parsed.effort.threads, "how many files are unpacked at a time")
+        .within(1, model::most_copy_threads);
+    program.add("--memory", &words.memory, "the buffer pool with which logs are applied, like 8G");
+    program.add(
+        "--skip-space-check", &words.skips_space_check, "begin even if the disk seems too small");
     const auto& dry_run = program.add("--dry-run", &parsed.dry_run, "only say what would be done");
     const auto& serve =
         program
@@ -164,6 +171,10 @@ parse_restore_command(const std::vector<std::string>& arguments, const std::stri
         if (program.has("--mode")) {
             RETURN_IF_ERROR(take_mode(words.mode, parsed));
         }
+        const auto memory = model::parse_memory(words.memory);
+        RETURN_IF_ERROR(memory);
+        parsed.effort.memory = *memory;
+        parsed.order.checks_space = !words.skips_space_check;
         RETURN_IF_ERROR(take_end(program, words, parsed.order.wish.end));
         return make_paths_whole(program, parsed);
     };

@@ -15,6 +15,7 @@ struct RestoreCommand {
     std::string source = {};   ///< the directory of the backups; empty: the usual one
     std::string settings = {}; ///< their file; empty: the usual one
     copies::RestoreOrder order = {};
+    model::CopyEffort effort = {};
     std::string destination = {}; ///< only the data, into this directory
     std::string served = {};      ///< only start a server on this directory
     std::string database = {};    ///< of a cluster with several; empty: the only one

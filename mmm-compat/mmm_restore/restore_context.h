@@ -14,7 +14,6 @@
 namespace mmm::restore {
 
 constexpr std::chrono::seconds cluster_limit{30};
-constexpr std::chrono::minutes stop_limit{15};
 constexpr std::chrono::minutes join_limit{10};
 
 struct RestoreContext {

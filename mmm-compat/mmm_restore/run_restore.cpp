@@ -11,6 +11,7 @@
 #include "lib/tools/copies/backup_folder.h"
 #include "lib/tools/copies/data_mounts.h"
 #include "lib/tools/copies/file_moves.h"
+#include "lib/tools/copies/machine_share.h"
 #include "lib/tools/copies/mmm_tools_file.h"
 #include "lib/tools/copies/steps.h"
 #include "mmm-compat/mmm_restore/restore_context.h"
@@ -50,10 +51,14 @@ Outcome restore_directory(const RestoreContext& context)
     if (!restoration) {
         return failed(restoration.error());
     }
+    const copies::RestorePlace place{directory, "name a directory on a larger disk"};
+    if (const auto fits = restoration->check_space(place); !fits) {
+        return failed(fits.error());
+    }
     if (context.command.dry_run) {
         return planned(context, *restoration, cat("goes into ", directory));
     }
-    const auto gathered = restoration->gather_logs(directory);
+    const auto gathered = restoration->gather_logs(place, context.tell);
     const auto data =
         !gathered
             ? gathered.error()
@@ -98,7 +103,8 @@ Outcome serve(const RestoreContext& context)
     if (!lock) {
         return failed(lock.error());
     }
-    auto scratch = copies::ScratchServer::start(server, directory, context.stopped);
+    auto scratch = copies::ScratchServer::start(
+        server, directory, context.stopped, {.memory = copies::memory_for_copy(server, 0)});
     if (!scratch) {
         return failed(scratch.error());
     }
@@ -108,7 +114,7 @@ Outcome serve(const RestoreContext& context)
             return failed({Errc::tool_failed, cat("the server has ended: ", scratch->errors())});
         }
     }
-    const auto ended = scratch->end(Deadline::after(stop_limit));
+    const auto ended = scratch->end();
     return ended ? Outcome() : failed(ended.error());
 }
 
@@ -122,17 +128,20 @@ Outcome remove_old(const RestoreContext& context)
         copies::exchange_state(*places) == copies::Exchange::interrupted) {
         return failed({Errc::conflict, "the data of this host is being replaced"});
     }
+    const bool has_copy = copies::is_there(copies::note_of_new_data(*places));
     if (context.command.dry_run) {
         const auto kept = copies::place_of_kept_data(*places);
         return planned(
             context,
             cat(places->outgoing,
                 copies::is_there(kept) ? cat(" and ", kept) : "",
+                has_copy ? cat(" and ", places->incoming) : "",
                 " would be removed"));
     }
     const auto removed = copies::run_steps(
         {[&] { return copies::remove_old_data(*places); },
          [&] { return copies::remove_kept_data(*places); },
+         [&] { return has_copy ? copies::remove_new_data(*places) : Result<>(); },
          [&] {
              return cluster::PacemakerTools().delete_permanent_attribute(
                  model::attribute_name("old-data", context.host.roles.database),
@@ -199,10 +208,11 @@ Outcome carry_out(const RestoreContext& context)
 
 Outcome run_restore(const RestoreCommand& command, const Tell& tell, const copies::Stopped& stopped)
 {
-    const auto host = copies::read_this_host(command.database, Deadline::after(cluster_limit));
+    auto host = copies::read_this_host(command.database, Deadline::after(cluster_limit));
     if (!host) {
         return failed(host.error());
     }
+    host->server.effort = command.effort;
     const auto file = copies::read_mmm_tools_file(command.tools_file, host->name);
     const auto settings =
         copies::read_backup_settings(command.settings, command.source, file.backup_directory);

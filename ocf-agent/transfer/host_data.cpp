@@ -3,27 +3,28 @@
 #include "ocf-agent/transfer/host_data.h"
 
 #include "lib/base/cat.h"
+#include "lib/base/clock.h"
+#include "lib/base/guarded_path.h"
 #include "lib/base/text.h"
 #include "lib/model/following/following.h"
 #include "lib/model/server/privileges.h"
 #include "lib/node/host_address.h"
+#include "lib/node/log_files.h"
 #include "lib/node/observe.h"
 #include "lib/tools/copies/backup_tool.h"
 #include "lib/tools/copies/copy.h"
+#include "lib/tools/copies/disk_space.h"
+#include "lib/tools/copies/file_moves.h"
 #include "lib/tools/model/copies/copy_way.h"
-
-#include <sys/statvfs.h>
 
 #include <algorithm>
 #include <chrono>
-#include <filesystem>
 #include <utility>
 
 namespace mmm::transfer {
 
 namespace {
 
-namespace fs = std::filesystem;
 using std::chrono::milliseconds;
 
 constexpr milliseconds answer_budget{10000};
@@ -67,6 +68,21 @@ void look_at_source(const Order& order, model::TransferLook& look)
     look.lags = link && (link->delay_seconds > 0 || link->lag_seconds.value_or(0) > small_lag);
 }
 
+/// A new transfer would begin by removing it.
+void look_at_kept_copy(const Order& order, model::TransferLook& look)
+{
+    const auto server = local_server(order);
+    const auto places = server ? copies::places_of(*server) : server.error();
+    const auto kept = places ? read_kept_copy(*places) : places.error();
+    if (kept) {
+        const auto bytes = copies::bytes_in_directory(places->incoming);
+        look.kept_from = kept->from;
+        look.kept_for = wall_clock() - kept->received_at;
+        look.free += bytes;
+        look.present -= places->inside ? std::min(bytes, look.present) : 0;
+    }
+}
+
 } // namespace
 
 Result<copies::LocalServer> local_server(const Order& order)
@@ -83,7 +99,8 @@ Result<copies::LocalServer> local_server(const Order& order)
         .additional_parameters = order.database.additional_parameters,
         .account = std::move(accounts->agent),
         .address = mysql::host_address(order.database, order.self).value_or(""),
-        .port = order.database.port};
+        .port = order.database.port,
+        .effort = order.effort};
 }
 
 Result<model::ServerFacts> read_local_facts(const copies::LocalServer& server)
@@ -110,37 +127,27 @@ model::TransferLook look_at_host(const Order& order)
         look.series = series_text(*version);
     }
     look.is_lossless = order.database.durability == model::Durability::lossless;
-    look.present = bytes_in_directory(order.database.datadir);
-    look.free = free_bytes(order.database.datadir);
+    look.present = copies::bytes_in_directory(order.database.datadir);
+    look.free = copies::free_bytes(order.database.datadir);
     if (order.self != order.to) {
         look_at_source(order, look);
+    } else {
+        look_at_kept_copy(order, look);
     }
     return look;
 }
 
-std::uint64_t free_bytes(const std::string& directory)
+Result<model::KeptCopy> read_kept_copy(const copies::DataPlaces& places)
 {
-    struct statvfs disk {};
-
-    return ::statvfs(directory.c_str(), &disk) != 0 ? 0
-                                                    : std::uint64_t{disk.f_bavail} * disk.f_frsize;
+    const bool is_there = copies::exchange_state(places) == copies::Exchange::incoming;
+    return model::KeptCopy::parse(is_there ? read_guarded(copies::note_of_new_data(places)) : "");
 }
 
-std::uint64_t bytes_in_directory(const std::string& directory)
+Result<> write_kept_copy(const copies::DataPlaces& places, const model::KeptCopy& copy)
 {
-    std::uint64_t bytes = 0;
-    std::error_code failed;
-    fs::recursive_directory_iterator each(
-        directory, fs::directory_options::skip_permission_denied, failed);
-    while (!failed && each != fs::recursive_directory_iterator()) {
-        std::error_code gone; // a server at work removes files
-        if (each->is_regular_file(gone) && !gone) {
-            const auto size = each->file_size(gone);
-            bytes += gone ? 0 : size;
-        }
-        each.increment(failed);
-    }
-    return bytes;
+    RETURN_IF_ERROR(mysql::write_back(places.incoming));
+    RETURN_IF_ERROR(copies::write_file(copies::note_of_new_data(places), copy.to_text()));
+    return mysql::write_back(places.incoming);
 }
 
 Result<> check_applier(const model::ServerFacts& facts)

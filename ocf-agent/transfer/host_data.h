@@ -6,11 +6,12 @@
 #include "lib/base/ip_address.h"
 #include "lib/base/result.h"
 #include "lib/model/server/server_facts.h"
+#include "lib/tools/copies/data_places.h"
 #include "lib/tools/copies/local_server.h"
+#include "lib/tools/model/copies/kept_copy.h"
 #include "lib/tools/model/copies/transfer_look.h"
 #include "ocf-agent/transfer/order.h"
 
-#include <cstdint>
 #include <string>
 
 namespace mmm::transfer {
@@ -32,10 +33,10 @@ Result<net::IpAddress> address_of(const Order& order, const std::string& host);
 /// What this host could give, and what room it has.
 model::TransferLook look_at_host(const Order& order);
 
-/// Bytes free for files in the directory, for those who are not root.
-std::uint64_t free_bytes(const std::string& directory);
+/// Errors: malformed_input when the host has none.
+Result<model::KeptCopy> read_kept_copy(const copies::DataPlaces& places);
 
-/// All bytes of the files in it.
-std::uint64_t bytes_in_directory(const std::string& directory);
+/// Returns when the copy and the note are on the disk.
+Result<> write_kept_copy(const copies::DataPlaces& places, const model::KeptCopy& copy);
 
 } // namespace mmm::transfer

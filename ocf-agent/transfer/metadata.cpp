@@ -1,5 +1,6 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
+#include "lib/tools/model/copies/copy_effort.h"
 #include "ocf-agent/transfer/actions.h"
 
 #include <array>
@@ -79,6 +80,33 @@ constexpr std::array transfer_parameters{
         .shortdesc = "Highest rate in KiB a second",
         .longdesc = "0: no limit.",
         .lowest = 0},
+    Parameter{
+        .name = "parallel",
+        .type = integer,
+        .default_value = "0",
+        .shortdesc = "How many files are copied at a time",
+        .longdesc = "0: each host chooses by its processors.",
+        .lowest = 0,
+        .highest = model::most_copy_threads},
+    Parameter{
+        .name = "memory",
+        .type = integer,
+        .default_value = "0",
+        .shortdesc = "Buffer pool for applying logs, in MiB",
+        .longdesc = "0: each host chooses by its available memory.",
+        .lowest = 0},
+    Parameter{
+        .name = "resume",
+        .type = boolean,
+        .default_value = "false",
+        .shortdesc = "Go on with the copy of an earlier transfer",
+        .longdesc = "As mmm_clone --resume."},
+    Parameter{
+        .name = "skip_space_check",
+        .type = boolean,
+        .default_value = "false",
+        .shortdesc = "Restore even if the disk seems too small",
+        .longdesc = "As mmm_restore --skip-space-check."},
     Parameter{
         .name = "port",
         .type = integer,

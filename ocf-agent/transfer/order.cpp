@@ -15,7 +15,8 @@ Result<copies::RestoreOrder> restore_order_of(const ocf::Parameters& given)
     copies::RestoreOrder order{
         .wish = {.backup = given.text("backup")},
         .logs = given.text("logs"),
-        .allows_empty_tables = given.boolean("allow_empty_tables")};
+        .allows_empty_tables = given.boolean("allow_empty_tables"),
+        .checks_space = !given.boolean("skip_space_check")};
     const auto& time = given.text("to_time");
     const auto last = model::Transactions::parse(given.text("to_gtid"));
     order.wish.end.time = parse_number<std::int64_t>(time);
@@ -48,6 +49,10 @@ Order order_of(const ocf::Call& call)
         .packed = given.boolean("packed"),
         .cause = given.text("cause"),
         .keeps_old = given.boolean("keep_old"),
+        .resumes = given.boolean("resume"),
+        .effort =
+            {static_cast<unsigned>(given.number("parallel")),
+             static_cast<std::uint64_t>(given.number("memory")) << 20U},
         .restore = restore_order_of(given),
         .backups = given.text("backups"),
         .backup_settings = given.text("backup_settings"),

@@ -29,6 +29,8 @@ struct Order {
     bool packed = false;          ///< the host that gets the data cannot fetch it by CLONE
     std::string cause = {};       ///< why the cluster itself has asked; empty if an operator has
     bool keeps_old = false;
+    bool resumes = false; ///< with the copy that an earlier transfer has left; nobody sends
+    model::CopyEffort effort = {};
     /// Of a restore of the cluster, in which `to` and `from` mean nothing.
     std::optional<model::RestoreStep> restore_step = std::nullopt;
     Result<copies::RestoreOrder> restore = {};

@@ -5,6 +5,7 @@
 #include "lib/base/cat.h"
 #include "lib/base/errno_text.h"
 #include "lib/base/fd.h"
+#include "lib/tools/copies/pace.h"
 #include "lib/tools/copies/piped_program.h"
 #include "ocf-agent/transfer/frames.h"
 
@@ -73,36 +74,6 @@ private:
     std::thread thread_; // last: it uses the others
 };
 
-/// Waits as long as it takes to be no faster than allowed.
-class Throttle {
-public:
-    explicit Throttle(std::uint64_t limit)
-        : limit_(limit)
-    {
-    }
-
-    void count(std::uint64_t bytes)
-    {
-        if (limit_ == 0) {
-            return;
-        }
-        sent_ += bytes;
-        const auto due = began_ + milliseconds(sent_ * second_ms / limit_);
-        // What was slower for a while shall not be made good by being faster.
-        if (due < Clock::now()) {
-            began_ = Clock::now();
-            sent_ = 0;
-            return;
-        }
-        std::this_thread::sleep_until(due);
-    }
-
-private:
-    std::uint64_t limit_;
-    std::uint64_t sent_ = 0;
-    Clock::time_point began_ = Clock::now();
-};
-
 /// The next piece; empty at the end of the file, nothing when there is none within a second.
 std::optional<std::span<const std::byte>> next_piece(const Fd& from, std::vector<std::byte>& buffer)
 {
@@ -120,8 +91,10 @@ std::optional<std::span<const std::byte>> next_piece(const Fd& from, std::vector
 Result<>
 send_pieces(tls::Stream& stream, const Fd& from, std::uint64_t limit_rate, const Stopped& stopped)
 {
-    std::vector<std::byte> buffer(piece_size);
-    Throttle throttle(limit_rate);
+    // The other host has to hear something every second.
+    std::vector<std::byte> buffer(
+        limit_rate == 0 ? piece_size : std::min<std::uint64_t>(piece_size, limit_rate));
+    copies::Throttle throttle(limit_rate);
     while (!stopped()) {
         const auto piece = next_piece(from, buffer);
         if (piece && piece->empty()) {
@@ -182,7 +155,7 @@ private:
         if (frame.kind == FrameKind::data) {
             RETURN_IF_ERROR(write_to_work(to_, frame.content));
             copy_.bytes += frame.content.size();
-            last_data_ = now;
+            last_data_ = Clock::now(); // our own disk may have held us up
         } else if (now - last_data_ > stall_) {
             return no_data(stall_);
         }

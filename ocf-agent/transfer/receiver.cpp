@@ -12,6 +12,8 @@
 #include "lib/tools/copies/backup_tool.h"
 #include "lib/tools/copies/copy.h"
 #include "lib/tools/copies/data_places.h"
+#include "lib/tools/copies/disk_space.h"
+#include "lib/tools/copies/file_moves.h"
 #include "lib/tools/copies/finish_copy.h"
 #include "lib/tools/copies/mysql_clone.h"
 #include "lib/tools/copies/packed_clone.h"
@@ -43,7 +45,8 @@ constexpr milliseconds other_host_budget{180000};
 constexpr milliseconds server_answer_limit{10000};
 /// A copy ends with a wait for statements of clients.
 constexpr milliseconds stall_limit{300000};
-/// The other host makes a whole copy before it sends any of it, and says meanwhile that it lives.
+/// The other host makes a whole copy, or shuts its server down, before it sends anything. It says
+/// meanwhile that it lives.
 constexpr std::chrono::hours packing_limit{240};
 
 class Receiver {
@@ -66,15 +69,30 @@ public:
     Result<> run()
     {
         RETURN_IF_ERROR(replacement_.find_places());
-        RETURN_IF_ERROR(replacement_.begin());
-        auto stream = open_connection();
-        RETURN_IF_ERROR(stream);
-        RETURN_IF_ERROR(copy(*stream));
-        RETURN_IF_ERROR(finish());
+        auto copy = order_.resumes ? replacement_.resume() : receive();
+        RETURN_IF_ERROR(copy);
+        RETURN_IF_ERROR(finish(std::move(*copy)));
         return replacement_.put_in_place();
     }
 
 private:
+    Result<model::KeptCopy> receive()
+    {
+        RETURN_IF_ERROR(replacement_.begin());
+        auto stream = open_connection();
+        RETURN_IF_ERROR(stream);
+        if (auto copied = copy(*stream); !copied) {
+            const auto& [code, message] = copied.error();
+            const auto cause = code == Errc::unreachable ? cluster_.failure_of(order_.from) : "";
+            return Error{
+                code, cause.empty() ? message : cat(order_.from, " has given up: ", cause)};
+        }
+        model::KeptCopy received{
+            .from = order_.from, .way = way_, .received_at = wall_clock(), .tables = tables_};
+        replacement_.keep(received);
+        return received;
+    }
+
     /// The first connection from the other host that has the certificate it told the cluster of.
     Result<tls::Stream> open_connection()
     {
@@ -102,7 +120,8 @@ private:
                 tls::Side::server,
                 *identity,
                 other->fingerprint,
-                {.stopped = stopped_},
+                {.stopped = stopped_,
+                 .is_peer_lost = [this] { return cluster_.has_lost(order_.from); }},
                 deadline.within(std::chrono::seconds(10)));
             if (stream || deadline.passed()) {
                 return stream;
@@ -157,7 +176,7 @@ private:
                 return copies::unpack_copy(
                     replacement_.server(), way_, file, replacement_.places().incoming, stopped);
             },
-            way_ == model::CopyWay::packed_clone ? packing_limit : stall_limit,
+            copies::has_tool(way_) ? stall_limit : packing_limit,
             stopped_,
             [this](std::uint64_t copied, const std::string& waits_for) {
                 progress_.tell_copied(copied, waits_for);
@@ -222,7 +241,7 @@ private:
             RETURN_IF_ERROR(replacement_.discard_old_data());
         }
         const auto needed = model::room_for_copy(expected);
-        const auto free = free_bytes(order_.database.datadir);
+        const auto free = copies::free_bytes(order_.database.datadir);
         if (free >= needed) {
             return {};
         }
@@ -239,23 +258,33 @@ private:
     }
 
     /// Makes of what came a data directory that the host's server can start on.
-    Result<> finish()
+    Result<> finish(model::KeptCopy copy)
     {
+        const auto& places = replacement_.places();
+        // Another try with a copy that lacks tables would end in the same way.
+        const auto forget_if_bad = [&](const Result<>& whole) {
+            log::failure(whole ? whole : copies::remove_tree(copies::note_of_new_data(places)));
+            return whole;
+        };
         progress_.tell(TransferPhase::preparing);
-        RETURN_IF_ERROR(copies::prepare_copy(
-            replacement_.server(), way_, replacement_.places().incoming, stopped_));
-        RETURN_IF_ERROR(copies::compare_with_source(tables_, replacement_.places().incoming));
+        if (!std::exchange(copy.is_prepared, true)) {
+            RETURN_IF_ERROR(
+                copies::prepare_copy(replacement_.server(), copy.way, places.incoming, stopped_));
+            RETURN_IF_ERROR(
+                forget_if_bad(copies::compare_with_source(copy.tables, places.incoming)));
+            replacement_.keep(copy);
+        }
         const auto position = copies::finish_copy(
             replacement_.server(),
-            way_,
-            replacement_.places().incoming,
+            copy.way,
+            places.incoming,
             mysql::transactions_of_writer(order_.database, Deadline::after(server_answer_limit)),
             stopped_);
         RETURN_IF_ERROR(position);
         log::notice(cat(
             "the data of ", order_.from, " was copied to this host, up to ", position->to_text()));
-        return way_ == model::CopyWay::mysql_clone
-                   ? copies::check_clone_is_whole(replacement_.places().incoming)
+        return copy.way == model::CopyWay::mysql_clone
+                   ? forget_if_bad(copies::check_clone_is_whole(places.incoming))
                    : Result<>();
     }
 
@@ -298,7 +327,8 @@ void conclude(
     const Order& order,
     const TransferCluster& cluster,
     Replacement& replacement,
-    const Result<>& done)
+    const Result<>& done,
+    bool was_cancelled)
 {
     model::TransferState last{.phase = TransferPhase::done, .since = wall_clock()};
     if (done) {
@@ -308,8 +338,9 @@ void conclude(
     } else {
         const auto step = replace::read_journal(order.database.resource).step;
         last.phase = TransferPhase::failed;
-        last.message = cat(
-            done.error().message, is_complete(step) ? "" : cat(". ", replacement.take_back(step)));
+        last.message =
+            cat(done.error().message,
+                is_complete(step) ? "" : cat(". ", replacement.take_back(step, was_cancelled)));
         log::error(last.message);
     }
     end_transfer(order, cluster, last);
@@ -323,7 +354,7 @@ void receive_data(const Order& order, const Stopped& stopped)
     Progress progress(cluster);
     Replacement replacement(order, stopped, cluster, progress);
     const auto done = Receiver(order, stopped, cluster, progress, replacement).run();
-    conclude(order, cluster, replacement, done);
+    conclude(order, cluster, replacement, done, stopped());
 }
 
 void settle_interrupted(const Order& order, const Stopped& stopped)
@@ -343,7 +374,7 @@ void settle_interrupted(const Order& order, const Stopped& stopped)
                    : Result<>(
                          Error{Errc::conflict, cat("the transfer was interrupted on ", order.to)});
     }
-    conclude(order, cluster, replacement, done);
+    conclude(order, cluster, replacement, done, false);
 }
 
 } // namespace mmm::transfer

@@ -11,6 +11,9 @@
 #include "lib/model/stored/stored_state.h"
 #include "lib/node/binlog_archive.h"
 #include "lib/node/note_store.h"
+#include "lib/tools/copies/cluster_marks.h"
+#include "lib/tools/copies/disk_space.h"
+#include "lib/tools/copies/own_database.h"
 #include "lib/tools/replace/data_replacement.h"
 #include "lib/tools/replace/rebuild_look.h"
 #include "ocf-agent/transfer/host_data.h"
@@ -51,6 +54,51 @@ Result<> Replacement::begin()
 {
     // What an earlier transfer has left when its host was lost for good.
     RETURN_IF_ERROR(copies::remove_new_data(places_));
+    if (const auto past = read_past()) {
+        past_ = *past;
+    }
+    return record_beginning();
+}
+
+Result<model::KeptCopy> Replacement::resume()
+{
+    RETURN_IF_ERROR(record_beginning());
+    auto copy = usable_copy();
+    RETURN_IF_ERROR(copy);
+    past_ = copy->past;
+    return copy;
+}
+
+/// Nobody would resume what the cluster has begun by itself.
+void Replacement::keep(model::KeptCopy copy) const
+{
+    if (past_ && order_.cause.empty()) {
+        copy.past = *past_;
+        log::failure(write_kept_copy(places_, copy));
+    }
+}
+
+Result<model::HostPast> Replacement::read_past() const
+{
+    const auto& database = order_.database.resource;
+    const auto host = copies::read_this_host(database, Deadline::after(cluster_budget));
+    RETURN_IF_ERROR(host);
+    return model::HostPast{
+        mysql::last_own_move(database),
+        copies::last_restore(*host).value_or(model::RestoreNote()).at};
+}
+
+Result<model::KeptCopy> Replacement::usable_copy() const
+{
+    auto copy = read_kept_copy(places_);
+    const auto past = copy ? read_past() : copy.error();
+    RETURN_IF_ERROR(past);
+    RETURN_IF_ERROR(copy->check_usable(*past));
+    return copy;
+}
+
+Result<> Replacement::record_beginning() const
+{
     // A host whose data was removed for an earlier transfer still has none.
     const bool is_empty = replace::read_journal(order_.database.resource).step == Step::emptied;
     return procedure_->record(is_empty ? Step::emptied : Step::copying);
@@ -58,7 +106,11 @@ Result<> Replacement::begin()
 
 Result<> Replacement::discard_old_data()
 {
-    return procedure_->discard_old_data([this] { return copies::empty_data(places_); });
+    RETURN_IF_ERROR(procedure_->discard_old_data([this] { return copies::empty_data(places_); }));
+    if (past_) { // the notes of the host's terms have gone with the data
+        past_->last_term = mysql::last_own_move(order_.database.resource);
+    }
+    return {};
 }
 
 Result<> Replacement::put_in_place()
@@ -76,19 +128,39 @@ Result<> Replacement::go_on(const replace::Journal& journal)
     return let_server_join();
 }
 
-std::string Replacement::take_back(Step step)
+std::string Replacement::take_back(Step step, bool was_cancelled)
 {
-    if (!places_.datadir.empty()) {
+    const bool keeps = !places_.datadir.empty() && !was_cancelled && may_keep_copy(step);
+    if (!places_.datadir.empty() && !keeps) {
         log::failure(copies::remove_new_data(places_));
     }
+    const auto kept = !keeps
+                          ? ""
+                          : cat(". The copy stays in ",
+                                places_.incoming,
+                                ": mmm_clone --resume ",
+                                order_.to,
+                                " goes on with it, and mmm_restore --remove-old there removes it");
     if (step == Step::emptied) {
-        return cat(order_.to, " has no data now: run mmm_clone ", order_.to, " again");
+        return cat(
+            order_.to,
+            " has no data now",
+            keeps ? kept : cat(": run mmm_clone ", order_.to, " again"));
     }
     if (order_.from_standby) {
         log::failure(cluster_.put_into_standby(Deadline::after(cluster_budget)));
     }
     log::failure(cluster_.ban().let_server_start(Deadline::after(cluster_budget)));
-    return cat(order_.to, " was left unchanged");
+    return cat(order_.to, " was left unchanged", kept);
+}
+
+/// Whether it can be used is asked again before that. A full disk would stop the host's own server.
+bool Replacement::may_keep_copy(Step step) const
+{
+    const auto copy = read_kept_copy(places_);
+    return copy && copy->check_usable(read_past().value_or(copy->past)) &&
+           (step == Step::emptied ||
+            copies::free_bytes(places_.datadir) >= model::room_for_copy(0));
 }
 
 bool Replacement::keeps_old_data() const
@@ -128,7 +200,13 @@ replace::ReplacementOrder Replacement::replacement_order()
                 return order_.cause.empty() ? check_not_writer()
                                             : replace::confirm_rebuild(order_.database.resource);
             },
-        .stop = [this] { return cluster_.ban().stop_server(Deadline::after(server_stop_budget)); },
+        .stop =
+            [this] {
+                // An exchange that has begun is finished, whoever wants the transfer to end.
+                const bool has_begun =
+                    replace::read_journal(order_.database.resource).step == Step::replacing;
+                return cluster_.ban().stop_server(server_, has_begun ? Stopped() : stopped_);
+            },
         .old_data_directory = order_.discard ? "" : copies::place_of_kept_data(places_),
         .transfer = order_.transfer};
 }

@@ -7,6 +7,7 @@
 #include "lib/base/result.h"
 #include "lib/tools/copies/data_places.h"
 #include "lib/tools/copies/local_server.h"
+#include "lib/tools/model/copies/kept_copy.h"
 #include "lib/tools/replace/data_replacement.h"
 #include "lib/tools/replace/journal.h"
 #include "ocf-agent/transfer/order.h"
@@ -35,6 +36,13 @@ public:
     /// Makes the place for new data free.
     Result<> begin();
 
+    /// In place of begin(): goes on with the copy that an earlier transfer has left. Errors: there
+    /// is none, or it cannot be used any more.
+    Result<model::KeptCopy> resume();
+
+    /// From now on a failure does not cost the copy, unless that cannot be used any more.
+    void keep(model::KeptCopy copy) const;
+
     /// Without room for both: the host has no data until the new data is complete.
     Result<> discard_old_data();
 
@@ -46,13 +54,17 @@ public:
     Result<> go_on(const replace::Journal& journal);
 
     /// Takes back what is not complete. Gives what became of the host, for people.
-    std::string take_back(Step step);
+    std::string take_back(Step step, bool was_cancelled);
 
     /// Once the host replicates with the new data.
     void remove_old_data() const;
 
 private:
     [[nodiscard]] replace::ReplacementOrder replacement_order();
+    [[nodiscard]] Result<> record_beginning() const;
+    [[nodiscard]] Result<model::HostPast> read_past() const;
+    [[nodiscard]] Result<model::KeptCopy> usable_copy() const;
+    [[nodiscard]] bool may_keep_copy(Step step) const;
     [[nodiscard]] Result<> check_not_writer() const;
     [[nodiscard]] bool keeps_old_data() const;
     [[nodiscard]] Result<> keep_old_data() const;
@@ -68,6 +80,7 @@ private:
     Progress& progress_;
     copies::LocalServer server_;
     copies::DataPlaces places_;
+    std::optional<model::HostPast> past_; ///< when the copy was begun; empty if unknown
     std::optional<replace::DataReplacement> procedure_; ///< from find_places() on
 };
 

@@ -15,6 +15,8 @@
 #include "lib/tools/replace/journal.h"
 #include "ocf-agent/transfer/host_data.h"
 
+#include <utility>
+
 namespace mmm::transfer {
 
 namespace {
@@ -55,14 +57,15 @@ Result<std::string> make_restored_data(
             ? copies::Restoration::plan(server, copies::Store(*settings, stopped), *order.restore)
             : order.restore.error();
     RETURN_IF_ERROR(restoration);
+    RETURN_IF_ERROR(copies::check_no_old_data(places));
+    const auto place = restoration->place_among(places, false);
+    RETURN_IF_ERROR(place);
     RETURN_IF_ERROR(copies::run_steps(
-        {[&] { return copies::check_no_old_data(places); },
-         [&] { return restoration->check_places(places, false); },
-         [&] {
+        {[&] {
              return replace::write_journal(restore_notes(order), {order.transfer, Step::copying});
          },
          [&] { return copies::remove_new_data(places); },
-         [&] { return restoration->gather_logs(places.incoming); }}));
+         [&] { return restoration->gather_logs(*place, tell); }}));
     const auto data = restoration->make_data(places.incoming, {}, tell);
     RETURN_IF_ERROR(data);
     RETURN_IF_ERROR(copies::run_steps(
@@ -74,7 +77,10 @@ Result<std::string> make_restored_data(
 }
 
 Result<> exchange_restored_data(
-    const Order& order, const copies::LocalServer& server, const copies::DataPlaces& places)
+    const Order& order,
+    const copies::LocalServer& server,
+    const copies::DataPlaces& places,
+    const Stopped& stopped)
 {
     const auto& database = order.database.resource;
     const auto notes = replace::read_journal(restore_notes(order));
@@ -94,12 +100,24 @@ Result<> exchange_restored_data(
         RETURN_IF_ERROR(there);
         return there->active ? Error{Errc::conflict, "its server is still running"} : Result<>();
     };
+    bool has_told = false;
+    const auto meanwhile = [&]() -> Result<> {
+        if (!std::exchange(has_told, true)) {
+            tell_of_restore(
+                order, model::TransferPhase::replacing, "its server is still shutting down");
+        }
+        return stopped() ? copies::was_stopped() : Result<>();
+    };
+    const auto wait_for_process = [&]() -> Result<> {
+        RETURN_IF_ERROR(replace::wait_until_server_is_gone(server, meanwhile));
+        return check_stopped();
+    };
     replace::DataReplacement replacement(
         {.database = database,
          .host = order.self,
          .server = server,
          .check = check_stopped,
-         .stop = check_stopped,
+         .stop = wait_for_process,
          .new_data = replace::NewData::goes_back_on_all_hosts,
          .old_data_directory = places.outgoing});
     const auto state = copies::exchange_state(places);
@@ -127,7 +145,7 @@ void take_part_in_restore(const Order& order, const Stopped& stopped)
     if (done && prepares) {
         done = make_restored_data(order, *server, *places, stopped);
     } else if (done) {
-        const auto exchanged = exchange_restored_data(order, *server, *places);
+        const auto exchanged = exchange_restored_data(order, *server, *places, stopped);
         done = exchanged ? done : exchanged.error();
     }
     tell_of_restore(

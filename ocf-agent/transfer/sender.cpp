@@ -67,7 +67,8 @@ connect_to_receiver(const Order& order, const TransferCluster& cluster, const St
         tls::Side::client,
         *identity,
         other->fingerprint,
-        {.stopped = stopped},
+        {.stopped = stopped,
+         .is_peer_lost = [&order, &cluster] { return cluster.has_lost(order.to); }},
         deadline);
 }
 
@@ -122,7 +123,7 @@ Result<> copy_stopped_server(
     const Stopped& stopped)
 {
     auto noted = replace::write_journal(order.database.resource, {order.transfer, Step::giving});
-    auto away = noted ? cluster.ban().stop_server(Deadline::after(server_stop_budget)) : noted;
+    auto away = noted ? cluster.ban().stop_server(server, stopped) : noted;
     auto taken = away ? copies::take_copy(server, model::CopyWay::files, file, stopped) : away;
     settle_giving(order);
     return taken;

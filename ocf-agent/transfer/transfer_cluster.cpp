@@ -7,11 +7,13 @@
 #include "lib/base/log.h"
 #include "lib/base/text.h"
 #include "lib/base/wait.h"
+#include "lib/cluster/read_cluster_view.h"
 #include "lib/model/host/admin_order.h"
 #include "lib/model/stored/stored_state.h"
 #include "lib/tools/adapters/cib_tools.h"
 #include "lib/tools/adapters/temporary_resources.h"
 
+#include <algorithm>
 #include <chrono>
 #include <utility>
 
@@ -53,6 +55,36 @@ void TransferCluster::forget() const
     }
 }
 
+std::optional<model::TransferState>
+TransferCluster::told_by(const std::string& host, Deadline deadline) const
+{
+    const auto text =
+        tools_.read_node_attribute(model::attribute_name("transfer", order_.to), host, deadline);
+    const auto state = text ? model::TransferState::parse(*text) : text.error();
+    return state && state->transfer == order_.transfer ? std::optional(*state) : std::nullopt;
+}
+
+bool TransferCluster::has_lost(const std::string& host) const
+{
+    const auto status = cluster::read_cluster_status(tools_, Deadline::after(tool_budget));
+    return status && std::ranges::any_of(status->nodes, [&](const model::ClusterNode& node) {
+               return node.name == host && !node.online;
+           });
+}
+
+std::string TransferCluster::failure_of(const std::string& host) const
+{
+    const auto has_failed = [](const std::optional<model::TransferState>& state) {
+        return state && state->phase == model::TransferPhase::failed;
+    };
+    const auto state = ask_until(
+        Deadline::after(std::chrono::seconds(3)),
+        longest_pause,
+        [&] { return told_by(host, Deadline::after(tool_budget)); },
+        has_failed);
+    return has_failed(state) ? state->message : "";
+}
+
 Result<model::TransferState> TransferCluster::wait_for_other(
     const std::string& host, const Stopped& stopped, Deadline deadline) const
 {
@@ -61,16 +93,12 @@ Result<model::TransferState> TransferCluster::wait_for_other(
         if (stopped()) {
             return Error{Errc::conflict, cat("stopped while waiting for ", host)};
         }
-        const auto text = tools_.read_node_attribute(
-            model::attribute_name("transfer", order_.to), host, deadline.within(tool_budget));
-        const auto state =
-            text ? model::TransferState::parse(*text) : Result<model::TransferState>(text.error());
-        if (state && state->transfer == order_.transfer) {
+        if (const auto state = told_by(host, deadline.within(tool_budget))) {
             if (state->phase == model::TransferPhase::failed) {
                 return Error{Errc::tool_failed, cat(host, ": ", state->message)};
             }
             if (!state->fingerprint.empty() && (host != order_.to || state->port != 0)) {
-                return state;
+                return *state;
             }
         }
         wait_for_next_look(pause);

@@ -14,6 +14,7 @@
 
 #include <chrono>
 #include <cstdint>
+#include <optional>
 #include <string>
 
 namespace mmm::transfer {
@@ -24,8 +25,6 @@ using replace::Step;
 
 /// For a change of the cluster's configuration.
 constexpr std::chrono::milliseconds cluster_budget{60000};
-/// A server may write a large buffer pool to its disk first.
-constexpr std::chrono::milliseconds server_stop_budget{300000};
 
 class TransferCluster {
 public:
@@ -47,6 +46,12 @@ public:
     [[nodiscard]] Result<model::TransferState>
     wait_for_other(const std::string& host, const Stopped& stopped, Deadline deadline) const;
 
+    /// True only if the cluster says that the host is no member.
+    [[nodiscard]] bool has_lost(const std::string& host) const;
+
+    /// Why the other host has given up, if it says so within a few seconds; else empty.
+    [[nodiscard]] std::string failure_of(const std::string& host) const;
+
     /// Stops and starts the server of this host.
     [[nodiscard]] replace::ServerBan ban() const;
 
@@ -59,6 +64,9 @@ public:
     [[nodiscard]] Result<> remove_resources(Deadline deadline) const;
 
 private:
+    [[nodiscard]] std::optional<model::TransferState>
+    told_by(const std::string& host, Deadline deadline) const;
+
     const Order& order_;
     cluster::PacemakerTools tools_;
 };

@@ -30,19 +30,26 @@ class MariaDB1011(Clones):
             self.clone(spared, "--from", "slave1")
         self.assertIn("OK", self.clone("slave1"))
 
-    def test_keeps_the_old_data_when_the_notes_on_it_cannot_be_dropped(self):
+    def test_keeps_the_old_data_and_the_copy_when_the_notes_cannot_be_dropped(self):
         notes, inode = "/var/lib/mmm-ha/mysql-mysql.binlog", ("stat", "-c", "%i", "/var/lib/mysql/ibdata1")
         before = self.run_on("slave1", *inode)
         # No file can be renamed over a mount point.
         self.run_on("slave1", "sh", "-ec", f"touch {notes}; sed -i /^other_data=/d {notes}; mount --bind {notes} {notes}")
         try:
-            with self.assertRaisesRegex(LabError, f'could not write "{notes}".* slave1 was left unchanged'):
+            with self.assertRaisesRegex(LabError, f'could not write "{notes}".* slave1 was left unchanged.* --resume slave1'):
                 self.clone("slave1")
         finally:
             self.run_on("slave1", "umount", notes)
         self.wait_until_whole()
         self.assertEqual(self.run_on("slave1", *inode), before)
+        copied = self.run_on("slave1", "find", "/var/lib", "-path", "*/.mmm-*new/data/ibdata1", "-printf", "%i")
+        with self.writes() as run:
+            self.assertIn("OK: slave1 was rebuilt from", self.clone("slave1", "--resume"))
+        self.assertEqual(self.run_on("slave1", *inode).strip(), copied.strip())
+        self.assert_nothing_lost(run)
         self.assert_clean("slave1")
+        with self.assertRaisesRegex(LabError, "slave1 does not have a complete copy"):
+            self.clone("slave1", "--resume")
 
     def test_only_plans_when_that_is_all(self):
         _, other = self.masters()

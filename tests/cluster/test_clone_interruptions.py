@@ -20,12 +20,42 @@ class MariaDB1011(Clones):
         self.wait_until_whole()
         self.assert_clean("slave1")
 
+    def test_goes_on_after_a_hang_up_and_a_pause_of_its_disk(self):
+        self.fill(64)
+        running = self.begin("slave1", "--limit-rate", "8M")
+        self.wait_for("the unpacking", lambda: self.run_on("slave1", "sh", "-c", "pgrep -x mbstream; true").strip())
+        unpacker = self.run_on("slave1", "pgrep", "-x", "mbstream").strip()
+        self.run_on("slave1", "kill", "-STOP", unpacker)
+        self.run_on("M1", "kill", "-HUP", self.run_on("M1", "pgrep", "-x", "mmm_clone").strip())
+        time.sleep(40)  # the fault itself
+        self.run_on("slave1", "kill", "-CONT", unpacker)
+        self.assertIn("OK: slave1 was rebuilt from", running.communicate(timeout=300)[0])
+        self.assert_clean("slave1")
+
+    def test_waits_for_a_server_that_the_cluster_counts_as_stopped(self):
+        """A shell of the server's other name stands for its process."""
+        inode = ("stat", "-c", "%i", "/var/lib/mysql/ibdata1")
+        before = self.run_on("slave1", *inode)
+        self.run_on("slave1", "sh", "-ec", "cp /bin/sh /usr/mysqld; touch /run/pages; cd /var/lib/mysql; setsid "
+                    "/usr/mysqld -c 'while [ -e /run/pages ]; do sleep 0.1; done' </dev/null >/dev/null 2>&1 &")
+        try:
+            running = self.begin("slave1", "--limit-rate", "8M")
+            self.wait_for("the stop", lambda: not self.run_on("slave1", "sh", "-c", "pgrep -f '^[^ ]*mariadbd'; true").strip()
+                          and "is replacing its own data" in self.show(), within=120)
+            time.sleep(8)  # the fault itself
+            self.assertEqual((running.poll(), self.run_on("slave1", *inode)), (None, before))
+        finally:
+            self.run_on("slave1", "rm", "/run/pages", "/usr/mysqld")
+        self.assertIn("OK: slave1 was rebuilt from", running.communicate(timeout=300)[0])
+        self.assertNotEqual(self.run_on("slave1", *inode), before)
+        self.assert_clean("slave1")
+
     def test_survives_the_loss_of_the_host_that_gives_its_data(self):
         self.fill(64)
         running = self.begin("slave1", "--limit-rate", "2M", "--from", "M2")
         lab("power", "M2", "off")
         said = running.communicate(timeout=300)[0]
-        self.assertIn("slave1 was left unchanged", said)
+        self.assertIn("it has left the cluster. slave1 was left unchanged", said)
         lab("power", "M2", "on")
         self.wait_until_whole()
         self.assertIn("OK: slave1 was rebuilt from M2", self.clone("slave1"))

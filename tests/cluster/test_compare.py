@@ -121,6 +121,28 @@ class TheHostsData(ChoreTest):
         self.assertLess(rows_read() - before, 5 * 3 * 2 ** 15)
         self.sql(self.main, "DROP TABLE app.sorts")
 
+    def test_without_a_key_is_read_until_the_operator_ends_that(self):
+        """A lock stands for the hours that a large table takes."""
+        def sessions(statement):
+            return self.sql("slave1", f"SELECT ID FROM information_schema.PROCESSLIST WHERE INFO LIKE '{statement}'")
+
+        def start(*argv):
+            return self.enterContext(subprocess.Popen([PROGRAM, "exec", "slave1", "--", *argv], text=True,
+                                                      stdin=subprocess.DEVNULL, stdout=subprocess.PIPE))
+        reading = "SELECT COUNT(*) AS n%"
+        self.sql(self.main, "CREATE TABLE app.keyless SELECT 1 AS i")
+        self.assert_equal()
+        start("mysql", "-e", "LOCK TABLES app.keyless WRITE; DO SLEEP(25)")
+        self.wait_for("the lock", lambda: sessions("DO SLEEP%"))
+        comparing = start("mmm_control", "compare", "--tables", "app.keyless")
+        self.wait_for("the statement", lambda: sessions(reading))
+        self.run_on("slave1", "sh", "-c", "kill -INT $(pgrep -x mmm_control)")
+        self.assertIn("the comparison was interrupted", comparing.communicate()[0])
+        self.wait_for("the statement to end", lambda: not sessions(reading))
+        self.assertTrue(sessions("DO SLEEP%"))
+        self.assertIn("\nOK: ", self.control("slave1", "compare", "--tables", "app.keyless"))
+        self.sql(self.main, "DROP TABLE app.keyless")
+
     def test_that_was_not_read_is_not_equal(self):
         self.write_login("slave1")
         self.assertRegex(self.control("slave1", "compare", "--login", LOGIN), "(?s)not compared: whatever the account cannot see.*\nUNKNOWN: ")

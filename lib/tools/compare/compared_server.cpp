@@ -3,19 +3,57 @@
 #include "lib/tools/compare/compared_server.h"
 
 #include "lib/base/cat.h"
+#include "lib/base/clock.h"
 #include "lib/db/grants.h"
 #include "lib/model/server/outside_source.h"
 #include "lib/model/server/privileges.h"
 #include "lib/node/observe.h"
 #include "lib/tools/model/compare/exact_rows.h"
+#include "lib/tools/model/copies/work_progress.h"
+
+#include <sys/socket.h>
+
+#include <future>
 
 namespace mmm::control {
 namespace {
 
-/// A table without a key is read in one statement.
 constexpr std::chrono::minutes checksum_answer_limit{15};
 constexpr std::chrono::seconds status_answer_limit{30};
 constexpr std::chrono::minutes lag_patience{5};
+
+Result<db::Connection> open_session(
+    const db::Endpoint& endpoint,
+    const db::Account& account,
+    std::chrono::milliseconds answer_limit)
+{
+    auto session = db::Connection::open(endpoint, account, Deadline::after(answer_limit));
+    RETURN_IF_ERROR(session);
+    RETURN_IF_ERROR(session->execute(cat(model::exact_session, ", innodb_lock_wait_timeout = 1")));
+    RETURN_IF_ERROR(session->execute(std::string(patient_session)));
+    // At a lower level no lock keeps a missing row from being inserted.
+    RETURN_IF_ERROR(session->execute("SET SESSION TRANSACTION ISOLATION LEVEL REPEATABLE READ"));
+    return session;
+}
+
+/// In transactions, or in seconds without GTIDs.
+std::optional<std::uint64_t> backlog_of(ComparedServer& reference, ComparedServer& host)
+{
+    const auto goal = reference.replication->read_facts();
+    const auto own = host.replication->read_facts();
+    if (goal && own && goal->uses_gtid) {
+        return own->executed.missing_up_to(goal->executed.of_writers());
+    }
+    if (own && own->link && own->link->lag_seconds) {
+        return static_cast<std::uint64_t>(*own->link->lag_seconds);
+    }
+    return std::nullopt;
+}
+
+Error interruption()
+{
+    return {Errc::refused, "the comparison was interrupted"};
+}
 
 } // namespace
 
@@ -26,20 +64,45 @@ Result<ComparedServer> open_compared_server(
     RETURN_IF_ERROR(endpoint);
     auto replication = mysql::connect_host(settings, name, Deadline::after(status_answer_limit));
     RETURN_IF_ERROR(replication);
-    auto rows = db::Connection::open(
-        mysql::encrypted_if_offered(*endpoint), account, Deadline::after(checksum_answer_limit));
+    const auto encrypted = mysql::encrypted_if_offered(*endpoint);
+    auto rows = open_session(encrypted, account, checksum_answer_limit);
     RETURN_IF_ERROR(rows);
-    RETURN_IF_ERROR(rows->execute(cat(model::exact_session, ", innodb_lock_wait_timeout = 1")));
-    RETURN_IF_ERROR(rows->execute(std::string(patient_session)));
-    // At a lower level no lock keeps a missing row from being inserted.
-    RETURN_IF_ERROR(rows->execute("SET SESSION TRANSACTION ISOLATION LEVEL REPEATABLE READ"));
     const auto granted = db::read_privileges(*rows);
     RETURN_IF_ERROR(granted);
     std::vector<std::string> missing;
     for (const auto& privilege : model::not_granted(model::comparison_privileges(), *granted)) {
         missing.push_back(privilege.to_text());
     }
-    return ComparedServer{name, *std::move(rows), *std::move(replication), std::move(missing)};
+    return ComparedServer{
+        name, *std::move(rows), *std::move(replication), std::move(missing), encrypted, account};
+}
+
+Result<db::Rows>
+query_at_length(ComparedServer& server, const std::string& sql, const CompareMonitor& monitor)
+{
+    constexpr std::chrono::hours longest_read{240};
+    auto session = open_session(server.endpoint, server.account, longest_read);
+    RETURN_IF_ERROR(session);
+    const auto id = session->id();
+    const int socket = session->socket();
+    auto answer = std::async(std::launch::async, [&] { return session->query(sql); });
+    // The answer may be on its way when the statement has ended.
+    auto patience = Deadline::after(status_answer_limit);
+    while (answer.wait_for(std::chrono::seconds(1)) != std::future_status::ready) {
+        const auto running = server.rows.query(cat(
+            "SELECT 1 FROM information_schema.PROCESSLIST WHERE COMMAND = 'Query' AND ID = ", id));
+        if (running && !running->empty()) {
+            patience = Deadline::after(status_answer_limit);
+        }
+        if (!running || patience.passed() || monitor.is_interrupted()) {
+            static_cast<void>(server.rows.execute(cat("KILL ", id)));
+            ::shutdown(socket, SHUT_RDWR);
+            RETURN_IF_ERROR(running);
+            return patience.passed() ? Error{Errc::timeout, "the answer to a statement was lost"}
+                                     : interruption();
+        }
+    }
+    return answer.get();
 }
 
 Result<bool> wait_for_replica(ComparedServer& reference, ComparedServer& host, Deadline deadline)
@@ -84,23 +147,23 @@ Result<>
 let_catch_up(ComparedServer& reference, ComparedServer& host, const CompareMonitor& monitor)
 {
     constexpr std::chrono::seconds turn{3};
-    for (const auto patience = Deadline::after(lag_patience); !monitor.is_interrupted();) {
+    for (model::BacklogWatch watch(lag_patience); !monitor.is_interrupted();) {
         const auto has_caught_up = wait_for_replica(reference, host, Deadline::after(turn));
         RETURN_IF_ERROR(has_caught_up);
         if (*has_caught_up) {
             return {};
         }
-        if (patience.passed()) {
+        if (watch.has_stalled(backlog_of(reference, host), uptime_ms())) {
             return Error{
                 Errc::timeout,
                 cat(host.name,
-                    " has lagged for ",
+                    " has lagged without catching up for ",
                     lag_patience.count(),
                     " minutes; compare again at a quieter time")};
         }
         monitor.tell(cat("waiting for ", host.name, " to catch up"));
     }
-    return Error{Errc::refused, "the comparison was interrupted"};
+    return interruption();
 }
 
 } // namespace mmm::control

@@ -26,6 +26,8 @@ struct ComparedServer {
     std::unique_ptr<db::Server> replication;
     /// What the account lacks to see and lock everything.
     std::vector<std::string> missing_privileges;
+    db::Endpoint endpoint; ///< of `rows`
+    db::Account account;
     /// A quarantined host, which is compared as it is.
     bool is_apart = false;
 };
@@ -46,7 +48,13 @@ struct CompareMonitor {
     std::function<bool()> is_interrupted;
 };
 
-/// wait_for_replica() with minutes of patience. Errors: as above; timeout; refused after Ctrl-C.
+/// Runs a statement that reads a whole table, in a session of its own, for as long as the server
+/// says that it works on it. Errors: those of a query; refused after Ctrl-C.
+Result<db::Rows>
+query_at_length(ComparedServer& server, const std::string& sql, const CompareMonitor& monitor);
+
+/// wait_for_replica(), for as long as the host gains on the reference. Errors: as above; timeout;
+/// refused after Ctrl-C.
 Result<>
 let_catch_up(ComparedServer& reference, ComparedServer& host, const CompareMonitor& monitor);
 

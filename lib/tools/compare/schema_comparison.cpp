@@ -3,10 +3,13 @@
 #include "lib/tools/compare/schema_comparison.h"
 
 #include "lib/base/cat.h"
+#include "lib/base/clock.h"
+#include "lib/base/text.h"
 #include "lib/model/server/privileges.h"
 #include "lib/tools/adapters/catalog_queries.h"
 #include "lib/tools/adapters/dump_questions.h"
 #include "lib/tools/compare/table_comparison.h"
+#include "lib/tools/model/copies/work_progress.h"
 
 #include <algorithm>
 #include <map>
@@ -50,11 +53,12 @@ public:
             }
         }
         for (const auto& schema : schemas) {
-            const bool is_wanted = patterns_.empty() ||
-                                   std::ranges::any_of(patterns_, [&](const std::string& pattern) {
-                                       return cat(pattern, ".").starts_with(cat(schema, "."));
-                                   });
-            if (is_wanted) {
+            if (is_wanted(schema)) {
+                estimate_rows(schema);
+            }
+        }
+        for (const auto& schema : schemas) {
+            if (is_wanted(schema)) {
                 compare_schema(schema);
             } else {
                 std::ranges::for_each(
@@ -72,6 +76,27 @@ public:
     }
 
 private:
+    [[nodiscard]] bool is_wanted(const std::string& schema) const
+    {
+        return patterns_.empty() || std::ranges::any_of(patterns_, [&](const std::string& pattern) {
+                   return cat(pattern, ".").starts_with(cat(schema, "."));
+               });
+    }
+
+    /// Only for the lines of progress, which can do without.
+    void estimate_rows(const std::string& schema)
+    {
+        const auto rows = reference_.rows.query(
+            cat("SELECT TABLE_NAME AS name, TABLE_ROWS AS n FROM information_schema.TABLES"
+                " WHERE TABLE_TYPE NOT LIKE '%VIEW' AND TABLE_SCHEMA = ",
+                reference_.rows.quoted(schema)));
+        for (std::size_t row = 0; rows && row < rows->size(); ++row) {
+            if (model::is_selected(patterns_, {schema, rows->text(row, "name")})) {
+                expected_rows_ += parse_number<std::uint64_t>(rows->text(row, "n")).value_or(0);
+            }
+        }
+    }
+
     [[nodiscard]] bool has_same_version(const ComparedHost& host) const
     {
         return model::series_of_version(host.server.rows.server_version()) ==
@@ -216,7 +241,18 @@ private:
         for (auto* host : hosts) {
             outcomes.push_back({&host->server});
         }
-        compare_table(reference_, table, json_, monitor_, outcomes);
+        const auto tell_rows = [&, earlier = done_rows_](std::uint64_t rows) {
+            const auto seconds = static_cast<std::uint64_t>(uptime_ms() - began_ms_) / 1000;
+            monitor_.tell(
+                cat(SchemaObject{table.name}.to_text(),
+                    ": ",
+                    rows,
+                    " rows; in all ",
+                    model::rows_progress_text(earlier + rows, expected_rows_, seconds)));
+        };
+        compare_table(reference_, table, json_, monitor_, tell_rows, outcomes);
+        done_rows_ +=
+            outcomes.empty() ? 0 : std::ranges::max(outcomes, {}, &TableOutcome::rows).rows;
         for (std::size_t i = 0; i < hosts.size(); ++i) {
             note_outcome(*hosts[i], table, outcomes[i]);
         }
@@ -255,6 +291,9 @@ private:
     std::vector<std::string> unused_patterns_;
     const CompareMonitor& monitor_;
     model::JsonChecksum json_ = model::JsonChecksum::text;
+    std::int64_t began_ms_ = uptime_ms();
+    std::uint64_t expected_rows_ = 0;
+    std::uint64_t done_rows_ = 0;
 };
 
 } // namespace

@@ -50,7 +50,8 @@ public:
     {
     }
 
-    void run(std::vector<TableOutcome>& outcomes)
+    void
+    run(std::vector<TableOutcome>& outcomes, const std::function<void(std::uint64_t)>& tell_rows)
     {
         KeyRange range;
         std::uint64_t done = 0;
@@ -65,7 +66,7 @@ public:
             if (open.empty()) {
                 return;
             }
-            monitor_.tell(cat(model::SchemaObject{table_.name}.to_text(), ": ", done, " rows"));
+            tell_rows(done);
             if (const auto compared = compare_chunk(range, chunk_rows, open); !compared) {
                 std::ranges::for_each(
                     open, [&](TableOutcome* outcome) { fail(*outcome, compared.error()); });
@@ -108,8 +109,11 @@ private:
     Result<db::Rows>
     select(ComparedServer& server, const std::string& values, const std::string& rest) const
     {
-        auto rows = server.rows.query(
-            cat("SELECT ", values, " FROM ", model::all_rows_of(table_), " WHERE ", rest));
+        const auto sql =
+            cat("SELECT ", values, " FROM ", model::all_rows_of(table_), " WHERE ", rest);
+        // A table without a key is read in one statement, which may take hours.
+        auto rows = table_.key.empty() && !is_quick_ ? query_at_length(server, sql, monitor_)
+                                                     : server.rows.query(sql);
         return rows ? std::move(rows) : std::move(rows).error().during(cat("on ", server.name));
     }
 
@@ -314,9 +318,9 @@ private:
     /// For a table without a key.
     Result<> compare_whole_table(TableOutcome& outcome)
     {
-        const bool is_quick = 3 * chunk_took_ms_ < longest_lock.count();
+        is_quick_ = 3 * chunk_took_ms_ < longest_lock.count();
         const auto match =
-            is_quick ? compare_locked(*outcome.host, "TRUE") : compare_unlocked(*outcome.host);
+            is_quick_ ? compare_locked(*outcome.host, "TRUE") : compare_unlocked(*outcome.host);
         RETURN_IF_ERROR(match);
         if (*match == Match::differs) {
             outcome.difference = "has other rows; it has no key by which they could be named";
@@ -402,6 +406,7 @@ private:
     std::string checksum_;
     const CompareMonitor& monitor_;
     std::int64_t chunk_took_ms_ = 0;
+    bool is_quick_ = false; ///< a table without a key was read so fast that it may be locked
 };
 
 } // namespace
@@ -411,9 +416,10 @@ void compare_table(
     const model::StoredTable& table,
     model::JsonChecksum json,
     const CompareMonitor& monitor,
+    const std::function<void(std::uint64_t)>& tell_rows,
     std::vector<TableOutcome>& outcomes)
 {
-    TableComparison(reference, table, json, monitor).run(outcomes);
+    TableComparison(reference, table, json, monitor).run(outcomes, tell_rows);
 }
 
 } // namespace mmm::control

@@ -13,6 +13,7 @@
 #include "lib/tools/model/compare/row_differences.h"
 
 #include <cstdint>
+#include <functional>
 #include <optional>
 #include <string>
 #include <vector>
@@ -30,12 +31,14 @@ struct TableOutcome {
     std::uint64_t rows = 0;
 };
 
-/// Fills in the outcomes, whose hosts all have the reference's columns.
+/// Fills in the outcomes, whose hosts all have the reference's columns. `tell_rows` gets the number
+/// of rows that are done.
 void compare_table(
     ComparedServer& reference,
     const model::StoredTable& table,
     model::JsonChecksum json,
     const CompareMonitor& monitor,
+    const std::function<void(std::uint64_t)>& tell_rows,
     std::vector<TableOutcome>& outcomes);
 
 } // namespace mmm::control

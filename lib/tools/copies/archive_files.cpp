@@ -12,6 +12,7 @@
 #include <algorithm>
 #include <array>
 #include <iterator>
+#include <span>
 #include <utility>
 
 namespace mmm::copies {
@@ -47,28 +48,111 @@ std::string sealed(const std::string& text)
     return cat(text, seal_word, tls::digest_of(text), "\n");
 }
 
-std::string page_path(const ArchiveIndex& page)
+std::string page_path(std::uint64_t first_piece, std::string_view digest)
 {
-    return cat(
-        page_folder(page_of(page.pieces.front().number)),
-        "/index-",
-        tls::digest_of(page.to_text()).substr(0, 16));
+    return cat(page_folder(page_of(first_piece)), "/index-", digest.substr(0, 16));
 }
 
+struct SealedText {
+    std::string content;
+    std::string digest;
+};
+
 /// Errors: malformed_input for a file that is gone or damaged; others when nobody knows.
-Result<ArchiveIndex> read_index_file(const Store& store, const std::string& path)
+Result<SealedText> read_sealed(const Store& store, const std::string& path)
 {
-    const auto text = store.read_text(path);
+    auto text = store.read_text(path);
     if (!text || !*text) {
         RETURN_IF_ERROR(text);
         return Error{Errc::malformed_input, cat(store.where(path), " is gone")};
     }
-    const auto content = (*text)->substr(0, (*text)->rfind(seal_word));
-    if (sealed(content) != **text) {
+    auto& content = **text;
+    const auto seal = content.substr(std::min(content.rfind(seal_word), content.size()));
+    content.resize(content.size() - seal.size());
+    auto digest = tls::digest_of(content);
+    if (seal != cat(seal_word, digest, "\n")) {
         return Error{Errc::malformed_input, cat(store.where(path), " is cut short or changed")};
     }
-    auto index = ArchiveIndex::parse(content);
-    return index ? index : std::move(index).error().during(store.where(path));
+    return SealedText{std::move(content), std::move(digest)};
+}
+
+/// Errors: those of read_sealed() and of the parser.
+Result<ArchiveIndex> read_index_file(const Store& store, const std::string& path)
+{
+    const auto text = read_sealed(store, path);
+    RETURN_IF_ERROR(text);
+    auto index = ArchiveIndex::parse(text->content);
+    return index ? std::move(index) : std::move(index).error().during(store.where(path));
+}
+
+Error wrong_page(const Store& store, const std::string& path)
+{
+    return {Errc::malformed_input, cat(store.where(path), " is not the file that was stored")};
+}
+
+/// `use` gets a page that has pieces. Errors: those of read_index_file() and of `use`.
+Result<> with_page(
+    const Store& store,
+    const std::string& path,
+    const std::function<Result<>(const model::IndexPage&)>& use)
+{
+    const auto text = read_sealed(store, path);
+    RETURN_IF_ERROR(text);
+    auto page = model::IndexPage::parse(text->content);
+    if (!page) {
+        return std::move(page).error().during(store.where(path));
+    }
+    const bool is_right =
+        !page->pieces.empty() && page_path(page->pieces.front().piece.number, text->digest) == path;
+    return is_right ? use(*page) : wrong_page(store, path);
+}
+
+/// Notes the pieces whose files are not there whole.
+class FileSearch {
+public:
+    FileSearch(const Store& store, Archive& archive)
+        : store_(store)
+        , archive_(archive)
+    {
+    }
+
+    Result<> look_for(const model::Piece& piece)
+    {
+        const auto& path = piece.file.name;
+        if (path.empty()) {
+            return {};
+        }
+        if (auto folder = page_folder(page_of(piece.number)); folder != folder_) {
+            folder_ = std::move(folder);
+            const auto listed = store_.list(folder_);
+            if (!listed && store_.has(folder_).value_or(true)) {
+                return listed.error();
+            }
+            names_ = listed.value_or({});
+        }
+        if (!check_stored(store_, {.name = path, .bytes = piece.file.bytes}) ||
+            !contains(names_, path.substr(path.rfind('/') + 1))) {
+            archive_.missing.insert(piece.number);
+            archive_.missing_files.push_back(path);
+        }
+        return {};
+    }
+
+private:
+    const Store& store_;
+    Archive& archive_;
+    std::string folder_;
+    std::vector<std::string> names_; ///< in that folder
+};
+
+/// With large GTID sets a page is stored before its folder is full: each run rewrites the last one.
+bool is_page_full(const ArchiveIndex& head, std::uint64_t next_piece)
+{
+    constexpr std::size_t most_bytes = 4U << 20U;
+    const auto& pieces = head.pieces;
+    return !pieces.empty() &&
+           (page_of(pieces.back().number) != page_of(next_piece) ||
+            pieces.size() * 2 * pieces.back().after.to_text().size() > most_bytes);
 }
 
 Result<std::uint64_t> first_kept_piece(const Store& store)
@@ -125,48 +209,94 @@ Result<std::optional<ArchiveIndex>> read_archive_head(const Store& store)
             " away")};
 }
 
-Result<Archive> read_archive_behind(
-    const Store& store,
-    ArchiveIndex head,
-    const std::function<bool(const model::Piece&)>& is_enough)
+Result<Archive>
+read_archive_behind(const Store& store, ArchiveIndex head, const ArchiveQuestion& question)
 {
     const auto first_kept = first_kept_piece(store);
     RETURN_IF_ERROR(first_kept);
-    Archive archive{std::move(head)};
-    auto& index = archive.index;
-    auto& pieces = index.pieces;
-    std::ranges::reverse(pieces);
-    while (!index.earlier.empty() && !pieces.empty() && pieces.back().number > *first_kept &&
-           !(is_enough && is_enough(pieces.back()))) {
-        auto page = read_index_file(store, index.earlier);
-        if (!page && page.error().code != Errc::malformed_input) {
-            return std::move(page).error();
+    if (head.pieces.empty()) {
+        return Archive{std::move(head)};
+    }
+    Archive archive;
+    FileSearch search(store, archive);
+    const auto look_for = [&](const model::Piece& piece) {
+        return question.looks_for_files ? search.look_for(piece) : Result<>();
+    };
+    const auto goes_on_before = [&](const model::Piece& first) {
+        return first.number > *first_kept && !(question.is_enough && question.is_enough(first));
+    };
+    auto path = goes_on_before(head.pieces.front()) ? head.earlier : "";
+    auto first_read = head.pieces.front().number;
+    const auto oldest = std::min(*first_kept, head.pieces.back().number);
+    std::erase_if(head.pieces, [&](const model::Piece& piece) { return piece.number < oldest; });
+    RETURN_IF_ERROR(for_each_step(head.pieces, look_for));
+    model::ArchiveOutline outline(std::move(head), question.landmarks);
+    const auto add_page = [&](const model::IndexPage& page) -> Result<> {
+        const auto first = page.pieces.front().whole();
+        if (!first || page.pieces.back().piece.number + 1 != first_read) {
+            return wrong_page(store, path);
         }
-        if (!page || page->pieces.empty() || page_path(*page) != index.earlier ||
-            page->pieces.back().number + 1 != pieces.back().number) {
-            archive.damage =
-                page ? cat(store.where(index.earlier), " is not the file that was stored")
-                     : page.error().message;
+        first_read = first->number;
+        const auto kept = std::span(page.pieces).subspan(oldest - std::min(oldest, first_read));
+        RETURN_IF_ERROR(
+            for_each_step(kept, [&](const auto& listed) { return look_for(listed.piece); }));
+        RETURN_IF_ERROR(outline.add_earlier(kept, archive.missing));
+        archive.pages[first_read] =
+            std::exchange(path, goes_on_before(*first) ? page.heading.earlier : "");
+        return {};
+    };
+    while (!path.empty()) {
+        if (const auto added = with_page(store, path, add_page); !added) {
+            if (added.error().code != Errc::malformed_input) {
+                return added.error();
+            }
+            archive.damage = added.error().message;
             break;
         }
-        std::move(page->pieces.rbegin(), page->pieces.rend(), std::back_inserter(pieces));
-        index.earlier = page->earlier;
     }
-    while (pieces.size() > 1 && pieces.back().number < *first_kept) {
-        pieces.pop_back();
-    }
-    std::ranges::reverse(pieces);
+    std::ranges::sort(archive.missing_files);
+    archive.index = std::move(outline).finish();
     return archive;
 }
 
-Result<Archive> read_archive(const Store& store)
+Result<Archive> read_archive(const Store& store, const ArchiveQuestion& question)
 {
     auto head = read_archive_head(store);
     if (!head || !*head) {
         RETURN_IF_ERROR(head);
         return Archive{};
     }
-    return read_archive_behind(store, std::move(**head));
+    return read_archive_behind(store, std::move(**head), question);
+}
+
+Result<> for_each_piece(
+    const Store& store,
+    const IndexPages& pages,
+    const model::Piece& stretch,
+    const std::function<Result<bool>(const model::Piece&)>& take)
+{
+    if (stretch.count == 1) {
+        RETURN_IF_ERROR(take(stretch));
+        return {};
+    }
+    auto next = stretch.number;
+    const auto end = stretch.number + stretch.count;
+    const auto take_page = [&](const model::IndexPage& page) -> Result<> {
+        for (const auto& listed : page.pieces) {
+            if (listed.piece.number == next && next < end) {
+                const auto piece = listed.whole();
+                const auto goes_on = piece ? take(*piece) : piece.error();
+                RETURN_IF_ERROR(goes_on);
+                next = *goes_on ? next + 1 : end;
+            }
+        }
+        return {};
+    };
+    for (auto page = std::prev(pages.upper_bound(next)); next < end && page != pages.end();
+         ++page) {
+        RETURN_IF_ERROR(with_page(store, page->second, take_page));
+    }
+    return {};
 }
 
 std::string new_piece_path(std::uint64_t number, const std::string& host)
@@ -177,11 +307,13 @@ std::string new_piece_path(std::uint64_t number, const std::string& host)
 
 Result<> add_piece(const Store& store, ArchiveIndex& head, model::Piece piece)
 {
-    if (!head.pieces.empty() && page_of(head.pieces.back().number) != page_of(piece.number)) {
-        const ArchiveIndex page{
-            .cluster = head.cluster, .earlier = head.earlier, .pieces = head.pieces};
-        RETURN_IF_ERROR(store.write_text(page_path(page), sealed(page.to_text())));
-        head.earlier = page_path(page);
+    if (is_page_full(head, piece.number)) {
+        const auto text =
+            ArchiveIndex{.cluster = head.cluster, .earlier = head.earlier, .pieces = head.pieces}
+                .to_text();
+        auto path = page_path(head.pieces.front().number, tls::digest_of(text));
+        RETURN_IF_ERROR(store.write_text(path, sealed(text)));
+        head.earlier = std::move(path);
         head.pieces.clear();
     }
     head.pieces.push_back(std::move(piece));
@@ -193,32 +325,6 @@ Result<> write_archive_head(const Store& store, const ArchiveIndex& head)
     const auto text = sealed(head.to_text());
     return for_each_step(
         head_paths, [&](const char* path) { return store.write_text(path, text); });
-}
-
-Result<std::set<std::uint64_t>> find_missing_pieces(const Store& store, const ArchiveIndex& index)
-{
-    std::set<std::uint64_t> missing;
-    std::string folder;
-    std::vector<std::string> names;
-    for (const auto& piece : index.pieces) {
-        if (piece.file.name.empty()) {
-            continue;
-        }
-        if (auto page = page_folder(page_of(piece.number)); page != folder) {
-            folder = std::move(page);
-            const auto listed = store.list(folder);
-            if (!listed && store.has(folder).value_or(true)) {
-                return listed.error();
-            }
-            names = listed.value_or({});
-        }
-        const auto whole =
-            check_stored(store, {.name = piece.file.name, .bytes = piece.file.bytes});
-        if (!whole || !contains(names, piece.file.name.substr(piece.file.name.rfind('/') + 1))) {
-            missing.insert(piece.number);
-        }
-    }
-    return missing;
 }
 
 Result<> expire_pieces(const Store& store, std::uint64_t first_kept)

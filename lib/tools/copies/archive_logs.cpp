@@ -128,7 +128,10 @@ private:
         auto archive =
             is_resumed
                 ? Archive{run_.head}
-                : read_archive_behind(store_, run_.head, [&](const auto&) { return pages-- <= 0; });
+                : read_archive_behind(
+                      store_, run_.head, {.landmarks = std::nullopt, .is_enough = [&](const auto&) {
+                                              return pages-- <= 0;
+                                          }});
         RETURN_IF_ERROR(archive);
         known_ = std::move(archive->index);
         auto lines = model::lines_of(known_);

@@ -7,6 +7,7 @@
 #include "lib/base/process_handle.h"
 #include "lib/base/program_start.h"
 #include "lib/base/text.h"
+#include "lib/tools/copies/process_watch.h"
 
 #include <fcntl.h>
 #include <poll.h>
@@ -36,6 +37,14 @@ void allow_many_files()
         limit.rlim_cur = limit.rlim_max;
         ::setrlimit(RLIMIT_NOFILE, &limit);
     }
+}
+
+/// When memory runs out, the kernel kills the largest process, which is the host's own server.
+void die_before_the_server()
+{
+    constexpr std::string_view first = "1000";
+    const Fd score(::open("/proc/self/oom_score_adj", O_WRONLY | O_CLOEXEC));
+    [[maybe_unused]] const auto written = ::write(score.get(), first.data(), first.size());
 }
 
 /// Root's TMPDIR may be closed to another user.
@@ -117,6 +126,7 @@ Result<ChildProgram> ChildProgram::start(const ChildCommand& command)
     const Fd errors_write(errors[1]);
     const auto prepare = [&] {
         allow_many_files();
+        die_before_the_server();
         return command.sandbox ? sandbox->enter() : 0;
     };
     const auto pid = start_program(
@@ -181,18 +191,22 @@ Result<ChildProgram::End> ChildProgram::wait(const Stopped& stopped)
 {
     while (!has_ended(look_interval)) {
         if (stopped && stopped()) {
-            static_cast<void>(end(Deadline::after(time_to_end)));
+            ::kill(pid_, SIGTERM);
+            if (!has_ended(time_to_end)) {
+                ::kill(-pid_, SIGKILL);
+            }
+            static_cast<void>(reap());
             return was_stopped();
         }
     }
     return reap();
 }
 
-Result<ChildProgram::End> ChildProgram::end(Deadline deadline)
+Result<ChildProgram::End> ChildProgram::end(std::chrono::milliseconds patience)
 {
     ::kill(pid_, SIGTERM);
-    while (!deadline.passed()) {
-        if (has_ended(deadline.remaining())) {
+    for (WorkDeadline deadline(patience); !deadline.passed(); deadline.look_at(pid_)) {
+        if (has_ended(look_interval)) {
             return reap();
         }
     }
@@ -200,7 +214,7 @@ Result<ChildProgram::End> ChildProgram::end(Deadline deadline)
     auto ended = reap();
     return Error{
         Errc::timeout,
-        cat("the program did not end in time, and was killed: ", last_lines(ended.said))};
+        cat("the program hung while it shut down, and was killed: ", last_lines(ended.said))};
 }
 
 Result<> run_to_end(const ChildCommand& command, const Stopped& stopped)

@@ -50,8 +50,8 @@ public:
     /// Whether it has ended within a moment. What it says is read meanwhile: it never waits for us.
     [[nodiscard]] bool has_ended(std::chrono::milliseconds moment);
 
-    /// SIGTERM now, SIGKILL when it has not ended at the deadline.
-    Result<End> end(Deadline deadline);
+    /// SIGTERM now, SIGKILL when it has neither ended nor worked for so long.
+    Result<End> end(std::chrono::milliseconds patience);
 
 private:
     ChildProgram(pid_t pid, Fd process, Fd errors);

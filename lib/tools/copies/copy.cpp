@@ -12,6 +12,7 @@
 #include "lib/tools/copies/early_writing.h"
 #include "lib/tools/copies/file_moves.h"
 #include "lib/tools/copies/host_files.h"
+#include "lib/tools/copies/machine_share.h"
 #include "lib/tools/copies/packed_clone.h"
 #include "lib/tools/copies/secret_options.h"
 #include "lib/tools/copies/steps.h"
@@ -22,6 +23,7 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
+#include <algorithm>
 #include <cerrno>
 #include <chrono>
 #include <filesystem>
@@ -122,7 +124,9 @@ Result<> take_by_tool(
     const auto group = way == CopyWay::mariadb_backup ? "mariadb-backup" : "xtrabackup";
     const auto settings = settings_for_tool(server.config);
     RETURN_IF_ERROR(settings);
-    const auto options = secret_file(*settings + secret_options(group, server.account));
+    // In front, so that a number in the option file counts more than ours.
+    const auto threads = cat("[", group, "]\nparallel=", threads_for_copy(server), "\n");
+    const auto options = secret_file(threads + *settings + secret_options(group, server.account));
     RETURN_IF_ERROR(options);
     const auto notes_source = can_note_its_source(server, way);
     RETURN_IF_ERROR(notes_source);
@@ -140,6 +144,9 @@ Result<> take_by_tool(
         argv.insert(argv.end(), own.begin(), own.end());
         // It wants this directory to exist even for a stream.
         argv.emplace_back("--target-dir=/tmp");
+    }
+    if (server.effort.threads != 0) {
+        argv.push_back(cat("--parallel=", server.effort.threads));
     }
     if (*notes_source) {
         argv.emplace_back("--slave-info");
@@ -191,7 +198,7 @@ take_clone(const LocalServer& server, int output, const Stopped& stopped, const 
     auto done = run_steps(
         {[&] { return remove_tree(directory); },
          [&] {
-             const auto position = make_whole_clone(server, directory, stopped);
+             const auto position = make_whole_clone(server, directory, wishes.limit_rate, stopped);
              if (!position) {
                  return Result<>(position.error());
              }
@@ -282,6 +289,10 @@ Result<> unpack_copy(
         has_tool(way)
             ? std::vector<std::string>{tool->stream, "-x", "-C", place}
             : std::vector<std::string>{tar, "--extract", "--file=-", cat("--directory=", place)};
+    // The xbstream of XtraBackup 2.3 has no threads.
+    if (way == CopyWay::mariadb_backup || (has_tool(way) && server.effort.threads != 0)) {
+        argv.push_back(cat("--parallel=", threads_for_copy(server)));
+    }
     return run_on_copy(server, directory, {.argv = std::move(argv), .input = input}, stopped);
 }
 
@@ -298,8 +309,16 @@ Result<> prepare_copy(
     const auto tool = find_backup_tool(server, way);
     RETURN_IF_ERROR(tool);
     const auto place = place_in_sandbox(server, directory);
+    // InnoDB applies the redo log in the threads that read pages; it has four of each kind.
+    const auto threads = std::max(threads_for_copy(server), 4U);
     const std::vector<std::string> prepare{
-        tool->backup, "--prepare", cat("--target-dir=", place), cat("--tmpdir=", place)};
+        tool->backup,
+        "--prepare",
+        cat("--target-dir=", place),
+        cat("--tmpdir=", place),
+        cat("--use-memory=", memory_for_copy(server, data_bytes(directory))),
+        cat("--innodb-read-io-threads=", threads),
+        cat("--innodb-write-io-threads=", threads)};
     // XtraBackup must not roll back before the last increment.
     const bool goes_on = way == CopyWay::xtrabackup && !increments.empty();
     auto first = prepare;

@@ -50,6 +50,8 @@ struct TakeOptions {
     std::string after_lsn = {};
     /// A directory for what the tool says of the copy, for read_notes().
     std::string notes = {};
+    /// Bytes a second for the copy that MySQL's CLONE makes before the stream begins; 0: no limit.
+    std::uint64_t limit_rate = 0;
 };
 
 /// Writes a copy of the local server's data to a file, a pipe as a rule: one stream, which only

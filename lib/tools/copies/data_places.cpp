@@ -189,6 +189,7 @@ Result<> begin_exchange(const DataPlaces& places)
     auto folders = places.folders;
     std::erase_if(
         folders, [&](const std::string& folder) { return contains(places.mounts, folder); });
+    RETURN_IF_ERROR(remove_tree(note_of_new_data(places)));
     RETURN_IF_ERROR(keep_host_files(places.datadir, places.incoming));
     RETURN_IF_ERROR(keep_mode(places));
     RETURN_IF_ERROR(label_like(places.datadir, places.incoming));
@@ -370,8 +371,14 @@ Result<> empty_data(const DataPlaces& places)
     return empty_folder(places, "");
 }
 
+std::string note_of_new_data(const DataPlaces& places)
+{
+    return cat(frame_of(places), "/received");
+}
+
 Result<> remove_new_data(const DataPlaces& places)
 {
+    RETURN_IF_ERROR(remove_tree(note_of_new_data(places)));
     // Once an exchange has begun, what is on the mounts is a part of the data.
     if (exchange_state(places) != Exchange::interrupted) {
         RETURN_IF_ERROR(

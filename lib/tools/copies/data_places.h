@@ -73,6 +73,9 @@ Result<> remove_kept_data(const DataPlaces& places);
 /// No server may run on it.
 Result<> empty_data(const DataPlaces& places);
 
+/// A file for what is known of the new data. It goes before any of that data is moved or removed.
+std::string note_of_new_data(const DataPlaces& places);
+
 /// Removes new data that is not in its place yet.
 Result<> remove_new_data(const DataPlaces& places);
 

@@ -136,7 +136,7 @@ Result<CopyPosition> finish_mariadb(
     }
     RETURN_IF_ERROR(open_all_tables(*scratch, stopped));
     RETURN_IF_ERROR(place_mariadb(server, *scratch, directory, position->transactions));
-    RETURN_IF_ERROR(scratch->end(Deadline::after(statement_limit)));
+    RETURN_IF_ERROR(scratch->end());
     return position;
 }
 
@@ -166,7 +166,7 @@ Result<CopyPosition> finish_mysql(
              return needs_link ? Result<>()
                                : point_mysql(*scratch, Deadline::after(statement_limit));
          },
-         [&] { return scratch->end(Deadline::after(statement_limit)); }}));
+         [&] { return scratch->end(); }}));
     return position;
 }
 

@@ -5,6 +5,7 @@
 
 #include "lib/db/connection.h"
 #include "lib/model/server/server_version.h"
+#include "lib/tools/model/copies/copy_effort.h"
 
 #include <functional>
 #include <string>
@@ -25,6 +26,7 @@ struct LocalServer {
     db::Account account = {}; ///< the agent's: its privileges are enough for a copy
     std::string address = {}; ///< where other hosts reach it, if that is known
     unsigned port = 3306;
+    model::CopyEffort effort = {}; ///< of the programs that work on a copy beside it
 
     /// Over the socket, as the agent.
     [[nodiscard]] Result<db::Connection> connect(Deadline deadline) const;
@@ -38,5 +40,8 @@ Result<> run_statements(db::Connection& connection, const std::vector<std::strin
 /// True as soon as somebody wants the work to end. Whoever works then ends the programs it has
 /// started, and returns Errc::refused with was_stopped() as its message.
 using Stopped = std::function<bool()>;
+
+/// Told what is being done, a line each.
+using Tell = std::function<void(const std::string& line)>;
 
 } // namespace mmm::copies

@@ -100,8 +100,11 @@ spool_of(const ReplayCourse& course, const SpoolWriter& writer, std::uint64_t la
         writer.files(), course.count(), course.position(), course.last_time(), last_piece};
 }
 
-Result<TransactionReader>
-fetch_piece(const Store& store, const model::Piece& piece, const std::string& directory)
+Result<TransactionReader> fetch_piece(
+    const Store& store,
+    const model::Piece& piece,
+    const std::string& directory,
+    const SpoolWatch& watch)
 {
     const auto path = cat(directory, "/piece");
     auto file = create_file(path);
@@ -110,9 +113,11 @@ fetch_piece(const Store& store, const model::Piece& piece, const std::string& di
         {[&] { return remove_tree(path); },
          [&] {
              return read_stored(store, piece.file, [&](int input) {
-                 return read_to_end(input, store.stopped(), [&](std::string_view bytes) {
-                     return write_all(file->get(), bytes);
-                 });
+                 return read_to_end(
+                     input, store.stopped(), [&](std::string_view bytes) -> Result<> {
+                         RETURN_IF_ERROR(watch(0));
+                         return write_all(file->get(), bytes);
+                     });
              });
          }}));
     return TransactionReader::open(std::move(*file), store.where(piece.file.name));
@@ -155,20 +160,19 @@ Result<std::vector<std::string>> logs_in(const std::string& directory)
 
 Result<LogSpool> spool_archive(
     const Store& store,
+    const IndexPages& pages,
     const model::RestorePlan& plan,
     const model::RestoreEnd& end,
-    const std::string& directory)
+    const std::string& directory,
+    const SpoolWatch& watch)
 {
     ReplayCourse course(plan.chain.back(), end, ReplayCourse::Logs::archived);
     SpoolWriter writer(directory);
     std::uint64_t last_piece = 0;
-    const auto add = [&](const model::PlannedPiece& planned) -> Result<> {
-        if (course.has_arrived()) {
-            return {};
-        }
-        const auto& piece = planned.piece;
+    const auto add = [&](const model::Piece& piece,
+                         const model::Withdrawals& withdrawals) -> Result<bool> {
         const auto check = [&](const model::Transactions& position) {
-            auto passed = course.has_arrived() || !planned.withdrawals.leave(position)
+            auto passed = course.has_arrived() || !withdrawals.leave(position)
                               ? Result<>()
                               : course.check_passed(position);
             return passed ? passed : std::move(passed).error().during(store.where(piece.file.name));
@@ -176,11 +180,11 @@ Result<LogSpool> spool_archive(
         const auto choose = [&](LoggedTransaction& transaction) {
             // A session can give its statements any time.
             transaction.time = std::min(transaction.time, piece.until);
-            return planned.withdrawals.leave(transaction.gtid) ? choice_of(course, transaction)
-                                                               : std::optional(false);
+            return withdrawals.leave(transaction.gtid) ? choice_of(course, transaction)
+                                                       : std::optional(false);
         };
         last_piece = piece.number;
-        auto reader = fetch_piece(store, piece, directory);
+        auto reader = fetch_piece(store, piece, directory, watch);
         RETURN_IF_ERROR(reader);
         RETURN_IF_ERROR(check(piece.before));
         // MariaDB's own word on what came before. Version 0.2.0 took damage for the end of a
@@ -189,9 +193,15 @@ Result<LogSpool> spool_archive(
             RETURN_IF_ERROR(check(reader->before()));
         }
         RETURN_IF_ERROR(writer.add(*reader, choose, store.stopped()));
-        return check(piece.after);
+        RETURN_IF_ERROR(check(piece.after));
+        RETURN_IF_ERROR(watch(piece.file.bytes));
+        return !course.has_arrived();
     };
-    RETURN_IF_ERROR(for_each_step(plan.pieces, add));
+    RETURN_IF_ERROR(for_each_step(plan.pieces, [&](const model::PlannedPiece& planned) {
+        const auto add_one = [&](const auto& piece) { return add(piece, planned.withdrawals); };
+        return course.has_arrived() ? Result<>()
+                                    : for_each_piece(store, pages, planned.piece, add_one);
+    }));
     return spool_of(course, writer, last_piece);
 }
 
@@ -200,7 +210,8 @@ Result<LogSpool> spool_logs(
     const model::Backup& backup,
     const model::RestoreEnd& end,
     const std::string& directory,
-    const Stopped& stopped)
+    const Stopped& stopped,
+    const SpoolWatch& watch)
 {
     ReplayCourse course(backup, end, ReplayCourse::Logs::loose);
     SpoolWriter writer(directory);
@@ -237,7 +248,7 @@ Result<LogSpool> spool_logs(
                     course.position().to_text(),
                     "; to restore up to that point, give that GTID set with --to-gtid")};
         }
-        return read;
+        return read ? watch(reader->size()) : read;
     });
     RETURN_IF_ERROR(added);
     return spool_of(course, writer, 0);

@@ -5,10 +5,12 @@
 #pragma once
 
 #include "lib/base/result.h"
+#include "lib/tools/copies/archive_files.h"
 #include "lib/tools/copies/store.h"
 #include "lib/tools/model/copies/restore_plan.h"
 
 #include <cstdint>
+#include <functional>
 #include <optional>
 #include <string>
 #include <vector>
@@ -23,6 +25,10 @@ struct LogSpool {
     std::uint64_t last_piece = 0;                         ///< of the archive, if that was read
 };
 
+/// Called again and again while a spool grows, with the stored bytes that were read since the last
+/// call. An error ends the work.
+using SpoolWatch = std::function<Result<>(std::uint64_t bytes)>;
+
 /// The files of the binary log in a directory, oldest first. Errors: bad_on_this_host when there is
 /// none.
 Result<std::vector<std::string>> logs_in(const std::string& directory);
@@ -31,9 +37,11 @@ Result<std::vector<std::string>> logs_in(const std::string& directory);
 /// Errors: those of read_stored() and of model::ReplayCourse, with the name of the file.
 Result<LogSpool> spool_archive(
     const Store& store,
+    const IndexPages& pages,
     const model::RestorePlan& plan,
     const model::RestoreEnd& end,
-    const std::string& directory);
+    const std::string& directory,
+    const SpoolWatch& watch);
 
 /// The same of the files of any host's binary log.
 Result<LogSpool> spool_logs(
@@ -41,7 +49,8 @@ Result<LogSpool> spool_logs(
     const model::Backup& backup,
     const model::RestoreEnd& end,
     const std::string& directory,
-    const Stopped& stopped);
+    const Stopped& stopped,
+    const SpoolWatch& watch);
 
 /// The same transactions without those that the data has already, into another directory.
 Result<LogSpool>

@@ -190,7 +190,7 @@ Result<> clone_with(
         std::this_thread::sleep_for(progress_interval);
         if (!was_ended && stopped && stopped()) {
             was_ended = true;
-            static_cast<void>(scratch.end(Deadline::after(end_limit)));
+            static_cast<void>(scratch.end(end_limit));
         } else if (!was_ended) {
             tell_progress(*watching, progress);
         }
@@ -248,11 +248,11 @@ Result<> fetch_clone(
         return std::move(installed).error().during(
             "could not set up the temporary server that runs CLONE");
     }
-    auto scratch = ScratchServer::start(
-        server,
-        workshop.path(),
-        stopped,
-        {.data_folder = seed_folder, .arguments = {"--plugin-load-add=mysql_clone.so"}});
+    ScratchWish wish{.data_folder = seed_folder, .arguments = {"--plugin-load-add=mysql_clone.so"}};
+    if (server.effort.threads != 0) { // else CLONE adds threads while that makes it faster
+        wish.arguments.push_back(cat("--loose-clone-max-concurrency=", server.effort.threads));
+    }
+    auto scratch = ScratchServer::start(server, workshop.path(), stopped, wish);
     RETURN_IF_ERROR(scratch);
     const auto data = cat(place_in_sandbox(server, workshop.path()), "/data");
     RETURN_IF_ERROR(clone_with(*scratch, donor, data, progress, stopped));

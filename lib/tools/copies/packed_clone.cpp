@@ -17,23 +17,26 @@ namespace mmm::copies {
 namespace {
 
 constexpr std::chrono::seconds lock_answer_limit{120};
-constexpr std::chrono::minutes first_end_limit{10};
 
 /// CLONE LOCAL writes nothing into the server's own data directory, and where that is the root of a
 /// file system nothing else is on the same disk; AppArmor lets the server write nowhere else
-/// either. A second server there may fetch the data.
-Result<>
-clone_beside(const LocalServer& server, const std::string& directory, const Stopped& stopped)
+/// either. A second server there may fetch the data, and can do so at a limited rate.
+Result<> clone_beside(
+    const LocalServer& server,
+    const std::string& directory,
+    std::uint64_t limit_rate,
+    const Stopped& stopped)
 {
     const auto places = places_of(server);
     RETURN_IF_ERROR(places);
-    if (!places->inside || server.address.empty()) {
+    if ((!places->inside && limit_rate == 0) || server.address.empty()) {
         auto cloned = clone_locally(server, directory, stopped);
         if (cloned || cloned.error().code != Errc::query_failed || server.address.empty()) {
             return cloned;
         }
     }
-    const CloneDonor itself{"its own server", server.address, server.port, server.account};
+    const CloneDonor itself{
+        "its own server", server.address, server.port, server.account, limit_rate};
     return fetch_clone(server, itself, directory, {}, stopped);
 }
 
@@ -63,7 +66,7 @@ Result<> clone_with_others(
     return run_steps(
         {[&] { return make_directory_of(server.user, others); },
          [&] { return for_each_step(inventory->not_innodb(), copy_file); },
-         [&] { return clone_beside(server, directory, stopped); },
+         [&] { return clone_beside(server, directory, 0, stopped); },
          [&] {
              auto held = lock->execute("UNLOCK TABLES");
              return held ? held
@@ -83,7 +86,7 @@ Result<> fill_others(
 {
     auto first = ScratchServer::start(server, directory, stopped);
     RETURN_IF_ERROR(first);
-    RETURN_IF_ERROR(first->end(Deadline::after(first_end_limit)));
+    RETURN_IF_ERROR(first->end());
     const auto inventory = read_inventory(others);
     RETURN_IF_ERROR(inventory);
     return for_each_step(inventory->all(), [&](const std::string& file) {
@@ -93,8 +96,11 @@ Result<> fill_others(
 
 } // namespace
 
-Result<model::CopyPosition>
-make_whole_clone(const LocalServer& server, const std::string& directory, const Stopped& stopped)
+Result<model::CopyPosition> make_whole_clone(
+    const LocalServer& server,
+    const std::string& directory,
+    std::uint64_t limit_rate,
+    const Stopped& stopped)
 {
     const auto inventory = read_inventory(server.datadir);
     RETURN_IF_ERROR(inventory);
@@ -105,7 +111,7 @@ make_whole_clone(const LocalServer& server, const std::string& directory, const 
         {[&] { return remove_tree(others); },
          [&] {
              return has_others ? clone_with_others(server, directory, others, stopped)
-                               : clone_beside(server, directory, stopped);
+                               : clone_beside(server, directory, limit_rate, stopped);
          },
          [&] { return has_others ? fill_others(server, others, directory, stopped) : Result<>(); },
          [&] {

@@ -8,9 +8,12 @@
 #include "lib/model/server/privileges.h"
 #include "lib/model/server/server_text.h"
 #include "lib/model/server/server_version.h"
+#include "lib/tools/copies/disk_space.h"
 #include "lib/tools/copies/file_moves.h"
 #include "lib/tools/copies/finish_copy.h"
 #include "lib/tools/copies/host_files.h"
+#include "lib/tools/copies/machine_share.h"
+#include "lib/tools/copies/pace.h"
 #include "lib/tools/copies/scratch_server.h"
 #include "lib/tools/copies/steps.h"
 #include "lib/tools/model/copies/logged_transaction.h"
@@ -40,6 +43,13 @@ const std::vector<std::string> replay_arguments{
     "--loose-slave-exec-mode=STRICT",
     "--loose-replica-exec-mode=STRICT",
     "--sql-mode=NO_DIR_IN_CREATE", // an applier keeps this one; no other directory can be written
+    // A session or SET GLOBAL may have allowed the writer more than the option file does.
+    "--max-allowed-packet=1G",
+    "--loose-slave-max-allowed-packet=1G",
+    "--loose-replica-max-allowed-packet=1G",
+    "--max-heap-table-size=1024G",
+    "--loose-slave-max-statement-time=0",
+    "--innodb-strict-mode=OFF",
     // Data on which a replay was interrupted is made anew.
     "--innodb-flush-log-at-trx-commit=0"};
 
@@ -115,7 +125,7 @@ public:
         std::string index;
         const auto place = [&](const std::string& file) {
             std::error_code failed;
-            last_size_ = std::filesystem::file_size(file, failed);
+            starts_.push_back(starts_.back() + std::filesystem::file_size(file, failed));
             names.push_back(cat("relay.", first_number + names.size()));
             index += cat(seen_at, "/", names.back(), "\n");
             return rename_file(file, cat(folder, "/", names.back()));
@@ -134,8 +144,10 @@ public:
         return start();
     }
 
-    Result<> wait(const Stopped& stopped)
+    Result<> wait(const Stopped& stopped, const Tell& tell)
     {
+        const auto on_bytes = progress_lines(tell, "replaying", starts_.back());
+        std::uint64_t applied = 0;
         for (bool was_at_end = false;;) {
             if (scratch_.has_ended(replay_interval) || (stopped && stopped())) {
                 return stopped && stopped() ? was_stopped() : failure(scratch_.errors());
@@ -154,7 +166,9 @@ public:
                         "; all before that can be restored with --to-gtid ",
                         has->of_writers().to_text())};
             }
-            was_at_end = is_at_end(*status);
+            const auto now = std::max(applied, bytes_applied(*status));
+            on_bytes(now - std::exchange(applied, now));
+            was_at_end = applied >= starts_.back();
         }
     }
 
@@ -221,10 +235,17 @@ private:
             });
         if (!misses_memory) {
             const auto number = parse_number<int>(status.text(0, "Last_SQL_Errno")).value_or(0);
+            constexpr int too_many_locks = 1206;
             return failure(
                 error.empty()
                     ? logged
-                    : cat(model::error_without_values(number, error), " (error ", number, ")"));
+                    : cat(model::error_without_values(number, error),
+                          " (error ",
+                          number,
+                          ")",
+                          number == too_many_locks
+                              ? "; give the temporary server a larger buffer pool with --memory"
+                              : ""));
         }
         memory_tables_.clear();
         return run_statements(
@@ -233,14 +254,15 @@ private:
              cat("START ", words_.replica, " SQL_THREAD")});
     }
 
-    [[nodiscard]] bool is_at_end(const db::Rows& status) const
+    [[nodiscard]] std::uint64_t bytes_applied(const db::Rows& status) const
     {
         const auto& file = status.text(0, "Relay_Log_File");
         const auto number = parse_number<std::size_t>(file.substr(file.rfind('.') + 1)).value_or(0);
         const auto offset =
             parse_number<std::uint64_t>(status.text(0, "Relay_Log_Pos")).value_or(0);
-        return std::pair(number, offset) >=
-               std::pair(first_number + spool_.files.size() - 1, last_size_);
+        return number < first_number
+                   ? 0
+                   : starts_[std::min(number - first_number, starts_.size() - 1)] + offset;
     }
 
     [[nodiscard]] Result<> compare(const model::Transactions& has) const
@@ -259,7 +281,7 @@ private:
     ReplayWords words_;
     const LogSpool& spool_;
     std::string folder_;
-    std::uint64_t last_size_ = 0;
+    std::vector<std::uint64_t> starts_{0}; ///< the bytes before each file, and those of all
     std::string relaxed_; ///< the place of the last statement that was given a second try
     std::vector<std::string> memory_tables_;
 };
@@ -271,10 +293,14 @@ Result<model::Transactions> replay_logs(
     const std::string& directory,
     const LogSpool& spool,
     const std::optional<model::Transactions>& at_writer,
-    const Stopped& stopped)
+    const Stopped& stopped,
+    const Tell& tell)
 {
-    auto scratch = ScratchServer::start(
-        server, directory, stopped, {.with_accounts = true, .arguments = replay_arguments});
+    const ScratchWish wish{
+        .with_accounts = true,
+        .arguments = replay_arguments,
+        .memory = memory_for_copy(server, bytes_in_directory(directory))};
+    auto scratch = ScratchServer::start(server, directory, stopped, wish);
     RETURN_IF_ERROR(scratch);
     auto connection = scratch->connect(Deadline::after(replay_answer_limit));
     RETURN_IF_ERROR(connection);
@@ -284,13 +310,13 @@ Result<model::Transactions> replay_logs(
     RETURN_IF_ERROR(replay.begin(
         cat(directory, "/", scratch_folder),
         cat(place_in_sandbox(server, directory), "/", scratch_folder)));
-    RETURN_IF_ERROR(replay.wait(stopped));
+    RETURN_IF_ERROR(replay.wait(stopped, tell));
     RETURN_IF_ERROR(replay.end());
     RETURN_IF_ERROR(open_all_tables(*scratch, stopped));
     if (mariadb) {
         RETURN_IF_ERROR(place_mariadb(server, *scratch, directory, position));
     }
-    RETURN_IF_ERROR(scratch->end(Deadline::after(replay_answer_limit)));
+    RETURN_IF_ERROR(scratch->end());
     return position;
 }
 

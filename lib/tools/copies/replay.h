@@ -21,6 +21,7 @@ Result<model::Transactions> replay_logs(
     const std::string& directory,
     const LogSpool& spool,
     const std::optional<model::Transactions>& at_writer,
-    const Stopped& stopped);
+    const Stopped& stopped,
+    const Tell& tell);
 
 } // namespace mmm::copies

@@ -10,17 +10,21 @@
 #include "lib/tools/copies/backup_folder.h"
 #include "lib/tools/copies/backup_tool.h"
 #include "lib/tools/copies/copy.h"
+#include "lib/tools/copies/disk_space.h"
 #include "lib/tools/copies/file_moves.h"
 #include "lib/tools/copies/finish_copy.h"
 #include "lib/tools/copies/local_time.h"
+#include "lib/tools/copies/pace.h"
 #include "lib/tools/copies/packed_clone.h"
 #include "lib/tools/copies/replay.h"
 #include "lib/tools/copies/server_files.h"
 #include "lib/tools/copies/steps.h"
 #include "lib/tools/copies/stored_stream.h"
 #include "lib/tools/copies/table_inventory.h"
+#include "lib/tools/model/copies/transfer_look.h"
 #include "lib/tools/model/copies/transfer_state.h"
 
+#include <algorithm>
 #include <array>
 #include <filesystem>
 #include <utility>
@@ -76,7 +80,9 @@ Result<> Restoration::choose()
     RETURN_IF_ERROR(list);
     const bool has_end = wish.end.time || wish.end.transactions;
     const bool reads_archive = order_.logs.empty() && (has_end || wish.backup.empty());
-    const auto archive = reads_archive ? read_archive(store_) : Archive();
+    const auto archive =
+        reads_archive ? read_archive(store_, {model::Landmarks(list->backups, wish.end.time)})
+                      : Archive();
     const auto logs = order_.logs.empty() ? std::vector<std::string>() : logs_in(order_.logs);
     RETURN_IF_ERROR(archive);
     RETURN_IF_ERROR(logs);
@@ -95,6 +101,7 @@ Result<> Restoration::choose()
         return Error{plan.error().code, join(warnings_, "; ")};
     }
     plan_ = std::move(*plan);
+    pages_ = archive->pages;
     if (!backup().partial.empty()) {
         warnings_.push_back(
             cat(backup().name,
@@ -136,7 +143,7 @@ Result<> Restoration::check_host() const
     return {};
 }
 
-Result<> Restoration::check_places(const DataPlaces& places, bool discards) const
+Result<RestorePlace> Restoration::place_among(const DataPlaces& places, bool discards) const
 {
     std::error_code failed;
     const auto kept =
@@ -148,21 +155,71 @@ Result<> Restoration::check_places(const DataPlaces& places, bool discards) cons
                 places.datadir,
                 ", and would be removed with the old data; move them away")};
     }
-    auto needed = backup().data_bytes;
-    for (const auto& planned : plan_.pieces) {
-        needed += planned.piece.file.bytes;
+    const RestorePlace place{
+        places.incoming,
+        discards ? "free some disk space" : "mmm_restore --discard removes the old data first",
+        discards ? bytes_in_directory(places.datadir) : 0};
+    auto cleared = place; // what an earlier restore or clone has left goes first
+    cleared.freed += bytes_in_directory(places.incoming);
+    RETURN_IF_ERROR(check_space(cleared));
+    return place;
+}
+
+std::uint64_t Restoration::stored_bytes() const
+{
+    std::uint64_t bytes = 0;
+    for (const auto& each : plan_.chain) {
+        bytes += each.data.bytes;
     }
-    const auto free = std::filesystem::space(places.datadir, failed).available;
-    if (failed || discards || free >= needed) {
+    return bytes;
+}
+
+std::uint64_t Restoration::stored_log_bytes() const
+{
+    std::uint64_t bytes = 0;
+    for (const auto& planned : plan_.pieces) {
+        bytes += planned.piece.file.bytes;
+    }
+    for (const auto& log : logs_) {
+        std::error_code gone;
+        const auto size = std::filesystem::file_size(log, gone);
+        bytes += gone ? 0 : size;
+    }
+    return bytes;
+}
+
+Result<> Restoration::check_space(const RestorePlace& place) const
+{
+    // Of loose logs, and up to a GTID, only a part may be needed.
+    const bool takes_all = logs_.empty() && !order_.wish.end.transactions;
+    return check_room(place, takes_all ? stored_log_bytes() : 0);
+}
+
+Result<> Restoration::check_room(const RestorePlace& place, std::uint64_t logs) const
+{
+    // Incremental backups are unpacked beside the full one.
+    const auto increments = stored_bytes() - plan_.chain.front().data.bytes;
+    const auto data = model::room_for_copy(backup().data_bytes + increments);
+    // Logs are gathered while the old data is still there, and its server needs some space too.
+    const auto reserve = plan_.pieces.empty() && logs_.empty() ? 0 : model::room_for_copy(0);
+    const auto needed = logs + std::max(data - std::min(data, place.freed), reserve);
+    const auto free = free_bytes(place.directory);
+    if (!order_.checks_space || free >= needed) {
         return {};
     }
     return Error{
         Errc::refused,
-        cat("the restored data needs ",
+        cat("not enough disk space for ",
+            place.directory,
+            ": the restored data needs ",
             model::size_text(needed),
+            place.freed == 0 ? "" : " more than is removed for it",
             ", and ",
             model::size_text(free),
-            " are free beside the old data; mmm_restore --discard removes the old data first")};
+            " are free; ",
+            place.advice,
+            ". If the data takes less room than its size says (compression), add "
+            "--skip-space-check")};
 }
 
 std::string Restoration::logs_text() const
@@ -170,37 +227,53 @@ std::string Restoration::logs_text() const
     if (!logs_.empty()) {
         return cat("and the ", logs_.size(), " binary logs in ", order_.logs);
     }
-    return plan_.pieces.empty()
-               ? ""
-               : cat("and ", plan_.pieces.size(), " archived pieces of the binary log");
+    std::uint64_t pieces = 0;
+    for (const auto& planned : plan_.pieces) {
+        pieces += planned.piece.count;
+    }
+    return pieces == 0 ? "" : cat("and ", pieces, " archived pieces of the binary log");
 }
 
-Result<> Restoration::gather_logs(const std::string& directory)
+Result<> Restoration::gather_logs(const RestorePlace& place, const Tell& tell)
 {
+    RETURN_IF_ERROR(check_space(place));
+    const auto& directory = place.directory;
     const auto folder = spool_folder(directory);
     const std::array folders{directory, cat(directory, "/", waiting_folder), folder};
     RETURN_IF_ERROR(for_each_step(
         folders, [&](const std::string& path) { return make_directory_of(server_.user, path); }));
-    auto spool = logs_.empty()
-                     ? spool_archive(store_, plan_, order_.wish.end, folder)
-                     : spool_logs(logs_, backup(), order_.wish.end, folder, store_.stopped());
+    const auto on_bytes = progress_lines(tell, "reading the logs", stored_log_bytes());
+    const auto watch = [&](std::uint64_t bytes) {
+        on_bytes(bytes);
+        auto room = check_room(place, 0);
+        return room ? room : std::move(room).error().during("with the logs unpacked so far");
+    };
+    const auto& end = order_.wish.end;
+    auto spool = logs_.empty() ? spool_archive(store_, pages_, plan_, end, folder, watch)
+                               : spool_logs(logs_, backup(), end, folder, store_.stopped(), watch);
     spool_ = spool.value_or({});
     RETURN_IF_ERROR(spool);
     return {};
 }
 
-Result<> Restoration::read_backup() const
+Result<> Restoration::read_backup(const Tell& tell) const
 {
+    const auto on_bytes = progress_lines(tell, "reading", stored_bytes());
     return for_each_step(plan_.chain, [&](const model::Backup& each) {
-        return read_stored(store_, each.data, [&](int input) {
-            return read_to_end(
-                input, store_.stopped(), [](std::string_view) { return Result<>(); });
-        });
+        return read_stored(
+            store_,
+            each.data,
+            [&](int input) {
+                return read_to_end(
+                    input, store_.stopped(), [](std::string_view) { return Result<>(); });
+            },
+            on_bytes);
     });
 }
 
-Result<> Restoration::unpack(const std::string& directory) const
+Result<> Restoration::unpack(const std::string& directory, const Tell& tell) const
 {
+    const auto on_bytes = progress_lines(tell, "unpacking", stored_bytes());
     const auto& stopped = store_.stopped();
     std::vector<std::string> increments;
     const auto unpack_one = [&](const model::Backup& each) {
@@ -209,9 +282,11 @@ Result<> Restoration::unpack(const std::string& directory) const
         }
         const auto place =
             each.is_incremental() ? cat(directory, "/", increments.back()) : directory;
-        return read_stored(store_, each.data, [&](int input) {
-            return unpack_copy(server_, each.way, input, place, stopped);
-        });
+        return read_stored(
+            store_,
+            each.data,
+            [&](int input) { return unpack_copy(server_, each.way, input, place, stopped); },
+            on_bytes);
     };
     auto done = run_steps(
         {[&] { return for_each_step(plan_.chain, unpack_one); },
@@ -287,8 +362,8 @@ Result<RestoredData> Restoration::make_data(
     const Tell& tell)
 {
     tell(cat("unpacking ", backup().name));
-    RETURN_IF_ERROR(
-        run_steps({[&] { return unpack(directory); }, [&] { return compare_tables(directory); }}));
+    RETURN_IF_ERROR(run_steps(
+        {[&] { return unpack(directory, tell); }, [&] { return compare_tables(directory); }}));
     tell("checking the data");
     const bool goes_on = spool_.transactions > 0;
     auto position = finish_copy(
@@ -296,7 +371,7 @@ Result<RestoredData> Restoration::make_data(
     auto done = position ? leave_out(position->transactions, directory) : position.error();
     if (done && spool_.transactions > 0) {
         tell(cat("replaying ", spool_.transactions, " transactions"));
-        const auto end = replay_logs(server_, directory, spool_, at_writer, store_.stopped());
+        const auto end = replay_logs(server_, directory, spool_, at_writer, store_.stopped(), tell);
         position->transactions = end.value_or({});
         done = end ? note_position(directory, *position) : end.error();
     }
@@ -309,14 +384,17 @@ Result<RestoredData> Restoration::make_data(
 Result<TableCheck> prove_backup(
     const LocalServer& server,
     Restoration& restoration,
-    const std::string& directory,
-    const Stopped& stopped)
+    const RestorePlace& place,
+    const Stopped& stopped,
+    const Tell& tell)
 {
+    const auto& directory = place.directory;
     const auto check = [&]() -> Result<TableCheck> {
         RETURN_IF_ERROR(remove_tree(directory));
-        RETURN_IF_ERROR(restoration.gather_logs(directory));
-        const auto data = restoration.make_data(directory, {}, [](const std::string&) {});
+        RETURN_IF_ERROR(restoration.gather_logs(place, tell));
+        const auto data = restoration.make_data(directory, {}, tell);
         RETURN_IF_ERROR(data);
+        tell("reading all rows");
         const auto scratch = ScratchServer::start_with_engines(server, directory, stopped);
         RETURN_IF_ERROR(scratch);
         return check_tables(*scratch, CheckDepth::all_rows, stopped);

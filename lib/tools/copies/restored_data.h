@@ -3,7 +3,7 @@
 // Data as it was, from a backup and the logs behind it, in a directory that a server can start on:
 //
 //     auto restoration = Restoration::plan(server, store, order);   // reads the index only
-//     restoration->gather_logs(directory);                          // all that can be missing
+//     restoration->gather_logs({directory}, tell);                    // all that can be missing
 //     auto restored = restoration->make_data(directory, {}, tell);
 #pragma once
 
@@ -15,7 +15,6 @@
 #include "lib/tools/copies/store.h"
 #include "lib/tools/model/copies/restore_plan.h"
 
-#include <functional>
 #include <optional>
 #include <string>
 #include <vector>
@@ -27,6 +26,7 @@ struct RestoreOrder {
     std::string logs = {}; ///< a directory of binary logs, in place of the archive
     /// A backup of version 0.1 by CLONE will do, though its tables that are not InnoDB's are empty.
     bool allows_empty_tables = false;
+    bool checks_space = true;
 };
 
 struct RestoredData {
@@ -36,8 +36,12 @@ struct RestoredData {
     std::uint64_t last_piece = 0;
 };
 
-/// Told what is being done, a line each.
-using Tell = std::function<void(const std::string& line)>;
+/// Where the data is made.
+struct RestorePlace {
+    std::string directory;
+    std::string advice = {}; ///< for an operator whose disk is too small
+    std::uint64_t freed = 0; ///< bytes that are removed after the logs are gathered
+};
 
 class Restoration {
 public:
@@ -50,7 +54,11 @@ public:
 
     /// Errors: refused when the data cannot take the place of the host's: there is no room, or the
     /// backups would go with the old data.
-    [[nodiscard]] Result<> check_places(const DataPlaces& places, bool discards) const;
+    [[nodiscard]] Result<RestorePlace> place_among(const DataPlaces& places, bool discards) const;
+
+    /// Errors: refused when there is no room for the data and the logs. The index has only the
+    /// compressed size of these, so gather_logs() keeps checking.
+    [[nodiscard]] Result<> check_space(const RestorePlace& place) const;
 
     /// "and 12 archived pieces of the binary log"; empty for no logs.
     [[nodiscard]] std::string logs_text() const;
@@ -59,11 +67,11 @@ public:
     [[nodiscard]] const std::vector<std::string>& warnings() const { return warnings_; }
 
     /// Makes the directory, and puts the transactions into it that are to be replayed. Errors:
-    /// those of spool_archive().
-    Result<> gather_logs(const std::string& directory);
+    /// those of check_space() and of spool_archive().
+    Result<> gather_logs(const RestorePlace& place, const Tell& tell);
 
     /// Reads the backup to no end but that of knowing that it can be read.
-    [[nodiscard]] Result<> read_backup() const;
+    [[nodiscard]] Result<> read_backup(const Tell& tell) const;
 
     /// In the directory of gather_logs(). `at_writer` is that of finish_copy(). Errors: those of
     /// read_stored(), of finish_copy() and of replay_logs(); tool_failed when the data lacks a
@@ -77,7 +85,10 @@ private:
     Restoration(LocalServer server, Store store, RestoreOrder order);
     Result<> choose();
     [[nodiscard]] Result<> check_host() const;
-    [[nodiscard]] Result<> unpack(const std::string& directory) const;
+    [[nodiscard]] Result<> check_room(const RestorePlace& place, std::uint64_t logs) const;
+    [[nodiscard]] std::uint64_t stored_bytes() const;
+    [[nodiscard]] std::uint64_t stored_log_bytes() const;
+    [[nodiscard]] Result<> unpack(const std::string& directory, const Tell& tell) const;
     [[nodiscard]] Result<> compare_tables(const std::string& directory) const;
     Result<> leave_out(const model::Transactions& had, const std::string& directory);
 
@@ -85,6 +96,7 @@ private:
     Store store_;
     RestoreOrder order_;
     model::RestorePlan plan_;
+    IndexPages pages_;
     std::vector<std::string> logs_;
     LogSpool spool_;
     std::vector<std::string> warnings_;
@@ -95,7 +107,8 @@ private:
 Result<TableCheck> prove_backup(
     const LocalServer& server,
     Restoration& restoration,
-    const std::string& directory,
-    const Stopped& stopped);
+    const RestorePlace& place,
+    const Stopped& stopped,
+    const Tell& tell);
 
 } // namespace mmm::copies

@@ -65,7 +65,11 @@ arguments_of(const LocalServer& server, const std::string& place, const ScratchW
         "--loose-innodb-undo-directory=./",
         "--loose-innodb-directories=",
         cat("--loose-aria-log-dir-path=", data),
-        "--innodb-buffer-pool-size=128M",
+        "--loose-innodb-tmpdir=",
+        cat("--loose-slave-load-tmpdir=", own),
+        cat("--loose-replica-load-tmpdir=", own),
+        cat("--innodb-buffer-pool-size=", wish.memory),
+        "--loose-innodb-buffer-pool-instances=1", // MySQL rounds the size of each one up
         "--loose-innodb-buffer-pool-load-at-startup=OFF",
         "--loose-innodb-buffer-pool-dump-at-shutdown=OFF"};
     // MySQL 5.6 has GTIDs only with a binary log, and does not start without.
@@ -82,7 +86,22 @@ arguments_of(const LocalServer& server, const std::string& place, const ScratchW
 /// The password has all that a plugin for their strength may ask for.
 db::Account new_account()
 {
-    return {cat("mmm_", random_word(12)), cat(random_word(), "-_+aaAA11")};
+    return {cat("mmm_tmp_", random_word(8)), cat(random_word(), "-_+aaAA11")};
+}
+
+/// Also those of servers that were killed on a copy which is still used.
+Result<> drop_scratch_accounts(db::Connection& connection)
+{
+    const auto rows =
+        connection.query("SELECT User AS name FROM mysql.user WHERE Host = 'localhost' AND "
+                         "LEFT(User, 8) = 'mmm_tmp_' AND LENGTH(User) = 16");
+    RETURN_IF_ERROR(rows);
+    std::vector<std::string> accounts;
+    for (std::size_t row = 0; row < rows->size(); ++row) {
+        accounts.push_back(cat(connection.quoted(rows->text(row, "name")), "@'localhost'"));
+    }
+    return run_statements(
+        connection, {"SET SESSION sql_log_bin=0", cat("DROP USER ", join(accounts, ", "))});
 }
 
 std::string account_statements(const db::Account& account)
@@ -177,7 +196,7 @@ Result<ScratchServer> ScratchServer::start_with_engines(
         RETURN_IF_ERROR(plugins);
         return scratch;
     }
-    RETURN_IF_ERROR(scratch->end(Deadline::after(restart_limit)));
+    RETURN_IF_ERROR(scratch->end());
     wish.with_accounts = true;
     return start(server, directory, stopped, wish);
 }
@@ -296,16 +315,14 @@ Result<model::Transactions> ScratchServer::replicated(Deadline deadline) const
     return model::Transactions::parse(rows->text(0, "position"));
 }
 
-Result<> ScratchServer::end(Deadline deadline)
+Result<> ScratchServer::end(std::chrono::milliseconds patience)
 {
     if (!account_.password.empty()) {
-        auto connection = connect(deadline);
+        auto connection = connect(Deadline::after(patience));
         RETURN_IF_ERROR(connection);
-        auto dropped =
-            run_statements(*connection, {"SET SESSION sql_log_bin=0", "DROP USER CURRENT_USER()"});
-        RETURN_IF_ERROR(dropped);
+        RETURN_IF_ERROR(drop_scratch_accounts(*connection));
     }
-    const auto ended = program_.end(deadline);
+    const auto ended = program_.end(patience);
     RETURN_IF_ERROR(ended);
     if (ended->exit_status != 0) {
         return Error{

@@ -13,6 +13,7 @@
 #include "lib/tools/copies/local_server.h"
 
 #include <cstddef>
+#include <cstdint>
 #include <memory>
 #include <string>
 #include <vector>
@@ -29,6 +30,7 @@ struct ScratchWish {
     bool with_accounts = false;
     std::string data_folder = {}; ///< where in the directory the data is, if not at its top
     std::vector<std::string> arguments = {};
+    std::uint64_t memory = 128U << 20U; ///< bytes of its buffer pool
 };
 
 class ScratchServer {
@@ -73,8 +75,8 @@ public:
     /// The errors in its log.
     [[nodiscard]] std::string errors() const;
 
-    /// Ends it in good order: its data needs no recovery then.
-    Result<> end(Deadline deadline);
+    /// Ends it in good order, for as long as it works on that: its data needs no recovery then.
+    Result<> end(std::chrono::milliseconds patience = std::chrono::minutes(10));
 
 private:
     ScratchServer(std::string folder, Fd opened, db::Account account, ChildProgram program);

@@ -39,13 +39,17 @@ struct Passed {
 };
 
 /// With `to_the_end` also when nobody takes the bytes any more: the file may be why.
-Passed pass_on(int from, int to, bool to_the_end, const Stopped& stopped)
+Passed
+pass_on(int from, int to, bool to_the_end, const Stopped& stopped, const OnBytes& on_bytes = {})
 {
     Passed passed;
     tls::Digest digest;
     passed.reading = read_to_end(from, stopped, [&](std::string_view bytes) {
         passed.bytes += bytes.size();
         digest.add(bytes);
+        if (on_bytes) {
+            on_bytes(bytes.size());
+        }
         passed.writing = passed.writing ? write_all(to, bytes) : passed.writing;
         return to_the_end ? Result<>() : passed.writing;
     });
@@ -120,7 +124,8 @@ Result<StoredFile> write_stored(
     return StoredFile{path, compression, !encrypt.empty(), passed.bytes, passed.sha256};
 }
 
-Result<> read_stored(const Store& store, const StoredFile& file, const FileWork& work)
+Result<> read_stored(
+    const Store& store, const StoredFile& file, const FileWork& work, const OnBytes& on_bytes)
 {
     RETURN_IF_ERROR(check_stored(store, file));
     Passed passed;
@@ -129,7 +134,7 @@ Result<> read_stored(const Store& store, const StoredFile& file, const FileWork&
         auto pipe = make_pipe();
         RETURN_IF_ERROR(pipe);
         std::jthread passing([&] {
-            passed = pass_on(input, pipe->in.get(), true, store.stopped());
+            passed = pass_on(input, pipe->in.get(), true, store.stopped(), on_bytes);
             pipe->in.reset();
         });
         used = unpack_stored(store, file, pipe->out.get(), work);

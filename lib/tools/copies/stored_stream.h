@@ -5,6 +5,7 @@
 #pragma once
 
 #include "lib/base/result.h"
+#include "lib/tools/copies/pace.h"
 #include "lib/tools/copies/store.h"
 #include "lib/tools/model/copies/stored_file.h"
 
@@ -25,7 +26,12 @@ Result<model::StoredFile> write_stored(
 
 /// The work reads what was written. What it has made of that counts only if this succeeds. Errors:
 /// as above; malformed_input, with the file's name, when that is gone or not what was stored.
-Result<> read_stored(const Store& store, const model::StoredFile& file, const FileWork& work);
+/// `on_bytes` counts the bytes as they are stored, and is called by another thread.
+Result<> read_stored(
+    const Store& store,
+    const model::StoredFile& file,
+    const FileWork& work,
+    const OnBytes& on_bytes = {});
 
 /// What can be known without reading the file: that it can be unpacked here, and in a directory
 /// that it is there with its size. Errors: as above.

@@ -9,14 +9,17 @@
 #include "lib/model/writer/host_facts.h"
 #include "lib/node/log_files.h"
 #include "lib/tools/copies/backup_folder.h"
+#include "lib/tools/copies/backup_tool.h"
 #include "lib/tools/copies/copy.h"
+#include "lib/tools/copies/disk_space.h"
 #include "lib/tools/copies/file_moves.h"
+#include "lib/tools/copies/pace.h"
 #include "lib/tools/copies/stored_stream.h"
 #include "lib/tools/copies/table_inventory.h"
+#include "lib/tools/model/copies/transfer_look.h"
 #include "lib/tools/model/copies/transfer_state.h"
 
 #include <algorithm>
-#include <filesystem>
 
 namespace mmm::copies {
 
@@ -28,41 +31,60 @@ using model::size_text;
 constexpr std::chrono::milliseconds observe_limit{60000};
 constexpr int most_backup_tries = 3;
 
-Result<> check_room(const Store& store, const BackupPlan& plan, const BackupWish& wish)
+Result<> check_room(
+    const LocalServer& server, const Store& store, const BackupPlan& plan, const BackupWish& wish)
 {
-    // What is compressed, or only a part, may be small: the disk will tell.
-    std::error_code failed;
-    const auto room = std::filesystem::space(store.settings().directory, failed);
-    if (failed || !wish.compression.empty() || !plan.base.empty() ||
-        room.available >= plan.source.bytes) {
-        return {};
+    const auto refusal = [&](const std::string& place, std::string_view advice) {
+        return Error{
+            Errc::refused,
+            cat("the data has ",
+                size_text(plan.source.bytes),
+                ", and ",
+                place,
+                " has disk space for only ",
+                size_text(free_bytes(place)),
+                "; ",
+                advice)};
+    };
+    if (!has_tool(plan.choice.way) &&
+        free_bytes(server.datadir) < model::room_for_copy(plan.source.bytes)) {
+        return refusal(
+            server.datadir,
+            "MySQL's CLONE first makes a whole copy there, so free some disk space");
     }
-    return Error{
-        Errc::refused,
-        cat("the data has ",
-            size_text(plan.source.bytes),
-            ", and ",
-            store.where(),
-            " has disk space for only ",
-            size_text(room.available),
-            "; free some disk space, or compress (--compress)")};
+    // What is compressed, or only a part, may be small: the disk will tell.
+    const auto& directory = store.settings().directory;
+    const bool is_whole = !directory.empty() && wish.compression.empty() && plan.base.empty();
+    return is_whole && free_bytes(directory) < plan.source.bytes
+               ? refusal(directory, "free some disk space, or compress (--compress)")
+               : Result<>();
 }
 
 /// The stream, and what the tool says of it.
-Result<>
-write_data(const LocalServer& server, const Store& store, const BackupPlan& plan, Backup& backup)
+Result<> write_data(
+    const LocalServer& server,
+    const Store& store,
+    const BackupWish& wish,
+    const BackupPlan& plan,
+    Backup& backup)
 {
     // Beside the runtime directory, which may be closed to the tool's account.
     const auto folder = cat(model::runtime_directory, "-backup-notes-", random_word(8));
     RETURN_IF_ERROR(make_directory(folder));
+    const auto copy = [&](int output) {
+        return take_copy(
+            server,
+            backup.way,
+            output,
+            store.stopped(),
+            {.after_lsn = plan.after_lsn, .notes = folder, .limit_rate = wish.limit_rate});
+    };
+    // Nobody knows how much has changed since the base.
+    const auto on_bytes =
+        progress_lines(wish.tell, "copying", plan.base.empty() ? plan.source.bytes : 0);
     auto data =
         write_stored(store, cat(backup.name, "/data"), backup.data.compression, [&](int output) {
-            return take_copy(
-                server,
-                backup.way,
-                output,
-                store.stopped(),
-                {.after_lsn = plan.after_lsn, .notes = folder});
+            return write_paced(output, wish.limit_rate, on_bytes, copy);
         });
     auto notes = data ? read_notes(folder) : data.error();
     auto removed = remove_tree(folder);
@@ -77,12 +99,16 @@ write_data(const LocalServer& server, const Store& store, const BackupPlan& plan
     return removed;
 }
 
-Result<>
-write_backup(const LocalServer& server, const Store& store, const BackupPlan& plan, Backup& backup)
+Result<> write_backup(
+    const LocalServer& server,
+    const Store& store,
+    const BackupWish& wish,
+    const BackupPlan& plan,
+    Backup& backup)
 {
     const auto before = read_inventory(server.datadir);
     RETURN_IF_ERROR(before);
-    RETURN_IF_ERROR(write_data(server, store, plan, backup));
+    RETURN_IF_ERROR(write_data(server, store, wish, plan, backup));
     const auto after = read_inventory(server.datadir);
     RETURN_IF_ERROR(after);
     auto inventory = write_stored(store, cat(backup.name, "/tables"), "", [&](int output) {
@@ -126,8 +152,7 @@ plan_backup(const LocalServer& server, const Store& store, const BackupWish& wis
         plan.base = base->name;
         plan.after_lsn = base->lsn;
     }
-    auto room = check_room(store, plan, wish);
-    RETURN_IF_ERROR(room);
+    RETURN_IF_ERROR(wish.checks_space ? check_room(server, store, plan, wish) : Result<>());
     return plan;
 }
 
@@ -153,11 +178,11 @@ Result<Backup> take_backup(
     backup.cluster = wish.cluster;
     backup.is_apart = wish.is_apart || !plan.partial.empty();
     backup.partial = wish.is_apart ? "" : plan.partial;
-    auto written = write_backup(server, store, plan, backup);
+    auto written = write_backup(server, store, wish, plan, backup);
     for (int tries = 1;
          !written && written.error().code == Errc::conflict && tries < most_backup_tries;
          ++tries) {
-        written = write_backup(server, store, plan, backup);
+        written = write_backup(server, store, wish, plan, backup);
     }
     if (!written) {
         static_cast<void>(

@@ -18,10 +18,13 @@ struct BackupWish {
     /// Only what has changed since the last backup of this host; a full one where there is none to
     /// build on.
     bool incremental = false;
-    std::string cluster = {}; ///< the mark of this cluster
-    bool is_apart = false;    ///< this host is quarantined
-    std::string partial = {}; ///< model::why_data_is_partial()
-    std::string events = {};  ///< events_of_cluster()
+    std::string cluster = {};     ///< the mark of this cluster
+    bool is_apart = false;        ///< this host is quarantined
+    std::string partial = {};     ///< model::why_data_is_partial()
+    std::string events = {};      ///< events_of_cluster()
+    std::uint64_t limit_rate = 0; ///< bytes of the server's data a second; 0: as fast as it goes
+    bool checks_space = true;
+    Tell tell = {}; ///< how far it has got; may be empty
 };
 
 struct BackupPlan {

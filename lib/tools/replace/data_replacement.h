@@ -5,7 +5,7 @@
 //
 // 1. Check that the host may lose its data.
 // 2. Keep the transactions that only this host has.
-// 3. Stop the server.
+// 3. Stop the server, and wait until its process is gone.
 // 4. Check that the host has not been promoted meanwhile.
 // 5. Drop the agent's notes on the old data.
 // 6. Put the new data in place.

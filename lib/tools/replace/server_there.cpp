@@ -18,6 +18,7 @@ find_server(const model::ClusterStatus& status, std::string_view resource, std::
         if (instance.id == resource && std::ranges::count(instance.nodes, host) > 0) {
             there.active = true;
             there.starting = instance.role == InstanceRole::starting;
+            there.stopping = instance.role == InstanceRole::stopping;
             there.failed = instance.failed;
             there.promoted = instance.role == InstanceRole::promoted ||
                              instance.role == InstanceRole::promoting ||

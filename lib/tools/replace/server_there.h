@@ -15,6 +15,7 @@ namespace mmm::replace {
 struct ServerThere {
     bool active = false; ///< it runs, starts or stops
     bool starting = false;
+    bool stopping = false;
     bool failed = false;
     bool promoted = false; ///< or about to be, or not demoted yet
 

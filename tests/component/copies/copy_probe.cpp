@@ -68,6 +68,10 @@ Result<> say(const std::string& text)
     return {};
 }
 
+void quietly(const std::string& /*line*/)
+{
+}
+
 Result<> choose(const Call& call)
 {
     const auto way = way_of(call);
@@ -99,7 +103,7 @@ Result<> finish(const Call& call)
 Result<> try_out(const Call& call)
 {
     auto server = ScratchServer::start(call.server, call.directory, {});
-    return server ? server->end(Deadline::after(patience)) : Result<>(std::move(server).error());
+    return server ? server->end() : Result<>(std::move(server).error());
 }
 
 /// The argument is the donor's port on this machine.
@@ -127,14 +131,15 @@ Result<> with_store(const Call& call, const Use& use)
     return settings ? use(call, Store(*settings)) : settings.error();
 }
 
-/// Options: compression, incremental, cluster.
+/// Options: compression, incremental, cluster, rate.
 Result<> back_up(const Call& call, const Store& store)
 {
     const BackupWish wish{
         .host = "slave1",
         .compression = call.option("compression"),
         .incremental = !call.option("incremental").empty(),
-        .cluster = call.option("cluster")};
+        .cluster = call.option("cluster"),
+        .limit_rate = model::parse_rate(call.option("rate")).value_or(0)};
     const auto plan = plan_backup(call.server, store, wish);
     const auto backup = plan ? take_backup(call.server, store, wish, *plan) : plan.error();
     return backup ? say(cat(backup->name, "\n", backup->base, "\n", backup->position.to_text()))
@@ -171,7 +176,8 @@ Result<> archive(const Call& call, const Store& store)
 Result<> expire(const Call& /*call*/, const Store& store)
 {
     const auto list = list_backups(store);
-    const auto archived = list ? read_archive(store) : list.error();
+    const auto archived =
+        list ? read_archive(store, {model::Landmarks(list->backups)}) : list.error();
     if (!archived) {
         return archived.error();
     }
@@ -196,13 +202,15 @@ Result<Restoration> restoration_of(const Call& call, const Store& store)
     return Restoration::plan(call.server, store, order);
 }
 
+/// Also the option into.
 Result<> verify(const Call& call, const Store& store)
 {
     auto restoration = restoration_of(call, store);
-    const auto proof =
-        restoration
-            ? prove_backup(call.server, *restoration, cat(call.server.datadir, "-proof"), {})
-            : restoration.error();
+    const auto directory =
+        call.option("into").empty() ? cat(call.server.datadir, "-proof") : call.option("into");
+    const auto proof = restoration
+                           ? prove_backup(call.server, *restoration, {directory}, {}, quietly)
+                           : restoration.error();
     return proof ? say(cat(proof->tables, "\n", join(proof->faults, "; ")))
                  : Result<>(proof.error());
 }
@@ -217,11 +225,10 @@ Result<> restore(const Call& call, const Store& store)
     }
     const auto gathered = run_steps(
         {[&] { return remove_new_data(*places); },
-         [&] { return restoration->gather_logs(places->incoming); },
+         [&] { return restoration->gather_logs({places->incoming}, quietly); },
          [&] { return call.option("discard").empty() ? Result<>() : empty_data(*places); }});
-    const auto data = gathered
-                          ? restoration->make_data(places->incoming, {}, [](const std::string&) {})
-                          : gathered.error();
+    const auto data =
+        gathered ? restoration->make_data(places->incoming, {}, quietly) : gathered.error();
     return data ? say(cat(data->position.to_text(), "\n", data->last_piece))
                 : Result<>(data.error());
 }
@@ -282,6 +289,9 @@ int main(int count, char** arguments)
     call.server.account = {word(5), password == nullptr ? "" : password};
     call.directory = word(6);
     call.argument = word(7);
+    call.server.effort = {
+        parse_number<unsigned>(call.option("parallel")).value_or(0),
+        model::parse_memory(call.option("memory")).value_or(0)};
     const auto done = step->second(call);
     if (!done) {
         std::cerr << done.error().message << '\n';

@@ -156,6 +156,24 @@ TEST(ATransfer, IsRunByAResourceOnEachOfTheTwoHosts)
     EXPECT_THAT(cluster.said.back(), HasSubstr("OK: slave1 was rebuilt from M2"));
 }
 
+TEST(ATransfer, IsResumedByTheHostAloneAndOnlyIfThatHasACopy)
+{
+    AFakeCluster cluster;
+    auto command = for_slave1();
+    command.wish.resumes = true;
+    const auto refused = run_clone(command, cluster);
+    ASSERT_FALSE(refused);
+    EXPECT_THAT(refused.error().message, HasSubstr("slave1 does not have a complete copy"));
+    EXPECT_THAT(cluster.resources, IsEmpty());
+
+    cluster.looks["slave1"].kept_from = "M2";
+    cluster.looks["slave1"].kept_for = 600;
+    ASSERT_TRUE(run_clone(command, cluster));
+    EXPECT_THAT(cluster.said.front(), HasSubstr("its copy of M2 (received 10 min ago)"));
+    EXPECT_EQ(cluster.resources["mmm-clone-slave1-to"].parameters["resume"], "true");
+    EXPECT_THAT(cluster.deeds, Not(Contains("put mmm-clone-slave1-from")));
+}
+
 TEST(ATransfer, IsOnlyPlannedWhenThatIsAll)
 {
     AFakeCluster cluster;

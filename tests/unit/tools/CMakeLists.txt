@@ -25,6 +25,7 @@ mmm_unit_test(model_forecast_test
 mmm_unit_test(model_copies_test
     SOURCES model/copies/backup_set_test.cpp model/copies/copy_position_test.cpp model/copies/copy_way_test.cpp
         model/copies/restore_plan_test.cpp model/copies/transfer_state_test.cpp
+        model/copies/archive_outline_test.cpp model/copies/long_work_test.cpp
     LIBRARIES mmm_tools_model)
 mmm_unit_test(model_chores_test
     SOURCES model/compare/comparison_test.cpp model/control/quarantine_end_test.cpp model/report/redaction_test.cpp model/stranded/stranded_test.cpp
@@ -40,5 +41,5 @@ mmm_unit_test(tool_adapters_test
 target_compile_definitions(tool_adapters_test PRIVATE MMM_TEST_DATA="${PROJECT_SOURCE_DIR}/tests/data")
 mmm_unit_test(copies_test
     SOURCES copies/backup_settings_test.cpp copies/half_exchange_test.cpp copies/mmm_arguments_test.cpp copies/server_files_test.cpp
-        copies/tools_test.cpp replace/server_there_test.cpp
+        copies/tools_test.cpp replace/server_there_test.cpp replace/server_ban_test.cpp
     LIBRARIES mmm_copies mmm_backup_commands mmm_restore_commands)

@@ -1,5 +1,6 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
+#include "lib/tools/copies/pace.h"
 #include "ocf-agent/transfer/frames.h"
 #include "ocf-agent/transfer/pump.h"
 #include "tests/unit/tls/two_ends.h"
@@ -165,6 +166,16 @@ TEST_F(ACopy, IsNoFasterThanAllowed)
     const auto ends = transfer(writes(std::string(1000000, 'd')), reads(got), 2000000);
     EXPECT_TRUE(ends.received);
     EXPECT_GE(std::chrono::steady_clock::now() - began, milliseconds(400));
+}
+
+TEST(AHighRate, HoldsThoughEachPieceTakesLessThanAMillisecond)
+{
+    const auto began = std::chrono::steady_clock::now();
+    copies::Throttle throttle(500000000);
+    for (int piece = 0; piece < 1000; ++piece) {
+        throttle.count(100000);
+    }
+    EXPECT_GE(std::chrono::steady_clock::now() - began, milliseconds(200));
 }
 
 TEST_F(ACopy, ThatStandsStillIsEnded)

@@ -6,6 +6,7 @@
 #include "lib/base/errno_text.h"
 #include "lib/tools/adapters/tls/openssl_error.h"
 
+#include <openssl/err.h>
 #include <openssl/ssl.h>
 #include <sys/socket.h>
 #include <sys/time.h>
@@ -22,6 +23,7 @@ constexpr std::size_t record_size = 16384;
 /// the encryption of a record.
 constexpr std::size_t buffer_size = 16 * (record_size + SSL3_RT_MAX_ENCRYPTED_OVERHEAD);
 constexpr std::chrono::milliseconds closing_limit{1000};
+constexpr std::chrono::seconds question_interval{5};
 
 /// In place of a check by authorities: the one certificate that is expected, and no other.
 int is_expected(X509_STORE_CTX* store, void* fingerprint)
@@ -116,9 +118,29 @@ Result<Stream> Stream::open(
     return stream;
 }
 
+Result<>
+Stream::keep_waiting(std::string_view what, Deadline deadline, Deadline& next_question) const
+{
+    if (deadline.passed()) {
+        return Error{
+            Errc::timeout,
+            cat("could not ",
+                what,
+                ": nothing has moved for too long; check the network, and the other host's disk")};
+    }
+    if (next_question.passed()) {
+        next_question = Deadline::after(question_interval);
+        if (parts_->patience.is_peer_lost()) {
+            return Error{Errc::unreachable, cat("could not ", what, ": it has left the cluster")};
+        }
+    }
+    return {};
+}
+
 Result<std::size_t> Stream::again_until_done(
     const std::function<int()>& call, std::string_view what, Deadline deadline) const
 {
+    auto next_question = Deadline::after(question_interval);
     for (;;) {
         if (parts_->patience.stopped()) {
             return Error{Errc::conflict, cat("could not ", what, ": it was stopped")};
@@ -134,10 +156,7 @@ Result<std::size_t> Stream::again_until_done(
             return std::size_t{0};
         case SSL_ERROR_WANT_READ:
         case SSL_ERROR_WANT_WRITE:
-            if (deadline.passed()) {
-                return Error{
-                    Errc::timeout, cat("could not ", what, ": the other host does not answer")};
-            }
+            RETURN_IF_ERROR(keep_waiting(what, deadline, next_question));
             break;
         case SSL_ERROR_SYSCALL:
             return Error{
@@ -147,6 +166,13 @@ Result<std::size_t> Stream::again_until_done(
                     ": ",
                     system == 0 ? "the connection has ended" : errno_text(system))};
         default: {
+#ifdef SSL_R_UNEXPECTED_EOF_WHILE_READING // from OpenSSL 3 on
+            if (ERR_GET_REASON(ERR_peek_error()) == SSL_R_UNEXPECTED_EOF_WHILE_READING) {
+                ERR_clear_error();
+                return Error{
+                    Errc::unreachable, cat("could not ", what, ": the connection has ended")};
+            }
+#endif
             const bool expected =
                 SSL_get_verify_result(parts_->ssl.get()) != X509_V_ERR_CERT_UNTRUSTED;
             auto error = openssl_error(what);
@@ -187,6 +213,7 @@ Result<> Stream::flush()
     auto* to = SSL_get_wbio(parts_->ssl.get());
     auto left = BIO_wpending(to);
     auto deadline = Deadline::after(parts_->patience.silence);
+    auto next_question = Deadline::after(question_interval);
     for (;;) {
         errno = 0;
         if (BIO_flush(to) > 0) {
@@ -207,10 +234,7 @@ Result<> Stream::flush()
             left = now;
             deadline = Deadline::after(parts_->patience.silence);
         }
-        if (deadline.passed()) {
-            return Error{
-                Errc::timeout, "could not send to the other host: the other host does not answer"};
-        }
+        RETURN_IF_ERROR(keep_waiting("send to the other host", deadline, next_question));
     }
 }
 

@@ -23,9 +23,11 @@ namespace mmm::tls {
 /// How long a call waits for the other end.
 struct Patience {
     /// The connection counts as lost if no byte is sent or received for this long.
-    std::chrono::milliseconds silence{30000};
+    std::chrono::milliseconds silence{300000};
     /// Called at least once a second while a call waits. Returning true cancels that call.
     std::function<bool()> stopped = [] { return false; };
+    /// Asked every few seconds of a silence. True if the peer is known to be lost.
+    std::function<bool()> is_peer_lost = [] { return false; };
 };
 
 enum class Side { server, client };
@@ -63,6 +65,8 @@ private:
 
     explicit Stream(std::shared_ptr<Parts> parts);
     Result<> flush();
+    [[nodiscard]] Result<>
+    keep_waiting(std::string_view what, Deadline deadline, Deadline& next_question) const;
     Result<std::size_t> again_until_done(
         const std::function<int()>& call, std::string_view what, Deadline deadline) const;
 

@@ -25,12 +25,14 @@ public:
     {
     }
 
-    std::string text(std::string_view name)
+    std::string_view encoded(std::string_view name)
     {
         const auto found = find_field(fields_, name);
         is_whole_ = is_whole_ && found;
-        return decode_field(found.value_or(""));
+        return found.value_or("");
     }
+
+    std::string text(std::string_view name) { return decode_field(encoded(name)); }
 
     template<typename Number>
     void read(std::string_view name, Number& number)
@@ -97,7 +99,7 @@ std::string line_of_piece(const Piece& piece)
          {"sha256", piece.file.sha256}});
 }
 
-std::optional<Piece> piece_in(std::string_view text)
+std::optional<ListedPiece> piece_in(std::string_view text)
 {
     IndexLine line(text);
     Piece piece;
@@ -107,8 +109,8 @@ std::optional<Piece> piece_in(std::string_view text)
     line.read("parent", piece.parent);
     line.read("since", piece.since);
     line.read("until", piece.until);
-    line.read("before", piece.before);
-    line.read("after", piece.after);
+    const auto before = line.encoded("before");
+    const auto after = line.encoded("after");
     line.read("runs", piece.runs);
     piece.file.name = line.text("file");
     piece.file.compression = line.text("compression");
@@ -117,7 +119,16 @@ std::optional<Piece> piece_in(std::string_view text)
     piece.file.sha256 = line.text("sha256");
     const bool is_good =
         line.is_whole() && link != piece_link_words.end() && piece.parent < piece.number;
-    return is_good ? std::optional(std::move(piece)) : std::nullopt;
+    return is_good ? std::optional(ListedPiece{std::move(piece), before, after}) : std::nullopt;
+}
+
+/// Takes the next line that is not empty from the text; an empty one at its end.
+std::string_view take_index_line(std::string_view& text)
+{
+    text.remove_prefix(std::min(text.find_first_not_of('\n'), text.size()));
+    const auto line = text.substr(0, text.find('\n'));
+    text.remove_prefix(line.size());
+    return line;
 }
 
 } // namespace
@@ -139,10 +150,34 @@ std::string ArchiveIndex::to_text() const
     return text + "\n";
 }
 
+Result<Piece> ListedPiece::whole() const
+{
+    auto first = Transactions::parse(decode_field(before));
+    auto last = Transactions::parse(decode_field(after));
+    if (!first || !last) {
+        return Error{Errc::malformed_input, cat("the line of piece ", piece.number, " is damaged")};
+    }
+    auto made = piece;
+    made.before = std::move(*first);
+    made.after = std::move(*last);
+    return made;
+}
+
 Result<ArchiveIndex> ArchiveIndex::parse(std::string_view text)
 {
-    const auto lines = split(text, "\n");
-    IndexLine first(lines.empty() ? std::string_view() : lines.front());
+    auto page = IndexPage::parse(text);
+    RETURN_IF_ERROR(page);
+    for (const auto& listed : page->pieces) {
+        auto piece = listed.whole();
+        RETURN_IF_ERROR(piece);
+        page->heading.pieces.push_back(std::move(*piece));
+    }
+    return std::move(page->heading);
+}
+
+Result<IndexPage> IndexPage::parse(std::string_view text)
+{
+    IndexLine first(take_index_line(text));
     if (first.text("format") != "1" && first.is_whole()) {
         return Error{Errc::unsupported, "a later version of mmm-ha has written it"};
     }
@@ -155,14 +190,17 @@ Result<ArchiveIndex> ArchiveIndex::parse(std::string_view text)
     if (!first.is_whole()) {
         return Error{Errc::malformed_input, "line 1 is damaged"};
     }
-    for (std::size_t i = 1; i < lines.size(); ++i) {
-        auto piece = piece_in(lines[i]);
-        if (!piece || (i > 1 && piece->number != index.pieces.back().number + 1)) {
-            return Error{Errc::malformed_input, cat("line ", i + 1, " is damaged")};
+    IndexPage page{std::move(index)};
+    auto& pieces = page.pieces;
+    for (auto line = take_index_line(text); !line.empty(); line = take_index_line(text)) {
+        auto listed = piece_in(line);
+        if (!listed ||
+            (!pieces.empty() && listed->piece.number != pieces.back().piece.number + 1)) {
+            return Error{Errc::malformed_input, cat("line ", pieces.size() + 2, " is damaged")};
         }
-        index.pieces.push_back(std::move(*piece));
+        pieces.push_back(std::move(*listed));
     }
-    return index;
+    return page;
 }
 
 std::string RestoreNote::to_text() const

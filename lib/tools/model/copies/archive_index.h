@@ -36,6 +36,9 @@ struct Piece {
     /// Of MariaDB, whose positions do not tell who wrote what between them.
     std::vector<GtidRange> runs = {};
     StoredFile file = {};
+    /// In an outline (archive_outline.h) it may stand for so many pieces, from `number` on. `file`
+    /// then has the bytes of all, and names one of them.
+    std::uint64_t count = 1;
 
     bool operator==(const Piece&) const = default;
 };
@@ -66,6 +69,25 @@ struct ArchiveIndex {
     static Result<ArchiveIndex> parse(std::string_view text);
 
     bool operator==(const ArchiveIndex&) const = default;
+};
+
+/// A line of the index whose GTID sets, which are nearly all of it, are still text.
+struct ListedPiece {
+    Piece piece; ///< without `before` and `after`
+    std::string_view before;
+    std::string_view after;
+
+    /// Errors: malformed_input.
+    [[nodiscard]] Result<Piece> whole() const;
+};
+
+/// A file of the index. It points into the text, which has to outlive it.
+struct IndexPage {
+    ArchiveIndex heading; ///< without pieces
+    std::vector<ListedPiece> pieces = {};
+
+    /// Errors: those of ArchiveIndex::parse().
+    static Result<IndexPage> parse(std::string_view text);
 };
 
 /// What a restore of the cluster leaves in the cluster's configuration, for the archive.

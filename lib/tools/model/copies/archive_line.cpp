@@ -39,9 +39,11 @@ ArchiveLine line_ending_at(const std::vector<LineStep>& all, std::size_t last, s
         if (piece.link == PieceLink::fresh || parent < first_number) {
             break;
         }
-        at = parent - first_number;
+        const auto behind = std::ranges::upper_bound(
+            all, parent, {}, [](const LineStep& step) { return step.piece->number; });
+        at = static_cast<std::size_t>(behind - all.begin()) - 1;
         if (!piece.before.covers(all[at].piece->after)) {
-            withdrawals.limits.push_back(piece.before);
+            withdrawals.limits.push_back(std::make_shared<Transactions>(piece.before));
         }
     }
     std::ranges::reverse(line.steps);
@@ -53,7 +55,7 @@ ArchiveLine line_ending_at(const std::vector<LineStep>& all, std::size_t last, s
 bool Withdrawals::leave(const Transactions& transactions) const
 {
     return std::ranges::all_of(
-        limits, [&](const Transactions& limit) { return limit.covers(transactions); });
+        limits, [&](const auto& limit) { return limit->covers(transactions); });
 }
 
 const LineStep* ArchiveLine::step_with(const GtidRange& one) const

@@ -10,13 +10,15 @@
 #include "lib/tools/model/copies/archive_index.h"
 
 #include <cstdint>
+#include <memory>
 #include <vector>
 
 namespace mmm::model {
 
 /// Where later pieces of a line have begun: what is beyond one of these positions is withdrawn.
 struct Withdrawals {
-    std::vector<Transactions> limits = {};
+    /// Shared by the steps of a line.
+    std::vector<std::shared_ptr<const Transactions>> limits = {};
 
     [[nodiscard]] bool leave(const Transactions& transactions) const;
 };

@@ -206,6 +206,28 @@ std::string room_text(const ClonePlan& plan, const CloneWish& wish)
                             : cat(": not enough, even without its old data (", old, ")"));
 }
 
+Result<ClonePlan>
+plan_resumption(const model::MmmView& roles, const Host& host, const model::TransferLook& look)
+{
+    if (look.kept_from.empty()) {
+        return refusal(
+            cat(host.name,
+                look.transfer.empty() ? " did not report whether it has" : " does not have",
+                " a complete copy of an earlier transfer; mmm_clone ",
+                host.name,
+                " takes a new one"));
+    }
+    const auto age = static_cast<std::uint64_t>(std::max<std::int64_t>(look.kept_for, 0));
+    return ClonePlan{
+        .to = host.name,
+        .from = look.kept_from,
+        .way = "kept-copy",
+        .reasons = {cat("received ", model::duration_text(age), " ago")},
+        .old_data = look.present,
+        .free = look.free,
+        .writes_wait = when_writes_wait(roles, host, look, host.name)};
+}
+
 Error unknown_host(const model::MmmView& roles, const std::string& name)
 {
     std::vector<std::string> known;
@@ -261,6 +283,9 @@ Result<ClonePlan> plan_clone(const model::MmmView& roles, const Looks& looks, co
     const auto target =
         looks.contains(wish.to) ? looks.find(wish.to)->second : model::TransferLook();
     const auto* receiver = roles.find_host(wish.to);
+    if (wish.resumes && receiver != nullptr) {
+        return plan_resumption(roles, *receiver, target);
+    }
     const bool for_master = receiver != nullptr && receiver->mode == HostMode::master;
     std::vector<std::string> others;
     std::optional<Candidate> best;
@@ -289,6 +314,18 @@ Result<ClonePlan> plan_clone(const model::MmmView& roles, const Looks& looks, co
 
 std::string to_text(const ClonePlan& plan, const CloneWish& wish)
 {
+    const auto writes =
+        plan.writes_wait.empty() ? "" : cat("Writes will wait ", plan.writes_wait, "\n");
+    if (wish.resumes) {
+        return cat(
+            plan.to,
+            " goes on with its copy of ",
+            plan.from,
+            " (",
+            join(plan.reasons, "; "),
+            ")\n",
+            writes);
+    }
     return cat(
         plan.to,
         " gets the data of ",
@@ -299,7 +336,7 @@ std::string to_text(const ClonePlan& plan, const CloneWish& wish)
         join(plan.reasons, "; "),
         ")\n",
         plan.holds_server ? cat("The server of ", plan.from, " is stopped during the copy\n") : "",
-        plan.writes_wait.empty() ? "" : cat("Writes will wait ", plan.writes_wait, "\n"),
+        writes,
         model::size_text(plan.data),
         " to copy, about ",
         model::duration_text(plan.seconds),

@@ -24,6 +24,8 @@ struct CloneWish {
     unsigned port = 0;
     std::string cause = {}; ///< why the cluster itself asks; empty if an operator does
     bool keeps_old = false; ///< the old data stays for good
+    unsigned threads = 0;   ///< 0: each host chooses
+    bool resumes = false;   ///< with the copy that a failed transfer has left on the host
 };
 
 /// What the hosts say of themselves, by name.
@@ -51,7 +53,8 @@ struct ClonePlan {
 Result<>
 check_target(const model::ClusterView& cluster, const model::MmmView& roles, const CloneWish& wish);
 
-/// Errors: refused when no host can give its data, with the reason of each.
+/// Errors: refused when no host can give its data, with the reason of each; or when there is
+/// nothing to resume.
 Result<ClonePlan>
 plan_clone(const model::MmmView& roles, const Looks& looks, const CloneWish& wish);
 

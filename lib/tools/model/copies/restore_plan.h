@@ -24,7 +24,7 @@ struct RestoreWish {
 };
 
 struct PlannedPiece {
-    Piece piece;
+    Piece piece; ///< of an outline, it may stand for many
     Withdrawals withdrawals;
 };
 

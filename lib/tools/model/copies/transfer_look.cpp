@@ -44,7 +44,8 @@ std::string TransferLook::to_text() const
         ";lags=",
         lags ? 1 : 0,
         ";lossless=",
-        is_lossless ? 1 : 0);
+        is_lossless ? 1 : 0,
+        kept_from.empty() ? "" : cat(";kept_from=", kept_from, ";kept_for=", kept_for));
 }
 
 Result<TransferLook> TransferLook::parse(std::string_view text)
@@ -70,7 +71,9 @@ Result<TransferLook> TransferLook::parse(std::string_view text)
         .version = decode_field(field(fields, "version")),
         .holds_commits = field(fields, "holds_commits") == "1",
         .lags = field(fields, "lags") == "1",
-        .is_lossless = field(fields, "lossless") == "1"};
+        .is_lossless = field(fields, "lossless") == "1",
+        .kept_from = field(fields, "kept_from"),
+        .kept_for = parse_number<std::int64_t>(field(fields, "kept_for")).value_or(0)};
 }
 
 std::uint64_t room_for_copy(std::uint64_t bytes)

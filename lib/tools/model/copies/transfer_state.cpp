@@ -6,6 +6,7 @@
 #include "lib/base/encoded_field.h"
 #include "lib/base/field_table.h"
 #include "lib/base/text.h"
+#include "lib/tools/model/copies/work_progress.h"
 
 #include <algorithm>
 #include <array>
@@ -39,25 +40,6 @@ void list_transfer_fields(auto& table, auto& state)
 std::string tenths_text(std::uint64_t tenths)
 {
     return cat(tenths / 10, ".", tenths % 10);
-}
-
-std::string copying_text(const TransferState& state)
-{
-    if (state.expected == 0) {
-        return cat(": ", size_text(state.copied));
-    }
-    // More than was expected can come: the writer goes on while its data is copied.
-    const auto share = std::min<std::uint64_t>(99, state.copied * 100 / state.expected);
-    auto text = cat(": ", share, " % of ", size_text(state.expected));
-    if (state.rate > 0) {
-        text += cat(", ", size_text(state.rate), "/s");
-    }
-    // The first bytes come while the copying program starts, and would predict months.
-    if (state.rate > 0 && share > 0) {
-        const auto left = state.expected - std::min(state.expected, state.copied);
-        text += cat(", ", duration_text(left / state.rate), " left");
-    }
-    return text;
 }
 
 } // namespace
@@ -119,7 +101,8 @@ std::string describe(const TransferState& state)
         return cat(
             "gets the data of ",
             state.from,
-            copying_text(state),
+            ": ",
+            progress_text(state.copied, state.expected, state.rate),
             state.message.empty() ? "" : cat(" (", state.message, ")"));
     case TransferPhase::preparing:
         return cat("has copied the data of ", state.from, ", and is making the copy consistent");

@@ -81,7 +81,10 @@ TEST_F(AStream, TellsAnEndFromABreak)
     auto others = connect_ends(*server, *client, client->fingerprint());
     ASSERT_TRUE(others.server && others.client);
     others.client = Error{}; // its socket is closed without a word
-    EXPECT_FALSE(others.server->read(room));
+    const auto broken = others.server->read(room);
+    ASSERT_FALSE(broken);
+    EXPECT_EQ(
+        broken.error().message, "could not receive from the other host: the connection has ended");
 }
 
 TEST_F(AStream, EndsWhenItIsTold)
