@@ -66,7 +66,8 @@ The command goes on when its terminal is closed, and then writes its result to t
 	How many files are copied at a time. Default: half of the processors, at most 4. MySQL's CLONE chooses by itself.
 
 *--limit-rate* _RATE_
-	The maximum bytes per second that a backup reads, before any compression: _50M_, _800K_.
+	The maximum bytes per second of a backup, before compression: _50M_, _800K_. It does not hold for the end of a full backup,
+	which blocks commits.
 
 *--memory* _SIZE_, *--skip-space-check*
 	As in *mmm_restore*(8).

@@ -22,6 +22,7 @@
 
 #include <cstdint>
 #include <string>
+#include <string_view>
 #include <vector>
 
 namespace mmm::copies {
@@ -41,7 +42,8 @@ Result<model::CopyChoice>
 choose_way(const LocalServer& server, const model::CopySource& source, Deadline deadline);
 
 /// Bytes of data in a directory: without binary and relay logs, and what else a copy leaves out.
-std::uint64_t data_bytes(const std::string& directory);
+/// `counts` may choose among the files by their names.
+std::uint64_t data_bytes(const std::string& directory, bool (*counts)(std::string_view) = nullptr);
 
 /// What a backup wants besides.
 struct TakeOptions {

@@ -72,7 +72,7 @@ Result<> add_other_engines(const LocalServer& server, model::CopySource& source,
 
 } // namespace
 
-std::uint64_t data_bytes(const std::string& directory)
+std::uint64_t data_bytes(const std::string& directory, bool (*counts)(std::string_view))
 {
     std::uint64_t bytes = 0;
     std::error_code failed;
@@ -87,7 +87,8 @@ std::uint64_t data_bytes(const std::string& directory)
         }
         std::error_code gone; // a table may be dropped meanwhile
         const auto size = entry->is_regular_file(gone) ? entry->file_size(gone) : 0;
-        if (!gone && !model::is_numbered_log(name) && !name.ends_with(".index")) {
+        if (!gone && !model::is_numbered_log(name) && !name.ends_with(".index") &&
+            (counts == nullptr || counts(name))) {
             bytes += size;
         }
     }

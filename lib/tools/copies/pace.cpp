@@ -47,20 +47,23 @@ OnBytes progress_lines(Tell tell, std::string what, std::uint64_t expected)
     };
 }
 
-Result<> write_paced(int output, std::uint64_t limit, const OnBytes& on_bytes, const FileWork& work)
+Result<> write_paced(int output, RateLimit limit, const OnBytes& on_bytes, const FileWork& work)
 {
     constexpr std::uint64_t largest = 1U << 20U;
     auto pipe = make_pipe();
     RETURN_IF_ERROR(pipe);
     Result<> passed;
     std::jthread passing([&] {
-        Throttle throttle(limit);
-        const auto part = limit == 0 ? largest : std::min(largest, limit / 8 + 1);
+        Throttle throttle(limit.rate);
+        const auto part = limit.rate == 0 ? largest : std::min(largest, limit.rate / 8 + 1);
         for (ssize_t moved = 1; moved != 0 && passed;) {
             moved = ::splice(pipe->out.get(), nullptr, output, nullptr, part, 0);
             if (moved > 0) {
-                on_bytes(static_cast<std::uint64_t>(moved));
-                throttle.count(static_cast<std::uint64_t>(moved));
+                const auto bytes = static_cast<std::uint64_t>(moved);
+                const auto limited = std::min(bytes, limit.bytes);
+                limit.bytes -= limited;
+                on_bytes(bytes);
+                throttle.count(limited);
             } else if (moved < 0 && errno != EINTR) {
                 passed = system_error("pass on the copy");
             }

@@ -37,8 +37,12 @@ using OnBytes = std::function<void(std::uint64_t bytes)>;
 /// minute. `tell` may be empty.
 OnBytes progress_lines(Tell tell, std::string what, std::uint64_t expected);
 
-/// What the work writes gets to the pipe `output`, at most so many bytes a second (0: no limit).
-Result<>
-write_paced(int output, std::uint64_t limit, const OnBytes& on_bytes, const FileWork& work);
+struct RateLimit {
+    std::uint64_t rate = 0;  ///< bytes a second; 0: no limit
+    std::uint64_t bytes = 0; ///< for so many it holds
+};
+
+/// What the work writes gets to the pipe `output`, no faster than allowed.
+Result<> write_paced(int output, RateLimit limit, const OnBytes& on_bytes, const FileWork& work);
 
 } // namespace mmm::copies

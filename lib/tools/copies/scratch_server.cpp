@@ -72,6 +72,20 @@ arguments_of(const LocalServer& server, const std::string& place, const ScratchW
         "--loose-innodb-buffer-pool-instances=1", // MySQL rounds the size of each one up
         "--loose-innodb-buffer-pool-load-at-startup=OFF",
         "--loose-innodb-buffer-pool-dump-at-shutdown=OFF"};
+    // Statistics that nobody reads would take 230 MB.
+    for (const auto* table :
+         {"digests",
+          "error",
+          "accounts",
+          "hosts",
+          "users",
+          "events-statements-history",
+          "events-statements-history-long",
+          "events-stages-history-long",
+          "events-waits-history-long",
+          "events-transactions-history-long"}) {
+        arguments.push_back(cat("--loose-performance-schema-", table, "-size=0"));
+    }
     // MySQL 5.6 has GTIDs only with a binary log, and does not start without.
     const auto gtid =
         needs_log_for_gtids(server)

@@ -20,6 +20,7 @@
 #include "lib/tools/model/copies/transfer_state.h"
 
 #include <algorithm>
+#include <limits>
 
 namespace mmm::copies {
 
@@ -60,6 +61,18 @@ Result<> check_room(
                : Result<>();
 }
 
+/// The tools copy InnoDB's tables first. During the rest they block commits, so that must be quick.
+std::uint64_t bytes_without_lock(const LocalServer& server, const BackupPlan& plan)
+{
+    if (!has_tool(plan.choice.way)) {
+        return std::numeric_limits<std::uint64_t>::max();
+    }
+    const auto others = data_bytes(server.datadir, [](std::string_view name) {
+        return !name.ends_with(".ibd") && !name.starts_with("ibdata") && !name.starts_with("undo");
+    });
+    return plan.source.bytes - std::min(plan.source.bytes, others);
+}
+
 /// The stream, and what the tool says of it.
 Result<> write_data(
     const LocalServer& server,
@@ -79,12 +92,14 @@ Result<> write_data(
             store.stopped(),
             {.after_lsn = plan.after_lsn, .notes = folder, .limit_rate = wish.limit_rate});
     };
+    const RateLimit limit{
+        wish.limit_rate, wish.limit_rate == 0 ? 0 : bytes_without_lock(server, plan)};
     // Nobody knows how much has changed since the base.
     const auto on_bytes =
         progress_lines(wish.tell, "copying", plan.base.empty() ? plan.source.bytes : 0);
     auto data =
         write_stored(store, cat(backup.name, "/data"), backup.data.compression, [&](int output) {
-            return write_paced(output, wish.limit_rate, on_bytes, copy);
+            return write_paced(output, limit, on_bytes, copy);
         });
     auto notes = data ? read_notes(folder) : data.error();
     auto removed = remove_tree(folder);

@@ -1,6 +1,7 @@
 # SPDX-FileCopyrightText: mmm-ha contributors
 # SPDX-License-Identifier: GPL-2.0-or-later
 """What only shows with much data or an old archive: limits of memory and of disks, and the pace of a copy."""
+import glob
 import hashlib
 import os
 import subprocess
@@ -47,13 +48,10 @@ class AnOldArchive(unittest.TestCase):
         self.put_index(int(os.environ.get("MMM_PIECES", 8640)))
         self.put("20261218T030000Z/data", "")
         self.put("20261218T030000Z/about", f"format=1\nway=clone\ncluster=ours\nposition={after(10005)}\n")
-        with subprocess.Popen([PROBE, "expire", "", "", "", "", "", self.store], env=environment()) as probe:
-            _, status, used = os.wait4(probe.pid, 0)
-        self.assertEqual(status, 0)
+        limit = [] if os.environ.get("MMM_SANITIZED") else ["prlimit", f"--data={64 << 20}"]
+        subprocess.run([*limit, PROBE, "expire", "", "", "", "", "", self.store], env=environment(), check=True)
         with open(os.path.join(self.store, "logs", "expired"), encoding="utf-8") as file:
             self.assertEqual(file.read(), "1000\n")
-        if not os.environ.get("MMM_SANITIZED"):
-            self.assertLess(used.ru_maxrss, 100 << 10)
 
 
 class Copying(TwoServers):
@@ -86,10 +84,10 @@ class OnAnyServer(Copying):
 
     def test_a_backup_keeps_to_its_rate_with_several_threads(self):
         self.writer.sql("INSERT INTO app.t (s) VALUES ('x')")
+        pages = sum(map(os.path.getsize, glob.glob(f"{self.writer.datadir}/ibdata*")))
         began = time.monotonic()
-        name = self.back_up(rate="15M", parallel=4)
-        took = time.monotonic() - began
-        self.assertGreater(took, os.path.getsize(os.path.join(self.store, name, "data")) / (15 << 20))
+        self.back_up(rate="3M", parallel=4)
+        self.assertGreater(time.monotonic() - began, pages / (3 << 20))
         self.restore(self.store, parallel=8, memory="64M")
         self.assertEqual(*(server.value("(SELECT COUNT(*) FROM app.t)") for server in (self.writer, self.replica)))
 

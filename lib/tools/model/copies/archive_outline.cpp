@@ -37,7 +37,7 @@ void extend_stretch(Piece& stretch, const Piece& next)
 } // namespace
 
 Landmarks::Landmarks(const std::vector<Backup>& backups, std::optional<std::int64_t> end)
-    : time(end)
+    : end_time(end)
 {
     for (const auto& backup : backups) {
         positions.push_back(backup.position.transactions.of_writers());
@@ -68,7 +68,7 @@ Result<> ArchiveOutline::add_earlier(
                              : std::optional(Kind{
                                    !piece.file.name.empty(),
                                    missing.contains(piece.number),
-                                   landmarks_->time && piece.since >= *landmarks_->time});
+                                   landmarks_->end_time && piece.since >= *landmarks_->end_time});
         };
     while (!pieces.empty() && !index_.pieces.empty()) {
         const auto& next = index_.pieces.back();

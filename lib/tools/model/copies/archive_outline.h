@@ -21,8 +21,8 @@ namespace mmm::model {
 struct Landmarks {
     explicit Landmarks(const std::vector<Backup>& backups, std::optional<std::int64_t> end = {});
 
-    std::vector<Transactions> positions; ///< of the backups, as far as writers wrote them
-    std::optional<std::int64_t> time;    ///< at which a restore ends
+    std::vector<Transactions> positions;  ///< of the backups, as far as writers wrote them
+    std::optional<std::int64_t> end_time; ///< of a restore
 };
 
 class ArchiveOutline {
