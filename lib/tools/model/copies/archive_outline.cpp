@@ -40,7 +40,8 @@ Landmarks::Landmarks(const std::vector<Backup>& backups, std::optional<std::int6
     : end_time(end)
 {
     for (const auto& backup : backups) {
-        positions.push_back(backup.position.transactions.of_writers());
+        const auto position = backup.position.transactions.of_writers();
+        positions.push_back({position, position.count_beyond({})});
     }
 }
 
@@ -112,8 +113,14 @@ bool ArchiveOutline::has_no_backup(const Piece& stretch) const
 {
     const auto before = stretch.before.of_writers();
     const auto after = stretch.after.of_writers();
-    return std::ranges::all_of(landmarks_->positions, [&](const Transactions& position) {
-        return backup_beside(position, before) == backup_beside(position, after);
+    const auto added = after.ahead_of(before);
+    const auto count_before = before.count_beyond({});
+    const auto count_after = after.count_beyond({});
+    return std::ranges::all_of(landmarks_->positions, [&](const Landmarks::Position& backup) {
+        const auto& [position, count] = backup;
+        // Most backups are far away, which shows without a look at the large sets.
+        return count < count_before || (count > count_after && position.covers(added)) ||
+               backup_beside(position, before) == backup_beside(position, after);
     });
 }
 

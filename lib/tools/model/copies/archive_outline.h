@@ -21,7 +21,12 @@ namespace mmm::model {
 struct Landmarks {
     explicit Landmarks(const std::vector<Backup>& backups, std::optional<std::int64_t> end = {});
 
-    std::vector<Transactions> positions;  ///< of the backups, as far as writers wrote them
+    struct Position {
+        Transactions transactions;
+        std::uint64_t count = 0;
+    };
+
+    std::vector<Position> positions;      ///< of the backups, as far as writers wrote them
     std::optional<std::int64_t> end_time; ///< of a restore
 };
 
