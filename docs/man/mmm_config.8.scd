@@ -8,6 +8,7 @@ mmm_config - set up a cluster from cluster.conf, or from MySQL-MMM's configurati
 
 *mmm_config* new --masters _NAME=ADDRESS_,... [--slaves _NAME=ADDRESS_,...] [--writer _ADDRESS_] [--readers _ADDRESS_,...] [_OPTION_]...++
 *mmm_config* new [--config-dir _DIRECTORY_] [--cluster _NAME_] [_OPTION_]...++
+*mmm_config* plan [--json] [--config-dir _DIRECTORY_] [--cluster _NAME_] [--this-host|_REPORT_...]++
 *mmm_config* host [--yes|--dry-run] [--json] [--config-dir _DIRECTORY_] [--cluster _NAME_]++
 *mmm_config* cluster [--yes|--dry-run] [--json] [--keep-nodes] [--config-dir _DIRECTORY_] [--cluster _NAME_]++
 *mmm_config* check [--json] [_FILE_|_DIRECTORY_]...++
@@ -76,7 +77,7 @@ that everybody may read or write are refused.
 		How long a host may stand still before it is fenced. It sets the timing of Corosync, the lease and the watchdog.
 
 	*--without-gtid*
-		The source is MySQL with gtid_mode=OFF, and so are the cluster's servers.
+		The running servers, or the source, are MySQL with gtid_mode=OFF, and the cluster keeps that.
 
 	*--watchdog* _DEVICE_
 		Fencing by sbd without a disk, in place of fencing devices. It needs three votes.
@@ -100,12 +101,26 @@ that everybody may read or write are refused.
 	*--output* _FILE_
 		Write this file instead.
 
+*plan*
+	Looks at all hosts, and changes nothing. It shows what *host* would do on each, which server takes the writes, and what *apply*
+	would do with the others. It fails if anything is in the way, and names the remedy. It asks the other hosts by *ssh*(1), without
+	a password, unless a _REPORT_ file has their reports.
+
+	*--this-host*
+		Prints only this host's report. It has no passwords.
+
+	*--json*
+		Prints an object with _take_over_ (true or false), _primary_, _text_, and the lists _obstacles_, _before_apply_ and _warnings_.
+
 *host*
 	Prepares this host for the cluster. It creates the agent's and the replication account, outside the binary log, and writes
 	their passwords to /etc/mmm-ha/credentials.cnf. It writes the server's settings to zz-mmm.cnf, and restarts the server if they
 	are new. It keeps systemd from starting the server, removes the distribution's example cluster, and sets the password of
 	the user hacluster. Then it runs the agent's preflight on this and the other servers, and names each fault. The server's
 	data is not changed. If cluster.conf has new passwords, the accounts get them.
+
+	A server that has tables, a source or replicas is in use. It keeps its role, its server_id and its unit until *apply*, and is
+	restarted only for what cannot wait, such as a binary log.
 
 	On the machine of the third vote it only allows pcs to log in, and starts corosync-qnetd on a quorum device.
 
@@ -149,8 +164,12 @@ that everybody may read or write are refused.
 
 *apply*
 	Shows the same, asks, and makes all changes in one transaction. It refuses without quorum or a fencing device, and when a
-	host cannot become a node. It also refuses when a watchdog's sbd does not run or has unsuitable time-outs, and when the servers
-	of a new cluster hold different data. The cluster restarts servers that were running before it took them over.
+	host cannot become a node. It also refuses when a watchdog's sbd does not run or has unsuitable time-outs. The cluster restarts
+	the empty servers of a new cluster.
+
+	Servers in use are taken over while they run, as *plan* has shown. The primary stays the writer, hosts without tables get a copy
+	of its data, and the other hosts' data is compared with it. That needs mmm-ha-tools on each host. It fails if a replica differs,
+	although the cluster then runs. After an interruption, run *apply* again to continue.
 
 	A host that was added to cluster.conf joins. *apply* makes it a node, using cluster_password, and replaces its data with
 	*mmm_clone*(8). The host needs *mmm_config host* and a fencing device first. A host that was removed from cluster.conf is
@@ -267,21 +286,14 @@ hosts that come back wait for *mmm_control set_online*.
 
 # EXAMPLE
 
-Three new hosts, as docs/installation.md has it:
+Three hosts, empty or in use. With MMM's files, *new* needs no options.
 
 ```
 # mmm_config new --masters M1=192.168.0.65,M2=192.168.0.66 --slaves slave1=192.168.0.67 --writer 192.168.0.70
-# mmm_config host          # on each host, with the same /etc/mmm-ha/cluster.conf
+# mmm_config plan          # when each host has the same /etc/mmm-ha/cluster.conf
+# mmm_config host          # on each host
 # mmm_config cluster       # on one
 # mmm_config apply
-```
-
-Hosts of MySQL-MMM:
-
-```
-# mmm_config check /etc/mysql-mmm
-# mmm_config credentials --output /etc/mmm-ha/credentials.cnf       # on each host
-# mmm_config apply                                                  # on one
 ```
 
 # SEE ALSO

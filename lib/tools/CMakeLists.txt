@@ -12,7 +12,7 @@ mmm_library(mmm_tools_model
     model/control/admin_plan.cpp model/control/cut_over.cpp model/control/forced_promotion.cpp model/control/left_behind.cpp
     model/control/mode_plan.cpp model/control/move_plan.cpp model/control/move_preview.cpp model/control/prospects.cpp
     model/control/quarantine_end.cpp model/control/remembered_rules.cpp model/control/restart_plan.cpp
-    model/control/running_transfers.cpp model/control/warm_plan.cpp model/control/wrapped_text.cpp
+    model/control/running_transfers.cpp model/control/warm_plan.cpp model/control/site_differences.cpp model/control/wrapped_text.cpp
     model/findings/address_rules.cpp model/findings/cluster_rules.cpp model/findings/data_rules.cpp model/findings/finding.cpp
     model/findings/client_rules.cpp model/findings/host_rules.cpp model/findings/writer_rules.cpp
     model/forecast/commit_forecast.cpp model/forecast/drill_plan.cpp model/forecast/loss_forecast.cpp
@@ -42,7 +42,8 @@ target_link_libraries(mmm_tls PUBLIC mmm_base PRIVATE PkgConfig::OPENSSL)
 
 mmm_library(mmm_setup
     setup/account_change.cpp setup/application_effects.cpp setup/credentials_file.cpp setup/host_plan.cpp setup/machine_look.cpp
-    setup/server_settings.cpp setup/this_host.cpp setup/installation.cpp setup/leave_plan.cpp)
+    setup/server_settings.cpp setup/this_host.cpp setup/installation.cpp setup/leave_plan.cpp
+    setup/host_hand_over.cpp setup/interim_settings.cpp setup/server_in_use.cpp setup/server_survey.cpp setup/take_over_plan.cpp)
 target_link_libraries(mmm_setup PUBLIC mmm_tool_adapters PRIVATE PkgConfig::CRYPT)
 
 mmm_library(mmm_observe observe/observer.cpp observe/snapshot_reader.cpp)

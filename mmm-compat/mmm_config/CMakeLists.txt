@@ -2,8 +2,8 @@
 mmm_library(mmm_config_commands
     alert_setup.cpp apply.cpp config_command_line.cpp create_description.cpp fencing_devices.cpp host_changes.cpp make_cluster.cpp mmm_files.cpp
     new_description.cpp prepare_host.cpp prepare_third_vote.cpp privilege_table.cpp run_command.cpp server_places.cpp time_out_look.cpp
-    leave.cpp manual_steps.cpp wait_for_writes.cpp)
-target_link_libraries(mmm_config_commands PUBLIC mmm_command mmm_node mmm_setup)
+    leave.cpp manual_steps.cpp wait_for_writes.cpp host_requests.cpp running_servers.cpp show_plan.cpp take_over_steps.cpp)
+target_link_libraries(mmm_config_commands PUBLIC mmm_command mmm_compare mmm_node mmm_setup)
 
 # The target mmm_config is the library of configuration files.
 mmm_program(mmm_config_program agent_preflight.cpp main.cpp)

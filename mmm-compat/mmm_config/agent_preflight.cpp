@@ -3,12 +3,15 @@
 #include "mmm-compat/mmm_config/agent_preflight.h"
 
 #include "lib/base/cat.h"
+#include "lib/base/text.h"
 #include "lib/cluster/read_cluster_view.h"
 #include "lib/model/server/preflight_data.h"
 #include "lib/model/stored/stored_state.h"
 #include "lib/node/configured_settings.h"
 #include "lib/node/observe.h"
 #include "lib/node/settings.h"
+#include "lib/tools/setup/interim_settings.h"
+#include "mmm-compat/mmm_config/running_servers.h"
 #include "ocf-agent/mysql/actions.h"
 #include "ocf-agent/mysql/host_setup.h"
 #include "ocf-agent/mysql/server/check_settings.h"
@@ -63,8 +66,8 @@ database_call(const model::ClusterDescription& description, const std::string& n
 }
 
 /// Takes the lease, which an operator may have set with pcs. Returns the hosts that "mmm_config
-/// apply" has yet to add to the running database.
-std::vector<std::string>
+/// apply" has yet to add to the running database; nothing if there is no database.
+std::optional<std::vector<std::string>>
 look_at_running_database(const std::string& resource, mysql::Settings& settings)
 {
     const auto view =
@@ -73,7 +76,7 @@ look_at_running_database(const std::string& resource, mysql::Settings& settings)
     const auto database =
         std::ranges::find(view.configuration.resources, resource, &model::ResourceDefinition::id);
     if (database == view.configuration.resources.end()) {
-        return {};
+        return std::nullopt;
     }
     settings.lease = mysql::configured_settings(*database).lease;
     std::vector<std::string> joining;
@@ -84,6 +87,52 @@ look_at_running_database(const std::string& resource, mysql::Settings& settings)
         }
     }
     return joining;
+}
+
+/// Whether `other` is known to have each table of `host`.
+bool has_no_other_tables(const model::PreflightHost& host, const model::PreflightHost& other)
+{
+    return host.settings && host.settings->tables && other.settings && other.settings->tables &&
+           std::ranges::all_of(*host.settings->tables, [&](const std::string& table) {
+               return contains(*other.settings->tables, table);
+           });
+}
+
+/// The hosts in `joining` are about to get a copy of the data, so they may lack tables.
+void foresee_copies(
+    const model::PreflightHost& self,
+    std::vector<model::PreflightHost>& peers,
+    const std::vector<std::string>& joining)
+{
+    for (auto& peer : peers) {
+        if ((contains(joining, self.name) && has_no_other_tables(self, peer)) ||
+            (contains(joining, peer.name) && has_no_other_tables(peer, self))) {
+            peer.settings->tables.reset(); // so their data is not compared
+        }
+    }
+}
+
+bool seems_in_use(const model::PreflightHost& host)
+{
+    const auto is_table = [](const std::string& name) {
+        return name.find('.') != std::string::npos;
+    };
+    return host.facts && host.settings &&
+           (!host.facts->read_only || host.facts->link ||
+            std::ranges::any_of(
+                host.settings->tables.value_or(std::vector<std::string>()), is_table));
+}
+
+/// The links, the data and the keys are the matter of "mmm_config apply", which sees all hosts.
+void foresee_take_over(model::PreflightHost& self, std::vector<model::PreflightHost>& peers)
+{
+    self.facts->link.reset();
+    for (auto& peer : peers) {
+        if (peer.settings) {
+            peer.settings->tables.reset();
+            peer.settings->variables.erase("auto_increment_offset");
+        }
+    }
 }
 
 /// Whether this host could have the addresses of each role.
@@ -106,22 +155,31 @@ void look_at_roles(
 } // namespace
 
 Result<Preflight::Findings> AgentPreflight::look(
-    const model::ClusterDescription& description, const std::string& name, bool joins)
+    const model::ClusterDescription& description, const std::string& name, const Outlook& outlook)
 {
     const auto call = database_call(description, name);
     RETURN_IF_ERROR(call);
     auto settings = mysql::settings_of(call->parameters);
-    auto joining = look_at_running_database(call->environment.resource, settings);
-    if (joins) {
+    const auto to_join = look_at_running_database(call->environment.resource, settings);
+    auto joining = to_join.value_or(std::vector<std::string>());
+    if (outlook.joins) {
         joining.push_back(name);
     }
+    const bool may_take_over = !to_join && !outlook.joins && settings.source.empty();
+    const auto foresee = [&](model::PreflightHost& self, std::vector<model::PreflightHost>& peers) {
+        foresee_copies(self, peers, joining);
+        if (may_take_over && (seems_in_use(self) || std::ranges::any_of(peers, seems_in_use))) {
+            foresee_take_over(self, peers);
+        }
+        self.settings->variables = with_settings(self.settings->variables, outlook.settings);
+    };
     Findings findings;
     const auto usable = mysql::check_settings(*call, settings);
     if (!usable) {
         findings.faults.push_back(cat(name, ": ", usable.error().message));
     }
     look_at_roles(description, name, findings);
-    auto report = mysql::look_at_setup(*call, settings, joining);
+    auto report = mysql::look_at_setup(*call, settings, foresee);
     if (!report && usable) {
         return std::move(report).error();
     }
@@ -130,6 +188,14 @@ Result<Preflight::Findings> AgentPreflight::look(
         findings.warnings = std::move(report->warnings);
     }
     return findings;
+}
+
+Result<ServerSurvey>
+AgentPreflight::survey(const model::ClusterDescription& description, const std::string& host)
+{
+    const auto call = database_call(description, "");
+    RETURN_IF_ERROR(call);
+    return survey_host(mysql::settings_of(call->parameters), host);
 }
 
 Result<Preflight::Comparison> AgentPreflight::compare_data(

@@ -10,7 +10,11 @@ namespace mmm::config_tool {
 class AgentPreflight final : public Preflight {
 public:
     Result<Findings> look(
-        const model::ClusterDescription& description, const std::string& name, bool joins) override;
+        const model::ClusterDescription& description,
+        const std::string& name,
+        const Outlook& outlook) override;
+    Result<ServerSurvey>
+    survey(const model::ClusterDescription& description, const std::string& host) override;
 
     Result<Comparison> compare_data(
         const model::ClusterDescription& description,

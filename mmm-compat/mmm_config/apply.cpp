@@ -10,13 +10,17 @@
 #include "lib/tools/adapters/cib_tools.h"
 #include "lib/tools/model/mmm_files/mmm_cluster_plan.h"
 #include "lib/tools/model/mmm_files/votes_and_fencing.h"
+#include "lib/tools/setup/host_hand_over.h"
 #include "lib/tools/setup/machine_look.h"
 #include "mmm-compat/mmm_config/fencing_devices.h"
 #include "mmm-compat/mmm_config/host_changes.h"
 #include "mmm-compat/mmm_config/manual_steps.h"
+#include "mmm-compat/mmm_config/take_over_steps.h"
 #include "mmm-compat/mmm_config/time_out_look.h"
 
 #include <algorithm>
+#include <iterator>
+#include <optional>
 
 namespace mmm::config_tool {
 
@@ -195,27 +199,6 @@ Outcome change(const Wanted& wanted, const Comparison& comparison, ConfigCluster
     return {.text = std::string(applied)};
 }
 
-Result<> run_steps(const std::vector<HostChange::Step>& steps, ThisHost& host)
-{
-    for (const auto& step : steps) {
-        host.tell(step.what);
-        auto done = host.run(step.command.argv, step.command.input);
-        while (!done && step.only_watches && done.error().code == Errc::timeout) {
-            done = host.run(step.command.argv, step.command.input);
-        }
-        if (!done) {
-            return Error{
-                done.error().code,
-                cat("could not ",
-                    step.what,
-                    ": ",
-                    done.error().message,
-                    "; run \"mmm_config apply\" again to resume from this step")};
-        }
-    }
-    return {};
-}
-
 /// The steps change the configuration, so it is compared anew.
 Outcome
 change_hosts(const Wanted& wanted, const HostChange& hosts, ThisHost& host, ConfigCluster& cluster)
@@ -233,6 +216,72 @@ change_hosts(const Wanted& wanted, const HostChange& hosts, ThisHost& host, Conf
     const auto settled = hosts.after.empty() ? Result<>() : cluster.wait_until_settled();
     const auto finished = settled ? run_steps(hosts.after, host) : settled;
     return finished ? Outcome{.text = cat(applied, hosts.next)} : failed(finished.error());
+}
+
+/// Servers that are in use, or that an interrupted run has begun to take over.
+struct RunningDatabase {
+    std::vector<SurveyedHost> hosts = {}; ///< none when the cluster has the database already
+    TakeOverPlan plan = {};
+};
+
+std::string unfinished_take_over(const std::string& primary)
+{
+    return cat(
+        "the take-over of ", primary, " has not finished: no other host can be promoted yet");
+}
+
+std::optional<RunningDatabase> find_running_database(
+    const Wanted& wanted,
+    const Comparison& comparison,
+    const model::ClusterStatus& status,
+    Preflight& preflight)
+{
+    if (!has_no_database(comparison)) {
+        const auto primary = primary_in_take_over(comparison.current);
+        return primary.empty()
+                   ? std::nullopt
+                   : std::optional(RunningDatabase{
+                         .plan = {.primary = primary, .lines = {unfinished_take_over(primary)}}});
+    }
+    auto hosts = survey_hosts(wanted, status, preflight);
+    if (!needs_take_over(wanted.config, hosts)) {
+        return std::nullopt;
+    }
+    auto plan = plan_take_over(wanted.config, hosts, Preparation::done);
+    for (const auto& host : hosts) {
+        if (const auto* node = status.find_node(host.name);
+            node != nullptr && (!node->online || node->maintenance)) {
+            plan.obstacles.push_back(
+                cat(host.name, " is offline or in maintenance; bring it back"));
+        }
+    }
+    return RunningDatabase{std::move(hosts), std::move(plan)};
+}
+
+Outcome
+take_over(const TakeOverMeans& means, const RunningDatabase& database, const HostChange& hosts)
+{
+    auto begun = run_steps(hosts.before, means.host);
+    if (begun && !database.hosts.empty()) {
+        begun = begin_take_over(means, database.hosts, database.plan);
+    }
+    const auto& primary = database.plan.primary;
+    if (const auto done = begun ? finish_take_over(means, primary) : begun; !done) {
+        return refused(
+            "",
+            {cat("could not take the database over: ", done.error().message),
+             "fix the cause, then type \"mmm_config apply\" again to resume from this step"});
+    }
+    if (const auto compared = compare_inherited_data(means, primary); !compared) {
+        return failed(compared.error());
+    }
+    return {
+        .text =
+            cat(applied,
+                primary,
+                " is the writer, and was not restarted\nnext: send all clients to the cluster's "
+                "addresses; then \"mmm_control restart --all\" gives the servers their remaining "
+                "settings, with one switchover\n")};
 }
 
 } // namespace
@@ -263,6 +312,9 @@ Outcome show_difference(const Wanted& wanted, ThisHost& host, ConfigCluster& clu
     plan_fencing(wanted.config, comparison->current, further);
     auto difference = comparison->difference;
     add_new(difference.lines, further.lines);
+    if (const auto primary = primary_in_take_over(comparison->current); !primary.empty()) {
+        difference.lines.push_back(cat("~ ", unfinished_take_over(primary)));
+    }
     add_new(difference.obstacles, further.obstacles);
     add_new(difference.obstacles, watchdog_obstacles(wanted.config, comparison->current, host));
     add_manual_steps(wanted, comparison->current, host, difference);
@@ -310,6 +362,10 @@ Outcome apply(
         command.fencing_later);
     plan_timing(wanted.config, host, hosts);
     plan_fencing(wanted.config, comparison->current, hosts);
+    const auto running = find_running_database(wanted, *comparison, *status, preflight);
+    if (running) {
+        std::ranges::move(take_over_changes(running->plan), std::back_inserter(hosts.lines));
+    }
     auto text =
         cat(join(hosts.lines, "\n"), hosts.empty() ? "" : "\n", text_of(comparison->difference));
     auto warnings = wanted.config.top.given("max_silence")
@@ -325,10 +381,11 @@ Outcome apply(
         reasons.push_back(cat("could not apply the files: ", line));
     }
     if (!has_fencing(comparison->current) && !model::watchdog_of(wanted.config) &&
-        !command.fencing_later) {
-        reasons.emplace_back(
+        (!command.fencing_later || (running && !command.dry_run))) {
+        reasons.push_back(cat(
             "could not apply the files: the cluster has no fencing device, and cannot fail over "
-            "without one; create one for each host, or add --fencing-later");
+            "without one; create one for each host",
+            running ? "" : ", or add --fencing-later"));
         for (auto& example : missing_devices(wanted.config, comparison->current)) {
             reasons.push_back(cat("for instance: ", example));
         }
@@ -337,9 +394,21 @@ Outcome apply(
         reasons.emplace_back("could not apply the files: they name no source, but the cluster is a "
                              "standby; keep the line \"source\", or first run: mmm_site promote");
     }
-    if (has_no_database(*comparison)) {
+    if (running) {
+        for (const auto& line : running->plan.obstacles) {
+            reasons.push_back(cat("could not apply the files: ", line));
+        }
+        for (const auto& line : running->plan.warnings) {
+            warnings.push_back(cat("warning: ", line));
+        }
+    } else if (has_no_database(*comparison)) {
         const auto data = differing_data(wanted, *status, preflight);
         reasons.insert(reasons.end(), data.begin(), data.end());
+        if (waits_for_take_over(host)) {
+            reasons.emplace_back(
+                "could not apply the files: this host's server was prepared for a "
+                "take-over; start the servers, and type \"mmm_config host\" again");
+        }
     }
     if (!reasons.empty()) {
         return refused(std::move(text), std::move(reasons));
@@ -357,8 +426,9 @@ Outcome apply(
         !granted) {
         return failed(granted.error());
     }
-    auto outcome = hosts.empty() ? change(wanted, *comparison, cluster)
-                                 : change_hosts(wanted, hosts, host, cluster);
+    auto outcome = running         ? take_over({wanted, host, cluster, preflight}, *running, hosts)
+                   : hosts.empty() ? change(wanted, *comparison, cluster)
+                                   : change_hosts(wanted, hosts, host, cluster);
     add_new(outcome.messages, warnings);
     if (command.yes) {
         outcome.text.insert(0, text);

@@ -56,8 +56,8 @@ struct Confirm {
 Outcome show_difference(const Wanted& wanted, ThisHost& host, ConfigCluster& cluster, bool json);
 
 /// Shows the difference, asks unless `command.yes`, and applies it. Doing it again says that there
-/// is nothing to do. Servers whose data differs do not become a cluster's. Hosts join and leave as
-/// the description says (host_changes.h).
+/// is nothing to do. Servers that are in use are taken over (take_over_steps.h). Hosts join and
+/// leave as the description says (host_changes.h).
 Outcome apply(
     const Wanted& wanted,
     const Apply& command,

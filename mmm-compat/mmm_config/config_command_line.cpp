@@ -38,6 +38,7 @@ public:
         program_.version = version;
         program_.help = command::Help::command;
         add_new();
+        add_plan();
         add_hosts();
         add_check();
         add_printer("pcs", "print the commands of pcs that make the cluster", Format::pcs);
@@ -157,20 +158,19 @@ private:
                 &cluster.rebuild,
                 "auto: the cluster itself gives a broken replica new data; the default is manual")
             .suggests_words({"manual", "auto"});
-        const auto& source =
-            added
-                .add(
-                    "--source",
-                    &cluster.source,
-                    "HOST[:PORT] of a server that the cluster replicates from as a standby")
-                .checked_by(check_one_word)
-                .needs(masters);
+        added
+            .add(
+                "--source",
+                &cluster.source,
+                "HOST[:PORT] of a server that the cluster replicates from as a standby")
+            .checked_by(check_one_word)
+            .needs(masters);
         added
             .add(
                 "--without-gtid",
                 &cluster.is_without_gtid,
-                "the --source server is MySQL with gtid_mode=OFF")
-            .needs(source);
+                "the running servers, or the --source, are MySQL with gtid_mode=OFF")
+            .needs(masters);
         add_votes_and_watchdog(added);
         added
             .add(
@@ -213,6 +213,21 @@ private:
             "--max-silence",
             &cluster.max_silence,
             "seconds for which a host may stall without being fenced; 3 for a new cluster");
+    }
+
+    void add_plan()
+    {
+        auto& added =
+            add("plan", "look at all hosts, and show how they would become a cluster", [this] {
+                return Command(ShowPlan{files_, is_of_this_host_, paths_, json_});
+            });
+        add_files(added);
+        add_json(added);
+        const auto& own = added.add(
+            "--this-host", &is_of_this_host_, "only print this host's report, for use without ssh");
+        added.add("reports", &paths_, "files with the reports of hosts, which then need no ssh")
+            .takes_file()
+            .excludes(own);
     }
 
     void add_hosts()
@@ -439,6 +454,7 @@ private:
     bool fencing_later_ = false;
     bool keeps_nodes_ = false;
     bool waits_ = false;
+    bool is_of_this_host_ = false;
     unsigned timeout_ = 300;
 };
 

@@ -93,6 +93,14 @@ struct CreateDescription {
     bool dry_run = false;
 };
 
+/// Looks at all hosts, and changes none.
+struct ShowPlan {
+    MmmFiles files;
+    bool is_of_this_host = false;          ///< only print this host's report
+    std::vector<std::string> reports = {}; ///< files with such reports
+    bool json = false;
+};
+
 /// Makes this host ready.
 struct PrepareHost {
     MmmFiles files;
@@ -128,6 +136,7 @@ using Command = std::variant<
     ShowText,
     SetUpAlerts,
     CreateDescription,
+    ShowPlan,
     PrepareHost,
     MakeCluster,
     PrintGrants,

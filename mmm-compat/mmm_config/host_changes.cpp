@@ -354,6 +354,27 @@ plan_host_change(const model::MmmConfig& config, const RunningHosts& cluster, bo
                : HostChangePlanner(config, cluster, *database).plan(fencing_later);
 }
 
+Result<> run_steps(const std::vector<HostChange::Step>& steps, ThisHost& host)
+{
+    for (const auto& step : steps) {
+        host.tell(step.what);
+        auto done = host.run(step.command.argv, step.command.input);
+        while (!done && step.only_watches && done.error().code == Errc::timeout) {
+            done = host.run(step.command.argv, step.command.input);
+        }
+        if (!done) {
+            return Error{
+                done.error().code,
+                cat("could not ",
+                    step.what,
+                    ": ",
+                    done.error().message,
+                    "; run \"mmm_config apply\" again to resume from this step")};
+        }
+    }
+    return {};
+}
+
 std::vector<std::string> hosts_not_reloading(std::string_view cib)
 {
     const auto attribute = [](std::string_view element, std::string_view name) {

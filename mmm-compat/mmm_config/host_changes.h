@@ -1,7 +1,6 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
 // Which hosts join a running cluster or leave it, by a changed description, and in which steps.
-// Pure.
 #pragma once
 
 #include "lib/model/configuration/cluster_description.h"
@@ -50,9 +49,12 @@ struct HostChange {
 /// A host joins when it is no node yet, and leaves when the database's host_map has it and the
 /// description does not: other nodes are none of our business. Each step leaves a trace by which
 /// the next plan goes on. Empty for a cluster without the database, and for new hosts of a
-/// description without cluster_password.
+/// description without cluster_password. Pure.
 HostChange
 plan_host_change(const model::MmmConfig& config, const RunningHosts& cluster, bool fencing_later);
+
+/// Errors: of the first step that fails.
+Result<> run_steps(const std::vector<HostChange::Step>& steps, ThisHost& host);
 
 /// Of the whole CIB: the nodes whose database was started by an agent that could not reload
 /// host_map.

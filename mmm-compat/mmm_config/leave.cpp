@@ -3,20 +3,18 @@
 #include "mmm-compat/mmm_config/leave.h"
 
 #include "lib/base/cat.h"
-#include "lib/base/random_word.h"
 #include "lib/base/text.h"
 #include "lib/base/wait.h"
 #include "lib/cluster/cib_description.h"
-#include "lib/cluster/pacemaker_tools.h"
 #include "lib/cluster/xml_document.h"
 #include "lib/model/cluster/mmm_view.h"
 #include "lib/model/stored/stored_state.h"
 #include "lib/node/configured_settings.h"
 #include "lib/tools/adapters/temporary_resources.h"
 #include "lib/tools/setup/leave_plan.h"
+#include "mmm-compat/mmm_config/host_requests.h"
 
 #include <algorithm>
-#include <optional>
 
 namespace mmm::config_tool {
 
@@ -148,7 +146,7 @@ public:
             host_.tell("check each host");
             RETURN_IF_ERROR(look());
             const auto checked = ask_hosts(agreed, leave_check);
-            RETURN_IF_ERROR(drop_requests());
+            RETURN_IF_ERROR(drop_requests(cluster_));
             RETURN_IF_ERROR(checked);
             RETURN_IF_ERROR(set_meta(agreed, leave_name, agreed.writer));
             RETURN_IF_ERROR(set_meta(agreed, "target-role", "Stopped"));
@@ -168,7 +166,7 @@ public:
              "--delete",
              "--name",
              model::attribute_name("mmm-term-R", agreed.database.id)}));
-        RETURN_IF_ERROR(drop_requests());
+        RETURN_IF_ERROR(drop_requests(cluster_));
         // The agents must not be purged before Pacemaker has stopped what was removed.
         return cluster_.wait_until_settled();
     }
@@ -207,85 +205,19 @@ private:
         return {};
     }
 
-    /// The temporary resources of this run, and of interrupted ones.
-    [[nodiscard]] std::vector<std::string> requests() const
-    {
-        std::vector<std::string> ids;
-        for (const auto& each : view_.configuration.resources) {
-            if (each.agent == "ocf:mmm:transfer" && each.id.starts_with(leave_name)) {
-                ids.push_back(each.clone.empty() ? each.id : each.clone);
-            }
-        }
-        return ids;
-    }
-
-    Result<> drop_requests()
-    {
-        RETURN_IF_ERROR(look());
-        const auto changed = cluster::remove_temporary(cib_, requests());
-        RETURN_IF_ERROR(changed);
-        return cluster_.change_cib(cib_, *changed);
-    }
-
     /// Has each host do that work, and waits for all.
     Result<> ask_hosts(const LeavePlan& agreed, std::string_view work)
     {
-        const auto attempt = cat(leave_name, "-", random_word(6));
-        auto parameters = agreed.database.parameters;
-        parameters["work"] = work;
-        parameters["transfer"] = attempt;
-        parameters["to"] = "-"; // no host, so that an older agent refuses, and copies no data
-        parameters["database"] = agreed.database.id;
-        parameters["writer"] = agreed.writer;
-        parameters["hosts"] = join(agreed.hosts, " ");
         const auto rest = work == leave_check ? cib_ : without_resources(cib_, agreed.resources);
         RETURN_IF_ERROR(rest);
-        const auto changed = cluster::add_temporary(
-            *rest, {{attempt, "transfer", parameters, agreed.hosts}}, requests());
-        RETURN_IF_ERROR(changed);
-        RETURN_IF_ERROR(cluster_.change_cib(cib_, *changed));
-        const auto deadline =
-            Deadline::after(work == leave_check ? leave_check_limit : leave_restart_limit);
-        std::vector<std::string> faults;
-        for (const auto& name : agreed.hosts) {
-            const auto fault = ask_until(
-                                   deadline,
-                                   leave_pause,
-                                   [&] { return answer_of(name, attempt); },
-                                   [](const auto& answer) { return answer.has_value(); })
-                                   .value_or("it does not answer");
-            if (!fault.empty()) {
-                faults.push_back(cat(name, ": ", fault));
-            }
-        }
-        return faults.empty() ? Result<>() : Error{Errc::refused, join(faults, "; ")};
-    }
-
-    /// Why the host has failed, an empty text if it has succeeded, or nothing while it works.
-    std::optional<std::string> answer_of(const std::string& name, const std::string& attempt)
-    {
-        const auto answer = cluster::PacemakerTools().read_node_attribute(
-            attempt, name, Deadline::after(leave_check_limit));
-        if (answer && !answer->empty()) {
-            return *answer == leave_done ? "" : *answer;
-        }
-        const auto status = cluster_.read_status();
-        if (!status) {
-            return status.error().message;
-        }
-        for (const auto& failure : status->failures) {
-            if (failure.node == name && failure.resource.starts_with(attempt)) {
-                return cat(
-                    "ocf:mmm:transfer has failed (",
-                    failure.reason,
-                    "); each host needs this version of mmm-ha-tools");
-            }
-        }
-        const auto* node = status->find_node(name);
-        if (node == nullptr || !node->online || node->standby) {
-            return "it is offline or in standby; bring it back, or take it out of the cluster";
-        }
-        return std::nullopt;
+        HostRequest request{
+            leave_name,
+            work,
+            agreed.database,
+            agreed.hosts,
+            work == leave_check ? leave_check_limit : leave_restart_limit};
+        request.database.parameters["writer"] = agreed.writer;
+        return send_request(cluster_, request, cib_, *rest);
     }
 
     ThisHost& host_;

@@ -179,7 +179,9 @@ std::string rebuild_text(const NewCluster& cluster)
 std::string source_text(const NewCluster& cluster)
 {
     if (cluster.source.empty()) {
-        return {};
+        return cluster.is_without_gtid
+                   ? "\n# As the servers have it.\ngtid_mode               off\n"
+                   : "";
     }
     return cat(
         "\n# All hosts follow this server while the cluster is a standby (mmm_site).\n"

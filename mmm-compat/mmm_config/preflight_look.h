@@ -6,6 +6,7 @@
 #include "lib/base/result.h"
 #include "lib/model/configuration/cluster_description.h"
 #include "lib/model/server/server_facts.h"
+#include "lib/tools/setup/server_survey.h"
 
 #include <string>
 #include <vector>
@@ -28,9 +29,22 @@ public:
         std::vector<std::string> warnings;
     };
 
-    /// As the host `name` of the description. If it `joins` a running cluster, it may lack data.
-    [[nodiscard]] virtual Result<Findings>
-    look(const model::ClusterDescription& description, const std::string& name, bool joins) = 0;
+    /// What is about to change, and so is no fault.
+    struct Outlook {
+        bool joins = false; ///< a running cluster, from which it gets its data
+        /// The option file of a server in use that has not restarted with it; else empty.
+        std::string settings = {};
+    };
+
+    /// As the host `name` of the description.
+    [[nodiscard]] virtual Result<Findings> look(
+        const model::ClusterDescription& description,
+        const std::string& name,
+        const Outlook& outlook) = 0;
+
+    /// Over the network, with the agent's account.
+    [[nodiscard]] virtual Result<ServerSurvey>
+    survey(const model::ClusterDescription& description, const std::string& host) = 0;
 
     struct Comparison {
         std::vector<std::string> differences; ///< that no replication makes the same, a line each

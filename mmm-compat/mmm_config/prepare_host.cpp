@@ -4,10 +4,13 @@
 
 #include "lib/base/cat.h"
 #include "lib/base/text.h"
+#include "lib/base/wait.h"
 #include "lib/model/server/local_changes.h"
 #include "lib/tools/model/mmm_files/votes_and_fencing.h"
 #include "lib/tools/setup/host_plan.h"
 #include "lib/tools/setup/installation.h"
+#include "lib/tools/setup/interim_settings.h"
+#include "lib/tools/setup/leave_plan.h"
 #include "lib/tools/setup/machine_look.h"
 #include "mmm-compat/mmm_config/server_places.h"
 
@@ -26,19 +29,13 @@ Error bad_host(std::string message)
     return Error{Errc::bad_on_this_host, std::move(message)};
 }
 
-std::string local_unit_file(const std::string& unit)
-{
-    return cat("/etc/systemd/system/", unit, ".service");
-}
-
-/// A masked unit is a link to /dev/null, and is masked again after the start.
+/// A masked unit is masked again after the start.
 Result<> start_unit(ThisHost& host, const std::string& verb, const std::string& unit)
 {
-    const auto file = local_unit_file(unit);
-    const bool is_masked = host.exists(file) && !host.read(file);
-    auto done = is_masked ? host.run({"systemctl", "unmask", unit}) : std::string();
+    const bool was_masked = is_masked(host, unit);
+    auto done = was_masked ? host.run({"systemctl", "unmask", unit}) : std::string();
     done = done ? host.run({"systemctl", verb, unit}) : std::move(done);
-    if (done && is_masked) {
+    if (done && was_masked) {
         done = host.run({"systemctl", "mask", unit});
     }
     RETURN_IF_ERROR(done);
@@ -65,13 +62,17 @@ public:
               &Look::find_server,
               &Look::start_server,
               &Look::ask_server,
+              &Look::survey_server,
               &Look::find_files,
               &Look::find_accounts,
               &Look::find_privileges,
               &Look::find_expiry,
               &Look::read_files,
               &Look::look_at_machine,
-              &Look::find_running_member}) {
+              &Look::find_running_member,
+              &Look::find_use,
+              &Look::find_semi_sync,
+              &Look::find_taken_users}) {
             RETURN_IF_ERROR((this->*step)());
         }
         return std::move(situation_);
@@ -79,6 +80,17 @@ public:
 
     /// The start of a server that take() has found stopped, in words; else empty.
     [[nodiscard]] const std::string& start() const { return start_; }
+
+    /// True if take() has found that the server does not run, and has not started it.
+    [[nodiscard]] bool is_stopped() const { return is_stopped_; }
+
+    /// The cluster of this host has the database.
+    [[nodiscard]] bool has_database() const { return has_database_; }
+
+    [[nodiscard]] const std::string& survey() const { return survey_; }
+
+    /// A server in use that systemd has started lacks the settings that need a restart.
+    [[nodiscard]] bool has_old_settings() const { return has_old_settings_; }
 
 private:
     /// The directive "this", as MMM has it, or what the host calls itself.
@@ -135,6 +147,14 @@ private:
         const auto present = present_cluster(host_);
         situation_.has_sample_cluster = present == PresentCluster::sample;
         situation_.has_cluster = present == PresentCluster::real;
+        const auto database = situation_.has_cluster
+                                  ? host_.run(
+                                        {"cibadmin",
+                                         "--query",
+                                         "--xpath",
+                                         "//primitive[@provider='mmm'][@type='mysql']"})
+                                  : std::string();
+        has_database_ = database && !trim(*database).empty();
         return {};
     }
 
@@ -148,6 +168,7 @@ private:
         if (ask("SELECT 1")) {
             return {};
         }
+        is_stopped_ = situation_.has_cluster || !may_start_;
         if (situation_.has_cluster) {
             return bad_host(
                 cat("the database server is not running. If the cluster manages it already: pcs "
@@ -179,6 +200,7 @@ private:
             return bad_host(cat("the server's version \"", trim(*answer), "\" is not known"));
         }
         situation_.series = *series;
+        version_ = model::ServerVersion::parse(words[1]).value_or(version_);
         situation_.server_id = parse_number<std::uint64_t>(words[0]).value_or(0);
         if (!model::offers_clone(words[1])) {
             return {};
@@ -187,6 +209,17 @@ private:
                                 "PLUGIN_NAME = 'clone'");
         situation_.lacks_clone = plugin && trim(*plugin).empty();
         RETURN_IF_ERROR(plugin);
+        return {};
+    }
+
+    Result<> survey_server()
+    {
+        const auto answer = host_.run({installation_.client, "--batch"}, survey_script(version_));
+        auto survey = answer ? survey_of(answers_in(*answer)) : answer.error();
+        RETURN_IF_ERROR(survey);
+        survey_ = *answer;
+        situation_.survey = *std::move(survey);
+        situation_.replicates = situation_.survey.facts.link.has_value();
         return {};
     }
 
@@ -229,15 +262,12 @@ private:
             ask("SELECT SCHEMA_NAME FROM information_schema.SCHEMATA WHERE SCHEMA_NAME NOT IN "
                 "('mysql', 'sys', 'information_schema', 'performance_schema', 'test') LIMIT 1");
         RETURN_IF_ERROR(schemas);
-        situation_.server.has_own_schemas = !trim(*schemas).empty();
+        situation_.server.has_own_schemas =
+            !trim(*schemas).empty() || situation_.survey.is_in_use();
         std::ranges::copy_if(
             *wanted, std::back_inserter(situation_.accounts), [&](const std::string& account) {
                 return std::ranges::find(lines, account) != lines.end();
             });
-        // MySQL 8.4 has forgotten the older words.
-        const bool is_new = situation_.series.has(model::Capability::replica_statements);
-        const auto link = ask(is_new ? "SHOW REPLICA STATUS" : "SHOW SLAVE STATUS");
-        situation_.replicates = link && !trim(*link).empty();
         situation_.lets_agent_in = bool(host_.run(
             {installation_.client,
              "--defaults-file=/dev/stdin",
@@ -308,16 +338,7 @@ private:
         // The preflight tells of a program or an option file that cannot be used.
         situation_.defaults = read_defaults(host_, *config_.host(situation_.name)).value_or("");
         situation_.credentials = host_.read(passwords_path).value_or("");
-        // Other names of a unit count as enabled for ever: the links say what starts at a boot.
-        for (const auto& [target, unit] :
-             {std::pair{"multi-user", "mariadb.service"},
-              std::pair{"multi-user", "mysql.service"},
-              std::pair{"multi-user", "mysqld.service"},
-              std::pair{"sockets", "mariadb.socket"}}) {
-            if (host_.exists(cat("/etc/systemd/system/", target, ".target.wants/", unit))) {
-                situation_.enabled_units.emplace_back(unit);
-            }
-        }
+        situation_.enabled_units = enabled_server_units(host_);
         return {};
     }
 
@@ -349,28 +370,100 @@ private:
         return {};
     }
 
-    /// On a member of a cluster, mmm_mond keeps a session of the agent's account over the socket.
-    Result<> find_running_member()
+    /// Logs in over the network. `login` is an option file.
+    Result<std::string>
+    ask_host(const model::MmmValues& host, const std::string& login, std::string_view statement)
+    {
+        return host_.run(
+            {installation_.client,
+             "--defaults-file=/dev/stdin",
+             cat("--host=", host.text("ip")),
+             cat("--port=", host.text("mysql_port")),
+             "--connect-timeout=2",
+             "--batch",
+             "--skip-column-names",
+             cat("--execute=", statement)},
+            login);
+    }
+
+    /// The first of the other hosts whose server has an answer, and that answer.
+    std::pair<std::string, std::string> ask_other_hosts(std::string_view statement)
     {
         const auto login = agent_login(config_);
         for (const auto& other : config_.hosts) {
-            if (!login || situation_.has_cluster || other.name() == situation_.name) {
-                continue;
+            const auto answer = login && other.name() != situation_.name
+                                    ? ask_host(other, *login, statement).value_or("")
+                                    : "";
+            if (!trim(answer).empty()) {
+                return {other.name(), answer};
             }
-            const auto sessions = host_.run(
-                {installation_.client,
-                 "--defaults-file=/dev/stdin",
-                 cat("--host=", other.text("ip")),
-                 cat("--port=", other.text("mysql_port")),
-                 "--connect-timeout=2",
-                 "--batch",
-                 "--skip-column-names",
-                 "--execute=SELECT ID FROM information_schema.PROCESSLIST WHERE HOST = 'localhost' "
-                 "AND USER = SUBSTRING_INDEX(USER(), '@', 1)"},
-                *login);
-            if (sessions && !trim(*sessions).empty()) {
-                situation_.running_member = other.name();
-                break;
+        }
+        return {};
+    }
+
+    /// On a member of a cluster, mmm_mond keeps a session of the agent's account over the socket.
+    Result<> find_running_member()
+    {
+        if (!situation_.has_cluster) {
+            situation_.running_member =
+                ask_other_hosts("SELECT ID FROM information_schema.PROCESSLIST WHERE HOST = "
+                                "'localhost' AND USER = SUBSTRING_INDEX(USER(), '@', 1)")
+                    .first;
+        }
+        return {};
+    }
+
+    /// A server that the cluster has taken over is in its unit until its next restart.
+    Result<> find_use()
+    {
+        const bool gets_other_data =
+            !situation_.running_member.empty() || (config_.top.given("source") && !has_database_);
+        situation_.is_in_use = situation_.survey.is_in_use() && !gets_other_data;
+        has_old_settings_ = situation_.is_in_use && !situation_.unit.empty();
+        // Pacemaker may be stopped on a member, whose settings must never open the server again.
+        const auto& settings = situation_.settings;
+        const bool has_final_settings =
+            !settings.empty() && !are_interim(settings) && !is_plain_replication(settings);
+        if (situation_.is_in_use && (has_database_ || has_final_settings)) {
+            situation_.unit.clear();
+        }
+        return {};
+    }
+
+    Result<> find_semi_sync()
+    {
+        if (situation_.series.family != model::ServerFamily::mysql) {
+            return {};
+        }
+        constexpr std::string_view installed =
+            "SELECT name FROM mysql.plugin WHERE name LIKE 'rpl_semi_sync%'";
+        const auto own = ask(std::string(installed));
+        RETURN_IF_ERROR(own);
+        const bool gets_copy = own->empty() && !situation_.is_in_use;
+        situation_.installed_semi_sync =
+            split(gets_copy ? ask_other_hosts(installed).second : *own);
+        const auto folder = situation_.server.variables["plugin_dir"];
+        situation_.can_load_semi_sync = host_.exists(cat(folder, "/semisync_master.so")) ||
+                                        host_.exists(cat(folder, "/semisync_source.so"));
+        return {};
+    }
+
+    /// Until the host has a file of passwords, an account of such a name is the site's.
+    Result<> find_taken_users()
+    {
+        if (!situation_.is_in_use || !situation_.credentials.empty()) {
+            return {};
+        }
+        for (const auto& account : model::mmm_accounts(config_).accounts) {
+            const bool exists =
+                std::ranges::any_of(situation_.server.accounts, [&](const std::string& name) {
+                    return name.starts_with(cat("'", account.user, "'@"));
+                });
+            const auto login =
+                exists ? ask_host(*config_.host(situation_.name), login_of(account), "DO 1")
+                       : std::string();
+            if (!login && login.error().message.find("ERROR 1045") != std::string::npos) {
+                situation_.taken_users.push_back(account.user);
             }
         }
         return {};
@@ -380,6 +473,11 @@ private:
     ThisHost& host_;
     bool may_start_;
     std::string start_;
+    bool is_stopped_ = false;
+    bool has_database_ = false;
+    bool has_old_settings_ = false;
+    model::ServerVersion version_;
+    std::string survey_;
     HostSituation situation_;
     Installation installation_;
     std::string account_of_replicas_;
@@ -440,6 +538,20 @@ struct Doer {
 
     Result<> operator()(const Step& step) const { return run_sql(step.statements); }
 
+    Result<> operator()(const ChangeRunningServer& step) const
+    {
+        constexpr std::chrono::seconds patience{30};
+        constexpr std::chrono::milliseconds pause{500};
+        for (const auto& statement : step.statements) {
+            RETURN_IF_ERROR(ask_until(
+                Deadline::after(patience),
+                pause,
+                [&] { return run_sql(statement); },
+                [](const Result<>& done) { return done.has_value(); }));
+        }
+        return {};
+    }
+
     Result<> operator()(const WriteSettings& step) const
     {
         return host.write(step.path, step.text, false);
@@ -453,22 +565,11 @@ struct Doer {
 
     Result<> operator()(const RestartServer& step) const
     {
-        return start_unit(host, "restart", step.unit);
+        RETURN_IF_ERROR(start_unit(host, "restart", step.unit));
+        return run_sql(step.afterwards);
     }
 
-    /// A socket that stays open would have systemd start the server when somebody connects.
-    Result<> operator()(const DisableUnits& step) const
-    {
-        for (const auto& unit : step.units) {
-            const bool is_socket = unit.ends_with(".socket");
-            std::vector<std::string> words{"systemctl", "disable", unit};
-            if (is_socket) {
-                words.insert(words.begin() + 2, "--now");
-            }
-            RETURN_IF_ERROR(said_nothing(host.run(words)));
-        }
-        return {};
-    }
+    Result<> operator()(const DisableUnits& step) const { return disable_units(host, step.units); }
 
     Result<> operator()(const MaskUnit& step) const
     {
@@ -508,7 +609,12 @@ std::string text_of(const HostSituation& situation, const std::vector<HostStep>&
             text += cat("    ", effect, "\n");
         }
     }
-    return steps.empty() ? cat(text, "  nothing to do\n") : text;
+    text += steps.empty() ? "  nothing to do\n" : "";
+    return situation.waits_for_apply()
+               ? cat(text,
+                     "  the server is in use: until \"mmm_config apply\" it keeps its role and its "
+                     "replication, also after a reboot\n")
+               : text;
 }
 
 /// A password that may be right already is set without a question.
@@ -523,7 +629,12 @@ std::string next_step(const model::MmmConfig& config, const HostSituation& host)
 {
     const auto& name = host.name;
     if (host.has_cluster) {
-        return cat(name, " is ready\n");
+        return cat(
+            name,
+            " is ready",
+            host.waits_for_apply() ? "; once all hosts are, type on one of them: mmm_config apply"
+                                   : "",
+            "\n");
     }
     if (!host.running_member.empty()) {
         return cat(
@@ -548,9 +659,15 @@ std::string next_step(const model::MmmConfig& config, const HostSituation& host)
         " are as well, type on one of them: mmm_config cluster\n");
 }
 
-Outcome judge(const Wanted& wanted, const HostSituation& host, Preflight& preflight)
+/// `coming`: as Preflight::Outlook::settings.
+Outcome judge(
+    const Wanted& wanted,
+    const HostSituation& host,
+    Preflight& preflight,
+    const std::string& coming)
 {
-    const auto found = preflight.look(wanted.description, host.name, !host.running_member.empty());
+    const auto found =
+        preflight.look(wanted.description, host.name, {!host.running_member.empty(), coming});
     if (!found) {
         return failed(found.error());
     }
@@ -616,7 +733,9 @@ Outcome prepare_host(
     if (const auto done = carry_out(false); !done) {
         return failed(done.error());
     }
-    auto outcome = judge(wanted, *situation, preflight);
+    const auto coming =
+        look.has_old_settings() ? host.read(situation->settings_path) : std::nullopt;
+    auto outcome = judge(wanted, *situation, preflight, coming.value_or(""));
     if (const auto done = outcome.exit_status == exit_done ? carry_out(true) : Result<>(); !done) {
         return failed(done.error());
     }
@@ -627,6 +746,19 @@ Outcome prepare_host(
         outcome.text.insert(0, text);
     }
     return outcome;
+}
+
+HostPreview preview_host(const Wanted& wanted, ThisHost& host)
+{
+    Look look(wanted.config, host, false);
+    const auto situation = look.take();
+    const auto steps = situation ? plan_host(wanted.config, *situation) : situation.error();
+    return {
+        .is_stopped = look.is_stopped(),
+        .is_member = look.has_database() || (situation && !situation->running_member.empty()),
+        .survey = look.survey(),
+        .text = steps ? text_of(*situation, *steps) : "",
+        .refusal = steps ? "" : steps.error().message};
 }
 
 } // namespace mmm::config_tool

@@ -24,4 +24,15 @@ Outcome prepare_host(
     Preflight& preflight,
     const Confirm& confirm);
 
+/// What "host" finds and would do. Changes nothing, and starts no server.
+struct HostPreview {
+    bool is_stopped = false; ///< its server does not run, so nothing else is known
+    bool is_member = false;  ///< the cluster has the database already
+    std::string survey = {}; ///< the server's answers to survey_script()
+    std::string text = {};   ///< the steps, for the operator
+    std::string refusal = {};
+};
+
+HostPreview preview_host(const Wanted& wanted, ThisHost& host);
+
 } // namespace mmm::config_tool

@@ -13,6 +13,7 @@
 #include "mmm-compat/mmm_config/make_cluster.h"
 #include "mmm-compat/mmm_config/prepare_third_vote.h"
 #include "mmm-compat/mmm_config/privilege_table.h"
+#include "mmm-compat/mmm_config/show_plan.h"
 #include "mmm-compat/mmm_config/wait_for_writes.h"
 
 namespace mmm::config_tool {
@@ -58,6 +59,13 @@ struct Runner {
     Outcome operator()(const CreateDescription& command) const
     {
         return create_description(command, around.host, around.names, confirm);
+    }
+
+    Outcome operator()(const ShowPlan& command) const
+    {
+        const auto wanted = plan_of(load_cluster_files(command.files, around.names));
+        return wanted.errors.empty() ? show_plan(wanted, command, around.host)
+                                     : with_json_failure(not_usable(wanted), command.json);
     }
 
     Outcome operator()(const PrepareHost& command) const

@@ -13,6 +13,7 @@
 #include "lib/tools/copies/steps.h"
 #include "mmm-compat/mmm_site/site_commands.h"
 #include "mmm-compat/mmm_site/site_steps.h"
+#include "mmm-compat/mmm_site/site_warnings.h"
 
 #include <algorithm>
 #include <array>
@@ -214,7 +215,8 @@ Result<> hand_back(const ThisSite& site, const SiteWish& wish)
             writer,
             " read-only; make ",
             source,
-            " writable when it has all transactions"));
+            " writable when it has all transactions; if it has events, start its scheduler"));
+    warn_of_hand_back(site, writer);
     if (wish.dry_run) {
         return {};
     }

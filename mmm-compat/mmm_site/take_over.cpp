@@ -17,6 +17,7 @@
 #include "lib/tools/model/findings/finding.h"
 #include "mmm-compat/mmm_site/site_commands.h"
 #include "mmm-compat/mmm_site/site_steps.h"
+#include "mmm-compat/mmm_site/site_warnings.h"
 
 #include <algorithm>
 #include <cstdlib>
@@ -269,6 +270,7 @@ Result<> promote(const ThisSite& site, const SiteWish& wish)
         say(cat("# ", step));
     }
     tell_last_comparison(site);
+    warn_of_cut_over(site, *seen);
     if (wish.dry_run) {
         return {};
     }

@@ -6,6 +6,7 @@
 #include "lib/base/log.h"
 #include "lib/base/text.h"
 #include "lib/model/cluster/setting_advice.h"
+#include "lib/model/server/outside_source.h"
 #include "lib/node/observe.h"
 #include "ocf-agent/mysql/actions.h"
 #include "ocf-agent/mysql/cluster_settings.h"
@@ -53,12 +54,20 @@ std::vector<std::string> enabled_units()
     return units;
 }
 
+std::vector<std::string> names_of_source(const Settings& settings)
+{
+    const auto source = model::parse_outside_source(settings.source);
+    return source ? std::vector{source->host, host_address(settings, settings.source).value_or("")}
+                  : std::vector<std::string>();
+}
+
 model::PreflightSetup read_setup(const Settings& settings)
 {
     const auto accounts = read_accounts(settings);
     return {
         .replication_password_length = accounts ? accounts->replication.password.size() : 0,
-        .enabled_units = enabled_units()};
+        .enabled_units = enabled_units(),
+        .source = names_of_source(settings)};
 }
 
 /// The server as others see it who come to this host's own address.
@@ -69,19 +78,10 @@ std::string why_unreachable(const ocf::Call& call, const Settings& settings)
     return server ? "" : server.error().message;
 }
 
-/// Whether `other` is known to have each table of `host`.
-bool has_no_other_tables(const model::PreflightHost& host, const model::PreflightHost& other)
-{
-    return host.settings && host.settings->tables && other.settings && other.settings->tables &&
-           std::ranges::all_of(*host.settings->tables, [&](const std::string& table) {
-               return contains(*other.settings->tables, table);
-           });
-}
-
 } // namespace
 
-Result<PreflightReport> look_at_setup(
-    const ocf::Call& call, const Settings& settings, const std::vector<std::string>& joining)
+Result<PreflightReport>
+look_at_setup(const ocf::Call& call, const Settings& settings, const ForeseeSetup& foresee)
 {
     auto server = connect_local(settings, call.deadline);
     RETURN_IF_ERROR(server);
@@ -90,7 +90,7 @@ Result<PreflightReport> look_at_setup(
     RETURN_IF_ERROR(facts);
     RETURN_IF_ERROR(read);
     const auto address = host_address(settings, call.environment.node);
-    const model::PreflightHost self{
+    model::PreflightHost self{
         call.environment.node,
         address ? *address : "",
         settings.is_master(call.environment.node),
@@ -100,11 +100,8 @@ Result<PreflightReport> look_at_setup(
         !settings.source.empty() || settings.masters.size() > 2};
     auto peers = observe_for_preflight(
         settings, known_peers(call, settings), call.deadline.within(peer_budget));
-    for (auto& peer : peers) {
-        if ((contains(joining, self.name) && has_no_other_tables(self, peer)) ||
-            (contains(joining, peer.name) && has_no_other_tables(peer, self))) {
-            peer.settings->tables.reset(); // so their data is not compared
-        }
+    if (foresee) {
+        foresee(self, peers);
     }
     PreflightReport report;
     if (!address) {

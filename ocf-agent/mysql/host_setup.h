@@ -4,9 +4,11 @@
 #pragma once
 
 #include "lib/base/result.h"
+#include "lib/model/server/preflight.h"
 #include "lib/node/settings.h"
 #include "ocf-agent/runtime/agent.h"
 
+#include <functional>
 #include <string>
 #include <vector>
 
@@ -19,10 +21,14 @@ struct PreflightReport {
     std::vector<std::string> warnings;
 };
 
+/// Turns what was seen of this host and its peers into what is to be judged: a command knows what
+/// it is about to change.
+using ForeseeSetup =
+    std::function<void(model::PreflightHost& self, std::vector<model::PreflightHost>& peers)>;
+
 /// Errors: the local server does not answer.
-/// The hosts in `joining` are about to get a copy of the data, so they may lack tables.
-Result<PreflightReport> look_at_setup(
-    const ocf::Call& call, const Settings& settings, const std::vector<std::string>& joining = {});
+Result<PreflightReport>
+look_at_setup(const ocf::Call& call, const Settings& settings, const ForeseeSetup& foresee = {});
 
 /// Returns one line for each documented setting that the cluster configuration lacks, with the
 /// command that adds it. Empty if there is no cluster yet.

@@ -12,6 +12,7 @@
 #include "lib/model/stored/stored_state.h"
 #include "lib/node/observe.h"
 #include "lib/node/replica_stop.h"
+#include "lib/tools/setup/host_hand_over.h"
 #include "lib/tools/setup/installation.h"
 #include "lib/tools/setup/leave_plan.h"
 
@@ -151,6 +152,22 @@ Result<> start_under_systemd(
     return forget_cluster(order);
 }
 
+Result<> check_take_over(const Order& order, config_tool::ThisHost& host, const std::string& path)
+{
+    auto faults = config_tool::other_managers(host, order.addresses);
+    const auto held = config_tool::held_addresses(host, order.writer_addresses);
+    RETURN_IF_ERROR(held);
+    if (!held->empty() && order.self != order.writer) {
+        faults.push_back(cat("it has the writer's address, but ", order.writer, " is the primary"));
+    }
+    if (config_tool::is_plain_replication(host.read(path).value_or(""))) {
+        faults.emplace_back("first, on that host: mmm_config host");
+    }
+    // Pacemaker would start a second server if the agent did not find this one.
+    RETURN_IF_ERROR(mysql::connect_local(order.database, Deadline::after(leaving_patience)));
+    return faults.empty() ? Result<>() : Error{Errc::refused, join(faults, "; ")};
+}
+
 Result<> do_part_of_leaving(const Order& order)
 {
     // The worker of an interrupted command may still be starting the server.
@@ -163,6 +180,12 @@ Result<> do_part_of_leaving(const Order& order)
     RETURN_IF_ERROR(installation);
     const auto path = config_tool::find_settings_path(host, *installation);
     RETURN_IF_ERROR(path);
+    if (order.leave_work == config_tool::take_over_check) {
+        return check_take_over(order, host, *path);
+    }
+    if (order.leave_work == config_tool::take_over_host) {
+        return config_tool::hand_host_to_cluster(host, order.addresses);
+    }
     if (order.leave_work == config_tool::leave_hand_over) {
         return start_under_systemd(order, host, installation->unit, *path);
     }

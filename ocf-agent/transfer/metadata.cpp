@@ -22,7 +22,8 @@ constexpr std::array transfer_parameters{
             "its free disk space. \"copy\": the host does its part of the transfer. "
             "\"restore\": the host restores a backup beside its own data. \"exchange\": "
             "the host replaces its own data with the restored data. \"leave-check\" and \"leave\": "
-            "the host checks that systemd can run its server, and hands the server over."},
+            "the host checks that systemd can run its server, and hands the server over. "
+            "\"take-over-check\" and \"take-over\": the same from systemd to the cluster."},
     Parameter{
         .name = "transfer",
         .shortdesc = "Name of the transfer",
@@ -171,7 +172,15 @@ constexpr std::array transfer_parameters{
     Parameter{
         .name = "writer",
         .shortdesc = "Host that stays writable",
-        .longdesc = "For mmm_config leave."},
+        .longdesc = "For mmm_config leave, and for a take-over."},
+    Parameter{
+        .name = "addresses",
+        .shortdesc = "Addresses of the roles",
+        .longdesc = "For a take-over by mmm_config apply."},
+    Parameter{
+        .name = "writer_addresses",
+        .shortdesc = "Addresses of the writer",
+        .longdesc = "For a take-over by mmm_config apply."},
 };
 
 constexpr std::array transfer_actions{

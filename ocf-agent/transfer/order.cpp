@@ -4,6 +4,7 @@
 
 #include "lib/base/text.h"
 #include "lib/node/settings.h"
+#include "lib/tools/setup/host_hand_over.h"
 #include "lib/tools/setup/leave_plan.h"
 
 namespace mmm::transfer {
@@ -60,8 +61,11 @@ Order order_of(const ocf::Call& call)
             ocf::Parameters::read(mysql::parameter_table(), ocf::process_variables()))};
     order.database.resource = given.text("database");
     if (const auto& work = given.text("work");
-        work == config_tool::leave_check || work == config_tool::leave_hand_over) {
+        work == config_tool::leave_check || work == config_tool::leave_hand_over ||
+        work == config_tool::take_over_check || work == config_tool::take_over_host) {
         order.leave_work = work;
+        order.addresses = split(given.text("addresses"));
+        order.writer_addresses = split(given.text("writer_addresses"));
         order.writer = given.text("writer");
     }
     if (given.text("work") == "restore" || given.text("work") == "exchange") {

@@ -11,6 +11,7 @@
 #include <cstdint>
 #include <optional>
 #include <string>
+#include <vector>
 
 namespace mmm::transfer {
 
@@ -36,9 +37,12 @@ struct Order {
     Result<copies::RestoreOrder> restore = {};
     std::string backups = {};         ///< their directory; empty: as the settings say
     std::string backup_settings = {}; ///< their file; empty: the usual one
-    /// For "mmm_config leave": leave_check or leave_hand_over, and who stays writable. Else empty.
+    /// For "mmm_config leave": leave_check or leave_hand_over, and who stays writable. For the
+    /// other direction: take_over_check or take_over_host. Else empty.
     std::string leave_work = {};
     std::string writer = {};
+    std::vector<std::string> addresses = {};
+    std::vector<std::string> writer_addresses = {};
     /// The parameters of the database, which the transfer's resource has, too.
     mysql::Settings database;
 };

@@ -10,9 +10,10 @@ import time
 import unittest
 
 from mmmlab import configure
-from support.cluster import NODES, PROGRAM, REPOSITORY
+from support.cluster import ADDRESSES, NODES, PROGRAM, REPOSITORY, WRITER_IP
 from support.first_steps import ACCOUNTS, DESCRIPTION, on_all
 from support.restores import in_the_long_run
+from support.running_site import RunningSite
 from support.stage import STAGE
 from support.typed_page import TypedPage
 from support.waiting import patient
@@ -129,6 +130,24 @@ class TheClusterOfAnotherTool(Playbook):
         self.assertEqual(self.play(), ["Write cluster.conf", "Apply cluster.conf, and wait until clients can write"])
         self.wait_until_whole()
         self.lose_the_writer()
+
+
+@in_the_long_run
+class APrimaryInUse(Playbook, RunningSite):
+    def test_is_taken_over_while_it_takes_writes(self):
+        self.start_replicated({"M2": "M1", "slave1": "M1"}, "")
+        self.make_the_fencing_device()
+        self.variables["mmm_ha_make_cluster"] = False
+        early = self.start_writes(ADDRESSES["M1"])
+        self.sql("slave1", "STOP SLAVE")
+        with self.assertRaisesRegex(AssertionError, "the replication of slave1 does not run"):
+            self.play("--check")
+        self.sql("slave1", "START SLAVE")
+        self.play()
+        self.assertIn("M1 takes the writes, and stays the writer", self.log)
+        self.assertEqual(self.play_without_effect(), [])
+        self.assert_undisturbed(early)
+        RunningSite.lose_the_writer(self, early, self.start_writes(WRITER_IP))
 
 
 @in_the_long_run

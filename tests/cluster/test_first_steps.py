@@ -8,7 +8,7 @@ from support.cluster import NODES
 from support.first_steps import DESCRIPTION, FirstSteps, on_all
 
 SITE = "/etc/mysql/mariadb.conf.d/zzz-site.cnf"
-OLD_TABLE = "SET sql_log_bin = 0; CREATE DATABASE shop; CREATE TABLE shop.orders (i INT PRIMARY KEY)"
+OLD_SCHEMA = "SET sql_log_bin = 0; CREATE DATABASE shop"  # with a table the server would be taken over
 
 
 class TheShortWay(FirstSteps):
@@ -40,12 +40,12 @@ systemctl enable mariadb.socket
 
         for node in ("M1", "M2"):
             self.sql(node, "SET GLOBAL server_id = 7")
-        self.sql("M1", OLD_TABLE)
+        self.sql("M1", OLD_SCHEMA)
         self.write_on("slave1", SITE, "[mysqld]\nlog_slave_updates = 0\nbind_address = 127.0.0.1\n", "644")
         self.assertIn("M1 is ready", self.run_on("M1", "mmm_config", "host", "--yes"))
-        self.assert_tells("M2", "server_id 7 is used by M1 as well", "lacks data of M1 (shop, shop.orders); ")
+        self.assert_tells("M2", "server_id 7 is used by M1 as well", "lacks data of M1 (shop); ")
         self.assert_tells("slave1", 'log_slave_updates is "OFF"', "cannot be reached at this host's own address 192.168.0.67",
-                          "lacks data of M1 (shop, shop.orders); ")
+                          "lacks data of M1 (shop); ")
         self.run_on("slave1", "chmod", "644", "/etc/mmm-ha/credentials.cnf")
         self.assertIn("chmod 600 it", self.told("slave1", "mmm_config", "host", "--yes")[1])
 
@@ -70,10 +70,10 @@ systemctl enable mariadb.socket
         for node in NODES:  # data is no matter of one host
             self.run_on(node, "sh", "-c", "mmm_config host --yes 2>/dev/null || test $? = 1")
         for node in ("M2", "slave1"):
-            told = self.assert_tells(node, "lacks data of M1 (shop, shop.orders); ")
+            told = self.assert_tells(node, "lacks data of M1 (shop); ")
             self.assertNotRegex(told, "make the accounts|restart|disable")
         self.make_cluster()
-        self.assert_tells("M1", "has data that is missing on M2 and slave1 (shop, shop.orders); ",
+        self.assert_tells("M1", "has data that is missing on M2 and slave1 (shop); ",
                           command=("mmm_config", "apply", "--yes"))
         self.sql("M1", "SET sql_log_bin = 0; DROP DATABASE shop")
         self.apply()

@@ -76,6 +76,8 @@ class LeavingMariadb(ChoreTest):
             self.run_on(node, "mmm_config", "host", "--yes", within=300)
         self.assertIn("clients can write", self.run_on("M1", "mmm_config", "apply", "--yes", "--wait", within=400))
         self.wait_until_whole()
+        self.run_on("M1", "mmm_control", "restart", "--all", within=400)
+        self.wait_until_whole()
         for node in NODES:
             self.assertIn("mmm-ha.init.sql", self.sql(node, "SELECT @@init_file"))
 

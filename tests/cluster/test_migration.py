@@ -1,190 +1,205 @@
 # SPDX-FileCopyrightText: mmm-ha contributors
 # SPDX-License-Identifier: GPL-2.0-or-later
-"""docs/migration.md, command by command: from servers set up for MMM to the cluster, and back."""
+"""docs/migration.md, "In place": servers in use become a cluster's under writes. Only with MMM_EVERYTHING=1."""
 import glob
 import os
-import re
+import pathlib
+import subprocess
 import time
-import unittest
 
-from support.cluster import ADDRESSES, NODES, REPOSITORY, WRITER_IP, ClusterTest
-from support.installation import DEVICE, block
+from support import documents
+from support.cluster import ADDRESSES, NODES, PROGRAM, REPOSITORY, WRITER_IP, LabError
+from support.first_steps import on_all
+from support.restores import in_the_long_run
+from support.running_site import RunningSite
+from support.waiting import patient
 
-DOCUMENT = os.path.join(REPOSITORY, "docs", "migration.md")
 SEED = os.path.join(REPOSITORY, "tests", "data", "mmm-config", "seed-a")
 READERS = {"M1": "192.168.0.71", "M2": "192.168.0.72", "slave1": "192.168.0.73"}
-# As MMM's manual has it: open when it starts, and replicating by itself.
-MMM_CNF = """[mysqld]
-user = mysql
-datadir = /var/lib/mysql
-socket = /run/mysqld/mysqld.sock
-pid-file = /run/mysqld/mysqld.pid
-tmpdir = /run/mysqld
-log-error = /var/log/mysql/error.log
-bind-address = *
-skip-name-resolve
-server-id = {number}
-log-bin = mysql-bin
-log-slave-updates
-sync_binlog = 1
-{masters}
-!includedir /etc/mysql/mariadb.conf.d/
-"""
-ACCOUNTS = """SET sql_log_bin = 0;
-DROP USER mmm_agent@localhost, mmm_agent@'192.168.0.%', mmm_replication@'192.168.0.%';
-CREATE USER mmm_monitor@'192.168.0.%' IDENTIFIED BY '123456';
-GRANT REPLICATION CLIENT ON *.* TO mmm_monitor@'192.168.0.%';
-CREATE USER mmm_agent@'192.168.0.%' IDENTIFIED BY '123456';
-GRANT SUPER, REPLICATION CLIENT, PROCESS ON *.* TO mmm_agent@'192.168.0.%';
-CREATE USER slave@'192.168.0.%' IDENTIFIED BY '123456';
-GRANT REPLICATION SLAVE ON *.* TO slave@'192.168.0.%';
-SET sql_log_bin = 1"""
-# systemd and MMM's agent, as far as the document uses them: the writer's address with an open server,
-# the readers' with any.
-SYSTEMCTL = """#!/bin/sh
-case $1$3 in
-disablemariadb.service) mariadb-admin shutdown; while pgrep -x mariadbd >/dev/null; do sleep 0.1; done ;;
-enablemariadb) setsid mariadbd --defaults-file=/etc/mysql/my.cnf >/dev/null 2>&1 </dev/null &
-    until mariadb-admin ping >/dev/null 2>&1; do sleep 0.1; done ;;
-unmask | disablemysql-mmm-agent) ;;
-enablemysql-mmm-agent) sh /etc/mysql-mmm/agentd ;;
-*) echo "nobody stands in for: systemctl $*" >&2; exit 1 ;;
-esac
-"""
+MYSQL = ("--no-configure", "--server", "mysql-8.0")
+GTIDS = "gtid_mode = ON\nenforce_gtid_consistency = ON\n"
+APPLY = ("mmm_config", "apply", "--yes")
 
 
-def blocks():
-    """name -> (the nodes it is for, its commands), in the document's order."""
-    with open(DOCUMENT, encoding="utf-8") as file:
-        found = re.findall(r"^<!-- tested: ([^,\n]*), on ([^\n]*) -->\n```sh\n(.*?)^```", file.read(),
-                           re.MULTILINE | re.DOTALL)
-    return {name: (nodes.split(), text) for name, nodes, text in found}
+class InPlace(RunningSite):
+    """The page's commands. `mmm_config cluster` finds the lab's cluster, and leaves it."""
 
+    address = ADDRESSES["M1"]  # where the clients write
 
-class TheMigration(ClusterTest):
-    lab_arguments = ("--no-configure",)
+    def end_the_old_manager(self):
+        """There is none."""
 
-    def setUp(self):
-        super().setUp()
-        self.blocks = blocks()
-        self.done = []
+    def move_the_clients(self):
+        self.assert_undisturbed(self.early)
+        self.late = self.start_writes(WRITER_IP)
 
-    # MMM's cluster
-
-    def write_on(self, node, path, text, mode="640"):
-        self.run_on(node, "sh", "-c", 'mkdir -p "$(dirname "$1")"; printf %s "$2" >"$1"; chmod "$3" "$1"', "sh",
-                    path, text, mode)
-
-    def set_up_servers(self):
-        for number, node in enumerate(NODES, 1):
-            masters = f"auto_increment_increment = 2\nauto_increment_offset = {number}" if node != "slave1" else ""
-            self.run_on(node, "sh", "-c", "rm -f /etc/mysql/mariadb.conf.d/*; mkdir -p /etc/mysql/mariadb.conf.d")
-            self.write_on(node, "/etc/mysql/my.cnf", MMM_CNF.format(number=number, masters=masters), "644")
-            self.write_on(node, "/etc/mysql/90-mmm.cnf",
-                          block("```ini").replace("log_bin = binlog\n", "")  # as step 3 says
-                          .replace("server_id = 1 ", f"server_id = {number} ")
-                          .replace("auto_increment_offset = 1 ", f"auto_increment_offset = {number} "), "644")
-            self.write_on(node, "/usr/local/sbin/systemctl", SYSTEMCTL, "755")
-            self.write_on(node, "/etc/mysql-mmm/agentd", self.agent(node, writer="M1"))
-            for path in glob.glob(os.path.join(SEED, "*")):
-                with open(path, encoding="utf-8") as file:
-                    self.write_on(node, f"/etc/mysql-mmm/{os.path.basename(path)}", file.read())
-            self.run_on(node, "sh", "-c", "rm /etc/mmm-ha/*")
-            self.run_on(node, "systemctl", "enable", "--now", "mariadb")
-            self.sql(node, ACCOUNTS)
-
-    @staticmethod
-    def agent(node, writer):
-        """What MMM's agent does when it is told its roles."""
-        lines = [f"ip addr add {READERS[node]}/32 dev eth0"]
-        if node == writer:
-            lines += ["mariadb -e 'SET GLOBAL read_only = 0'", f"ip addr add {WRITER_IP}/32 dev eth0"]
-        return "\n".join(lines) + "\n"
-
-    def replicate_by_position(self):
-        """As MMM's manual does it: each from the source's present place."""
-        for replica, source in (("M1", "M2"), ("M2", "M1"), ("slave1", "M1")):
-            file, position = self.sql(source, "SHOW MASTER STATUS").split()[:2]
-            self.sql(replica, f"CHANGE MASTER TO MASTER_HOST='{ADDRESSES[source]}', MASTER_USER='slave', "
-                              f"MASTER_PASSWORD='123456', MASTER_LOG_FILE='{file}', MASTER_LOG_POS={position}")
-        for node in NODES:
-            self.sql(node, "START SLAVE")
-            self.assert_replicates(node, "M2" if node == "M1" else "M1")
-
-    def start_mmm(self):
-        for node in NODES:
-            self.run_on(node, "systemctl", "enable", "--now", "mysql-mmm-agent")
-
-    # The document
-
-    def follow(self, name, nodes=(), **values):
-        """Runs a block where it says, and gives what it printed, by node."""
-        documented, text = self.blocks[name]
-        self.done.append(name)
-        for word, value in values.items():
-            self.assertIn(word, text)
-            text = text.replace(word, value)
-        return {node: self.run_on(node, "sh", "-ec", text, within=300) for node in nodes or documented}
-
-    def prepare(self):
-        told = self.follow("files")["M1"]
-        self.assertIn("valid: /etc/mysql-mmm/mmm_mon.conf, ", told)
-        self.assertIn("pcs resource create writer ocf:mmm:vip ip=192.168.0.70 writer_of=mysql "
-                      "meta failure-timeout=20s\n", told)
-        self.follow("accounts")
-        for node in NODES:
-            self.run_on(node, "sed", "-i", "s/<password of mmm_agent>/'123456'/", "/etc/mmm-ha/grants.sql")
-        self.follow("grants")
-        name, kind, agent, *options = DEVICE
-        self.run_on("M1", "pcs", kind, "create", name, agent, *options)
-        self.run_on("M1", "pcs", "property", "set", "stonith-enabled=true")
-        told = self.follow("before")["M1"]
-        self.assertNotRegex(told, r"(?m)^[-~]")
-        self.assertIn("+ resource mysql in clone mysql-clone", told)
-
-    def change_over(self):
-        self.follow("stop MMM")
-        position = self.follow("end writes")["M1"].split()[-1]
-        self.assertEqual(set(self.follow("caught up", POSITION=position).values()), {"0\n"})
-        self.follow("take over")
-        told = self.follow("apply")["M1"]
-        self.assertIn("\napplied; ", told)
+    def take_over(self, change=str):
+        page = change(pathlib.Path(REPOSITORY, "docs", "migration.md").read_text(encoding="utf-8"))
+        self.early = self.early or self.start_writes(self.address)
+        self.type_steps(documents.sections(page)["In place"])
         self.wait_until_whole()
-
-    def go_back(self):
-        writer = self.writer()
-        self.follow("stop all")
-        self.follow("back")
-        self.follow("open", nodes=[writer])
-        for node in NODES:
-            self.write_on(node, "/etc/mysql-mmm/agentd", self.agent(node, writer))
-        self.follow("start MMM")
-        return writer
-
-    def test_walks_there_and_back_without_losing_a_write(self):
-        self.set_up_servers()
-        self.replicate_by_position()
-        self.start_mmm()
-        with self.writes(rate=50) as run:
-            self.prepare()
-            since = time.time()
-            self.change_over()
-            self.wait_for_writes(run, time.time())
-            self.say(f"there: no writes for {run.interruption(since) / 1000:.1f} s")
-            self.assertEqual(self.run_on("M1", "mmm_config", "diff"), "the cluster is as the files say; nothing to do\n")
-            self.assertEqual([len(self.readers_of(host)) for host in NODES], [1, 1, 1])
-            self.assertEqual({self.sql(node, "SELECT @@gtid_strict_mode") for node in NODES}, {"1"})
-            _, other = self.masters()
-            self.assertIn("OK: Role 'writer' has been moved",
-                          self.run_on("M1", "mmm_control", "move_role", "writer", other))
-            since = time.time()
-            self.assertEqual(self.go_back(), other)
-            self.wait_for_writes(run, time.time())
-            self.say(f"back: no writes for {run.interruption(since) / 1000:.1f} s")
-        self.assertEqual(self.done, list(self.blocks))
-        self.assert_nothing_lost(run)
-        self.assertEqual([self.sql(node, "SELECT @@global.read_only") for node in (other, "slave1")], ["0", "1"])
+        self.assertEqual(self.run_on("M1", "mmm_config", "diff").splitlines()[-1],
+                         "the cluster is as the files say; nothing to do")
+        self.say(f"restarts and switchover: longest wait {self.late.interruption(self.late.acknowledged()[0]):.0f} ms")
+        self.lose_the_writer(self.early, self.late)
 
 
-if __name__ == "__main__":
-    unittest.main()
+@in_the_long_run
+class ASingleServerWithoutABinaryLog(InPlace):
+    def let_m1_ask_the_others(self):
+        super().let_m1_ask_the_others()
+        self.assertIn("restart mariadb once, because it has no binary log", self.run_on("M1", "mmm_config", "plan"))
+
+    def end_the_old_manager(self):
+        """The one restart is over."""
+        self.early.stop()
+        self.before_restart, self.early = self.early, self.start_writes(self.address)
+
+    def test_is_restarted_once_and_copied(self):
+        on_all(lambda node: self.start_server(node, ""))
+        self.take_over()
+        self.assert_nothing_lost(self.before_restart, self.survivors)
+
+
+@in_the_long_run
+class ASingleMysqlWithoutGtids(InPlace):
+    lab_arguments = MYSQL
+    unit = "mysql"
+
+    def test_gets_gtids_while_it_runs(self):
+        on_all(lambda node: self.start_server(node, ""))
+        self.take_over()
+
+
+@in_the_long_run
+class AMysqlPrimaryWithReplicas(InPlace):
+    lab_arguments = MYSQL
+    unit = "mysql"
+
+    def test_stays_the_writer(self):
+        self.start_replicated({"M2": "M1", "slave1": "M1"}, GTIDS, "MASTER_AUTO_POSITION = 1")
+        self.take_over()
+
+
+@in_the_long_run
+class TwoMastersUnderMmm(InPlace):
+    address = WRITER_IP
+
+    def end_the_old_manager(self):
+        with self.assertRaisesRegex(LabError, "M2: mysql-mmm-agent runs or is enabled"):
+            self.run_on("M1", *APPLY, within=300)
+        on_all(lambda node: self.shell(node, "systemctl disable --now mysql-mmm-agent"))
+        self.addresses = self.addresses_of_hosts()
+
+    def addresses_of_hosts(self):
+        return on_all(lambda node: self.shell(node, r"ip -4 -o address | grep -o '192.168.0.7[0-9]' | sort").split())
+
+    def move_the_clients(self):
+        self.assertEqual(self.addresses_of_hosts(), self.addresses)
+        super().move_the_clients()
+
+    def install_mmm(self, node):
+        self.shell(node, "mkdir -p /etc/mysql-mmm; systemctl enable mysql-mmm-agent")
+        for path in glob.glob(os.path.join(SEED, "*")):
+            self.write_on(node, f"/etc/mysql-mmm/{os.path.basename(path)}", pathlib.Path(path).read_text(), "640")
+        self.sql(node, "SET sql_log_bin = 0; GRANT SUPER, REPLICATION CLIENT, PROCESS ON *.* "
+                       "TO mmm_agent@'192.168.0.%' IDENTIFIED BY '123456'")
+        for address in (READERS[node], *([WRITER_IP] if node == "M1" else [])):
+            self.shell(node, f"ip address add {address}/32 dev eth0")
+
+    def test_keep_their_addresses(self):
+        self.start_replicated({"M1": "M2", "M2": "M1", "slave1": "M1"}, "log_slave_updates\n")
+        on_all(self.install_mmm)
+        self.take_over(lambda page: page.replace(page[page.index(" --masters"):page.index("\nM1# scp")], "", 1))
+
+
+@in_the_long_run
+class TwoMysqlMastersUnderKeepalived(InPlace):
+    lab_arguments = MYSQL
+    unit = "mysql"
+    address = WRITER_IP
+
+    def let_m1_ask_the_others(self):
+        super().let_m1_ask_the_others()
+        status, told = self.told("M1", "mmm_config", "plan")
+        self.assertEqual(status, 1, told)
+        self.assertIn("M1 and M2 are writable", told)
+        self.assertIn("on M1: keepalived runs or is enabled", told)
+        self.sql("M2", "SET GLOBAL read_only = 1")
+        super().let_m1_ask_the_others()
+
+    def end_the_old_manager(self):
+        self.shell("M1", "systemctl disable keepalived")
+
+    def test_go_on_by_file_and_position(self):
+        self.start_replicated({"M1": "M2", "M2": "M1", "slave1": "M1"}, "")
+        self.sql("M2", "SET GLOBAL read_only = 0")
+        self.shell("M1", f"mkdir -p /etc/keepalived; echo 'virtual_ipaddress {{ {WRITER_IP} }}' >/etc/keepalived/a.conf; "
+                         f"systemctl enable keepalived; ip address add {WRITER_IP}/32 dev eth0")
+        self.take_over(lambda page: page.replace(" --writer ", " --without-gtid --writer ", 1))
+
+
+@in_the_long_run
+class AnInterruptedTakeOver(RunningSite):
+    def reboot(self, node):
+        """The lab's nodes start no server by themselves, so this does what systemd would."""
+        self.lab("power", node, "off")
+        self.lab("power", node, "on")
+        self.shell(node, "if systemctl is-enabled mariadb; then systemctl start mariadb; fi")
+
+    def assert_it_works(self, run):
+        self.wait_for_writes(run, time.time(), 120)
+        for node in ("M2", "slave1"):
+            self.assert_replicates(node, "M1")
+
+    def interrupt_at(self, step):
+        """Ends `apply` when it begins that step."""
+        with subprocess.Popen([PROGRAM, "exec", "M1", "--", *APPLY], stdin=subprocess.DEVNULL, text=True,
+                              stdout=subprocess.PIPE, stderr=subprocess.STDOUT) as command:
+            said = ""
+            while f"mmm_config: {step}" not in said:
+                line = command.stdout.readline()
+                self.assertTrue(line, said)
+                said += line
+            command.terminate()
+            command.wait(patient(60))
+
+    def test_leaves_a_working_database_and_promotes_no_unchecked_replica(self):
+        self.start_replicated({"M2": "M1", "slave1": "M1"}, "")
+        self.sql("M1", "CREATE TABLE app.old (id INT PRIMARY KEY); INSERT INTO app.old VALUES (1), (2)")
+        self.wait_for("the rows", lambda: self.sql("M2", "SELECT @@gtid_slave_pos") == self.sql("M1", "SELECT @@gtid_binlog_pos"))
+        self.sql("M2", "SET sql_log_bin = 0; DELETE FROM app.old WHERE id = 1")
+        self.run_on("M1", "mmm_config", "new", "--masters", "M1=192.168.0.65,M2=192.168.0.66",
+                    "--slaves", "slave1=192.168.0.67", "--writer", WRITER_IP, "--readers", ",".join(READERS.values()))
+        self.copy_description()
+        self.make_the_fencing_device()
+        run = self.start_writes(ADDRESSES["M1"])
+        for node in reversed(NODES):
+            self.run_on(node, "mmm_config", "host", "--yes", within=300)
+            self.assert_it_works(run)
+        for node in ("slave1", "M1"):
+            self.shell(node, "systemctl restart mariadb")  # what a reboot does to the server
+            self.assert_it_works(run)
+        for step in ("give the server of M2", "give the server of slave1", "give the server of M1",
+                     "give the running servers", "take the servers away"):
+            self.interrupt_at(step)
+            self.assert_it_works(run)
+        self.assertIn("the take-over of the running database has not finished", self.told("M2", "mmm_control", "why")[1])
+        self.reboot("M1")
+        self.assert_it_works(run)
+        for step in ("give the addresses", "let the writer move"):
+            self.interrupt_at(step)
+            self.assert_it_works(run)
+        self.told("M1", *APPLY)
+        self.wait_until_whole()
+        self.assertIn("app.old", self.told("M1", "mmm_control", "compare")[1])
+        self.assertRegex(self.told("M1", "mmm_control", "status")[1], "M2 has data from before the cluster")
+
+        self.lab("power", "M1", "off")
+        self.wait_for("the refusal", lambda: "from before the cluster" in (self.attribute("M2", "mmm-refusal-mysql") or ""), 90)
+        run.stop()
+        self.run_on("M2", "mmm_control", "promote", "--accept-loss", "M2")
+        self.wait("writer=M2")
+        self.assertRegex(" ".join(self.run_on("M2", "mmm_control", "history").split()),
+                         "accepted .* M2 has data from before the cluster")
+        self.assert_nothing_lost(run, ("M2", "slave1"))

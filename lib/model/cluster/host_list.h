@@ -81,6 +81,8 @@ struct Host {
     {
         return comparison && comparison->result == DataResult::differs;
     }
+
+    [[nodiscard]] bool has_inherited_data() const { return comparison && comparison->is_inherited; }
 };
 
 /// Returns the cluster nodes on which the database may run, sorted bytewise by name. Leaves out

@@ -64,6 +64,10 @@ std::string_view to_text(MonitorMode mode);
 /// be promoted.
 std::string pin_id(std::string_view database);
 
+/// The id of the constraint by which only the primary can be promoted while "mmm_config apply"
+/// takes a running database over. The ids of that work's other elements begin with it.
+constexpr std::string_view take_over_pin = "mmm-take-over";
+
 /// The id of the constraint that names an exclusive role's preferred host: "mmm-prefer-ROLE".
 std::string preference_id(std::string_view role);
 

@@ -46,6 +46,7 @@ void list_comparison_fields(auto& table, auto& comparison)
         "tables", comparison.differing, FieldFormat{print_table_names, parse_table_names});
     table.field_if_set("more", comparison.has_more);
     table.field_if_set("reset", comparison.has_reused_gtids);
+    table.field_if_set("inherited", comparison.is_inherited);
 }
 
 void list_crash_fields(auto& table, auto& crash)

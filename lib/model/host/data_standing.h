@@ -32,6 +32,9 @@ struct LastComparison {
     /// True if the reference has reset its binary log, and reuses GTIDs that the host already has.
     /// The host skips those transactions, and GTID sets stop showing that after a while.
     bool has_reused_gtids = false;
+    /// True if the host had its data before the cluster had the host, and no comparison has found
+    /// that data equal since. Nobody knows what was skipped or written there in the years before.
+    bool is_inherited = false;
 
     [[nodiscard]] std::string to_text() const;
     /// Empty for an attribute that is not set, or damaged.
@@ -55,6 +58,10 @@ struct UncheckedTables {
     static std::optional<UncheckedTables> parse(std::string_view text);
     bool operator==(const UncheckedTables&) const = default;
 };
+
+/// What follows the name of a host with LastComparison::is_inherited.
+constexpr std::string_view inherited_data_words =
+    "has data from before the cluster, which no comparison has found equal to the writer's";
 
 /// "its data differs from M1 in shop.orders", for a comparison with that result.
 std::string describe_difference(const LastComparison& comparison);

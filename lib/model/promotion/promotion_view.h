@@ -61,6 +61,8 @@ struct PromotionRules {
     bool has_all_it_wrote = false;
     /// True if `self` wrote transactions as the writer that are no longer in its binlog.
     bool has_lost_own = false;
+    /// True if `self` has LastComparison::is_inherited.
+    bool has_inherited_data = false;
     /// True if the last writer's host lost power before its server had synced all commits.
     bool writer_lost_end = false;
     /// Every host of the database, whether it runs or not.

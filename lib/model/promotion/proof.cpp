@@ -3,6 +3,7 @@
 #include "lib/model/promotion/proof.h"
 
 #include "lib/base/cat.h"
+#include "lib/model/host/data_standing.h"
 #include "lib/model/promotion/last_term.h"
 #include "lib/model/promotion/late_records.h"
 #include "lib/model/promotion/witnesses.h"
@@ -287,6 +288,15 @@ std::vector<Gap> gaps_of_set_up(const PromotionView& view)
              keep_writer,
              false,
              true});
+    }
+    if (view.rules.has_inherited_data) {
+        gaps.push_back(
+            {cat(view.self.name, " ", inherited_data_words),
+             cat("while ",
+                 term->writer,
+                 " is the writer, run mmm_control compare or mmm_clone ",
+                 view.self.name),
+             false});
     }
     if (!term->broken_log.empty()) {
         gaps.push_back(

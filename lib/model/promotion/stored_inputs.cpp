@@ -5,6 +5,7 @@
 #include "lib/base/cat.h"
 #include "lib/base/encoded_field.h"
 #include "lib/base/text.h"
+#include "lib/model/host/data_standing.h"
 #include "lib/model/host/host_reason.h"
 #include "lib/model/host/operator_request.h"
 #include "lib/model/host/voters.h"
@@ -140,6 +141,8 @@ private:
             rules.reports[self.name] = own->notes.report();
             rules.has_lost_own = own->notes.must_leave_gap(self.facts->executed);
         }
+        const auto comparison = LastComparison::parse(text_of("compared", self.name));
+        rules.has_inherited_data = comparison && comparison->is_inherited;
         rules.unproven = parse_unproven(texts_of({"unproven"}));
         for (const auto& [host, report] : rules.reports) {
             if (report.is_unproven && view().answer_of(host) != nullptr) {

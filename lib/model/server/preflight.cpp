@@ -112,16 +112,7 @@ void compare_variables(Findings& findings, const PreflightHost& self, const Pref
         series_of(self) != series_of(peer)) {
         return;
     }
-    std::vector<std::string> names;
-    for (const auto& rule : variable_table()) {
-        for (const auto& name : split(rule.treatment == Treatment::compared ? rule.names : "")) {
-            const auto theirs = peer.settings->variables.find(name);
-            if (theirs != peer.settings->variables.end() &&
-                theirs->second != findings.variable(name)) {
-                names.push_back(name);
-            }
-        }
-    }
+    const auto names = differing_variables(self.settings->variables, peer.settings->variables);
     if (!names.empty()) {
         findings.warn(
             cat("after a failover the application would get different settings: ",
@@ -352,7 +343,10 @@ void check_server_ids(
 }
 
 void check_source(
-    Findings& findings, const PreflightHost& self, const std::vector<PreflightHost>& peers)
+    Findings& findings,
+    const PreflightHost& self,
+    const std::vector<PreflightHost>& peers,
+    const PreflightSetup& setup)
 {
     if (!self.facts || !self.facts->link || peers.empty()) {
         return;
@@ -361,7 +355,7 @@ void check_source(
     const auto is_source = [&](const PreflightHost& peer) {
         return peer.address == link.source_host || peer.name == link.source_host;
     };
-    if (std::ranges::none_of(peers, is_source)) {
+    if (std::ranges::none_of(peers, is_source) && !contains(setup.source, link.source_host)) {
         findings.add(
             cat("replicates from ",
                 link.source_host,
@@ -399,7 +393,7 @@ std::vector<Fault> preflight_faults(
         check_unread(findings, self);
     }
     check_server_ids(findings, self, peers);
-    check_source(findings, self, peers);
+    check_source(findings, self, peers, setup);
     for (auto& fault : data_faults(self, peers)) {
         findings.add(std::move(fault));
     }

@@ -51,6 +51,8 @@ struct PreflightSetup {
     std::size_t replication_password_length = 0;
     /// systemd's units of a database server that are enabled on this host.
     std::vector<std::string> enabled_units = {};
+    /// The name and the address of the external source, if the cluster has one.
+    std::vector<std::string> source = {};
 };
 
 /// A fault: on which host, what, and what to do, as one line.

@@ -334,6 +334,20 @@ std::vector<std::string> judged_variables()
     return names;
 }
 
+std::vector<std::string>
+differing_variables(const ServerVariables& one, const ServerVariables& other)
+{
+    std::vector<std::string> names;
+    for (const auto& rule : variable_rules) {
+        for (const auto& name : split(rule.treatment == compared ? rule.names : "")) {
+            if (one.contains(name) && other.contains(name) && one.at(name) != other.at(name)) {
+                names.push_back(name);
+            }
+        }
+    }
+    return names;
+}
+
 std::string variable_table_text()
 {
     constexpr std::string_view judged =

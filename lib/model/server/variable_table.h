@@ -58,6 +58,10 @@ std::string modern_name(std::string_view name);
 /// Returns the variables that the preflight must read, under their old and new names.
 std::vector<std::string> judged_variables();
 
+/// Those that an application depends on, and that both servers have with different values.
+std::vector<std::string>
+differing_variables(const ServerVariables& one, const ServerVariables& other);
+
 /// The table in Markdown.
 std::string variable_table_text();
 

@@ -165,6 +165,13 @@ inline constexpr auto table = std::to_array<Value>({
      elsewhere,
      "a resource of `mmm_config leave`, and the private attribute with each host's answer; R is "
      "random"},
+    {"mmm-take-over",
+     elsewhere,
+     "a constraint: only the primary may be promoted, until `mmm_config apply` has taken it over"},
+    {"mmm-take-over-R",
+     elsewhere,
+     "a second constraint and the resources of that work, and the private attribute with each "
+     "host's answer"},
     {"mmm.site_terms", elsewhere, "an SQL table: the site terms of a cluster with a source"},
     {"/run/mmm-ha-alert", elsewhere, "what `mmm_alert` has told each recipient"},
 });

@@ -4,6 +4,7 @@
 
 #include "lib/base/cat.h"
 #include "lib/base/text.h"
+#include "lib/tools/setup/interim_settings.h"
 
 #include <algorithm>
 #include <array>
@@ -17,7 +18,7 @@ struct SettingEffect {
     std::string_view effect;
 };
 
-/// The other settings concern replication alone.
+/// The other settings change nothing that an application or a replica can notice.
 constexpr auto setting_effects = std::to_array<SettingEffect>({
     {"read_only", "the application cannot write until the cluster has promoted this host"},
     {"bind_address",
@@ -39,6 +40,16 @@ constexpr auto setting_effects = std::to_array<SettingEffect>({
     {"skip_replica_start", "the server's present replication does not start by itself"},
     {"auto_increment_increment",
      "generated keys leave gaps, and a column's range is used up sooner"},
+    {"auto_increment_offset", "generated keys get other values"},
+    {"server_id", "whatever knows the server by its id sees a new one"},
+    {"max_binlog_size", "the binary log has files of another size"},
+    {"log_slave_updates", "the binary log also gets the changes that the server replicates"},
+    {"log_replica_updates", "the binary log also gets the changes that the server replicates"},
+    {"slave_net_timeout", "a replication link needs a heartbeat within that many seconds"},
+    {"replica_net_timeout", "a replication link needs a heartbeat within that many seconds"},
+    {"slave_parallel_threads", "a replica applies with that many threads"},
+    {"relay_log_recovery", "a restarted replica fetches its relay log again"},
+    {"skip_name_resolve", "accounts with host names cannot log in"},
 });
 
 std::string_view value_in(const ServerInUse& server, std::string_view name)
@@ -64,7 +75,10 @@ bool changes_value(std::string_view variable, std::string_view now, std::string_
         return now == "OFF" ? parse_boolean(wanted).value_or(true)
                             : !parse_boolean(wanted).value_or(true);
     }
-    return now != wanted;
+    const auto megabytes = wanted.ends_with('M')
+                               ? parse_number<std::uint64_t>(wanted.substr(0, wanted.size() - 1))
+                               : std::nullopt;
+    return megabytes ? now != cat(*megabytes << 20U) : now != wanted;
 }
 
 } // namespace
@@ -88,14 +102,22 @@ std::vector<std::string>
 effects_on_application(const ServerInUse& server, std::string_view settings)
 {
     std::vector<std::string> lines;
-    for (const auto& line : split(server.has_own_schemas ? settings : "", "\n")) {
+    for (const auto& written : split(server.has_own_schemas ? settings : "", "\n")) {
+        const auto line = final_settings(written);
         const auto words = split(line, " =");
+        // The take-over keeps the server's role, so these do no harm.
+        if (are_interim(written) && (line.starts_with("read_only") || line.starts_with("skip_"))) {
+            continue;
+        }
         const auto* const found =
             words.empty() ? setting_effects.end()
                           : std::ranges::find(setting_effects, words[0], &SettingEffect::variable);
         if (found != setting_effects.end() && server.variables.contains(words[0]) &&
             changes_value(words[0], value_in(server, words[0]), words.size() > 1 ? words[1] : "")) {
-            lines.push_back(cat(line, ": ", found->effect));
+            lines.push_back(
+                cat(line,
+                    are_interim(written) ? ", from \"mmm_config apply\" on: " : ": ",
+                    found->effect));
         }
     }
     return lines;

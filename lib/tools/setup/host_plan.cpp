@@ -10,6 +10,8 @@
 #include "lib/model/server/local_changes.h"
 #include "lib/model/server/server_version.h"
 #include "lib/tools/setup/credentials_file.h"
+#include "lib/tools/setup/interim_settings.h"
+#include "lib/tools/setup/server_in_use.h"
 
 #include <algorithm>
 #include <iterator>
@@ -59,6 +61,15 @@ Result<std::optional<HostStep>> step_for_accounts(
     const model::AccountNames names{
         .agent = users[0], .replication = users[1], .network = network_of(config)};
     RETURN_IF_ERROR(model::account_statements(situation.series, names));
+    if (!situation.taken_users.empty()) {
+        return Error{
+            Errc::refused,
+            cat("the server knows ",
+                join(situation.taken_users, " and "),
+                " with another password than cluster.conf has, and whoever uses that password "
+                "would be locked out. Nothing was changed. On all hosts, give cluster.conf that "
+                "password, or another agent_user or replication_user")};
+    }
     std::vector<WantedAccount> wanted;
     for (const auto& name : wanted_accounts(config).value_or({})) {
         const bool is_agent = name.starts_with(cat("'", users[0], "'@"));
@@ -109,7 +120,26 @@ Result<bool> skips_name_resolve(const model::MmmConfig& config, const HostSituat
 /// A number that somebody has given to the server stays; a new server has 1, or 0.
 std::uint64_t server_id_of(const HostSituation& situation, std::size_t place)
 {
-    return situation.server_id > 1 ? situation.server_id : place;
+    const bool is_relied_on = situation.is_in_use && is_known_by_its_id(situation.survey);
+    return situation.server_id > 1 || is_relied_on ? situation.server_id : place;
+}
+
+/// Nothing unless the site has loaded the plugins itself.
+std::optional<bool> has_new_semi_sync_names(const HostSituation& situation)
+{
+    auto plugins = situation.installed_semi_sync;
+    const bool are_ours = situation.settings.find("semisync_") != std::string::npos &&
+                          !keeps_semi_sync_names(situation.settings);
+    for (const auto& side :
+         split(plugins.empty() && !are_ours ? "master slave source replica" : "")) {
+        if (situation.survey.variables.contains(cat("rpl_semi_sync_", side, "_enabled"))) {
+            plugins.push_back(cat("rpl_semi_sync_", side));
+        }
+    }
+    return plugins.empty() ? std::nullopt
+                           : std::optional(
+                                 contains(plugins, "rpl_semi_sync_source") ||
+                                 contains(plugins, "rpl_semi_sync_replica"));
 }
 
 PlaceInCluster place_of(const model::MmmConfig& config, const HostSituation& situation)
@@ -130,6 +160,7 @@ PlaceInCluster place_of(const model::MmmConfig& config, const HostSituation& sit
             place.master = is_master ? std::optional(place.masters) : std::nullopt;
         }
     }
+    place.has_new_semi_sync_names = has_new_semi_sync_names(situation);
     place.syncs_relay_log = config.top.given("sync_relay_log")
                                 ? parse_boolean(config.top.text("sync_relay_log")).value_or(false)
                                 : syncs_relay_log(situation.settings);
@@ -153,6 +184,27 @@ std::string password_of_replica(const model::ServerSeries& series, const std::st
         threads);
 }
 
+/// What a restart would bring, as far as the cluster cannot take the server over without it.
+void add_changes_of_running_server(
+    const HostSituation& situation, const PlaceInCluster& place, std::vector<HostStep>& steps)
+{
+    const auto& server = situation.survey;
+    if (place.server_id != situation.server_id) {
+        steps.emplace_back(ChangeRunningServer{
+            cat("change the server_id from ", situation.server_id, " to ", place.server_id),
+            {cat("SET GLOBAL server_id = ", place.server_id, ";\n")}});
+    }
+    if (auto statements = gtid_statements(server, place); !statements.empty()) {
+        steps.emplace_back(
+            ChangeRunningServer{"switch GTIDs on, without a restart", std::move(statements)});
+    }
+    const auto plugins = semi_sync_statements(server, loads_new_semi_sync(situation.series, place));
+    if (!plugins.empty() && situation.can_load_semi_sync) {
+        steps.emplace_back(
+            ChangeRunningServer{"load the plugins of semi-synchronous replication", {plugins}});
+    }
+}
+
 struct Description {
     std::string operator()(const MakeAccounts& step) const
     {
@@ -171,6 +223,8 @@ struct Description {
             join(step.users, " and "),
             " the privileges they lack, without binary logging");
     }
+
+    std::string operator()(const ChangeRunningServer& step) const { return step.what; }
 
     std::string operator()(const LoadClone&) const
     {
@@ -199,7 +253,13 @@ struct Description {
 
     std::string operator()(const RestartServer& step) const
     {
-        return cat("restart ", step.unit, ", so that the settings take effect");
+        return step.reason.empty()
+                   ? cat("restart ", step.unit, ", so that the settings take effect")
+                   : cat("restart ",
+                         step.unit,
+                         " once, because ",
+                         step.reason,
+                         "; its clients are cut off meanwhile, and it keeps its role");
     }
 
     std::string operator()(const TellReplica&) const
@@ -272,13 +332,32 @@ Result<std::vector<std::string>> wanted_accounts(const model::MmmConfig& config)
         cat("'", accounts->replication.user, "'@'", network, "'")};
 }
 
+std::string login_of(const MmmAccount& account)
+{
+    auto text = credentials_text({account});
+    text.replace(0, text.find('\n'), cat("[client]\nuser = ", account.user));
+    return text;
+}
+
 Result<std::string> agent_login(const model::MmmConfig& config)
 {
     const auto accounts = accounts_of(config);
     RETURN_IF_ERROR(accounts);
-    auto text = credentials_text({accounts->agent});
-    text.replace(0, text.find('\n'), cat("[client]\nuser = ", accounts->agent.user));
-    return text;
+    return login_of(accounts->agent);
+}
+
+std::string foreseen_settings(
+    const model::MmmConfig& config, const std::string& name, const ServerSurvey& server)
+{
+    HostSituation situation;
+    situation.name = name;
+    situation.series = model::series_of_version(server.facts.version).value_or(situation.series);
+    situation.server_id = server.facts.identity.server_id;
+    situation.survey = server;
+    situation.is_in_use = server.is_in_use();
+    auto place = place_of(config, situation);
+    place.skips_name_resolve = parse_boolean(config.top.text("skip_name_resolve")).value_or(true);
+    return settings_text(situation.series, place);
 }
 
 Result<std::vector<HostStep>>
@@ -296,7 +375,8 @@ plan_host(const model::MmmConfig& config, const HostSituation& situation)
     if (situation.credentials != passwords) {
         // At once: the agent is locked out until the file has the account's password.
         steps.emplace_back(WritePasswords{passwords_path, passwords});
-        if (situation.replicates) {
+        // A link with an account of the site's own has a password of its own.
+        if (situation.replicates && situation.survey.link_user == accounts->replication.user) {
             steps.emplace_back(TellReplica{
                 cat("SET autocommit = 1;\nSET sql_mode = '';\n",
                     password_of_replica(situation.series, accounts->replication.password))});
@@ -311,13 +391,19 @@ plan_host(const model::MmmConfig& config, const HostSituation& situation)
     }
     const auto skips_names = skips_name_resolve(config, situation);
     RETURN_IF_ERROR(skips_names);
-    const auto logs = log_names(situation.logs, situation.replicates || situation.unit.empty());
+    const auto logs = log_names(
+        situation.logs, situation.replicates || situation.unit.empty() || situation.is_in_use);
     auto place = place_of(config, situation);
     place.skips_name_resolve = *skips_names;
-    const auto settings = settings_text(situation.series, place, logs);
+    const bool waits = situation.waits_for_apply();
+    RETURN_IF_ERROR(waits ? check_gtid_mode(situation.survey, place) : Result<>());
+    auto settings = settings_text(situation.series, place, logs);
+    settings = waits ? interim_settings(settings, situation.settings) : settings;
     const auto& option_file = situation.option_file_without_settings;
+    const auto reason = waits ? reason_to_restart(situation.survey, place) : "";
     const bool restarts =
-        (situation.settings != settings || !option_file.empty()) && !situation.unit.empty();
+        waits ? !reason.empty()
+              : (situation.settings != settings || !option_file.empty()) && !situation.unit.empty();
     if (situation.settings != settings) {
         steps.emplace_back(WriteSettings{situation.settings_path, settings, !restarts});
         if (!restarts && would_keep_log_for_ever(situation.series, place)) {
@@ -333,11 +419,15 @@ plan_host(const model::MmmConfig& config, const HostSituation& situation)
             cat("\n!include ", situation.settings_path, "\n")});
     }
     if (restarts) {
-        steps.emplace_back(RestartServer{situation.unit});
-    } else if (situation.lacks_clone) {
+        steps.emplace_back(
+            RestartServer{situation.unit, reason, waits ? role_statements(situation.survey) : ""});
+    } else if (waits) {
+        add_changes_of_running_server(situation, place, steps);
+    }
+    if (!restarts && situation.lacks_clone) {
         steps.emplace_back(LoadClone{model::load_clone_statements(situation.series)});
     }
-    if (!situation.enabled_units.empty()) {
+    if (!situation.enabled_units.empty() && !waits) {
         steps.emplace_back(DisableUnits{situation.enabled_units});
     }
     if (situation.has_sample_cluster) {
@@ -348,7 +438,7 @@ plan_host(const model::MmmConfig& config, const HostSituation& situation)
         (!situation.has_cluster || situation.is_hacluster_locked)) {
         steps.emplace_back(SetClusterPassword{config.top.text("cluster_password")});
     }
-    if (!situation.unit_to_mask.empty()) {
+    if (!situation.unit_to_mask.empty() && !waits) {
         steps.emplace_back(MaskUnit{situation.unit_to_mask});
     }
     return steps;

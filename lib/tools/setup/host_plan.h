@@ -11,6 +11,7 @@
 #include "lib/tools/setup/application_effects.h"
 #include "lib/tools/setup/machine_look.h"
 #include "lib/tools/setup/server_settings.h"
+#include "lib/tools/setup/server_survey.h"
 
 #include <cstdint>
 #include <string>
@@ -62,6 +63,18 @@ struct HostSituation {
     std::string running_member = {};
     bool has_cluster_password = false;
     std::string defaults = {}; ///< what the server's program prints for --print-defaults
+    ServerSurvey survey = {};
+    /// Somebody relies on the server, and its data is not about to be replaced.
+    bool is_in_use = false;
+    /// The semi-sync plugins that the table mysql.plugin has, here or else on another host. A copy
+    /// of the data brings that table along.
+    std::vector<std::string> installed_semi_sync = {};
+    bool can_load_semi_sync = false; ///< the files of these plugins are there
+    /// The users of the description whom the server knows with another password.
+    std::vector<std::string> taken_users = {};
+
+    /// The server keeps its role and its unit until "mmm_config apply".
+    [[nodiscard]] bool waits_for_apply() const { return is_in_use && !unit.empty(); }
 };
 
 struct MakeAccounts {
@@ -77,6 +90,12 @@ struct EndExpiry {
 struct GrantPrivileges {
     std::vector<std::string> users;
     std::string statements;
+};
+
+/// For a server in use that is not restarted.
+struct ChangeRunningServer {
+    std::string what;
+    std::vector<std::string> statements; ///< each is repeated for a while if it fails
 };
 
 struct LoadClone {
@@ -101,6 +120,9 @@ struct WritePasswords {
 
 struct RestartServer {
     std::string unit;
+    /// Of a server in use: why that cannot wait, and the statements that give it its role back.
+    std::string reason = {};
+    std::string afterwards = {};
 };
 
 /// Replicas log in with the password that they were told with their source.
@@ -127,6 +149,7 @@ using HostStep = std::variant<
     MakeAccounts,
     EndExpiry,
     GrantPrivileges,
+    ChangeRunningServer,
     LoadClone,
     LetLogExpire,
     WriteSettings,
@@ -150,12 +173,18 @@ std::string network_of(const model::MmmConfig& config);
 /// then the replicas'.
 Result<std::vector<std::string>> wanted_accounts(const model::MmmConfig& config);
 
-/// An option file with which a client logs in as the agent.
+/// An option file with which a client logs in with that account, or as the agent.
+std::string login_of(const model::MmmAccount& account);
 Result<std::string> agent_login(const model::MmmConfig& config);
 
+/// The option file that the host is to have as one of the cluster, as far as its server's survey
+/// decides that. For a look at the hosts together.
+std::string foreseen_settings(
+    const model::MmmConfig& config, const std::string& name, const ServerSurvey& server);
+
 /// In the order in which the steps have to be done; none when the host is ready. Errors: the
-/// description has no passwords, or names that no account can have; or the settings would lock
-/// accounts out.
+/// description has no passwords, or names that no account can have; or the steps would lock
+/// accounts out, or stop the server's replication.
 Result<std::vector<HostStep>>
 plan_host(const model::MmmConfig& config, const HostSituation& situation);
 

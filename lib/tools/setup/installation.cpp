@@ -24,6 +24,47 @@ Result<Installation> find_installation(ThisHost& host)
         "MySQL's server"};
 }
 
+std::string local_unit_file(const std::string& unit)
+{
+    return cat("/etc/systemd/system/", unit, ".service");
+}
+
+/// A masked unit is a link to /dev/null.
+bool is_masked(ThisHost& host, const std::string& unit)
+{
+    const auto file = local_unit_file(unit);
+    return host.exists(file) && !host.read(file);
+}
+
+/// Other names of a unit count as enabled for ever: the links say what starts at a boot.
+std::vector<std::string> enabled_server_units(ThisHost& host)
+{
+    std::vector<std::string> units;
+    for (const auto& [target, unit] :
+         {std::pair{"multi-user", "mariadb.service"},
+          std::pair{"multi-user", "mysql.service"},
+          std::pair{"multi-user", "mysqld.service"},
+          std::pair{"sockets", "mariadb.socket"}}) {
+        if (host.exists(cat("/etc/systemd/system/", target, ".target.wants/", unit))) {
+            units.emplace_back(unit);
+        }
+    }
+    return units;
+}
+
+/// A socket that stays open would have systemd start the server when somebody connects.
+Result<> disable_units(ThisHost& host, const std::vector<std::string>& units)
+{
+    for (const auto& unit : units) {
+        std::vector<std::string> words{"systemctl", "disable", unit};
+        if (unit.ends_with(".socket")) {
+            words.insert(words.begin() + 2, "--now");
+        }
+        RETURN_IF_ERROR(host.run(words));
+    }
+    return {};
+}
+
 Result<std::string> find_settings_path(ThisHost& host, const Installation& installation)
 {
     for (const auto& folder : installation.folders) {

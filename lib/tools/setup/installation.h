@@ -19,6 +19,17 @@ struct Installation {
 /// Errors: bad_on_this_host without a unit of a server.
 Result<Installation> find_installation(ThisHost& host);
 
+/// Where a unit is masked, or replaced by the site's own.
+std::string local_unit_file(const std::string& unit);
+
+bool is_masked(ThisHost& host, const std::string& unit);
+
+/// The units that start a database server by themselves.
+std::vector<std::string> enabled_server_units(ThisHost& host);
+
+/// A running server goes on.
+Result<> disable_units(ThisHost& host, const std::vector<std::string>& units);
+
 /// The path of zz-mmm.cnf, which need not exist. Errors: bad_on_this_host without a folder for it.
 Result<std::string> find_settings_path(ThisHost& host, const Installation& installation);
 

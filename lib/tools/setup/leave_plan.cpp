@@ -65,7 +65,7 @@ void add_leaving_roles(
                     " ",
                     each.id));
         }
-        if (each.agent == "ocf:mmm:transfer" && !each.id.starts_with(leave_name)) {
+        if (each.agent == "ocf:mmm:transfer" && !is_host_request(each)) {
             plan.obstacles.push_back(
                 cat("a clone or a restore has not finished (", each.id, "); see mmm_control why"));
         }
@@ -99,6 +99,12 @@ void find_leave_stage(const model::ClusterView& view, const model::MmmView& role
 }
 
 } // namespace
+
+bool is_host_request(const model::ResourceDefinition& resource)
+{
+    return resource.agent == "ocf:mmm:transfer" &&
+           (resource.id.starts_with(leave_name) || resource.id.starts_with(model::take_over_pin));
+}
 
 const model::ResourceDefinition* find_hand_over(const model::ClusterConfiguration& configuration)
 {

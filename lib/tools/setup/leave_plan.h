@@ -40,6 +40,9 @@ struct LeavePlan {
     std::vector<std::string> obstacles = {};
 };
 
+/// True for a temporary resource by which mmm_config has the hosts do their part.
+bool is_host_request(const model::ResourceDefinition& resource);
+
 /// The temporary resource that has replaced the database, or nullptr.
 const model::ResourceDefinition* find_hand_over(const model::ClusterConfiguration& configuration);
 

@@ -13,6 +13,9 @@ namespace {
 using model::ServerFamily;
 using model::ServerSeries;
 
+constexpr std::string_view kept_plugins_comment =
+    "# The plugins keep the names that the site uses.\n";
+
 std::string mariadb_settings(const ServerSeries& series, const PlaceInCluster& place)
 {
     const bool keeps_log = would_keep_log_for_ever(series, place);
@@ -40,14 +43,15 @@ std::string as_option(std::string_view base, std::string_view datadir)
     return name.find_first_of("# \t") == std::string::npos ? name : cat("\"", name, "\"");
 }
 
-std::string mysql_settings(const ServerSeries& series, const LogNames& logs, bool uses_gtid)
+std::string
+mysql_settings(const ServerSeries& series, const LogNames& logs, const PlaceInCluster& place)
 {
     // 8.4 has the new names only; 8.0 has them since 8.0.26, and still knows the old ones.
     const bool has_new_names = series.has(model::Capability::replica_variables);
     return cat(
-        uses_gtid ? "gtid_mode = ON\n"
-                    "enforce_gtid_consistency = ON\n"
-                  : "gtid_mode = OFF\nrelay_log_recovery = 1\n",
+        place.uses_gtid ? "gtid_mode = ON\n"
+                          "enforce_gtid_consistency = ON\n"
+                        : "gtid_mode = OFF\nrelay_log_recovery = 1\n",
         has_new_names ? "log_replica_updates\n"
                         "replica_net_timeout = 4\n"
                         "skip_replica_start\n"
@@ -55,8 +59,10 @@ std::string mysql_settings(const ServerSeries& series, const LogNames& logs, boo
                         "slave_net_timeout = 4\n"
                         "skip_slave_start\n",
         series.has(model::Capability::super_read_only) ? "super_read_only = 1\n" : "",
-        has_new_names ? "plugin_load_add = semisync_source.so;semisync_replica.so\n"
-                      : "plugin_load_add = semisync_master.so;semisync_slave.so\n",
+        place.has_new_semi_sync_names ? kept_plugins_comment : "",
+        loads_new_semi_sync(series, place)
+            ? "plugin_load_add = semisync_source.so;semisync_replica.so\n"
+            : "plugin_load_add = semisync_master.so;semisync_slave.so\n",
         series.gains(model::Capability::clone)
             ? "# mmm_clone and mmm_backup copy the data with it.\n"
               "plugin_load_add = mysql_clone.so\n"
@@ -103,6 +109,16 @@ bool would_keep_log_for_ever(const ServerSeries& series, const PlaceInCluster& p
            series.has(model::Capability::purge_waits_for_replicas);
 }
 
+bool loads_new_semi_sync(const ServerSeries& series, const PlaceInCluster& place)
+{
+    return place.has_new_semi_sync_names.value_or(series.has(model::Capability::replica_variables));
+}
+
+bool keeps_semi_sync_names(std::string_view settings)
+{
+    return settings.find(kept_plugins_comment) != std::string_view::npos;
+}
+
 bool syncs_relay_log(std::string_view settings)
 {
     return settings.find("\nsync_relay_log = 1\n") != std::string_view::npos;
@@ -139,7 +155,7 @@ settings_text(const ServerSeries& series, const PlaceInCluster& place, const Log
         "sync_binlog = 1\n"
         "innodb_flush_log_at_trx_commit = 1\n",
         series.family == ServerFamily::mariadb ? mariadb_settings(series, place)
-                                               : mysql_settings(series, logs, place.uses_gtid),
+                                               : mysql_settings(series, logs, place),
         parallel_workers(series, place),
         "# The cluster alone opens a server for writes.\n"
         "read_only = 1\n",

@@ -24,6 +24,9 @@ struct PlaceInCluster {
     bool skips_name_resolve = true;
     bool has_source = false;                   ///< the cluster is a standby, or can become one
     model::ServerOptions options_of_site = {}; ///< from all option files but ours
+    /// MySQL: whether the site has loaded the semi-sync plugins under their new names or their old
+    /// ones. Each pair keeps the other out.
+    std::optional<bool> has_new_semi_sync_names = std::nullopt;
 };
 
 /// The files of a server's logs without their numbers, as its options name them.
@@ -49,6 +52,12 @@ LogNames log_names(const PresentLogs& present, bool may_use_relay_log);
 /// By default such a server keeps its binary log until a replica has read it, and nobody
 /// replicates from a slave, a third master or a standby's masters.
 bool would_keep_log_for_ever(const model::ServerSeries& series, const PlaceInCluster& place);
+
+/// Whether settings_text() names semisync_source.so rather than semisync_master.so.
+bool loads_new_semi_sync(const model::ServerSeries& series, const PlaceInCluster& place);
+
+/// An option file of settings_text() was made with PlaceInCluster::has_new_semi_sync_names.
+bool keeps_semi_sync_names(std::string_view settings);
 
 /// An option file of settings_text() has sync_relay_log = 1.
 bool syncs_relay_log(std::string_view settings);

@@ -3,6 +3,7 @@
 #include "lib/tools/setup/this_host.h"
 
 #include "lib/base/cat.h"
+#include "lib/base/foreign_text.h"
 #include "lib/base/replace_file.h"
 #include "lib/base/subprocess.h"
 #include "lib/base/surroundings.h"
@@ -76,6 +77,21 @@ Result<std::string> RealHost::run(const std::vector<std::string>& argv, std::str
         return Error{Errc::tool_failed, cat("\"", join(argv, " "), "\" failed: ", last_line(said))};
     }
     return done->standard_output;
+}
+
+Result<> RealHost::run_to_its_end(const std::vector<std::string>& argv)
+{
+    constexpr std::chrono::hours two_weeks{14 * 24};
+    std::vector<std::string> words{"/usr/bin/env"};
+    words.insert(words.end(), argv.begin(), argv.end());
+    const auto done = run_program(words, Deadline::after(two_weeks));
+    RETURN_IF_ERROR(done);
+    std::fputs(printable_lines(done->standard_output).c_str(), stderr);
+    if (done->exit_status != 0) {
+        const auto said = last_line(cat(done->standard_output, done->standard_error));
+        return Error{Errc::tool_failed, cat("\"", join(argv, " "), "\" says: ", said)};
+    }
+    return {};
 }
 
 void RealHost::tell(std::string_view step)

@@ -40,6 +40,9 @@ public:
     [[nodiscard]] virtual Result<std::string>
     run(const std::vector<std::string>& argv, std::string_view input = {}) = 0;
 
+    /// The same for work that takes as long as the data is large, and shows its output.
+    [[nodiscard]] virtual Result<> run_to_its_end(const std::vector<std::string>& argv) = 0;
+
     /// Shows the operator at once which step of a long work begins.
     virtual void tell(std::string_view step) = 0;
 };
@@ -53,6 +56,7 @@ public:
     std::optional<std::string> read(const std::string& path) override;
     Result<> write(const std::string& path, std::string_view text, bool is_secret) override;
     Result<std::string> run(const std::vector<std::string>& argv, std::string_view input) override;
+    Result<> run_to_its_end(const std::vector<std::string>& argv) override;
     void tell(std::string_view step) override;
 };
 

@@ -199,7 +199,7 @@ Result<PromotionInputs> gather_promotion_inputs(
     const auto reported = read_attributes(
         call,
         settings,
-        {{"current"}, {"notes"}, {"unproven"}, {"bystander"}},
+        {{"current"}, {"notes"}, {"unproven"}, {"bystander"}, {"compared", call.environment.node}},
         stored.attributes,
         {[&] { others = ask(call, settings, peers, relay_logs); },
          [&] { terms = TermStore(settings).read(call.deadline, stored.nodes); },

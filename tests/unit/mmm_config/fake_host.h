@@ -50,6 +50,12 @@ public:
         return std::string();
     }
 
+    Result<> run_to_its_end(const std::vector<std::string>& argv) override
+    {
+        RETURN_IF_ERROR(run(argv, {}));
+        return {};
+    }
+
     void tell(std::string_view step) override { told.emplace_back(step); }
 
     [[nodiscard]] std::vector<std::string> commands() const
@@ -84,10 +90,17 @@ public:
 
 class FakePreflight final : public Preflight {
 public:
-    Result<Findings> look(const model::ClusterDescription&, const std::string& name, bool) override
+    Result<Findings>
+    look(const model::ClusterDescription&, const std::string& name, const Outlook&) override
     {
         asked_as = name;
         return findings;
+    }
+
+    Result<ServerSurvey> survey(const model::ClusterDescription&, const std::string& host) override
+    {
+        return surveys.contains(host) ? Result(surveys.at(host))
+                                      : Error{Errc::unreachable, "no route"};
     }
 
     Result<Comparison>
@@ -104,6 +117,7 @@ public:
     }
 
     model::ServerFacts server;
+    std::map<std::string, ServerSurvey> surveys;
     Findings findings;
     Comparison comparison;
     std::string asked_as;

@@ -30,6 +30,7 @@ HostSituation new_host()
     situation.enabled_units = {"mariadb.service", "mariadb.socket"};
     situation.settings_path = "/etc/mysql/mariadb.conf.d/zz-mmm.cnf";
     situation.has_sample_cluster = true;
+    situation.survey.link_user = "mmm_replication";
     return situation;
 }
 

@@ -4,6 +4,7 @@
 #include "mmm-compat/mmm_config/prepare_host.h"
 #include "mmm-compat/mmm_config/server_places.h"
 #include "tests/unit/mmm_config/a_description.h"
+#include "tests/unit/mmm_config/a_survey.h"
 #include "tests/unit/mmm_config/fake_host.h"
 
 #include <gmock/gmock.h>
@@ -37,6 +38,7 @@ protected:
             {"address show",
              std::string("1: lo inet 127.0.0.1/8 scope host lo\n"
                          "2: eth0 inet 192.168.0.66/24 brd 192.168.0.255 scope global eth0\n")},
+            {"AS '#answer'", answers_of_new_server()},
             {"VERSION()", std::string("1 10.11.6-MariaDB-0+deb12u1-log\n")},
             {"FROM mysql.user", std::string("'root'@'localhost'\n")},
             {"--execute=SELECT 1", Error{Errc::tool_failed, "access denied"}}};
@@ -76,11 +78,27 @@ TEST_F(Preparing, DoesWhatItSaidAndThenLooks)
     EXPECT_THAT(asked, Not(HasSubstr("secret")));
 }
 
+TEST_F(Preparing, LeavesAServerInUseToSystemdUnlessItIsAMembers)
+{
+    host.answers.insert(
+        host.answers.begin(),
+        {"AS '#answer'", answers_of_new_server() + answer_text("tables", "name", {"shop.orders"})});
+
+    EXPECT_THAT(prepare().text, HasSubstr("M2 is ready"));
+    EXPECT_THAT(host.files[settings_path], Not(HasSubstr("\nread_only")));
+    EXPECT_THAT(host.commands(), Not(Contains(testing::ContainsRegex("systemctl (mask|disable)"))));
+    EXPECT_THAT(host.input_of("SET GLOBAL read_only"), StartsWith("SET GLOBAL read_only = 0;"));
+
+    host.files[settings_path] = "[mysqld]\nread_only = 1\n";
+    EXPECT_EQ(prepare().exit_status, exit_done);
+    EXPECT_THAT(host.files[settings_path], HasSubstr("\nread_only = 1"));
+}
+
 TEST_F(Preparing, KnowsAVersionWithWordsOfTheDistribution)
 {
     host.answers.insert(
         host.answers.begin(),
-        {"VERSION()", std::string("1 11.8.9-MariaDB-0+deb13u1 from Debian\n")});
+        {"' ', VERSION()", std::string("1 11.8.9-MariaDB-0+deb13u1 from Debian\n")});
 
     EXPECT_EQ(prepare().exit_status, exit_done);
     EXPECT_THAT(asked, StartsWith("M2, with mariadb-11.8:"));

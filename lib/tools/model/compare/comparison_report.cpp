@@ -255,6 +255,7 @@ std::optional<LastComparison> comparison_to_record(
     names.resize(std::min(names.size(), most_names));
     const bool is_equal = names.empty() && is_whole && host.omissions.empty();
     after.has_reused_gtids = differed && before->has_reused_gtids && !is_equal;
+    after.is_inherited = before && before->is_inherited && !is_equal;
     if (!names.empty() || after.has_more || after.has_reused_gtids) {
         after.result = DataResult::differs;
     } else if (is_equal) {

@@ -159,6 +159,10 @@ private:
                         ? ""
                         : cat(", or mmm_control move_role ", role->name, " ", host_.name)));
         }
+        if (ban.constraint.starts_with(take_over_pin)) {
+            return impossible(
+                "the take-over of the running database has not finished", "mmm_config apply");
+        }
         const auto what =
             cat("the constraint ",
                 ban.constraint,

@@ -77,7 +77,7 @@ Result<>
 add_configuration(const ClusterConfiguration& configuration, bool has_source, StoredValues& stored)
 {
     const auto name = [&](Stored what) { return attribute_name(what, stored.resource); };
-    for (const auto what : std::to_array<Stored>({"gone", "back", "continue"})) {
+    for (const auto what : std::to_array<Stored>({"gone", "back", "continue", "compared"})) {
         stored.attributes.add({what}, permanent_of_all(configuration, name(what)));
     }
     const auto add = [&](Stored what) {

@@ -91,7 +91,10 @@ std::string why_data_is_partial(const Host& host)
     if (!host.filter.empty()) {
         return cat("its replication filters out changes (", host.filter, ")");
     }
-    return host.is_known_to_differ() ? describe_difference(*host.comparison) : "";
+    if (host.is_known_to_differ()) {
+        return describe_difference(*host.comparison);
+    }
+    return std::string(host.has_inherited_data() ? inherited_data_words : "");
 }
 
 Result<std::vector<Backup>> chain_of(const std::vector<Backup>& backups, std::string_view name)

@@ -97,11 +97,17 @@ void check_unchecked_tables(Review& at, const Host& host)
     if (host.crash) {
         add(describe_crash(*host.crash), host.promoted);
     }
+    if (host.has_inherited_data() && !host.is_known_to_differ()) {
+        add(host.promoted ? "has become the writer with data from before the cluster, which was "
+                            "never found equal to that of the other hosts"
+                          : std::string(inherited_data_words),
+            true);
+    }
 }
 
 void check_comparison(Review& at, const Host& host)
 {
-    if (!host.comparison) {
+    if (!host.comparison || (host.has_inherited_data() && !host.is_known_to_differ())) {
         return;
     }
     const auto& last = *host.comparison;
@@ -205,7 +211,7 @@ std::vector<Rule> data_rules()
          advice,
          check_unchecked_tables,
          "A crash with MyISAM tables or unsynced commits, or a write on a read-only master, may "
-         "have changed rows"},
+         "have changed rows; or a replica has its data from before the cluster"},
         {"data_differs", warning, check_comparison, "The last comparison has found differences"},
         {"old_data_kept",
          advice,

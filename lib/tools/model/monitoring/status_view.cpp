@@ -193,7 +193,8 @@ StatusFact comparison_fact(const MmmView& roles, LocalTime local_time)
             relation = " DIFFERS from ";
             fact.level = StatusLevel::warning;
         } else if (last.result == DataResult::incomplete) {
-            relation = " only partly compared with ";
+            relation =
+                last.is_inherited ? " not yet found equal to " : " only partly compared with ";
             fact.level = std::max(fact.level, StatusLevel::unknown);
         }
         words.push_back(cat(host.name, relation, last.reference, ", ", local_time(last.at)));

@@ -4,10 +4,15 @@
 - name: Describe the cluster
   ansible.builtin.import_tasks: describe.yml
 
+- name: Look at all hosts before any is changed
+  ansible.builtin.import_tasks: plan.yml
+
 - name: Prepare each host
   ansible.builtin.command: mmm_config host {{ mmm_ha_mode }} {{ mmm_ha_files }}
   check_mode: false
   register: mmm_ha_host
+  # A server in use may need a restart, and the others serve meanwhile.
+  throttle: "{{ 1 if mmm_ha_plan.take_over else 0 }}"
   changed_when: (mmm_ha_host.stdout | default('{}', true) | from_json).changed | default(false)
 
 - name: Make the Pacemaker cluster

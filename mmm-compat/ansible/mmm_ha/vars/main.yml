@@ -10,3 +10,5 @@ mmm_ha_first: >-
 mmm_ha_draft: /run/mmm-ha-ansible
 mmm_ha_mode: "--json {{ '--dry-run' if ansible_check_mode else '--yes' }}"
 mmm_ha_files: "--config-dir {{ mmm_ha_draft if ansible_check_mode else '/etc/mmm-ha' }}"
+mmm_ha_plan: "{{ hostvars[mmm_ha_first].mmm_ha_planned.stdout | default('{\"take_over\": false}') | from_json }}"
+mmm_ha_line_break: "\n"

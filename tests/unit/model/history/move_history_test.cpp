@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "lib/base/cat.h"
 #include "lib/model/history/move_history.h"
+#include "lib/model/host/data_standing.h"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
@@ -163,6 +164,13 @@ TEST(AHistoryLine, HasAVeryLargeGtidSetOnce)
     move.closed_at = move.opened_at = std::string(155000, '7');
     EXPECT_LT(print_entry(move).size(), 156000U);
     EXPECT_EQ(*parse_entry(print_entry(move)), HistoryEntry(move));
+}
+
+TEST(ADoubtAboutInheritedData, OutlastsTheReturnOfTheFormerWriter)
+{
+    auto move = a_move();
+    move.possible_loss = {cat(move.to, " ", inherited_data_words)};
+    EXPECT_FALSE(settled_move({move}, move.from, move.number - 1));
 }
 
 TEST(AHistoryLine, IsOneLineOfNamedFields)

@@ -1,6 +1,8 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "lib/base/cat.h"
+#include "lib/model/host/data_standing.h"
+#include "lib/model/promotion/proof.h"
 #include "lib/model/promotion/stored_inputs.h"
 
 #include <gmock/gmock.h>
@@ -20,7 +22,8 @@ class StoredInputs : public testing::Test {
 protected:
     StoredInputs()
     {
-        for (const auto what : std::to_array<Stored>({"notes", "unproven", "bystander"})) {
+        for (const auto what :
+             std::to_array<Stored>({"notes", "unproven", "bystander", "compared"})) {
             stored_.attributes.add({what}, {});
         }
         stored_.attributes.add({"current"}, {{"slave1", "1"}});
@@ -83,6 +86,22 @@ TEST_F(StoredInputs, NeedNoFurtherAttributeInTheNormalCase)
     EXPECT_THAT(unread(made()), IsEmpty());
     EXPECT_EQ(made().inputs.unread_memory, "");
     EXPECT_EQ(made().inputs.rules.records, Records::current);
+}
+
+TEST_F(StoredInputs, MakeAGapOfDataFromBeforeTheCluster)
+{
+    const auto gaps = [&](bool is_inherited) {
+        const LastComparison last{.at = 1, .reference = "M1", .is_inherited = is_inherited};
+        stored_.attributes.add({"compared"}, {{"M2", last.to_text()}});
+        const auto inputs = made().inputs;
+        return gaps_of_set_up({inputs.self, inputs.peers, inputs.rules});
+    };
+
+    EXPECT_THAT(gaps(false), IsEmpty());
+    EXPECT_THAT(
+        gaps(true), ElementsAre(testing::Field(&Gap::what, cat("M2 ", inherited_data_words))));
+    term_.writer = "M2"; // its data is the cluster's by now
+    EXPECT_THAT(gaps(true), IsEmpty());
 }
 
 TEST_F(StoredInputs, NameWhatWasNotReadAndAllowNothingWithoutIt)

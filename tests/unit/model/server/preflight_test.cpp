@@ -518,5 +518,13 @@ TEST(AMysqlHost, HasNoParallelWorkersInTheOldestVersion)
     EXPECT_TRUE(faults[0].starts_with("slave_parallel_workers is \"4\"")) << faults[0];
 }
 
+TEST(AStandby, MayReplicateFromItsSource)
+{
+    Set set;
+    set.m1.facts->link->source_host = "198.51.100.1";
+    EXPECT_EQ(preflight_faults(set.m1, {set.m2}).size(), 1U);
+    EXPECT_TRUE(preflight_faults(set.m1, {set.m2}, {.source = {"198.51.100.1"}}).empty());
+}
+
 } // namespace
 } // namespace mmm::model

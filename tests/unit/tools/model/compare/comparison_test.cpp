@@ -69,6 +69,16 @@ TEST_F(AKnownDifference, EndsWithAWholeComparison)
     EXPECT_EQ(recorded(), (LastComparison{2, "M1", DataResult::equal}));
 }
 
+TEST_F(AKnownDifference, LikeTheDoubtAboutInheritedDataEndsOnlyWhenEverythingIsEqual)
+{
+    before = {.at = 1, .reference = "M1", .is_inherited = true};
+    EXPECT_EQ(LastComparison::parse(before.to_text()), before);
+    EXPECT_FALSE(recorded().is_inherited);
+
+    host.omissions.push_back({std::nullopt, "the connection was lost"});
+    EXPECT_TRUE(recorded().is_inherited);
+}
+
 TEST_F(AKnownDifference, OfReusedGtidsEndsOnlyWhenEverythingIsEqual)
 {
     before.differing.clear();

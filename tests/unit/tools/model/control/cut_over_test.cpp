@@ -5,6 +5,7 @@
 #include "lib/model/promotion/decide.h"
 #include "lib/model/term/site_terms.h"
 #include "lib/tools/model/control/cut_over.h"
+#include "lib/tools/model/control/site_differences.h"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
@@ -171,6 +172,28 @@ TEST(AHostOfAStandby, NeverAcknowledgesAndComparesWithEachNewServer)
     EXPECT_FALSE(has_lost_its_place(at.self, at.role.followed_server));
     at.self.facts->uses_gtid = false;
     EXPECT_TRUE(has_lost_its_place(at.self, at.role.followed_server));
+}
+
+TEST(ApplicationsAtACutOver, HearOfEachSettingThatChanges)
+{
+    const SiteServer source{"old", {{"sql_mode", ""}, {"init_connect", "secret"}, {"port", "1"}}};
+    const ServerVariables ours{{"sql_mode", "ANSI"}, {"init_connect", ""}, {"port", "2"}};
+
+    EXPECT_THAT(
+        settings_that_change(source, {{"N1", ours}, {"N2", ours}}),
+        testing::ElementsAre(
+            "applications get another init_connect on N1 and N2",
+            "applications get sql_mode=\"ANSI\" on N1 and N2, and have \"\" on old"));
+    EXPECT_THAT(settings_that_change(source, {source}), testing::IsEmpty());
+}
+
+TEST(TheSourcesOwnReplicas, MissTheClustersWritesUnlessItLogsThem)
+{
+    ForeignSource source{.server = {"old", {{"log_slave_updates", "OFF"}}}, .replicas = {"r1"}};
+    EXPECT_THAT(effects_of_cut_over(source), testing::ElementsAre(HasSubstr("(r1) miss all")));
+
+    source.server.variables["log_slave_updates"] = "ON";
+    EXPECT_THAT(effects_of_cut_over(source), testing::IsEmpty());
 }
 
 } // namespace

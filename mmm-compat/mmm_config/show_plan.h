@@ -1,0 +1,14 @@
+// SPDX-FileCopyrightText: mmm-ha contributors
+// SPDX-License-Identifier: GPL-2.0-or-later
+// "mmm_config plan": one look at all hosts before any of them is changed.
+#pragma once
+
+#include "mmm-compat/mmm_config/apply.h"
+
+namespace mmm::config_tool {
+
+/// The other hosts report by ssh, unless the command names files with their reports. Fails if
+/// "host" or "apply" would refuse.
+Outcome show_plan(const Wanted& wanted, const ShowPlan& command, ThisHost& host);
+
+} // namespace mmm::config_tool
