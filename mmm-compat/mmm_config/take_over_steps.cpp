@@ -93,37 +93,52 @@ public:
 
     Result<> compare()
     {
-        const auto roles = read_roles();
-        RETURN_IF_ERROR(roles);
-        std::vector<std::string> argv{"mmm_control", "compare"};
-        const auto words = argv.size();
-        for (const auto& host : roles->hosts) {
-            // A delayed or filtered slave cannot be equal, and never becomes the writer.
-            if (host.has_inherited_data() && host.running && host.bystander.empty()) {
-                argv.push_back(host.name);
-            }
+        auto doubted = read_doubted_hosts();
+        if (doubted && !doubted->empty()) {
+            host_.tell(
+                "compare the replicas' data with the writer's, beside the writes; until then "
+                "there is no safe failover");
+            doubted->insert(doubted->begin(), {"mmm_control", "compare"});
+            RETURN_IF_ERROR(host_.run_to_its_end(*doubted));
+            doubted = read_doubted_hosts();
         }
-        if (argv.size() == words) {
+        RETURN_IF_ERROR(doubted);
+        if (doubted->empty()) {
             return {};
         }
-        host_.tell("compare the replicas' data with the writer's, beside the writes; until then "
-                   "there is no safe failover");
-        if (const auto done = host_.run_to_its_end(argv); !done) {
-            return Error{
-                Errc::refused,
-                cat("the cluster has the database, and ",
-                    primary_,
-                    " takes writes, but not all replicas were found equal to it (",
-                    done.error().message,
-                    "); mmm_control status names them, and mmm_clone HOST replaces a host's data")};
-        }
-        return {};
+        return Error{
+            Errc::refused,
+            cat("the cluster has the database, and ",
+                primary_,
+                " takes writes, but the data of ",
+                join(*doubted, " and "),
+                " was not found equal to its data; mmm_control compare lists the rows, and "
+                "mmm_clone HOST replaces a host's data")};
     }
 
 private:
+    /// Pacemaker records a probe that finds a running server a second time, as a failure, and
+    /// without the list of the parameters that can be reloaded. By that entry any new parameter
+    /// restarts the server. The reload in the last step counts as a start, after which no probe
+    /// matters.
+    Result<> forget_unexpected_probes()
+    {
+        RETURN_IF_ERROR(host_.run(
+            {"cibadmin",
+             "--delete-all",
+             "--force",
+             "--xpath",
+             cat("//lrm_rsc_op[@id='",
+                 database_.id,
+                 "_last_failure_0' and @operation='monitor' and @interval='0' and "
+                 "(@rc-code='0' or @rc-code='8')]")}));
+        return {};
+    }
+
     /// `is_last`: the constraints of the take-over go in the same change.
     Result<> put(const model::ClusterDescription& description, bool is_last = false)
     {
+        RETURN_IF_ERROR(forget_unexpected_probes());
         const auto cib = cluster_.read_cib();
         const auto current = cib ? cluster::describe_cib(*cib) : cib.error();
         RETURN_IF_ERROR(current);
@@ -196,12 +211,28 @@ private:
         return model::view_roles({*status, *configuration}, database_.id);
     }
 
+    Result<std::vector<std::string>> read_doubted_hosts()
+    {
+        const auto roles = read_roles();
+        RETURN_IF_ERROR(roles);
+        std::vector<std::string> names;
+        for (const auto& host : roles->hosts) {
+            // A delayed or filtered slave cannot be equal, and never becomes the writer.
+            if (host.has_inherited_data() && host.running && host.bystander.empty()) {
+                names.push_back(host.name);
+            }
+        }
+        return names;
+    }
+
     /// Pacemaker would take the readers' addresses from a host that is not ONLINE yet.
     Result<model::MmmView> wait_for_reports()
     {
         const auto is_awaited = [](const model::Host& host) {
-            return !host.standby && (!host.running || host.state == model::HostState::unknown ||
-                                     host.why() == model::HostReason::recovery);
+            const bool serves = host.state == model::HostState::online ||
+                                host.state == model::HostState::replication_delay ||
+                                host.state == model::HostState::replication_fail;
+            return !host.standby && !serves && host.why() != model::HostReason::quarantine;
         };
         const auto look = [&] {
             auto roles = read_roles();
@@ -284,7 +315,7 @@ model::ClusterDescription description_in_take_over(
     if (model::find_pair(database.parameters, "durability") != nullptr) {
         model::set_pair(database.parameters, "durability", "available");
     }
-    // The first commit without a replica waits for so long.
+    // The first commit without a replica waits for so long. Its removal makes each agent reload.
     model::set_pair(database.parameters, "acknowledgement_timeout", "100");
     const auto clone = database.clone;
     if (!has_addresses) {

@@ -95,8 +95,8 @@ class TwoMastersUnderMmm(InPlace):
         return on_all(lambda node: self.shell(node, r"ip -4 -o address | grep -o '192.168.0.7[0-9]' | sort").split())
 
     def move_the_clients(self):
-        self.assertEqual(self.addresses_of_hosts(), self.addresses)
         super().move_the_clients()
+        self.assertEqual(self.addresses_of_hosts(), self.addresses)
 
     def install_mmm(self, node):
         self.shell(node, "mkdir -p /etc/mysql-mmm; systemctl enable mysql-mmm-agent")
@@ -193,7 +193,7 @@ class AnInterruptedTakeOver(RunningSite):
         self.told("M1", *APPLY)
         self.wait_until_whole()
         self.assertIn("app.old", self.told("M1", "mmm_control", "compare")[1])
-        self.assertRegex(self.told("M1", "mmm_control", "status")[1], "M2 has data from before the cluster")
+        self.assertIn("If M1 failed now, writes would stop", self.told("M1", "mmm_control", "status")[1])
 
         self.lab("power", "M1", "off")
         self.wait_for("the refusal", lambda: "from before the cluster" in (self.attribute("M2", "mmm-refusal-mysql") or ""), 90)

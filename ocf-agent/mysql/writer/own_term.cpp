@@ -57,15 +57,19 @@ model::WriterRecord term_from_now(
     return term;
 }
 
-Result<>
-record_again(const ocf::Call& call, const Settings& settings, const model::WriterRecord& term)
+Result<> record_again(
+    const ocf::Call& call, const Settings& settings, const model::WriterRecord& term, bool is_new)
 {
-    log::warning(
-        cat("the cluster's configuration lacks the latest record of writer change number ",
-            term.move,
-            ": recording that change again; somebody has removed node attributes or pushed a saved "
-            "configuration, so check that none of your own configuration changes is lost (pcs "
-            "config)"));
+    if (is_new) {
+        log::notice(cat(term.writer, " was writable when the cluster found it: it is the writer"));
+    } else {
+        log::warning(
+            cat("the cluster's configuration lacks the latest record of writer change number ",
+                term.move,
+                ": recording that change again; somebody has removed node attributes or pushed a "
+                "saved configuration, so check that none of your own configuration changes is lost "
+                "(pcs config)"));
+    }
     update_agent_state(settings.resource, [](AgentState& state) {
         state.writer_watch.surveyed.clear();
         state.told_events.reset();
@@ -88,6 +92,7 @@ Result<> restore_term(
         lock ? TermStore(settings).read(call.deadline.within(tool_budget)) : lock.error();
     RETURN_IF_ERROR(terms);
     auto own = find_own_term(node, notes, *terms);
+    const bool is_first = !own && last.move == 0 && notes.seen_term.move == 0;
     if (!own && !terms->last() && settings.source.empty() && call.environment.expects_promoted()) {
         own = term_from_now(
             node, settings, facts, notes.seen_term.is_later_than(last) ? notes.seen_term : last);
@@ -97,7 +102,7 @@ Result<> restore_term(
     }
     own->files = identity_of_files(settings.datadir);
     if (const auto again = model::term_to_record_again(*own, *terms, {last, notes.seen_term})) {
-        RETURN_IF_ERROR(record_again(call, settings, *again));
+        RETURN_IF_ERROR(record_again(call, settings, *again, is_first));
     } else if (const auto term = terms->last(); !term || term->writer != node) {
         return {};
     }

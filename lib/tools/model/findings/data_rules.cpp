@@ -142,8 +142,10 @@ void check_comparison(Review& at, const Host& host)
     }
     found.cause += cat(" (compared ", when, ")");
     if (!host.promoted) {
-        found.cause +=
-            host.mode == HostMode::master ? ", so it is the last choice for the writer" : "";
+        if (host.mode == HostMode::master) {
+            found.cause += last.is_inherited ? ", so durability=lossless does not promote it"
+                                             : ", so it is the last choice for the writer";
+        }
         found.next =
             cat(compare, " lists the rows; fix them and compare again, or mmm_clone ", host.name);
     }
