@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
-// "mmm_config plan": one look at all hosts before any of them is changed.
+// Looks at all hosts before any of them is changed, for "mmm_config plan".
 #pragma once
 
 #include "mmm-compat/mmm_config/apply.h"

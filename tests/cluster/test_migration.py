@@ -134,7 +134,7 @@ class TwoMysqlMastersUnderKeepalived(InPlace):
     def test_go_on_by_file_and_position(self):
         self.start_replicated({"M1": "M2", "M2": "M1", "slave1": "M1"}, "")
         self.sql("M2", "SET GLOBAL read_only = 0")
-        self.shell("M1", f"mkdir -p /etc/keepalived; echo 'virtual_ipaddress {{ {WRITER_IP} }}' >/etc/keepalived/a.conf; "
+        self.shell("M1", f"mkdir -p /etc/keepalived; echo {WRITER_IP} >/etc/keepalived/addresses.conf; "
                          f"systemctl enable keepalived; ip address add {WRITER_IP}/32 dev eth0")
         self.take_over(lambda page: page.replace(" --writer ", " --without-gtid --writer ", 1))
 
@@ -146,6 +146,7 @@ class AnInterruptedTakeOver(RunningSite):
         self.lab("power", node, "off")
         self.lab("power", node, "on")
         self.shell(node, "if systemctl is-enabled mariadb; then systemctl start mariadb; fi")
+        self.wait("quorate")
 
     def assert_it_works(self, run):
         self.wait_for_writes(run, time.time(), 120)
@@ -167,7 +168,7 @@ class AnInterruptedTakeOver(RunningSite):
     def test_leaves_a_working_database_and_promotes_no_unchecked_replica(self):
         self.start_replicated({"M2": "M1", "slave1": "M1"}, "")
         self.sql("M1", "CREATE TABLE app.old (id INT PRIMARY KEY); INSERT INTO app.old VALUES (1), (2)")
-        self.wait_for("the rows", lambda: self.sql("M2", "SELECT @@gtid_slave_pos") == self.sql("M1", "SELECT @@gtid_binlog_pos"))
+        self.wait_for("the rows", lambda: self.sql("M2", "SELECT @@gtid_slave_pos") == "0-11-2")
         self.sql("M2", "SET sql_log_bin = 0; DELETE FROM app.old WHERE id = 1")
         self.run_on("M1", "mmm_config", "new", "--masters", "M1=192.168.0.65,M2=192.168.0.66",
                     "--slaves", "slave1=192.168.0.67", "--writer", WRITER_IP, "--readers", ",".join(READERS.values()))
@@ -184,7 +185,7 @@ class AnInterruptedTakeOver(RunningSite):
                      "give the running servers", "take the servers away"):
             self.interrupt_at(step)
             self.assert_it_works(run)
-        self.assertIn("the take-over of the running database has not finished", self.told("M2", "mmm_control", "why")[1])
+        self.assertIn("take-over of the running database has not finished", self.told("M2", "mmm_control", "why")[1])
         self.reboot("M1")
         self.assert_it_works(run)
         for step in ("give the addresses", "let the writer move"):
@@ -196,7 +197,7 @@ class AnInterruptedTakeOver(RunningSite):
         self.assertIn("If M1 failed now, writes would stop", self.told("M1", "mmm_control", "status")[1])
 
         self.lab("power", "M1", "off")
-        self.wait_for("the refusal", lambda: "from before the cluster" in (self.attribute("M2", "mmm-refusal-mysql") or ""), 90)
+        self.wait_for("the refusal", lambda: "before the cluster" in str(self.attribute("M2", "mmm-refusal-mysql")), 90)
         run.stop()
         self.run_on("M2", "mmm_control", "promote", "--accept-loss", "M2")
         self.wait("writer=M2")

@@ -23,8 +23,8 @@ class RunningSite(TypedPage):
 
     def start_server(self, node, settings):
         self.shell(node, 'cd "$(dirname /etc/mysql/*/zz-mmm.cnf)"; rm zz* /etc/mmm-ha/*; '
-                         f'printf "[mysqld]\\nbind_address = *\\n%s" "$1" >60-site.cnf; systemctl enable --now {self.unit}',
-                   settings)
+                         'printf "[mysqld]\\nbind_address = *\\n%s" "$1" >z-site.cnf; systemctl enable --now "$2"',
+                   settings, self.unit)
         self.sql(node, ACCOUNTS)
 
     def start_replicated(self, sources, settings, start=None):

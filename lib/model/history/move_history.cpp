@@ -5,7 +5,6 @@
 #include "lib/base/cat.h"
 #include "lib/base/percent_text.h"
 #include "lib/base/text.h"
-#include "lib/model/host/data_standing.h"
 
 #include <algorithm>
 #include <array>
@@ -448,9 +447,7 @@ settled_move(const std::vector<HistoryEntry>& history, const std::string& host, 
     for (const auto& entry : history) {
         const auto* move = std::get_if<MoveEntry>(&entry);
         if (move != nullptr && move->number == own + 1 && move->from == host &&
-            !move->possible_loss.empty() &&
-            // The former writer's transactions say nothing about the new writer's older rows.
-            !contains(move->possible_loss, cat(move->to, " ", inherited_data_words))) {
+            !move->possible_loss.empty()) {
             auto settled = *move;
             settled.possible_loss.clear();
             settled.settled =

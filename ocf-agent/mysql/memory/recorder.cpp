@@ -6,9 +6,11 @@
 #include "lib/base/cat.h"
 #include "lib/base/clock.h"
 #include "lib/base/log.h"
+#include "lib/base/text.h"
 #include "lib/base/wait.h"
 #include "lib/cluster/corosync_times.h"
 #include "lib/config/history_file.h"
+#include "lib/model/host/data_standing.h"
 #include "lib/node/agent_state.h"
 #include "lib/node/term_store.h"
 #include "ocf-agent/mysql/memory/cluster_memory.h"
@@ -354,7 +356,13 @@ void keep_loss(const std::string& resource, const model::LossEntry& loss)
 
 void settle_loss(const std::string& resource, const std::string& host, std::uint64_t own)
 {
-    const auto history = config::HistoryFile(resource).read().value_or({});
+    auto history = config::HistoryFile(resource).read().value_or({});
+    // The former writer's transactions say nothing about its successor's older rows.
+    std::erase_if(history, [](const model::HistoryEntry& entry) {
+        const auto* move = std::get_if<model::MoveEntry>(&entry);
+        return move != nullptr &&
+               contains(move->possible_loss, cat(move->to, " ", model::inherited_data_words));
+    });
     if (const auto settled = model::settled_move(history, host, own)) {
         keep_finding(resource, host, *settled);
     }

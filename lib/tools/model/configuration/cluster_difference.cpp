@@ -3,6 +3,7 @@
 #include "lib/tools/model/configuration/cluster_difference.h"
 
 #include "lib/base/cat.h"
+#include "lib/model/cluster/mmm_view.h"
 #include "lib/model/cluster/watchdog.h"
 #include "lib/model/server/outside_source.h"
 
@@ -198,7 +199,9 @@ private:
             } else if (contradicts(constraint)) {
                 line(cat("- constraint ", text));
                 difference_.removed_constraints.push_back(constraint_id(constraint));
-            } else if (is_about_ours(constraint)) {
+            } else if (
+                is_about_ours(constraint) &&
+                !constraint_id(constraint).starts_with(take_over_pin)) {
                 difference_.notes.push_back(
                     cat("stays: constraint ", constraint_id(constraint), ": ", text));
             }

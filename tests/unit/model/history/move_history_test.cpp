@@ -2,7 +2,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "lib/base/cat.h"
 #include "lib/model/history/move_history.h"
-#include "lib/model/host/data_standing.h"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
