@@ -12,9 +12,11 @@
 #include "lib/model/stored/stored_state.h"
 #include "lib/node/observe.h"
 #include "lib/node/replica_stop.h"
+#include "lib/tools/replace/server_ban.h"
 #include "lib/tools/setup/host_hand_over.h"
 #include "lib/tools/setup/installation.h"
 #include "lib/tools/setup/leave_plan.h"
+#include "ocf-agent/transfer/host_data.h"
 
 #include <algorithm>
 #include <filesystem>
@@ -133,6 +135,9 @@ Result<> start_under_systemd(
     // When this runs again, the file may have the operator's own changes.
     if (const auto settings = host.read(path).value_or("");
         !config_tool::is_plain_replication(settings)) {
+        const auto server = local_server(order);
+        RETURN_IF_ERROR(server);
+        RETURN_IF_ERROR(replace::wait_until_server_is_gone(*server, [] { return Result<>(); }));
         RETURN_IF_ERROR(host.write(
             path, config_tool::plain_settings(settings, is_writer, order.database.events), false));
     }
