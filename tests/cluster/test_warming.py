@@ -62,6 +62,10 @@ class Warming(ChoreTest):
         self.wait_for("the old settings", lambda: self.settings() == before)
         self.assertEqual(self.masters()[0], other)
 
+        with self.running("slave1", "mmm_control", "set_offline", other) as command:
+            self.assertRegex(command.end()[1], f"{writer} is warmed.*\nOK: State of '{other}' changed")
+        self.assertLess(self.reads_for(writer, "hot"), ROWS / 20)
+
 
 @in_the_long_run
 class WarmingOnMysql(Warming):

@@ -47,7 +47,8 @@ class MmmControlTest(unittest.TestCase):
         # No server is here to be asked: the machine's own password file must not be found.
         self.unasked = (f'mmm_control: the servers were not asked: parameter credentials="{self.folder}/none": could not '
                         f'use "{self.folder}/none": No such file or directory; give each account a group [name] with '
-                        "password=..., owner root, mode 600; so M1 was not warmed\n")
+                        "password=..., owner root, mode 600\n")
+        self.unwarmed = self.unasked.rstrip() + "; so M1 was not warmed\n"
         self.write("configuration", captured("configuration.cib.xml").replace(
             '<nvpair id="mysql-instance_attributes-masters"',
             f'<nvpair id="c" name="credentials" value="{self.folder}/none"/><nvpair id="mysql-instance_attributes-masters"'))
@@ -263,7 +264,7 @@ class Moving(MmmControlTest):
 
     def test_moves_the_writer_and_leaves_no_constraint(self):
         self.moves_to(swapped(captured("healthy.crm_mon.xml")))
-        self.check("move_role writer M1", MOVED, 0, self.unasked)
+        self.check("move_role writer M1", MOVED, 0, self.unwarmed)
         self.assertEqual(self.calls("attrd_updater")[0], "attrd_updater --name=master-mysql --query --all")
         self.assertRegex(self.calls("attrd_updater")[1], r"^attrd_updater --name=mmm-request-mysql --update=\S+ by "
                          r"mmm_control on \S+ at \d{13} --private --node=M1$")
@@ -277,7 +278,7 @@ class Moving(MmmControlTest):
         self.check("move_role writer M1",
                    "ERROR: Role 'writer' could not be moved to 'M1': promote of mysql failed on M1: "
                    "could not promote: stub refuses, 3 transactions of M2 are missing here. It is "
-                   "still on 'M2'.\n", 0, self.unasked)
+                   "still on 'M2'.\n", 0, self.unwarmed)
         self.assertIn("--clear", self.calls("crm_resource")[-1])
 
     def test_waits_no_longer_than_told(self):
