@@ -38,9 +38,9 @@ class Warming(ChoreTest):
         writer, other = self.masters()
         before = self.settings()
         # The tables get other numbers there.
-        self.sql(other, "SET sql_log_bin = 0; /*!50708 SET GLOBAL super_read_only = 0 */;"
+        self.sql(other, "SET sql_log_bin = 0 /*!50708 , GLOBAL super_read_only = 0 */;"
                         "CREATE TABLE app.own (id INT PRIMARY KEY); DROP TABLE app.own;"
-                        "/*!50708 SET GLOBAL super_read_only = 1 */")
+                        "SET sql_log_bin = 1 /*!50708 , GLOBAL super_read_only = 1 */")
         for table in ("hot", "later", "last"):
             self.fill(writer, table)
         self.wait_for("the rows", lambda: self.sql(other, "SHOW TABLES FROM app LIKE 'last'")

@@ -285,7 +285,7 @@ class Moving(MmmControlTest):
         began = time.monotonic()
         self.check("move_role writer M1",
                    "ERROR: Role 'writer' could not be moved to 'M1': not done within 1 s: mysql "
-                   "is not promoted on that host. It is still on 'M2'.\n", 0, self.unasked, MMM_MOVE_TIMEOUT="1")
+                   "is not promoted on that host. It is still on 'M2'.\n", 0, self.unwarmed, MMM_MOVE_TIMEOUT="1")
         self.assertLess(time.monotonic() - began, patient(20))
         self.assertIn("--lifetime=PT61S", self.calls("crm_resource")[0])
 
