@@ -57,7 +57,8 @@ Result<model::PoolCounts> BufferPool::count()
 {
     const auto rows = connection_.query(
         "SHOW GLOBAL STATUS WHERE Variable_name IN ('Innodb_buffer_pool_pages_total', "
-        "'Innodb_buffer_pool_pages_data', 'Innodb_buffer_pool_pages_dirty', 'Innodb_pages_read')");
+        "'Innodb_buffer_pool_pages_data', 'Innodb_buffer_pool_pages_dirty', 'Innodb_pages_read', "
+        "'Innodb_data_written')");
     RETURN_IF_ERROR(rows);
     std::map<std::string, std::uint64_t> values;
     for (std::size_t row = 0; row < rows->size(); ++row) {
@@ -65,14 +66,15 @@ Result<model::PoolCounts> BufferPool::count()
             values[to_lower(rows->first_text(row))] = *value;
         }
     }
-    if (values.size() != 4) {
+    if (values.size() != 5) {
         return Error{Errc::unsupported, "the server does not count the pages of a buffer pool"};
     }
     return model::PoolCounts{
         .size = values["innodb_buffer_pool_pages_total"],
         .used = values["innodb_buffer_pool_pages_data"],
         .dirty = values["innodb_buffer_pool_pages_dirty"],
-        .read = values["innodb_pages_read"]};
+        .read = values["innodb_pages_read"],
+        .written = values["innodb_data_written"] / 16384};
 }
 
 Result<model::Tablespaces> BufferPool::read_tablespaces()

@@ -14,7 +14,7 @@ constexpr std::chrono::seconds between_flush_lines{10};
 Result<> wait_for_flush(
     ControlCluster& cluster, const Limits& limits, ServerPool& pool, const std::string& host)
 {
-    model::FallingCount dirty;
+    model::FlushHeadway headway;
     auto patience = Deadline::after(limits.flush);
     auto silence = Deadline::after(between_flush_lines);
     for (; cluster.interrupted() == 0; cluster.pause(limits.poll)) {
@@ -23,7 +23,7 @@ Result<> wait_for_flush(
         if (!model::is_worth_flushing(*counts)) {
             break;
         }
-        if (dirty.falls_to(counts->dirty)) {
+        if (headway.is_made(*counts)) {
             patience = Deadline::after(limits.flush);
         } else if (patience.passed()) {
             cluster.tell_progress(

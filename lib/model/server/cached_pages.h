@@ -21,7 +21,8 @@ struct PoolCounts {
     std::uint64_t size = 0;
     std::uint64_t used = 0;
     std::uint64_t dirty = 0;
-    std::uint64_t read = 0; ///< from the disk, since the server's start
+    std::uint64_t read = 0;    ///< from the disk, since the server's start
+    std::uint64_t written = 0; ///< all that InnoDB has written since then, in pages of 16 KiB
 };
 
 /// The numbers of a server's tablespaces by name. Each server gives numbers of its own.

@@ -169,11 +169,24 @@ TEST_F(ARestart, LetsTheServerWriteItsPagesInServiceWhileTheirNumberFalls)
     EXPECT_FALSE(pool.is_hurried);
 }
 
+TEST(AFlush, GetsOnDuringABatchThatDoesNotLowerTheCountYet)
+{
+    model::FlushHeadway headway;
+    headway.is_made({.dirty = 5000, .written = 700});
+    EXPECT_FALSE(headway.is_made({.dirty = 5000, .written = 701}));
+    EXPECT_TRUE(headway.is_made({.dirty = 5000, .written = 4000}));
+    EXPECT_FALSE(headway.is_made({.dirty = 5000, .written = 11000}));
+    EXPECT_TRUE(headway.is_made({.dirty = 3000, .written = 11000}));
+}
+
 TEST_F(ARestart, GoesOnWhenTheChangedPagesOnlyWaver)
 {
     auto& pool = servers.pools["slave1"];
     pool.counts.dirty = 5000;
-    cluster.on_pause = [&](int) { pool.counts.dirty ^= 1U; };
+    cluster.on_pause = [&](int) {
+        pool.counts.dirty ^= 1U;
+        pool.counts.written += 100;
+    };
     EXPECT_THAT(run("restart slave1"), HasSubstr("OK: Restarted slave1"));
     EXPECT_THAT(cluster.said, Contains(HasSubstr("changed pages are left for the shutdown")));
 }

@@ -247,6 +247,22 @@ bool FallingCount::falls_to(std::optional<std::uint64_t> count)
     return std::exchange(lowest_, count).has_value();
 }
 
+bool FlushHeadway::is_made(const PoolCounts& pool)
+{
+    constexpr std::uint64_t fewest_writes = 32;
+    constexpr std::uint64_t most_writes = 10000;
+    if (dirty_.falls_to(pool.dirty) || !at_low_) {
+        at_low_ = pool;
+    } else if (
+        pool.written < written_ + fewest_writes ||
+        // The doublewrite buffer has each page written twice.
+        pool.written - at_low_->written > std::min(2 * at_low_->dirty, most_writes)) {
+        return false;
+    }
+    written_ = pool.written;
+    return true;
+}
+
 bool RestartHeadway::is_made(const RestartScene& scene, const Host& host)
 {
     if (!host.reachable) {

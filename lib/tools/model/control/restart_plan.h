@@ -82,6 +82,19 @@ private:
     std::optional<std::uint64_t> lowest_;
 };
 
+/// Tells, look by look, whether a server gets on with writing its changed pages.
+class FlushHeadway {
+public:
+    /// MariaDB lowers its count only at the end of a batch, which takes a slow disk minutes. So
+    /// writing counts too, until more than any batch was written without a new low.
+    bool is_made(const PoolCounts& pool);
+
+private:
+    FallingCount dirty_;
+    std::optional<PoolCounts> at_low_;
+    std::uint64_t written_ = 0; ///< at the last progress
+};
+
 /// Tells, look by look, whether a host gets on with its stop, its start or catching up.
 class RestartHeadway {
 public:
