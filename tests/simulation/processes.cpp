@@ -5,6 +5,7 @@
 #include "lib/base/background.h"
 #include "lib/base/cat.h"
 #include "lib/base/in_parallel.h"
+#include "lib/db/buffer_pool.h"
 #include "lib/net/refused_attempts.h"
 #include "lib/node/observe.h"
 #include "lib/node/server_connections.h"
@@ -326,6 +327,12 @@ void fault_point(const std::string& /*resource*/, const std::string& action, std
 }
 
 } // namespace mysql
+
+// Nobody warms a simulated server.
+Result<bool> db::is_warming_ordered(Connection& /*connection*/)
+{
+    return false;
+}
 
 Result<>
 net::with_refused_attempts(const TcpEndpoint& /*remote*/, const std::function<void()>& work)

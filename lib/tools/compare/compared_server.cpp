@@ -147,7 +147,7 @@ Result<>
 let_catch_up(ComparedServer& reference, ComparedServer& host, const CompareMonitor& monitor)
 {
     constexpr std::chrono::seconds turn{3};
-    for (model::BacklogWatch watch(lag_patience); !monitor.is_interrupted();) {
+    for (model::StalledBacklog watch(lag_patience); !monitor.is_interrupted();) {
         const auto has_caught_up = wait_for_replica(reference, host, Deadline::after(turn));
         RETURN_IF_ERROR(has_caught_up);
         if (*has_caught_up) {

@@ -61,7 +61,7 @@ bool has_worked(const ProcessWork& before, const ProcessWork& now)
            now.processor_seconds >= before.processor_seconds + least_seconds;
 }
 
-bool BacklogWatch::has_stalled(std::optional<std::uint64_t> backlog, std::int64_t now_ms)
+bool StalledBacklog::has_stalled(std::optional<std::uint64_t> backlog, std::int64_t now_ms)
 {
     if (!since_ms_ || (backlog && (!lowest_ || *backlog < *lowest_))) {
         lowest_ = backlog;

@@ -26,9 +26,9 @@ struct ProcessWork {
 bool has_worked(const ProcessWork& before, const ProcessWork& now);
 
 /// Tells when a backlog has stopped shrinking.
-class BacklogWatch {
+class StalledBacklog {
 public:
-    explicit BacklogWatch(std::chrono::milliseconds patience)
+    explicit StalledBacklog(std::chrono::milliseconds patience)
         : patience_ms_(patience.count())
     {
     }

@@ -52,7 +52,7 @@ TEST(AProcess, DoesNotWorkByTickingAndLogging)
 
 TEST(ABacklog, IsWaitedForWhileItShrinks)
 {
-    BacklogWatch watch(std::chrono::milliseconds(300));
+    StalledBacklog watch(std::chrono::milliseconds(300));
     for (std::int64_t now = 0; now <= 9000; now += 200) {
         EXPECT_FALSE(watch.has_stalled(static_cast<std::uint64_t>(10000 - now), now));
     }
