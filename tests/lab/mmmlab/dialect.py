@@ -147,7 +147,7 @@ class Dialect:
 def coordinates(position):
     """(file, position) of FILE:POSITION; None when it is GTIDs."""
     file, colon, number = position.rpartition(":")
-    looks = colon and number.isdigit() and "." in file and "-" not in file
+    looks = colon and number.isdigit() and "." in file  # no GTID set has a dot
     return (file, int(number)) if looks else None
 
 
