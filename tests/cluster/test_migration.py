@@ -144,6 +144,7 @@ class AnInterruptedTakeOver(RunningSite):
     def reboot(self, node):
         """The lab's nodes start no server by themselves, so this does what systemd would."""
         self.lab("power", node, "off")
+        self.wait(f"node={node}:fenced")
         self.lab("power", node, "on")
         self.shell(node, "if systemctl is-enabled mariadb; then systemctl start mariadb; fi")
         self.wait("quorate")
