@@ -362,6 +362,7 @@ survey_hosts(const Wanted& wanted, const model::ClusterStatus& status, Preflight
 std::vector<std::string> take_over_changes(const TakeOverPlan& plan)
 {
     std::vector<std::string> lines;
+    lines.reserve(plan.lines.size());
     for (const auto& line : plan.lines) {
         lines.push_back(line.starts_with(' ') ? line : cat("~ ", line));
     }
