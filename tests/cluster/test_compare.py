@@ -130,18 +130,18 @@ class TheHostsData(ChoreTest):
             return self.enterContext(subprocess.Popen([PROGRAM, "exec", "slave1", "--", *argv], text=True,
                                                       stdin=subprocess.DEVNULL, stdout=subprocess.PIPE))
         reading = "SELECT COUNT(*) AS n%"
-        self.sql(self.main, "CREATE TABLE app.keyless SELECT 1 AS i")
+        self.sql(self.main, "CREATE TABLE app.heap SELECT 1 AS i")
         self.assert_equal()
-        start("mysql", "-e", "LOCK TABLES app.keyless WRITE; DO SLEEP(25)")
+        start("mysql", "-e", "LOCK TABLES app.heap WRITE; DO SLEEP(25)")
         self.wait_for("the lock", lambda: sessions("DO SLEEP%"))
-        comparing = start("mmm_control", "compare", "--tables", "app.keyless")
+        comparing = start("mmm_control", "compare", "--tables", "app.heap")
         self.wait_for("the statement", lambda: sessions(reading))
         self.run_on("slave1", "sh", "-c", "kill -INT $(pgrep -x mmm_control)")
         self.assertIn("the comparison was interrupted", comparing.communicate()[0])
         self.wait_for("the statement to end", lambda: not sessions(reading))
         self.assertTrue(sessions("DO SLEEP%"))
-        self.assertIn("\nOK: ", self.control("slave1", "compare", "--tables", "app.keyless"))
-        self.sql(self.main, "DROP TABLE app.keyless")
+        self.assertIn("\nOK: ", self.control("slave1", "compare", "--tables", "app.heap"))
+        self.sql(self.main, "DROP TABLE app.heap")
 
     def test_that_was_not_read_is_not_equal(self):
         self.write_login("slave1")

@@ -8,8 +8,7 @@
 
 #include <random>
 
-namespace mmm::model {
-namespace outline_test {
+namespace mmm::model::outline_test {
 
 /// An archive with failovers, holes and restores, and backups on and beside its lines.
 class APast {
@@ -152,5 +151,4 @@ TEST(TheOutlineOfAnArchive, GrowsWithItsBackupsAndNotWithItsPieces)
     }
 }
 
-} // namespace outline_test
-} // namespace mmm::model
+} // namespace mmm::model::outline_test

@@ -6,8 +6,7 @@
 
 #include <gmock/gmock.h>
 
-namespace mmm::model {
-namespace long_work_test {
+namespace mmm::model::long_work_test {
 
 using testing::HasSubstr;
 
@@ -83,5 +82,4 @@ TEST(AKeptCopy, IsOfNoUseAfterATermOfItsHostOrARestore)
     EXPECT_FALSE(half_prepared.check_usable({7, 0}));
 }
 
-} // namespace long_work_test
-} // namespace mmm::model
+} // namespace mmm::model::long_work_test
