@@ -64,7 +64,7 @@ def at_size(cluster, megabytes):
         cluster.run_on(writer, "mmm_backup", "--archive-logs", "--dest-dir", sets, within=1200)
         tasks.append(("`mbstream`, `--prepare`", bare(f"({UNPACK}) <{WORK}/stream"), "`mmm_restore`, with replay",
                       measured({"slave1": f"mmm_restore --src-dir {sets} --dest-dir {WORK}/restored"})))
-        tasks.append(("these three in a row", bare(f"{STREAM} | ({UNPACK})"),
+        tasks.append(("the three programs in a row", bare(f"{STREAM} | ({UNPACK})"),
                       "`mmm_clone`", measured({writer: "mmm_clone slave1"})))
         tasks.append(("`CHECKSUM TABLE` on each host",
                       measured(dict.fromkeys(NODES, "mariadb app -e 'CHECKSUM TABLE large'")),
