@@ -128,6 +128,17 @@ class OnMariadb(OnAnyServer):
 class OnMysql80(OnAnyServer):
     kind = "mysql-8.0"
 
+    def test_a_very_large_gtid_set_makes_small_pages(self):
+        holes = "".join(f":{10 ** 9 + 4 * number}-{10 ** 9 + 4 * number + 1}" for number in range(7000))
+        self.writer.sql(f"SET GLOBAL gtid_purged = '+aaaaaaaa-71ca-11e1-9e33-c80aa9429999{holes}'")
+        self.back_up()
+        for _ in range(30):
+            self.writer.sql("INSERT INTO app.t (s) VALUES ('x')")
+            self.archive(self.writer, self.store)
+        self.assertEqual(len(glob.glob(f"{self.store}/logs/000000/index-*")), 2)
+        self.restore(self.store)
+        self.assertEqual(*(server.value("(SELECT COUNT(*) FROM app.t)") for server in (self.writer, self.replica)))
+
 
 del OnAnyServer  # its tests run in the classes that name a server
 
