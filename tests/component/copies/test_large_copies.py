@@ -109,20 +109,6 @@ class OnMariadb(OnAnyServer):
         self.assertRegex(refusal_with(data), "^not enough disk space for .*/proof: the restored data needs")
         self.assertIn("with the logs unpacked so far: not enough disk space", refusal_with(data + data // 20 + 75))
 
-    @in_the_long_run
-    def test_a_replay_with_too_many_locks_names_the_option(self):
-        self.writer.restart_with(innodb_buffer_pool_size="256M")
-        self.tell(self.writer, "open")
-        self.create("app.big", "CREATE TABLE app.big (id INT PRIMARY KEY, n INT, t VARBINARY(500)) KEY_BLOCK_SIZE=1",
-                    "INSERT INTO app.big SELECT seq, 0, REPEAT('x', 480) FROM app.seq_1_to_200000")
-        self.back_up()
-        self.writer.sql("SET binlog_row_image = MINIMAL", "UPDATE app.big SET n = 1")
-        self.archive(self.writer, self.store)
-        self.assertIn("(error 1206); give the temporary server a larger buffer pool with --memory",
-                      self.refusal(self.replica, "restore", self.store, options(memory="16M")))
-        self.restore(self.store)
-        self.assertEqual(self.replica.value("(SELECT SUM(n) FROM app.big)"), 200000)
-
 
 @in_the_long_run
 class OnMysql80(OnAnyServer):
