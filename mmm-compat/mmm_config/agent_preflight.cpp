@@ -166,12 +166,17 @@ Result<Preflight::Findings> AgentPreflight::look(
         joining.push_back(name);
     }
     const bool may_take_over = !to_join && !outlook.joins && settings.source.empty();
-    const auto foresee = [&](model::PreflightHost& self, std::vector<model::PreflightHost>& peers) {
+    const auto foresee = [&](model::PreflightHost& self,
+                             std::vector<model::PreflightHost>& peers,
+                             model::PreflightSetup& setup) {
         foresee_copies(self, peers, joining);
         if (may_take_over && (seems_in_use(self) || std::ranges::any_of(peers, seems_in_use))) {
             foresee_take_over(self, peers);
         }
         self.settings->variables = with_settings(self.settings->variables, outlook.settings);
+        if (outlook.waits_for_apply) {
+            setup.enabled_units.clear();
+        }
     };
     Findings findings;
     const auto usable = mysql::check_settings(*call, settings);

@@ -34,6 +34,7 @@ public:
         bool joins = false; ///< a running cluster, from which it gets its data
         /// The option file of a server in use that has not restarted with it; else empty.
         std::string settings = {};
+        bool waits_for_apply = false; ///< which takes the server away from systemd
     };
 
     /// As the host `name` of the description.

@@ -666,8 +666,10 @@ Outcome judge(
     Preflight& preflight,
     const std::string& coming)
 {
-    const auto found =
-        preflight.look(wanted.description, host.name, {!host.running_member.empty(), coming});
+    const auto found = preflight.look(
+        wanted.description,
+        host.name,
+        {!host.running_member.empty(), coming, host.waits_for_apply()});
     if (!found) {
         return failed(found.error());
     }

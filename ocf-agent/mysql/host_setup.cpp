@@ -100,14 +100,15 @@ look_at_setup(const ocf::Call& call, const Settings& settings, const ForeseeSetu
         !settings.source.empty() || settings.masters.size() > 2};
     auto peers = observe_for_preflight(
         settings, known_peers(call, settings), call.deadline.within(peer_budget));
+    auto setup = read_setup(settings);
     if (foresee) {
-        foresee(self, peers);
+        foresee(self, peers, setup);
     }
     PreflightReport report;
     if (!address) {
         report.faults.push_back(address.error().message);
     }
-    for (const auto& fault : model::preflight_faults(self, peers, read_setup(settings))) {
+    for (const auto& fault : model::preflight_faults(self, peers, setup)) {
         (fault.is_warning ? report.warnings : report.faults)
             .push_back(cat(fault.host, ": ", fault.text));
     }

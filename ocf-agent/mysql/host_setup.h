@@ -23,8 +23,10 @@ struct PreflightReport {
 
 /// Turns what was seen of this host and its peers into what is to be judged: a command knows what
 /// it is about to change.
-using ForeseeSetup =
-    std::function<void(model::PreflightHost& self, std::vector<model::PreflightHost>& peers)>;
+using ForeseeSetup = std::function<void(
+    model::PreflightHost& self,
+    std::vector<model::PreflightHost>& peers,
+    model::PreflightSetup& setup)>;
 
 /// Errors: the local server does not answer.
 Result<PreflightReport>
