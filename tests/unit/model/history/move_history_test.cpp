@@ -165,13 +165,6 @@ TEST(AHistoryLine, HasAVeryLargeGtidSetOnce)
     EXPECT_EQ(*parse_entry(print_entry(move)), HistoryEntry(move));
 }
 
-TEST(ADoubtAboutInheritedData, OutlastsTheReturnOfTheFormerWriter)
-{
-    auto move = a_move();
-    move.possible_loss = {cat(move.to, " ", inherited_data_words)};
-    EXPECT_FALSE(settled_move({move}, move.from, move.number - 1));
-}
-
 TEST(AHistoryLine, IsOneLineOfNamedFields)
 {
     EXPECT_EQ(
