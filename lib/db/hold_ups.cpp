@@ -119,7 +119,8 @@ likely_holder(const model::LockWait& wait, const Rows& sessions, const Rows& tra
         if (!row) {
             return "no session (XA RECOVER lists it, unless it is being rolled back)";
         }
-        if (lock_in(sessions.text(*row, "State")) == Lock::none) {
+        if (lock_in(sessions.text(*row, "State")) == Lock::none &&
+            sessions.text(*row, "User") != "system user") {
             return cat("session ", sessions.text(*row, "Id"), " of ", client_in(sessions, *row));
         }
     }
@@ -209,7 +210,14 @@ Result<model::StalledWrites> read_stalled_writes(Connection& connection)
 void add_sessions(model::ClientLook& look, const Rows& sessions, const Rows& transactions)
 {
     std::map<std::string, std::size_t> counts;
+    const auto is_applier = [&](std::optional<std::size_t> row) {
+        return !look.is_writer && row && sessions.text(*row, "User") == "system user";
+    };
     for (std::size_t row = 0; row < sessions.size(); ++row) {
+        if (is_applier(row) && !look.applier_waits_for &&
+            lock_in(sessions.text(row, "State")) != Lock::none) {
+            look.applier_waits_for = likely_holder({}, sessions, transactions);
+        }
         if (lock_in(sessions.text(row, "State")) == Lock::table &&
             is_client_session(sessions, row)) {
             look.wait.time = std::max(look.wait.time, seconds_in(sessions.text(row, "Time")));
@@ -223,9 +231,15 @@ void add_sessions(model::ClientLook& look, const Rows& sessions, const Rows& tra
     look.most_connected = most == counts.end() ? "" : most->first;
     for (std::size_t row = 0; row < transactions.size(); ++row) {
         look.has_uncommitted_changes |= transactions.text(row, "changes") != "0";
-        if (const auto waited = seconds_in(transactions.text(row, "waited"));
-            waited > look.wait.time) {
+        const auto waited = seconds_in(transactions.text(row, "waited"));
+        if (waited <= look.wait.time) {
+            continue;
+        }
+        if (!is_applier(row_with(sessions, "Id", transactions.text(row, "session")))) {
             look.wait = {waited, true};
+        } else if (auto holder = likely_holder({waited, true}, sessions, transactions);
+                   !holder.empty()) { // otherwise one worker waits for another
+            look.applier_waits_for = std::move(holder);
         }
     }
     if (look.wait.time.count() > 0) {
@@ -262,10 +276,6 @@ Result<model::ClientLook> read_client_look(Connection& connection)
         .logged = counter("Binlog_cache_use") + counter("Binlog_stmt_cache_use"),
         .rollbacks = counter("Handler_rollback"),
         .wanted_rollbacks = counter("Com_rollback")};
-    if (!is_writer && !look.is_nearly_full()) {
-        return look;
-    }
-
     const auto transactions = connection.query(
         "SELECT trx_mysql_thread_id AS session, TIMESTAMPDIFF(SECOND, trx_started, NOW()) AS age,"
         " TIMESTAMPDIFF(SECOND, trx_wait_started, NOW()) AS waited, trx_lock_structs AS locks,"
@@ -277,7 +287,9 @@ Result<model::ClientLook> read_client_look(Connection& connection)
         variables->text(0, "events") == "ON" && !model::is_mariadb(connection.server_version());
     const bool is_idle =
         transactions->size() == 0 && counter("Threads_running") == (counts_scheduler ? 2 : 1);
-    if (is_idle && !look.is_nearly_full()) {
+    // MariaDB does not count its SQL thread, which may wait behind an idle session.
+    constexpr std::uint64_t few_sessions = 500;
+    if (is_idle && !look.is_nearly_full() && (is_writer || look.connected > few_sessions)) {
         return look;
     }
     const auto sessions = list_processes(connection);

@@ -35,7 +35,6 @@ struct LogLocations {
 /// Needs no lock that a commit holds.
 Result<LogLocations> read_log_locations(Connection& connection);
 
-/// Lists the sessions only of a writer, or of a server that is nearly full.
 Result<model::ClientLook> read_client_look(Connection& connection);
 
 /// Adds what the sessions and InnoDB's transactions show, as read_client_look() queries them. Pure.

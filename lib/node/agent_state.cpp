@@ -171,6 +171,7 @@ void list_state_fields(auto& table, auto& state)
     table.field("writer_fenced_at_ms", state.writers_loss.fenced_at_ms);
     table.field("compared_configuration", state.compared_configuration);
     table.field("site_doubts", state.site_doubts);
+    table.field_if_set("try_doubts", state.try_doubts);
     table.field("asks_for_move_until_ms", state.asks_for_move_until_ms);
     table.field("ring_tried_at_ms", state.ring_tried_at_ms);
     table.field("writer_sought_at_ms", state.writer_sought_at_ms);

@@ -261,6 +261,8 @@ struct AgentState {
     std::int64_t busy_since_ms = 0;
     /// The warnings from the last check of the other site: model::encode_doubts().
     std::string site_doubts;
+    /// The same from the tries of what clients do (mond/client_tries.h).
+    std::string try_doubts;
     /// When each task that puts load on another host was last tried, in milliseconds of uptime.
     std::int64_t ring_tried_at_ms = 0;
     std::int64_t writer_sought_at_ms = 0;

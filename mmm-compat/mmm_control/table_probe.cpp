@@ -5,9 +5,9 @@
 #include "lib/base/cat.h"
 #include "lib/base/clock.h"
 #include "lib/base/text.h"
-#include "lib/config/option_file.h"
 #include "lib/db/connection.h"
 #include "lib/db/grants.h"
+#include "lib/node/client_account.h"
 
 #include <pthread.h>
 
@@ -272,26 +272,19 @@ read_probe_login(const std::string& file, const std::string& address, unsigned p
             "application's into \"",
             file,
             "\", with mode 600");
-    auto groups = config::read_secret_option_file(file);
-    if (!groups) {
-        return Error{groups.error().code, cat(groups.error().message, wanted)};
+    const auto read = mysql::read_client_account(file);
+    if (!read) {
+        return Error{read.error().code, cat(read.error().message, wanted)};
     }
-    auto& options = (*groups)["client"];
-    const auto option = [&options](std::string name) {
-        auto value = model::value_of(options, name);
-        std::ranges::replace(name, '-', '_');
-        return value.empty() ? model::value_of(options, name) : value;
-    };
-    ProbeLogin login{{}, {option("user"), option("password")}, option("database")};
+    ProbeLogin login{read->endpoint, read->account, read->database};
     if (login.account.user.empty() || login.database.empty()) {
         return Error{
             Errc::bad_on_this_host,
             cat("the test client's account file has no user or no database", wanted)};
     }
     auto& endpoint = login.endpoint;
-    endpoint.address = option("host").empty() ? address : option("host");
-    endpoint.port =
-        option("port").empty() ? port : parse_number<std::uint16_t>(option("port")).value_or(0);
+    endpoint.address = read->host.empty() ? address : read->host;
+    endpoint.port = read->port.empty() ? port : parse_number<std::uint16_t>(read->port).value_or(0);
     if (endpoint.address.empty() || endpoint.port == 0) {
         return Error{
             Errc::bad_on_this_host,
@@ -300,10 +293,6 @@ read_probe_login(const std::string& file, const std::string& address, unsigned p
                 file,
                 "\"")};
     }
-    endpoint.tls_ca = option("ssl-ca");
-    endpoint.tls_certificate = option("ssl-cert");
-    endpoint.tls_key = option("ssl-key");
-    endpoint.tls = endpoint.tls_ca.empty() ? db::Tls::preferred : db::Tls::required;
     return login;
 }
 

@@ -8,6 +8,7 @@
 #include "lib/base/text.h"
 #include "lib/node/agent_state.h"
 #include "ocf-agent/mond/address_watch.h"
+#include "ocf-agent/mond/client_tries.h"
 #include "ocf-agent/mond/client_view.h"
 #include "ocf-agent/mond/commit_guard.h"
 #include "ocf-agent/mond/daemon_call.h"
@@ -116,6 +117,7 @@ Daemon::Daemon(ocf::Call call, ProcessLock lock)
     , monitor_helper_(
           loop_, "mmm-monitor", [this](int) { mysql::help_monitors(call_.environment.resource); })
     , client_view_(loop_, "mmm-client-view", [this](int) { watch_as_client(call_, settings_); })
+    , client_tries_(loop_, "mmm-tries", [this](int) { try_as_clients(call_, settings_); })
     , addresses_(loop_, "mmm-addresses", [this](int) { watch_addresses(call_.environment.node); })
     , lock_check_(loop_)
     , ping_word_(loop_)
@@ -266,6 +268,7 @@ void Daemon::watch_executor()
         clients_.start();
         broker_.start();
         client_view_.start();
+        client_tries_.start();
         addresses_.start();
     }
 }

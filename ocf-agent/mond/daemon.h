@@ -74,6 +74,7 @@ private:
     ChildKeeper broker_;
     ChildKeeper monitor_helper_;
     ChildKeeper client_view_;
+    ChildKeeper client_tries_;
     ChildKeeper addresses_;
     bool is_supervised_ = false; ///< the server last found runs under mysqld_safe
     bool has_told_of_staying_ = false;

@@ -23,7 +23,7 @@ FOLDERS = {
     **{f"lib/tools/{name}/": {*CORE, "lib/tools/model/", "lib/tools/adapters/"} for name in ("compare", "copies", "observe", "setup")},
     "lib/tools/replace/": {*CORE, *TOOLS},
     **{f"ocf-agent/{name}/": AGENT for name in ("runtime", "mysql", "vip", "health", "broker")},
-    "ocf-agent/mond/": {*AGENT, "ocf-agent/mysql/"},
+    "ocf-agent/mond/": {*AGENT, "ocf-agent/mysql/", "ocf-agent/vip/"},
     "ocf-agent/transfer/": {*AGENT, *TOOLS},
     **{f"mmm-compat/mmm_{name}/": COMMAND for name in ("control", "config", "clone", "backup", "restore", "site")},
     "snmp/": {*CORE, "lib/command/", "lib/tools/model/", "lib/tools/adapters/", "lib/tools/observe/"},

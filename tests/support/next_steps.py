@@ -101,7 +101,7 @@ NOT_TYPED = {
     "it names no command": (
         "clients_held_back",
         "fencing_unknown", "mixed_versions", "continue_not_in_force", "agent_locked_out", "host_busy",
-        "automatic_rebuild", "writes_failing", "state_files_unwritable", "servers_not_queried"),
+        "automatic_rebuild", "state_files_unwritable", "servers_not_queried"),
     "a person has to supply a password, a definer or a package": (
         "expires_soon", "events_off", "replica_too_old", "login_fails"),
     "it passes on the step of its cause": (
@@ -109,5 +109,6 @@ NOT_TYPED = {
     "its command is that of host_offline, server_down or quarantined": (
         "vote_missing", "resource_blocked", "data_damaged"),
     "tests/faults/rebuilds.py and timing.py provoke it, and type the same command": ("old_data_kept", "host_stalls"),
+    "tests/faults/tried_addresses.py provokes it, and types the same commands": ("writes_failing",),
     "it needs a second site; tests/cluster/test_second_site.py types the same commands": ("standby_unusable",),
 }

@@ -44,6 +44,17 @@ Doubt doubt_of_lock(const LockWait& wait)
         .trouble = Trouble::blocked};
 }
 
+Doubt doubt_of_applier(const std::string& holder)
+{
+    return {
+        .text = cat(
+            "its replication waits for a client's lock",
+            holder.empty() ? ", as behind a backup"
+                           : cat(", and the oldest transaction that may hold it is in ", holder),
+            "; let that work finish, or end it (SHOW PROCESSLIST, KILL)"),
+        .trouble = Trouble::applier_blocked};
+}
+
 /// An INSERT that succeeds may change no row, as with IGNORE. Only one that fails is rolled back.
 bool have_inserts_failed(const ClientLook& before, const ClientLook& look)
 {
@@ -70,7 +81,10 @@ std::vector<Doubt> ClientTroubles::judge(const ClientLook& look)
     const bool is_fruitless = look.is_writer && before.is_writer && look.logged == before.logged &&
                               have_inserts_failed(before, look) && !look.has_uncommitted_changes;
     fruitless_looks_ = is_fruitless ? fruitless_looks_ + 1 : 0;
-    if (look.is_writer && look.wait.time >= long_lock_wait) {
+    if (look.applier_waits_for && before.applier_waits_for) {
+        doubts.push_back(doubt_of_applier(*look.applier_waits_for));
+    }
+    if (look.wait.time >= long_lock_wait) {
         doubts.push_back(doubt_of_lock(look.wait));
     } else if (
         fruitless_looks_ > 1 || (is_fruitless && look.inserts >= before.inserts + many_inserts)) {

@@ -37,6 +37,8 @@ struct ClientLook {
 
     std::string most_connected = {}; ///< "app@10.0.0.5"
     LockWait wait = {};
+    /// On a replica whose SQL thread waits for a client's lock: LockWait::holder.
+    std::optional<std::string> applier_waits_for = std::nullopt;
     bool has_uncommitted_changes = false;
 
     [[nodiscard]] bool is_nearly_full() const { return 10 * connected >= 9 * limit; }

@@ -17,7 +17,7 @@ namespace {
 
 constexpr std::string_view login_prefix = "login:";
 /// In the order of Trouble.
-constexpr std::array<std::string_view, 11> trouble_words{
+constexpr std::array<std::string_view, 18> trouble_words{
     "risk",
     "unreachable",
     "held",
@@ -28,7 +28,14 @@ constexpr std::array<std::string_view, 11> trouble_words{
     "failing",
     "damage",
     "stall",
-    "no_notes"};
+    "no_notes",
+    "refused",
+    "unserved",
+    "other_server",
+    "stray",
+    "unfit",
+    "applier_blocked",
+    "remark"};
 
 /// Older versions read every kind but "gap" as a risk.
 std::string kind_of_doubt(const Doubt& doubt)
@@ -39,8 +46,13 @@ std::string kind_of_doubt(const Doubt& doubt)
     if (doubt.is_expiry) {
         return "expiry";
     }
-    return doubt.is_gap ? "gap"
-                        : std::string(as_words<Trouble>(trouble_words).print(doubt.trouble));
+    if (doubt.is_gap) {
+        return "gap";
+    }
+    return cat(
+        as_words<Trouble>(trouble_words).print(doubt.trouble),
+        doubt.about.empty() ? "" : ":",
+        doubt.about);
 }
 
 } // namespace
@@ -59,13 +71,16 @@ std::vector<Doubt> parse_doubts(std::string_view text)
 {
     std::vector<Doubt> doubts;
     for (const auto& [kind, value] : fields_in(text)) {
-        const auto host = kind.starts_with(login_prefix) ? kind.substr(login_prefix.size()) : "";
+        const auto colon = kind.find(':');
+        const std::string named(colon == std::string::npos ? "" : kind.substr(colon + 1));
+        const bool is_login = kind.starts_with(login_prefix);
         doubts.push_back(
             {decode_field(value),
              kind == "gap",
-             std::string(host),
+             is_login ? named : "",
              kind == "expiry",
-             as_words<Trouble>(trouble_words).parse(kind).value_or(Trouble::none)});
+             as_words<Trouble>(trouble_words).parse(kind.substr(0, colon)).value_or(Trouble::none),
+             is_login ? "" : named});
     }
     return doubts;
 }

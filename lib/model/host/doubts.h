@@ -22,7 +22,16 @@ enum class Trouble {
     failing,
     damage,
     stall,
-    no_notes ///< the host cannot write its notes, so it does not acknowledge
+    no_notes, ///< the host cannot write its notes, so it does not acknowledge
+    // From the tries of client_tries.h:
+    refused,      ///< the writer's server lets no new client write
+    unserved,     ///< an address does not serve this host any more
+    other_server, ///< answers at the writer's address
+    stray,        ///< the host has an address that the cluster has not put there
+    unfit,        ///< as the writer, this master would not serve the application
+    // Information only:
+    applier_blocked,
+    remark
 };
 
 struct Doubt {
@@ -35,6 +44,9 @@ struct Doubt {
     /// True if a password or certificate has expired, or will soon.
     bool is_expiry = false;
     Trouble trouble = Trouble::none;
+    /// The writer or the address that the trouble concerns; empty for the host itself. A doubt
+    /// about a former writer may outlast its term for a moment.
+    std::string about = {};
 
     bool operator==(const Doubt&) const = default;
 };

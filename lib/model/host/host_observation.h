@@ -54,7 +54,8 @@ struct HostObservation {
     std::optional<HostProgress> progress;
     /// True if the host's promotion was refused, and the reason still holds.
     bool is_refused = false;
-    /// True if another host has reported that a new login to this server fails.
+    /// True if another host has reported that a new login to this server fails, or if the
+    /// application could not reach it as the writer.
     bool refuses_logins = false;
     /// True if "mmm_control compare" has found that the host's data differs from the writer's.
     bool has_other_data = false;

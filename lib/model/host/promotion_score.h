@@ -11,7 +11,7 @@ namespace mmm::model::score {
 constexpr int writer = 1000;
 constexpr int following = 500;     ///< replicates, and is not behind
 constexpr int unattached = 400;    ///< has no source, as in a cluster that never had a writer
-constexpr int refusing = 375;      ///< another host cannot log in there, and could not follow
+constexpr int refusing = 375;      ///< another host or the application could not get in
 constexpr int closed_writer = 350; ///< somebody has set the writer read-only
 constexpr int detached = 200;      ///< does not reach its source: likely to lack transactions
 constexpr int behind = 100;        ///< replicates, but is far behind

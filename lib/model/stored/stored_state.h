@@ -146,6 +146,7 @@ inline constexpr auto table = std::to_array<Value>({
     {"mysql-R.events", runtime, "what the writer knows of the scheduled events, and has recorded"},
     {"mysql-R.failing", runtime, "since when the server's starts have failed", reported},
     {"mysql-R.hung", runtime, "that the server was found hung", reported},
+    {"mysql-R.tried", runtime, "which addresses and accounts have served this host's tries"},
     {"mysql-R.options", runtime, "digests of the options with which the server started"},
     {"mysql-R.fault", runtime, "the step at which a test kills the agent"},
     {"transfer-R.done", runtime, "that a transfer's worker has finished"},

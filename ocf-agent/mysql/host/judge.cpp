@@ -111,7 +111,10 @@ observe_host(const ocf::Call& call, const Settings& settings, const AgentState& 
     seen.quarantine = state.role.quarantine;
     seen.why_not_following = state.role.why_not_following;
     seen.is_refused = !state.refusal.empty() && state.role.writer.empty();
-    seen.refuses_logins = state.logins.is_refusing;
+    seen.refuses_logins = state.logins.is_refusing || std::ranges::count(
+                                                          model::parse_doubts(state.try_doubts),
+                                                          model::Trouble::unfit,
+                                                          &model::Doubt::trouble) > 0;
     seen.has_other_data = state.difference.differs;
     seen.now = wall_clock();
     seen.uptime_ms = uptime_ms();

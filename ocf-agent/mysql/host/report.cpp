@@ -260,7 +260,9 @@ void want_doubts(
     const auto before = model::parse_doubts(std::exchange(list, model::encode_doubts(doubts)));
     for (const auto& doubt : doubts) {
         if (std::ranges::find(before, doubt) == before.end()) {
-            log::warning(doubt.text);
+            const bool is_information = doubt.trouble == model::Trouble::remark ||
+                                        doubt.trouble == model::Trouble::applier_blocked;
+            (is_information ? log::info : log::warning)(doubt.text);
         }
     }
     std::vector<std::string> lists{
@@ -271,6 +273,7 @@ void want_doubts(
         state.alone.hold_doubts,
         state.logins.doubts,
         state.clients.doubts,
+        state.try_doubts,
         state.site_doubts};
     std::erase(lists, std::string());
     want_if_any(model::attribute_name("doubts", resource), join(lists, ";"), state);

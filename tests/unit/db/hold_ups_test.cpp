@@ -46,6 +46,28 @@ TEST(AClient, WaitsForTheOldestTransactionThatHasLocks)
     EXPECT_EQ(look.most_connected, "app@web");
 }
 
+TEST(ReadersOfAReplica, WaitBehindAnAlterThatWaitsForAReport)
+{
+    const Rows transactions{
+        {"session", "age", "waited", "locks", "changes"},
+        {{"3", "99", std::nullopt, "1", "1"}, {"4", "90", std::nullopt, "0", "0"}}};
+    std::vector<Rows::Row> sessions{
+        {"3", "system user", "", "Query", "99", "Waiting for preceding transaction to commit"},
+        {"4", "report", "bi:4001", "Sleep", "80", ""},
+        {"5", "system user", "", "Query", "20", "Waiting for table metadata lock"}};
+    const auto look_at = [&] {
+        model::ClientLook look{.limit = 100};
+        add_sessions(
+            look, {{"Id", "User", "Host", "Command", "Time", "State"}, sessions}, transactions);
+        return look;
+    };
+    EXPECT_EQ(look_at().applier_waits_for, "session 4 of report@bi");
+    EXPECT_EQ(look_at().wait.time.count(), 0) << "no client waits yet";
+    sessions.push_back({"6", "app", "web:4002", "Query", "7", "Waiting for table metadata lock"});
+    EXPECT_EQ(look_at().wait.time.count(), 7);
+    EXPECT_EQ(look_at().wait.holder, "session 4 of report@bi");
+}
+
 TEST(AnApplier, IsHeldUpByEachKindOfLock)
 {
     for (const auto* state :

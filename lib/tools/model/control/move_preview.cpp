@@ -131,6 +131,18 @@ std::vector<std::string> objections_to_servers(const MoveSituation& situation)
     return objections;
 }
 
+/// What the candidate reports of itself.
+std::vector<std::string> reports_of(const MoveSituation& situation, Trouble trouble)
+{
+    std::vector<std::string> reports;
+    for (const auto& doubt : situation.doubts) {
+        if (doubt.trouble == trouble && doubt.about.empty()) {
+            reports.push_back(cat(situation.candidate.name, ": ", doubt.text));
+        }
+    }
+    return reports;
+}
+
 /// The longest ones only: a reply is to be read.
 std::vector<std::string> objections_to_clients(const MoveSituation& situation)
 {
@@ -218,6 +230,9 @@ void add_stored_values(
     MoveSituation& situation)
 {
     auto inputs = foresee_inputs(view, roles, unlisted, situation.candidate, situation.others);
+    if (const auto* host = roles.find_host(situation.candidate.name)) {
+        situation.doubts = host->doubts;
+    }
     situation.rules = std::move(inputs.rules);
     situation.rules_error = std::move(inputs.unread_memory);
     situation.candidate = std::move(inputs.self);
@@ -264,6 +279,7 @@ std::vector<std::string> find_objections(const MoveSituation& situation)
                 ")"));
     }
     std::ranges::move(objections_to_clients(situation), std::back_inserter(objections));
+    std::ranges::move(reports_of(situation, Trouble::unfit), std::back_inserter(objections));
     if (situation.is_login_refused) {
         std::ranges::copy(situation.failed_logins, std::back_inserter(objections));
     }
@@ -337,9 +353,11 @@ std::string render_preview(const MovePlan& plan, const MoveSituation& situation)
         text += cat(describe(plan.host, *situation.catch_up), "\n");
     }
     text += clients(situation);
-    text += bullets(
-        "reported:",
-        situation.is_login_refused ? std::vector<std::string>() : situation.failed_logins);
+    auto reported = reports_of(situation, Trouble::remark);
+    if (!situation.is_login_refused) {
+        std::ranges::copy(situation.failed_logins, std::back_inserter(reported));
+    }
+    text += bullets("reported:", reported);
     text += bullets("not known:", find_gaps(situation));
     const auto versions = describe_followers(find_followers(situation));
     text += bullets("versions:", versions);
@@ -353,7 +371,7 @@ std::string render_preview(const MovePlan& plan, const MoveSituation& situation)
     if (!situation.rules_error.empty()) {
         return text + "move_role would try the switchover, but its outcome is unknown\n";
     }
-    return text + (versions.empty() && situation.failed_logins.empty()
+    return text + (versions.empty() && reported.empty()
                        ? "nothing prevents the switchover\n"
                        : "nothing else prevents the switchover, and move_role would perform it\n");
 }

@@ -42,6 +42,8 @@ struct MoveSituation {
     std::vector<std::string> failed_logins = {};
     /// A login to the candidate with the replication account has just failed from here, too.
     bool is_login_refused = false;
+    /// The candidate's own reports.
+    std::vector<Doubt> doubts = {};
 };
 
 /// Adds the rules, and what the hosts have reported, to what the servers say.

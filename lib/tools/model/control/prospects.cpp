@@ -488,7 +488,7 @@ std::string_view meaning_of_score(int score)
         return "it has no replication source";
     }
     if (score > score::closed_writer) {
-        return "another host cannot log in to its server";
+        return "another host or the application could not get to its server";
     }
     if (score > score::detached) {
         return "somebody set it read-only while it was the writer";

@@ -3,6 +3,7 @@
 // Addresses that no host has, and hosts that have no reader address.
 #include "lib/tools/model/findings/holdbacks.h"
 #include "lib/tools/model/findings/rule.h"
+#include "lib/tools/model/findings/tried_addresses.h"
 
 #include <algorithm>
 
@@ -45,6 +46,7 @@ void check_addresses(Review& at)
         found.cause.insert(0, fact);
         at.add(found).shown = cat(fact, "; \"mmm_control why\" shows the cause");
     }
+    add_troubles_of_other_addresses(at);
 }
 
 /// No reader is harmed by where the addresses are. One that is on no host has a finding of its own.
@@ -166,7 +168,10 @@ std::vector<Rule> address_rules()
 {
     using enum Weight;
     return {
-        {"address_down", warning, check_addresses, "An address is on no host"},
+        {"address_down",
+         warning,
+         check_addresses,
+         "An address is on no host or on two, or fails for a host that tries it"},
         {"reader_missing", advice, check_readers, "A healthy host has no reader address"},
         {"bystander", note, check_bystander},
         {"readers", note, check_all_served},

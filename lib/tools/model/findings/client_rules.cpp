@@ -3,6 +3,7 @@
 // What the hosts have measured of their clients' troubles.
 #include "lib/base/cat.h"
 #include "lib/tools/model/findings/rule.h"
+#include "lib/tools/model/findings/tried_addresses.h"
 
 #include <algorithm>
 
@@ -81,11 +82,26 @@ void check_load(Review& at, const Host& host)
 }
 
 /// While commits wait, they hold their locks and keep all other writes waiting.
-template<Trouble Wanted>
+void check_locks(Review& at, const Host& host)
+{
+    if (!host.commit_wait) {
+        add_trouble(at, host, Trouble::blocked, "");
+    }
+}
+
 void check_writes(Review& at, const Host& host)
 {
-    if (host.promoted && !host.commit_wait) {
-        add_trouble(at, host, Wanted, "");
+    if (!host.promoted) {
+        return;
+    }
+    const auto before = at.made.findings.size();
+    add_refusal_of_clients(at, host);
+    if (at.made.findings.size() == before && !host.commit_wait) {
+        add_trouble(at, host, Trouble::failing, "");
+        // The counters do not tell whether that is the application's own affair.
+        if (at.made.findings.size() > before) {
+            at.made.findings.back().weight = Weight::warning;
+        }
     }
 }
 
@@ -150,12 +166,8 @@ std::vector<Rule> client_rules()
          "The server works, but answers a new client too late"},
         {"writes_blocked",
          warning,
-         check_writes<Trouble::blocked>,
-         "A statement has waited 6 s for a row or a table"},
-        {"writes_failing",
-         warning,
-         check_writes<Trouble::failing>,
-         "Clients' INSERTs keep being rolled back, and nothing is committed"},
+         check_locks,
+         "A client's statement has waited 6 s for a row or a table, on any host"},
         {"data_damaged",
          warning,
          check_damage,
@@ -165,6 +177,18 @@ std::vector<Rule> client_rules()
          check_state_files,
          "A host cannot write to `/var/lib/mmm-ha`, and so does not acknowledge commits"},
         {"host_stalls", advice, check_stalls, "A host stood still for nearly as long as it may"},
+    };
+}
+
+std::vector<Rule> last_rules()
+{
+    return {
+        {"writes_failing",
+         Weight::critical,
+         check_writes,
+         "New clients cannot write, for a reason that no other finding names. Only a warning if "
+         "just the application's INSERTs are rolled back"},
+        {"remark", Weight::note, add_remarks},
     };
 }
 

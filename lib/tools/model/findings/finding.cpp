@@ -76,7 +76,8 @@ std::vector<Rule> all_rules()
           client_rules(),
           data_rules(),
           writer_rules(),
-          address_rules()}) {
+          address_rules(),
+          last_rules()}) {
         all.insert(all.end(), more.begin(), more.end());
     }
     return all;

@@ -284,11 +284,18 @@ void check_replication(Review& at, const Host& host)
 
 void check_lag(Review& at, const Host& host)
 {
-    if (host.state == HostState::replication_delay && !is_in_transfer(at, host)) {
-        at.add(
-            {host.name,
-             state_with_reason(host),
-             cat("wait until it has caught up: mmm_control checks ", host.name)});
+    if (host.state != HostState::replication_delay || is_in_transfer(at, host)) {
+        return;
+    }
+    auto& found = at.add(
+        {host.name,
+         state_with_reason(host),
+         cat("wait until it has caught up: mmm_control checks ", host.name)});
+    if (const auto lock = std::ranges::find(host.doubts, Trouble::applier_blocked, &Doubt::trouble);
+        lock != host.doubts.end()) {
+        const auto [cause, step] = cause_and_step(*lock);
+        found.cause += cat(", since ", cause);
+        found.next = step;
     }
 }
 

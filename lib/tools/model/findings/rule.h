@@ -29,6 +29,7 @@ std::vector<Rule> host_rules();
 std::vector<Rule> data_rules();
 std::vector<Rule> writer_rules();
 std::vector<Rule> address_rules();
+std::vector<Rule> last_rules();
 
 /// In the order in which they run: causes before their consequences.
 std::vector<Rule> all_rules();

@@ -7,6 +7,7 @@
 #include "lib/tools/model/control/left_behind.h"
 #include "lib/tools/model/findings/holdbacks.h"
 #include "lib/tools/model/findings/rule.h"
+#include "lib/tools/model/findings/tried_addresses.h"
 
 #include <algorithm>
 
@@ -285,6 +286,9 @@ void check_writers_addresses(Review& at, const Host& host)
             }
         }
     }
+    if (host.promoted && at.cause({"writer_address"}) == nullptr) {
+        add_troubles_of_writers_address(at, host);
+    }
 }
 
 void check_writers_report(Review& at, const Host& host)
@@ -504,7 +508,10 @@ std::vector<Rule> writer_rules()
          "Commits wait for a replica, a lock, a large transaction or the disk, or hang in the "
          "server"},
         {"writer_read_only", critical, check_writable, "The writer's server refuses writes"},
-        {"writer_address", critical, check_writers_addresses, "The writer's address is misplaced"},
+        {"writer_address",
+         critical,
+         check_writers_addresses,
+         "The writer's address is misplaced, is on two machines, or serves no new client"},
         {"writer_trouble", warning, check_writers_report, "The writer reports another problem"},
         {"failover", note, check_failover},
         {"failover_stops",

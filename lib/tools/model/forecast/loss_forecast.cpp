@@ -226,12 +226,27 @@ void foresee_starts(LossCase& at)
     }
 }
 
+/// The scheduler takes it for granted that an address starts, and knows nothing of logins.
+void foresee_clients(LossCase& at)
+{
+    const auto* next = at.now.roles.find_host(at.forecast.writer);
+    for (const auto& doubt : next == nullptr ? std::vector<Doubt>() : next->doubts) {
+        const auto [cause, step] = cause_and_step(doubt);
+        if (doubt.trouble == Trouble::unfit) {
+            at.object(Outcome::stops, next->name, cause, step);
+        } else if (doubt.trouble == Trouble::remark && doubt.about.empty()) {
+            at.warn(next->name, cause, step);
+        }
+    }
+}
+
 void foresee_writes(LossCase& at)
 {
     foresee_addresses(at);
     TimeAway away;
     if (at.is_takeover()) {
         foresee_starts(at);
+        foresee_clients(at);
         foresee_promotion(at);
         away = foresee_takeover_time(at);
     }

@@ -221,6 +221,77 @@ TEST(OneCause, IsOneFinding)
     }
 }
 
+/// "critical writes_failing: the cause. Next: the step", a line for each problem.
+std::string problems_after(const std::map<std::string, Doubt>& doubts, ALossSituation at = {})
+{
+    for (const auto& [host, doubt] : doubts) {
+        reports({{"doubts", encode_doubts({doubt})}})(at, host);
+    }
+    std::string lines;
+    for (const auto& each : assess(observe(at, "M2"), time_as_number).problems()) {
+        lines += cat(to_text(each.level()), " ", each.code, " ", to_text(each), "\n");
+    }
+    return lines;
+}
+
+TEST(ARefusalOfClients, IsCriticalInTheServersWordsWhileThatHostIsTheWriter)
+{
+    Doubt refusal{.text = "no; never (error 31337", .trouble = Trouble::refused, .about = "M1"};
+    EXPECT_EQ(
+        problems_after({{"M2", refusal}, {"slave1", refusal}}),
+        "critical writes_failing M1: new clients cannot write: no; never (error 31337 (tried from "
+        "M2, slave1). Next: mend that on M1, or if only that host has the cause: mmm_control "
+        "move_role writer M2\n");
+    ALossSituation waiting;
+    reports({{"waiting", "since=1;cause=lock"}})(waiting, "M1");
+    EXPECT_THAT(
+        problems_after({{"M2", refusal}}, waiting),
+        testing::Not(testing::HasSubstr("writes_failing")));
+    refusal.about = "M2";
+    EXPECT_EQ(problems_after({{"slave1", refusal}}), "");
+}
+
+TEST(TheWritersAddress, IsCriticalIfItFailsForAllThatCanTryIt)
+{
+    const Doubt silence{.text = "no route", .trouble = Trouble::unserved, .about = "M1"};
+    const Doubt never{.text = "cannot try", .trouble = Trouble::remark, .about = "M1"};
+    using testing::StartsWith;
+    EXPECT_THAT(problems_after({{"M2", silence}}), StartsWith("warning address_down"));
+    EXPECT_THAT(
+        problems_after({{"M2", silence}, {"slave1", never}}), StartsWith("critical writer_address"));
+    EXPECT_EQ(problems_after({{"M2", never}, {"slave1", never}}), "");
+}
+
+TEST(AnAddressOnASecondHost, IsNamedOnce)
+{
+    const auto stray = [](const std::string& address) {
+        return Doubt{.text = "has it", .trouble = Trouble::stray, .about = address};
+    };
+    const Doubt other{.text = "leads to M2", .trouble = Trouble::other_server, .about = "M1"};
+    const auto lines = problems_after({{"M2", stray("192.168.0.70")}, {"slave1", other}});
+    EXPECT_THAT(lines, testing::StartsWith("critical writer_address M2: has it"));
+    EXPECT_THAT(lines, testing::EndsWith("pcs resource refresh writer\n"));
+    EXPECT_EQ(problems_after({{"M1", stray("192.168.0.70")}}), "") << "Pacemaker has put it there";
+}
+
+TEST(AFailover, IsNotPromisedToAMasterThatCannotServeTheApplication)
+{
+    EXPECT_EQ(
+        problems_after({{"M2", {.text = "no link; plug it in", .trouble = Trouble::unfit}}}),
+        "warning failover_stops failover: M2: no link. Next: plug it in\n");
+}
+
+TEST(ALateReplica, NamesTheLockThatHoldsItUp)
+{
+    ALossSituation at;
+    reports({{"state", "REPLICATION_DELAY"}})(at, "slave1");
+    const Doubt lock{.text = "session 4 has a lock; KILL", .trouble = Trouble::applier_blocked};
+    EXPECT_THAT(
+        problems_after({{"slave1", lock}}, at),
+        testing::EndsWith("since session 4 has a lock. Next: KILL\n"));
+    EXPECT_EQ(problems_after({{"slave1", lock}}), "") << "a dump on a slave is ordinary work";
+}
+
 TEST(OneCause, ThatAllHostsReportIsOneFinding)
 {
     ALossSituation at;

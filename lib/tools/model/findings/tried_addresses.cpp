@@ -1,0 +1,191 @@
+// SPDX-FileCopyrightText: mmm-ha contributors
+// SPDX-License-Identifier: GPL-2.0-or-later
+#include "lib/tools/model/findings/tried_addresses.h"
+
+#include "lib/base/cat.h"
+
+#include <algorithm>
+
+namespace mmm::model {
+
+namespace {
+
+const Doubt* find_doubt(const Host& host, Trouble trouble, std::string_view about)
+{
+    const auto found = std::ranges::find_if(host.doubts, [&](const Doubt& each) {
+        return each.trouble == trouble && each.about == about;
+    });
+    return found == host.doubts.end() || !host.running || !host.reachable ? nullptr : &*found;
+}
+
+/// The hosts that report one trouble, and the words of the first.
+struct Complaint {
+    std::vector<std::string> hosts = {};
+    std::string words = {};
+
+    [[nodiscard]] std::string with_hosts() const
+    {
+        return cat(words, " (tried from ", join(hosts, ", "), ")");
+    }
+};
+
+Complaint complaint_of(const Review& at, Trouble trouble, std::string_view about)
+{
+    Complaint complaint;
+    for (const auto& host : at.roles.hosts) {
+        if (const auto* doubt = find_doubt(host, trouble, about)) {
+            complaint.words = complaint.hosts.empty() ? doubt->text : complaint.words;
+            complaint.hosts.push_back(host.name);
+        }
+    }
+    return complaint;
+}
+
+/// A try only shows that clients are not served. Whatever else is critical says why.
+std::vector<std::string> critical_codes(const Review& at)
+{
+    std::vector<std::string> codes;
+    for (const auto& each : at.made.findings) {
+        if (each.weight == Weight::critical) {
+            codes.emplace_back(each.code);
+        }
+    }
+    return codes;
+}
+
+bool fails_for_all(const Review& at, const Host& writer)
+{
+    return std::ranges::none_of(at.roles.hosts, [&](const Host& host) {
+        return host.name != writer.name && host.running && host.reachable &&
+               find_doubt(host, Trouble::unserved, writer.name) == nullptr &&
+               find_doubt(host, Trouble::remark, writer.name) == nullptr;
+    });
+}
+
+/// Nothing is moved without an order: a DBA may have stopped the writes on purpose.
+std::string way_to_another_writer(const Review& at, const Host& writer)
+{
+    const auto role = std::ranges::find_if(at.roles.roles, &ClusterRole::follows_promoted);
+    const auto next = next_writer(at.view, at.roles);
+    if (next.empty() || role == at.roles.roles.end()) {
+        return "";
+    }
+    // A server that does not let the agent in cannot be made read-only.
+    return writer.kept_out
+               ? cat(", or have the server killed for a failover: pcs node standby ", writer.name)
+               : cat(", or if only that host has the cause: mmm_control move_role ",
+                     role->name,
+                     " ",
+                     next);
+}
+
+/// Returns true if it has added a finding.
+bool add_strays(Review& at, const ClusterRole& role)
+{
+    const auto before = at.made.findings.size();
+    for (const auto& address : role.addresses) {
+        for (const auto& host : at.roles.hosts) {
+            const auto* doubt = find_doubt(host, Trouble::stray, address.address);
+            if (doubt != nullptr && !contains(address.hosts, host.name)) {
+                at.add({host.name,
+                        doubt->text,
+                        cat("stop what has added it (keepalived, a script, the network's "
+                            "configuration), then pcs resource refresh ",
+                            role.resource)})
+                    .headline = role.follows_promoted
+                                    ? at.writer_but(cat(host.name, " has its address too"))
+                                    : "";
+            }
+        }
+    }
+    return at.made.findings.size() > before;
+}
+
+} // namespace
+
+void add_refusal_of_clients(Review& at, const Host& writer)
+{
+    const auto refusal = complaint_of(at, Trouble::refused, writer.name);
+    if (refusal.hosts.empty()) {
+        return;
+    }
+    auto& found = at.add(
+        {writer.name,
+         cat("new clients cannot write: ", refusal.with_hosts()),
+         cat("mend that on ", writer.name, way_to_another_writer(at, writer)),
+         critical_codes(at)});
+    if (!found.is_consequence) {
+        found.headline = at.writer_but("new clients cannot write");
+        found.shown = cat("host ", writer.name, ": ", found.cause);
+    }
+}
+
+void add_troubles_of_writers_address(Review& at, const Host& writer)
+{
+    const auto role = std::ranges::find_if(at.roles.roles, &ClusterRole::follows_promoted);
+    if (role == at.roles.roles.end() || add_strays(at, *role)) {
+        return;
+    }
+    const auto other = complaint_of(at, Trouble::other_server, writer.name);
+    const auto silence = complaint_of(at, Trouble::unserved, writer.name);
+    if (!other.hosts.empty()) {
+        at.add({"writer",
+                other.with_hosts(),
+                cat("remove the address from that machine, then pcs resource restart ", role->name),
+                critical_codes(at)})
+            .headline = at.writer_but("its address leads to another server");
+    } else if (!silence.hosts.empty() && fails_for_all(at, writer)) {
+        at.add({"writer",
+                cat("the server of ",
+                    writer.name,
+                    " works, but not at the writer's address: ",
+                    silence.with_hosts()),
+                cat("check the firewalls, bind_address, and whether another machine has the "
+                    "address",
+                    way_to_another_writer(at, writer)),
+                critical_codes(at)})
+            .headline = at.writer_but("its address does not serve new clients");
+    }
+}
+
+void add_troubles_of_other_addresses(Review& at)
+{
+    const auto add_silence = [&](const std::string& subject, const std::string& about) {
+        const auto silence = complaint_of(at, Trouble::unserved, about);
+        auto because = critical_codes(at);
+        because.insert(because.end(), {"host_offline", "server_down", "login_fails"});
+        if (!silence.hosts.empty()) {
+            at.add(
+                {subject,
+                 cat("an address does not serve new clients: ", silence.with_hosts()),
+                 "check the network and the firewalls, and whether another machine has the address",
+                 because});
+        }
+    };
+    if (const auto* writer = at.roles.find_host(at.roles.writer());
+        writer != nullptr && !fails_for_all(at, *writer)) {
+        add_silence("writer", writer->name);
+    }
+    for (const auto& role : at.roles.roles) {
+        if (role.follows_promoted || add_strays(at, role)) {
+            continue;
+        }
+        for (const auto& address : role.addresses) {
+            if (!address.hosts.empty()) {
+                add_silence("readers", address.address);
+            }
+        }
+    }
+}
+
+void add_remarks(Review& at, const Host& host)
+{
+    for (const auto& doubt : host.doubts) {
+        if (doubt.trouble == Trouble::remark && host.running) {
+            const auto [cause, step] = cause_and_step(doubt);
+            at.inform({host.name, cause, step});
+        }
+    }
+}
+
+} // namespace mmm::model

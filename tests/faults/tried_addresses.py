@@ -1,0 +1,175 @@
+# SPDX-FileCopyrightText: mmm-ha contributors
+# SPDX-License-Identifier: GPL-2.0-or-later
+"""What only a try shows: new clients are refused, an address leads elsewhere, or the next writer would not serve them."""
+import contextlib
+import json
+import shlex
+import subprocess
+
+from faults.network import accept_in_node, reject_in_node
+from faults.scenario import BOTH, LOSSLESS, MYSQL, scenario
+from faults.scene import LabError
+from support.lab_cluster import PROGRAM, WRITER_IP
+
+CLIENT_FILE = "/etc/mmm-ha/client.cnf"
+
+
+def wait_for_tries(scene, node, name):
+    """A try counts from its first success on."""
+    scene.wait_for(f"{node} to try {name}", lambda: name in scene.shell(node, "cat /run/mmm-ha/mysql-mysql.tried || true"))
+
+
+@contextlib.contextmanager
+def an_account_like_the_applications(scene, *more_lines):
+    """The other master tries it, as the manual says."""
+    scene.sql(scene.writer_, "CREATE TABLE app.heartbeat (id INT PRIMARY KEY, at DATETIME); "
+                             "CREATE USER canary IDENTIFIED BY 'Canary-4711'; GRANT INSERT, DELETE ON app.heartbeat TO canary")
+    lines = ("[client]", "user=canary", "password=Canary-4711", "database=app",
+             "statement=REPLACE INTO heartbeat VALUES (1, NOW())", *more_lines)
+    scene.shell(scene.other, "sed -i /^client-/d /run/mmm-ha/mysql-mysql.tried; umask 077; "
+                             f"printf '%s\\n' {shlex.join(lines)} >{CLIENT_FILE}")
+    wait_for_tries(scene, scene.other, "client-")
+    yield
+    scene.shell(scene.other, f"rm {CLIENT_FILE}")
+    scene.sql(scene.writer(), "DROP USER canary; DROP TABLE app.heartbeat")
+
+
+def is_critical(scene, code, *words):
+    scene.wait_for(f"the critical finding {code} {words}", lambda: any(
+        each["level"] == "critical" for each in scene.findings(code, *words)), 60)
+
+
+@scenario(moves=1, servers=BOTH, longest=30)
+def the_writer_refuses_new_clients_in_many_ways(scene):
+    """Settings, the account and a trigger refuse new clients: status quotes the server, and move_role ends a refusal."""
+    writer = scene.writer_
+    read_only = "tx_read_only" if scene.is_mariadb else "transaction_read_only"
+    refusals = (
+        ("SET GLOBAL init_connect = 'DO no_such_function()'", "SET GLOBAL init_connect = ''", "canary"),
+        ("ALTER USER canary ACCOUNT LOCK", "ALTER USER canary ACCOUNT UNLOCK", "locked"),
+        ("ALTER USER canary WITH MAX_UPDATES_PER_HOUR 1", "ALTER USER canary WITH MAX_UPDATES_PER_HOUR 0", "max_updates"),
+        ("CREATE TRIGGER app.unheard_of BEFORE INSERT ON app.heartbeat FOR EACH ROW "
+         "SIGNAL SQLSTATE '45000' SET MYSQL_ERRNO = 31337, MESSAGE_TEXT = 'words that nobody has seen'",
+         "DROP TRIGGER app.unheard_of", "words that nobody has seen"))
+    with an_account_like_the_applications(scene):
+        for refuse, allow, words in refusals:
+            scene.sql(writer, refuse)
+            is_critical(scene, "writes_failing", words)
+            scene.sql(writer, allow)
+            scene.finds_no_more("writes_failing")
+    scene.sql(writer, f"SET GLOBAL {read_only} = ON")
+    is_critical(scene, "writes_failing", "READ ONLY", f"mmm_control move_role writer {scene.other}")
+    scene.stays(10, "the writer stays without an order", lambda: scene.writer() == writer)
+    scene.move_to(scene.other)
+    scene.finds_no_more("writes_failing")
+    scene.writes_go_on()
+    scene.sql(writer, f"SET GLOBAL {read_only} = OFF")
+
+
+@scenario(moves=1, servers=BOTH, longest=40)
+def the_writer_can_start_no_thread(scene):
+    """The writer's server lets nobody in, not even the agent: status quotes it, and its advice brings a failover."""
+    writer = scene.writer_
+    scene.sql(writer, "SET GLOBAL thread_cache_size = 0; FLUSH LOCAL THREADS" if scene.is_mariadb
+              else "SET GLOBAL thread_cache_size = 0")
+    scene.shell(writer, "setpriv --reuid=mysql --regid=mysql --clear-groups prlimit --nproc=1: --pid $(pidof mariadbd mysqld)")
+    is_critical(scene, "writes_failing", "thread", f"pcs node standby {writer}")
+    scene.run_on("slave1", "pcs", "node", "standby", writer)
+    scene.wait(f"writer={scene.other}")
+    scene.writes_go_on()
+    scene.wait(f"mysqld={writer}:down")
+    scene.run_on("slave1", "pcs", "node", "unstandby", writer)
+    scene.wait_back(writer)
+
+
+@scenario(longest=5)
+def a_firewall_closes_only_the_floating_addresses(scene):
+    """New connections to the writer's address are rejected, and then those to a reader address: status names each."""
+    reader = scene.readers_of("slave1")[0].removeprefix("reader(").removesuffix(")")
+    for node, address in ((scene.other, WRITER_IP), ("slave1", WRITER_IP), (scene.other, reader)):
+        wait_for_tries(scene, node, address)
+    reject = "ip daddr {} tcp dport 3306 tcp flags syn reject with tcp reset"
+    reject_in_node(scene, scene.writer_, ("input", reject.format(WRITER_IP)))
+    is_critical(scene, "writer_address", WRITER_IP)
+    accept_in_node(scene, scene.writer_)
+    scene.finds_no_more("writer_address")
+    reject_in_node(scene, "slave1", ("input", reject.format(reader)))
+    scene.finds("address_down", reader)
+    accept_in_node(scene, "slave1")
+
+
+@scenario(longest=60)
+def a_script_puts_the_writers_address_on_a_second_host(scene):
+    """Something outside the cluster adds the writer's address on the slave: status names that host, and its advice ends it."""
+    scene.shell("slave1", f"ip address add {WRITER_IP}/32 dev eth0")
+    is_critical(scene, "writer_address", "slave1", WRITER_IP, "pcs resource refresh writer")
+    scene.run_on("slave1", "pcs", "resource", "refresh", "writer")
+    scene.wait_for("the address to go", lambda: f"{WRITER_IP}/" not in scene.shell("slave1", "ip -o address"))
+    scene.writes_go_on()
+
+
+@scenario(lab=(*LOSSLESS, "--param", "max_backlog=30"), servers=BOTH, longest=10)
+def reads_queue_behind_an_alter_on_the_slave(scene):
+    """A report holds up an ALTER on the slave: no alarm until reads wait too, and both findings name the report's session."""
+    scene.sql(scene.writer_, "CREATE TABLE app.orders (id INT PRIMARY KEY)")
+    scene.wait_for("the table", lambda: scene.sql("slave1", "SHOW TABLES FROM app LIKE 'orders'"))
+    with scene.session("slave1", "BEGIN; SELECT * FROM app.orders; DO SLEEP(600)"):
+        report = scene.wait_for("the report", lambda: scene.sql(
+            "slave1", "SELECT id FROM information_schema.processlist WHERE info = 'DO SLEEP(600)'"))
+        scene.sql(scene.writer_, "ALTER TABLE app.orders ADD note INT")
+        scene.stays(15, "no alarm while no client waits", lambda: not scene.findings("writes_blocked"))
+        with scene.session("slave1", "SELECT * FROM app.orders"):
+            scene.finds("writes_blocked", "slave1", f"session {report} of ")
+            scene.finds("replication_lag", "slave1", f"session {report} of ", within=90)
+            scene.sql("slave1", f"KILL {report}")
+    scene.sql(scene.writer_, "DROP TABLE app.orders")
+
+
+@scenario(moves=2, longest=90, spoils=True)
+def the_candidate_has_no_link_to_the_clients(scene):
+    """The writer's address has its own cable. Without it no failover is promised, and with it the host serves at once."""
+    def switch(*words):
+        subprocess.run(["ip", "-n", f"mmm-lab.{scene.lab_name}.switch", "link", *words], check=True, timeout=15)
+    for node in scene.nodes:
+        switch("add", f"l-{node}", "type", "veth", "peer", "name", "lan0", "netns", f"mmm-lab.{scene.lab_name}.{node}")
+        switch("set", f"l-{node}", "master", f"br-{scene.lab_name}", "up")
+        scene.shell(node, "echo 1 >/proc/sys/net/ipv4/conf/all/arp_ignore; ip link set lan0 up")
+    scene.shell("slave1", f"pcs resource update writer ip={WRITER_IP}/32 nic=lan0 && crm_resource --wait --timeout 60")
+    scene.writes_go_on()
+    switch("set", f"l-{scene.writer_}", "down")
+    scene.wait(f"writer={scene.other}")
+    scene.finds("failover_stops", scene.writer_, "lan0", "has no link")
+    switch("set", f"l-{scene.writer_}", "up")
+    scene.wait_for("the end of the address's failure", lambda: "writer" not in scene.shell(
+        "slave1", "crm_mon -1 --include=none,failcounts"), 10)
+    scene.finds_no_more("failover_stops")
+    scene.move_to(scene.writer_)
+
+
+@scenario(servers=BOTH, longest=5)
+def the_application_could_not_log_in_on_the_candidate(scene):
+    """The other master lacks an account that is in use, and then refuses client.cnf: no failover is promised."""
+    scene.sql(scene.writer_, "SET sql_log_bin = 0; CREATE USER shop IDENTIFIED BY 'Shop-4711'")
+    with scene.beside(PROGRAM, "exec", "slave1", "--", "env", "MYSQL_PWD=Shop-4711",
+                      "mysql", "--no-defaults", "-h", WRITER_IP, "-u", "shop", "-e", "DO SLEEP(600)"):
+        scene.finds("failover_stops", "shop@%", within=90)
+    scene.sql(scene.writer_, "SET sql_log_bin = 0; DROP USER shop")
+    scene.finds_no_more("failover_stops", within=60)
+    with an_account_like_the_applications(scene):
+        scene.sql(scene.other, "SET GLOBAL init_connect = 'DO no_such_function()'")
+        scene.finds("failover_stops", "client.cnf")
+        scene.sql(scene.other, "SET GLOBAL init_connect = ''")
+        scene.finds_no_more("failover_stops")
+
+
+@scenario(servers=(MYSQL,), longest=30, spoils=True)
+def the_masters_have_different_rsa_keys(scene):
+    """The keys differ: the plan says so, and status warns once client.cnf names the writer's key."""
+    key = scene.shell(scene.writer_, "cat /var/lib/mysql/public_key.pem")
+    scene.shell(scene.other, f"cd /var/lib/mysql; rm private_key.pem public_key.pem; echo {shlex.quote(key)} >/run/writer.pem")
+    scene.control("restart", scene.other)
+    scene.why_says(scene.other, "RSA key")
+    if "RSA key" not in scene.control("plan", "move_role", "writer", scene.other) or scene.findings("failover_stops"):
+        raise LabError(f"keys that may harm nobody are no remark: {json.dumps(scene.status())}")
+    with an_account_like_the_applications(scene, "server-public-key-path=/run/writer.pem"):
+        scene.finds("failover_stops", "RSA key", within=90)
