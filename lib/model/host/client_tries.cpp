@@ -115,7 +115,8 @@ Doubt doubt_of_try(
     }
     if (target == TryTarget::application) {
         return {
-            cat("not checked: whether the application can write, since the try with /etc/mmm-ha/client.cnf "
+            cat("not checked: whether the application can write, since the try with "
+                "/etc/mmm-ha/client.cnf "
                 "has never worked (",
                 failure.words,
                 "); correct that file, or its account")};

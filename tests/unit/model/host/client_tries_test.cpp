@@ -1,7 +1,6 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "lib/model/host/client_tries.h"
-
 #include "lib/model/host/ways_in.h"
 
 #include <gmock/gmock.h>
@@ -61,7 +60,8 @@ TEST(TwoServersThatTakeTurns, GiveOneLastingVerdict)
 {
     TryHistory history;
     for (std::int64_t second = 0; second <= 60; ++second) {
-        history.add({second % 9 == 0 ? TriedAs::other_server : TriedAs::served}, second * 1000, true);
+        history.add(
+            {second % 9 == 0 ? TriedAs::other_server : TriedAs::served}, second * 1000, true);
         EXPECT_EQ(history.lasting_failure().has_value(), second >= 9) << second;
     }
     history.add({TriedAs::served}, 80000, true);

@@ -258,7 +258,8 @@ TEST(TheWritersAddress, IsCriticalIfItFailsForAllThatCanTryIt)
     using testing::StartsWith;
     EXPECT_THAT(problems_after({{"M2", silence}}), StartsWith("warning address_down"));
     EXPECT_THAT(
-        problems_after({{"M2", silence}, {"slave1", never}}), StartsWith("critical writer_address"));
+        problems_after({{"M2", silence}, {"slave1", never}}),
+        StartsWith("critical writer_address"));
     EXPECT_EQ(problems_after({{"M2", never}, {"slave1", never}}), "");
 }
 
