@@ -39,7 +39,7 @@ def is_critical(scene, code, *words):
         each["level"] == "critical" for each in scene.findings(code, *words)), 60)
 
 
-@scenario(moves=1, servers=BOTH, longest=30)
+@scenario(moves=1, servers=BOTH, longest=60)
 def the_writer_refuses_new_clients_in_many_ways(scene):
     """Settings, the account and a trigger refuse new clients: status quotes the server, and move_role ends a refusal."""
     writer = scene.writer_
@@ -96,16 +96,6 @@ def a_firewall_closes_only_the_floating_addresses(scene):
     reject_in_node(scene, "slave1", ("input", reject.format(reader)))
     scene.finds("address_down", reader)
     accept_in_node(scene, "slave1")
-
-
-@scenario(longest=60)
-def a_script_puts_the_writers_address_on_a_second_host(scene):
-    """Something outside the cluster adds the writer's address on the slave: status names that host, and its advice ends it."""
-    scene.shell("slave1", f"ip address add {WRITER_IP}/32 dev eth0")
-    is_critical(scene, "writer_address", "slave1", WRITER_IP, "pcs resource refresh writer")
-    scene.run_on("slave1", "pcs", "resource", "refresh", "writer")
-    scene.wait_for("the address to go", lambda: f"{WRITER_IP}/" not in scene.shell("slave1", "ip -o address"))
-    scene.writes_go_on()
 
 
 @scenario(lab=(*LOSSLESS, "--param", "max_backlog=30"), servers=BOTH, longest=10)

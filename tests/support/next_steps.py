@@ -52,6 +52,7 @@ STEPS = (
     Step("writer_address", meta("orders", "target-role", "Stopped"), "pcs"),
     Step("writer_address", HELPER + "pcs constraint order licence then orders", "pcs",
          tidy="pcs resource delete licence --force"),
+    Step("writer_address", "ip address add 192.168.0.70/32 dev eth0", "pcs resource refresh"),
     Step("address_down", meta("browsing-clone", "target-role", "Stopped"), "pcs"),
     Step("reader_missing", "for n in 0 1 2; do crm_resource --fail -r browsing:$n -N $slave; done", "pcs"),
     Step("server_down", meta("shop", "failure-timeout", "0") + "; kill -KILL $server", "pcs",
