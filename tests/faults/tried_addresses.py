@@ -124,8 +124,13 @@ def the_candidate_has_no_link_to_the_clients(scene):
         switch("add", f"l-{node}", "type", "veth", "peer", "name", "lan0", "netns", f"mmm-lab.{scene.lab_name}.{node}")
         switch("set", f"l-{node}", "master", f"br-{scene.lab_name}", "up")
         scene.shell(node, "echo 1 >/proc/sys/net/ipv4/conf/all/arp_ignore; ip link set lan0 up")
-    scene.shell("slave1", f"pcs resource update writer ip={WRITER_IP}/32 nic=lan0 && crm_resource --wait --timeout 60")
-    scene.writes_go_on()
+
+    def update(address, card, timeout):
+        scene.shell("slave1", f"pcs resource update writer ip={address} nic={card} meta failure-timeout={timeout} && "
+                              "crm_resource --wait --timeout 60")
+        scene.writes_go_on()
+    usual = scene.shell("slave1", "crm_resource -r writer --meta -g failure-timeout").strip()
+    update(f"{WRITER_IP}/32", "lan0", "1h")
     switch("set", f"l-{scene.writer_}", "down")
     scene.wait(f"writer={scene.other}")
     scene.finds("failover_stops", scene.writer_, "lan0", "has no link")
@@ -134,6 +139,7 @@ def the_candidate_has_no_link_to_the_clients(scene):
         "slave1", "crm_mon -1 --include=none,failcounts"), 10)
     scene.finds_no_more("failover_stops")
     scene.move_to(scene.writer_)
+    update(WRITER_IP, "", usual)
 
 
 @scenario(servers=BOTH, longest=5)
