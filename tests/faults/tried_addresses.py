@@ -4,6 +4,7 @@
 import contextlib
 import json
 import shlex
+import shutil
 import subprocess
 
 from faults.network import accept_in_node, reject_in_node
@@ -161,8 +162,8 @@ def the_application_could_not_log_in_on_the_candidate(scene):
 @scenario(servers=(MYSQL,), longest=30, spoils=True)
 def the_masters_have_different_rsa_keys(scene):
     """The keys differ: the plan says so, and status warns once client.cnf names the writer's key."""
-    key = scene.shell(scene.writer_, "cat /var/lib/mysql/public_key.pem")
-    scene.shell(scene.other, f"cd /var/lib/mysql; rm private_key.pem public_key.pem; echo {shlex.quote(key)} >/run/writer.pem")
+    shutil.copy(scene.root(scene.writer_, "/var/lib/mysql/public_key.pem"), scene.root(scene.other, "/run/writer.pem"))
+    scene.shell(scene.other, "cd /var/lib/mysql; rm private_key.pem public_key.pem")
     scene.control("restart", scene.other)
     scene.why_says(scene.other, "RSA key")
     if "RSA key" not in scene.control("plan", "move_role", "writer", scene.other) or scene.findings("failover_stops"):

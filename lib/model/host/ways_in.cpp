@@ -44,9 +44,10 @@ const OpenAccount* find_missing_account(const LoginsToKeep& seen)
     return found == seen.writer.accounts.end() ? nullptr : &*found;
 }
 
+/// The server ends its file with a zero byte, and a copy may have other line ends.
 bool is_same_key(const std::string& one, const std::string& other)
 {
-    return split(one, " \t\r\n") == split(other, " \t\r\n");
+    return split(printable(one)) == split(printable(other));
 }
 
 } // namespace

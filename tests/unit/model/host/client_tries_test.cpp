@@ -123,7 +123,7 @@ TEST(AnotherKey, IsARemarkUnlessTheApplicationIsKnownToNeedTheWriters)
     auto seen = equal_masters();
     seen.candidate.public_key = "KEY\nTWO\n";
     EXPECT_EQ(doubts_of_ways_in(seen).at(0).trouble, Trouble::remark);
-    seen.applications_key = "KEY\r\nONE";
+    seen.applications_key = std::string("KEY\r\nONE\r\n") + '\0';
     EXPECT_EQ(doubts_of_ways_in(seen).at(0).trouble, Trouble::unfit);
     seen.writer.accounts.front().may_use_key = false;
     EXPECT_TRUE(doubts_of_ways_in(seen).empty());
