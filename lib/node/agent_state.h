@@ -261,7 +261,7 @@ struct AgentState {
     std::int64_t busy_since_ms = 0;
     /// The warnings from the last check of the other site: model::encode_doubts().
     std::string site_doubts;
-    /// The same from the tries of what clients do (mond/client_tries.h).
+    /// The same from the tries of what clients do (mond/trying_client.h).
     std::string try_doubts;
     /// When each task that puts load on another host was last tried, in milliseconds of uptime.
     std::int64_t ring_tried_at_ms = 0;

@@ -8,7 +8,7 @@
 #include "lib/base/text.h"
 #include "lib/node/agent_state.h"
 #include "ocf-agent/mond/address_watch.h"
-#include "ocf-agent/mond/client_tries.h"
+#include "ocf-agent/mond/trying_client.h"
 #include "ocf-agent/mond/client_view.h"
 #include "ocf-agent/mond/commit_guard.h"
 #include "ocf-agent/mond/daemon_call.h"

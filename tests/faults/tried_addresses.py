@@ -1,6 +1,6 @@
 # SPDX-FileCopyrightText: mmm-ha contributors
 # SPDX-License-Identifier: GPL-2.0-or-later
-"""What only a try shows: new clients are refused, an address leads elsewhere, or the next writer would not serve them."""
+"""What only a try shows: new clients are refused, or the next writer would not serve them."""
 import contextlib
 import json
 import shlex
@@ -17,14 +17,16 @@ CLIENT_FILE = "/etc/mmm-ha/client.cnf"
 
 def wait_for_tries(scene, node, name):
     """A try counts from its first success on."""
-    scene.wait_for(f"{node} to try {name}", lambda: name in scene.shell(node, "cat /run/mmm-ha/mysql-mysql.tried || true"))
+    scene.wait_for(f"{node} to try {name}",
+                   lambda: name in scene.shell(node, "cat /run/mmm-ha/mysql-mysql.tried || true"))
 
 
 @contextlib.contextmanager
 def an_account_like_the_applications(scene, *more_lines):
     """The other master tries it, as the manual says."""
     scene.sql(scene.writer_, "CREATE TABLE app.heartbeat (id INT PRIMARY KEY, at DATETIME); "
-                             "CREATE USER canary IDENTIFIED BY 'Canary-4711'; GRANT INSERT, DELETE ON app.heartbeat TO canary")
+                             "CREATE USER canary IDENTIFIED BY 'Canary-4711'; "
+                             "GRANT INSERT, DELETE ON app.heartbeat TO canary")
     lines = ("[client]", "user=canary", "password=Canary-4711", "database=app",
              "statement=REPLACE INTO heartbeat VALUES (1, NOW())", *more_lines)
     scene.shell(scene.other, "sed -i /^client-/d /run/mmm-ha/mysql-mysql.tried; umask 077; "
@@ -42,13 +44,14 @@ def is_critical(scene, code, *words):
 
 @scenario(moves=1, servers=BOTH, longest=60)
 def the_writer_refuses_new_clients_in_many_ways(scene):
-    """Settings, the account and a trigger refuse new clients: status quotes the server, and move_role ends a refusal."""
+    """Settings, the account and a trigger refuse new clients: status quotes the server, and move_role helps."""
     writer = scene.writer_
     read_only = "tx_read_only" if scene.is_mariadb else "transaction_read_only"
     refusals = (
         ("SET GLOBAL init_connect = 'DO no_such_function()'", "SET GLOBAL init_connect = ''", "canary"),
         ("ALTER USER canary ACCOUNT LOCK", "ALTER USER canary ACCOUNT UNLOCK", "locked"),
-        ("ALTER USER canary WITH MAX_UPDATES_PER_HOUR 1", "ALTER USER canary WITH MAX_UPDATES_PER_HOUR 0", "max_updates"),
+        ("ALTER USER canary WITH MAX_UPDATES_PER_HOUR 1",
+         "ALTER USER canary WITH MAX_UPDATES_PER_HOUR 0", "max_updates"),
         ("CREATE TRIGGER app.unheard_of BEFORE INSERT ON app.heartbeat FOR EACH ROW "
          "SIGNAL SQLSTATE '45000' SET MYSQL_ERRNO = 31337, MESSAGE_TEXT = 'words that nobody has seen'",
          "DROP TRIGGER app.unheard_of", "words that nobody has seen"))
@@ -73,7 +76,8 @@ def the_writer_can_start_no_thread(scene):
     writer = scene.writer_
     scene.sql(writer, "SET GLOBAL thread_cache_size = 0; FLUSH LOCAL THREADS" if scene.is_mariadb
               else "SET GLOBAL thread_cache_size = 0")
-    scene.shell(writer, "setpriv --reuid=mysql --regid=mysql --clear-groups prlimit --nproc=1: --pid $(pidof mariadbd mysqld)")
+    scene.shell(writer, "setpriv --reuid=mysql --regid=mysql --clear-groups "
+                        "prlimit --nproc=1: --pid $(pidof mariadbd mysqld)")
     is_critical(scene, "writes_failing", "thread", f"pcs node standby {writer}")
     scene.run_on("slave1", "pcs", "node", "standby", writer)
     scene.wait(f"writer={scene.other}")
@@ -101,7 +105,7 @@ def a_firewall_closes_only_the_floating_addresses(scene):
 
 @scenario(lab=(*LOSSLESS, "--param", "max_backlog=30"), servers=BOTH, longest=10)
 def reads_queue_behind_an_alter_on_the_slave(scene):
-    """A report holds up an ALTER on the slave: no alarm until reads wait too, and both findings name the report's session."""
+    """A report holds up an ALTER on the slave: no alarm until reads wait too, and status names the report."""
     scene.sql(scene.writer_, "CREATE TABLE app.orders (id INT PRIMARY KEY)")
     scene.wait_for("the table", lambda: scene.sql("slave1", "SHOW TABLES FROM app LIKE 'orders'"))
     with scene.session("slave1", "BEGIN; SELECT * FROM app.orders; DO SLEEP(600)"):
@@ -118,7 +122,7 @@ def reads_queue_behind_an_alter_on_the_slave(scene):
 
 @scenario(moves=2, longest=90, spoils=True)
 def the_candidate_has_no_link_to_the_clients(scene):
-    """The writer's address has its own cable. Without it no failover is promised, and with it the host serves at once."""
+    """The writer's address has its own cable. Without it no failover is promised; with it the host is tried again."""
     def switch(*words):
         subprocess.run(["ip", "-n", f"mmm-lab.{scene.lab_name}.switch", "link", *words], check=True, timeout=15)
     for node in scene.nodes:

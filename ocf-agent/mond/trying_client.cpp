@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
-#include "ocf-agent/mond/client_tries.h"
+#include "ocf-agent/mond/trying_client.h"
 
 #include "lib/base/cat.h"
 #include "lib/base/clock.h"
