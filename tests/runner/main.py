@@ -10,7 +10,7 @@ import time
 
 from runner import lists
 from runner.record import Record, digest_of_files
-from runner.results import FAILED, NOT_RUN, RED, UNFINISHED, counts, exit_status, say, summary
+from runner.results import FAILED, NOT_RUN, RED, UNFINISHED, exit_status, say, summary
 from runner.steps import LANES, BuildFailed, Scope, interrupt_on_signals
 from support.waiting import PATIENCE
 
@@ -67,11 +67,9 @@ def run(steps, scope, record):
         if record.is_finished(step) or time.time() >= scope.deadline:
             continue
         say(f"== {step.name}")
-        began, journal = time.monotonic(), record.journal(step)
+        journal = record.journal(step)
         step.run(scope, journal)
-        results = journal.read()
-        say(f"   {counts(results)} in {time.monotonic() - began:.0f} s")
-        if not any(result.outcome == NOT_RUN for result in results):
+        if not any(result.outcome == NOT_RUN for result in journal.read()):
             record.finish(step)
 
 

@@ -13,7 +13,8 @@ import sys
 import tempfile
 import xml.etree.ElementTree as ElementTree
 
-from runner.results import FAILED, PASSED, SKIPPED, Result, show_failure
+from runner.results import FAILED, PASSED, SKIPPED, Result, counts, say, show_failure
+from support.machine import Stopwatch
 from support.waiting import patient
 
 SANITIZER_REPORTS = "build/asan/reports"  # compiled in, see sanitizer_options.cpp.in
@@ -78,10 +79,12 @@ class Step:
         if not self.has_tests(scope, journal):
             return
         for command in self.builds if scope.builds else ():
-            log = f"build/logs/{self.name}-build.log"
+            log, watch = f"build/logs/{self.name}-build.log", Stopwatch()
             if call(["sh", "-c", f'{{ {command} 2>&1; echo "exit $?"; }} | tests/runner/progress compiling {log}']):
                 add_failure(journal, f"{self.name}: {command}", f"the build has failed; see {log}")
                 raise BuildFailed(command)
+            say(f"   {command}: {watch}")
+        watch = Stopwatch()
         if self.sanitized:
             self.test_with_sanitizers(scope, journal)
         else:
@@ -89,6 +92,7 @@ class Step:
         for result in () if self.may_skip else journal.read():
             if result.outcome == SKIPPED:
                 add_failure(journal, result.name, f"this list needs the test, which could not run: {result.text}")
+        say(f"   {counts(journal.read())} in {watch}")
 
     def test_with_sanitizers(self, scope, journal):
         """A report of any program is a failure, whatever the tests say."""

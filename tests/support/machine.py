@@ -24,6 +24,23 @@ def program_start_ms():
     return sorted(took)[1]
 
 
+class Stopwatch:
+    """The seconds since its start, and how busy the machine's processors were: idle ones mean room for another lane."""
+
+    def __init__(self):
+        self._began, self._ticks = time.monotonic(), self._read_ticks()
+
+    @staticmethod
+    def _read_ticks():
+        with open("/proc/stat", encoding="ascii") as file:
+            return [int(word) for word in file.readline().split()[1:9]]
+
+    def __str__(self):
+        passed = [now - then for now, then in zip(self._read_ticks(), self._ticks)]
+        idle = sum(passed[3:5])
+        return f"{time.monotonic() - self._began:.0f} s, processors {1 - idle / max(sum(passed), 1):.0%} busy"
+
+
 def patience(start_ms):
     """The factor for all time limits: never below one, and no excuse for a machine that hangs."""
     return round(min(max(start_ms / QUICK_START_MS, 1.0), MOST), 1)
