@@ -163,7 +163,7 @@ def the_application_could_not_log_in_on_the_candidate(scene):
         scene.finds_no_more("failover_stops")
 
 
-@scenario(servers=(MYSQL,), longest=30, spoils=True)
+@scenario(servers=(MYSQL,), longest=30)
 def the_masters_have_different_rsa_keys(scene):
     """The keys differ: the plan says so, and status warns once client.cnf names the writer's key."""
     shutil.copy(scene.root(scene.writer_, "/var/lib/mysql/public_key.pem"), scene.root(scene.other, "/run/writer.pem"))
@@ -173,4 +173,7 @@ def the_masters_have_different_rsa_keys(scene):
     if "RSA key" not in scene.control("plan", "move_role", "writer", scene.other) or scene.findings("failover_stops"):
         raise LabError(f"keys that may harm nobody are no remark: {json.dumps(scene.status())}")
     with an_account_like_the_applications(scene, "server-public-key-path=/run/writer.pem"):
-        scene.finds("failover_stops", "RSA key", within=90)
+        scene.finds("failover_stops", "RSA key", "copy private_key.pem and public_key.pem", within=90)
+    for key in ("/var/lib/mysql/private_key.pem", "/var/lib/mysql/public_key.pem"):
+        shutil.copyfile(scene.root(scene.writer_, key), scene.root(scene.other, key))
+    scene.control("restart", scene.other)
