@@ -22,11 +22,6 @@ find_library(MMM_NETSNMP_AGENT netsnmpagent REQUIRED)
 add_library(mmm_netsnmp_agent INTERFACE)
 target_link_libraries(mmm_netsnmp_agent INTERFACE ${MMM_NETSNMP_AGENT} PkgConfig::NETSNMP)
 
-# MariaDB Connector/C reaches every server of both families. MySQL's own client reaches MySQL 8 and later: since 9.0 it
-# lacks mysql_native_password, by which accounts log in to MariaDB and to older servers. cmake -DMMM_MYSQL_CLIENT=mysqlclient
-set(MMM_MYSQL_CLIENT libmariadb CACHE STRING "pkg-config module of the client library: libmariadb or mysqlclient")
-pkg_check_modules(MYSQL_CLIENT REQUIRED ${MMM_MYSQL_CLIENT})
-# Its name at run time, for lib/db/client_library.cpp.
-execute_process(COMMAND ${CMAKE_OBJDUMP} -p ${MYSQL_CLIENT_LINK_LIBRARIES} OUTPUT_VARIABLE dynamic COMMAND_ERROR_IS_FATAL ANY)
-string(REGEX MATCH "SONAME +([^ \n]+)" found "${dynamic}")
-set(MMM_CLIENT_LIBRARY ${CMAKE_MATCH_1})
+# Only the header is used: at run time the programs take either family's library (lib/db/client_library.h).
+set(MMM_MYSQL_CLIENT libmariadb mysqlclient CACHE STRING "pkg-config modules of the client library; the first that is there counts")
+pkg_search_module(MYSQL_CLIENT REQUIRED ${MMM_MYSQL_CLIENT})

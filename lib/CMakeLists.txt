@@ -21,7 +21,6 @@ mmm_library(mmm_db
     db/scheduled_events.cpp db/server.cpp db/sessions.cpp db/site_statements.cpp db/commit_counters.cpp db/buffer_pool.cpp)
 target_link_libraries(mmm_db PUBLIC mmm_model PRIVATE ${CMAKE_DL_LIBS})
 target_include_directories(mmm_db SYSTEM PRIVATE ${MYSQL_CLIENT_INCLUDE_DIRS})
-target_compile_definitions(mmm_db PRIVATE MMM_CLIENT_LIBRARY="${MMM_CLIENT_LIBRARY}")
 
 add_subdirectory(cluster)
 

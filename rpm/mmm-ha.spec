@@ -30,7 +30,7 @@ BuildRequires:  libxcrypt-devel
 BuildRequires:  libxml2-devel
 BuildRequires:  libxslt
 BuildRequires:  mariadb-connector-c-devel
-BuildRequires:  pacemaker-libs-devel >= 2.1
+BuildRequires:  pacemaker-libs-devel >= 2.1.2
 BuildRequires:  pkgconf-pkg-config
 BuildRequires:  net-snmp-devel
 BuildRequires:  openssl-devel >= 1:3
@@ -60,7 +60,7 @@ This package installs all of its parts.
 
 %package resource-agents
 Summary:        MySQL and MariaDB master-master high availability - resource agents
-Requires:       mariadb-connector-c
+Requires:       (mariadb-connector-c or mysql-libs or mysql8.4-libs)
 Requires:       nftables
 Requires:       pacemaker
 Requires:       pacemaker-cli
@@ -89,7 +89,7 @@ it only when the host is gone.
 Summary:        MySQL and MariaDB master-master high availability - mmm_control and mmm_config
 Requires:       gzip
 Requires:       iproute
-Requires:       mariadb-connector-c
+Requires:       (mariadb-connector-c or mysql-libs or mysql8.4-libs)
 Requires:       pacemaker-cli
 Requires:       tar
 Conflicts:      mysql-mmm-monitor

@@ -14,6 +14,7 @@
 
 #include <algorithm>
 #include <array>
+#include <cstdlib>
 #include <cstring>
 #include <utility>
 
@@ -124,10 +125,9 @@ bool fetch_values(MYSQL_RES* result, Rows::Row& values)
 Rows read_rows(MYSQL_RES* result)
 {
     const unsigned count = client_library().num_fields(result);
-    const MYSQL_FIELD* fields = client_library().fetch_fields(result);
     std::vector<std::string> columns;
     for (unsigned i = 0; i < count; ++i) {
-        columns.emplace_back(fields[i].name);
+        columns.emplace_back(client_library().fetch_field_direct(result, i)->name);
     }
     std::vector<Rows::Row> rows;
     for (Rows::Row values; fetch_values(result, values);) {
@@ -145,26 +145,65 @@ std::string little_endian(std::uint64_t number, unsigned length)
     return bytes;
 }
 
-#ifdef LIBMYSQL_VERSION_ID // MySQL's library
+void set_tls_of_mysql(MYSQL* mysql, Tls tls, bool is_verified)
+{
+    constexpr int ssl_mode = 35;
+    constexpr int get_server_public_key = 36;
+
+    enum Mode : unsigned { disabled = 1, preferred = 2, required = 3, verify_identity = 5 };
+
+    const Mode demanded = is_verified ? verify_identity : required;
+    const Mode mode = tls == Tls::required ? demanded : (tls == Tls::off ? disabled : preferred);
+    client_library().options(mysql, ssl_mode, &mode);
+    const bool yes = true; // else caching_sha2_password lets nobody in without TLS
+    client_library().options(mysql, get_server_public_key, &yes);
+}
+
+/// This library always asks for the server's public key.
+void set_tls_of_mariadb(MYSQL* mysql, Tls tls, bool is_verified)
+{
+    constexpr int ssl_verify_server_cert = 21;
+    constexpr int ssl_enforce = 38;
+    const bool is_wanted = tls != Tls::off;
+    client_library().options(mysql, ssl_enforce, &is_wanted);
+    client_library().options(mysql, ssl_verify_server_cert, &is_verified);
+}
 
 void set_tls(MYSQL* mysql, Tls tls, const std::string& ca)
 {
-    unsigned mode = tls == Tls::off ? SSL_MODE_DISABLED : SSL_MODE_PREFERRED;
-    if (tls == Tls::required) {
-        mode = ca.empty() ? SSL_MODE_REQUIRED : SSL_MODE_VERIFY_IDENTITY;
-        client_library().options(mysql, MYSQL_OPT_SSL_CA, ca.empty() ? nullptr : ca.c_str());
+    const auto& library = client_library();
+    const bool is_verified = tls == Tls::required && !ca.empty();
+    if (is_verified) {
+        library.options(mysql, library.tls.authority, ca.c_str());
     }
-    client_library().options(mysql, MYSQL_OPT_SSL_MODE, &mode);
-    const bool yes = true; // else caching_sha2_password lets nobody in without TLS
-    client_library().options(mysql, MYSQL_OPT_GET_SERVER_PUBLIC_KEY, &yes);
+    (library.is_mariadb ? set_tls_of_mariadb : set_tls_of_mysql)(mysql, tls, is_verified);
 }
 
-/// Past the library, whose mysql_binlog_open() is not exported (seen in 8.0.33).
+Result<> told_of_dump_command(MYSQL* mysql, int status)
+{
+    if (status != 0) {
+        return Error{
+            Errc::unreachable, cat("could not ask for the binary log: ", message_of_error(mysql))};
+    }
+    return {};
+}
+
+/// Not by mariadb_rpl_open(), which also registers a replica and sets its own semi-sync variables.
+/// A library that has no other way is passed by, which works only without TLS.
 Result<> send_dump_command(MYSQL* mysql, const std::string& request)
 {
+#ifdef MARIADB_PACKAGE_VERSION_ID // only MariaDB's header knows where the methods are
+    if (client_library().is_mariadb) {
+        const my_bool skips_answer = 1;
+        return told_of_dump_command(
+            mysql,
+            mysql->methods->db_command(
+                mysql, COM_BINLOG_DUMP, request.data(), request.size(), skips_answer, nullptr));
+    }
+#endif
     if (client_library().get_ssl_cipher(mysql) != nullptr) {
         return Error{
-            Errc::unsupported, "MySQL's client library cannot ask for the binary log over TLS"};
+            Errc::unsupported, "this host's client library cannot ask for the binary log over TLS"};
     }
     // The fourth byte of the length is the packet's number, 0.
     const auto packet =
@@ -174,48 +213,33 @@ Result<> send_dump_command(MYSQL* mysql, const std::string& request)
                                                : system_error("ask for the binary log");
 }
 
-#else // MariaDB's, which always asks for the key
-
-void set_tls(MYSQL* mysql, Tls tls, const std::string& ca)
-{
-    const my_bool wanted = tls != Tls::off;
-    const my_bool verified = tls == Tls::required && !ca.empty();
-    if (verified) {
-        client_library().options(mysql, MYSQL_OPT_SSL_CA, ca.c_str());
-    }
-    client_library().options(mysql, MYSQL_OPT_SSL_ENFORCE, &wanted);
-    client_library().options(mysql, MYSQL_OPT_SSL_VERIFY_SERVER_CERT, &verified);
-}
-
-/// Not by mariadb_rpl_open(), which also registers a replica and sets its own semi-sync variables.
-Result<> send_dump_command(MYSQL* mysql, const std::string& request)
-{
-    const my_bool skips_answer = 1;
-    if (mysql->methods->db_command(
-            mysql, COM_BINLOG_DUMP, request.data(), request.size(), skips_answer, nullptr) != 0) {
-        return Error{
-            Errc::unreachable, cat("could not ask for the binary log: ", message_of_error(mysql))};
-    }
-    return {};
-}
-
-#endif
-
 } // namespace
 
 struct Connection::Handle {
-    Handle() { client_library().init(&mysql); }
+    Handle()
+        : mysql(client_library().init(nullptr))
+    {
+        if (mysql == nullptr) {
+            std::abort(); // out of memory
+        }
+    }
 
     Handle(const Handle&) = delete;
     Handle& operator=(const Handle&) = delete;
     Handle(Handle&&) = delete;
     Handle& operator=(Handle&&) = delete;
 
-    ~Handle() { client_library().close(&mysql); }
+    ~Handle() { client_library().close(mysql); }
 
-    MYSQL mysql{};
+    MYSQL* mysql;
     std::string server_version;
 };
+
+Result<> check_client_library()
+{
+    RETURN_IF_ERROR(find_client_library());
+    return {};
+}
 
 void load_client_library()
 {
@@ -240,7 +264,7 @@ Result<Connection> Connection::connect(
     const Endpoint& endpoint, const Account& account, Deadline deadline, unsigned& error_number)
 {
     auto handle = std::make_unique<Handle>();
-    MYSQL* mysql = &handle->mysql;
+    MYSQL* mysql = handle->mysql;
     const unsigned seconds = whole_seconds(deadline);
     const unsigned to_connect = whole_seconds(deadline.within(endpoint.connect_limit));
     client_library().options(mysql, MYSQL_OPT_CONNECT_TIMEOUT, &to_connect);
@@ -250,8 +274,9 @@ Result<Connection> Connection::connect(
     const bool plain = local || endpoint.tls == Tls::if_demanded;
     set_tls(mysql, plain ? Tls::off : endpoint.tls, endpoint.tls_ca);
     if (!plain && endpoint.tls != Tls::off && !endpoint.tls_certificate.empty()) {
-        client_library().options(mysql, MYSQL_OPT_SSL_CERT, endpoint.tls_certificate.c_str());
-        client_library().options(mysql, MYSQL_OPT_SSL_KEY, endpoint.tls_key.c_str());
+        const auto& library = client_library();
+        library.options(mysql, library.tls.certificate, endpoint.tls_certificate.c_str());
+        library.options(mysql, library.tls.key, endpoint.tls_key.c_str());
     }
     const auto patience = Deadline::after(std::chrono::seconds(to_connect));
     const bool is_logged_in = client_library().real_connect(
@@ -358,7 +383,7 @@ Result<Connection> Connection::open(
 
 Result<Rows> Connection::query(const std::string& sql)
 {
-    MYSQL* mysql = &handle_->mysql;
+    MYSQL* mysql = handle_->mysql;
     if (client_library().real_query(mysql, sql.data(), sql.size()) != 0) {
         return failure();
     }
@@ -383,7 +408,7 @@ Result<> Connection::execute(const std::string& sql)
 Result<> Connection::for_each_row(
     const std::string& sql, const std::function<Result<>(const Rows::Row&)>& take)
 {
-    MYSQL* mysql = &handle_->mysql;
+    MYSQL* mysql = handle_->mysql;
     if (client_library().real_query(mysql, sql.data(), sql.size()) != 0) {
         return failure();
     }
@@ -403,9 +428,13 @@ Result<> Connection::request_binary_log(
     // MySQL Internals, "COM_BINLOG_DUMP". Without the flag BINLOG_DUMP_NON_BLOCK: MariaDB may wait
     // for ever for a replica to leave that is gone before its thread for acknowledgements has seen
     // it.
+    if (const auto open = client_library().binlog_open) {
+        BinlogRequest request{file.size(), file.c_str(), position, server_id};
+        return told_of_dump_command(handle_->mysql, open(handle_->mysql, &request));
+    }
     const auto flags = little_endian(0, 2);
     return send_dump_command(
-        &handle_->mysql, cat(little_endian(position, 4), flags, little_endian(server_id, 4), file));
+        handle_->mysql, cat(little_endian(position, 4), flags, little_endian(server_id, 4), file));
 }
 
 Error Connection::failure() const
@@ -413,7 +442,7 @@ Error Connection::failure() const
     return Error{
         kind_of(last_error_number()),
         cat("statement failed: ",
-            message_of_error(&handle_->mysql),
+            message_of_error(handle_->mysql),
             " (error ",
             last_error_number(),
             ")")};
@@ -421,21 +450,21 @@ Error Connection::failure() const
 
 unsigned Connection::last_error_number() const
 {
-    return error_after_login(&handle_->mysql);
+    return error_after_login(handle_->mysql);
 }
 
 std::string Connection::quoted(std::string_view text) const
 {
     std::string escaped(text.size() * 2 + 1, '\0');
     const auto length = client_library().real_escape_string(
-        &handle_->mysql, escaped.data(), text.data(), text.size());
+        handle_->mysql, escaped.data(), text.data(), text.size());
     escaped.resize(length);
     return cat("'", escaped, "'");
 }
 
 std::uint64_t Connection::id() const
 {
-    return client_library().thread_id(&handle_->mysql);
+    return client_library().thread_id(handle_->mysql);
 }
 
 const std::string& Connection::server_version() const
@@ -445,12 +474,12 @@ const std::string& Connection::server_version() const
 
 bool Connection::is_encrypted() const
 {
-    return client_library().get_ssl_cipher(&handle_->mysql) != nullptr;
+    return client_library().get_ssl_cipher(handle_->mysql) != nullptr;
 }
 
 int Connection::socket() const
 {
-    return static_cast<int>(handle_->mysql.net.fd);
+    return static_cast<int>(handle_->mysql->net.fd);
 }
 
 } // namespace mmm::db

@@ -51,6 +51,9 @@ struct Account {
 /// library is not installed.
 void load_client_library();
 
+/// The same for who can go on without. Errors: missing_software, with the package to install.
+Result<> check_client_library();
+
 class Connection {
 public:
     /// Connects, within two seconds at most, and logs in. The deadline also limits every later
