@@ -9,14 +9,18 @@
 #include "lib/cluster/role_preference.h"
 #include "lib/cluster/xml_document.h"
 
+// Pacemaker 2.1.2 includes these inside extern "C", where the C++ headers of ICU do not compile.
+// clang-format off
+#include <libxml/parser.h>
+#include <libxml/tree.h>
+// clang-format on
+
 #include <crm/cib.h>
 #include <crm/common/ipc.h>
 #include <crm/common/ipc_controld.h>
 #if __has_include(<crm/common/ipc_client_compat.h>)
 #include <crm/common/ipc_client_compat.h> // of Pacemaker 3, for crm_ipc_connect()
 #endif
-#include <libxml/parser.h>
-#include <libxml/tree.h>
 
 #include <string>
 #include <utility>

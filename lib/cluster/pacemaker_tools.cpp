@@ -16,10 +16,16 @@ namespace mmm::cluster {
 
 namespace {
 
-/// What attrd_updater answers about an attribute that no node has: "invalid configuration".
-constexpr int no_such_attribute = 78;
 /// CRM_EX_NOSUCH, of crm_attribute for an attribute that is not set.
 constexpr int no_such_object = 105;
+
+/// What attrd_updater answers about an attribute that no node has: "invalid configuration", and up
+/// to Pacemaker 2.1.4 CRM_EX_NOSUCH.
+bool is_unknown_attribute(const ProgramOutput& output)
+{
+    constexpr int invalid_configuration = 78;
+    return output.exit_status == invalid_configuration || output.exit_status == no_such_object;
+}
 
 constexpr std::string_view usual_directory = "/usr/sbin";
 
@@ -270,7 +276,7 @@ Result<std::string> PacemakerTools::read_node_attribute(
     add_node(call.options, node);
     const auto output = execute(call, deadline);
     RETURN_IF_ERROR(output);
-    if (output->exit_status == no_such_attribute) {
+    if (is_unknown_attribute(*output)) {
         return std::string();
     }
     if (output->exit_status != 0) {
@@ -293,7 +299,7 @@ PacemakerTools::read_attribute_of_all(std::string_view name, Deadline deadline) 
     const auto output = execute(call, deadline);
     RETURN_IF_ERROR(output);
     std::map<std::string, std::string, std::less<>> values;
-    if (output->exit_status == no_such_attribute) {
+    if (is_unknown_attribute(*output)) {
         return values;
     }
     if (output->exit_status != 0) {

@@ -197,6 +197,14 @@ TEST_F(PacemakerToolsTest, ReadsAnAttributeThatNoNodeHasAsNone)
     EXPECT_TRUE(values->empty());
 }
 
+TEST_F(PacemakerToolsTest, KnowsHowPacemakerBefore215SaysThatNoNodeHasAnAttribute)
+{
+    install("attrd_updater", "exit 105");
+
+    EXPECT_EQ(tools().read_node_attribute("mmm-state-mysql", "M2", soon()).value_or("error"), "");
+    EXPECT_TRUE(tools().read_attribute_of_all("mmm-checks-mysql", soon()));
+}
+
 TEST_F(PacemakerToolsTest, FailsToReadAnAttributeWithoutACluster)
 {
     install("attrd_updater", "exit 102");
