@@ -10,6 +10,7 @@
 #include "lib/tools/copies/archive_files.h"
 #include "lib/tools/copies/backup_folder.h"
 #include "lib/tools/copies/cluster_marks.h"
+#include "lib/tools/copies/data_places.h"
 #include "lib/tools/copies/local_time.h"
 #include "lib/tools/copies/mmm_tools_file.h"
 #include "lib/tools/copies/own_database.h"
@@ -179,6 +180,11 @@ take_planned(const BackupContext& context, copies::BackupWish wish, const copies
                 backup->host,
                 ": ",
                 backup->partial));
+    }
+    if (const auto places = copies::places_of(context.host.server); !places) {
+        outcome.messages.push_back(
+            cat("warning: mmm_restore could not put this backup into this host's data directory: ",
+                places.error().message));
     }
     context.note(outcome, [&](model::BackupTimes& times) {
         times.backed_up_at = backup->is_apart ? times.backed_up_at : backup->taken_at;

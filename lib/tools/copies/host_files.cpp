@@ -30,13 +30,27 @@ bool is_file_or_link(const std::string& path)
            (std::filesystem::is_symlink(status) && std::filesystem::is_regular_file(path, gone));
 }
 
+/// MySQL loads the component of a keyring only by a manifest beside its program.
+bool has_manifest(const LocalServer& server)
+{
+    std::error_code failed;
+    return is_there(cat(server.binary, ".my")) ||
+           is_there(cat(std::filesystem::canonical(server.binary, failed).string(), ".my"));
+}
+
 /// The settings of MySQL's component are JSON, with the plugins or with the data, and have no other
 /// path than that of the keyring.
-std::vector<std::string> keyrings_of(const LocalServer& server, const ServerFiles& files)
+Result<std::vector<std::string>> keyrings_of(const LocalServer& server, const ServerFiles& files)
 {
+    const auto plugins = files.plugin_directory.empty() && has_manifest(server)
+                             ? read_plugin_directory(server)
+                             : files.plugin_directory;
+    RETURN_IF_ERROR(plugins);
     auto keyrings = files.keyrings;
-    for (const auto& directory : {server.datadir, files.plugin_directory}) {
-        for (const auto& text : split(read_guarded(cat(directory, "/", keyring_settings)), "\"")) {
+    for (const auto& directory : {server.datadir, *plugins}) {
+        const auto settings =
+            directory.empty() ? "" : read_guarded(cat(directory, "/", keyring_settings));
+        for (const auto& text : split(settings, "\"")) {
             if (text.starts_with('/')) {
                 keyrings.push_back(within_datadir(text, server.datadir));
             }
@@ -51,9 +65,11 @@ Result<std::vector<std::string>> files_needed_to_start(const LocalServer& server
 {
     const auto files = read_server_files(server);
     RETURN_IF_ERROR(files);
+    const auto keyrings = keyrings_of(server, *files);
+    RETURN_IF_ERROR(keyrings);
     auto needed = names_in(server.datadir).value_or({});
     std::erase_if(needed, [](const std::string& name) { return !model::is_needed_to_start(name); });
-    for (const auto& more : {files->keys, keyrings_of(server, *files)}) {
+    for (const auto& more : {files->keys, *keyrings}) {
         needed.insert(needed.end(), more.begin(), more.end());
     }
     needed.push_back(within_datadir(server.config, server.datadir));
@@ -107,8 +123,10 @@ Result<Sandbox> sandbox_for(const LocalServer& server, const std::string& direct
 {
     const auto files = read_server_files(server);
     RETURN_IF_ERROR(files);
+    const auto keyrings = keyrings_of(server, *files);
+    RETURN_IF_ERROR(keyrings);
     Sandbox sandbox;
-    for (const auto& keyring : keyrings_of(server, *files)) {
+    for (const auto& keyring : *keyrings) {
         std::error_code failed;
         const auto folder =
             std::filesystem::canonical(std::filesystem::path(keyring).parent_path(), failed);

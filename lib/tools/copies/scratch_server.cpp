@@ -11,6 +11,7 @@
 #include "lib/tools/copies/backup_tool.h"
 #include "lib/tools/copies/file_moves.h"
 #include "lib/tools/copies/host_files.h"
+#include "lib/tools/copies/server_files.h"
 #include "lib/tools/copies/steps.h"
 #include "lib/tools/copies/table_inventory.h"
 
@@ -36,7 +37,7 @@ arguments_of(const LocalServer& server, const std::string& place, const ScratchW
 {
     const auto own = cat(place, "/", scratch_folder);
     const auto data = wish.data_folder.empty() ? place : cat(place, "/", wish.data_folder);
-    std::vector<std::string> arguments{server.binary, cat("--defaults-file=", server.config)};
+    std::vector<std::string> arguments{server.binary, cat("--defaults-file=", own, "/my.cnf")};
     const std::vector<std::string> apart{
         cat("--datadir=", data),
         cat("--socket=", own, "/socket"),
@@ -91,7 +92,7 @@ arguments_of(const LocalServer& server, const std::string& place, const ScratchW
         needs_log_for_gtids(server)
             ? std::vector<std::string>{"--gtid-mode=OFF", "--enforce-gtid-consistency=OFF"}
             : std::vector<std::string>{};
-    for (const auto& more : {server.additional_parameters, apart, gtid, wish.arguments}) {
+    for (const auto& more : {apart, gtid, wish.arguments}) {
         arguments.insert(arguments.end(), more.begin(), more.end());
     }
     return arguments;
@@ -223,10 +224,13 @@ Result<ScratchServer> ScratchServer::start_once(
 {
     auto sandbox = sandbox_for(server, directory);
     RETURN_IF_ERROR(sandbox);
+    const auto options = read_loose_option_file(server);
+    RETURN_IF_ERROR(options);
     auto folder = cat(directory, "/", scratch_folder);
     auto account = wish.with_accounts ? new_account() : db::Account{"root", ""};
     auto ready = run_steps(
         {[&] { return make_directory_of(server.user, folder); },
+         [&] { return write_file(cat(folder, "/my.cnf"), *options); },
          [&] { return lend_host_files(server, directory); },
          [&] { return adopt_tables(directory, *sandbox); },
          [&] {

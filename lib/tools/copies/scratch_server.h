@@ -35,7 +35,7 @@ struct ScratchWish {
 
 class ScratchServer {
 public:
-    /// Starts it with the host's option file, and returns when it answers; crash recovery takes its
+    /// Starts it with the host's options, and returns when it answers; crash recovery takes its
     /// time. The directory belongs to the server's account. Errors: tool_failed with the end of
     /// its error log.
     static Result<ScratchServer> start(

@@ -18,19 +18,6 @@ namespace mmm::copies {
 
 namespace {
 
-/// As MySQL's option files want it.
-std::string option_value(std::string_view text)
-{
-    std::string out = "\"";
-    for (const char c : text) {
-        if (c == '"' || c == '\\') {
-            out += '\\';
-        }
-        out += c;
-    }
-    return out + "\"";
-}
-
 /// The files that a line "!include" or "!includedir" names.
 std::vector<std::string> files_included_by(std::string_view line)
 {
@@ -81,6 +68,18 @@ std::string flattened_options(const std::string& path, int depth)
 }
 
 } // namespace
+
+std::string option_value(std::string_view text)
+{
+    std::string out = "\"";
+    for (const char c : text) {
+        if (c == '"' || c == '\\' || c == '\n') {
+            out += '\\';
+        }
+        out += c == '\n' ? 'n' : c;
+    }
+    return out + "\"";
+}
 
 std::string secret_options(const std::string& group, const db::Account& account)
 {

@@ -12,6 +12,9 @@
 
 namespace mmm::copies {
 
+/// In quotes, as MySQL's option files want it. Pure.
+std::string option_value(std::string_view text);
+
 /// The text of the file: a group with the account. Pure.
 std::string secret_options(const std::string& group, const db::Account& account);
 

@@ -5,6 +5,7 @@
 #include "lib/base/cat.h"
 #include "lib/base/subprocess.h"
 #include "lib/base/text.h"
+#include "lib/tools/copies/secret_options.h"
 
 #include <algorithm>
 #include <array>
@@ -88,6 +89,18 @@ Result<std::string> read_defaults(const LocalServer& server)
     return defaults->standard_output;
 }
 
+/// `option` is without its leading dashes.
+std::string loose_line(std::string_view option)
+{
+    const auto equals = option.find('=');
+    const auto name = option.substr(0, equals);
+    const auto prefix = name.starts_with("loose-") || name.starts_with("loose_") ? "" : "loose-";
+    if (equals == std::string_view::npos) {
+        return cat(prefix, name, "\n");
+    }
+    return cat(prefix, name, "=", option_value(option.substr(equals + 1)), "\n");
+}
+
 } // namespace
 
 std::string within_datadir(std::string_view path, std::string_view datadir)
@@ -161,6 +174,54 @@ Result<ServerFiles> read_server_files(const LocalServer& server)
     const auto defaults = read_defaults(server);
     RETURN_IF_ERROR(defaults);
     return server_files_in(*defaults, server);
+}
+
+Result<std::string> read_plugin_directory(const LocalServer& server)
+{
+    const auto options = read_options_of_empty_server(server);
+    RETURN_IF_ERROR(options);
+    // Without the option file, by which the program would open the logs of the running server.
+    std::vector<std::string> argv{server.binary, "--no-defaults"};
+    argv.insert(argv.end(), options->begin(), options->end());
+    argv.insert(argv.end(), {"--verbose", "--help"});
+    const auto help = run_program_as(server.user, argv, Deadline::after(defaults_limit));
+    RETURN_IF_ERROR(help);
+    constexpr std::string_view label = "plugin-dir ";
+    for (const auto& line : split(help->standard_output, "\n")) {
+        if (line.starts_with(label)) {
+            return std::string(trim(std::string_view(line).substr(label.size())));
+        }
+    }
+    return Error{
+        Errc::tool_failed,
+        cat(server.binary, " does not tell where its plugins are; set plugin_dir in my.cnf")};
+}
+
+std::string loose_option_file(std::string_view defaults, const std::vector<std::string>& further)
+{
+    // Behind a heading, each option is printed without quotes, and with a blank behind it.
+    constexpr std::string_view separator = " --";
+    const auto printed = cat(" ", trim(defaults.substr(defaults.find('\n') + 1)));
+    std::string text = "[mysqld]\n";
+    for (auto at = printed.find(separator); at != std::string::npos;) {
+        const auto begin = at + separator.size();
+        at = printed.find(separator, begin);
+        while (at != std::string::npos && printed.compare(at + separator.size(), 1, " ") == 0) {
+            at = printed.find(separator, at + 1); // a comment in a value that is SQL
+        }
+        text += loose_line(std::string_view(printed).substr(begin, at - begin));
+    }
+    for (const auto& argument : further) {
+        text += argument.starts_with("--") ? loose_line(std::string_view(argument).substr(2)) : "";
+    }
+    return text;
+}
+
+Result<std::string> read_loose_option_file(const LocalServer& server)
+{
+    const auto defaults = read_defaults(server);
+    RETURN_IF_ERROR(defaults);
+    return loose_option_file(*defaults, server.additional_parameters);
 }
 
 Result<std::vector<std::string>> read_options_of_empty_server(const LocalServer& server)

@@ -26,7 +26,7 @@ struct ServerFiles {
     /// What options name as keys and certificates, and as the keyrings of MySQL; paths as above.
     std::vector<std::string> keys;
     std::vector<std::string> keyrings;
-    std::string plugin_directory = "/usr/lib/mysql/plugin";
+    std::string plugin_directory;    ///< empty where no option names it
     std::string temporary_directory; ///< a path as above; empty where no option names it
 };
 
@@ -38,6 +38,17 @@ ServerFiles server_files_in(std::string_view defaults, const LocalServer& server
 
 /// Errors: missing_software, tool_failed.
 Result<ServerFiles> read_server_files(const LocalServer& server);
+
+/// Where the server looks for plugins, also if no option says so. Errors: those of
+/// read_server_files().
+Result<std::string> read_plugin_directory(const LocalServer& server);
+
+/// An option file with the options in `defaults` and the further ones, each of them "loose": a
+/// temporary server lacks the plugins that INSTALL has added, and would refuse their options. Pure.
+std::string loose_option_file(std::string_view defaults, const std::vector<std::string>& further);
+
+/// The same of the host's option file. Errors: those of read_server_files().
+Result<std::string> read_loose_option_file(const LocalServer& server);
 
 /// What an empty server needs of the options in `defaults`, so that it can take over this one's
 /// data: all others may ask for plugins, which are not there yet. Pure.

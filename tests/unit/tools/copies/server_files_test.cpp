@@ -19,6 +19,19 @@ LocalServer server(std::vector<std::string> parameters = {})
     return made;
 }
 
+TEST(TheOptionsOfATemporaryServer, AreAllLooseAndKeepTheirValues)
+{
+    EXPECT_EQ(
+        loose_option_file(
+            "mysqld would have been started with the following arguments:\n"
+            "--validate_password.length=12 --loose_audit=ON --skip-name-resolve --sql_mode= "
+            "--init_connect=SET @a=\"b#\" -- c \n",
+            {"--server-audit-logging=ON"}),
+        "[mysqld]\nloose-validate_password.length=\"12\"\nloose_audit=\"ON\"\n"
+        "loose-skip-name-resolve\nloose-sql_mode=\"\"\n"
+        "loose-init_connect=\"SET @a=\\\"b#\\\" -- c\"\nloose-server-audit-logging=\"ON\"\n");
+}
+
 TEST(ABinaryLog, IsNamedByTheOptionFile)
 {
     EXPECT_EQ(server_files_in("--log-bin=binlog --port=3306", server()).binary_log, "binlog");
