@@ -17,6 +17,7 @@
 #include "lib/node/client_hold.h"
 #include "ocf-agent/mysql/host/login_watch.h"
 #include "ocf-agent/mysql/host/option_watch.h"
+#include "ocf-agent/mysql/host/package_care.h"
 #include "ocf-agent/mysql/host/report.h"
 #include "ocf-agent/mysql/server/budgets.h"
 
@@ -138,7 +139,9 @@ void look_at_promise(
         std::ranges::any_of(model::parse_doubts(last.variable_doubts), &model::Doubt::is_gap);
     if (filters != is_told || is_time_for(last.variables_at_ms, variables_interval_ms)) {
         look_at_variables(resource, server, self);
+        reopen_rotated_logs(settings);
     }
+    reopen_socket_directory(settings);
     look_at_option_files(call, settings);
     try_logins(call, settings, *self.facts);
     // A finding is looked at more often, so that it ends soon after its cause.
