@@ -5,7 +5,9 @@
 #include "lib/base/cat.h"
 #include "lib/base/text.h"
 #include "lib/base/wait.h"
+#include "lib/db/connection.h"
 #include "lib/model/server/local_changes.h"
+#include "lib/tools/model/control/restart_changes.h"
 #include "lib/tools/model/mmm_files/votes_and_fencing.h"
 #include "lib/tools/setup/host_plan.h"
 #include "lib/tools/setup/installation.h"
@@ -55,24 +57,13 @@ public:
     Result<HostSituation> take()
     {
         for (const auto step :
-             {&Look::find_name,
-              &Look::check_address,
-              &Look::check_programs,
-              &Look::find_cluster,
-              &Look::find_server,
-              &Look::start_server,
-              &Look::ask_server,
-              &Look::survey_server,
-              &Look::find_files,
-              &Look::find_accounts,
-              &Look::find_privileges,
-              &Look::find_expiry,
-              &Look::read_files,
-              &Look::look_at_machine,
-              &Look::find_running_member,
-              &Look::find_use,
-              &Look::find_semi_sync,
-              &Look::find_taken_users}) {
+             {&Look::find_name,       &Look::check_address,       &Look::check_programs,
+              &Look::find_cluster,    &Look::find_server,         &Look::check_option_file,
+              &Look::start_server,    &Look::ask_server,          &Look::survey_server,
+              &Look::find_files,      &Look::find_accounts,       &Look::find_privileges,
+              &Look::find_expiry,     &Look::read_files,          &Look::find_origins,
+              &Look::look_at_machine, &Look::find_running_member, &Look::find_use,
+              &Look::find_semi_sync,  &Look::find_taken_users}) {
             RETURN_IF_ERROR((this->*step)());
         }
         return std::move(situation_);
@@ -123,7 +114,11 @@ private:
         return check_own_address(host_, situation_.name, config_.host(situation_.name)->text("ip"));
     }
 
-    Result<> check_programs() { return check_cluster_programs(config_, host_); }
+    Result<> check_programs()
+    {
+        RETURN_IF_ERROR(db::check_client_library());
+        return check_cluster_programs(config_, host_);
+    }
 
     Result<> find_server()
     {
@@ -131,6 +126,12 @@ private:
         RETURN_IF_ERROR(found);
         installation_ = *found;
         return {};
+    }
+
+    Result<> check_option_file()
+    {
+        return check_family_of_option_file(
+            host_, installation_, option_file_of(*config_.host(situation_.name)));
     }
 
     Result<std::string> ask(const std::string& statement)
@@ -339,6 +340,19 @@ private:
         situation_.defaults = read_defaults(host_, *config_.host(situation_.name)).value_or("");
         situation_.credentials = host_.read(passwords_path).value_or("");
         situation_.enabled_units = enabled_server_units(host_);
+        return {};
+    }
+
+    Result<> find_origins()
+    {
+        const auto statement = model::origins_statement(situation_.series);
+        const auto answer = statement.empty() ? Result(std::string()) : ask(statement);
+        RETURN_IF_ERROR(answer);
+        for (const auto& line : split(*answer, "\n")) {
+            if (const auto words = split(line); words.size() == 2) {
+                situation_.origins[words[0]] = words[1];
+            }
+        }
         return {};
     }
 
@@ -598,6 +612,25 @@ struct Doer {
     }
 };
 
+/// Option files that cannot be read are a fault of the preflight.
+std::vector<std::string>
+foreign_changes(const HostSituation& situation, const std::vector<HostStep>& steps)
+{
+    if (situation.defaults.empty()) {
+        return {};
+    }
+    auto own = situation.settings;
+    for (const auto& step : steps) {
+        const auto* const written = std::get_if<WriteSettings>(&step);
+        own += written == nullptr ? "" : final_settings(written->text);
+    }
+    const auto& variables = situation.server.variables;
+    return model::changes_at_next_start(
+        {{variables.begin(), variables.end()}, situation.origins},
+        model::parse_server_options(situation.defaults),
+        own);
+}
+
 std::string text_of(const HostSituation& situation, const std::vector<HostStep>& steps)
 {
     auto text = cat(situation.name, ", with ", situation.series.to_text(), ":\n");
@@ -608,8 +641,19 @@ std::string text_of(const HostSituation& situation, const std::vector<HostStep>&
              effects_on_application(situation.server, written == nullptr ? "" : written->text)) {
             text += cat("    ", effect, "\n");
         }
+        if (written != nullptr && limits_log(written->text) && !limits_log(situation.settings)) {
+            text += cat("    ", effect_of_log_limit(), "\n");
+        }
     }
     text += steps.empty() ? "  nothing to do\n" : "";
+    if (const auto changes = foreign_changes(situation, steps); !changes.empty()) {
+        text +=
+            cat("  the server's next start also changes these settings, which are not mmm-ha's; to "
+                "keep "
+                "a value, put it into an option file first\n    ",
+                join(changes, "\n    "),
+                "\n");
+    }
     return situation.waits_for_apply()
                ? cat(text,
                      "  the server is in use: until \"mmm_config apply\" it keeps its role and its "
@@ -744,6 +788,9 @@ Outcome prepare_host(
     std::ranges::move(
         firewall_warnings(wanted.config, host, MachineKind::database),
         std::back_inserter(outcome.messages));
+    if (const auto warning = warning_of_endless_log(*situation); !warning.empty()) {
+        outcome.messages.push_back(warning);
+    }
     if (wish.yes) {
         outcome.text.insert(0, text);
     }

@@ -4,8 +4,10 @@
 
 #include "lib/base/cat.h"
 #include "lib/db/buffer_pool.h"
+#include "lib/model/server/privileges.h"
 #include "lib/node/configured_settings.h"
 #include "lib/node/observe.h"
+#include "lib/node/site_store.h"
 #include "lib/tools/observe/observer.h"
 
 #include <algorithm>
@@ -116,6 +118,30 @@ Result<std::unique_ptr<ServerPool>> AgentServers::open_pool(
     auto pool = db::BufferPool::open(*endpoint, accounts->agent, limit);
     RETURN_IF_ERROR(pool);
     return std::unique_ptr<ServerPool>(std::make_unique<RemotePool>(*std::move(pool)));
+}
+
+Result<model::RunningSettings>
+AgentServers::read_settings(const model::MmmView& roles, const std::string& host, Deadline deadline)
+{
+    auto connection = mysql::log_in(mysql::configured_settings(roles.definition), host, deadline);
+    RETURN_IF_ERROR(connection);
+    const auto series = model::series_of_version(connection->server_version());
+    const auto statement = series ? model::origins_statement(*series) : "";
+    model::RunningSettings running;
+    if (statement.empty()) {
+        return running;
+    }
+    const auto origins = connection->query(statement);
+    RETURN_IF_ERROR(origins);
+    const auto variables = connection->query("SHOW GLOBAL VARIABLES");
+    RETURN_IF_ERROR(variables);
+    for (std::size_t row = 0; row < origins->size(); ++row) {
+        running.origins[origins->text(row, "name")] = origins->text(row, "origin");
+    }
+    for (std::size_t row = 0; row < variables->size(); ++row) {
+        running.variables[variables->text(row, "Variable_name")] = variables->text(row, "Value");
+    }
+    return running;
 }
 
 Result<model::MoveSituation> AgentServers::observe_move(

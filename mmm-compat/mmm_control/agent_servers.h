@@ -30,6 +30,9 @@ public:
         const std::string& host,
         std::chrono::milliseconds limit) override;
 
+    Result<model::RunningSettings>
+    read_settings(const model::MmmView& roles, const std::string& host, Deadline deadline) override;
+
 private:
     cluster::PacemakerTools tools_;
     /// Each look goes on where the last one has ended.

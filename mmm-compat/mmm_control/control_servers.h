@@ -9,6 +9,7 @@
 #include "lib/model/cluster/mmm_view.h"
 #include "lib/model/server/cached_pages.h"
 #include "lib/tools/model/control/move_preview.h"
+#include "lib/tools/model/control/restart_changes.h"
 
 #include <chrono>
 #include <memory>
@@ -53,6 +54,9 @@ public:
     /// `limit` is for the login, and for each statement.
     virtual Result<std::unique_ptr<ServerPool>> open_pool(
         const model::MmmView& roles, const std::string& host, std::chrono::milliseconds limit) = 0;
+
+    virtual Result<model::RunningSettings>
+    read_settings(const model::MmmView& roles, const std::string& host, Deadline deadline) = 0;
 };
 
 } // namespace mmm::control

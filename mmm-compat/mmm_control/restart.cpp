@@ -55,6 +55,10 @@ public:
         if (const auto possible = check_all(); !possible) {
             return failure(cat(possible.error().message, ". Nothing was changed"));
         }
+        for (const auto& name : left_) {
+            host_ = name;
+            tell_changes();
+        }
         while (!left_.empty()) {
             host_ = model::next_to_restart(scene(), left_);
             if (const auto done = restart_host(); !done) {
@@ -169,6 +173,25 @@ private:
             }
         }
         return {};
+    }
+
+    /// Of all hosts before the first one stops, so that the operator can still interrupt.
+    void tell_changes()
+    {
+        if (!host().running) {
+            return;
+        }
+        if (const auto waiting = model::waiting_on(look_.cluster, look_.roles, host());
+            !waiting.empty()) {
+            tell(describe(waiting));
+        }
+        const auto running = context_.servers.read_settings(look_.roles, host_, soon());
+        if (!running) {
+            tell(cat("what SET GLOBAL has changed there is unknown: ", running.error().message));
+        } else if (const auto lines = model::set_at_run_time(*running); !lines.empty()) {
+            tell(cat(
+                "the restart undoes SET GLOBAL, unless my.cnf says the same: ", join(lines, ", ")));
+        }
     }
 
     /// `done` also for a host whose restart has not begun, or has come to its end by itself: who

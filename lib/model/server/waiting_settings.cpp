@@ -4,6 +4,7 @@
 
 #include "lib/base/cat.h"
 #include "lib/base/text.h"
+#include "lib/model/server/shown_value.h"
 
 #include <algorithm>
 #include <cstdint>
@@ -20,27 +21,6 @@ bool adds_up(std::string_view option)
     return option == "plugin_load_add" || option.starts_with("replicate_") ||
            option == "binlog_do_db" || option == "binlog_ignore_db" ||
            option == "performance_schema_instrument";
-}
-
-/// As a server shows a value: "1G" in bytes, a switch as a number, "2.000000" as 2.
-std::string shown_value(std::string_view value)
-{
-    auto text = to_lower(value);
-    if (const auto yes = parse_boolean(text)) {
-        return *yes ? "1" : "0";
-    }
-    const auto unit = text.empty() ? std::string::npos : std::string_view("kmg").find(text.back());
-    if (unit != std::string::npos) {
-        if (const auto number = parse_number<std::uint32_t>(text.substr(0, text.size() - 1))) {
-            return cat(std::uint64_t{*number} << (10 * (unit + 1)));
-        }
-    }
-    if (text.find('.') != std::string::npos &&
-        text.find_first_not_of("0123456789.") == std::string::npos) {
-        text.erase(text.find_last_not_of('0') + 1);
-        text.resize(text.size() - (text.ends_with('.') ? 1 : 0));
-    }
-    return text;
 }
 
 } // namespace

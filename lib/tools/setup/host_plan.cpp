@@ -9,6 +9,7 @@
 #include "lib/model/server/applier_settings.h"
 #include "lib/model/server/local_changes.h"
 #include "lib/model/server/server_version.h"
+#include "lib/model/server/shown_value.h"
 #include "lib/tools/setup/credentials_file.h"
 #include "lib/tools/setup/interim_settings.h"
 #include "lib/tools/setup/server_in_use.h"
@@ -142,6 +143,39 @@ std::optional<bool> has_new_semi_sync_names(const HostSituation& situation)
                                  contains(plugins, "rpl_semi_sync_replica"));
 }
 
+constexpr std::string_view limits_of_log =
+    "expire_logs_days binlog_expire_logs_seconds max_binlog_total_size binlog_space_limit";
+
+std::string variable_of(const HostSituation& situation, const std::string& name)
+{
+    const auto found = situation.server.variables.find(name);
+    return found == situation.server.variables.end() ? "" : model::shown_value(found->second);
+}
+
+bool has_limit_of_log(const HostSituation& situation)
+{
+    return std::ranges::any_of(split(limits_of_log), [&](const std::string& name) {
+        const auto value = variable_of(situation, name);
+        return !value.empty() && value != "0";
+    });
+}
+
+/// A site that has written "never" has decided, too.
+bool has_chosen_limit_of_log(const HostSituation& situation)
+{
+    const auto options = model::options_of_site(situation.defaults, situation.settings);
+    return std::ranges::any_of(
+        split(limits_of_log), [&](const std::string& name) { return options.contains(name); });
+}
+
+/// Only a log that we turn on.
+bool needs_limit_of_log(const HostSituation& situation)
+{
+    return !has_chosen_limit_of_log(situation) &&
+           (limits_log(situation.settings) ||
+            (variable_of(situation, "log_bin") == "0" && !has_limit_of_log(situation)));
+}
+
 PlaceInCluster place_of(const model::MmmConfig& config, const HostSituation& situation)
 {
     PlaceInCluster place;
@@ -160,6 +194,7 @@ PlaceInCluster place_of(const model::MmmConfig& config, const HostSituation& sit
             place.master = is_master ? std::optional(place.masters) : std::nullopt;
         }
     }
+    place.limits_log = needs_limit_of_log(situation);
     place.has_new_semi_sync_names = has_new_semi_sync_names(situation);
     place.syncs_relay_log = config.top.given("sync_relay_log")
                                 ? parse_boolean(config.top.text("sync_relay_log")).value_or(false)
@@ -358,6 +393,21 @@ std::string foreseen_settings(
     auto place = place_of(config, situation);
     place.skips_name_resolve = parse_boolean(config.top.text("skip_name_resolve")).value_or(true);
     return settings_text(situation.series, place);
+}
+
+std::string warning_of_endless_log(const HostSituation& situation)
+{
+    if (variable_of(situation, "log_bin") != "1" || has_limit_of_log(situation) ||
+        has_chosen_limit_of_log(situation)) {
+        return {};
+    }
+    return cat(
+        "warning: ",
+        situation.name,
+        ": the binary logs never expire, and will fill the disk. Set expire_logs_days in my.cnf, "
+        "to "
+        "more days than a replica or the archive of logs may be away; or to 0, if you purge the "
+        "logs yourself");
 }
 
 Result<std::vector<HostStep>>

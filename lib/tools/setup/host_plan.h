@@ -62,7 +62,8 @@ struct HostSituation {
     /// cluster.
     std::string running_member = {};
     bool has_cluster_password = false;
-    std::string defaults = {}; ///< what the server's program prints for --print-defaults
+    std::string defaults = {};         ///< what the server's program prints for --print-defaults
+    model::ServerOptions origins = {}; ///< as model::RunningSettings has them
     ServerSurvey survey = {};
     /// Somebody relies on the server, and its data is not about to be replaced.
     bool is_in_use = false;
@@ -181,6 +182,10 @@ Result<std::string> agent_login(const model::MmmConfig& config);
 /// decides that. For a look at the hosts together.
 std::string foreseen_settings(
     const model::MmmConfig& config, const std::string& name, const ServerSurvey& server);
+
+/// Of a binary log that was on before, and never expires; else empty. Somebody may rely on its old
+/// files, so no step gives it a limit.
+std::string warning_of_endless_log(const HostSituation& situation);
 
 /// In the order in which the steps have to be done; none when the host is ready. Errors: the
 /// description has no passwords, or names that no account can have; or the steps would lock

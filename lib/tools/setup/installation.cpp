@@ -3,6 +3,7 @@
 #include "lib/tools/setup/installation.h"
 
 #include "lib/base/cat.h"
+#include "lib/base/text.h"
 
 namespace mmm::config_tool {
 
@@ -22,6 +23,22 @@ Result<Installation> find_installation(ThisHost& host)
         Errc::bad_on_this_host,
         "there is no systemd unit of a database server on this host; install mariadb-server, or "
         "MySQL's server"};
+}
+
+Result<> check_family_of_option_file(
+    ThisHost& host, const Installation& installation, const std::string& option_file)
+{
+    if (installation.client != "mysql" || option_file != "/etc/mysql/my.cnf" ||
+        !host.exists("/etc/mysql/mysql.cnf") ||
+        trim(host.run({"readlink", "-f", option_file}).value_or("")) != "/etc/mysql/mariadb.cnf") {
+        return {};
+    }
+    return Error{
+        Errc::bad_on_this_host,
+        "/etc/mysql/my.cnf leads to MariaDB's mariadb.cnf, so MySQL starts without the settings in "
+        "/etc/mysql/mysql.conf.d. The package mariadb-common does that, which mmm-ha brought along "
+        "up to 0.5.0. Nothing was changed. Type \"update-alternatives --set my.cnf "
+        "/etc/mysql/mysql.cnf\", then this command again"};
 }
 
 std::string local_unit_file(const std::string& unit)

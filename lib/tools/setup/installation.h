@@ -19,6 +19,11 @@ struct Installation {
 /// Errors: bad_on_this_host without a unit of a server.
 Result<Installation> find_installation(ThisHost& host);
 
+/// Errors: bad_on_this_host when the package mariadb-common has made MySQL's option file a link to
+/// MariaDB's, so that the server would start without the site's settings.
+Result<> check_family_of_option_file(
+    ThisHost& host, const Installation& installation, const std::string& option_file);
+
 /// Where a unit is masked, or replaced by the site's own.
 std::string local_unit_file(const std::string& unit);
 

@@ -35,6 +35,39 @@ std::string watchdog_driver(ThisHost& host, const std::string& device)
     return {};
 }
 
+/// The first three numbers of "Pacemaker 2.1.5" or "0.11.5"; fewer if the text has none.
+std::vector<int> release_in(std::string_view text)
+{
+    std::vector<int> numbers;
+    for (const auto& word : split(text.substr(0, text.find('\n')), " .-")) {
+        if (const auto number = parse_number<int>(word); number && numbers.size() < 3) {
+            numbers.push_back(*number);
+        }
+    }
+    return numbers;
+}
+
+/// A program that is missing, or does not tell its version, fails where it is needed.
+Result<> check_release(
+    ThisHost& host, const std::string& program, std::string_view name, std::string_view oldest)
+{
+    const auto found = release_in(
+        host.exists(cat("/usr/sbin/", program)) ? host.run({program, "--version"}).value_or("")
+                                                : "");
+    if (found.size() < 3 || !std::ranges::lexicographical_compare(found, release_in(oldest))) {
+        return {};
+    }
+    return Error{
+        Errc::missing_software,
+        cat("this host has ",
+            name,
+            " ",
+            cat(found[0], ".", found[1], ".", found[2]),
+            ", and mmm-ha needs ",
+            oldest,
+            " or later; upgrade the host to Debian 12, Ubuntu 22.04 or RHEL 9.3 at least")};
+}
+
 } // namespace
 
 bool is_called(std::string_view own, std::string_view name)
@@ -71,6 +104,8 @@ Result<> check_own_address(ThisHost& host, const std::string& name, const std::s
 
 Result<> check_cluster_programs(const model::MmmConfig& config, ThisHost& host)
 {
+    RETURN_IF_ERROR(check_release(host, "pacemakerd", "Pacemaker", "2.1.2"));
+    RETURN_IF_ERROR(check_release(host, "pcs", "pcs", "0.10.11"));
     const auto vote = model::third_vote_of(config);
     const bool has_device = vote && vote->kind == model::ThirdVote::Kind::quorum_device;
     if (has_device && !host.exists("/usr/sbin/corosync-qdevice")) {

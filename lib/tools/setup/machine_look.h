@@ -21,7 +21,8 @@ bool is_called(std::string_view own, std::string_view name);
 /// The others would ask another machine, or nobody, in the place of this one.
 Result<> check_own_address(ThisHost& host, const std::string& name, const std::string& address);
 
-/// A node has the programs for the description's quorum device and watchdog. None of them is run.
+/// A node's Pacemaker and pcs are new enough, and it has the programs for the description's quorum
+/// device and watchdog.
 Result<> check_cluster_programs(const model::MmmConfig& config, ThisHost& host);
 
 enum class PresentCluster {

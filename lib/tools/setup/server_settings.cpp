@@ -16,6 +16,20 @@ using model::ServerSeries;
 constexpr std::string_view kept_plugins_comment =
     "# The plugins keep the names that the site uses.\n";
 
+/// As Debian's package of MariaDB has it.
+constexpr int days_of_log = 10;
+
+/// "loose": MySQL 8.4 has no such option, and a limit by default.
+std::string log_limit(const ServerSeries& series)
+{
+    return cat(
+        "# For another limit, set it in a file of your own, and run \"mmm_config host\" again.\n",
+        series.family == ServerFamily::mysql ? "loose_" : "",
+        "expire_logs_days = ",
+        days_of_log,
+        "\n");
+}
+
 std::string mariadb_settings(const ServerSeries& series, const PlaceInCluster& place)
 {
     const bool keeps_log = would_keep_log_for_ever(series, place);
@@ -124,6 +138,20 @@ bool syncs_relay_log(std::string_view settings)
     return settings.find("\nsync_relay_log = 1\n") != std::string_view::npos;
 }
 
+bool limits_log(std::string_view settings)
+{
+    return settings.find("expire_logs_days = ") != std::string_view::npos;
+}
+
+std::string effect_of_log_limit()
+{
+    return cat(
+        "expire_logs_days = ",
+        days_of_log,
+        ": the server removes older binary logs. A replica that is away for longer needs "
+        "mmm_clone, and an archive of logs that pauses for longer has a hole");
+}
+
 LogNames log_names(const PresentLogs& present, bool may_use_relay_log)
 {
     LogNames names;
@@ -151,7 +179,8 @@ settings_text(const ServerSeries& series, const PlaceInCluster& place, const Log
         "\nbinlog_format = ROW\n"
         "# After a failover the new writer reads its last file for each replica, and commits "
         "wait.\n"
-        "max_binlog_size = 100M\n"
+        "max_binlog_size = 100M\n",
+        place.limits_log ? log_limit(series) : "",
         "sync_binlog = 1\n"
         "innodb_flush_log_at_trx_commit = 1\n",
         series.family == ServerFamily::mariadb ? mariadb_settings(series, place)

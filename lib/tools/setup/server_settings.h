@@ -27,6 +27,7 @@ struct PlaceInCluster {
     /// MySQL: whether the site has loaded the semi-sync plugins under their new names or their old
     /// ones. Each pair keeps the other out.
     std::optional<bool> has_new_semi_sync_names = std::nullopt;
+    bool limits_log = false; ///< nothing else would make the binary log expire
 };
 
 /// The files of a server's logs without their numbers, as its options name them.
@@ -61,6 +62,12 @@ bool keeps_semi_sync_names(std::string_view settings);
 
 /// An option file of settings_text() has sync_relay_log = 1.
 bool syncs_relay_log(std::string_view settings);
+
+/// An option file of settings_text() was made with PlaceInCluster::limits_log.
+bool limits_log(std::string_view settings);
+
+/// What that limit means, for the operator.
+std::string effect_of_log_limit();
 
 /// An option file, with the reason of what is not obvious. The next series starts with it, too.
 std::string settings_text(

@@ -111,6 +111,18 @@ protected:
     std::string state_after_start = "ONLINE";
 };
 
+TEST_F(ARestart, FirstTellsWhatItUndoes)
+{
+    servers.settings["slave1"] = {{{"max_connections", "500"}}, {{"max_connections", "statement"}}};
+
+    EXPECT_THAT(run("restart slave1"), testing::StartsWith("OK"));
+    ASSERT_FALSE(cluster.said.empty());
+    EXPECT_EQ(
+        cluster.said.front(),
+        "slave1: the restart undoes SET GLOBAL, unless my.cnf says the same: max_connections = "
+        "\"500\"");
+}
+
 TEST_F(ARestart, OfAllTakesTheWriterLastAndMovesItOnce)
 {
     EXPECT_EQ(run("restart --all"), "OK: Restarted slave1, M2, M1. The writer is on 'M2'.");

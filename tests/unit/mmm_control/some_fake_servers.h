@@ -76,7 +76,14 @@ public:
         return std::unique_ptr<ServerPool>(std::make_unique<AFakePool>(pools[host]));
     }
 
+    Result<model::RunningSettings>
+    read_settings(const model::MmmView&, const std::string& host, Deadline) override
+    {
+        return settings[host];
+    }
+
     int asked = 0;
+    std::map<std::string, model::RunningSettings> settings;
     std::map<std::string, APoolState> pools;
     std::string writer_in_the_cluster;
     std::optional<Error> error;

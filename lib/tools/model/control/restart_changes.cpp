@@ -1,0 +1,171 @@
+// SPDX-FileCopyrightText: mmm-ha contributors
+// SPDX-License-Identifier: GPL-2.0-or-later
+#include "lib/tools/model/control/restart_changes.h"
+
+#include "lib/base/cat.h"
+#include "lib/base/foreign_text.h"
+#include "lib/base/text.h"
+#include "lib/model/server/shown_value.h"
+#include "lib/model/server/variable_table.h"
+
+#include <algorithm>
+#include <array>
+#include <utility>
+
+namespace mmm::model {
+
+namespace {
+
+/// The beginnings of the variables that the cluster sets as it needs them.
+constexpr std::string_view variables_of_cluster =
+    "read_only super_read_only offline_mode event_scheduler rpl_semi_sync_ gtid_ server_id "
+    "enforce_gtid_consistency init_file datadir socket pid_file skip_slave_start "
+    "skip_replica_start ignore_db_dirs slave_connections_needed_for_purge binlog_commit_wait_ "
+    "binlog_group_commit_ innodb_buffer_pool_dump_ innodb_buffer_pool_load_ "
+    "innodb_max_dirty_pages_pct innodb_io_capacity innodb_old_blocks_pct";
+
+bool is_set_by_cluster(const std::string& variable)
+{
+    return std::ranges::any_of(split(variables_of_cluster), [&](const std::string& beginning) {
+        return variable.starts_with(beginning);
+    });
+}
+
+/// One name for a variable that has several, or whose option has another.
+std::string main_name(const std::string& name)
+{
+    constexpr std::array<std::pair<std::string_view, std::string_view>, 3> others{
+        {{"tx_isolation", "transaction_isolation"},
+         {"tx_read_only", "transaction_read_only"},
+         {"default_time_zone", "time_zone"}}};
+    for (const auto& [other, main] : others) {
+        if (name == other) {
+            return std::string(main);
+        }
+    }
+    return modern_name(name);
+}
+
+/// "skip-symbolic-links" means symbolic_links=OFF, but skip_name_resolve is a variable.
+ServerOptions by_main_names(const ServerOptions& options, const ServerOptions& variables)
+{
+    ServerOptions found;
+    for (const auto& [name, value] : options) {
+        const bool negates = !variables.contains(name) &&
+                             (name.starts_with("skip_") || name.starts_with("disable_"));
+        found[main_name(negates ? name.substr(name.find('_') + 1) : name)] =
+            negates ? "OFF" : value;
+    }
+    return found;
+}
+
+std::vector<std::string> options_named_in(std::string_view option_file)
+{
+    constexpr std::string_view loose = "loose_";
+    std::vector<std::string> names;
+    for (const auto& line : split(option_file, "\n")) {
+        const auto name = line.substr(0, line.find_first_of(" ="));
+        names.push_back(main_name(name.substr(name.starts_with(loose) ? loose.size() : 0)));
+    }
+    return names;
+}
+
+/// A server completes what an option says: a path, a name without a value, or some of its switches.
+bool is_in_force(std::string_view option, std::string_view variable)
+{
+    const auto wanted = shown_value(option);
+    const auto now = shown_value(variable);
+    if (wanted == now || (option == "ON" && !now.empty() && now != "0")) {
+        return true;
+    }
+    if (now.find('/') != std::string::npos) {
+        const auto path =
+            trim(std::string_view(wanted).substr(wanted.starts_with("/var/run/") ? 4 : 0), "./");
+        return !path.empty() && now.find(path) != std::string::npos;
+    }
+    const auto asked = split(wanted, ", ");
+    const auto parts = split(now, ", ");
+    const bool is_partial = now.find('=') != std::string::npos || contains(asked, "traditional") ||
+                            contains(asked, "ansi");
+    return (is_partial || asked.size() == parts.size()) &&
+           std::ranges::all_of(asked, [&](const auto& part) { return contains(parts, part); });
+}
+
+std::string value_for_display(const std::string& name, std::string_view value)
+{
+    const bool is_secret = std::ranges::any_of(
+        std::array{"password", "pwd", "auth", "token", "filekey"},
+        [&](const char* ending) { return name.ends_with(ending); });
+    return is_secret ? "(secret)" : cat("\"", printable(value), "\"");
+}
+
+std::string_view origin_of(const RunningSettings& running, const std::string& name)
+{
+    const auto found = running.origins.find(name);
+    return found == running.origins.end() ? std::string_view() : found->second;
+}
+
+bool is_worth_a_line(const RunningSettings& running, const std::string& name)
+{
+    const bool is_second_name =
+        main_name(name) != name && running.variables.contains(main_name(name));
+    return !is_second_name && !is_set_by_cluster(name) && origin_of(running, name) != "persisted";
+}
+
+} // namespace
+
+std::string origins_statement(const ServerSeries& series)
+{
+    if (series.family == ServerFamily::mariadb) {
+        return "SELECT LOWER(VARIABLE_NAME) AS name, IF(GLOBAL_VALUE_ORIGIN = 'SQL', 'statement', "
+               "'file') AS origin FROM information_schema.SYSTEM_VARIABLES WHERE "
+               "GLOBAL_VALUE_ORIGIN IN ('CONFIG', 'SQL') AND NOT GLOBAL_VALUE <=> DEFAULT_VALUE";
+    }
+    if (!series.has(Capability::data_dictionary)) {
+        return {};
+    }
+    // The server itself sets foreign_key_checks while it starts.
+    return "SELECT VARIABLE_NAME AS name, CASE WHEN p.VARIABLE_VALUE IS NOT NULL AND "
+           "(VARIABLE_SOURCE <> 'DYNAMIC' OR p.VARIABLE_VALUE = g.VARIABLE_VALUE) THEN 'persisted' "
+           "WHEN VARIABLE_SOURCE = 'DYNAMIC' THEN 'statement' ELSE 'file' END AS origin FROM "
+           "performance_schema.variables_info JOIN performance_schema.global_variables g USING "
+           "(VARIABLE_NAME) LEFT JOIN performance_schema.persisted_variables p USING "
+           "(VARIABLE_NAME) WHERE VARIABLE_SOURCE NOT IN ('COMPILED', 'COMMAND_LINE') AND "
+           "(VARIABLE_SOURCE <> 'DYNAMIC' OR IFNULL(SET_USER, '') <> '')";
+}
+
+std::vector<std::string> changes_at_next_start(
+    const RunningSettings& running, const ServerOptions& in_files, std::string_view own_file)
+{
+    const auto options = by_main_names(in_files, running.variables);
+    const auto own = options_named_in(own_file);
+    std::vector<std::string> lines;
+    for (const auto& [name, value] : running.variables) {
+        const auto option = options.find(main_name(name));
+        const bool differs = option == options.end() ? !origin_of(running, name).empty()
+                                                     : !is_in_force(option->second, value);
+        if (differs && is_worth_a_line(running, name) && !contains(own, main_name(name))) {
+            lines.push_back(cat(
+                name,
+                " is ",
+                value_for_display(name, value),
+                option == options.end()
+                    ? ", and no option file sets it"
+                    : cat(", and the option files say ", value_for_display(name, option->second))));
+        }
+    }
+    return lines;
+}
+
+std::vector<std::string> set_at_run_time(const RunningSettings& running)
+{
+    std::vector<std::string> lines;
+    for (const auto& [name, value] : running.variables) {
+        if (origin_of(running, name) == "statement" && is_worth_a_line(running, name)) {
+            lines.push_back(cat(name, " = ", value_for_display(name, value)));
+        }
+    }
+    return lines;
+}
+
+} // namespace mmm::model
