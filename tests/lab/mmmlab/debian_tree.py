@@ -2,6 +2,7 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 """A Debian in a directory: made by debootstrap, filled by its own apt. Nothing of it runs as a service."""
 import os
+import shutil
 
 from .base import run, write_file
 
@@ -45,3 +46,14 @@ def install(tree, wanted):
     _inside(tree, "apt-get", "update", "-qq")
     _inside(tree, "apt-get", "satisfy", "-y", "-qq", "--no-install-recommends", wanted)
     _inside(tree, "apt-get", "clean")
+
+
+def install_files(tree, debs):
+    """Installs packages that are here, with all that they depend on."""
+    folder = "/var/cache/apt/given"
+    os.makedirs(tree + folder)
+    for deb in debs:
+        shutil.copy(deb, tree + folder)
+    _inside(tree, "apt-get", "install", "-y", "-qq", "--no-install-recommends", "-o", "Dpkg::Options::=--force-confold",
+            *(f"{folder}/{os.path.basename(deb)}" for deb in debs))
+    shutil.rmtree(tree + folder)

@@ -10,7 +10,7 @@ import os
 import re
 import shutil
 
-from . import boot
+from . import boot, systems
 from .base import write_file
 from .dialect import DATADIR, SMALL, SOCKET, option_file
 
@@ -18,7 +18,8 @@ PROGRAM = re.compile(r"maria(db|backup)|mbstream|mysql|my_print_defaults")
 SERVER_PROGRAM = re.compile(r"mariadbd$|mysqld$|maria(db-)?backup|mbstream")
 UNITS = "/usr/lib/systemd/system"
 SERVER_ZONE = "+08:00"  # not that of the hosts, as at many sites
-# No package at hand has option files of MySQL. These have the settings of Debian's and Ubuntu's mysql-server.
+PACKAGE_SECONDS = 240
+# Servers in trees of their own have no option files. These have the settings of Debian's and Ubuntu's mysql-server.
 MYSQL_INCLUDES = "!includedir /etc/mysql/conf.d/\n!includedir /etc/mysql/mysql.conf.d/\n"
 MYSQL_SETTINGS = {"user": "mysql", "pid-file": "/run/mysqld/mysqld.pid", "socket": SOCKET, "datadir": DATADIR,
                   "bind-address": "127.0.0.1", "log_error": "/var/log/mysql/error.log", "max_binlog_size": "100M"}
@@ -86,3 +87,12 @@ def install(node, kind):
     (_install_mariadb if kind.unit == "mariadb" else _install_mysql)(node, kind)
     settings = {**kind.places(), **SMALL, **kind.small_settings(), "default_time_zone": SERVER_ZONE}
     write_file(node.root(f"{kind.folder}/y-lab.cnf"), option_file(settings))
+
+
+def install_package(node, kind):
+    """By the package's own scripts. The lab's option file only makes the server small: it names no place of the package."""
+    write_file(node.root(f"{kind.folder}/y-lab.cnf"), option_file({**SMALL, **kind.small_settings()}))
+    node.run(["install", "-d", "-o", "mysql", "-g", "mysql", SMALL["tmpdir"]])
+    node.run(["env", "DEBIAN_FRONTEND=noninteractive", "unshare", "--mount", "sh", "-ec",
+              'mount -t tmpfs tmpfs /var/cache; dpkg --install "$0"',  # debconf's files there are the machine's
+              systems.SERVER_PACKAGE], timeout=PACKAGE_SECONDS)

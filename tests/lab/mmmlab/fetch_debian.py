@@ -59,15 +59,15 @@ class DebianServer:
 
 
 class Apt:
-    """apt for one suite, on a machine on which nothing is installed."""
+    """The machine's apt for some suites, on a machine on which nothing is installed, or what dpkg's file `status` says."""
 
-    def __init__(self, directory, suite):
+    def __init__(self, directory, *suites, status=""):
         self._directory = directory
         for part in ("lists/partial", "cache/archives/partial", "debs"):
             os.makedirs(os.path.join(directory, part))
-        write_file(self._path("status"), "")
+        write_file(self._path("status"), status)
         write_file(self._path("sources.list"),
-                   f"deb [signed-by={KEYRING}] {debian_mirror()} {suite} main\n")
+                   "".join(f"deb [signed-by={KEYRING}] {debian_mirror()} {suite} main\n" for suite in suites))
         self._run(["update", "-qq"], UPDATE_SECONDS)
 
     def _path(self, *parts):

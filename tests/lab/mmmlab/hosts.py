@@ -45,19 +45,23 @@ def _mmm_config(node):
     if node.run(["mmm_config", "host", "--help"], check=False).returncode == 0:
         return "mmm_config"
     tree = boot.system_of(node.lab, node.name)
-    return os.path.join(REPOSITORY, "build", f"stage-{tree.name}" if tree.tree else "stage", "usr/sbin/mmm_config")
+    return os.path.join(REPOSITORY, "build", f"stage-{tree.name}" if tree.has_own_build else "stage", "usr/sbin/mmm_config")
 
 
 def _install(node):
     """What the packages do, and what an administrator has done before mmm-ha comes."""
     kind = mysqld.kind_of(node)
-    distribution.install(node, kind)
-    template.fill_datadir(node, node.root(DATADIR))
+    if boot.system_of(node.lab, node.name).mysql_from:
+        distribution.install_package(node, kind)
+        template.add_application(node)
+    else:
+        distribution.install(node, kind)
+        template.fill_datadir(node, node.root(DATADIR))
+        login = option_file({"user": "root", "password": passwords.of(node.lab)["root"]}, "client")
+        for path in (f"{NODE_ENV['HOME']}/.my.cnf", "/etc/mysql/debian.cnf"):  # the second is logrotate's
+            write_file(node.root(path), login, 0o600)
     for path, text in site_files(kind, node.lab.topology).items():
         write_file(node.root(path), text)
-    login = option_file({"user": "root", "password": passwords.of(node.lab)["root"]}, "client")
-    for path in (f"{NODE_ENV['HOME']}/.my.cnf", "/etc/mysql/debian.cnf"):  # the second is logrotate's
-        write_file(node.root(path), login, 0o600)
     for name, text in mmm_files.kept(node.lab).items():
         own = re.sub(r"(?m)^(\s*this\s+)\S+", rf"\g<1>{node.name}", text)
         write_file(node.root(f"{mmm_files.NODE_FOLDER}/{name}"), own, 0o640)

@@ -56,7 +56,7 @@ class Lab:
     def stage(system):
         """The install tree of the programs under test, built for a system."""
         stage = (os.environ.get("MMM_STAGE") or os.path.join(REPOSITORY, "build", "stage")).rstrip("/")
-        return f"{stage}-{system.name}" if system.tree else stage
+        return f"{stage}-{system.name}" if system.has_own_build else stage
 
     @property
     def power_socket(self):

@@ -12,8 +12,8 @@ import glob
 import os
 import shutil
 
-from . import firststart, hosts, layout, mysqld, standby, template
-from .base import write_file
+from . import boot, firststart, hosts, layout, mysqld, standby, template
+from .base import LabError, write_file
 from .dialect import DATADIR, option_file
 
 WRITER_SECONDS = 60
@@ -23,6 +23,8 @@ STATE_FILES = ("/run/mmm-ha/*.state", "/var/lib/mmm-ha/*")
 
 def rebuild(node):
     """Returns when the new server answers."""
+    if boot.system_of(node.lab, node.name).mysql_from:
+        raise LabError("only its package makes new data for this server; use mmm_clone")
     with standby.stopped(node) as managed:
         _forget(node)
         template.create(node.lab, node.name)

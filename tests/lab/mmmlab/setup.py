@@ -41,7 +41,7 @@ def ensure_stage(lab, system):
     builder = os.path.join(REPOSITORY, "tests", "build")
     if not os.path.exists(builder):
         raise LabError(f"there is no stage at {stage} and no tests/build to make one")
-    done = subprocess.run([builder, *([system.name] if system.tree else [])], stdin=subprocess.DEVNULL, capture_output=True, text=True,
+    done = subprocess.run([builder, *([system.name] if system.has_own_build else [])], stdin=subprocess.DEVNULL, capture_output=True, text=True,
                           errors="replace", check=False)
     if done.returncode != 0:
         lines = (done.stderr or done.stdout).strip().splitlines()
@@ -116,7 +116,8 @@ def up(lab, wanted, configured, files=None):
         _create_hosts(lab)
         power.start_switch(lab)
         _power_on_everything(lab)
-        template.create(lab, wanted.names[0])
+        if not system.mysql_from:
+            template.create(lab, wanted.names[0])
         hosts.set_up(lab)
         _wait_for_cluster(lab)
         cluster.forget_first_cib(lab)

@@ -17,10 +17,21 @@ START_SECONDS = 30
 STOP_SECONDS = 60
 
 
-def _first_statements(kind, known):
+def _application(known):
     app = f"app@'{NETWORK}.%'"
-    return ["CREATE DATABASE app", f"CREATE USER {app} IDENTIFIED BY '{known['app']}'", f"GRANT ALL ON app.* TO {app}",
-            kind.root_password_sql(known["root"])]
+    return ["CREATE DATABASE app", f"CREATE USER {app} IDENTIFIED BY '{known['app']}'", f"GRANT ALL ON app.* TO {app}"]
+
+
+def _first_statements(kind, known):
+    return [*_application(known), kind.root_password_sql(known["root"])]
+
+
+def add_application(node):
+    """To the data that a real package has made. Root logs in as that package has it."""
+    unit = servers.of(node.lab.topology, node.name).unit
+    node.run(["systemctl", "start", unit], timeout=INSTALL_SECONDS)
+    node.run(["mysql", "--execute", "; ".join(["SET sql_log_bin = 0", *_application(passwords.of(node.lab))])])
+    node.run(["systemctl", "stop", unit], timeout=STOP_SECONDS)
 
 
 def _run_statements(socket, statements):
