@@ -35,7 +35,7 @@ target_link_libraries(mmm_tools_model PUBLIC mmm_model)
 mmm_library(mmm_tool_adapters
     adapters/backup_times_file.cpp adapters/catalog_queries.cpp adapters/corosync_tools.cpp adapters/dump_questions.cpp adapters/fencer.cpp
     adapters/mmm_config_file.cpp adapters/mmm_config_grammar.cpp adapters/scheduler.cpp
-    adapters/cib_change.cpp adapters/cib_tools.cpp adapters/temporary_resources.cpp)
+    adapters/cib_change.cpp adapters/cib_tools.cpp adapters/temporary_resources.cpp adapters/corosync_file.cpp)
 target_link_libraries(mmm_tool_adapters PUBLIC mmm_tools_model mmm_cluster_view mmm_config mmm_db PRIVATE LibXml2::LibXml2)
 
 mmm_library(mmm_tls adapters/tls/digest.cpp adapters/tls/identity.cpp adapters/tls/openssl_error.cpp adapters/tls/stream.cpp)

@@ -5,6 +5,7 @@
 #include "lib/base/cat.h"
 #include "lib/base/random_word.h"
 #include "lib/base/text.h"
+#include "lib/tools/adapters/corosync_file.h"
 #include "lib/tools/adapters/mmm_config_file.h"
 #include "lib/tools/model/mmm_files/mmm_accounts.h"
 #include "lib/tools/model/mmm_files/votes_and_fencing.h"
@@ -162,11 +163,12 @@ void add_defaults(
 {
     const auto before =
         model::mmm_config_of(parsed(host.read(path).value_or(""), path).assignments);
-    const auto corosync = split(host.read(corosync_path).value_or(""));
+    const auto corosync = cluster::parse_corosync_file(host.read(corosync_path).value_or(""));
     const bool is_known =
         !before.hosts.empty() ||
         (present_cluster(host) == PresentCluster::real &&
-         (contains(corosync, first_master.name) || contains(corosync, first_master.address)));
+         (corosync.find_node(first_master.name) != nullptr ||
+          corosync.has_address(first_master.name) || corosync.has_address(first_master.address)));
     if (wish.name.empty() && !mmm.given("cluster_name")) {
         const auto kept = before.top.given("cluster_name") ? before.top.text("cluster_name") : "";
         wish.name = is_known ? kept : cluster_name_after(first_master.name);

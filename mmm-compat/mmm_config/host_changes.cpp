@@ -5,6 +5,7 @@
 #include "lib/base/cat.h"
 #include "lib/base/text.h"
 #include "lib/model/stored/stored_state.h"
+#include "lib/tools/adapters/corosync_file.h"
 #include "lib/tools/model/configuration/cluster_commands.h"
 #include "lib/tools/model/mmm_files/mmm_cluster_plan.h"
 #include "lib/tools/setup/machine_look.h"
@@ -120,9 +121,7 @@ private:
 
     [[nodiscard]] bool is_in_corosync(const std::string& name) const
     {
-        return std::ranges::any_of(split(cluster_.corosync, "\n"), [&](const std::string& line) {
-            return split(line) == std::vector<std::string>{"name:", name};
-        });
+        return cluster::parse_corosync_file(cluster_.corosync).find_node(name) != nullptr;
     }
 
     void before(std::string what, std::vector<std::string> argv, std::string input = {})

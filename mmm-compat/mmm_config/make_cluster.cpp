@@ -6,6 +6,7 @@
 #include "lib/base/text.h"
 #include "lib/cluster/cib_description.h"
 #include "lib/model/cluster/watchdog.h"
+#include "lib/tools/adapters/corosync_file.h"
 #include "lib/tools/model/mmm_files/votes_and_fencing.h"
 #include "lib/tools/setup/machine_look.h"
 #include "mmm-compat/mmm_config/fencing_devices.h"
@@ -136,15 +137,6 @@ void add_watchdog(
     }
 }
 
-/// A line of corosync.conf, whatever blanks stand in it.
-bool has_line(std::string_view corosync, std::string_view name, std::string_view value)
-{
-    return std::ranges::any_of(split(corosync, "\n"), [&](const std::string& line) {
-        const auto words = split(line);
-        return words.size() == 2 && words[0] == name && words[1] == value;
-    });
-}
-
 /// Debian's package enables sbd's unit, with a file whose values nobody has chosen.
 bool is_sbd_set_up(const model::MmmConfig& config, ThisHost& host)
 {
@@ -172,15 +164,15 @@ bool is_sbd_set_up(const model::MmmConfig& config, ThisHost& host)
 ClusterSetup
 look_at_setup(const model::MmmConfig& config, ThisHost& host, const model::ClusterStatus& status)
 {
-    const auto corosync = host.read(corosync_path).value_or("");
+    const auto corosync = cluster::parse_corosync_file(host.read(corosync_path).value_or(""));
     const bool is_new = !host.exists("/var/lib/pacemaker/cib/cib.xml");
     const bool runs = !status.nodes.empty();
     return {
         .is_joined = std::ranges::all_of(
             model::nodes_of(config),
-            [&](const auto& node) { return has_line(corosync, "ring0_addr:", node.address); }),
+            [&](const auto& node) { return corosync.has_address(node.address); }),
         .runs = runs,
-        .has_quorum_device = has_line(corosync, "model:", "net"),
+        .has_quorum_device = !corosync.quorum_device.empty(),
         // pcs may have failed half way, after this host and before another one.
         .has_sbd = (runs || !is_new) && is_sbd_set_up(config, host),
         .is_new = is_new,

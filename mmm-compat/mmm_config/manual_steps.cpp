@@ -9,6 +9,7 @@
 #include "lib/model/cluster/watchdog.h"
 #include "lib/model/configuration/configuration_in_effect.h"
 #include "lib/node/configured_settings.h"
+#include "lib/tools/adapters/corosync_file.h"
 #include "lib/tools/model/mmm_files/mmm_cluster_plan.h"
 #include "lib/tools/setup/host_plan.h"
 #include "lib/tools/setup/installation.h"
@@ -21,38 +22,6 @@
 namespace mmm::config_tool {
 
 namespace {
-
-struct CorosyncFile {
-    std::string cluster_name;
-    std::string quorum_device;
-    std::map<std::string, std::vector<std::string>> addresses; ///< of all links, by node
-};
-
-CorosyncFile parse_corosync(std::string_view text)
-{
-    CorosyncFile file;
-    std::string node;
-    std::vector<std::string> links;
-    for (const auto& line : split(text, "\n")) {
-        const auto colon = std::min(line.find(':'), line.size());
-        const auto key = trim(std::string_view(line).substr(0, colon));
-        const auto value = trim(std::string_view(line).substr(std::min(colon + 1, line.size())));
-        if (key == "cluster_name") {
-            file.cluster_name = value;
-        } else if (key == "host") {
-            file.quorum_device = value;
-        } else if (key == "name") {
-            node = value;
-        } else if (key.starts_with("ring") && key.ends_with("_addr")) {
-            links.emplace_back(value);
-        } else if (key == "}" && !links.empty()) {
-            file.addresses[node.empty() ? links.front() : node] = links;
-            node.clear();
-            links.clear();
-        }
-    }
-    return file;
-}
 
 /// The lines NAME=VALUE of a file; a name alone has the value 1.
 model::NameValues assignments_in(std::string text)
@@ -69,17 +38,17 @@ model::NameValues assignments_in(std::string text)
 struct OutsideComparison {
     const model::MmmConfig& config;
     mysql::Settings running;
-    CorosyncFile corosync;
+    cluster::CorosyncFile corosync;
     model::ClusterDifference& difference;
 
     void refuse(const auto&... words) { difference.obstacles.push_back(cat(words...)); }
 
     [[nodiscard]] bool has_link(const std::string& node, const std::string& address) const
     {
-        const auto links = corosync.addresses.find(node);
+        const auto* const links = corosync.find_node(node);
         const auto wanted = net::parse_ip_address(address);
-        return wanted && links != corosync.addresses.end() &&
-               std::ranges::any_of(links->second, [&](const std::string& link) {
+        return wanted && links != nullptr &&
+               std::ranges::any_of(links->addresses, [&](const std::string& link) {
                    return net::parse_ip_address(link) == wanted;
                });
     }
@@ -92,15 +61,15 @@ struct OutsideComparison {
         const auto matching = std::ranges::count_if(
             nodes, [&](const auto& node) { return has_link(node.name, node.address); });
         for (const auto& [name, address] : nodes) {
-            const auto links = corosync.addresses.find(name);
-            if (links == corosync.addresses.end() || has_link(name, address)) {
+            const auto* const links = corosync.find_node(name);
+            if (links == nullptr || has_link(name, address)) {
                 continue;
             }
             const auto former = model::value_of(running.host_map, name);
-            const auto known = join(links->second, ", ");
+            const auto known = join(links->addresses, ", ");
             const bool is_odd_one = matching + 1 == std::ssize(nodes);
             if (has_link(name, former) || (is_odd_one && config.host(name) == nullptr &&
-                                           net::parse_ip_address(links->second.front()))) {
+                                           net::parse_ip_address(links->addresses.front()))) {
                 refuse(
                     "cluster.conf gives ",
                     name,
@@ -161,7 +130,7 @@ struct OutsideComparison {
     {
         const auto vote = model::third_vote_of(config);
         const auto voter = vote && vote->kind == model::ThirdVote::Kind::voter ? vote->name : "";
-        if (vote && !voter.empty() && !corosync.addresses.contains(voter)) {
+        if (vote && !voter.empty() && corosync.find_node(voter) == nullptr) {
             refuse(
                 "the voter ",
                 voter,
@@ -177,7 +146,7 @@ struct OutsideComparison {
         }
         for (const auto& place : current.locations) {
             if (place.id == cat("mmm-hosts-", model::database_id, "-", place.node) &&
-                place.node != voter && corosync.addresses.contains(place.node)) {
+                place.node != voter && corosync.find_node(place.node) != nullptr) {
                 refuse(
                     place.node,
                     " is no voter in cluster.conf, but still a node; first: pcs cluster node "
@@ -303,9 +272,9 @@ void add_manual_steps(
     OutsideComparison outside{
         wanted.config,
         mysql::configured_settings(*database),
-        parse_corosync(host.read(corosync_path).value_or("")),
+        cluster::parse_corosync_file(host.read(corosync_path).value_or("")),
         difference};
-    if (!outside.corosync.addresses.empty()) {
+    if (!outside.corosync.nodes.empty()) {
         outside.compare_addresses();
         outside.compare_name();
         outside.compare_quorum_device();

@@ -12,6 +12,7 @@
 #include "lib/config/option_file.h"
 #include "lib/db/server.h"
 #include "lib/tools/adapters/backup_times_file.h"
+#include "lib/tools/adapters/corosync_file.h"
 
 namespace mmm::monitoring {
 
@@ -44,22 +45,14 @@ Result<std::optional<db::Account>> read_monitoring_account()
 /// From Corosync's file, so that a node keeps its labels while Pacemaker does not answer there.
 void identify_cluster(model::Observation& seen)
 {
-    const auto lines = split(
-        read_whole_file(environment_value("MMM_COROSYNC_FILE", "/etc/corosync/corosync.conf")),
-        "\n");
-    const auto first_value = [&](std::string_view key) {
-        for (const std::string_view line : lines) {
-            if (const auto colon = line.find(':');
-                colon != std::string_view::npos && trim(line.substr(0, colon)) == key) {
-                return std::string(trim(line.substr(colon + 1)));
-            }
-        }
-        return std::string();
-    };
-    seen.cluster_name = lines.empty()
+    const auto text =
+        read_whole_file(environment_value("MMM_COROSYNC_FILE", "/etc/corosync/corosync.conf"));
+    const auto file = cluster::parse_corosync_file(text);
+    seen.cluster_name = text.empty()
                             ? model::value_of(seen.cluster.configuration.properties, "cluster-name")
-                            : first_value("cluster_name");
-    seen.cluster_address = first_value("ring0_addr");
+                            : file.cluster_name;
+    const bool has_address = !file.nodes.empty() && !file.nodes.front().addresses.empty();
+    seen.cluster_address = has_address ? file.nodes.front().addresses.front() : "";
 }
 
 AskServer asking_as(const db::Account& account, const model::ResourceDefinition& database)

@@ -4,6 +4,7 @@
 
 #include "lib/base/cat.h"
 #include "lib/base/text.h"
+#include "lib/tools/adapters/corosync_file.h"
 #include "lib/tools/model/mmm_files/votes_and_fencing.h"
 
 #include <crypt.h>
@@ -135,12 +136,9 @@ PresentCluster present_cluster(ThisHost& host)
         return PresentCluster::none;
     }
     // A site may have made its cluster by adding nodes to the example.
-    const auto nodes = std::ranges::count_if(split(text, "\n"), [](const std::string& line) {
-        return trim(line).starts_with("ring0_addr");
-    });
-    return nodes > 1 || text.find("cluster_name: debian") == std::string::npos
-               ? PresentCluster::real
-               : PresentCluster::sample;
+    const auto file = cluster::parse_corosync_file(text);
+    return file.nodes.size() > 1 || file.cluster_name != "debian" ? PresentCluster::real
+                                                                  : PresentCluster::sample;
 }
 
 bool is_enabled_and_active(ThisHost& host, const std::string& unit)

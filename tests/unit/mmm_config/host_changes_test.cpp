@@ -37,7 +37,10 @@ protected:
     NewCluster hosts = three_hosts();
     model::ACluster now;
     RunningHosts running{
-        wanted_three().description, {}, "name: M1\nname: M2\n\tname: slave1\n", "M2"};
+        wanted_three().description,
+        {},
+        "node {\nname: M1\n}\nnode {\nname: M2\n}\nnode {\n\tname: slave1\n}\n",
+        "M2"};
 };
 
 TEST_F(AChangedDescription, LeavesNodesAloneThatAreNoHosts)

@@ -103,7 +103,8 @@ TEST_F(TheHosts, BecomeACluster)
 TEST_F(TheHosts, AreNotJoinedAgainAfterAFailedStart)
 {
     host.files["/etc/corosync/corosync.conf"] =
-        "ring0_addr: 192.168.0.65\nring0_addr: 192.168.0.66\nring0_addr: 192.168.0.67\n";
+        "node {\nring0_addr: 192.168.0.65\n}\nnode {\nring0_addr: 192.168.0.66\n}\nnode "
+        "{\nring0_addr: 192.168.0.67\n}\n";
 
     EXPECT_EQ(make().exit_status, exit_done);
     EXPECT_THAT(host.commands(), Not(testing::Contains(HasSubstr("cluster setup"))));

@@ -144,7 +144,8 @@ TEST_F(Creating, AnotherClusterAsksAndKeepsThePasswords)
 
 TEST_F(Creating, NamesTheClusterAfterItsFirstMaster)
 {
-    host.files["/etc/corosync/corosync.conf"] = "cluster_name: debian\nname: M1\n";
+    host.files["/etc/corosync/corosync.conf"] =
+        "totem {\ncluster_name: debian\n}\nnode {\nname: M1\n}\n";
 
     create(three_hosts());
 
@@ -174,7 +175,8 @@ TEST_F(Creating, AddsNoNameToAnOlderFile)
 
 TEST_F(Creating, GivesNoNameToAClusterThatExists)
 {
-    host.files["/etc/corosync/corosync.conf"] = "cluster_name: shop\nname: M1\n";
+    host.files["/etc/corosync/corosync.conf"] =
+        "totem {\ncluster_name: shop\n}\nnode {\nname: M1\n}\n";
 
     EXPECT_EQ(create(three_hosts()).exit_status, exit_done);
     EXPECT_THAT(host.files["/d/cluster.conf"], Not(HasSubstr("cluster_name")));
@@ -182,7 +184,8 @@ TEST_F(Creating, GivesNoNameToAClusterThatExists)
 
 TEST_F(Creating, NamesASecondSiteOnAHostOfTheFirst)
 {
-    host.files["/etc/corosync/corosync.conf"] = "cluster_name: mmm\nname: A1\n";
+    host.files["/etc/corosync/corosync.conf"] =
+        "totem {\ncluster_name: mmm\n}\nnode {\nname: A1\n}\n";
 
     create(three_hosts());
 

@@ -134,10 +134,10 @@ TEST_F(TheProgram, FailsWhenNoWriterComesInTime)
 TEST_F(TheProgram, TakesNoClusterOfSeveralNodesForTheExampleOfDebian)
 {
     auto& corosync = host.files["/etc/corosync/corosync.conf"];
-    corosync = "cluster_name: debian\n ring0_addr: 192.168.0.65\n #ring0_addr: 192.168.0.66\n";
+    corosync = "totem {\n cluster_name: debian\n}\nnode {\n ring0_addr: 192.168.0.65\n}\n#node {\n";
     cluster.status.nodes.pop_back();
     EXPECT_EQ(run_on("cluster --keep-nodes --yes").exit_status, exit_failed);
-    corosync += " ring0_addr: 192.168.0.66\n";
+    corosync += "node {\n ring0_addr: 192.168.0.66\n}\n";
     EXPECT_EQ(run_on("cluster --keep-nodes --yes").exit_status, exit_done);
     EXPECT_EQ(run_on("cluster --yes").exit_status, exit_failed);
 }

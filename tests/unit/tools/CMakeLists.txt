@@ -36,7 +36,7 @@ mmm_unit_test(model_monitoring_test
     LIBRARIES mmm_tools_model)
 mmm_unit_test(tool_adapters_test
     SOURCES adapters/mmm_config_file_test.cpp adapters/scheduler_test.cpp adapters/cib_tools_test.cpp
-        adapters/temporary_resources_test.cpp adapters/tls/stream_test.cpp
+        adapters/temporary_resources_test.cpp adapters/tls/stream_test.cpp adapters/corosync_file_test.cpp
     LIBRARIES mmm_tool_adapters mmm_tls Threads::Threads)
 target_compile_definitions(tool_adapters_test PRIVATE MMM_TEST_DATA="${PROJECT_SOURCE_DIR}/tests/data")
 mmm_unit_test(copies_test
