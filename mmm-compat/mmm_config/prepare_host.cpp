@@ -348,11 +348,17 @@ private:
         const auto statement = model::origins_statement(situation_.series);
         const auto answer = statement.empty() ? Result(std::string()) : ask(statement);
         RETURN_IF_ERROR(answer);
+        const auto& variables = situation_.server.variables;
+        model::RunningSettings running{{variables.begin(), variables.end()}};
         for (const auto& line : split(*answer, "\n")) {
             if (const auto words = split(line); words.size() == 2) {
-                situation_.origins[words[0]] = words[1];
+                running.origins[words[0]] = words[1];
             }
         }
+        const auto command =
+            model::defaults_command(situation_.series, program_of(*config_.host(situation_.name)));
+        const auto help = command.empty() ? "" : host_.run(command).value_or("");
+        situation_.origins = model::without_defaults(std::move(running), help).origins;
         return {};
     }
 

@@ -98,10 +98,15 @@ std::string option_file_of(const model::MmmValues& described)
     return described_or(described, "mysql_cnf", usual_option_file);
 }
 
+std::string program_of(const model::MmmValues& described)
+{
+    return described_or(described, "mysql_binary", usual_program);
+}
+
 Result<std::string> read_defaults(ThisHost& host, const model::MmmValues& described)
 {
     return host.run(
-        {described_or(described, "mysql_binary", usual_program),
+        {program_of(described),
          cat("--defaults-file=", option_file_of(described)),
          "--print-defaults"});
 }

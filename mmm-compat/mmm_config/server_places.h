@@ -19,6 +19,8 @@ std::string lines_for_places(ThisHost& host, const model::MmmConfig& given = {})
 /// The option file that the cluster will start the server of this host with.
 std::string option_file_of(const model::MmmValues& described);
 
+std::string program_of(const model::MmmValues& described);
+
 /// What the server's program prints of its option files (--print-defaults).
 Result<std::string> read_defaults(ThisHost& host, const model::MmmValues& described);
 

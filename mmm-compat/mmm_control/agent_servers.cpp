@@ -3,6 +3,7 @@
 #include "mmm-compat/mmm_control/agent_servers.h"
 
 #include "lib/base/cat.h"
+#include "lib/base/subprocess.h"
 #include "lib/db/buffer_pool.h"
 #include "lib/model/server/privileges.h"
 #include "lib/node/configured_settings.h"
@@ -123,7 +124,8 @@ Result<std::unique_ptr<ServerPool>> AgentServers::open_pool(
 Result<model::RunningSettings>
 AgentServers::read_settings(const model::MmmView& roles, const std::string& host, Deadline deadline)
 {
-    auto connection = mysql::log_in(mysql::configured_settings(roles.definition), host, deadline);
+    const auto settings = mysql::configured_settings(roles.definition);
+    auto connection = mysql::log_in(settings, host, deadline);
     RETURN_IF_ERROR(connection);
     const auto series = model::series_of_version(connection->server_version());
     const auto statement = series ? model::origins_statement(*series) : "";
@@ -141,7 +143,11 @@ AgentServers::read_settings(const model::MmmView& roles, const std::string& host
     for (std::size_t row = 0; row < variables->size(); ++row) {
         running.variables[variables->text(row, "Variable_name")] = variables->text(row, "Value");
     }
-    return running;
+    // This host's program stands in for that of the other one.
+    const auto command = model::defaults_command(*series, settings.binary);
+    const auto help = command.empty() ? ProgramOutput() : run_program(command, deadline);
+    RETURN_IF_ERROR(help);
+    return model::without_defaults(std::move(running), help->standard_output);
 }
 
 Result<model::MoveSituation> AgentServers::observe_move(

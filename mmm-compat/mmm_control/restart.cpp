@@ -189,8 +189,7 @@ private:
         if (!running) {
             tell(cat("what SET GLOBAL has changed there is unknown: ", running.error().message));
         } else if (const auto lines = model::set_at_run_time(*running); !lines.empty()) {
-            tell(cat(
-                "the restart undoes SET GLOBAL, unless my.cnf says the same: ", join(lines, ", ")));
+            tell(cat("the restart keeps these only if my.cnf has them: ", join(lines, ", ")));
         }
     }
 

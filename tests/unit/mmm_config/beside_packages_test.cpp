@@ -129,6 +129,18 @@ TEST(TheNextStart, ChangesWhatTheFilesDoNotSayOrSayOtherwise)
     EXPECT_THAT(set_at_run_time(running), ElementsAre(R"(max_connections = "500")"));
 }
 
+TEST(TheNextStart, OfMysqlChangesNothingThatOnlyASessionHasSet)
+{
+    const auto running = model::without_defaults(
+        {{{"autocommit", "ON"}, {"sql_big_selects", "ON"}, {"wait_timeout", "60"}},
+         {{"autocommit", "statement"},
+          {"sql_big_selects", "statement"},
+          {"wait_timeout", "statement"}}},
+        "Usage\n-------- ---\nautocommit    TRUE\nwait-timeout  28800\n\nTo see more\n");
+
+    EXPECT_THAT(set_at_run_time(running), ElementsAre(R"(wait_timeout = "60")"));
+}
+
 TEST(TheNextStart, ChangesNothingThatIsOnlySpeltOtherwiseOrIsOurs)
 {
     const model::RunningSettings running{

@@ -119,7 +119,7 @@ TEST_F(ARestart, FirstTellsWhatItUndoes)
     ASSERT_FALSE(cluster.said.empty());
     EXPECT_EQ(
         cluster.said.front(),
-        "slave1: the restart undoes SET GLOBAL, unless my.cnf says the same: max_connections = "
+        "slave1: the restart keeps these only if my.cnf has them: max_connections = "
         "\"500\"");
 }
 

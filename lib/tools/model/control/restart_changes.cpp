@@ -112,7 +112,49 @@ bool is_worth_a_line(const RunningSettings& running, const std::string& name)
     return !is_second_name && !is_set_by_cluster(name) && origin_of(running, name) != "persisted";
 }
 
+/// The table at the end of `mysqld --verbose --help`.
+ServerOptions compiled_defaults(std::string_view help)
+{
+    ServerOptions defaults;
+    const auto table = help.substr(std::min(help.find("\n--------"), help.size()));
+    for (const auto& line : split(table.substr(0, table.find("\n\n")), "\n")) {
+        auto name = line.substr(0, line.find(' '));
+        const auto value = trim(std::string_view(line).substr(name.size()));
+        std::ranges::replace(name, '-', '_');
+        defaults[main_name(name)] = value == "(No default value)" ? "" : value;
+    }
+    if (!defaults.empty()) {
+        defaults["time_zone"] = "SYSTEM";
+    }
+    return defaults;
+}
+
 } // namespace
+
+std::vector<std::string> defaults_command(const ServerSeries& series, const std::string& program)
+{
+    if (series.family == ServerFamily::mariadb || origins_statement(series).empty()) {
+        return {};
+    }
+    return {program, "--no-defaults", "--verbose", "--help"};
+}
+
+RunningSettings without_defaults(RunningSettings running, std::string_view help)
+{
+    const auto defaults = compiled_defaults(help);
+    std::erase_if(running.origins, [&](const auto& origin) {
+        const auto& name = origin.first;
+        if (defaults.empty() || origin.second == "persisted" || !running.variables.contains(name)) {
+            return false;
+        }
+        // The options of components are missing, too; their names have a dot.
+        const auto compiled = defaults.find(main_name(name));
+        return compiled == defaults.end()
+                   ? origin.second == "statement" && name.find('.') == std::string::npos
+                   : shown_value(compiled->second) == shown_value(running.variables.at(name));
+    });
+    return running;
+}
 
 std::string origins_statement(const ServerSeries& series)
 {
@@ -124,14 +166,12 @@ std::string origins_statement(const ServerSeries& series)
     if (!series.has(Capability::data_dictionary)) {
         return {};
     }
-    // The server itself sets foreign_key_checks while it starts.
     return "SELECT VARIABLE_NAME AS name, CASE WHEN p.VARIABLE_VALUE IS NOT NULL AND "
            "(VARIABLE_SOURCE <> 'DYNAMIC' OR p.VARIABLE_VALUE = g.VARIABLE_VALUE) THEN 'persisted' "
            "WHEN VARIABLE_SOURCE = 'DYNAMIC' THEN 'statement' ELSE 'file' END AS origin FROM "
            "performance_schema.variables_info JOIN performance_schema.global_variables g USING "
            "(VARIABLE_NAME) LEFT JOIN performance_schema.persisted_variables p USING "
-           "(VARIABLE_NAME) WHERE VARIABLE_SOURCE NOT IN ('COMPILED', 'COMMAND_LINE') AND "
-           "(VARIABLE_SOURCE <> 'DYNAMIC' OR IFNULL(SET_USER, '') <> '')";
+           "(VARIABLE_NAME) WHERE VARIABLE_SOURCE NOT IN ('COMPILED', 'COMMAND_LINE')";
 }
 
 std::vector<std::string> changes_at_next_start(
