@@ -19,8 +19,8 @@ ERROR_LOG = "/var/log/mysql/error.log"
 APT = ("mount -t tmpfs tmpfs /var/cache; mkdir -p /var/cache/apt/archives/partial /var/log/apt; "
        'DEBIAN_FRONTEND=noninteractive apt-get install -y -q -o Dpkg::Options::=--force-confnew "$@" 2>&1')
 # As Oracle's packages have it, and a site.
-PASSWORD_CHECK = ("SET sql_log_bin = 0; SET GLOBAL super_read_only = 0; INSTALL COMPONENT 'file://component_validate_password'; "
-                  "SET GLOBAL validate_password.policy = LOW")
+PASSWORD_CHECK = ("SET sql_log_bin = 0; SET GLOBAL super_read_only = 0; "
+                  "INSTALL COMPONENT 'file://component_validate_password'")
 SETTINGS = "[mysqld]\nmax_connections = 500\nvalidate_password.policy = LOW\n"
 
 
@@ -50,8 +50,9 @@ class BesideTheRealPackage(FirstSteps):
 
     def switch_the_option_file(self):
         """As mariadb-common does it."""
-        self.run_on("M1", "sh", "-ec", "echo '!includedir /etc/mysql/conf.d/' >/etc/mysql/mariadb.cnf; "
-                                       "update-alternatives --install /etc/mysql/my.cnf my.cnf /etc/mysql/mariadb.cnf 500")
+        self.run_on("M1", "sh", "-ec",
+                    "echo '!includedir /etc/mysql/conf.d/' >/etc/mysql/mariadb.cnf; "
+                    "update-alternatives --install /etc/mysql/my.cnf my.cnf /etc/mysql/mariadb.cnf 500")
         cure = "update-alternatives --set my.cnf /etc/mysql/mysql.cnf"
         self.assertIn(cure, self.install("M1", "--reinstall", packages.debs()["mmm-ha-resource-agents"]))
         status, told = self.told("M1", "mmm_config", "host", "--yes")
@@ -95,7 +96,8 @@ class BesideTheRealPackage(FirstSteps):
         status, told = self.told(other, "mmm_control", "restart", writer)
         self.assertEqual(status, 0, told)
         self.wait_until_whole()
-        self.wait_for("the socket open to all", lambda: self.run_on(writer, "stat", "-c", "%a", "/run/mysqld") == "755\n")
+        self.wait_for("the socket open to all",
+                      lambda: self.run_on(writer, "stat", "-c", "%a", "/run/mysqld") == "755\n")
         self.assertEqual(self.run_on(writer, "readlink", "/etc/systemd/system/mysql.service"), "/dev/null\n")
 
     def test_a_cluster_is_made_and_lives(self):

@@ -22,7 +22,8 @@ constexpr std::string_view variables_of_cluster =
     "enforce_gtid_consistency init_file datadir socket pid_file skip_slave_start "
     "skip_replica_start ignore_db_dirs slave_connections_needed_for_purge binlog_commit_wait_ "
     "binlog_group_commit_ innodb_buffer_pool_dump_ innodb_buffer_pool_load_ "
-    "innodb_max_dirty_pages_pct innodb_io_capacity innodb_old_blocks_pct";
+    "innodb_max_dirty_pages_pct innodb_io_capacity innodb_old_blocks_pct init_slave init_replica "
+    "max_connect_errors";
 
 bool is_set_by_cluster(const std::string& variable)
 {
