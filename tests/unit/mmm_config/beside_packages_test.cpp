@@ -1,6 +1,7 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
 // What "mmm_config host" makes of the servers that distributions install.
+#include "lib/base/text.h"
 #include "lib/tools/model/control/restart_changes.h"
 #include "lib/tools/setup/host_plan.h"
 #include "lib/tools/setup/installation.h"
@@ -139,6 +140,13 @@ TEST(TheNextStart, OfMysqlChangesNothingThatOnlyASessionHasSet)
         "Usage\n-------- ---\nautocommit    TRUE\nwait-timeout  28800\n\nTo see more\n");
 
     EXPECT_THAT(set_at_run_time(running), ElementsAre(R"(wait_timeout = "60")"));
+}
+
+TEST(TheDefaultsOfMysql, AreNotAskedAsRootWhoWouldOwnANewKeyring)
+{
+    const auto command = defaults_command(*model::parse_series("mysql-8.0"), "/usr/sbin/mysqld");
+
+    EXPECT_THAT(join(command, " "), testing::StartsWith("/usr/bin/setpriv --reuid=65534 "));
 }
 
 TEST(TheNextStart, ChangesNothingThatIsOnlySpeltOtherwiseOrIsOurs)

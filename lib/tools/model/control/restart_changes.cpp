@@ -137,7 +137,16 @@ std::vector<std::string> defaults_command(const ServerSeries& series, const std:
     if (series.family == ServerFamily::mariadb || origins_statement(series).empty()) {
         return {};
     }
-    return {program, "--no-defaults", "--verbose", "--help"};
+    // As nobody: even for its help the program opens the keyring, and creates one that is missing.
+    return {
+        "/usr/bin/setpriv",
+        "--reuid=65534",
+        "--regid=65534",
+        "--clear-groups",
+        program,
+        "--no-defaults",
+        "--verbose",
+        "--help"};
 }
 
 RunningSettings without_defaults(RunningSettings running, std::string_view help)
