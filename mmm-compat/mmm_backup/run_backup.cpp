@@ -160,9 +160,10 @@ take_planned(const BackupContext& context, copies::BackupWish wish, const copies
     if (!backup) {
         return failed(backup.error());
     }
+    const auto places = copies::places_of(context.host.server);
     Outcome outcome;
     outcome.text = context.command.json ? cat(json_of(*backup), "\n")
-                                        : cat("OK: ",
+                                        : cat(places ? "OK: " : "WARNING: ",
                                               context.host.name,
                                               " is backed up to ",
                                               context.store.where(backup->name),
@@ -181,7 +182,7 @@ take_planned(const BackupContext& context, copies::BackupWish wish, const copies
                 ": ",
                 backup->partial));
     }
-    if (const auto places = copies::places_of(context.host.server); !places) {
+    if (!places) {
         outcome.messages.push_back(
             cat("warning: mmm_restore could not put this backup into this host's data directory: ",
                 places.error().message));
