@@ -126,11 +126,12 @@ With the package bash-completion, Tab completes commands, hosts, roles, addresse
 	continue. *--pause* waits for Enter at each stopped host; without an answer the server stays
 	stopped. *why* shows which settings wait for a restart.
 
-*quarantine* [*--sql*|*--json*] [*--login* _file_] [*--with-kept*] _host_
+*quarantine* [*--sql*|*--json*] [*--login* _file_] [*--with-kept*] [*--show-passwords*] _host_
 	On a quarantined host: lists the transactions that the writer lacks, by time, table and key. Each is
 	compared with the writer's rows, and marked _free_, _same_, _conflict_ or _unknown_. The rows are read with the
 	account in the group [client] of _file_, or else as root. *--sql* prints the free ones. Nothing is applied.
 	*--with-kept* also checks the saved copies of transactions that were rolled back or discarded earlier.
+	Statements are cut where a password may follow, unless *--show-passwords* is given.
 
 *quarantine --end* [*--json*] _host_
 	On a quarantined host, while there is no writer: ends the quarantine, so that it may be promoted.

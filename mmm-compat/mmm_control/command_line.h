@@ -60,6 +60,7 @@ struct Command {
     std::string login = {};                                   ///< quarantine --login FILE
     int hours = 6;                                            ///< report --hours N
     bool with_kept = false;                                   ///< quarantine --with-kept
+    bool shows_passwords = false;                             ///< quarantine --show-passwords
     std::vector<std::string> tables = {};                     ///< compare --tables LIST
     bool check = false;                                       ///< status --check
     bool cold = false;             ///< --cold: the next writer is not warmed

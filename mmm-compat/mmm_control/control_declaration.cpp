@@ -373,12 +373,17 @@ void ControlDeclaration::add_quarantine()
          "also check the saved copies of transactions that were rolled back or discarded earlier; "
          "otherwise these are only listed"},
         &parsed_.with_kept);
+    const auto& passwords = add_option(
+        quarantine,
+        {"--show-passwords",
+         "do not cut statements such as CREATE USER where a password may follow"},
+        &parsed_.shows_passwords);
     add_option(
         quarantine,
         {"--end",
          "end the quarantine, so that <host> may be promoted; only while there is no writer"},
         &flag_)
-        .excludes(sql, login, kept);
+        .excludes(sql, login, kept, passwords);
     add_argument(quarantine, "host", hosts()).required();
 }
 

@@ -134,6 +134,7 @@ review_host(const copies::ThisHost& host, const Command& command, const Limits& 
             Errc::unsupported, "its transactions have no GTIDs. Next: mysqlbinlog --verbose"};
     }
     model::StrandedReview review{host.name, writer};
+    review.shows_passwords = command.shows_passwords;
     const auto log = copies::read_own_binary_log(host.server);
     RETURN_IF_ERROR(log);
     auto read = read_stranded(*log, of_writer, review);

@@ -48,6 +48,7 @@ CASES = (
     ("DELETE FROM app.parents WHERE id = 2", "", "unknown", "foreign keys may reference"),
     ("INSERT INTO app.keyless VALUES (1)", "", "unknown", "no primary key or usable unique key"),
     ("INSERT INTO app.watched VALUES (1)", "", "unknown", "triggers"),
+    ("CREATE USER late IDENTIFIED BY 'Tr0ub4dor'", "", "unknown", "as a statement"),
     ("CREATE TABLE app.late (id INT PRIMARY KEY)", "", "unknown", "as a statement"),
     ("BEGIN; INSERT INTO app.items VALUES (8, 'i', 8); UPDATE app.items SET name = 'late' WHERE id = 4; COMMIT", "", "free", None))
 
@@ -84,7 +85,11 @@ class AQuarantinedHost(ChoreTest):
             self.assertIn("cannot replicate from the writer 'M2'", self.control("M1", "quarantine", "--end", "M1"))
             self.assertEqual({each["verdict"] for each in self.verdicts()}, {"unknown"}, "root does not get to the writer")
             found = self.verdicts("--login", LOGIN)
-            self.say(self.control("M1", "quarantine", "--login", LOGIN, "M1"))
+            listing = self.control("M1", "quarantine", "--login", LOGIN, "M1")
+            self.say(listing)
+            self.assertIn("IDENTIFIED [removed]", listing)
+            self.assertNotIn("Tr0ub4dor", f"{listing} {found}")
+            self.assertNotIn("[removed]", self.control("M1", "quarantine", "--show-passwords", "M1"))
             self.assertEqual([each["verdict"] for each in found], [case[2] for case in CASES])
             for each, (statement, _, _, reason) in zip(found, CASES):
                 self.assertIn(reason or "", each["reason"] or "", statement)

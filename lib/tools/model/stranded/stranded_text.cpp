@@ -5,6 +5,7 @@
 #include "lib/base/cat.h"
 #include "lib/base/foreign_text.h"
 #include "lib/base/json.h"
+#include "lib/base/text.h"
 
 #include <algorithm>
 
@@ -17,6 +18,30 @@ std::string on_one_line(std::string_view text)
 {
     constexpr std::size_t longest = 300;
     return cat(printable(whole_characters(text, longest)), text.size() > longest ? "..." : "");
+}
+
+/// Cut behind the first word that may announce a password, because a password can contain what
+/// looks like its own end.
+std::string shown_statement(const StrandedReview& review, const std::string& statement)
+{
+    const auto lower = to_lower(statement);
+    auto cut = std::string::npos;
+    for (const std::string_view word :
+         {"identified",
+          "password",
+          "passwd",
+          "passphrase",
+          "pwd",
+          "secret",
+          "authentication_string",
+          "://"}) {
+        if (const auto at = lower.find(word); at != std::string::npos) {
+            cut = std::min(cut, at + word.size());
+        }
+    }
+    return review.shows_passwords || cut == std::string::npos
+               ? statement
+               : cat(statement.substr(0, cut), " [removed]");
 }
 
 std::string_view verb_of(const RowChange& change)
@@ -73,6 +98,7 @@ std::string ascii_of(std::string text)
 std::string stranded_listing(const StrandedReview& review, TimeText time_text)
 {
     constexpr std::size_t most_rows = 20;
+    bool has_cut = false;
     std::string text;
     for (std::size_t i = 0; i < review.transactions.size(); ++i) {
         const auto& changes = review.transactions[i].changes;
@@ -92,8 +118,14 @@ std::string stranded_listing(const StrandedReview& review, TimeText time_text)
                 cat("    and ", changes.rows.size() - most_rows, " more rows; --json has all\n");
         }
         for (const auto& statement : changes.statements) {
-            text += cat("    ", on_one_line(statement), "\n");
+            const auto shown = shown_statement(review, statement);
+            has_cut = has_cut || shown != statement;
+            text += cat("    ", on_one_line(shown), "\n");
         }
+    }
+    if (has_cut) {
+        text +=
+            "# Statements are cut where a password may follow; --show-passwords prints the rest.\n";
     }
     for (const auto& gap : review.gaps) {
         text += cat("# Warning: ", on_one_line(gap), "\n");
@@ -113,6 +145,9 @@ std::string stranded_listing(const StrandedReview& review, TimeText time_text)
 std::string stranded_json(const StrandedReview& review)
 {
     auto verdict = review.verdicts.begin();
+    const auto statement_json = [&](const std::string& statement) {
+        return ascii_of(shown_statement(review, statement));
+    };
     const auto transaction_json = [&](const StrandedTransaction& each) {
         const auto& [fit, reason] = *verdict++;
         const auto row_json = [&, is_free = fit == RowFit::free](const RowChange& row) {
@@ -133,7 +168,7 @@ std::string stranded_json(const StrandedReview& review)
              {"verdict", to_text(fit)},
              {"reason", Json::text_or_null(reason)},
              {"rows", Json::array(each.changes.rows, row_json)},
-             {"statements", Json::array(each.changes.statements, ascii_of)}});
+             {"statements", Json::array(each.changes.statements, statement_json)}});
     };
     return Json::object({{"host", review.host},
                          {"writer", review.writer},

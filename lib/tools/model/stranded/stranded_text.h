@@ -18,6 +18,7 @@ struct StrandedReview {
     std::vector<FitVerdict> verdicts = {}; ///< one for each transaction
     TableDefinitions tables = {};
     std::vector<std::string> gaps = {}; ///< why the list may lack transactions
+    bool shows_passwords = false;
 };
 
 using TimeText = std::string (*)(std::int64_t seconds_since_epoch);

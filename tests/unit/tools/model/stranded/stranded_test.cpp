@@ -47,6 +47,31 @@ TEST(ARowEvent, GivesItsTableAndItsImages)
     EXPECT_THAT(read_changes(logged_event(40, ""), false).unread, HasSubstr("type 40"));
 }
 
+TEST(AStrandedStatement, ShowsItsPasswordOnlyWhenAskedTo)
+{
+    const auto shown = [](const std::string& statement, bool shows_passwords) {
+        StrandedReview review{"M1", "M2"};
+        review.transactions.push_back({"0-1-1", 0, {.statements = {statement}}});
+        review.verdicts.push_back({RowFit::unknown, ""});
+        review.shows_passwords = shows_passwords;
+        const auto time_text = [](std::int64_t) { return "then"s; };
+        return stranded_listing(review, time_text) + stranded_json(review) +
+               stranded_sql(review, time_text);
+    };
+    for (const auto* statement :
+         {"CREATE USER a IDENTIFIED BY 'Tr0ub4dor'",
+          "grant all on *.* to a identified\n/* for the shop */ by\n'Tr0ub4dor'",
+          "ALTER USER a IDENTIFIED VIA ed25519 USING PASSWORD('Tr0ub4dor')",
+          "SET PASSWORD FOR a = 'Tr0ub4dor'",
+          "UPDATE mysql.user SET authentication_string = 'Tr0ub4dor'",
+          "CREATE TABLE t (id INT) ENGINE=FEDERATED CONNECTION='mysql://a:Tr0ub4dor/1@db/app/t'"}) {
+        EXPECT_THAT(shown(statement, false), testing::Not(HasSubstr("Tr0ub4dor")));
+        EXPECT_THAT(shown(statement, false), HasSubstr("--show-passwords"));
+        EXPECT_THAT(shown(statement, true), HasSubstr("Tr0ub4dor"));
+    }
+    EXPECT_THAT(shown("ALTER TABLE t ADD c CHAR(9) DEFAULT 'x'", false), HasSubstr("DEFAULT 'x'"));
+}
+
 TEST(BinaryJson, ThatContainsItselfIsNotRead)
 {
     EXPECT_EQ(json_cell("\2\1\0\7\0\5\xff\xff"s), (Cell{Cell::Kind::json, "[-1]"}));
