@@ -95,6 +95,7 @@ private:
         if (host.running && host.promotion_score == score::never) {
             host.refusal = decode_field(reported("refusal"));
         }
+        host.promoted = host.promoted || is_forgotten_writer(host);
         // Such a promotion succeeds for Pacemaker, which demotes the host next.
         host.promoted = host.promoted && host.refusal.empty();
         if (host.promoted) {
@@ -126,6 +127,22 @@ private:
             failed = failed || instance.failed;
         }
         return failed;
+    }
+
+    /// Pacemaker records a change of parameters as a start, and from then on knows the role only by
+    /// its monitors. Maintenance ends these, so the writer is shown as unpromoted.
+    [[nodiscard]] bool is_forgotten_writer(const Host& host) const
+    {
+        const auto is_promoted = [&](const ResourceInstance& each) {
+            return each.id == database_.id && each.role == InstanceRole::promoted;
+        };
+        const auto is_left_alone = [&](const ResourceInstance& each) {
+            return each.id == database_.id && contains(each.nodes, host.name) && !each.failed &&
+                   each.role == InstanceRole::unpromoted && !each.managed;
+        };
+        return host.promotion_score == score::writer &&
+               std::ranges::any_of(view_.status.instances, is_left_alone) &&
+               std::ranges::none_of(view_.status.instances, is_promoted);
     }
 
     /// The operator's order first, then membership, then what else the operator wants, then what
