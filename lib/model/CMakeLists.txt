@@ -8,7 +8,7 @@ mmm_library(mmm_model
     history/move_history.cpp history/move_history_text.cpp
     host/admin_order.cpp host/commit_wait.cpp host/data_standing.cpp host/doubts.cpp host/expiry.cpp host/failed_logins.cpp
     host/health.cpp host/host_checks.cpp host/host_progress.cpp host/host_reason.cpp host/host_report.cpp host/host_state.cpp
-    host/host_verdict.cpp host/operator_request.cpp host/unreached_server.cpp host/version_standing.cpp
+    host/disk_usage.cpp host/host_verdict.cpp host/operator_request.cpp host/unreached_server.cpp host/version_standing.cpp
     host/client_tries.cpp host/ways_in.cpp host/client_troubles.cpp host/replica_lag.cpp host/slow_work.cpp host/backlog_watch.cpp server/applier_settings.cpp
     log/event_groups.cpp log/log_relocation.cpp log/own_writes.cpp log/placed_events.cpp
     binlog/binlog_event.cpp binlog/binlog_file.cpp

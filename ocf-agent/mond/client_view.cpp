@@ -19,6 +19,7 @@
 #include "ocf-agent/mond/spare_connection.h"
 #include "ocf-agent/mond/stale_failures.h"
 #include "ocf-agent/mond/writer_probe.h"
+#include "ocf-agent/mysql/host/disk_report.h"
 #include "ocf-agent/mysql/host/report.h"
 #include "ocf-agent/mysql/server/server_log.h"
 
@@ -86,6 +87,7 @@ public:
         , probe_(settings)
         , reach_(settings)
         , commits_(settings)
+        , disks_(settings)
     {
         for (const auto& log : mysql::ends_of_logs(settings)) {
             logs_.emplace_back(log.file);
@@ -117,6 +119,7 @@ public:
         view.hung_server = commits_.hung_server();
         report(call, view, doubts);
         failures_.run(call);
+        disks_.renew(call);
         return probe_.misses_writer() || commits_.seen().is_suspicious() || reach_.is_suspicious()
                    ? quick_round
                    : time_to_common_round();
@@ -143,6 +146,7 @@ private:
             look_at_sessions(**server);
         }
         probe_.run(call, **server);
+        disks_.find_logs(**server);
         serve_warming(settings_, call.environment.node, **server);
     }
 
@@ -241,6 +245,7 @@ private:
     WriterProbe probe_;
     ReachWatch reach_;
     CommitProgress commits_;
+    mysql::DiskReport disks_;
     StaleFailures failures_;
     SpareConnection spare_;
     model::ClientTroubles troubles_;

@@ -79,6 +79,7 @@ inline constexpr auto table = std::to_array<Value>({
     {"lag", unlisted, "how far it is behind an external source"},
     {"behind", unlisted, "its lag, while that is not what its server says"},
     {"backlog", unlisted, "how long a master would need to catch up in a failover, and why"},
+    {"disks", unlisted, "the size and free space of the disks of its data and logs"},
     {"starting", unlisted, "the version of a master's server, until it has a score"},
     {"current", unlisted, "there has been a writer since the node joined"},
     {"notes", unlisted, "whether the host recognises its data, and the last term that it has seen"},

@@ -15,6 +15,7 @@
 #include "lib/model/host/promotion_score.h"
 #include "lib/model/host/slow_work.h"
 #include "lib/model/stored/stored_state.h"
+#include "ocf-agent/mysql/host/disk_report.h"
 #include "ocf-agent/mysql/host/progress.h"
 #include "ocf-agent/mysql/server/budgets.h"
 #include "ocf-agent/mysql/server/check_settings.h"
@@ -48,12 +49,14 @@ struct Surroundings {
     std::optional<FileVersion> program;
     std::optional<FileVersion> data;
     bool is_usable = false;
+    bool has_full_disk = false;
 
     bool operator==(const Surroundings&) const = default;
 };
 
-Surroundings look_around(const ocf::Call& call, const Settings& settings)
+Surroundings look_around(const ocf::Call& call, const Settings& settings, DiskReport& disks)
 {
+    disks.renew(call);
     const auto options = run_program(
         {settings.binary, cat("--defaults-file=", settings.config), "--print-defaults"},
         Deadline::after(tool_budget));
@@ -62,7 +65,8 @@ Surroundings look_around(const ocf::Call& call, const Settings& settings)
         version_of(settings.binary),
         version_of(settings.datadir),
         has_room(settings.datadir) && !find_killed_server(settings) &&
-            check_settings(call, settings)};
+            check_settings(call, settings),
+        disks.has_full_disk()};
 }
 
 /// This server may be the next writer, or the replica for which commits wait.
@@ -87,10 +91,11 @@ void sit_out_pause(const ocf::Call& call, const Settings& settings, std::chrono:
     if (!lock) {
         return;
     }
-    const auto before = look_around(call, settings);
+    DiskReport disks(settings);
+    const auto before = look_around(call, settings, disks);
     const auto shortest = Deadline::after(pause_while_needed);
     wait_for(Deadline::after(pause), between_looks_for_repair, [&] {
-        return look_around(call, settings) != before ||
+        return look_around(call, settings, disks) != before ||
                (shortest.passed() && may_clients_wait(settings));
     });
     // Pacemaker 2.1.5 would not look again by itself before cluster-recheck-interval has passed.
@@ -124,8 +129,11 @@ void pace_starts(const ocf::Call& call, const Settings& settings, StartResult re
     // A cleanup has ended the last pause.
     log::failure(ProcessLock::end_holder(pause_lock(settings), now.deadline));
     const auto path = model::stored_path("mysql-R.failing", settings.resource);
+    // mmm_mond, which measures the disks otherwise, runs only beside a server.
+    if (result == StartResult::failed || ::unlink(path.c_str()) == 0) {
+        DiskReport(settings).renew(call);
+    }
     if (result == StartResult::succeeded) {
-        ::unlink(path.c_str());
         return;
     }
     const auto failed = count_failed_start(path);

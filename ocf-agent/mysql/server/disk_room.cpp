@@ -2,6 +2,8 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "ocf-agent/mysql/server/disk_room.h"
 
+#include "lib/model/host/disk_usage.h"
+
 #include <sys/statvfs.h>
 
 #include <cstdint>
@@ -10,12 +12,10 @@ namespace mmm::mysql {
 
 bool has_room(const std::string& directory)
 {
-    constexpr std::uint64_t enough = 1024 * 1024; // bytes
-
     struct statvfs disk {};
 
     return ::statvfs(directory.c_str(), &disk) != 0 ||
-           std::uint64_t{disk.f_bavail} * disk.f_frsize >= enough;
+           std::uint64_t{disk.f_bavail} * disk.f_frsize >= model::least_disk_space;
 }
 
 } // namespace mmm::mysql
