@@ -13,7 +13,7 @@ mmm_library(mmm_tools_model
     model/control/mode_plan.cpp model/control/move_plan.cpp model/control/move_preview.cpp model/control/prospects.cpp
     model/control/quarantine_end.cpp model/control/remembered_rules.cpp model/control/restart_plan.cpp
     model/control/running_transfers.cpp model/control/warm_plan.cpp model/control/site_differences.cpp model/control/wrapped_text.cpp
-    model/findings/address_rules.cpp model/findings/cluster_rules.cpp model/findings/data_rules.cpp model/findings/finding.cpp
+    model/findings/address_rules.cpp model/findings/cluster_rules.cpp model/findings/data_rules.cpp model/findings/disk_rules.cpp model/findings/finding.cpp
     model/findings/client_rules.cpp model/findings/host_rules.cpp model/findings/writer_rules.cpp
     model/forecast/commit_forecast.cpp model/forecast/drill_plan.cpp model/forecast/loss_forecast.cpp
     model/forecast/promotion_forecast.cpp model/forecast/takeover_time.cpp model/forecast/votes.cpp

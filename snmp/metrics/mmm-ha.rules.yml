@@ -143,7 +143,9 @@ groups:
           description: "mmm_control why names the cause."
 
       - alert: MmmHostNotOnline
-        expr: max by (cluster, cluster_address, resource, host) (mmm_host_state{state="ONLINE"}) == 0
+        expr: >-
+          max by (cluster, cluster_address, resource, host) (mmm_host_state{state="ONLINE"}) == 0
+          unless on (cluster, cluster_address, resource, host) mmm_host_keeps_delay
         for: 2m
         labels:
           severity: warning
@@ -185,7 +187,9 @@ groups:
           description: "mmm_control why has the date and the next step."
 
       - alert: MmmReplicationLag
-        expr: max by (cluster, cluster_address, resource, host) (mmm_replication_lag_seconds) > 60
+        expr: >-
+          max by (cluster, cluster_address, resource, host) (mmm_replication_lag_seconds) > 60
+          unless on (cluster, cluster_address, resource, host) mmm_host_keeps_delay
         for: 2m
         labels:
           severity: warning

@@ -5,7 +5,7 @@ import json
 
 from mmmlab import passwords
 from mmmlab.lab import Lab
-from support.alarms import calm_down
+from support.alarms import calm_down, lasting_verdict
 from support.cluster import ClusterTest, LabError
 from support.next_steps import COMMAND, NODES, NORTH, REPORTS, SOUTH, STEPS
 from support.waiting import wait_until
@@ -45,7 +45,10 @@ class NextSteps(ClusterTest):
                 for command in COMMAND.findall(each["next"]) if command.startswith(beginning)]
 
     def printed(self, code, beginning):
-        return self.until(f"{code} proposes {beginning}", lambda: self.commands(code, beginning))[0]
+        command = self.until(f"{code} proposes {beginning}", lambda: self.commands(code, beginning))[0]
+        if code != "setting_missing":  # the cluster is still being made
+            self.say(f"{code}: {lasting_verdict(self, REPORTS, code)}")
+        return command
 
     def gets_in_with(self, node, statement):
         """A full server has one connection for administrators, which the agents use too."""

@@ -5,7 +5,7 @@ The tests of a load balancer, a watchdog and a second site do the same in their 
 import contextlib
 
 from faults.everyday.schema_changes import OSC
-from support.alarms import CALM, calm_down, checks_of, wait_until_ok
+from support.alarms import CALM, calm_down, checks_of, free_share, wait_until_ok
 from support.cluster import ClusterTest
 from support.wrong_clock import boot_with_wrong_clock
 
@@ -135,6 +135,37 @@ class OnMariaDB(WholeDay, QuietDay):
 
 class OnMySQL(WholeDay, QuietDay):
     lab_arguments = ("--server", "mysql-8.0", "--my-cnf", "log_error_verbosity=3", *LOSSLESS)  # logs refused logins
+
+
+class WithADelayedSlave(QuietDay):
+    nodes = ("M1", "M2", "slave1", "slave2")
+    lab_arguments = ("--nodes", ",".join(nodes), "--layout", "mount", "--param", "max_backlog=10", *LOSSLESS)
+
+    def wait_for_delay(self, state):
+        self.wait_for(f"the delay in {state}", lambda: f"(MASTER_DELAY=3600), so its state is {state}"
+                      in self.shell("M1", "mmm_control why"), 90)
+
+    def test_wakes_nobody(self):
+        with self.quietly("a disk that is well used"):
+            self.shell("M1", "set $(df -k --output=used,avail /var/lib/mysql | tail -1); "
+                             "fallocate -l $(($2 - ($1 + $2) / 5))K /var/lib/mysql/ballast")
+            self.wait_for("the new figure", lambda: 0.15 < free_share(self, "M1", "/var/lib/mysql") < 0.25)
+        self.shell("M1", "pcs resource update mysql bystanders=slave2; "
+                         "pcs constraint location reader-clone avoids slave2")
+        statements = "STOP SLAVE; CHANGE MASTER TO MASTER_DELAY = 3600; START SLAVE"
+        self.sql("slave2", statements)
+        wait_until_ok(self, "M1")
+        with self.writes(20, patience_ms=10000):
+            with self.quietly("a slave that is delayed on purpose"):
+                self.wait_for_delay("REPLICATION_DELAY")
+                self.switch_over()
+                self.shell("M1", "pcs node standby slave2 --wait; pcs node unstandby slave2 --wait")
+                self.wait_for_delay("")
+        self.assertEqual(self.alarms, [])
+
+
+class WithADelayedSlaveOnMySQL(WithADelayedSlave):
+    lab_arguments = ("--server", "mysql-8.0", *WithADelayedSlave.lab_arguments)
 
 
 class WithAQuorumDevice(QuietDay):

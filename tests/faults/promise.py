@@ -4,6 +4,7 @@
 import contextlib
 import json
 import os
+import pathlib
 import re
 import time
 
@@ -413,7 +414,7 @@ def replication_logs_in_with_a_certificate(scene):
 
 @scenario(servers=BOTH, longest=10)
 def a_transaction_is_skipped(scene):
-    """An applier stops at a duplicate key, after a FLUSH on the other master: the statements that why names skip it."""
+    """An applier stops at a duplicate key, after a FLUSH on the other master: why advises no skip, and the manual's statements skip it."""
     scene.sql(scene.writer_, "DROP TABLE IF EXISTS app.skip; CREATE TABLE app.skip (id INT PRIMARY KEY)")
     scene.wait_for("the table", lambda: scene.sql("slave1", "SHOW TABLES FROM app LIKE 'skip'"))
     opening = "" if scene.is_mariadb else "SET GLOBAL super_read_only=0; "
@@ -422,10 +423,12 @@ def a_transaction_is_skipped(scene):
         scene.wait_for("a second domain", lambda: "," in scene.sql("slave1", "SELECT @@global.gtid_slave_pos"))
     scene.sql("slave1", f"{opening}SET sql_log_bin=0; INSERT INTO app.skip VALUES (1)")
     scene.sql(scene.writer_, "INSERT INTO app.skip VALUES (1)")
-    advice = scene.why_says("slave1: ", "applier error 1062").partition("run on that host: ")[2]
+    assert "skip" not in scene.why_says("slave1: ", "applier error 1062").partition("Next: ")[2]
+    manual = (pathlib.Path(__file__).parents[2] / "docs" / "operations.md").read_text(encoding="utf-8")
+    advice = re.search(rf"(?m)^\| {'MariaDB' if scene.is_mariadb else 'MySQL'} \| (.*) \|$", manual)[1]
     gtid = re.search(r"transaction '([^']+)'", scene.sql("slave1", "SHOW SLAVE STATUS\\G"))
-    for statements in advice.split("; and afterwards: "):
-        scene.sql("slave1", statements.replace("GTID OF THE ERROR", gtid[1] if gtid else ""))
+    for statements in re.findall("`(.*?)`", advice):
+        scene.replica_sql("slave1", statements.replace("GTID OF THE ERROR", gtid[1] if gtid else ""))
         scene.wait("state=slave1:ONLINE")
 
 

@@ -3,11 +3,13 @@
 """For tests that hold `mmm_control status --check` to OK."""
 import contextlib
 import json
+import re
 import threading
 
 from support.waiting import wait_until
 
 CALM = ("--param", "lease=21", "--param", "flap_count=1000")
+LOOKS = 20
 
 
 def calm_down(cluster, nodes):
@@ -24,6 +26,26 @@ def check(cluster, node):
 
 def wait_until_ok(cluster, node, within=60):
     wait_until(lambda: check(cluster, node).startswith("MMM OK"), lambda: check(cluster, node), within, interval=1)
+
+
+def free_share(cluster, node, directory):
+    """By the metrics; 1 while the host has not told."""
+    found = re.findall(rf'(?m)^mmm_host_disk_\w+{{.*host="{node}",directory="{directory}"}} (\d+)',
+                       cluster.run_on(node, "mmm_metrics"))
+    return int(found[0]) / int(found[1]) if found else 1
+
+
+def lasting_verdict(cluster, node, code):
+    """Looks until twenty verdicts in a row are the same. Each look must have the finding. The verdict may change
+    while the consequences of a fault arrive, but one that comes back flickers."""
+    verdicts = []
+    while len(verdicts) < LOOKS or len(set(verdicts[-LOOKS:])) > 1:
+        status = json.loads(cluster.run_on(node, "sh", "-c", "mmm_control status --json; true"))
+        assert code in [each["code"] for each in status["warnings"]], f"look {len(verdicts) + 1} lacks {code}: {status}"
+        verdict = f"{status['level']}: {re.sub(' It would take .*', '', status['verdict'])}"
+        assert verdict not in verdicts or verdict == verdicts[-1], f"{code} flickers: {[*verdicts, verdict]}"
+        verdicts.append(verdict)
+    return verdicts[-1]
 
 
 @contextlib.contextmanager

@@ -98,6 +98,7 @@ NOT_TYPED = {
         "cluster_unreadable", "votes_unknown", "no_quorum", "writer_suspect", "replication_lag", "not_promotable",
         "server_silent", "server_overloaded", "writes_blocked", "writer_read_only", "writer_trouble",
         "failover_unknown", "writer_unreachable"),
+    "it needs small disks; tests/cluster/test_full_disks.py takes its steps": ("disk_space",),
     "it needs a full load; tests/cluster/test_full_load.py types its commands": ("failover_slow",),
     "it names no command": (
         "clients_held_back",

@@ -96,9 +96,9 @@ std::string describe_suspicion(const std::vector<std::string>& replicas, const s
 {
     return cat(
         join(replicas, " and "),
-        " have stopped at the same transaction, so the data of the writer ",
+        " have stopped at the same transaction, so they differ from the writer ",
         writer,
-        " is probably wrong, and they may have the only good copies");
+        " there. Either side may be the wrong one, and only the writer has the later writes");
 }
 
 } // namespace mmm::model

@@ -153,6 +153,11 @@ void Observer::complete(
     auto times = std::async(answers.empty() ? std::launch::deferred : std::launch::async, [&] {
         return read_times(seen.roles, deadline);
     });
+    // Also without servers: a full disk may be why none runs.
+    auto disks = std::async(std::launch::async, [&, name = seen.roles.database] {
+        return cluster::PacemakerTools(tools_).read_attribute_of_all(
+            model::attribute_name("disks", name), deadline);
+    });
     if (const auto& dc = seen.cluster.status.dc; dc.empty()) {
         seen.is_at_work = true; // on an election
     } else if (model::awaits_pacemaker(seen)) {
@@ -175,6 +180,9 @@ void Observer::complete(
         }
     }
     correct_lags(seen, lags);
+    for (const auto& [host, text] : disks.get().value_or({})) {
+        seen.disks[host] = model::parse_disks(text);
+    }
     if (!answers.empty()) {
         seen.unlisted = unlisted.get();
         seen.times = times.get();

@@ -469,3 +469,17 @@ tests:
             exp_annotations:
               summary: "A write on the read-only master m2 may have undone commits on the writer"
               description: "mmm_control why names the tables, and mmm_control compare checks them."
+  - name: a slave is delayed on purpose
+    interval: 1m
+    input_series:
+      - series: 'mmm_host_state{resource="mysql",host="slave2",state="ONLINE",instance="m1"}'
+        values: "0x9"
+      - series: 'mmm_replication_lag_seconds{resource="mysql",host="slave2",source="M1",instance="m1"}'
+        values: "3600x9"
+      - series: 'mmm_host_keeps_delay{resource="mysql",host="slave2",instance="m1"}'
+        values: "1x9"
+    alert_rule_test:
+      - eval_time: 5m
+        alertname: MmmHostNotOnline
+      - eval_time: 5m
+        alertname: MmmReplicationLag

@@ -140,16 +140,13 @@ INSTANTIATE_TEST_SUITE_P(
             "no-quorum",
             "configuration",
             "cluster: this part of the cluster has no quorum (1 of 3 nodes are online; missing: "
-            "M1, slave1), so it starts and promotes nothing. Next: bring the missing nodes back, "
-            "or repair the network between the nodes (corosync-quorumtool)\n"
-            "cluster: slave1 is lost and not fenced yet: its roles do not fail over until the node "
-            "is known to be off. Next: check the fencing device (pcs stonith history show slave1), "
-            "or power the node off by hand and then: pcs stonith confirm slave1\n"
-            "M1: is not in the cluster (offline). Next: boot M1, or start its cluster daemons: pcs "
-            "cluster start M1\n"
+            "M1, slave1), so it starts and promotes nothing. Next: run mmm_control status on the "
+            "missing nodes, which may be running; start the nodes that are down, or repair the "
+            "network between the nodes (corosync-quorumtool)\n"
             "writer: M2 is the writer and has the role writer\n"
             "writer: no other host could take over if M2 were lost\n"
-            "slave1: is lost, and not fenced yet\n"
+            "M1: is out of this host's sight, and may be running\n"
+            "slave1: is out of this host's sight, and may be running\n"
             "readers: M1 has no address of the role reader: it is not in the cluster\n"},
         Situation{
             "healthy",

@@ -193,7 +193,7 @@ TEST(ATransfer, WarnsAndKeepsTheOldDataIfAllReplicasContradictTheWriter)
     }
     cluster.servers.front().facts.emplace().read_only = false;
     ASSERT_TRUE(run_clone(for_slave1(), cluster));
-    EXPECT_THAT(cluster.said.front(), HasSubstr("the writer M1 is probably wrong"));
+    EXPECT_THAT(cluster.said.front(), HasSubstr("differ from the writer M1"));
     EXPECT_EQ(cluster.resources["mmm-clone-slave1-to"].parameters["keep_old"], "true");
 }
 

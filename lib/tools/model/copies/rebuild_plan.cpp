@@ -197,6 +197,7 @@ Hindrance at_the_other_replicas(const RebuildSituation& at)
                own->executed.covers(other.before_log->of_writers());
     };
     if (!own || at.self.quarantined || !model::has_failed_applier(*own) ||
+        model::has_stopped_at_definition(*own) || // see in_an_administrators_work()
         std::ranges::any_of(at.replicas, has_applied_it)) {
         return std::nullopt;
     }

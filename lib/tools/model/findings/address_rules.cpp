@@ -34,7 +34,7 @@ void check_addresses(Review& at)
                 "readers",
                 at.why_failed(role.name),
                 cat("find the cause with crm_mon -1rf, then pcs resource cleanup ", role.resource),
-                {"no_quorum", "database_disabled", "setting_missing"}};
+                {"database_disabled", "setting_missing"}};
             if (const auto held = find_holdback(at.seen, role.name)) {
                 found.cause = cat(": ", held->cause);
                 found.next = held->next;
@@ -42,7 +42,13 @@ void check_addresses(Review& at)
         }
     }
     if (!missing.empty()) {
-        const auto fact = cat("no host has ", join(missing, ", "));
+        found.because.emplace_back("no_quorum");
+        if (std::ranges::count(at.roles.hosts, HostState::online, &Host::state) == 0) {
+            found.because.emplace_back("disk_space");
+        }
+        const auto fact = cat(
+            at.view.status.quorate ? "no host has " : "no host in this part of the cluster has ",
+            join(missing, ", "));
         found.cause.insert(0, fact);
         at.add(found).shown = cat(fact, "; \"mmm_control why\" shows the cause");
     }

@@ -69,14 +69,25 @@ void check_quorum(Review& at)
     auto& found = at.add(
         {"cluster",
          cat(fact, " (", count, names, "), ", effect),
-         "bring the missing nodes back, or repair the network between the nodes "
-         "(corosync-quorumtool)"});
-    found.headline = at.writer_but("the cluster has no quorum");
+         cat(missing.empty()
+                 ? ""
+                 : "run mmm_control status on the missing nodes, which may be running; ",
+             "start the nodes that are down, or repair the network between the nodes "
+             "(corosync-quorumtool)")});
+    found.headline =
+        at.may_miss_writer()
+            ? "This host has no quorum, so it cannot know whether another host is the writer."
+            : at.writer_but("the cluster has no quorum");
     found.shown = fact;
 }
 
 void check_lost_nodes(Review& at)
 {
+    // Without quorum Pacemaker fences nobody, and the lost nodes may be the ones that serve.
+    if (!at.view.status.quorate &&
+        value_of(at.view.configuration.properties, "no-quorum-policy") != "ignore") {
+        return;
+    }
     const auto fencing = view_fencing(at.view);
     for (const auto& node : at.view.status.nodes) {
         if (node.unclean && fencing.enabled) {
@@ -102,7 +113,8 @@ void check_votes(Review& at)
         if (at.roles.find_host(node) == nullptr) {
             at.add({"cluster",
                     cat("the node ", node, " is offline, so its vote is missing"),
-                    cat("pcs cluster start ", node)})
+                    cat("pcs cluster start ", node),
+                    {"no_quorum"}})
                 .host = node;
         }
     }

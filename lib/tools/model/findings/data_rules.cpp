@@ -133,8 +133,12 @@ void check_comparison(Review& at, const Host& host)
              cat(compare, " lists the skipped data")});
         return;
     }
-    auto& found = at.add({host.name, describe_difference(last), "mmm_control compare"});
+    auto& found =
+        at.add({host.name, describe_difference(last), "mmm_control compare", {"writer_suspect"}});
     found.shown = cat("host ", host.name, ": ", found.cause);
+    if (found.is_consequence) {
+        return;
+    }
     if (last.has_reused_gtids && !host.promoted) {
         found.next =
             cat("mmm_clone ", host.name, "; if you have reloaded the host yourself: ", compare);

@@ -3,6 +3,8 @@
 #include "lib/tools/model/findings/finding.h"
 
 #include "lib/base/foreign_text.h"
+#include "lib/model/cluster/cluster_fencing.h"
+#include "lib/model/host/host_observation.h"
 #include "lib/model/server/outside_source.h"
 #include "lib/tools/model/findings/ordered_work.h"
 #include "lib/tools/model/findings/rule.h"
@@ -72,6 +74,7 @@ std::vector<Rule> all_rules()
     auto all = cluster_rules();
     for (const auto& more :
          {reach_rules(),
+          disk_rules(),
           host_rules(),
           client_rules(),
           data_rules(),
@@ -171,6 +174,16 @@ bool Review::lacks_ticket() const
     return ticket != view.status.tickets.end() && !ticket->second && roles.writer().empty();
 }
 
+bool Review::may_miss_writer() const
+{
+    const auto is_unseen_master = [](const Host& each) {
+        return each.mode == HostMode::master && !each.reachable;
+    };
+    const auto is_seen_writer = [](const Host& each) { return each.promoted && each.reachable; };
+    return !view.status.quorate && std::ranges::any_of(roles.hosts, is_unseen_master) &&
+           std::ranges::none_of(roles.hosts, is_seen_writer);
+}
+
 std::string Review::why_failed(std::string_view resource, std::string_view node) const
 {
     const FailedAction* last = nullptr;
@@ -190,6 +203,35 @@ const HostFacts* Observation::server(std::string_view host) const
 {
     const auto found = std::ranges::find(servers, host, &HostFacts::name);
     return found == servers.end() ? nullptr : &*found;
+}
+
+std::vector<DiskSpace> Observation::disks_of(const Host& host) const
+{
+    const auto found = disks.find(host.name);
+    const bool is_measured =
+        host.reachable && (host.running || (host.state != HostState::admin_offline &&
+                                            starts_databases(cluster, roles)));
+    return is_measured && found != disks.end() ? found->second : std::vector<DiskSpace>();
+}
+
+bool Observation::keeps_its_delay(const Host& host) const
+{
+    const auto* own = server(host.name);
+    if (host.mode != HostMode::slave || own == nullptr || !own->facts || !own->facts->link) {
+        return false;
+    }
+    // After a restart a host that is behind stays in AWAITING_RECOVERY.
+    const auto backlog = host.reported.find("rep_backlog");
+    const bool is_only_behind = host.state == HostState::replication_delay ||
+                                (host.why() == HostReason::recovery &&
+                                 backlog != host.reported.end() && !backlog->second.ok);
+    const auto max_backlog =
+        parse_number<std::int64_t>(value_of(roles.definition.parameters, "max_backlog"))
+            .value_or(StateRules().max_backlog);
+    const auto& link = *own->facts->link;
+    // While both threads run, the lag is unknown only if the server claims a small one.
+    return is_only_behind && link.running() && link.delay_seconds > 0 &&
+           link.lag_seconds.value_or(0) <= link.delay_seconds + max_backlog;
 }
 
 std::string_view to_text(StatusLevel level)

@@ -4,6 +4,7 @@
 // and prints this list. Pure.
 #pragma once
 
+#include "lib/model/host/disk_usage.h"
 #include "lib/tools/model/control/remark.h"
 #include "lib/tools/model/findings/backup_times.h"
 #include "lib/tools/model/forecast/loss_forecast.h"
@@ -21,6 +22,8 @@ struct Observation : LossSituation {
     std::string unread;                      ///< why Pacemaker could not be read; empty if it was
     std::optional<LossForecast> writer_loss; ///< if the scheduler was asked
     BackupTimes backups;
+    /// By host, as each has last measured them. Older agents do not tell.
+    std::map<std::string, std::vector<DiskSpace>, std::less<>> disks;
     /// Whether Pacemaker is carrying out changes. It is asked only if awaits_pacemaker().
     std::optional<bool> is_at_work;
     /// Together these tell clusters apart: Corosync's name, and the address of its first node.
@@ -29,6 +32,10 @@ struct Observation : LossSituation {
 
     /// Null if the host's server was not asked.
     [[nodiscard]] const HostFacts* server(std::string_view host) const;
+    /// Empty if the host's figures may be old, because its server neither runs nor tries to start.
+    [[nodiscard]] std::vector<DiskSpace> disks_of(const Host& host) const;
+    /// True for a slave that would be ONLINE, were it not for the delay that it was given.
+    [[nodiscard]] bool keeps_its_delay(const Host& host) const;
 };
 
 /// From good to bad.

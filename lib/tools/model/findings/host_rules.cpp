@@ -5,6 +5,7 @@
 #include "lib/model/cluster/cluster_fencing.h"
 #include "lib/model/following/repair.h"
 #include "lib/model/following/stopped_replicas.h"
+#include "lib/model/host/host_checks.h"
 #include "lib/model/server/server_version.h"
 #include "lib/model/stored/stored_state.h"
 #include "lib/tools/model/control/restart_plan.h"
@@ -13,6 +14,7 @@
 #include "lib/tools/model/findings/rule.h"
 
 #include <algorithm>
+#include <iterator>
 
 namespace mmm::model {
 
@@ -27,6 +29,14 @@ bool is_in_transfer(const Review& at, const Host& host)
 bool is_unexplained(const Review& at, const Host& host)
 {
     return !is_in_transfer(at, host) && at.cause({host.name}) == nullptr;
+}
+
+/// For Remark::because: a full disk explains why the host's server or its replication has stopped.
+std::vector<std::string> causes_on_disk(const Review& at, const Host& host)
+{
+    return std::ranges::count(at.seen.disks_of(host), DiskRoom::full, &DiskSpace::room) > 0
+               ? std::vector{host.name}
+               : std::vector<std::string>();
 }
 
 std::string state_with_reason(const Host& host)
@@ -65,9 +75,33 @@ void otherwise(Review& at, const Host& host)
     }
 }
 
+/// Null unless the host's server has answered.
+const ServerFacts* facts_from(const Review& at, std::string_view host)
+{
+    const auto* server = at.seen.server(host);
+    return server != nullptr && server->facts ? &*server->facts : nullptr;
+}
+
+bool is_stopped_at_definition(const Review& at, std::string_view host)
+{
+    const auto* facts = facts_from(at, host);
+    return facts != nullptr && has_stopped_at_definition(*facts);
+}
+
+/// Accounts and tables are often made on all hosts alike, so only rows speak against the writer.
 std::vector<std::string> suspecting_replicas(const Review& at)
 {
-    return replicas_against_writer(at.seen.servers, at.roles.writer());
+    auto servers = at.seen.servers;
+    for (auto& each : servers) { // why such a host differs is known
+        const auto* host = at.roles.find_host(each.name);
+        each.quarantined =
+            each.quarantined || (host != nullptr && host->why() == HostReason::quarantine);
+    }
+    const auto names = replicas_against_writer(servers, at.roles.writer());
+    const auto is_at_definition = [&](const auto& name) {
+        return is_stopped_at_definition(at, name);
+    };
+    return std::ranges::any_of(names, is_at_definition) ? std::vector<std::string>() : names;
 }
 
 void check_writers_data(Review& at)
@@ -75,7 +109,10 @@ void check_writers_data(Review& at)
     if (const auto replicas = suspecting_replicas(at); !replicas.empty()) {
         auto& found = at.add(
             {"writer",
-             describe_suspicion(replicas, at.roles.writer()),
+             cat(describe_suspicion(replicas, at.roles.writer()),
+                 " (",
+                 replication_trouble(*facts_from(at, replicas.front())),
+                 ")"),
              cat("replace no host's data; mmm_control compare ",
                  join(replicas, " "),
                  " lists the rows that differ")});
@@ -116,22 +153,6 @@ void check_automatic_rebuild(Review& at, const Host& host)
     }
 }
 
-void check_refused_rebuild(Review& at, const Host& host)
-{
-    if (const auto report = rebuild_report_of(at, host);
-        !report.obstacle.empty() && !is_in_transfer(at, host) &&
-        !contains(suspecting_replicas(at), host.name)) {
-        at.add(
-            {host.name,
-             cat("needs new data, because ",
-                 report.cause,
-                 ". The cluster does not rebuild it: ",
-                 report.obstacle),
-             report.next,
-             {"writer_suspect"}});
-    }
-}
-
 void check_restart(Review& at, const Host& host)
 {
     if (is_half_way(restart_mark_of(at.view, at.roles, host.name))) {
@@ -147,7 +168,11 @@ void check_restart(Review& at, const Host& host)
 void check_membership(Review& at, const Host& host)
 {
     if (auto found = obstacle_of(at, host, Obstacle::absent)) {
-        if (at.view.status.find_node(host.name)->unclean) {
+        if (const auto* node = at.view.status.find_node(host.name);
+            !at.view.status.quorate && !node->pending) {
+            *found = {
+                host.name, "is out of this host's sight, and may be running", "", {"no_quorum"}};
+        } else if (node->unclean) {
             found->because = {"not_fenced"};
         }
         at.add(*found);
@@ -172,6 +197,7 @@ void check_running(Review& at, const Host& host)
             found->because = {"no_quorum", "fencing_missing", "database_disabled"};
         }
         found->because.emplace_back("setting_missing");
+        std::ranges::copy(causes_on_disk(at, host), std::back_inserter(found->because));
         if (const auto held = find_holdback(at.seen, at.roles.database);
             held && at.why_failed(at.roles.database, host.name).empty() &&
             starts_databases(at.view, at.roles) && !at.lacks_ticket()) {
@@ -193,76 +219,118 @@ void check_agents_login(Review& at, const Host& host)
 void check_quarantine(Review& at, const Host& host)
 {
     if (host.why() == HostReason::quarantine && !is_in_transfer(at, host)) {
-        at.add({host.name, cat("is quarantined: ", host.reason), way_out_of_quarantine(host)});
+        at.add(
+            {host.name,
+             cat("is quarantined: ", host.reason),
+             way_out_of_quarantine(host),
+             {"writer_suspect"}});
     }
 }
 
-/// MariaDB refuses sql_slave_skip_counter to a parallel applier as soon as there are two GTID
-/// domains, and each read-only host has a domain of its own.
+/// New data is advised only where the error, or another replica, shows that this host's data is of
+/// no use. Skipping a transaction is never advised.
 std::string way_to_replicate(const Review& at, const Host& host)
 {
     const auto version =
         at.view.status.attribute(host.name, attribute_name("version", at.roles.database));
     const auto* word = version_has(version, Capability::replica_statements) ? "REPLICA" : "SLAVE";
+    const auto look = cat("SHOW ", word, " STATUS on ", host.name);
     // A start can drop the relay log, which may be the only copy while the writer is down.
-    const auto* writer = at.seen.server(at.roles.writer());
-    if (writer == nullptr || !writer->facts) {
-        return cat("SHOW ", word, " STATUS on ", host.name, " names the cause");
+    const auto* writer = facts_from(at, at.roles.writer());
+    if (writer == nullptr) {
+        return cat(look, " names the cause");
     }
-    const auto* own = at.seen.server(host.name);
-    const auto found = own != nullptr && own->facts ? diagnose(*own->facts) : Diagnosis();
+    const auto* own = facts_from(at, host.name);
+    const auto found = own != nullptr ? diagnose(*own) : Diagnosis();
     if (found.repair == Repair::apply_again || found.repair == Repair::fetch_again) {
         return cat(
             "wait: the agent starts replication again; if the error returns, SHOW PROCESSLIST on ",
             host.name);
     }
-    if (found.defect && (found.defect->kind == Defect::Kind::purged_log ||
-                         found.defect->kind == Defect::Kind::damage)) {
-        return cat("mmm_clone ", host.name);
+    if (own == nullptr || !found.defect) {
+        return found.repair == Repair::call_person || host.why() == HostReason::failed_applier
+                   ? cat(look,
+                         " and the server's log have the whole error; mend its cause, then START ",
+                         word)
+                   : cat("on ",
+                         host.name,
+                         ", unless a backup is running: SHOW ",
+                         word,
+                         " STATUS; START ",
+                         word);
     }
-    if (own != nullptr && found.defect &&
-        std::ranges::none_of(at.seen.servers, [&](const HostFacts& other) {
-            return has_got_past(other, *own->facts, *writer->facts);
-        })) {
+    if (!has_stopped_at_difference(*own)) {
+        return cat("mmm_clone ", host.name); // a purged log, or damage
+    }
+    if (has_stopped_at_definition(*own)) {
         return cat(
-            "mmm_control compare ",
-            host.name,
-            ", since no other replica shows whether this host or the writer is wrong");
+            look,
+            " shows the statement. If somebody has run it there too, undo that in a session with "
+            "sql_log_bin=0, then START ",
+            word,
+            "; otherwise compare what it names with the writer (docs/operations.md, \"Replication "
+            "has stopped\")");
     }
-    if (host.why() != HostReason::failed_applier || !host.series) {
-        return cat(
-            "on ", host.name, ", unless a backup is running: SHOW ", word, " STATUS; START ", word);
-    }
+    const auto is_past = [&](const HostFacts& other) { return has_got_past(other, *own, *writer); };
     return cat(
-        "mmm_clone ",
+        "mmm_control compare ",
         host.name,
-        ", or fix the rows; to skip the transaction instead, run on that host: ",
-        host.series && host.series->family == ServerFamily::mysql
-            ? "SET GLOBAL super_read_only=OFF; SET gtid_next='GTID OF THE ERROR'; BEGIN; "
-              "COMMIT; SET gtid_next=AUTOMATIC; SET GLOBAL super_read_only=ON; START "
-            : "STOP SLAVE; SET GLOBAL slave_parallel_mode=none, GLOBAL "
-              "sql_slave_skip_counter=1; START SLAVE; and afterwards: STOP SLAVE; SET GLOBAL "
-              "slave_parallel_mode=conservative; START ",
-        word);
+        std::ranges::any_of(at.seen.servers, is_past)
+            ? cat(" lists the rows. Another replica has applied that transaction, so fix this "
+                  "host's rows and START ",
+                  word,
+                  ", or mmm_clone ",
+                  host.name)
+            : ", since no other replica shows whether this host or the writer is wrong");
+}
+
+void check_refused_rebuild(Review& at, const Host& host)
+{
+    const auto report = rebuild_report_of(at, host);
+    if (report.obstacle.empty() || is_in_transfer(at, host) ||
+        contains(suspecting_replicas(at), host.name)) {
+        return;
+    }
+    if (is_stopped_at_definition(at, host.name)) {
+        at.add(
+            {host.name,
+             cat(report.cause, ". The cluster does not rebuild it: ", report.obstacle),
+             way_to_replicate(at, host)});
+        return;
+    }
+    at.add(
+        {host.name,
+         cat("needs new data, because ",
+             report.cause,
+             ". The cluster does not rebuild it: ",
+             report.obstacle),
+         report.next,
+         {"writer_suspect"}});
 }
 
 void check_replication(Review& at, const Host& host)
 {
-    const auto* server = at.seen.server(host.name);
+    const auto* own = facts_from(at, host.name);
     const auto source = at.roles.standby_of();
-    const auto because = host.why() == HostReason::failed_applier
-                             ? std::vector<std::string>()
-                             : std::vector<std::string>{"writer_unreachable"};
+    const bool has_error = own != nullptr && has_failed_applier(*own);
+    auto because = causes_on_disk(at, host);
+    if (!has_error && host.why() != HostReason::failed_applier) {
+        because.emplace_back("writer_unreachable");
+    }
+    // A host that has been restarted stays in AWAITING_RECOVERY until it replicates.
+    const bool has_failed = host.state == HostState::replication_fail ||
+                            (has_error && host.why() == HostReason::recovery);
+    const auto stopped = cat(
+        "replication is not running", has_error ? cat(" (", replication_trouble(*own), ")") : "");
     if (const auto too_old = obstacle_of(at, host, Obstacle::version)) {
         at.add(*too_old);
     } else if (contains(suspecting_replicas(at), host.name)) {
         at.add(
             {host.name,
-             host.state == HostState::online ? "replication is not running"
-                                             : state_with_reason(host),
+             host.state == HostState::online ? stopped : state_with_reason(host),
              "",
              {"writer_suspect"}});
-    } else if (host.state == HostState::replication_fail && !is_in_transfer(at, host)) {
+    } else if (has_failed && !is_in_transfer(at, host)) {
         at.add({host.name, state_with_reason(host), way_to_replicate(at, host), because});
     } else if (host.state != HostState::online || host.promoted) {
         return;
@@ -276,31 +344,43 @@ void check_replication(Review& at, const Host& host)
                  ": its replication is stopped, or the source is unreachable"),
              way_to_replicate(at, host)});
     } else if (
-        server != nullptr && server->facts && !at.roles.writer().empty() &&
-        !(server->facts->link && server->facts->link->running())) {
-        at.add({host.name, "replication is not running", way_to_replicate(at, host), because});
+        own != nullptr && !at.roles.writer().empty() && !(own->link && own->link->running())) {
+        at.add({host.name, stopped, way_to_replicate(at, host), because});
     }
 }
 
 void check_lag(Review& at, const Host& host)
 {
-    if (host.state != HostState::replication_delay || is_in_transfer(at, host)) {
-        return;
-    }
-    auto& found = at.add(
-        {host.name,
-         state_with_reason(host),
-         cat("wait until it has caught up: mmm_control checks ", host.name)});
-    if (const auto lock = std::ranges::find(host.doubts, Trouble::applier_blocked, &Doubt::trouble);
-        lock != host.doubts.end()) {
-        const auto [cause, step] = cause_and_step(*lock);
-        found.cause += cat(", since ", cause);
-        found.next = step;
+    const auto* own = facts_from(at, host.name);
+    const auto delay = own != nullptr && own->link ? own->link->delay_seconds : 0;
+    if (at.seen.keeps_its_delay(host)) {
+        at.inform(
+            {host.name,
+             cat("is delayed on purpose (MASTER_DELAY=",
+                 delay,
+                 "), so its state is ",
+                 to_text(host.state))});
+    } else if (host.state == HostState::replication_delay && !is_in_transfer(at, host)) {
+        auto& found = at.add(
+            {host.name,
+             cat(state_with_reason(host), delay > 0 ? cat(", with MASTER_DELAY=", delay) : ""),
+             delay > 0 && host.mode == HostMode::master
+                 ? "set that delay to 0, since a failover must first apply all that it holds back"
+                 : cat("wait until it has caught up: mmm_control checks ", host.name)});
+        const auto lock = std::ranges::find(host.doubts, Trouble::applier_blocked, &Doubt::trouble);
+        if (lock != host.doubts.end()) {
+            const auto [cause, step] = cause_and_step(*lock);
+            found.cause += cat(", since ", cause);
+            found.next = step;
+        }
     }
 }
 
 void check_online(Review& at, const Host& host)
 {
+    if (at.seen.keeps_its_delay(host)) {
+        return;
+    }
     otherwise<Obstacle::set_aside>(at, host);
     const bool is_shut_out =
         host.promoted && std::ranges::count(host.doubts, Trouble::unreachable, &Doubt::trouble) > 0;
@@ -321,7 +401,7 @@ void check_answer(Review& at, const Host& host)
             {host.name,
              cat("the server could not be queried: ", server->error),
              cat("mmm_control checks ", host.name),
-             host.kept_out || host.state != HostState::online
+             host.kept_out || host.state != HostState::online || !causes_on_disk(at, host).empty()
                  ? std::vector{host.name}
                  : std::vector<std::string>{"writer_unreachable"}});
         found.headline = host.promoted ? at.writer_but("its server could not be queried") : "";
@@ -368,7 +448,7 @@ std::vector<Rule> host_rules()
          critical,
          check_writers_data,
          "All replicas have [stopped at the same "
-         "transaction](operations.md#all-replicas-have-stopped)"},
+         "row](operations.md#all-replicas-have-stopped)"},
         {"host_rebuilding",
          warning,
          check_copying,
@@ -396,7 +476,10 @@ std::vector<Rule> host_rules()
          check_quarantine,
          "The host has transactions that the writer lacks"},
         {"replication_stopped", warning, check_replication, "A replication thread does not run"},
-        {"replication_lag", warning, check_lag, "The host is more than `max_backlog` behind"},
+        {"replication_lag",
+         warning,
+         check_lag,
+         "The host is more than `max_backlog` behind. A slave may add its `MASTER_DELAY` to that"},
         {"host_not_online", warning, check_online, "The host is recovering, flapping or waiting"},
         {"not_promotable", warning, otherwise<Obstacle::score>, "A master has no promotion score"},
         {"server_silent", warning, check_answer, "The server does not answer this node in time"},

@@ -25,6 +25,7 @@ struct Rule {
 std::vector<Rule> cluster_rules();
 std::vector<Rule> reach_rules();
 std::vector<Rule> client_rules();
+std::vector<Rule> disk_rules();
 std::vector<Rule> host_rules();
 std::vector<Rule> data_rules();
 std::vector<Rule> writer_rules();
@@ -58,6 +59,8 @@ struct Review {
     [[nodiscard]] std::string writer_but(std::string_view trouble) const;
     /// The cluster has an external source, and neither a writer nor the ticket for one.
     [[nodiscard]] bool lacks_ticket() const;
+    /// There is no quorum here, and a master that is out of sight may be the writer of the others.
+    [[nodiscard]] bool may_miss_writer() const;
     /// ": start failed on M1: REASON" for a resource's newest failure on a node (empty: any).
     [[nodiscard]] std::string
     why_failed(std::string_view resource, std::string_view node = {}) const;

@@ -39,8 +39,18 @@ std::vector<std::string> causes_of_no_promotion(const Review& at)
 
 std::string way_to_a_replica(const Review& at)
 {
-    const auto* found = at.cause(
-        {"host_offline", "host_taken_out", "server_down", "quarantined", "replication_stopped"});
+    const auto& findings = at.made.findings;
+    const auto full = std::ranges::find_if(findings, [&](const Finding& each) {
+        return each.code == "disk_space" && each.weight == Weight::warning &&
+               each.host != at.roles.writer();
+    });
+    const auto* found = full != findings.end() ? &*full
+                                               : at.cause(
+                                                     {"host_offline",
+                                                      "host_taken_out",
+                                                      "server_down",
+                                                      "quarantined",
+                                                      "replication_stopped"});
     return found == nullptr || found->next.empty()
                ? "bring a replica back (mmm_control checks)"
                : cat("bring ", found->host, " back (", found->next, ")");
@@ -125,7 +135,11 @@ Remark why_no_writer(const Review& at)
 
 void check_has_writer(Review& at)
 {
-    if (at.roles.writer().empty() && at.roles.standby_of().empty()) {
+    if (at.may_miss_writer()) {
+        at.inform(
+            {"writer",
+             "unknown: none is in this part of the cluster, but the missing nodes may have one"});
+    } else if (at.roles.writer().empty() && at.roles.standby_of().empty()) {
         at.add(why_no_writer(at)).headline = "No host is the writer, so clients cannot write.";
         at.made.failover = Outcome::stops;
     }
@@ -155,7 +169,7 @@ void check_second_writer(Review& at, const Host& host)
 
 void check_writer_present(Review& at, const Host& host)
 {
-    if (host.promoted && !host.reachable) {
+    if (host.promoted && !host.reachable && !at.may_miss_writer()) {
         at.add({"writer",
                 cat(host.name, " is the writer, but is lost and its server may still be writable"),
                 step_for(at, {"not_fenced"})})
@@ -265,7 +279,8 @@ void check_writers_addresses(Review& at, const Host& host)
 {
     for (const auto& role : at.roles.roles) {
         for (const auto& each : role.addresses) {
-            if (!host.promoted || !role.follows_promoted || each.hosts == std::vector{host.name}) {
+            if (!host.promoted || at.may_miss_writer() || !role.follows_promoted ||
+                each.hosts == std::vector{host.name}) {
                 continue;
             }
             const auto& resource = each.is_resource ? each.address : role.name;
@@ -293,7 +308,8 @@ void check_writers_addresses(Review& at, const Host& host)
 
 void check_writers_report(Review& at, const Host& host)
 {
-    if (!host.promoted || at.cause({"writer_lost", "writer_address"}) != nullptr) {
+    if (!host.promoted || at.may_miss_writer() ||
+        at.cause({"writer_lost", "writer_address"}) != nullptr) {
         return;
     }
     const auto role = std::ranges::find_if(at.roles.roles, &ClusterRole::follows_promoted);
@@ -314,7 +330,7 @@ void check_writers_report(Review& at, const Host& host)
 void check_failover(Review& at)
 {
     const auto writer = at.roles.writer();
-    if (writer.empty()) {
+    if (writer.empty() || at.may_miss_writer()) {
         return;
     }
     const auto& forecast = at.seen.writer_loss;
@@ -384,7 +400,7 @@ void check_failover_time(Review& at)
 void add_objections(Review& at, Outcome outcome, const std::string& headline)
 {
     const auto writer = at.roles.writer();
-    if (writer.empty() || at.made.failover != outcome) {
+    if (writer.empty() || at.may_miss_writer() || at.made.failover != outcome) {
         return;
     }
     const auto forecast = at.seen.writer_loss.value_or(LossForecast());

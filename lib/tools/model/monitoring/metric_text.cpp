@@ -238,6 +238,16 @@ const std::array cluster_metrics{
         }},
 };
 
+template<std::uint64_t DiskSpace::*Bytes>
+void sample_disks(const Snapshot& seen, Samples& out)
+{
+    for (const auto& host : seen.roles.hosts) {
+        for (const auto& disk : seen.disks_of(host)) {
+            out.add({{"host", host.name}, {"directory", disk.directory}}, disk.*Bytes);
+        }
+    }
+}
+
 const std::array host_metrics{
     Metric{
         "mmm_host_info",
@@ -337,6 +347,29 @@ const std::array host_metrics{
         [](const SnapshotHost& each, Samples& out) {
             if (each.host.ring_write) {
                 out.add({}, each.host.ring_write->at);
+            }
+        }},
+    Metric{
+        "mmm_host_disk_free_bytes",
+        "host, directory",
+        "Free space on each file system with the server's data, binary log or relay log, to "
+        "within 1 % or 1 MiB.",
+        sample_disks<&DiskSpace::free>},
+    Metric{
+        "mmm_host_disk_size_bytes",
+        "host, directory",
+        "The size of that file system, without the part that only root may use.",
+        sample_disks<&DiskSpace::size>},
+    Metric{
+        "mmm_host_keeps_delay",
+        "host",
+        "1 for a slave that is not ONLINE only because of its MASTER_DELAY; no sample for other "
+        "hosts.",
+        [](const Snapshot& seen, Samples& out) {
+            for (const auto& host : seen.roles.hosts) {
+                if (seen.keeps_its_delay(host)) {
+                    out.add({{"host", host.name}}, 1);
+                }
             }
         }},
     Metric{

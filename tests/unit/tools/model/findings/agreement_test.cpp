@@ -141,6 +141,8 @@ std::vector<std::string> contradictions(const Assessment& judged)
         {"M1 is the writer.", {"\ncritical", "no host is promoted"}},
         {"No host is the writer", {"is the writer and", "would be promoted", "A failover"}},
         {"M2: may be promoted", {"no host can be promoted", "M2: must not", "M2: is quarantined"}},
+        {"cannot know", {"cannot write", "is the writer and", "would be promoted", "failed now"}},
+        {"has no quorum (", {"stonith confirm", "boot "}},
         {"every host has a reader", {"has no address"}}};
     const auto text = all_text(judged);
     std::vector<std::string> found;
@@ -182,7 +184,8 @@ std::vector<std::string> faults_of(const Assessment& judged)
                 "M1 is the writer. A failover to M2 would work now. It would take "),
         "OK means that all works");
     need(
-        judged.verdict.starts_with("M1 is") || judged.verdict.starts_with("No host"),
+        judged.verdict.starts_with("M1 is") || judged.verdict.starts_with("No host") ||
+            judged.verdict.starts_with("This host has no quorum"),
         "the verdict begins with the writer");
     return found;
 }
@@ -322,6 +325,129 @@ TEST(OneCause, ThatStopsAllReplicasPutsTheWriterUnderSuspicion)
 
     at.server("M2").facts->executed = *Transactions::parse("0-1-95");
     EXPECT_EQ(assess(observe(at, ""), time_as_number).level, StatusLevel::warning);
+}
+
+void stop_applier(ALossSituation& at, const std::string& host, int error)
+{
+    at.server("M1").facts->executed = *Transactions::parse("0-1-100");
+    troubles().front().strike(at, host);
+    auto& facts = *at.server(host).facts;
+    facts.executed = *Transactions::parse("0-1-90");
+    facts.link->applier_running = false;
+    facts.link->applier_errno = error;
+}
+
+TEST(AnAccount, ThatAllHostsHaveMadeBlamesNobody)
+{
+    ALossSituation at;
+    stop_applier(at, "M2", 1396);
+    stop_applier(at, "slave1", 1396);
+    const auto judged = assess(observe(at, ""), time_as_number);
+    ASSERT_EQ(judged.problems().size(), 2U) << all_text(judged);
+    for (const auto& each : judged.problems()) {
+        EXPECT_EQ(each.code, "replication_stopped");
+        EXPECT_THAT(each.next, testing::StartsWith(cat("SHOW SLAVE STATUS on ", each.host)));
+    }
+}
+
+TEST(ANextStep, IsACloneOnlyForAKnownCauseAndNeverASkip)
+{
+    ALossSituation at;
+    stop_applier(at, "slave1", 1);
+    at.server("M2").facts->executed = *Transactions::parse("0-1-100");
+    auto seen = observe(at, "M2");
+    auto& link = *std::ranges::find(seen.servers, "slave1", &HostFacts::name)->facts->link;
+    std::set<int> cloned;
+    for (int error = 1000; error < 2000; ++error) {
+        link.applier_errno = error;
+        const auto text = all_text(assess(seen, time_as_number));
+        ASSERT_THAT(text, testing::Not(HasSubstr("skip")));
+        if (text.find("mmm_clone") != std::string::npos) {
+            cloned.insert(error);
+        }
+    }
+    // Rows at which M2 has not stopped, and damaged tables.
+    EXPECT_EQ(cloned, (std::set{1032, 1062, 1451, 1452, 1034, 1194, 1195, 1712, 1812, 1877, 1932}));
+}
+
+TEST(AHostWithoutQuorum, DoesNotKnowOfTheWriter)
+{
+    for (const bool remembers_writer : {true, false}) {
+        ALossSituation at;
+        at.cluster.view.status.quorate = false;
+        for (const auto* host : {"M1", "slave1"}) {
+            at.cluster.node(host).online = false;
+            at.cluster.node(host).unclean = true;
+        }
+        if (!remembers_writer) {
+            at.cluster.database_stopped("M1");
+            at.cluster.instance("writer").nodes.clear();
+        }
+        const auto judged = assess(observe(at, ""), time_as_number);
+        EXPECT_THAT(faults_of(judged), IsEmpty());
+        EXPECT_THAT(judged.verdict, HasSubstr("cannot know"));
+        EXPECT_EQ(judged.failover, Outcome::unknown);
+        ASSERT_EQ(judged.problems().size(), 1U) << all_text(judged);
+        EXPECT_EQ(judged.problems().front().code, "no_quorum");
+    }
+}
+
+TEST(AWriter, ThatPacemakerForgetsInMaintenanceIsStillTheWriter)
+{
+    ALossSituation at;
+    at.cluster.database("M1").role = InstanceRole::unpromoted;
+    reports({{"master", "1000"}})(at, "M1");
+    EXPECT_EQ(at.now().roles.writer(), "") << "while Pacemaker manages it, its word counts";
+    at.cluster.managed(false).view.status.maintenance_mode = true;
+    const auto judged = assess(observe(at, ""), time_as_number);
+    ASSERT_EQ(judged.problems().size(), 1U) << all_text(judged);
+    EXPECT_EQ(judged.problems().front().code, "passive");
+}
+
+TEST(ADelay, IsNoWarningWhileASlaveKeepsIt)
+{
+    const auto level = [](const std::string& host, std::int64_t lag, const NameValues& report) {
+        ALossSituation at;
+        reports(report)(at, host);
+        auto& link = *at.server(host).facts->link;
+        link.delay_seconds = 3600;
+        link.lag_seconds = lag;
+        return assess(observe(at, "M2"), time_as_number).level;
+    };
+    const NameValues behind{{"state", "REPLICATION_DELAY"}};
+    const NameValues restarted{
+        {"state", "AWAITING_RECOVERY"},
+        {"reason", "waits for its replication"},
+        {"checks", "rep_backlog=0,1,ERROR"}};
+    for (const auto& report : {behind, restarted}) {
+        EXPECT_EQ(level("slave1", 3660, report), StatusLevel::ok);
+        EXPECT_EQ(level("slave1", 3661, report), StatusLevel::warning);
+        EXPECT_EQ(level("M2", 3600, report), StatusLevel::warning);
+    }
+}
+
+TEST(AFullDisk, IsTheOneFindingOfItsHostAndTheStepOfNoWriter)
+{
+    ALossSituation at;
+    const auto judge = [&](DiskRoom room) {
+        auto seen = observe(at, "M2");
+        for (const auto* host : {"M1", "M2", "slave1"}) {
+            seen.disks[host] = {{.directory = "/logs", .binary_log = "/logs/bin", .room = room}};
+        }
+        return assess(seen, time_as_number);
+    };
+    EXPECT_EQ(judge(DiskRoom::enough).level, StatusLevel::ok);
+    const auto early = judge(DiskRoom::low);
+    EXPECT_THAT(early.verdict, HasSubstr("would work now"));
+    ASSERT_EQ(early.problems().size(), 3U);
+    EXPECT_THAT(early.problems().front().next, HasSubstr("PURGE"));
+    for (const auto* host : {"M1", "M2", "slave1"}) {
+        at.cluster.database_stopped(host);
+    }
+    for (const auto& each : judge(DiskRoom::full).problems()) {
+        EXPECT_THAT(each.code, testing::AnyOf("disk_space", "no_writer"));
+        EXPECT_THAT(each.next, HasSubstr("move the oldest binary logs (/logs/bin.NUMBER)"));
+    }
 }
 
 TEST(ARestart, IsInformationUntilItIsOverduePausedOrHasFailed)
