@@ -264,7 +264,8 @@ std::string way_to_replicate(const Review& at, const Host& host)
     }
     if (has_stopped_at_definition(*own)) {
         return cat(
-            look,
+            // MySQL's status only refers to the worker that has failed.
+            own->family == ServerFamily::mysql ? cat("the server's log on ", host.name) : look,
             " shows the statement. If somebody has run it there too, undo that in a session with "
             "sql_log_bin=0, then START ",
             word,
