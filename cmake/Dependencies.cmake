@@ -10,6 +10,7 @@ pkg_check_modules(NL REQUIRED IMPORTED_TARGET libnl-3.0)
 pkg_check_modules(OPENSSL REQUIRED IMPORTED_TARGET openssl>=3)
 # Its callbacks return enum MHD_Result since this version.
 pkg_check_modules(MICROHTTPD REQUIRED IMPORTED_TARGET libmicrohttpd>=0.9.71)
+pkg_check_modules(SECCOMP REQUIRED IMPORTED_TARGET libseccomp>=2.5)
 pkg_check_modules(CRYPT REQUIRED IMPORTED_TARGET libcrypt)
 pkg_check_modules(QB REQUIRED IMPORTED_TARGET libqb)
 pkg_check_modules(QUORUM REQUIRED IMPORTED_TARGET libquorum)

@@ -26,6 +26,7 @@ BuildRequires:  gcc-c++ >= 11
 BuildRequires:  libmicrohttpd-devel >= 1:0.9.71
 BuildRequires:  libnl3-devel
 BuildRequires:  libqb-devel
+BuildRequires:  libseccomp-devel >= 2.5
 BuildRequires:  libxcrypt-devel
 BuildRequires:  libxml2-devel
 BuildRequires:  libxslt

@@ -3,7 +3,7 @@
 mmm_tool_code()
 
 mmm_library(mmm_listener listener/listener_process.cpp listener/seal.cpp)
-target_link_libraries(mmm_listener PUBLIC mmm_base)
+target_link_libraries(mmm_listener PUBLIC mmm_base PRIVATE PkgConfig::SECCOMP)
 
 # The status page is part of the program, so a package has no files for it, and page and JSON are of one version.
 set(page_folder ${CMAKE_CURRENT_SOURCE_DIR}/metrics/status_page)

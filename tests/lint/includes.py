@@ -91,6 +91,7 @@ LIBRARIES = {
     r"net-snmp/": r"snmp/.*\.cpp",
     r"openssl/": r"lib/tools/adapters/tls/.*\.cpp",
     r"microhttpd\.h": r"lib/http/.*\.cpp",
+    r"seccomp\.h": r"snmp/listener/seal\.cpp",
     r"crypt\.h": r"lib/tools/setup/machine_look\.cpp",
     r"CLI/": r"lib/command/parser\.cpp",
 }

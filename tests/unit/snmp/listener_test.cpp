@@ -8,6 +8,7 @@
 #include <gtest/gtest.h>
 
 #include <fcntl.h>
+#include <seccomp.h>
 #include <sys/socket.h>
 #include <unistd.h>
 
@@ -40,6 +41,19 @@ TEST(ASealedListener, ReachesNoFileSocketOrProcess)
     EXPECT_EQ(error_when_sealed([&] { return ::kill(reader, 0); }), EPERM);
     EXPECT_EQ(error_when_sealed([] { return ::fork(); }), EPERM);
     EXPECT_EQ(error_when_sealed([] { return ::execl("/bin/true", "true", nullptr); }), EPERM);
+}
+
+TEST(ASealedListener, NeedsNoCallThatItsUnitForbids)
+{
+    const auto listen = [](const Documents&) {
+        auto* unit = ::seccomp_init(SCMP_ACT_ALLOW);
+        const bool is_confined =
+            ::seccomp_rule_add_array(unit, SCMP_ACT_KILL, SCMP_SYS(seccomp), 0, nullptr) == 0 &&
+            ::seccomp_load(unit) == 0;
+        ::seccomp_release(unit);
+        return is_confined && seal_process() ? 7 : 0;
+    };
+    EXPECT_EQ(run_listener(listen, {}).value_or(0), 7);
 }
 
 TEST(ASealedListener, GetsDocumentsOfAnySize)
