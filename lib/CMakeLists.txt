@@ -33,7 +33,7 @@ mmm_library(mmm_net
     net/held_addresses.cpp net/known_clients.cpp net/late_segment.cpp net/link_settings.cpp net/lost_connections.cpp net/ndisc_packet.cpp net/netlink.cpp
     net/netlink_message.cpp net/netlink_socket.cpp net/network_namespace.cpp net/packet_socket.cpp net/parting.cpp
     net/tcp_connection.cpp net/tcp_connections.cpp net/tcp_counters.cpp net/tcp_link.cpp
-    net/connection_ages.cpp net/gate_rules.cpp net/packet_filter.cpp net/client_gate.cpp net/keeper_messages.cpp net/refused_attempts.cpp)
+    net/connection_ages.cpp net/gate_rules.cpp net/hold_rules.cpp net/packet_filter.cpp net/client_gate.cpp net/keeper_messages.cpp net/refused_attempts.cpp)
 target_link_libraries(mmm_net PUBLIC mmm_icmp PRIVATE PkgConfig::NL ${CMAKE_DL_LIBS})
 
 mmm_library(mmm_http http/http_server.cpp)

@@ -38,7 +38,7 @@ unmanaged resource, or to lost quorum with _no-quorum-policy_ ignore or freeze.
 
 With _durability_ lossless it guards a MariaDB writer, which confirms a waiting commit when its session is killed. It records such
 a commit in the cluster, so that no other host is promoted without it. While commits wait and the cluster does not answer, it holds
-the clients back with the *nft*(8) table _mmm\_hold\_PORT_.
+the clients back with the nftables table _mmm\_hold\_PORT_.
 
 It measures what a client gets: whether the writer accepts new connections, whether writes wait or fail, whether InnoDB reports
 damage, and how old a replica's data is. *mmm_control status* shows the findings.

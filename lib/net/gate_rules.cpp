@@ -5,13 +5,9 @@
 #include "lib/base/cat.h"
 
 #include <algorithm>
-#include <string_view>
 
 namespace mmm::net {
 
-namespace {
-
-/// One rule for each address. `field` is saddr or daddr.
 std::string address_rules(
     const std::string& start,
     std::string_view field,
@@ -25,8 +21,6 @@ std::string address_rules(
     }
     return rules;
 }
-
-} // namespace
 
 bool GateScope::covers(const TcpConnection& connection) const
 {

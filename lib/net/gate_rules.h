@@ -10,6 +10,7 @@
 #include <cstdint>
 #include <set>
 #include <string>
+#include <string_view>
 #include <vector>
 
 namespace mmm::net {
@@ -40,6 +41,13 @@ struct Passage {
 
 /// "{ 40001, 40002 }"
 std::string port_set(const ClientPorts& ports);
+
+/// One rule for each address, each beginning with `start`. `field` is saddr or daddr.
+std::string address_rules(
+    const std::string& start,
+    std::string_view field,
+    const std::vector<IpAddress>& addresses,
+    std::string_view action);
 
 /// Makes the table, which lets all pass at first. The kernel removes it when its maker ends.
 std::string gate_table(const std::string& name, const GateScope& scope);

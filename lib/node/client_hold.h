@@ -19,7 +19,8 @@ namespace mmm::mysql {
 constexpr std::chrono::seconds hold_lifetime{10};
 
 /// Begins or renews the hold for all addresses but `exempt`: of all connections, or `only` of some.
-/// It covers MariaDB's `extra_port` unless that is 0. Errors: missing_software, tool_failed.
+/// It covers MariaDB's `extra_port` unless that is 0. Errors: missing_software, tool_failed,
+/// timeout.
 Result<> hold_clients(
     unsigned port,
     unsigned extra_port,

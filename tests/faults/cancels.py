@@ -94,9 +94,11 @@ def a_short_break_only_holds_the_clients_back(scene):
 @scenario(longest=40, lab=(*LOSSLESS, "--param", "lease=21"), spoils=True)
 def nft_hangs_when_a_hold_should_end(scene):
     """The kernel lets the clients in again. The log does not claim that earlier, nor that nftables is missing."""
+    library = "library=$(echo /usr/lib/*/libnftables.so.1)"
+
     def replace_nft(node):
-        scene.shell(node, r"printf '#!/bin/sh\nexec sleep 60\n' >/usr/sbin/nft.new; chmod 755 /usr/sbin/nft.new; "
-                          "mv --backup /usr/sbin/nft.new /usr/sbin/nft")
+        """Loading the library waits for ever."""
+        scene.shell(node, f"{library}; mkfifo $library.new; mv --backup $library.new $library")
 
     with a_short_hold(scene):
         replace_nft(scene.writer_)
@@ -106,7 +108,7 @@ def nft_hangs_when_a_hold_should_end(scene):
     scene.control("restart", scene.other)
     scene.why_says("not checked: whether clients can be held back")
     for node in (scene.writer_, scene.other):
-        scene.run_on(node, "mv", "/usr/sbin/nft~", "/usr/sbin/nft")
+        scene.shell(node, f"{library}; mv $library~ $library")
     scene.why_is_silent_on("held back")
 
 

@@ -1,0 +1,53 @@
+// SPDX-FileCopyrightText: mmm-ha contributors
+// SPDX-License-Identifier: GPL-2.0-or-later
+#include "lib/net/hold_rules.h"
+
+#include <gmock/gmock.h>
+
+namespace mmm::net {
+namespace {
+
+using testing::HasSubstr;
+using testing::Not;
+
+TEST(AHold, OutlivesItsProcessButNotItsLifetime)
+{
+    const auto rules = hold_rules({3306, 3307, std::chrono::seconds(10)});
+    EXPECT_THAT(rules, Not(HasSubstr("owner")));
+    EXPECT_THAT(rules, HasSubstr("held { 3306 timeout 10s }"));
+    EXPECT_THAT(rules, HasSubstr("held { 3307 timeout 10s }"));
+    EXPECT_THAT(rules, HasSubstr("requests tcp dport @held drop\n"));
+    EXPECT_THAT(rules, HasSubstr("answers tcp sport @held tcp flags & rst == 0 drop\n"));
+    EXPECT_THAT(rules, Not(HasSubstr(forget_senders_command(3306))));
+    EXPECT_THAT(hold_rules({.port = 3306}), Not(HasSubstr("{ 0 ")));
+}
+
+TEST(AHold, LetsTheReplicasPassBeforeItDropsAnything)
+{
+    const auto rules = hold_rules(
+        {.port = 3306,
+         .exempt = {*parse_ip_address("192.0.2.66"), *parse_ip_address("2001:db8::66")}});
+    const auto passing = rules.substr(0, rules.find("drop"));
+    EXPECT_THAT(passing, HasSubstr("requests ip saddr 192.0.2.66 accept\n"));
+    EXPECT_THAT(passing, HasSubstr("answers ip6 daddr 2001:db8::66 accept\n"));
+}
+
+TEST(AHold, OfSomeConnectionsDropsOnlyTheirAnswers)
+{
+    const auto rules = hold_rules({.port = 3306, .only = ClientPorts{40001, 40002}});
+    EXPECT_THAT(rules, HasSubstr("answers tcp sport @held tcp dport { 40001,40002 } drop\n"));
+    EXPECT_THAT(rules, Not(HasSubstr("add rule inet mmm_hold_3306 requests")));
+    EXPECT_THAT(hold_rules({.port = 3306, .only = ClientPorts()}), Not(HasSubstr("drop")));
+}
+
+TEST(AHoldsSenders, AreTheElementsOfTheListing)
+{
+    const std::string head = "table inet mmm_hold_3306 {\n\tset senders {\n\t\tsize 65535\n";
+    EXPECT_EQ(
+        senders_in(head + "\t\telements = { 40001, 40002,\n\t\t\t     40003 }\n\t}\n}\n"),
+        (ClientPorts{40001, 40002, 40003}));
+    EXPECT_EQ(senders_in(head + "\t}\n}\n"), ClientPorts());
+}
+
+} // namespace
+} // namespace mmm::net
