@@ -12,17 +12,17 @@ ClusterContact::ClusterContact(std::string group_name)
 {
 }
 
-bool ClusterContact::is_there()
+model::Contact ClusterContact::look()
 {
     const auto answer = ask();
     if (!answer) {
         group_.reset();
         quorum_.reset();
     }
-    return answer.value_or(false);
+    return answer.value_or(model::Contact::stalled);
 }
 
-Result<bool> ClusterContact::ask()
+Result<model::Contact> ClusterContact::ask()
 {
     constexpr std::chrono::milliseconds corosync_patience{150};
     if (!group_ || !quorum_) {
@@ -34,7 +34,13 @@ Result<bool> ClusterContact::ask()
         quorum_.emplace(*std::move(quorum));
     }
     const auto passes = group_->passes_messages(Deadline::after(corosync_patience));
-    return passes && *passes ? quorum_->is_quorate() : passes;
+    RETURN_IF_ERROR(passes);
+    if (!*passes) {
+        return model::Contact::stalled;
+    }
+    const auto is_quorate = quorum_->is_quorate();
+    RETURN_IF_ERROR(is_quorate);
+    return *is_quorate ? model::Contact::present : model::Contact::no_quorum;
 }
 
 } // namespace mmm::mond

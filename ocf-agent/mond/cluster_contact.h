@@ -6,6 +6,7 @@
 #include "lib/base/result.h"
 #include "lib/cluster/process_group.h"
 #include "lib/cluster/quorum.h"
+#include "lib/model/writer/cut_off_writer.h"
 
 #include <optional>
 #include <string>
@@ -18,11 +19,13 @@ public:
     /// No other process may use that name.
     explicit ClusterContact(std::string group_name);
 
-    /// True if this node has quorum, and its messages reach all members. Takes 150 ms to say no.
-    bool is_there();
+    /// Takes 150 ms to find that Corosync has stalled.
+    model::Contact look();
+
+    bool is_there() { return look() == model::Contact::present; }
 
 private:
-    Result<bool> ask();
+    Result<model::Contact> ask();
 
     std::string group_name_;
     std::optional<cluster::ProcessGroup> group_;

@@ -35,8 +35,11 @@ using model::Unreplicated;
 
 // Clients are held back after two looks and one wait for Corosync.
 constexpr std::chrono::milliseconds commit_look_interval{100};
-/// After a shorter hold TCP sends again within two seconds by itself.
+/// A shorter hold is not reported.
 constexpr std::chrono::milliseconds long_hold{2800};
+/// TCP sends a held statement again after 6.2 s, 12.6 s and 25.4 s. A shorter hold only delays it,
+/// so that a break which Corosync outlasts or settles fails no request.
+constexpr std::chrono::milliseconds hold_that_resets{12400};
 
 constexpr std::chrono::seconds guard_step_budget{2};
 /// While clients may send, the guard must soon be back at the counters.
@@ -231,9 +234,10 @@ private:
         }
         if (!renew_hold_at_) {
             is_long_from_ = Deadline::after(long_hold);
+            resets_from_ = Deadline::after(hold_that_resets);
         }
         const bool reopens = only && !held_only_ && is_long_from_.passed();
-        if (reopens) {
+        if (reopens && resets_from_.passed()) {
             mysql::reset_held_senders(settings_.port, Deadline::after(guard_step_budget));
         }
         const auto held = mysql::hold_clients(
@@ -265,7 +269,7 @@ private:
     {
         may_serve_reads_ = false;
         if (std::exchange(renew_hold_at_, std::nullopt)) {
-            if (is_long_from_.passed()) {
+            if (resets_from_.passed()) {
                 mysql::reset_held_senders(settings_.port, Deadline::after(guard_step_budget));
             }
             const auto released =
@@ -303,6 +307,7 @@ private:
     Deadline log_in_at_ = Deadline::after({});
     std::optional<Deadline> renew_hold_at_; ///< set during a hold
     Deadline is_long_from_ = Deadline::after({});
+    Deadline resets_from_ = Deadline::after({});
     std::optional<net::ClientPorts> held_only_;
     std::optional<net::ClientPorts> running_; ///< known while reads may be served
     net::ClientPorts busy_ports_;

@@ -6,6 +6,7 @@
 #include "lib/base/in_parallel.h"
 #include "lib/base/log.h"
 #include "lib/base/wait.h"
+#include "lib/model/writer/cut_off_writer.h"
 #include "lib/net/client_gate.h"
 #include "lib/net/held_addresses.h"
 #include "lib/net/icmp.h"
@@ -18,13 +19,18 @@
 
 #include <algorithm>
 #include <atomic>
+#include <optional>
 #include <set>
+#include <thread>
+#include <utility>
 
 namespace mmm::mond {
 
 namespace {
 
 constexpr std::chrono::milliseconds peers_answer_time{200};
+/// The others fence this host as soon as they know that they have quorum.
+constexpr std::chrono::milliseconds quorum_look_interval{10};
 /// The host is fenced long before, or its lease has ended.
 constexpr std::chrono::seconds longest_cut{60};
 
@@ -48,6 +54,19 @@ Result<int> end_untold(const net::GateScope& scope, const std::vector<net::Clien
     return count;
 }
 
+void reset_untold(const net::GateScope& scope, const std::vector<net::Client>& told)
+{
+    const auto ended = end_untold(scope, told);
+    if (!ended) {
+        log::warning(ended.error().message);
+    } else if (*ended > 0) {
+        log::warning(
+            cat("this host has lost quorum: reset ",
+                *ended,
+                " new client connections, which would hang after a failover"));
+    }
+}
+
 } // namespace
 
 UntoldClients::UntoldClients(const mysql::Settings& settings, std::string node)
@@ -62,13 +81,13 @@ bool UntoldClients::follow_up(
     const std::vector<net::Client>& clients, bool was_sent, const std::vector<std::string>& others)
 {
     const auto role = mysql::read_agent_state(settings_.resource).role;
-    // One of a pair cannot tell a cut from the other's death. If its commits go on, it serves on.
     const bool commits_wait =
         model::commits_need_replica(settings_.durability) && !role.commits_alone;
-    const bool is_exposed = role.writer == node_ && others.size() >= (commits_wait ? 1U : 2U);
-    if (is_exposed && !contact_.is_there()) {
-        if (is_cut_off(others)) {
-            turn_clients_away(others);
+    const bool is_exposed = role.writer == node_ && model::minds_a_cut(others.size(), commits_wait);
+    if (const auto contact = is_exposed ? contact_.look() : model::Contact::present;
+        contact != model::Contact::present) {
+        if (model::judge_new_clients(contact, has_answer_of(others)) != model::NewClients::serve) {
+            outlast_cut(others);
         }
         return false;
     }
@@ -78,9 +97,8 @@ bool UntoldClients::follow_up(
     return was_sent;
 }
 
-/// Corosync also stands still while any other host is lost, or overloaded. A ping is answered
-/// whatever the load, and a login where pings are filtered.
-bool UntoldClients::is_cut_off(const std::vector<std::string>& others) const
+/// A ping is answered whatever the load, and a login where pings are filtered.
+bool UntoldClients::has_answer_of(const std::vector<std::string>& others) const
 {
     std::atomic<bool> has_answer = false;
     auto hosts = others;
@@ -92,13 +110,13 @@ bool UntoldClients::is_cut_off(const std::vector<std::string>& others) const
             has_answer = true;
         }
     });
-    return !has_answer &&
-           std::ranges::none_of(
+    return has_answer ||
+           std::ranges::any_of(
                mysql::observe_hosts(settings_, others, Deadline::after(peers_answer_time)),
                [](const model::HostFacts& host) { return host.facts || host.denied; });
 }
 
-void UntoldClients::turn_clients_away(const std::vector<std::string>& others)
+void UntoldClients::outlast_cut(const std::vector<std::string>& others)
 {
     while (::waitpid(-1, nullptr, WNOHANG) > 0) { // the process of an earlier gate
     }
@@ -107,21 +125,26 @@ void UntoldClients::turn_clients_away(const std::vector<std::string>& others)
         scope.staying.push_back(held.address);
     }
     const auto until = Deadline::after(longest_cut);
-    const auto gate = net::ClientGate::install(scope, {}, until);
-    const auto ended = end_untold(scope, told_);
-    if (!ended) {
-        log::warning(ended.error().message);
-    } else if (*ended > 0) {
-        log::warning(
-            cat("no other host answers: reset ",
-                *ended,
-                " new client connections, which would hang after a failover"));
-    }
-    if (gate) {
+    auto gate = std::optional(net::ClientGate::install(scope, {}, until));
+    if (*gate) {
         log::notice("new client connections wait until another host answers, or takes over");
-        wait_for(
-            until, peers_answer_time, [&] { return contact_.is_there() || !is_cut_off(others); });
     }
+    // Apart, because a silent host takes longer than the loss of quorum may go unnoticed.
+    std::atomic<bool> has_answer = false;
+    const std::jthread asker([&](const std::stop_token& stop) {
+        wait_for(until, peers_answer_time, [&] {
+            return stop.stop_requested() || (has_answer = has_answer_of(others));
+        });
+    });
+    auto last = model::NewClients::keep_waiting;
+    wait_for(until, quorum_look_interval, [&] {
+        const auto next = model::judge_new_clients(contact_.look(), has_answer);
+        if (std::exchange(last, next) != next && next == model::NewClients::reset) {
+            reset_untold(scope, told_);
+        }
+        return next == model::NewClients::serve;
+    });
+    gate.reset(); // the clients need not wait for the thread
 }
 
 } // namespace mmm::mond

@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
-// A writer that is cut off from the other hosts cannot tell them of new connections. After its
-// fencing nobody would reset those, and their clients would wait for ever. So it ends them itself.
+// A writer that is cut off from the other hosts cannot tell them of new connections. So it keeps
+// those waiting, and ends them itself (lib/model/writer/cut_off_writer.h).
 #pragma once
 
 #include "lib/net/known_clients.h"
@@ -26,8 +26,8 @@ public:
         const std::vector<std::string>& others);
 
 private:
-    [[nodiscard]] bool is_cut_off(const std::vector<std::string>& others) const;
-    void turn_clients_away(const std::vector<std::string>& others);
+    [[nodiscard]] bool has_answer_of(const std::vector<std::string>& others) const;
+    void outlast_cut(const std::vector<std::string>& others);
 
     const mysql::Settings& settings_;
     std::string node_;

@@ -37,7 +37,7 @@ mmm_unit_test(model_notes_test
     LIBRARIES mmm_model)
 mmm_unit_test(model_writer_test
     SOURCES writer/backlog_test.cpp writer/killed_commits_test.cpp writer/survey_test.cpp writer/writer_lease_test.cpp writer/writer_plans_test.cpp
-        writer/transaction_drain_test.cpp
+        writer/transaction_drain_test.cpp writer/cut_off_writer_test.cpp
         writer/alone_test.cpp writer/semi_sync_change_test.cpp
     LIBRARIES mmm_model)
 mmm_unit_test(model_following_test
