@@ -161,7 +161,7 @@ Result<model::ApplierHoldUp> read_applier_hold_up(Connection& connection)
     return hold_up_in(*sessions, transactions, connection.id());
 }
 
-model::StalledWrites stalled_writes_in(const Rows& sessions)
+model::StalledWrites stalled_writes_in(const Rows& sessions, std::uint64_t own)
 {
     model::StalledWrites stalled;
     for (std::size_t row = 0; row < sessions.size(); ++row) {
@@ -174,6 +174,15 @@ model::StalledWrites stalled_writes_in(const Rows& sessions)
             ++stalled.sessions;
             stalled.longest = std::max(stalled.longest, seconds_in(sessions.text(row, "Time")));
             stalled.wait_for_lock = stalled.wait_for_lock || waits_for_lock;
+        } else if (const auto id =
+                       parse_number<std::uint64_t>(sessions.text(row, "Id")).value_or(own);
+                   id != own && is_client_session(sessions, row) && runs_statement(sessions, row) &&
+                   lock_in(state) == Lock::none) {
+            stalled.others.push_back(
+                {.session = id,
+                 .client = client_in(sessions, row),
+                 .time = seconds_in(sessions.text(row, "Time")),
+                 .waits_for_client = state == "Writing to net" || state == "Sending to client"});
         }
     }
     return stalled;
@@ -201,7 +210,7 @@ Result<model::StalledWrites> read_stalled_writes(Connection& connection)
     if (!sessions) {
         return std::move(sessions).error().during("checking whether writes are blocked");
     }
-    auto stalled = stalled_writes_in(*sessions);
+    auto stalled = stalled_writes_in(*sessions, connection.id());
     stalled.has_large_commit = stalled.sessions > 0 && !stalled.wait_for_lock &&
                                has_large_commit(connection, *sessions).value_or(false);
     return stalled;

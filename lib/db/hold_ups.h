@@ -21,8 +21,8 @@ model::ApplierHoldUp hold_up_in(const Rows& sessions, const Rows& transactions, 
 
 Result<model::StalledWrites> read_stalled_writes(Connection& connection);
 
-/// `sessions` is SHOW PROCESSLIST. Pure.
-model::StalledWrites stalled_writes_in(const Rows& sessions);
+/// `sessions` is SHOW PROCESSLIST, as run by the session `own`. Pure.
+model::StalledWrites stalled_writes_in(const Rows& sessions, std::uint64_t own);
 
 /// True if one of these sessions commits a transaction of thousands of rows.
 Result<bool> has_large_commit(Connection& connection, const Rows& sessions);

@@ -123,6 +123,13 @@ bool is_client_session(const Rows& sessions, std::size_t row)
            !command.starts_with("Slave");
 }
 
+bool runs_statement(const Rows& sessions, std::size_t row)
+{
+    // Between two statements of a procedure there is no text. Scheduled events run as "Connect".
+    const auto& command = sessions.text(row, "Command");
+    return command != "Sleep" && (command != "Connect" || !sessions.text(row, "Info").empty());
+}
+
 std::vector<model::ClientSession> client_sessions_in(const Rows& sessions, std::uint64_t own)
 {
     std::vector<model::ClientSession> clients;
@@ -145,7 +152,7 @@ std::vector<model::ClientSession> client_sessions_in(const Rows& sessions, std::
                  .is_local = is_local_host(host_of_session(sessions, row)),
                  .host = host_of_session(sessions, row),
                  .port = parse_number<std::uint16_t>(host.substr(host.rfind(':') + 1)).value_or(0),
-                 .writes = !statement.empty() && !only_reads(statement)});
+                 .running = runs_statement(sessions, row) ? std::optional(time) : std::nullopt});
         }
     }
     for (auto& client : clients) {

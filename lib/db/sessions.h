@@ -27,6 +27,9 @@ bool stops_replication(const Rows& sessions, std::size_t row);
 /// replicas. A session that was killed but has not ended yet does not count as a client.
 bool is_client_session(const Rows& sessions, std::size_t row);
 
+/// False if the session in this row is idle, or still logs in.
+bool runs_statement(const Rows& sessions, std::size_t row);
+
 /// The clients among the rows of SHOW PROCESSLIST, without the session `own`. Pure.
 std::vector<model::ClientSession> client_sessions_in(const Rows& sessions, std::uint64_t own);
 

@@ -99,7 +99,7 @@ public:
     {
         const bool is_writer =
             mysql::read_agent_state(settings_.resource).role.writer == call.environment.node;
-        commits_.run(is_writer, spare_);
+        commits_.run(call, is_writer, spare_);
         if (next_login_.passed() && (!is_writer || are_sessions_due())) {
             look_inside(call);
         }

@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
-// Measures what an application gets: a new connection, its writes through, and fresh data. None of
-// the findings ends a session or a server.
+// Measures what an application gets: a new connection, its writes through, and fresh data. Only
+// commits that stand still (commit_progress.h) end a session or a server.
 #pragma once
 
 #include "lib/node/settings.h"

@@ -39,30 +39,47 @@ bool is(const model::NameValues& values, std::string_view name, bool wanted)
     return parse_boolean(model::value_of(values, name)) == wanted;
 }
 
+model::NameValues
+own_attributes(const ocf::Call& call, const model::ClusterConfiguration& configuration)
+{
+    const auto& nodes = configuration.permanent_attributes;
+    const auto found = nodes.find(call.environment.node);
+    return found == nodes.end() ? model::NameValues() : found->second;
+}
+
+bool is_in_maintenance(const ocf::Call& call, const model::ClusterConfiguration& configuration)
+{
+    return is(configuration.properties, "maintenance-mode", true) ||
+           is(own_attributes(call, configuration), "maintenance", true);
+}
+
+bool is_unmanaged(const ocf::Call& call, const model::ClusterConfiguration& configuration)
+{
+    const auto& all = configuration.resources;
+    const auto database =
+        std::ranges::find(all, call.environment.resource, &model::ResourceDefinition::id);
+    return database != all.end() &&
+           (is(database->meta, "is-managed", false) || is(database->meta, "maintenance", true));
+}
+
 std::string read_policy(const ocf::Call& call)
 {
-    const auto& environment = call.environment;
     const auto stamp = mysql::configuration_stamp(); // first: what is read may be newer
     const auto configuration = cluster::parse_cib(read_whole_file(mysql::configuration_file));
     if (!configuration) {
         return std::string(1, said_unreadable);
     }
     std::string said(1, said_read);
-    const auto& nodes = configuration->permanent_attributes;
-    const auto found = nodes.find(environment.node);
-    const auto own = found == nodes.end() ? model::NameValues() : found->second;
-    if (is(configuration->properties, "maintenance-mode", true) || is(own, "maintenance", true)) {
+    if (is_in_maintenance(call, *configuration)) {
         said += said_maintenance;
     }
-    const auto order = model::value_of(own, model::attribute_name("admin", environment.resource));
+    const auto order = model::value_of(
+        own_attributes(call, *configuration),
+        model::attribute_name("admin", call.environment.resource));
     if (mysql::note_order(call, stamp, order)) {
         said += said_ordered;
     }
-    const auto& all = configuration->resources;
-    const auto database =
-        std::ranges::find(all, environment.resource, &model::ResourceDefinition::id);
-    if (database != all.end() &&
-        (is(database->meta, "is-managed", false) || is(database->meta, "maintenance", true))) {
+    if (is_unmanaged(call, *configuration)) {
         said += said_unmanaged;
     }
     const auto policy = model::value_of(configuration->properties, "no-quorum-policy");
@@ -86,6 +103,13 @@ void read_on(int socket, const ocf::Call& call)
 }
 
 } // namespace
+
+bool is_server_left_alone(const ocf::Call& call)
+{
+    const auto configuration = cluster::parse_cib(read_whole_file(mysql::configuration_file));
+    return configuration &&
+           (is_in_maintenance(call, *configuration) || is_unmanaged(call, *configuration));
+}
 
 ClusterPolicy::ClusterPolicy(EventLoop& loop, const ocf::Call& call, Changes changes)
     : call_(call)

@@ -13,6 +13,9 @@
 
 namespace mmm::mond {
 
+/// Reads the configuration, so only for a child. True in maintenance and for an unmanaged resource.
+bool is_server_left_alone(const ocf::Call& call);
+
 class ClusterPolicy {
 public:
     struct Changes {

@@ -4,6 +4,7 @@
 
 #include "lib/base/cat.h"
 #include "lib/base/clock.h"
+#include "lib/base/log.h"
 #include "lib/base/state_file.h"
 #include "lib/base/text.h"
 #include "lib/base/whole_file.h"
@@ -11,6 +12,7 @@
 #include "lib/node/agent_state.h"
 #include "lib/node/log_files.h"
 #include "lib/node/look_file.h"
+#include "ocf-agent/mond/cluster_policy.h"
 #include "ocf-agent/mysql/server/killed_process.h"
 #include "ocf-agent/mysql/server/server_process.h"
 
@@ -71,7 +73,7 @@ bool waits_for_more_than_a_read(pid_t server)
 
 } // namespace
 
-void CommitProgress::run(bool is_writer, SpareConnection& spare)
+void CommitProgress::run(const ocf::Call& call, bool is_writer, SpareConnection& spare)
 {
     // A verdict outlasts the role, because the demotion goes by it.
     const bool is_due =
@@ -81,12 +83,13 @@ void CommitProgress::run(bool is_writer, SpareConnection& spare)
         hang_ = {};
         asks_innodb_ = true;
         work_.reset();
+        threads_.reset();
     }
     if (server == 0) {
         return;
     }
     const auto seen =
-        spare.use(settings_, [&](db::Connection& connection) { return look(connection); });
+        spare.use(settings_, [&](db::Connection& connection) { return judge(call, connection); });
     if (!seen && is_monitor_content()) {
         hang_ = {};
     }
@@ -99,12 +102,14 @@ bool CommitProgress::is_monitor_content() const
            mysql::read_agent_state(settings_.resource).commits.stalled_since_ms == 0;
 }
 
-Result<> CommitProgress::look(db::Connection& connection)
+Result<model::CommitSigns> CommitProgress::look(db::Connection& connection)
 {
     const auto sessions = db::list_processes(connection);
     RETURN_IF_ERROR(sessions);
     model::CommitSigns signs{
-        .stalled = db::stalled_writes_in(*sessions), .uptime_ms = uptime_ms(), .now = wall_clock()};
+        .stalled = db::stalled_writes_in(*sessions, connection.id()),
+        .uptime_ms = uptime_ms(),
+        .now = wall_clock()};
     if (signs.stalled.longest.count() > 0 && !signs.stalled.wait_for_replica) {
         has_large_commit_ = has_large_commit_ && hang_.is_suspicious();
         if (asks_innodb_ && !has_large_commit_) {
@@ -123,9 +128,39 @@ Result<> CommitProgress::look(db::Connection& connection)
         signs.waits_for_disk = waits_for_more_than_a_read(server_);
         signs.computes = !work_ || work_->has_worked();
         work_.emplace(server_);
+        const mysql::ThreadMeter threads(server_);
+        signs.computing_threads = threads_ ? threads.computing_since(*threads_) : 0;
+        threads_ = threads;
     }
-    hang_.add(signs);
-    return {};
+    return signs;
+}
+
+Result<> CommitProgress::judge(const ocf::Call& call, db::Connection& connection)
+{
+    const auto signs = look(connection);
+    RETURN_IF_ERROR(signs);
+    const auto suspects = hang_.add(
+        *signs,
+        {.standstill = settings_.commit_timeout(), .unclear_work = settings_.busy_timeout()});
+    if (suspects.empty()) {
+        return {};
+    }
+    if (is_server_left_alone(call)) {
+        hang_ = {}; // or the end of the maintenance would find a verdict that was never tried
+        return {};
+    }
+    log::warning(
+        cat("commits have stood still for ",
+            settings_.commit_timeout().count(),
+            " s: ending ",
+            model::session_of(suspects.front()),
+            suspects.size() > 1 ? cat(" and ", suspects.size() - 1, " more") : "",
+            ", whose statement has run all that time and may hold them up"));
+    std::vector<model::ClientSession> sessions;
+    for (const auto& one : suspects) {
+        sessions.emplace_back().id = one.session;
+    }
+    return db::end_sessions(connection, sessions);
 }
 
 } // namespace mmm::mond

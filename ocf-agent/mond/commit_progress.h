@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
-// Watches whether the writer's commits end. It asks nothing that needs the lock of the binary log,
-// which a hanging commit holds.
+// Watches whether the writer's commits end, and ends sessions that may hold them up. It asks
+// nothing that needs the lock of the binary log, which a hanging commit holds.
 #pragma once
 
 #include "lib/db/hold_ups.h"
@@ -9,6 +9,7 @@
 #include "lib/node/settings.h"
 #include "ocf-agent/mond/spare_connection.h"
 #include "ocf-agent/mysql/server/server_work.h"
+#include "ocf-agent/runtime/agent.h"
 
 #include <optional>
 
@@ -22,24 +23,23 @@ public:
     }
 
     /// One round. It costs nothing while the monitor sees commits end.
-    void run(bool is_writer, SpareConnection& spare);
+    void run(const ocf::Call& call, bool is_writer, SpareConnection& spare);
 
     [[nodiscard]] const model::CommitHang& seen() const { return hang_; }
 
-    /// 0 unless the commits have stood still for Settings::commit_timeout().
-    [[nodiscard]] pid_t hung_server() const
-    {
-        return hang_.standstill() >= settings_.commit_timeout() ? server_ : 0;
-    }
+    /// 0 unless the server hangs in its commits.
+    [[nodiscard]] pid_t hung_server() const { return hang_.is_hung() ? server_ : 0; }
 
 private:
     [[nodiscard]] bool is_monitor_content() const;
-    Result<> look(db::Connection& connection);
+    Result<model::CommitSigns> look(db::Connection& connection);
+    Result<> judge(const ocf::Call& call, db::Connection& connection);
 
     const mysql::Settings& settings_;
     pid_t server_ = 0;
     model::CommitHang hang_;
     std::optional<mysql::WorkMeter> work_;
+    std::optional<mysql::ThreadMeter> threads_;
     bool has_large_commit_ = false;
     bool asks_innodb_ = true;
 };

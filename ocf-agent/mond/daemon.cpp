@@ -192,7 +192,7 @@ void Daemon::server_answered()
             mysql::Hang::stalled,
             cat("the server has ended no commit and written no log for ",
                 settings_.commit_timeout().count(),
-                " s, although it waits for neither a lock nor a replica"));
+                " s, although it waits for no lock, replica or session"));
         return;
     }
     if (life_.answered()) {

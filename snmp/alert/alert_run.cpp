@@ -209,8 +209,7 @@ private:
         }
         return {
             wait ? of(Notification::Kind::commits_waiting,
-                      model::reason_text(
-                          model::HostReason::stuck_commits, model::describe(wait->cause)))
+                      model::reason_text(model::HostReason::stuck_commits, model::describe(*wait)))
                  : of(Notification::Kind::commits_resumed)};
     }
 

@@ -22,7 +22,9 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
         db::blocker_in(sessions, row);
     }
     db::hold_up_in(sessions, transactions, own);
-    db::stalled_writes_in(sessions);
+    for (const auto& other : db::stalled_writes_in(sessions, own).others) {
+        fuzz::require(other.session != own);
+    }
     model::ClientLook look;
     db::add_sessions(look, sessions, transactions);
     return 0;

@@ -211,6 +211,11 @@ bool is_only_busy(const Settings& /*settings*/)
     return false;
 }
 
+bool has_computing_commit(const Settings& /*settings*/, db::Server& /*server*/)
+{
+    return false;
+}
+
 BusyWatch::BusyWatch(pid_t /*server*/, Deadline /*deadline*/, std::function<void()> /*handler*/)
 {
 }

@@ -3,12 +3,15 @@
 #include "lib/model/host/commit_wait.h"
 
 #include "lib/base/cat.h"
+#include "lib/base/encoded_field.h"
+#include "lib/base/foreign_text.h"
 #include "lib/base/text.h"
 #include "lib/base/text_fields.h"
 
 #include <algorithm>
 #include <array>
 #include <chrono>
+#include <tuple>
 
 namespace mmm::model {
 
@@ -57,16 +60,26 @@ std::optional<CommitWait> find_commit_wait(const CommitWatch& watch, const Commi
     if (lasted < (is_large && !watch.wait ? tolerated_wait(*look.stalled) : shortest_wait)) {
         return std::nullopt;
     }
-    const auto began = look.now - std::chrono::duration_cast<std::chrono::seconds>(lasted).count();
-    return CommitWait{
-        watch.wait ? watch.wait->since : began, is_large ? Cause::large_commit : cause};
+    auto wait = commit_wait_of(
+        is_large ? Cause::large_commit : cause,
+        look.stalled.value_or(StalledWrites()),
+        lasted,
+        look.now);
+    wait.since = watch.wait ? watch.wait->since : wait.since;
+    return wait;
 }
 
 } // namespace
 
 std::string CommitWait::to_text() const
 {
-    return cat("since=", since, ";cause=", cause_words.at(static_cast<std::size_t>(cause)));
+    return cat(
+        "since=",
+        since,
+        ";cause=",
+        cause_words.at(static_cast<std::size_t>(cause)),
+        suspect.empty() ? "" : ";suspect=",
+        encode_field(suspect));
 }
 
 std::optional<CommitWait> CommitWait::parse(std::string_view text)
@@ -79,13 +92,13 @@ std::optional<CommitWait> CommitWait::parse(std::string_view text)
     const auto* word = std::ranges::find(cause_words, field(fields, "cause"));
     return CommitWait{
         *since,
-        word == cause_words.end() ? Cause::unknown
-                                  : static_cast<Cause>(word - cause_words.begin())};
+        word == cause_words.end() ? Cause::unknown : static_cast<Cause>(word - cause_words.begin()),
+        printable(decode_field(field(fields, "suspect")))};
 }
 
-std::string_view describe(CommitWait::Cause cause)
+std::string describe(const CommitWait& wait)
 {
-    switch (cause) {
+    switch (wait.cause) {
     case CommitWait::Cause::no_replica:
         return "since no semi-sync replica is connected to acknowledge them";
     case CommitWait::Cause::silent_replica:
@@ -97,7 +110,53 @@ std::string_view describe(CommitWait::Cause cause)
     case CommitWait::Cause::unknown:
         break;
     }
-    return "and the server does not show why";
+    return wait.suspect.empty() ? "and the server does not show why"
+                                : cat("perhaps behind the statement of ", wait.suspect);
+}
+
+std::string session_of(const RunningStatement& statement)
+{
+    return cat("session ", statement.session, " of ", statement.client);
+}
+
+std::vector<RunningStatement>
+suspects_of_stall(const StalledWrites& stalled, std::chrono::milliseconds lasted)
+{
+    // No inner lock outlasts a statement, so the holder's is at least as old as the wait. Servers
+    // count in whole seconds.
+    auto suspects = stalled.others;
+    std::erase_if(suspects, [&](const RunningStatement& one) {
+        return one.time + std::chrono::seconds(1) < lasted;
+    });
+    // One that is younger than a waiting commit probably waits for that commit's rows. Beside a
+    // much older one, commits have gone through.
+    std::ranges::stable_sort(suspects, {}, [&](const RunningStatement& one) {
+        return std::tuple(!one.waits_for_client, one.time < stalled.longest, one.time);
+    });
+    return suspects;
+}
+
+CommitWait commit_wait_of(
+    CommitWait::Cause cause,
+    const StalledWrites& stalled,
+    std::chrono::milliseconds lasted,
+    std::int64_t now)
+{
+    const auto suspects = suspects_of_stall(stalled, lasted);
+    return {
+        now - std::chrono::duration_cast<std::chrono::seconds>(lasted).count(),
+        cause,
+        cause == CommitWait::Cause::unknown && !suspects.empty() ? session_of(suspects.front())
+                                                                 : ""};
+}
+
+bool is_commit_computing(
+    const StalledWrites& stalled, unsigned threads, std::chrono::milliseconds time)
+{
+    const auto least = std::chrono::floor<std::chrono::seconds>(time);
+    return threads > std::ranges::count_if(stalled.others, [&](const RunningStatement& one) {
+               return one.time >= least;
+           });
 }
 
 std::chrono::milliseconds tolerated_wait(const StalledWrites& stalled)

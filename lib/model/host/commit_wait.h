@@ -11,6 +11,7 @@
 #include <optional>
 #include <string>
 #include <string_view>
+#include <vector>
 
 namespace mmm::model {
 
@@ -19,6 +20,8 @@ struct CommitWait {
 
     std::int64_t since = 0; ///< seconds since the epoch
     Cause cause = Cause::unknown;
+    /// For an unknown cause, the first of suspects_of_stall(): "session 42 of app@10.0.0.5".
+    std::string suspect = {};
 
     /// For the node attribute "waiting".
     [[nodiscard]] std::string to_text() const;
@@ -29,7 +32,26 @@ struct CommitWait {
 };
 
 /// "since no replica is connected that acknowledges them"
-std::string_view describe(CommitWait::Cause cause);
+std::string describe(const CommitWait& wait);
+
+/// "session 42 of app@10.0.0.5"
+std::string session_of(const RunningStatement& statement);
+
+/// The statements that may hold up commits which have waited for `lasted`, the likeliest first.
+std::vector<RunningStatement>
+suspects_of_stall(const StalledWrites& stalled, std::chrono::milliseconds lasted);
+
+/// The wait that has lasted until `now` (seconds since the epoch), with its suspect.
+CommitWait commit_wait_of(
+    CommitWait::Cause cause,
+    const StalledWrites& stalled,
+    std::chrono::milliseconds lasted,
+    std::int64_t now);
+
+/// `threads` of the server have computed for `time` without a pause. True if the other statements
+/// cannot account for all of them.
+bool is_commit_computing(
+    const StalledWrites& stalled, unsigned threads, std::chrono::milliseconds time);
 
 /// For how long commits may wait before that is an alarm. A large transaction takes its time to
 /// reach the log and a replica, which harms nobody unless other commits queue behind it.

@@ -139,7 +139,7 @@ reason_of(const HostMemory& memory, const HostObservation& seen, const StateRule
         return trouble(memory, seen, rules);
     case HostState::online:
         if (seen.commit_wait) {
-            return reason_text(HostReason::stuck_commits, describe(seen.commit_wait->cause));
+            return reason_text(HostReason::stuck_commits, describe(*seen.commit_wait));
         }
         if (seen.has_handed_over) {
             return "is read-only, so that the other site can take over; to make it writable again: "

@@ -41,7 +41,9 @@ struct ClientSession {
     /// The address or name of the client's host, without the port.
     std::string host = {};
     std::uint16_t port = 0; ///< the client's; 0 on the Unix socket
-    bool writes = false;    ///< a statement runs that is no read
+    /// For how long its statement has run. The text says nothing of its effects: a SELECT may call
+    /// a function that writes, and of a procedure the server shows only the current statement.
+    std::optional<std::chrono::seconds> running = std::nullopt;
 };
 
 /// A transaction of InnoDB that has not begun to commit.
@@ -99,13 +101,25 @@ struct ApplierHoldUp {
     bool operator==(const ApplierHoldUp&) const = default;
 };
 
+/// A client's statement that is neither in its commit nor shown as waiting for a lock.
+struct RunningStatement {
+    std::uint64_t session = 0;
+    std::string client = {}; ///< "app@10.0.0.5"
+    std::chrono::seconds time{0};
+    bool waits_for_client = false; ///< to take the result
+
+    bool operator==(const RunningStatement&) const = default;
+};
+
 /// Client writes that are stalled, judging by the states of their sessions.
 struct StalledWrites {
     unsigned sessions = 0;
     std::chrono::seconds longest{0};
     bool wait_for_lock = false; ///< for a server-wide lock, such as backups take
     bool wait_for_replica = false;
-    bool has_large_commit = false; ///< of thousands of rows
+    bool has_large_commit = false; ///< of thousands of rows, or one that computes for long
+    /// What else runs. The server does not show who holds its inner locks, so any of these may.
+    std::vector<RunningStatement> others = {};
 
     bool operator==(const StalledWrites&) const = default;
 };

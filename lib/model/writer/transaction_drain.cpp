@@ -18,6 +18,13 @@ bool may_finish(
            elapsed < (transaction.has_changes ? patience : patience / 4);
 }
 
+/// Any statement may have committed something by now, and its client must hear of that. Only one
+/// that is too old to end soon is not waited for, unless it has changes.
+bool is_awaited(const ClientSession& session, bool has_changes, std::chrono::milliseconds patience)
+{
+    return session.commits || (session.running && (has_changes || *session.running < 2 * patience));
+}
+
 } // namespace
 
 DrainStep
@@ -30,8 +37,9 @@ plan_drain_step(const DrainLook& look, const DrainStep& before, std::chrono::mil
     DrainStep step;
     step.delays_commits = before.delays_commits;
     for (const auto& session : look.sessions) {
-        step.waits = step.waits || session.writes || session.commits;
         const auto found = by_session.find(session.id);
+        const bool has_changes = found != by_session.end() && found->second.has_changes;
+        step.waits = step.waits || is_awaited(session, has_changes, patience);
         if (found == by_session.end() || session.commits) {
             continue;
         }

@@ -26,7 +26,7 @@ struct DrainStep {
     /// Commits must be delayed from now on: a busy client leaves no other moment in which to stop
     /// it.
     bool delays_commits = false;
-    /// A write runs, or a transaction may finish.
+    /// A statement runs that may have written, or a transaction may finish.
     bool waits = false;
     /// Idle sessions whose transactions will not finish. Running writes may wait for their locks.
     std::vector<ClientSession> given_up;

@@ -22,6 +22,7 @@
 #include "ocf-agent/mysql/memory/kept_attributes.h"
 #include "ocf-agent/mysql/server/budgets.h"
 #include "ocf-agent/mysql/server/disk_room.h"
+#include "ocf-agent/mysql/server/server_work.h"
 
 #include <sys/stat.h>
 
@@ -183,17 +184,21 @@ void time_loss_of_writer(const model::HostObservation& seen, AgentState& state)
 
 /// Nothing when the sessions are not worth a look, or cannot be listed.
 std::optional<model::StalledWrites> look_for_stalled_writes(
-    const std::string& resource, db::Server& server, const model::ServerFacts& facts)
+    const Settings& settings, db::Server& server, const model::ServerFacts& facts)
 {
-    if (!model::needs_sessions(read_agent_state(resource).commits, facts, uptime_ms())) {
+    if (!model::needs_sessions(read_agent_state(settings.resource).commits, facts, uptime_ms())) {
         return std::nullopt;
     }
-    const auto stalled = server.read_stalled_writes();
+    auto stalled = server.read_stalled_writes();
     if (!stalled) {
         log::info(stalled.error().message);
         return std::nullopt;
     }
-    return *stalled;
+    if (stalled->longest.count() > 0 && !stalled->wait_for_lock && !stalled->wait_for_replica &&
+        !stalled->has_large_commit) {
+        stalled->has_large_commit = has_computing_commit(settings, server);
+    }
+    return *std::move(stalled);
 }
 
 void judge_look(
@@ -291,7 +296,7 @@ void judge_server(
         settings,
         inputs,
         answers,
-        {&facts, {}, look_for_stalled_writes(call.environment.resource, server, facts)});
+        {&facts, {}, look_for_stalled_writes(settings, server, facts)});
 }
 
 void judge_kept_out(

@@ -6,11 +6,13 @@
 #include "lib/base/clock.h"
 #include "lib/base/wait.h"
 #include "lib/base/whole_file.h"
+#include "lib/model/host/commit_wait.h"
 #include "lib/node/agent_state.h"
 #include "lib/node/observe.h"
 #include "ocf-agent/mysql/server/killed_process.h"
 #include "ocf-agent/mysql/server/server_process.h"
 
+#include <algorithm>
 #include <condition_variable>
 #include <ctime>
 #include <filesystem>
@@ -78,6 +80,48 @@ bool WorkMeter::has_worked() const
     const std::chrono::milliseconds passed(uptime_ms() - began_ms_);
     return (processor_time(server_) - used_) * least_share_of_processor > passed ||
            has_waiting_thread(server_);
+}
+
+ThreadMeter::ThreadMeter(pid_t server)
+{
+    std::error_code failed;
+    std::filesystem::directory_iterator thread(cat("/proc/", server, "/task"), failed);
+    for (; !failed && thread != std::filesystem::directory_iterator(); thread.increment(failed)) {
+        const auto status = read_whole_file(thread->path() / "status");
+        const auto sleeps = status.find("\nvoluntary_ctxt_switches:");
+        if (status.find("\nState:\tR") != std::string::npos && sleeps != std::string::npos) {
+            running_.insert(
+                cat(thread->path().filename().string(),
+                    status.substr(sleeps, status.find('\n', sleeps + 1) - sleeps)));
+        }
+    }
+}
+
+unsigned ThreadMeter::computing_since(const ThreadMeter& earlier) const
+{
+    return static_cast<unsigned>(std::ranges::count_if(
+        running_, [&](const std::string& thread) { return earlier.running_.contains(thread); }));
+}
+
+bool has_computing_commit(const Settings& settings, db::Server& server)
+{
+    constexpr int most_samples = 3;
+    constexpr std::chrono::milliseconds thread_sample{100};
+    const auto process = find_server(settings);
+    for (int samples = 0; process && samples < most_samples; ++samples) {
+        const ThreadMeter before(*process);
+        pause_for(thread_sample);
+        // Between the two looks, so that it has every statement that can account for a thread.
+        const auto stalled = server.read_stalled_writes();
+        if (!stalled || stalled->sessions == 0) {
+            return false;
+        }
+        const auto threads = ThreadMeter(*process).computing_since(before);
+        if (model::is_commit_computing(*stalled, threads, thread_sample)) {
+            return true;
+        }
+    }
+    return false;
 }
 
 bool is_only_busy(const Settings& settings)

@@ -5,12 +5,15 @@
 #pragma once
 
 #include "lib/base/deadline.h"
+#include "lib/db/server.h"
 #include "lib/node/settings.h"
 
 #include <sys/types.h>
 
 #include <chrono>
 #include <functional>
+#include <set>
+#include <string>
 #include <thread>
 
 namespace mmm::mysql {
@@ -29,6 +32,23 @@ private:
     std::int64_t began_ms_;
     std::chrono::nanoseconds used_;
 };
+
+/// Finds threads that never sleep. One that serves a client sleeps after each statement.
+class ThreadMeter {
+public:
+    /// Begins to measure.
+    explicit ThreadMeter(pid_t server);
+
+    /// How many threads have computed, or waited for a processor, all the time since `earlier`.
+    [[nodiscard]] unsigned computing_since(const ThreadMeter& earlier) const;
+
+private:
+    /// Each running thread's id, with how often it has slept.
+    std::set<std::string> running_;
+};
+
+/// For a server with a session in its commit. True if that commit computes; takes 0.3 s to say no.
+bool has_computing_commit(const Settings& settings, db::Server& server);
 
 /// For a monitor that has got no answer. True if the server works, and has not been silent for
 /// Settings::busy_timeout().

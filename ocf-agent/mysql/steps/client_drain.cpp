@@ -106,7 +106,7 @@ Result<GatedClients> look_at_gated_clients(const net::ClientGate& gate, db::Serv
         if (ports.contains(session.port)) {
             seen.look.sessions.push_back(std::move(session));
         } else if (
-            session.writes || session.commits ||
+            (session.running && !session.shares_user) ||
             std::ranges::count(*transactions, session.id, &model::UnfinishedTransaction::session) >
                 0) {
             seen.has_other_writers = true;
@@ -114,6 +114,18 @@ Result<GatedClients> look_at_gated_clients(const net::ClientGate& gate, db::Serv
     }
     seen.look.transactions = *std::move(transactions);
     return seen;
+}
+
+void warn_of_unfinished(const model::DrainLook& look)
+{
+    const auto count = std::ranges::count_if(
+        look.sessions, [](const model::ClientSession& one) { return one.running.has_value(); });
+    if (count > 0) {
+        log::notice(
+            cat(count,
+                " statements outlast the drain; their clients may get an error, and cannot tell "
+                "what was executed"));
+    }
 }
 
 /// Returns DrainedWriter::has_other_writers.
@@ -147,6 +159,7 @@ Result<bool> stop_between_transactions(
         }
         const bool is_calm = is_valid && !step.waits && !seen->has_new_statement;
         if ((is_calm && was_calm) || (until.passed() && step.finishing.empty())) {
+            warn_of_unfinished(seen->look);
             return seen->has_other_writers;
         }
         was_calm = is_calm;

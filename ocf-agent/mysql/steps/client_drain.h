@@ -27,7 +27,7 @@ std::optional<net::ClientGate> mute_sessions(
 struct DrainedWriter {
     net::ClientGate gate;
     /// True if clients that the gate does not cover, such as local ones, have a transaction or
-    /// write.
+    /// run a statement.
     bool has_other_writers = false;
 };
 

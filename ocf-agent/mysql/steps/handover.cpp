@@ -230,7 +230,7 @@ Result<> Handover::end_all_sessions()
         [this] { return server_.read_client_sessions(); },
         [this](const auto& read) {
             return !read || std::ranges::none_of(*read, [this](const model::ClientSession& one) {
-                return one.commits || (drained_ && one.writes);
+                return one.commits || (drained_ && one.running && !one.shares_user);
             });
         });
     if (!sessions || sessions->empty()) {

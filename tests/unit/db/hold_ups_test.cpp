@@ -1,6 +1,7 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "lib/db/hold_ups.h"
+#include "lib/db/sessions.h"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
@@ -115,11 +116,50 @@ TEST(AChangeOfReplication, IsDelayedByALockThatOnlyTheAgentWaitsFor)
 
 TEST(StalledWrites, AreThoseOfClientsInALockOrACommit)
 {
-    const auto stalled = stalled_writes_in(process_list(
-        {{"2", "app", "Query", "4", "Waiting for global read lock", "INSERT"},
-         {"3", "app", "Query", "90", "Sending data", "SELECT"},
-         {"4", "system user", "Query", "70", "Waiting for commit lock", ""}}));
-    EXPECT_EQ(stalled, (model::StalledWrites{1, std::chrono::seconds(4), true}));
+    const auto stalled = stalled_writes_in(
+        process_list(
+            {{"2", "app", "Query", "4", "Waiting for global read lock", "INSERT"},
+             {"3", "app", "Query", "90", "Sending data", "SELECT"},
+             {"4", "system user", "Query", "70", "Waiting for commit lock", ""}}),
+        1);
+    EXPECT_EQ(
+        stalled,
+        (model::StalledWrites{
+            .sessions = 1,
+            .longest = std::chrono::seconds(4),
+            .wait_for_lock = true,
+            .others = {{3, "app@", std::chrono::seconds(90)}}}));
+}
+
+TEST(StalledWrites, ComeWithEveryStatementThatMayHoldThemUp)
+{
+    const auto stalled = stalled_writes_in(
+        process_list(
+            {{"2", "app", "Query", "4", "Commit", "INSERT"},
+             {"3", "dba", "Query", "5", "Writing to net", "SHOW BINLOG EVENTS"},
+             {"4", "app", "Sleep", "70", "", ""},
+             {"5", "app", "Query", "9", "Waiting for table metadata lock", "ALTER TABLE t FORCE"},
+             {"6", "replica", "Binlog Dump", "70", "Writing to net", ""}}),
+        1);
+    EXPECT_THAT(
+        stalled.others,
+        testing::ElementsAre(model::RunningStatement{3, "dba@", std::chrono::seconds(5), true}));
+}
+
+TEST(AClientSession, RunsAStatementWhateverItsText)
+{
+    const auto sessions = client_sessions_in(
+        process_list(
+            {{"2", "app", "Query", "1", "User sleep", "SELECT SLEEP(2) INTO @a"},
+             {"3", "app", "Execute", "0", "closing tables", ""},
+             {"4", "app", "Sleep", "0", "", ""},
+             {"5", "unauthenticated user", "Connect", "0", "login", ""}}),
+        1);
+    ASSERT_EQ(sessions.size(), 4U);
+    EXPECT_EQ(sessions[0].running, std::chrono::seconds(1));
+    EXPECT_TRUE(sessions[1].running);
+    EXPECT_FALSE(sessions[2].running);
+    EXPECT_FALSE(sessions[3].running);
 }
 
 } // namespace

@@ -210,6 +210,9 @@ std::string way_to_commit(const Review& at, const Host& host, CommitWait::Cause 
             host.name,
             " (SHOW PROCESSLIST, KILL)");
     }
+    if (host.commit_wait && !host.commit_wait->suspect.empty()) {
+        return cat("look at that session on ", host.name, ", and end it (SHOW PROCESSLIST, KILL)");
+    }
     if (cause == CommitWait::Cause::unknown) {
         return cat("check the disks and SHOW PROCESSLIST on ", host.name);
     }
@@ -236,7 +239,7 @@ void check_commits(Review& at, const Host& host)
         return;
     }
     const auto reason =
-        wait ? reason_text(HostReason::stuck_commits, describe(wait->cause)) : host.reason;
+        wait ? reason_text(HostReason::stuck_commits, describe(*wait)) : host.reason;
     const auto since = wait ? cat("; they have waited since ", at.local_time(wait->since)) : "";
     auto& found = at.add(
         {"writer",

@@ -43,7 +43,7 @@ void add_host(ClusterSnapshot& snapshot, const Host& host)
         snapshot.commit_wait_seconds =
             std::max<std::int64_t>(snapshot.taken_at - host.commit_wait->since, 1);
         snapshot.commit_wait_cause =
-            reason_text(HostReason::stuck_commits, describe(host.commit_wait->cause));
+            reason_text(HostReason::stuck_commits, describe(*host.commit_wait));
     }
     snapshot.hosts.push_back(std::move(seen));
 }

@@ -92,29 +92,64 @@ TEST_F(AWatchOfCommits, GivesALargeOneTimeUntilOthersHaveQueuedForLong)
     EXPECT_EQ(look_at(40), (CommitWait{5010, Cause::large_commit}));
 }
 
-/// A commit waits for 20 s on a server whose readers compute. `change` acts before each look.
-CommitHang hang_with(void (*change)(CommitSigns&))
+TEST_F(AWatchOfCommits, NamesTheSessionThatMayHoldThemUp)
 {
-    CommitHang hang;
-    CommitSigns signs{
-        .stalled = {.sessions = 3}, .binary_log = "b", .redo_log = "r", .computes = true};
-    for (int look = 0; look <= 20; ++look) {
-        ++signs.stalled.longest;
-        signs.uptime_ms += 1000;
-        change(signs);
-        hang.add(signs);
+    stalled_ = {.sessions = 1, .others = {{42, "dba@desk", std::chrono::seconds(60)}}};
+    look_at(100);
+    look_at(104);
+    const auto wait = look_at(106).value();
+    EXPECT_EQ(describe(wait), "perhaps behind the statement of session 42 of dba@desk");
+    EXPECT_EQ(CommitWait::parse(wait.to_text()), wait);
+}
+
+/// A commit waits on a server whose readers compute.
+class AWaitingCommit : public testing::Test {
+protected:
+    using Sessions = std::vector<std::uint64_t>;
+
+    /// Returns the sessions that were to be ended. `change` acts before each look.
+    Sessions wait_for(
+        int seconds, void (*change)(CommitSigns&) = [](CommitSigns&) {})
+    {
+        Sessions ended;
+        for (int look = 0; look < seconds; ++look) {
+            ++signs_.stalled.longest;
+            for (auto& other : signs_.stalled.others) {
+                ++other.time;
+            }
+            signs_.uptime_ms += 1000;
+            change(signs_);
+            for (const auto& one :
+                 hang_.add(signs_, {std::chrono::seconds(14), std::chrono::seconds(120)})) {
+                ended.push_back(one.session);
+            }
+        }
+        return ended;
     }
-    return hang;
-}
 
-TEST(Commits, HangWhileNoLogIsWrittenWhateverReadersDo)
+    void runs(std::uint64_t session, int seconds, bool waits_for_client = false)
+    {
+        signs_.stalled.others.push_back(
+            {session, "dba@desk", std::chrono::seconds(seconds), waits_for_client});
+    }
+
+    CommitHang hang_;
+    CommitSigns signs_{
+        .stalled = {.sessions = 3}, .binary_log = "b", .redo_log = "r", .computes = true};
+};
+
+TEST_F(AWaitingCommit, HangsWhileNoLogIsWrittenWhateverReadersDo)
 {
-    const auto hang = hang_with([](CommitSigns&) {});
-    EXPECT_EQ(hang.standstill(), std::chrono::seconds(20));
-    EXPECT_TRUE(hang.wait());
+    wait_for(4);
+    runs(7, 0);
+    EXPECT_EQ(wait_for(10), Sessions());
+    EXPECT_FALSE(hang_.is_hung());
+    EXPECT_EQ(wait_for(1), Sessions()) << "a younger statement is not the cause";
+    EXPECT_TRUE(hang_.is_hung());
+    EXPECT_TRUE(hang_.wait());
 }
 
-TEST(Commits, DoNotHangWhileAnythingExplainsTheirWait)
+TEST_F(AWaitingCommit, DoesNotHangWhileAnythingExplainsItsWait)
 {
     const std::vector<void (*)(CommitSigns&)> excuses{
         [](CommitSigns& signs) { signs.binary_log += "more"; },
@@ -122,13 +157,65 @@ TEST(Commits, DoNotHangWhileAnythingExplainsTheirWait)
         [](CommitSigns& signs) { signs.binary_log.clear(); },
         [](CommitSigns& signs) { signs.redo_log.clear(); },
         [](CommitSigns& signs) { signs.waits_for_disk = true; },
+        [](CommitSigns& signs) { signs.computing_threads = 2; },
         [](CommitSigns& signs) { signs.stalled.wait_for_lock = true; },
         [](CommitSigns& signs) { signs.stalled.wait_for_replica = true; },
         [](CommitSigns& signs) { signs.stalled.has_large_commit = true; },
         [](CommitSigns& signs) { signs.stalled.longest = std::chrono::seconds(1); }};
+    runs(7, 60);
+    const auto first = signs_;
     for (std::size_t i = 0; i < excuses.size(); ++i) {
-        EXPECT_LE(hang_with(excuses[i]).standstill().count(), 2000) << i;
+        hang_ = {};
+        signs_ = first;
+        EXPECT_EQ(wait_for(600, excuses[i]), Sessions()) << i;
+        EXPECT_FALSE(hang_.is_hung()) << i;
     }
+}
+
+TEST_F(AWaitingCommit, GoesOnWhenTheLikeliestSessionIsEnded)
+{
+    runs(5, 3000);
+    runs(6, 20, true);
+    runs(7, 0);
+    EXPECT_EQ(wait_for(16), Sessions{6});
+    EXPECT_EQ(hang_.wait().value().suspect, "session 6 of dba@desk");
+    EXPECT_FALSE(hang_.is_hung());
+    signs_.binary_log += "more";
+    EXPECT_EQ(wait_for(2), Sessions());
+    EXPECT_FALSE(hang_.is_hung());
+}
+
+TEST_F(AWaitingCommit, HangsWhenTheEndOfAllSuspectsHasNotHelped)
+{
+    runs(5, 3000);
+    runs(6, 20);
+    runs(7, 2000);
+    EXPECT_EQ(wait_for(18), (Sessions{6, 7, 5}));
+    EXPECT_FALSE(hang_.is_hung());
+    EXPECT_EQ(wait_for(1), Sessions());
+    EXPECT_TRUE(hang_.is_hung());
+}
+
+TEST_F(AWaitingCommit, IsNoAlarmWhileItComputesAlone)
+{
+    signs_.stalled.sessions = 1;
+    signs_.computing_threads = 1;
+    wait_for(50);
+    EXPECT_FALSE(hang_.wait());
+    wait_for(20);
+    EXPECT_EQ(hang_.wait().value().cause, CommitWait::Cause::large_commit);
+}
+
+TEST_F(AWaitingCommit, GetsALimitedTimeForWorkThatMayBeAReaders)
+{
+    const auto long_reads = [](CommitSigns& signs) {
+        signs.computing_threads = 1;
+        signs.stalled.others = {{.session = 7, .time = std::chrono::seconds(2)}};
+    };
+    wait_for(130, long_reads);
+    EXPECT_FALSE(hang_.is_hung());
+    wait_for(5, long_reads);
+    EXPECT_TRUE(hang_.is_hung());
 }
 
 TEST(ACommitWait, IsReadBackWithACauseOfALaterVersion)

@@ -39,12 +39,24 @@ TEST(ADrainedPool, MayFinishItsTransactionsAndBeginNone)
 TEST(ADrainedPool, IsNotSlowedDownForSingleStatements)
 {
     auto look = one_open_transaction();
-    look.sessions[0].writes = true;
+    look.sessions[0].running = 0s;
     look.transactions[0].is_between_statements = false;
     const auto step = plan_drain_step(look, {}, 1s);
     EXPECT_TRUE(step.waits);
     EXPECT_FALSE(step.delays_commits);
     EXPECT_TRUE(step.finishing.empty());
+}
+
+TEST(ARunningStatement, IsAwaitedThoughNoTransactionShowsItsChanges)
+{
+    DrainLook look{
+        .sessions = {{.id = 1, .user = "app", .idle = {}, .port = 41, .running = 1s}},
+        .transactions = {}};
+    EXPECT_TRUE(plan_drain_step(look, {}, 1s).waits);
+    look.sessions[0].running = 60s;
+    EXPECT_FALSE(plan_drain_step(look, {}, 1s).waits) << "a report would delay each switchover";
+    look.transactions = {{.session = 1, .age = 60s, .has_changes = true}};
+    EXPECT_TRUE(plan_drain_step(look, {}, 1s).waits);
 }
 
 TEST(ALateTransaction, IsEndedOnlyWhenItsCommitCannotArriveAnyMore)
